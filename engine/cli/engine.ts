@@ -18,6 +18,7 @@ Environment:
   PHAT_DIR              keys and settings (default: .phat)
   CHAIN_RPC_URL         the chain that “phat setup” deployed to
   ENGINE_PORT           answers GET /health here, on 127.0.0.1 (default: any free port)
+  PHAT_RELAYER_SIGNER   a service that signs transactions, for the account PHAT_RELAYER_ADDRESS (default: the key in PHAT_DIR)
   PHAT_FAULTS           members of each committee that misbehave, such as {"lie":1}
   PHAT_WORKER_FAULTS    percent of all workers that misbehave, such as {"lie":5} (default: as the page Strikes says)
   PHAT_THREADS          worker threads (default: 2)
@@ -32,15 +33,9 @@ export const command: Command = {
   help,
   async run(args) {
     parseArgs({ args, options: {} })
-    const engine = openEngine(settingsFromEnv(), { run: startEngine })
+    const engine = await startOnceChainAnswers()
     let draining = false
     const server = serveHealth(async () => ({ ...(await engine.health()), nodes: await engine.nodeFigures(), ok: true, draining }))
-    try {
-      await engine.start()
-    } catch (error) {
-      await engine.close()
-      throw error
-    }
     const port = await listen(server, Number(process.env.ENGINE_PORT ?? 0))
     console.log(`The engine runs; its health is at http://127.0.0.1:${port}/health`)
     await stopSignal()

@@ -11,7 +11,7 @@ const root = path.resolve(import.meta.dirname, '../..')
 
 /** What is checked without running the product: each counts as one test. @type {Check[]} */
 export const CHECKS = [
-  { name: 'lint', args: ['node_modules/@biomejs/biome/bin/biome', 'check', '.'] },
+  { name: 'lint', args: ['node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'] },
   { name: 'types', args: ['node_modules/typescript-native/bin/tsc', '--noEmit'] },
   { name: 'import rules', args: ['scripts/checks/import-rules.mjs'] },
   { name: 'unused code', args: ['node_modules/knip/bin/knip.js', '--no-progress'] },
