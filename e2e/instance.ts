@@ -7,6 +7,8 @@ import readline from 'node:readline'
 /** The whole product, running for tests: the web app's address, the folder of its data, the chain, and its end. */
 export interface Instance {
   url: string
+  /** Of its supervisor. */
+  pid: number
   home: string
   chainRpcUrl: string
   stop(): Promise<void>
@@ -74,6 +76,7 @@ export async function startInstance({ home, log, env = {}, phat = path.join(root
   })
   return {
     url,
+    pid: child.pid ?? Number.NaN,
     home: folder,
     chainRpcUrl: chainOf(folder),
     async stop() {

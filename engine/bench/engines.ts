@@ -1,16 +1,21 @@
+import { cpus } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Client } from 'pg'
 import type { Hex } from 'viem'
 import { startLoopback } from '../adapters/http/loopback.fixture'
 import { deployGraph, feedGraph, openInstallation } from '../runtime/installation.fixture'
 import { type EngineChild, spawnEngine } from '../runtime/spawn-engine.fixture'
 import { defaultPatience } from '../runtime/world'
 import { print } from './print'
+import { holdToQuota } from './quota'
 
-// One and several engine processes on one machine, which share runs whose source takes its time.
+// One and several engine processes, which share runs whose source takes its time. One engine can keep a small machine busy, and more gain nothing
+// then: so they are also measured with a part of a core each, as if each had a machine of its own.
 const ENGINES = [1, 3]
-const RUNS = 200
+const RUNS_EACH = 300
 const DEPLOYMENTS = 6
 const SOURCE_MS = 200
+const QUOTA = 0.25
 
 const source = await startLoopback(async (_, response) => {
   await sleep(SOURCE_MS)
@@ -22,33 +27,51 @@ const installation = await openInstallation({
   patience: { ...defaultPatience, observeMs: 60_000, attestMs: 60_000 },
 })
 const { engine, owner, settings } = installation
+const database = new Client({ connectionString: settings.databaseUrl })
 const children: EngineChild[] = []
+const deployments: Hex[] = []
+
+const idleMs = () => cpus().reduce((sum, { times }) => sum + times.idle, 0) / cpus().length
+
+/** Settled runs a second, and for which part of that time the machine’s cores worked. */
+async function settle(runs: number): Promise<{ perSecond: number; busy: number }> {
+  const acts = Array.from({ length: runs }, (_, i) => owner.act('run', deployments[i % DEPLOYMENTS] ?? '0x'))
+  const [fromMs, idleBefore] = [Date.now(), idleMs()]
+  await Promise.all(acts.map((act) => engine.act(act)))
+  while ((await database.query('select 1 from run where ended_ms is null limit 1')).rowCount) await sleep(200)
+  const tookMs = Date.now() - fromMs
+  const [astray] = (await database.query(`select status, reason from run where status <> 'settled' limit 1`)).rows
+  if (astray) throw new Error(`A run of the benchmark ended ${astray.status}: ${astray.reason}`)
+  return { perSecond: (runs / tookMs) * 1_000, busy: 1 - (idleMs() - idleBefore) / tookMs }
+}
+
+const firsts = new Map<string, number>()
+
+async function measure(how: string) {
+  const { perSecond, busy } = await settle(RUNS_EACH * children.length)
+  const first = firsts.get(how) ?? perSecond
+  firsts.set(how, first)
+  const remark = `${(perSecond / first).toFixed(2)} times one; the machine was ${(busy * 100).toFixed(0)} % busy`
+  print(`settled a second by ${children.length}, ${how}`, perSecond.toFixed(1), remark)
+}
+
 try {
-  let first: number | undefined
+  await database.connect()
   for (const count of ENGINES) {
     while (children.length < count) children.push(await spawnEngine(settings))
-    const deployments: Hex[] = []
-    for (let i = 0; i < DEPLOYMENTS; i++) deployments.push(await deployGraph(installation, feedGraph(source.origin), 4))
-    const settle = async (runs: number) => {
-      const acts = Array.from({ length: runs }, (_, i) => owner.act('run', deployments[i % DEPLOYMENTS] ?? '0x'))
-      const started = await Promise.all(acts.map((act) => engine.act(act)))
-      const wanted = new Set(started.map(({ run }) => run))
-      for (;;) {
-        const ended = (await engine.listRuns({ limit: runs })).filter(({ id, endedMs }) => wanted.has(id) && endedMs !== null)
-        if (ended.length === runs) return (Math.max(...ended.map(({ endedMs }) => endedMs ?? 0)) - (ended.at(-1)?.createdMs ?? 0)) / 1000
-        await sleep(200)
-      }
+    while (deployments.length < DEPLOYMENTS) deployments.push(await deployGraph(installation, feedGraph(source.origin), 4))
+    await settle(DEPLOYMENTS)
+    await settle(RUNS_EACH * count)
+    await measure('sharing all cores')
+    const releases = children.map(({ pid }) => holdToQuota(pid, QUOTA))
+    try {
+      await measure(`${QUOTA} cores each`)
+    } finally {
+      for (const release of releases) release()
     }
-    await settle(DEPLOYMENTS * count)
-    const perSecond = RUNS / (await settle(RUNS))
-    first ??= perSecond
-    print(
-      `settled per second by ${count} engine${count === 1 ? '' : 's'}`,
-      perSecond.toFixed(1),
-      `${(perSecond / first).toFixed(2)} times one`,
-    )
   }
 } finally {
   for (const child of children) child.kill('SIGKILL')
+  await database.end()
   await Promise.all([source.close(), installation.close()])
 }

@@ -105,7 +105,8 @@ export interface TestOwner {
   act(action: 'run' | 'pause' | 'resume' | 'close', deployment: Hex): SignedAct
 }
 
-function createOwner(instance: string): TestOwner {
+/** The tests’ owner in an installation. */
+export function createOwner(instance: string): TestOwner {
   const secret = hexToBytes(keccak256(stringToHex(`owner of ${instance}`)))
   const key = addressOfKey(secret)
   let nonce = 0

@@ -1,0 +1,69 @@
+import { readdirSync, readFileSync } from 'node:fs'
+
+const LOOK_MS = 20
+/** What may be saved up, as in a period of the kernel’s own quotas. */
+const PERIOD_MS = 100
+const TICK_MS = 10
+
+/** A process’s parent and its processor time; undefined once it has ended. */
+function statOf(pid: number): { parent: number; ms: number } | undefined {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
+    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+    return { parent: Number(fields[1]), ms: (Number(fields[11]) + Number(fields[12])) * TICK_MS }
+  } catch {
+    return undefined
+  }
+}
+
+function familyOf(root: number): number[] {
+  const all = readdirSync('/proc').map(Number).filter(Number.isInteger)
+  const parents = all.map((pid) => statOf(pid)?.parent)
+  const family = [root]
+  for (const parent of family) family.push(...all.filter((_, place) => parents[place] === parent))
+  return family
+}
+
+/**
+ * Holds a process with all that it started to a part of one core, as a container’s quota does, but without rights: all stand still once they have
+ * used it up. Linux only. What it returns ends that, and says for which part of the time they stood.
+ */
+export function holdToQuota(root: number, part: number): () => number {
+  const fromMs = performance.now()
+  let used = new Map(familyOf(root).map((pid) => [pid, statOf(pid)?.ms ?? 0]))
+  let lookedMs = fromMs
+  let leftMs = 0
+  let stoodMs = 0
+  let looks = 0
+
+  function tell(signal: NodeJS.Signals) {
+    for (const pid of used.keys()) {
+      try {
+        process.kill(pid, signal)
+      } catch {
+        // It has ended.
+      }
+    }
+  }
+  const timer = setInterval(() => {
+    const sinceMs = performance.now() - lookedMs
+    const stood = leftMs < 0
+    lookedMs += sinceMs
+    leftMs += sinceMs * part
+    if (stood) stoodMs += sinceMs
+    else {
+      const pids = ++looks % 100 === 0 ? familyOf(root) : [...used.keys()]
+      const now = new Map(pids.map((pid) => [pid, statOf(pid)?.ms ?? 0]))
+      for (const [pid, ms] of now) leftMs -= Math.max(ms - (used.get(pid) ?? 0), 0)
+      used = now
+    }
+    leftMs = Math.min(leftMs, PERIOD_MS * part)
+    if (stood !== leftMs < 0) tell(stood ? 'SIGCONT' : 'SIGSTOP')
+  }, LOOK_MS)
+
+  return () => {
+    clearInterval(timer)
+    tell('SIGCONT')
+    return stoodMs / (performance.now() - fromMs)
+  }
+}
