@@ -58,6 +58,7 @@ export { feedFactoryAbi, oracleAnchorAbi, phatFeedAbi, sampleReceiverAbi, sample
 export { phatFeedDeployed } from './contracts/deployed.gen'
 export { reachOf } from './network/latency'
 export { type Delivered, type Incoming, messageTooLarge } from './runtime/cases/deliver'
+export { dataPriceOf, dataWei } from './runtime/data-price'
 export { LEAST_FAILING } from './runtime/notices/find-troubles'
 export { feedKeyOf, resolveTargets } from './runtime/targets'
 export { epochMs, epochOf, type Trigger, triggerOf } from './schedule/due'

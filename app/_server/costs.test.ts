@@ -4,8 +4,8 @@ import { Fault } from '@/bricks/kit'
 import type { Graph } from '@/engine/core'
 import { bundleOf, feedGraph } from '@/engine/runtime/installation.fixture'
 import type { Chain } from '@/engine/server'
+import { dataPriceOf } from '@/engine/server'
 import { costsOf } from './costs'
-import { dataPriceOf } from './data-price'
 
 const chain = (id: string, gasPriceWei: string | null, coinUsd: string | null = null): ChainInfo => ({
   ...{ id, gasPriceWei, coinUsd, name: id, symbol: 'ETH', local: false, blockTimeMs: 2_000, anchor: '0x', feedFactory: '0x', samples: [] },

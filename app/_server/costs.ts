@@ -1,8 +1,7 @@
 import type { ChainCost, ChainInfo, DeploymentTarget } from '@/app/_schemas'
 import type { BundleContent } from '@/engine/core'
-import { firstBytes, firstGas, settleGas, writeGapOf } from '@/engine/server'
+import { dataWei, firstBytes, firstGas, settleGas, writeGapOf } from '@/engine/server'
 import { catalogue } from './catalogue'
-import { dataWei } from './data-price'
 
 const DAY_MS = 86_400_000
 const MONTH_DAYS = 30

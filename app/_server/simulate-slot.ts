@@ -2,9 +2,17 @@ import type { z } from 'zod'
 import type { SimulatedSlot, simulationRequestSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { BundleContent, Graph } from '@/engine/core'
-import { type Chain, firstBytes, forwarderAddress, phatFeedDeployed, resolveTargets, settleGas } from '@/engine/server'
+import {
+  type Chain,
+  dataPriceOf,
+  dataWei,
+  firstBytes,
+  forwarderAddress,
+  phatFeedDeployed,
+  resolveTargets,
+  settleGas,
+} from '@/engine/server'
 import { symbolOf } from './chains'
-import { dataPriceOf, dataWei } from './data-price'
 
 type Hex = `0x${string}`
 type Slot = z.output<typeof simulationRequestSchema>['slots'][number]

@@ -1,10 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import * as z from 'zod'
 import { chainIdAt } from '../adapters/evm'
 import { chainsIn, type ReadableChain } from '../start/settings'
-
-const portsSchema = z.object({ chain: z.int().min(1).max(65_535).optional() })
+import { withLocalParts } from './local-parts'
 
 /**
  * The chains that a command may read: those in `PHAT_DIR`, and the one at `CHAIN_RPC_URL`, or else the local chain of `phat start`.
@@ -12,18 +9,11 @@ const portsSchema = z.object({ chain: z.int().min(1).max(65_535).optional() })
  */
 export async function chainNodes(env: NodeJS.ProcessEnv = process.env): Promise<ReadableChain[]> {
   const phatDir = path.resolve(env.PHAT_DIR || '.phat')
-  const url = env.CHAIN_RPC_URL || localUrl(phatDir)
+  const url = withLocalParts(env).CHAIN_RPC_URL
   const nodes = chainsIn(phatDir, url)
   if (url === undefined || nodes.some(({ rpcUrls }) => rpcUrls.includes(url))) return nodes
   const id = await idAt(url)
   return id === undefined ? nodes : [{ id, rpcUrls: [url] }, ...nodes.filter((node) => node.id !== id)]
-}
-
-function localUrl(phatDir: string): string | undefined {
-  const file = path.join(phatDir, 'ports.json')
-  if (!existsSync(file)) return undefined
-  const parsed = portsSchema.safeParse(JSON.parse(readFileSync(file, 'utf8')))
-  return parsed.success && parsed.data.chain !== undefined ? `http://127.0.0.1:${parsed.data.chain}` : undefined
 }
 
 /** Which chain a node serves; undefined when none answers, which matters only to a graph that reads a chain. */

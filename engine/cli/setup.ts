@@ -9,6 +9,7 @@ import { createStore } from '../adapters/prisma/store'
 import { openVault } from '../adapters/vault'
 import { addChain, writeJson } from '../start/add-chain'
 import { askWhichChain, deployWhenFunded } from '../start/deploy-when-funded'
+import { openRelayers } from '../start/relayers'
 import { contractsSchema, firstChain } from '../start/settings'
 import { type Command, EXIT } from './command'
 
@@ -40,10 +41,11 @@ export const command: Command = {
     const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
     const vault = openVault(phatDir)
     const { deployer, pauser } = vault.keys
-    const relayer = privateKeyToAddress(vault.relayerKey())
+    const relayerOn = openRelayers(vault)
     const file = path.join(phatDir, 'contracts.json')
     const standing = existsSync(file) ? contractsSchema.parse(JSON.parse(readFileSync(file, 'utf8'))) : undefined
     const chainId = await askWhichChain(rpcUrl, first && standing !== undefined)
+    const relayer = relayerOn(`eip155:${chainId}`).address
     const known = standing?.chainId === chainId ? standing : undefined
     const local = await fund(rpcUrl, [privateKeyToAddress(deployer), relayer])
 

@@ -6,6 +6,7 @@ import type { BlockRef, Chain, NonceRecord, Receipt, SettlementRecord, TxRecord 
 import { advance } from './advance'
 import { tellRun, whenMended } from './chain-trouble'
 import { lower, noteSent, send } from './relay'
+import { carriedOver } from './withdraw'
 import type { RuntimeWorld } from './world'
 
 /** When a transaction is sent again that no block has taken: a node may have forgotten it. */
@@ -230,7 +231,7 @@ export async function raiseFee(
   const nowMs = world.clock.nowMs()
   const isExpired = settlement !== null && nowMs > settlement.validUntilMs
   const call = isExpired ? { to: record.address, data: '0x' as const, gas: 21_000n } : { to: record.to, data: record.data, gas: newest.gas }
-  const signed = await chain.sign(call, record.nonce, newest)
+  const signed = await chain.sign({ ...call, ...carriedOver(record, newest) }, record.nonce, newest)
   await world.store.addTransaction({ ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number }, nowMs)
   await send(world, chain, signed)
   if (settlement && !isExpired) await markBroadcast(world, settlement, signed.hash)

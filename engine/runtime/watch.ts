@@ -3,6 +3,7 @@ import { Fault } from '../../bricks/kit'
 import type { BlockRef, Chain } from '../world'
 import { createTrouble } from './chain-trouble'
 import { sealSoon } from './epoch'
+import { succeedRelayers } from './former-relayers'
 import { createPause } from './pause'
 import { lower } from './relay'
 import { resumeSettling, retraceChain } from './retrace'
@@ -37,6 +38,8 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
   const pace = paceOf(chain.settings)
 
   async function lead(isLost: () => boolean) {
+    const former = await succeedRelayers(world, chain)
+    for (const one of former) await retraceChain(world, one)
     let seen: Seen = { head: await retraceChain(world, chain), followTo: 0n }
     await resumeSettling(world)
     let isBusy = true
@@ -46,7 +49,7 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
       const isQuiet = local && !isBusy && !isKicked && fromMs - askedMs < unannouncedMs
       isKicked = false
       if (!isQuiet) askedMs = fromMs
-      const found = await look(world, chain, seen, isQuiet)
+      const found = await look(world, chain, former, seen, isQuiet)
       seen = found
       isBusy = found.open + found.settling > 0
       await trouble.end()
@@ -101,28 +104,31 @@ interface Seen {
   followTo: bigint
 }
 
-const readOpen = async ({ store }: RuntimeWorld, { settings, relayer }: Chain): Promise<Open> => {
-  const nonces = await store.openNonces(settings.id, lower(relayer))
+const readOpen = async ({ store }: RuntimeWorld, chain: Chain, former: readonly Chain[]): Promise<Open> => {
+  const { settings } = chain
+  const nonces = (await Promise.all([chain, ...former].map(({ relayer }) => store.openNonces(settings.id, lower(relayer))))).flat()
   // Read after the nonces: the settlement of each is there then.
   return { nonces, settlements: await store.openSettlements(settings.id) }
 }
 
 /** One look at the chain, and unless it is quiet at what waits for it. A chain that is not local is asked nothing while nothing concerns it. */
-async function look(world: RuntimeWorld, chain: Chain, seen: Seen, isQuiet: boolean): Promise<Look & Seen> {
+async function look(world: RuntimeWorld, chain: Chain, former: readonly Chain[], seen: Seen, isQuiet: boolean): Promise<Look & Seen> {
   const { id, local, finality } = chain.settings
-  let open = isQuiet ? null : await readOpen(world, chain)
+  let open = isQuiet ? null : await readOpen(world, chain, former)
   const nothing = { ...seen, isNew: false, open: 0, settling: 0, finalInMs: null, isFollowed: false }
   if (!local && open?.nonces.length === 0 && open.settlements.length === 0 && seen.head.number >= seen.followTo) return nothing
   const head = await chain.head()
   if (await wentBack(chain, seen.head, head)) {
-    await retraceChain(world, chain)
-    open = await readOpen(world, chain)
+    for (const one of [...former, chain]) await retraceChain(world, one)
+    open = await readOpen(world, chain, former)
   }
   if (id === world.homeChain) await sealSoon(world, head.timeMs)
   const found = { ...nothing, head, isNew: head.hash !== seen.head.hash }
   if (open === null) return found
   const settled = await watchFinality(world, chain, open.settlements, head)
-  const waiting = await watchNonces(world, chain, head, open)
+  let waiting = 0
+  for (const one of [chain, ...former])
+    waiting += await watchNonces(world, one, head, { ...open, nonces: open.nonces.filter(({ address }) => address === lower(one.relayer)) })
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
   const followTo = isWaiting && finality.tag === 'latest' ? head.number + followedBlocks : seen.followTo
   return { ...found, open: waiting, ...settled, followTo, isFollowed: head.number < followTo }

@@ -17,6 +17,10 @@ export interface ChainCall {
   data: Hex
   /** Gas limit; estimated when absent. */
   gas?: bigint
+  /** The chain’s coin that goes with it. */
+  valueWei?: bigint
+  /** What is offered for gas is taken out of `valueWei`. */
+  isGross?: boolean
 }
 
 /** What a simulation said: gas it would use, or why it would revert. */
@@ -56,7 +60,7 @@ export interface Receipt {
 export interface FinalityPolicy {
   tag: 'latest' | 'safe' | 'finalized'
   confirmations: number
-  /** When no block has come for so long, the newest is final too: a chain that mines on demand makes no other. */
+  /** Runs say so when nothing has become final for so long. Only on a local chain is the newest block final then. */
   timeoutMs: number
 }
 

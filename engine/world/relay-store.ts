@@ -6,7 +6,7 @@ import type { SignedTransaction } from './chain'
 import type { RunChange, SettlementStatus } from './run-store'
 
 /** What a nonce is spent on. */
-export type Purpose = 'settlement' | 'signer_set' | 'feed' | 'epoch'
+export type Purpose = 'settlement' | 'signer_set' | 'feed' | 'epoch' | 'withdrawal'
 
 /** A relayer account on one chain. */
 export interface AccountRecord {
@@ -86,7 +86,10 @@ export type NonceMark = Pick<NonceRecord, 'chain' | 'address' | 'nonce' | 'statu
 /** Nonces, transactions and settlements. */
 export interface RelayStore {
   account(chain: string, address: Hex): Promise<AccountRecord | null>
-  accounts(): Promise<AccountRecord[]>
+  /** `isFormer`: another account pays on its chain now. */
+  accounts(): Promise<(AccountRecord & { isFormer: boolean })[]>
+  /** Makes this the account that pays on a chain, and all others there former ones. */
+  appointRelayer(chain: string, address: Hex): Promise<void>
   /** Creates the row, or raises its nonce to `nextNonce` when it is of the same chain. */
   openAccount(account: AccountRecord): Promise<AccountRecord>
   /** True while no nonce was taken on a chain and no signer set registered. */

@@ -21,6 +21,37 @@ export const settlementCodes: CodeGroup = {
       cause: 'The account that pays for gas holds less than this settlement costs.',
       remedy: 'Send funds to the address in the message. The settlement then goes on by itself.',
     },
+    relayer_former: {
+      title: 'An earlier relayer’s transaction waits',
+      cause: 'The relayer was changed while a transaction waited whose fee is too low. Only the account that signed it can raise that.',
+      remedy: 'Wait until gas is cheaper, or start the engine with the earlier account until the transaction is mined.',
+    },
+    signer_unreachable: {
+      title: 'The signer does not answer',
+      cause: 'The relayer’s key is with the service that PHAT_RELAYER_SIGNER names, and that gave no answer.',
+      remedy: 'Start it, or correct its address. Settlements go on by themselves while their reports are good.',
+    },
+    signer_refused: {
+      title: 'The signer refuses',
+      cause:
+        'The service that signs transactions does not have the relayer’s key, keeps it locked, or has a rule against this transaction.',
+      remedy: 'Read its reason in the message. PHAT_RELAYER_ADDRESS must be one of its accounts.',
+    },
+    signer_wrong: {
+      title: 'The signer signed something else',
+      cause: 'Its answer is not the relayer’s signature over the transaction that it was asked to sign, so nothing was sent.',
+      remedy: 'See that it serves this chain and this account, and changes nothing about a transaction.',
+    },
+    withdrawal_short: {
+      title: 'Too little to withdraw',
+      cause: 'The account holds less than the sum, its gas, and what transactions that wait may still cost.',
+      remedy: 'Withdraw the sum that the message names, or “all”.',
+    },
+    withdrawal_refused: {
+      title: 'The receiver takes no coin',
+      cause: 'The address is a contract that reverts when it is sent the chain’s coin.',
+      remedy: 'Name another address.',
+    },
     relayer_unfunded: {
       title: 'The node says the relayer cannot pay',
       cause: 'The node refused a transaction because the account that pays for gas holds too little.',

@@ -32,11 +32,12 @@ export function createCaller(
   }
 
   async function simulate(
-    { to, data, gas }: ChainCall,
+    { to, data, gas, valueWei }: ChainCall,
     from: Address = relayer,
     codes?: Readonly<Record<Address, Hex>>,
   ): Promise<SimulationResult> {
-    const request = { from, to, data, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
+    const value = valueWei ? { value: numberToHex(valueWei) } : {}
+    const request = { from, to, data, ...value, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     const overrides = codes && Object.fromEntries(Object.entries(codes).map(([address, code]) => [address, { code }]))
     try {
       const used = await rpc.request({

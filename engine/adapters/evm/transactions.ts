@@ -1,23 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import {
-  type Address,
-  type Hex,
-  hexToBigInt,
-  hexToNumber,
-  keccak256,
-  type PublicClient,
-  parseSignature,
-  type RpcTransactionReceipt,
-  serializeTransaction,
-  type TransactionSerializable,
-} from 'viem'
-import type { PrivateKeyAccount } from 'viem/accounts'
+import { type Address, type Hex, hexToBigInt, hexToNumber, keccak256, type PublicClient, type RpcTransactionReceipt } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { Chain, ChainCall, ChainSettings, GasOffer, Receipt, SignedTransaction } from '../../world/chain'
-import type { Signer } from '../../world/signer'
 import { chainNumber } from './chain-number'
 import { type MarketLook, readMarket } from './fee-market'
 import { offerFees, scale } from './fees'
+import type { Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
 import { readRefusal, toChainFault } from './rpc'
 
@@ -30,8 +18,7 @@ const freshFor = ({ local, blockTimeMs }: ChainSettings): number => (local ? 200
 export function createSender(
   settings: ChainSettings,
   rpc: PublicClient,
-  account: PrivateKeyAccount,
-  signDigest?: Signer['sign'],
+  account: Payer,
 ): Pick<Chain, 'nonce' | 'sign' | 'broadcast' | 'receipt' | 'offer' | 'gasPriceWei'> {
   const freshMs = freshFor(settings)
   const ask = <T>(answer: Promise<T>): Promise<T> =>
@@ -81,17 +68,16 @@ export function createSender(
     const gas = call.gas ?? bumpOf?.gas ?? (await estimateGas(call))
     const fees = offerFees(settings, await lookAtMarket(), bumpOf)
     const { maxFeePerGasWei: maxFeePerGas, maxPriorityFeePerGasWei: maxPriorityFeePerGas } = fees
-    const common = { chainId: chainNumber(settings), to: call.to, data: call.data, nonce, gas }
+    const leftWei = (call.valueWei ?? 0n) - (call.isGross ? gas * maxFeePerGas : 0n)
+    // A replacement goes even with nothing left: later transactions wait for its nonce.
+    if (leftWei < 0n && !bumpOf)
+      throw new Fault('withdrawal_short', `Gas on ${settings.name} costs more than is withdrawn.`, { remedy: 'Wait until gas is cheaper.' })
+    const common = { chainId: chainNumber(settings), to: call.to, data: call.data, value: leftWei < 0n ? 0n : leftWei, nonce, gas }
     const raw =
       settings.fees.kind === 'legacy'
-        ? await signTransaction({ ...common, type: 'legacy', gasPrice: maxFeePerGas })
-        : await signTransaction({ ...common, type: 'eip1559', maxFeePerGas, maxPriorityFeePerGas })
+        ? await account.sign({ ...common, type: 'legacy', gasPrice: maxFeePerGas })
+        : await account.sign({ ...common, type: 'eip1559', maxFeePerGas, maxPriorityFeePerGas })
     return { hash: keccak256(raw), raw, nonce, gas, ...fees }
-  }
-
-  async function signTransaction(transaction: TransactionSerializable): Promise<Hex> {
-    if (!signDigest) return account.signTransaction(transaction)
-    return serializeTransaction(transaction, parseSignature(signDigest(keccak256(serializeTransaction(transaction)))))
   }
 
   async function broadcast(raw: Hex): Promise<void> {
@@ -101,7 +87,8 @@ export function createSender(
       const message = readRefusal(error)?.message
       if (message === undefined) throw toChainFault(settings, error)
       if (/already (known|imported|exists)|known transaction/i.test(message)) return
-      if (await isKnown(keccak256(raw))) return
+      // A node that is still indexing refuses the question, which must not hide why it refused the transaction.
+      if (await isKnown(keccak256(raw)).catch(() => false)) return
       throw refusedTransaction(settings.name, account.address, message, error)
     }
   }
@@ -152,7 +139,7 @@ function refusedTransaction(name: string, relayer: Address, message: string, cau
       remedy: 'Settle again with a new nonce. Do not use the relayer’s key anywhere else.',
       cause,
     })
-  if (/underpriced|fee too low|less than block base fee/i.test(message))
+  if (/underpriced|fee too low|priority is too low|less than block base fee/i.test(message))
     return new Fault('fee_too_low', `${name} finds the fee too low: ${message}`, {
       remedy: 'Sign again with a higher fee.',
       retry: true,

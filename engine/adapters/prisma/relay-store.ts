@@ -9,7 +9,7 @@ import { createReserve } from './reserve'
 import { fromTx, toHex, toHexOrNull, toSettlement } from './rows'
 import type { Sql } from './sql'
 
-const purpose = z.enum(['settlement', 'signer_set', 'feed', 'epoch'])
+const purpose = z.enum(['settlement', 'signer_set', 'feed', 'epoch', 'withdrawal'])
 
 const toNonce = (row: Nonce): NonceRecord => ({
   chain: row.chain,
@@ -59,7 +59,10 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
     account,
     async accounts() {
       const rows = await db.account.findMany({ orderBy: { chain: 'asc' } })
-      return rows.map(({ chain, address, nextNonce, genesis }) => ({ chain, address: toHex(address), nextNonce, genesis: toHex(genesis) }))
+      return rows.map(({ address, genesis, ...row }) => ({ ...row, address: toHex(address), genesis: toHex(genesis) }))
+    },
+    async appointRelayer(chain, address) {
+      await db.$executeRaw`update account set is_former = not is_former where chain = ${chain} and is_former = (address = ${address})`
     },
     async openAccount({ chain, address, nextNonce, genesis }) {
       await db.account.createMany({ data: [{ chain, address, nextNonce, genesis }], skipDuplicates: true })

@@ -9,13 +9,13 @@ export interface RelayerView {
   balanceWei: bigint | null
 }
 
-/** Every relayer account with its balance. */
+/** The account that pays on each chain, with its balance. */
 export async function viewRelayers(world: Pick<CaseWorld, 'store' | 'chains'>): Promise<RelayerView[]> {
   const accounts = await world.store.accounts()
   return Promise.all(
-    accounts.flatMap(({ chain: id, address }) => {
+    accounts.flatMap(({ chain: id, address, isFormer }) => {
       const chain = world.chains.get(id)
-      if (!chain) return []
+      if (!chain || isFormer) return []
       const balance = chain.balanceWei(address).catch(() => null)
       return [balance.then((balanceWei) => ({ chain: id, name: chain.settings.name, address, balanceWei }))]
     }),

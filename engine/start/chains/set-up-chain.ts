@@ -4,6 +4,7 @@ import { canonicalJson, Fault } from '../../../bricks/kit'
 import { accountsToFund, createEvmChain, deployContracts } from '../../adapters/evm'
 import { createPause, type Pause } from '../../runtime/pause'
 import type { Clock, Signer, Store } from '../../world'
+import type { RelayerOn } from '../relayers'
 import { begun, type ChainSetup, chainSetupSchema } from './chain-setup'
 import type { FollowedChains } from './follow-chains'
 import { type StoredChain, settingsOf, settingsToJson } from './stored-chains'
@@ -13,7 +14,8 @@ import { tryOut } from './try-out'
 export interface SetUpWorld {
   store: Pick<Store, 'changeChain' | 'tryLead'>
   clock: Clock
-  keys: { deployer: Hex; relayer: Hex; pauser: Hex }
+  keys: { deployer: Hex; pauser: Hex }
+  relayerOn: RelayerOn
   registrars: readonly Signer[]
   fetch: typeof fetch
   log(message: string): void
@@ -97,10 +99,10 @@ interface Progress {
 }
 
 /** What the chain is ready with; undefined while accounts lack funds. */
-async function advance({ keys, registrars, fetch }: SetUpWorld, stored: StoredChain, { setup, say, failures }: Progress) {
+async function advance({ keys, relayerOn, registrars, fetch }: SetUpWorld, stored: StoredChain, { setup, say, failures }: Progress) {
   const settings = settingsOf(stored)
   if (!settings) throw new Error('Its settings are not whole.')
-  const relayer = privateKeyToAddress(keys.relayer)
+  const payer = relayerOn(settings.id)
   const options = {
     ...{ chain: settings, fetch, deployerKey: keys.deployer, recoveryDelayS },
     rpcUrl: settings.rpcUrls[failures % settings.rpcUrls.length] ?? '',
@@ -108,7 +110,7 @@ async function advance({ keys, registrars, fetch }: SetUpWorld, stored: StoredCh
     pauser: privateKeyToAddress(keys.pauser),
   }
   if (setup.step === 'fund') {
-    const found = await accountsToFund({ ...options, relayer })
+    const found = await accountsToFund({ ...options, relayer: payer.address })
     const accounts = found.map(({ role, address, neededWei, balanceWei }) => {
       const said = BigInt(setup.accounts.find((account) => account.role === role)?.neededWei ?? 0)
       // A sum that was named stands while it is about right: somebody may be on the way to pay it.
@@ -121,7 +123,7 @@ async function advance({ keys, registrars, fetch }: SetUpWorld, stored: StoredCh
   await say({ step: 'deploy' })
   const contracts = await deployContracts(options)
   await say({ step: 'try' })
-  const chain = createEvmChain({ settings: { ...settings, ...contracts }, relayerKey: keys.relayer, fetch })
+  const chain = createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch })
   const { hash: trial, deliveryMultiplier } = await tryOut(chain, registrars)
   const gas = { ...settings.gas, ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }) }
   const done: ChainSetup = { ...setup, step: 'done', problem: null, remedy: null, trial }

@@ -4154,7 +4154,8 @@ export const AccountScalarFieldEnum = {
   chain: 'chain',
   address: 'address',
   nextNonce: 'nextNonce',
-  genesis: 'genesis'
+  genesis: 'genesis',
+  isFormer: 'isFormer'
 } as const
 
 export type AccountScalarFieldEnum = (typeof AccountScalarFieldEnum)[keyof typeof AccountScalarFieldEnum]

@@ -39,6 +39,7 @@ export type AccountMinAggregateOutputType = {
   address: string | null
   nextNonce: number | null
   genesis: string | null
+  isFormer: boolean | null
 }
 
 export type AccountMaxAggregateOutputType = {
@@ -46,6 +47,7 @@ export type AccountMaxAggregateOutputType = {
   address: string | null
   nextNonce: number | null
   genesis: string | null
+  isFormer: boolean | null
 }
 
 export type AccountCountAggregateOutputType = {
@@ -53,6 +55,7 @@ export type AccountCountAggregateOutputType = {
   address: number
   nextNonce: number
   genesis: number
+  isFormer: number
   _all: number
 }
 
@@ -70,6 +73,7 @@ export type AccountMinAggregateInputType = {
   address?: true
   nextNonce?: true
   genesis?: true
+  isFormer?: true
 }
 
 export type AccountMaxAggregateInputType = {
@@ -77,6 +81,7 @@ export type AccountMaxAggregateInputType = {
   address?: true
   nextNonce?: true
   genesis?: true
+  isFormer?: true
 }
 
 export type AccountCountAggregateInputType = {
@@ -84,6 +89,7 @@ export type AccountCountAggregateInputType = {
   address?: true
   nextNonce?: true
   genesis?: true
+  isFormer?: true
   _all?: true
 }
 
@@ -178,6 +184,7 @@ export type AccountGroupByOutputType = {
   address: string
   nextNonce: number
   genesis: string
+  isFormer: boolean
   _count: AccountCountAggregateOutputType | null
   _avg: AccountAvgAggregateOutputType | null
   _sum: AccountSumAggregateOutputType | null
@@ -208,6 +215,7 @@ export type AccountWhereInput = {
   address?: Prisma.StringFilter<"Account"> | string
   nextNonce?: Prisma.IntFilter<"Account"> | number
   genesis?: Prisma.StringFilter<"Account"> | string
+  isFormer?: Prisma.BoolFilter<"Account"> | boolean
 }
 
 export type AccountOrderByWithRelationInput = {
@@ -215,6 +223,7 @@ export type AccountOrderByWithRelationInput = {
   address?: Prisma.SortOrder
   nextNonce?: Prisma.SortOrder
   genesis?: Prisma.SortOrder
+  isFormer?: Prisma.SortOrder
 }
 
 export type AccountWhereUniqueInput = Prisma.AtLeast<{
@@ -226,6 +235,7 @@ export type AccountWhereUniqueInput = Prisma.AtLeast<{
   address?: Prisma.StringFilter<"Account"> | string
   nextNonce?: Prisma.IntFilter<"Account"> | number
   genesis?: Prisma.StringFilter<"Account"> | string
+  isFormer?: Prisma.BoolFilter<"Account"> | boolean
 }, "chain_address">
 
 export type AccountOrderByWithAggregationInput = {
@@ -233,6 +243,7 @@ export type AccountOrderByWithAggregationInput = {
   address?: Prisma.SortOrder
   nextNonce?: Prisma.SortOrder
   genesis?: Prisma.SortOrder
+  isFormer?: Prisma.SortOrder
   _count?: Prisma.AccountCountOrderByAggregateInput
   _avg?: Prisma.AccountAvgOrderByAggregateInput
   _max?: Prisma.AccountMaxOrderByAggregateInput
@@ -248,6 +259,7 @@ export type AccountScalarWhereWithAggregatesInput = {
   address?: Prisma.StringWithAggregatesFilter<"Account"> | string
   nextNonce?: Prisma.IntWithAggregatesFilter<"Account"> | number
   genesis?: Prisma.StringWithAggregatesFilter<"Account"> | string
+  isFormer?: Prisma.BoolWithAggregatesFilter<"Account"> | boolean
 }
 
 export type AccountCreateInput = {
@@ -255,6 +267,7 @@ export type AccountCreateInput = {
   address: string
   nextNonce: number
   genesis: string
+  isFormer?: boolean
 }
 
 export type AccountUncheckedCreateInput = {
@@ -262,6 +275,7 @@ export type AccountUncheckedCreateInput = {
   address: string
   nextNonce: number
   genesis: string
+  isFormer?: boolean
 }
 
 export type AccountUpdateInput = {
@@ -269,6 +283,7 @@ export type AccountUpdateInput = {
   address?: Prisma.StringFieldUpdateOperationsInput | string
   nextNonce?: Prisma.IntFieldUpdateOperationsInput | number
   genesis?: Prisma.StringFieldUpdateOperationsInput | string
+  isFormer?: Prisma.BoolFieldUpdateOperationsInput | boolean
 }
 
 export type AccountUncheckedUpdateInput = {
@@ -276,6 +291,7 @@ export type AccountUncheckedUpdateInput = {
   address?: Prisma.StringFieldUpdateOperationsInput | string
   nextNonce?: Prisma.IntFieldUpdateOperationsInput | number
   genesis?: Prisma.StringFieldUpdateOperationsInput | string
+  isFormer?: Prisma.BoolFieldUpdateOperationsInput | boolean
 }
 
 export type AccountCreateManyInput = {
@@ -283,6 +299,7 @@ export type AccountCreateManyInput = {
   address: string
   nextNonce: number
   genesis: string
+  isFormer?: boolean
 }
 
 export type AccountUpdateManyMutationInput = {
@@ -290,6 +307,7 @@ export type AccountUpdateManyMutationInput = {
   address?: Prisma.StringFieldUpdateOperationsInput | string
   nextNonce?: Prisma.IntFieldUpdateOperationsInput | number
   genesis?: Prisma.StringFieldUpdateOperationsInput | string
+  isFormer?: Prisma.BoolFieldUpdateOperationsInput | boolean
 }
 
 export type AccountUncheckedUpdateManyInput = {
@@ -297,6 +315,7 @@ export type AccountUncheckedUpdateManyInput = {
   address?: Prisma.StringFieldUpdateOperationsInput | string
   nextNonce?: Prisma.IntFieldUpdateOperationsInput | number
   genesis?: Prisma.StringFieldUpdateOperationsInput | string
+  isFormer?: Prisma.BoolFieldUpdateOperationsInput | boolean
 }
 
 export type AccountChainAddressCompoundUniqueInput = {
@@ -309,6 +328,7 @@ export type AccountCountOrderByAggregateInput = {
   address?: Prisma.SortOrder
   nextNonce?: Prisma.SortOrder
   genesis?: Prisma.SortOrder
+  isFormer?: Prisma.SortOrder
 }
 
 export type AccountAvgOrderByAggregateInput = {
@@ -320,6 +340,7 @@ export type AccountMaxOrderByAggregateInput = {
   address?: Prisma.SortOrder
   nextNonce?: Prisma.SortOrder
   genesis?: Prisma.SortOrder
+  isFormer?: Prisma.SortOrder
 }
 
 export type AccountMinOrderByAggregateInput = {
@@ -327,6 +348,7 @@ export type AccountMinOrderByAggregateInput = {
   address?: Prisma.SortOrder
   nextNonce?: Prisma.SortOrder
   genesis?: Prisma.SortOrder
+  isFormer?: Prisma.SortOrder
 }
 
 export type AccountSumOrderByAggregateInput = {
@@ -340,6 +362,7 @@ export type AccountSelect<ExtArgs extends runtime.Types.Extensions.InternalArgs 
   address?: boolean
   nextNonce?: boolean
   genesis?: boolean
+  isFormer?: boolean
 }, ExtArgs["result"]["account"]>
 
 export type AccountSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetSelect<{
@@ -347,6 +370,7 @@ export type AccountSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Exten
   address?: boolean
   nextNonce?: boolean
   genesis?: boolean
+  isFormer?: boolean
 }, ExtArgs["result"]["account"]>
 
 export type AccountSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetSelect<{
@@ -354,6 +378,7 @@ export type AccountSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Exten
   address?: boolean
   nextNonce?: boolean
   genesis?: boolean
+  isFormer?: boolean
 }, ExtArgs["result"]["account"]>
 
 export type AccountSelectScalar = {
@@ -361,9 +386,10 @@ export type AccountSelectScalar = {
   address?: boolean
   nextNonce?: boolean
   genesis?: boolean
+  isFormer?: boolean
 }
 
-export type AccountOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"chain" | "address" | "nextNonce" | "genesis", ExtArgs["result"]["account"]>
+export type AccountOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"chain" | "address" | "nextNonce" | "genesis" | "isFormer", ExtArgs["result"]["account"]>
 
 export type $AccountPayload<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
   name: "Account"
@@ -373,6 +399,10 @@ export type $AccountPayload<ExtArgs extends runtime.Types.Extensions.InternalArg
     address: string
     nextNonce: number
     genesis: string
+    /**
+     * Another account pays on this chain now.
+     */
+    isFormer: boolean
   }, ExtArgs["result"]["account"]>
   composites: {}
 }
@@ -800,6 +830,7 @@ export interface AccountFieldRefs {
   readonly address: Prisma.FieldRef<"Account", 'String'>
   readonly nextNonce: Prisma.FieldRef<"Account", 'Int'>
   readonly genesis: Prisma.FieldRef<"Account", 'String'>
+  readonly isFormer: Prisma.FieldRef<"Account", 'Boolean'>
 }
     
 

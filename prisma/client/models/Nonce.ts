@@ -641,7 +641,7 @@ export type $NoncePayload<ExtArgs extends runtime.Types.Extensions.InternalArgs 
     address: string
     nonce: number
     /**
-     * settlement, signer_set, feed
+     * settlement, signer_set, feed, withdrawal
      */
     purpose: string
     /**

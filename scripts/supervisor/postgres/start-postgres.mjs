@@ -19,6 +19,7 @@ import pg from 'pg'
 import { freePort } from '../ports.mjs'
 import { busyMs, isAlive } from '../processes.mjs'
 import { watchProgress } from '../progress.mjs'
+import { addressOf, DATABASE, USER } from './address.mjs'
 import { executable, provideBinaries } from './binaries.mjs'
 import { readServer } from './server.mjs'
 import { shelterFor } from './shelter.mjs'
@@ -30,7 +31,6 @@ import { canEnter, chooseIdentity } from './unprivileged.mjs'
  * @typedef {{ dir: string, port?: number, database?: string, settings?: Record<string, string> }} Options
  */
 
-const USER = 'phat'
 const LOG_LIMIT_BYTES = 5_000_000
 
 /** @param {string} dir */
@@ -201,7 +201,7 @@ async function stopServer(pid) {
  * @param {Options} options `dir` keeps password, log and (where it can) data; without `port` a free one is taken.
  * @returns {Promise<Postgres>} `url` names `database`, which is created when missing.
  */
-export async function startPostgres({ dir, port, database = 'phat', settings = {} }) {
+export async function startPostgres({ dir, port, database = DATABASE, settings = {} }) {
   const folder = path.resolve(dir)
   mkdirSync(folder, { recursive: true, mode: 0o711 })
   if (process.getuid?.() === 0) chmodSync(folder, 0o711)
@@ -214,7 +214,7 @@ export async function startPostgres({ dir, port, database = 'phat', settings = {
   if (!existsSync(path.join(data, 'PG_VERSION'))) initialise({ data, native, identity, password })
 
   const log = path.join(folder, 'postgres.log')
-  const urlOn = (/** @type {number} */ at, /** @type {string} */ name) => `postgresql://${USER}:${password}@127.0.0.1:${at}/${name}`
+  const urlOn = (/** @type {number} */ at, /** @type {string} */ name) => addressOf(password, at, name)
   /** @param {{ pid: number, port: number, reused: boolean, exited: Promise<void> }} server @returns {Promise<Postgres>} */
   const ready = async (server) => {
     const [known] = await ask(urlOn(server.port, 'postgres'), 'select 1 from pg_database where datname = $1', [database])

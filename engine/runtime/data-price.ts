@@ -1,6 +1,6 @@
 import { encodeFunctionData, hexToBigInt, parseAbi } from 'viem'
-import { Fault } from '@/bricks/kit'
-import type { Chain } from '@/engine/server'
+import { Fault } from '../../bricks/kit'
+import type { Chain } from '../world'
 
 /** Stands on every chain of the OP stack, such as Base, and says what a transaction pays for its bytes on the chain below. */
 const ORACLE = '0x420000000000000000000000000000000000000f'

@@ -1,0 +1,139 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parseArgs } from 'node:util'
+import { formatEther, getAddress, isAddress, parseEther, zeroAddress } from 'viem'
+import { Fault } from '../../bricks/kit'
+import { createStore } from '../adapters/prisma/store'
+import { databaseTrouble } from '../adapters/prisma/trouble'
+import { planWithdrawal, signWithdrawal, type Withdrawal, type Withdrawing } from '../runtime/withdraw'
+import { openPurses, type Purse } from '../start/purses'
+import { settingsFromEnv } from '../start/settings'
+import type { Chain, Store } from '../world'
+import { type Command, EXIT, UsageError } from './command'
+import { withLocalParts } from './local-parts'
+
+const help = `Usage: phat funds [--json]
+       phat funds withdraw AMOUNT --chain CHAIN --to ADDRESS [--from ACCOUNT] [--yes] [--json]
+
+Lists the installation’s accounts on every chain with what they hold, or sends their coin elsewhere. The installation runs meanwhile.
+
+  AMOUNT          in the chain’s coin, such as 0.25; or “all” that gas leaves
+  --chain CHAIN   its id, number or name
+  --to ADDRESS    who gets it
+  --from ACCOUNT  relayer (default), deployer, or an address of the list
+  --yes           send it; without this it only says what would be sent
+
+Environment: that of the engine. The database and the chain that “phat start” runs are found through PHAT_DIR.`
+
+const text = { type: 'string' } as const
+const flag = { type: 'boolean', default: false } as const
+const minedWithinMs = 300_000
+
+/** `phat funds`: what the accounts for gas hold, and taking it out. */
+export const command: Command = {
+  help,
+  async run(args) {
+    const options = { chain: text, to: text, from: text, yes: flag, json: flag }
+    const { values, positionals } = parseArgs({ args, allowPositionals: true, options })
+    const { chain, to, from, yes, json } = values
+    const isList = positionals.length === 0 && (chain ?? to ?? from) === undefined
+    const withdrawal = isList ? undefined : readWithdrawal(positionals, to)
+    const settings = settingsFromEnv(withLocalParts(process.env))
+    const trouble = await databaseTrouble(settings.databaseUrl)
+    if (trouble?.answers === false)
+      throw new Fault('settings_invalid', trouble.problem, { remedy: 'Start the installation first: it knows chains and nonces.' })
+    const store = createStore(settings.databaseUrl, { connections: 2 })
+    try {
+      const purses = await openPurses(settings, store)
+      const { words, facts } = withdrawal ? await withdraw(store, choose(purses, chain, from), withdrawal, yes) : await list(purses)
+      console.log(json ? JSON.stringify({ ok: true, ...facts }) : words)
+      return EXIT.ok
+    } finally {
+      await store.close()
+    }
+  },
+}
+
+function readWithdrawal([act, amount, ...more]: readonly string[], to: string | undefined): Withdrawal {
+  if (act !== 'withdraw' || amount === undefined || more.length > 0) throw new UsageError('Say what to do: withdraw, and how much.')
+  if (amount !== 'all' && !(/^\d+(\.\d{1,18})?$/.test(amount) && parseEther(amount) > 0n))
+    throw new UsageError(`The amount is “all” or a number above 0 with a point and up to 18 decimals, not “${amount}”.`)
+  if (to === undefined) throw new UsageError('Say with --to who gets it.')
+  if (!isAddress(to) || to === zeroAddress) throw new UsageError('--to is nobody’s address, or mistyped: copy it again.')
+  return { to: getAddress(to), wei: amount === 'all' ? amount : parseEther(amount) }
+}
+
+function choose(purses: readonly Purse[], chain = '', from = 'relayer'): Chain {
+  const isMeant = (said: string, ...names: string[]) => names.some((name) => name.toLowerCase() === said.toLowerCase())
+  const chainsOf = (some: readonly Purse[]) => [...new Set(some.map(({ chain: { settings } }) => `${settings.id} (${settings.name})`))]
+  const there = purses.filter(({ chain: { settings } }) => isMeant(chain, settings.id, settings.id.replace('eip155:', ''), settings.name))
+  if (chainsOf(there).length !== 1) throw new UsageError(`--chain takes one of: ${chainsOf(purses).join(', ')}.`)
+  const purse = there.find((one) => isMeant(from, one.chain.relayer, ...(one.role === 'spare' ? [] : [one.role])))
+  if (!purse) throw new UsageError(`--from takes relayer, deployer, or one of: ${there.map((one) => one.chain.relayer).join(', ')}.`)
+  return purse.chain
+}
+
+/** A result for people, and for programs. */
+interface Said {
+  words: string
+  facts: object
+}
+
+async function list(purses: readonly Purse[]): Promise<Said> {
+  const accounts = await Promise.all(
+    purses.map(async ({ role, chain }) => ({
+      ...{ chain: chain.settings.id, name: chain.settings.name, role, address: chain.relayer },
+      ...(await chain.balanceWei(chain.relayer).then(
+        (wei) => ({ balanceWei: String(wei), problem: null }),
+        (error: unknown) => ({ balanceWei: null, problem: Fault.from(error).message }),
+      )),
+    })),
+  )
+  const lines = accounts.flatMap(({ chain, name, role, address, balanceWei, problem }, place) => [
+    ...(accounts[place - 1]?.chain === chain ? [] : [`${name} (${chain})`]),
+    `  ${role.padEnd(8)}  ${address}  ${balanceWei === null ? problem : formatEther(BigInt(balanceWei))}`,
+  ])
+  return { words: lines.join('\n'), facts: { accounts } }
+}
+
+async function withdraw(store: Store, chain: Chain, withdrawal: Withdrawal, isMeant: boolean): Promise<Said> {
+  const world = { store, clock: { nowMs: Date.now } }
+  const way = { chain: chain.settings.id, from: chain.relayer, to: withdrawal.to }
+  const moved = (wei: bigint) => `${formatEther(wei)} from ${way.from} to ${way.to} on ${chain.settings.name}`
+  if (!isMeant) {
+    const { wei, feeWei } = await planWithdrawal(world, chain, withdrawal)
+    const words = `This would send ${moved(wei)}, for up to ${formatEther(feeWei)} of gas.\nNothing was sent. Add --yes to send it.`
+    return { words, facts: { ...way, wei: String(wei), hash: null } }
+  }
+  const { receipt, wei } = await untilMined(chain, await signWithdrawal(world, chain, withdrawal))
+  if (receipt.status === 'reverted')
+    throw new Fault('withdrawal_refused', `${way.to} did not take the coin: ${receipt.hash} reverted.`, {
+      remedy: 'Only gas was paid. Name another address.',
+    })
+  const words = `Sent ${moved(wei)}: ${receipt.hash} in block ${receipt.blockNumber}.`
+  return { words, facts: { ...way, wei: String(wei), hash: receipt.hash } }
+}
+
+/** What is signed may be mined whatever a node answers: no error must read as if it could just be tried again. */
+async function untilMined(chain: Chain, { transaction: { hash, raw }, isStored, mined }: Withdrawing) {
+  const { name, blockTimeMs } = chain.settings
+  console.error(`Signed as ${hash}. Waiting for a block.`)
+  let trouble = ''
+  let isSent = false
+  for (const untilMs = performance.now() + minedWithinMs; performance.now() < untilMs; await sleep(Math.max(blockTimeMs, 1_000))) {
+    try {
+      const found = await mined()
+      if (found) return found
+      if (!isSent) await chain.broadcast(raw)
+      isSent = true
+    } catch (error) {
+      const { message } = Fault.from(error)
+      if (message !== trouble) console.error(message)
+      trouble = message
+    }
+  }
+  throw new Fault('not_mined_yet', `${name} has not mined ${hash} yet.`, {
+    remedy: isStored
+      ? 'Do not withdraw again: the engine goes on sending it, and the chain’s page lists it.'
+      : 'It may still be: look it up before you withdraw again.',
+  })
+}

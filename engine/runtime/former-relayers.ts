@@ -1,0 +1,24 @@
+import { Fault } from '../../bricks/kit'
+import type { Chain } from '../world'
+import { lower } from './relay'
+import type { RuntimeWorld } from './world'
+
+/**
+ * Notes that this account pays on a chain from now on. Gives the chain as each of those that did before: what they have signed is followed to its
+ * end, though nothing can be signed for them any more.
+ */
+export async function succeedRelayers({ store }: Pick<RuntimeWorld, 'store'>, chain: Chain): Promise<Chain[]> {
+  const { id, name } = chain.settings
+  await store.appointRelayer(id, lower(chain.relayer))
+  const former = (await store.accounts()).filter((account) => account.chain === id && account.isFormer)
+  return former.map(({ address }) => ({
+    ...chain,
+    relayer: address,
+    async sign() {
+      throw new Fault('relayer_former', `${name} has not mined a transaction of ${address}, which is no longer the relayer.`, {
+        remedy: 'Wait until gas is cheaper, or start the engine with that account once more: only it can raise the fee.',
+        retry: true,
+      })
+    },
+  }))
+}

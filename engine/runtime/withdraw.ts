@@ -1,0 +1,116 @@
+import { randomUUID } from 'node:crypto'
+import { type Address, formatEther, parseTransaction } from 'viem'
+import { Fault } from '../../bricks/kit'
+import type { Chain, ChainCall, Clock, NonceRecord, Receipt, SignedTransaction, Store } from '../world'
+import { dataPriceOf, dataWei } from './data-price'
+import { lower } from './relay'
+
+/** What is to leave the account that a chain was opened with. */
+export interface Withdrawal {
+  to: Address
+  /** `all`: what is left once this transaction and those that wait are paid for. */
+  wei: bigint | 'all'
+}
+
+/** A withdrawal that was signed. */
+export interface Withdrawing {
+  transaction: SignedTransaction
+  /** Whether the database has it: an engine then sends it until it is mined. */
+  isStored: boolean
+  /** What was mined and how much it moved; null until then. */
+  mined(): Promise<{ receipt: Receipt; wei: bigint } | null>
+}
+
+interface WithdrawWorld {
+  store: Pick<Store, 'accounts' | 'openNonces' | 'transactions' | 'reserve'>
+  clock: Clock
+}
+
+/** With room for a price of bytes that doubles. */
+const TRANSFER_BYTES = 256
+const PLAIN_GAS = 21_000n
+const ALL = 'all/'
+
+/** Works out a withdrawal as things stand, and how much would arrive. @throws {Fault} `withdrawal_short`, `withdrawal_refused`. */
+export async function planWithdrawal(
+  { store }: WithdrawWorld,
+  chain: Chain,
+  { to, wei }: Withdrawal,
+): Promise<{ call: ChainCall; wei: bigint; feeWei: bigint }> {
+  const { settings, relayer } = chain
+  const priceWei = await dataPriceOf(chain)
+  if (priceWei === null)
+    throw new Fault('chain_unreachable', `${settings.name} does not say what a transaction costs.`, { remedy: 'Try again.', retry: true })
+  // Before the balance: what is mined between the two is then counted twice, and not left out.
+  const promisedWei = await promisedBy(store, chain, priceWei)
+  const [balanceWei, { maxFeePerGasWei }] = await Promise.all([chain.balanceWei(relayer), chain.offer()])
+  const freeWei = balanceWei - promisedWei - dataWei(priceWei, TRANSFER_BYTES)
+
+  const afford = (gas: bigint, wanted: Withdrawal['wei']): bigint => {
+    const mostWei = freeWei - gas * maxFeePerGasWei
+    if (mostWei > 0n && (wanted === 'all' || wanted <= mostWei)) return wanted === 'all' ? mostWei : wanted
+    const promised = promisedWei > 0n ? ` Transactions that wait may need ${formatEther(promisedWei)}.` : ''
+    throw new Fault('withdrawal_short', `${relayer} has ${formatEther(balanceWei)} on ${settings.name}.${promised}`, {
+      remedy: mostWei > 0n ? `After gas, ${formatEther(mostWei)} can be withdrawn.` : 'After gas, nothing is left to withdraw.',
+    })
+  }
+  const halfWei = afford(0n, 'all') / 2n
+  // Some nodes ask for the gas beside the value even of a simulation.
+  const simulated = await chain.simulate({ to, data: '0x', valueWei: wei === 'all' || wei > halfWei ? halfWei : wei })
+  if (!simulated.ok)
+    throw new Fault('withdrawal_refused', `${to} takes no coin on ${settings.name}: ${simulated.reason}.`, {
+      remedy: 'Nothing was sent. Name another address.',
+    })
+  const margin = simulated.gas === PLAIN_GAS ? 100n : BigInt(Math.ceil(settings.gas.estimateMultiplier * 100))
+  const gas = (simulated.gas * margin) / 100n
+  const value = wei === 'all' ? { valueWei: freeWei, isGross: true } : { valueWei: wei }
+  return { call: { to, data: '0x', gas, ...value }, wei: afford(gas, wei), feeWei: gas * maxFeePerGasWei }
+}
+
+/** The most that the account’s waiting transactions may still take. */
+async function promisedBy(store: WithdrawWorld['store'], chain: Chain, priceWei: bigint): Promise<bigint> {
+  const at = [chain.settings.id, lower(chain.relayer)] as const
+  const [open, mined] = await Promise.all([store.openNonces(...at), chain.nonce(chain.relayer, 'latest')])
+  const waiting = open.map(({ nonce }) => nonce).filter((nonce) => nonce >= mined)
+  const newest = new Map((await store.transactions(...at, waiting)).map((tx) => [tx.nonce, tx]))
+  return [...newest.values()].reduce((sum, tx) => sum + grossOf(tx) + dataWei(priceWei, tx.raw.length / 2), 0n)
+}
+
+/** Signs a withdrawal. That of a chain’s relayer takes its nonce as a settlement does, so engines may run meanwhile. */
+export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<Withdrawing> {
+  const { store, clock } = world
+  const { id } = chain.settings
+  const address = lower(chain.relayer)
+  // Worked out for each nonce anew: whoever took the last one has promised a part of the balance.
+  const sign = async (nonce: number) => chain.sign((await planWithdrawal(world, chain, withdrawal)).call, nonce)
+  const isStored = (await store.accounts()).some((account) => account.chain === id && account.address === address && !account.isFormer)
+  const transaction = isStored
+    ? await store.reserve({
+        ...{ chain: id, address, to: withdrawal.to, data: '0x', sign },
+        purpose: 'withdrawal',
+        ref: `${withdrawal.wei === 'all' ? ALL : ''}${randomUUID()}`,
+        atMs: clock.nowMs(),
+        signedAtBlock: (await chain.head()).number,
+      })
+    : await sign(await chain.nonce(address, 'pending'))
+  if (transaction === null) throw new Error('The withdrawal was given no nonce.')
+  return {
+    transaction,
+    isStored,
+    async mined() {
+      // An engine may have raised its fee.
+      for (const tx of isStored ? await store.transactions(id, address, [transaction.nonce]) : [transaction]) {
+        const receipt = await chain.receipt(tx.hash)
+        if (receipt) return { receipt, wei: weiOf(tx) }
+      }
+      return null
+    },
+  }
+}
+
+/** What a transaction carries that takes another’s place: the same sum, but that a withdrawal of all pays the higher fee out of it. */
+export const carriedOver = ({ ref }: NonceRecord, before: SignedTransaction): Pick<ChainCall, 'valueWei' | 'isGross'> =>
+  ref.startsWith(ALL) ? { valueWei: grossOf(before), isGross: true } : { valueWei: weiOf(before) }
+
+const weiOf = ({ raw }: SignedTransaction): bigint => parseTransaction(raw).value ?? 0n
+const grossOf = (tx: SignedTransaction): bigint => weiOf(tx) + tx.gas * tx.maxFeePerGasWei

@@ -1,0 +1,58 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { type Address, getAddress } from 'viem'
+import { Fault } from '../../bricks/kit'
+import { createEvmChain, type Payer, payerOf } from '../adapters/evm'
+import { openVault } from '../adapters/vault'
+import type { Chain, Store } from '../world'
+import { createNodeFetch } from './chains/node-fetch'
+import { joinChains, readStoredChains, settingsOf } from './chains/stored-chains'
+import { openRelayers } from './relayers'
+import type { EngineSettings } from './settings'
+
+/** An account of the installation that may hold a chain’s coin. */
+export interface Purse {
+  role: 'relayer' | 'deployer' | 'spare'
+  /** The chain, opened with this account. */
+  chain: Chain
+}
+
+/**
+ * The accounts on every chain that is written to or being added. Spare ones paid once, or have a key here and do not pay.
+ * @throws {Fault} `vault_missing`, `settings_invalid`.
+ */
+export async function openPurses(settings: EngineSettings, store: Store): Promise<Purse[]> {
+  const { phatDir } = settings
+  if (!existsSync(path.join(phatDir, 'keys.json')))
+    throw new Fault('vault_missing', `There are no keys in ${phatDir}.`, { remedy: 'Run this where the engine runs, with its PHAT_DIR.' })
+  const vault = openVault(phatDir)
+  const relayerOn = openRelayers(vault)
+  const { chains, readable, stored } = joinChains(settings, await readStoredChains(store, vault.secrets, console.error))
+  const nodes = createNodeFetch(settings.allow)
+  nodes.know(readable)
+  const accounts = await store.accounts()
+  const adding = stored.filter(({ state }) => state === 'adding').flatMap((chain) => settingsOf(chain) ?? [])
+  const deployer = payerOf(vault.keys.deployer)
+
+  return [...chains, ...adding].flatMap((chain) => {
+    const used = accounts.filter((account) => account.chain === chain.id)
+    // Who pays is for engines to say: this process may have been given other variables.
+    const relayer = getAddress((used.find(({ isFormer }) => !isFormer) ?? relayerOn(chain.id)).address)
+    const held = [relayerOn(chain.id), deployer, payerOf(vault.relayerKey()), payerOf(vault.keys.relayer)]
+    const addresses = new Set([relayer, ...[...held, ...used].map(({ address }) => getAddress(address))])
+    return [...addresses].map((address): Purse => {
+      const payer = held.find((one) => one.address === address) ?? withoutKey(address)
+      const role = address === relayer ? 'relayer' : address === deployer.address ? 'deployer' : 'spare'
+      return { role, chain: createEvmChain({ settings: chain, payer, fetch: nodes.fetch }) }
+    })
+  })
+}
+
+const withoutKey = (address: Address): Payer => ({
+  address,
+  async sign() {
+    throw new Fault('settings_invalid', `The key of ${address} is not here.`, {
+      remedy: 'Set PHAT_RELAYER_KEY, or PHAT_RELAYER_SIGNER and PHAT_RELAYER_ADDRESS, as the engine had them when it paid.',
+    })
+  },
+})
