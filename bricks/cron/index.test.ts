@@ -91,3 +91,18 @@ it.each([
 ])('stands under its title with %s as “%s”: the zone only where it matters', (expression, words) => {
   expect(cron.subtitle?.({ expression, timeZone: 'Europe/Berlin' })).toBe(words)
 })
+
+it.each([
+  ['*/30 * * * *', 'Australia/Melbourne', '2024-04-06T15:30', ['2024-04-06T16:00', '2024-04-06T16:30', '2024-04-06T17:00']],
+  ['0 * * * * *', 'Europe/London', '2025-10-26T00:59', ['2025-10-26T01:00', '2025-10-26T01:01']],
+  ['30 1 * * *', 'America/New_York', '2021-11-07T00:00', ['2021-11-07T05:30', '2021-11-08T06:30']],
+  ['30 2 * * *', 'America/New_York', '2021-03-14T00:00', ['2021-03-14T07:00', '2021-03-15T06:30']],
+])('loses and doubles no time of “%s” when clocks change in %s', (expression, timeZone, from, times) => {
+  let after = `${from}:00.000Z`
+  for (const due of times.map((time) => `${time}:00.000Z`)) {
+    expect(next(expression, after, timeZone)).toBe(due)
+    // As a worker checks it.
+    expect(next(expression, new Date(Date.parse(due) - 1).toISOString(), timeZone)).toBe(due)
+    after = due
+  }
+})
