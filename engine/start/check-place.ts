@@ -1,5 +1,6 @@
 import { Fault } from '../../bricks/kit'
 import { probeChain } from '../adapters/evm'
+import { sharesSessions } from '../adapters/prisma/shared-sessions'
 import type { CaseWorld } from '../runtime/cases/world'
 import { checkGenesis } from '../runtime/open-account'
 import type { Chain, Vault } from '../world'
@@ -16,6 +17,10 @@ interface Place extends Pick<CaseWorld, 'store' | 'clock'> {
 /** Checks that keys, database and chains belong together, before anything is stored of a chain. */
 export async function checkPlace(place: Place): Promise<void> {
   const { settings, vault, store, clock, chains } = place
+  if (await sharesSessions(settings.databaseUrl))
+    place.log(
+      'DATABASE_URL leads through a pooler in transaction mode, so runs may hang: engines hold them by locks of their sessions. Name the database’s direct address, or a pooler in session mode.',
+    )
   const ours = { id: vault.instance, rosterSeed: vault.rosterSeed, rosterSize: vault.rosterSize }
   const standing = await store.saveInstance(ours, clock.nowMs())
   if (standing.id !== ours.id) {
