@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Fault, readPlainJson, textOfBytes } from '../../bricks/kit'
 import type { ChainSettings } from '../world'
@@ -24,7 +24,8 @@ export function addChain(phatDir: string, chain: ChainSettings): void {
   const added = `${before}${comma}\n${toText(chain)}\n${text.slice(end)}`
   if (chains === undefined || listIn(added)?.length !== chains.length + 1)
     throw new Fault('settings_invalid', `${file} cannot be added to.`, { remedy: `Add this to its list: ${toText(chain)}` })
-  writeFileSync(`${file}.new`, added)
+  // RPC addresses hold keys.
+  writeFileSync(`${file}.new`, added, { mode: existsSync(file) ? statSync(file).mode : 0o600 })
   renameSync(`${file}.new`, file)
 }
 

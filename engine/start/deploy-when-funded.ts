@@ -14,6 +14,8 @@ import {
   surveyChain,
   toChainFault,
 } from '../adapters/evm'
+import { readBalances } from '../adapters/evm/accounts-to-fund'
+import { findContracts } from '../adapters/evm/deploy'
 
 const answerWithinMs = 15_000
 const askAgainMs = 5_000
@@ -52,12 +54,15 @@ export async function deployWhenFunded(
 ): Promise<DeployedContracts & { settings: SurveyedSettings }> {
   const found = settings ?? settingsFor(await surveyChain(options.rpcUrl))
   const place = { ...options, chain: { ...found, name: 'The chain', local: false } }
+  const { anchor, feedFactory } = await findContracts(place)
+  // Whatever gas costs today: a start must not fail over what it does not send.
+  if (anchor && feedFactory) return { anchor, feedFactory, settings: found }
   for (;;) {
     await untilFunded(place)
     try {
       const contracts = await deployContracts(place)
       // A young chain shows only by and by how it makes its blocks.
-      return { ...contracts, settings: settings ?? settingsFor(await surveyChain(options.rpcUrl)) }
+      return { ...contracts, settings: settings ?? settingsFor(await surveyChain(options.rpcUrl, { isPatient: true })) }
     } catch (error) {
       // Gas may have become dearer than the sum allowed for.
       if (!/insufficient funds/i.test(Fault.from(error).message)) throw error
@@ -80,10 +85,8 @@ async function untilFunded(place: Parameters<typeof accountsToFund>[0]): Promise
   while (left.length > 0) {
     await waitOn()
     // The sums stay as they were told, whatever gas costs meanwhile.
-    const now = await accountsToFund(place).catch(() => null)
-    left = now
-      ? left.map((account) => ({ ...account, balanceWei: now.find(({ role }) => role === account.role)?.balanceWei ?? 0n })).filter(isShort)
-      : left
+    const balances = await readBalances(place, left).catch(() => [])
+    left = left.filter(({ neededWei }, index) => (balances[index] ?? 0n) < neededWei)
   }
 }
 

@@ -1,10 +1,9 @@
 import { type Address, type Hex, hexToBigInt } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { firstGas, settleGas } from '../../settle/gas'
-import { anchorData, clientOf, type DeployOptions, type DeployPlace, factoryData, findContracts } from './deploy'
+import { anchorData, asking, clientOf, type DeployOptions, type DeployPlace, factoryData, findContracts } from './deploy'
 import { readMarket } from './fee-market'
 import { offerFees, scale } from './fees'
-import { toChainFault } from './rpc'
 
 /** An account that pays for gas on a chain, with what it should have before the chain is used. */
 export interface AccountToFund {
@@ -27,11 +26,11 @@ const margin = 1.25
 export async function accountsToFund(
   options: DeployOptions & { chain: NonNullable<DeployPlace['chain']>; relayer: Address },
 ): Promise<[AccountToFund, AccountToFund]> {
-  const { chain, relayer, rpcUrl } = options
+  const { chain, relayer } = options
   const client = clientOf(options)
   const deployer = privateKeyToAccount(options.deployerKey).address
   const estimate = async (data: Hex) => hexToBigInt(await client.request({ method: 'eth_estimateGas', params: [{ from: deployer, data }] }))
-  try {
+  return asking(options, async () => {
     const [found, deployerWei, relayerWei, market, forAnchor, forFactory] = await Promise.all([
       findContracts(options),
       client.getBalance({ address: deployer }),
@@ -49,7 +48,11 @@ export async function accountsToFund(
       { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: scale(missing * maxFeePerGasWei, margin) },
       { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: scale(inItsUnit * maxFeePerGasWei, margin) },
     ]
-  } catch (error) {
-    throw toChainFault({ name: chain.name, rpcUrls: [rpcUrl] }, error)
-  }
+  })
+}
+
+/** What accounts have: all that is asked while their funds are awaited. @throws what the node says. */
+export async function readBalances(place: DeployPlace, accounts: readonly { address: Address }[]): Promise<bigint[]> {
+  const client = clientOf(place)
+  return asking(place, () => Promise.all(accounts.map(({ address }) => client.getBalance({ address }))))
 }

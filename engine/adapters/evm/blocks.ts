@@ -9,14 +9,15 @@ export function createBlockReader(
   settings: ChainSettings,
   rpc: PublicClient,
 ): Pick<Chain, 'genesis' | 'head' | 'final' | 'block' | 'finalAt'> {
-  const { name, finality, blockTimeMs } = settings
+  const { name, finality, blockTimeMs, local } = settings
 
   async function read(at: Hex | 'latest' | 'safe' | 'finalized' | 'earliest'): Promise<BlockRef | null> {
     try {
       return toRef(await rpc.request({ method: 'eth_getBlockByNumber', params: [at, false] }))
     } catch (error) {
       // A node that has not got so far may refuse instead of answering null.
-      if (at.startsWith('0x') && /not found|unknown block|out ?of ?range/i.test(readRefusal(error)?.message ?? '')) return null
+      if (at.startsWith('0x') && /not found|unknown block|out ?of ?range|unfinalized data/i.test(readRefusal(error)?.message ?? ''))
+        return null
       throw toChainFault(settings, error)
     }
   }
@@ -34,16 +35,16 @@ export function createBlockReader(
   const blockOrFault = (number: bigint) => need(numberToHex(number))
   const head = () => need('latest')
 
-  /** Whether a block may still be followed by others: a chain that mines on demand makes none to confirm its newest. */
-  const isFresh = ({ timeMs }: BlockRef) => Date.now() - timeMs <= finality.timeoutMs
+  /** A chain for trials may make no block to confirm its newest. Anywhere else silence proves nothing: a chain halts, a node falls behind. */
+  const isLast = ({ timeMs }: BlockRef) => local && Date.now() - timeMs > finality.timeoutMs
 
-  /** A block is final once the tag has reached it and `confirmations` blocks stand on top of it, or once none has come for long. */
+  /** A block is final once the tag has reached it and `confirmations` blocks stand on top of it. */
   async function final(known?: BlockRef): Promise<BlockRef> {
     const isLatest = finality.tag === 'latest'
     const tagged = isLatest && known ? known : await need(finality.tag)
-    if (finality.confirmations === 0 && (isLatest || isFresh(tagged))) return tagged
+    if (finality.confirmations === 0 && !isLast(tagged)) return tagged
     const newest = isLatest ? tagged : (known ?? (await head()))
-    if (!isFresh(newest)) return newest
+    if (isLast(newest)) return newest
     const confirmed = newest.number - BigInt(finality.confirmations)
     return confirmed >= tagged.number ? tagged : blockOrFault(confirmed > 0n ? confirmed : 0n)
   }

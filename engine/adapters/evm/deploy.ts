@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   type Address,
   BaseError,
@@ -21,6 +22,7 @@ import { packSigners } from '../../settle/signers'
 import type { ChainSettings } from '../../world/chain'
 import { readMarket } from './fee-market'
 import { offerFees } from './fees'
+import { readRefusal, toChainFault } from './rpc'
 
 /** Where the contracts of one chain are. */
 export interface DeployedContracts {
@@ -55,38 +57,49 @@ const localChain: NonNullable<DeployPlace['chain']> = {
   local: true,
 }
 
-/** Asks a chain’s node, and looks for what is awaited a few times a block. */
-export const clientOf = ({ rpcUrl, fetch, chain: { blockTimeMs } = localChain }: DeployPlace): PublicClient =>
+/** Asks a chain’s node, and looks for what is awaited once a block. */
+export const clientOf = ({ rpcUrl, fetch, chain: { blockTimeMs, local } = localChain }: DeployPlace): PublicClient =>
   createPublicClient({
     transport: http(rpcUrl, fetch ? { fetchFn: fetch } : {}),
-    pollingInterval: Math.min(Math.max(blockTimeMs / 4, 50), 4_000),
+    pollingInterval: local ? 50 : Math.max(blockTimeMs, 1_000),
     cacheTime: 0,
   })
 
 /** A deployer with more transactions than this is searched no further back. */
 const searchedNonces = 32
 const minedWithinMs = 600_000
+const later = 'Start again in a while: what was mined by then is found.'
 
 /**
  * Deploys the anchor and the feed factory, or finds the ones that an earlier call of this deployer left, even half done.
- * @throws a Fault `deploy_failed` when a creation cannot be sent, as without funds, or is mined but reverted.
+ * @throws a Fault `deploy_failed` when a creation cannot be sent, as without funds, or is mined but reverted; `chain_unreachable`, `chain_refused`.
  */
 export async function deployContracts(options: DeployOptions): Promise<DeployedContracts> {
   const client = clientOf(options)
   const found = await findContracts(options)
-  const anchor = found.anchor ?? (await create(client, options, 'OracleAnchor', anchorData(options)))
-  return { anchor, feedFactory: found.feedFactory ?? (await create(client, options, 'FeedFactory', factoryData(anchor))) }
+  return asking(options, async () => {
+    const anchor = found.anchor ?? (await create(client, options, 'OracleAnchor', anchorData(options)))
+    return { anchor, feedFactory: found.feedFactory ?? (await create(client, options, 'FeedFactory', factoryData(anchor))) }
+  })
 }
 
 /** Those of the contracts that stand already: where they were found before, or where this deployer created something. */
-export async function findContracts(options: DeployOptions): Promise<Partial<DeployedContracts>> {
+export function findContracts(options: DeployOptions): Promise<Partial<DeployedContracts>> {
   const client = clientOf(options)
-  const earlier = await listCreated(client, privateKeyToAccount(options.deployerKey).address)
-  const anchor = await findFirst([options.known?.anchor, ...earlier], (address) => matchesAnchor(client, address, options))
-  if (!anchor) return {}
-  const feedFactory = await findFirst([options.known?.feedFactory, ...earlier], (address) => matchesFactory(client, address, anchor))
-  return feedFactory ? { anchor, feedFactory } : { anchor }
+  return asking(options, async () => {
+    const earlier = await listCreated(client, privateKeyToAccount(options.deployerKey).address)
+    const anchor = await findFirst([options.known?.anchor, ...earlier], (address) => matchesAnchor(client, address, options))
+    if (!anchor) return {}
+    const feedFactory = await findFirst([options.known?.feedFactory, ...earlier], (address) => matchesFactory(client, address, anchor))
+    return feedFactory ? { anchor, feedFactory } : { anchor }
+  })
 }
+
+/** Turns what fails into a Fault: the library’s errors repeat the RPC address with its key. */
+export const asking = <T>({ rpcUrl, chain: { name } = localChain }: DeployPlace, ask: () => Promise<T>): Promise<T> =>
+  ask().catch((error: unknown) => {
+    throw toChainFault({ name, rpcUrls: [rpcUrl] }, error)
+  })
 
 /** What creates the anchor. */
 export const anchorData = ({ registrars, pauser, recoveryDelayS }: Pick<DeployOptions, 'registrars' | 'pauser' | 'recoveryDelayS'>): Hex =>
@@ -163,24 +176,36 @@ export async function create(
   const wallet = createWalletClient({ account, transport: http(rpcUrl, fetch ? { fetchFn: fetch } : {}) })
   const { maxFeePerGasWei: maxFeePerGas, maxPriorityFeePerGasWei: maxPriorityFeePerGas } = offerFees(chain, await readMarket(chain, client))
   const fees = chain.fees.kind === 'legacy' ? { gasPrice: maxFeePerGas } : { maxFeePerGas, maxPriorityFeePerGas }
-  const hash = await wallet.sendTransaction({ data, chain: null, ...fees }).catch(async (cause) => {
+  // Not behind one that waits: an earlier attempt’s would be paid for as well.
+  const nonce = await client.getTransactionCount({ address: account.address, blockTag: 'latest' })
+  const hash = await wallet.sendTransaction({ data, nonce, chain: null, ...fees }).catch(async (cause) => {
     const balanceWei = await client.getBalance({ address: account.address })
     const why = cause instanceof BaseError ? cause.details : String(cause)
     throw new Fault('deploy_failed', `The deployer ${account.address}, who has ${balanceWei} wei, could not create ${name}: ${why}`, {
-      remedy: 'Send it funds on this chain, and start again.',
+      remedy: /already|underpriced|nonce/i.test(why) ? later : 'Send it funds on this chain, and start again.',
       cause,
     })
   })
-  const { status, contractAddress } = await client.waitForTransactionReceipt({ hash, timeout: minedWithinMs }).catch((cause) => {
-    throw new Fault('deploy_failed', `Creating ${name} was sent as ${hash}, and ${chain.name} has not mined it yet.`, {
-      remedy: 'Start again in a while: what was mined by then is found.',
-      cause,
-    })
-  })
-  if (status === 'success' && contractAddress) return getAddress(contractAddress)
+  const receipt = await awaitReceipt(client, hash)
+  if (!receipt)
+    throw new Fault('deploy_failed', `Creating ${name} was sent as ${hash}, and ${chain.name} has not mined it yet.`, { remedy: later })
+  if (receipt.status === '0x1' && receipt.contractAddress) return getAddress(receipt.contractAddress)
   throw new Fault('deploy_failed', `Creating ${name} was mined in ${hash} but reverted.`, {
     remedy: 'Check that the chain runs the Prague rules and that the registrars are different addresses.',
   })
+}
+
+/** Null when none has come in time. */
+async function awaitReceipt(client: PublicClient, hash: Hex) {
+  for (const fromMs = performance.now(); performance.now() - fromMs < minedWithinMs; await sleep(client.pollingInterval)) {
+    const receipt = await client.request({ method: 'eth_getTransactionReceipt', params: [hash] }).catch((error: unknown) => {
+      // Geth refuses while it builds its index.
+      if (readRefusal(error)) return null
+      throw error
+    })
+    if (receipt) return receipt
+  }
+  return null
 }
 
 /** The constructor wants registrars ascending. */

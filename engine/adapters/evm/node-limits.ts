@@ -1,5 +1,5 @@
-/** JSON-RPC codes by which a node limits how often it is asked, as geth’s EIP-1474, Infura, Alchemy and QuickNode (-32007) use them. */
-const OFTEN: ReadonlySet<number> = new Set([-32005, -32007, -32016, -32029, 429])
+/** JSON-RPC codes by which a node limits how often it is asked, as geth’s EIP-1474, Infura, Alchemy, QuickNode (-32007) and Arc (-32011) use them. */
+const OFTEN: ReadonlySet<number> = new Set([-32005, -32007, -32011, -32016, -32029, 429])
 
 /** By these the node turns away who asks, not what is asked: no key, no credit, or too many requests. */
 const TURNED_AWAY: ReadonlySet<number> = new Set([401, 402, 403, 429])

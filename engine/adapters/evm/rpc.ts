@@ -43,7 +43,8 @@ export function createRpc(settings: RpcSettings, { fetch, timeoutMs = 8_000, bat
           fetchFn: fetchFrom(chain, url, fetch),
         }),
       ),
-      { retryCount: 1, retryDelay: 100 },
+      // Only a revert is the same at every node: services use any code for limits of their own.
+      { retryCount: 1, retryDelay: 100, shouldThrow: (error) => /execution reverted/i.test(readRefusal(error)?.message ?? '') },
     ),
     cacheTime: 0,
   })
@@ -62,7 +63,7 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
   if (carried instanceof Fault) return carried
   const refusal = readRefusal(error)
   if (refusal)
-    return new Fault('chain_refused', `${name} refused a request: ${refusal.message}`, {
+    return new Fault('chain_refused', `${name} refused a request: ${withoutKeys(refusal.message, rpcUrls)}`, {
       remedy: limitsRequests(refusal)
         ? 'Add the URL of another node, or take a plan that allows more requests.'
         : 'Check that the RPC URL serves this chain with its recent history.',
@@ -70,12 +71,21 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
       cause: error,
     })
   const tried = rpcUrls.map(hostOf)
-  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${describeNoAnswer(error)}`
+  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${withoutKeys(describeNoAnswer(error), rpcUrls)}`
   return new Fault('chain_unreachable', `${name} cannot be reached at ${tried.join(', ')}: ${why}.`, {
     remedy: 'Check that the chain runs and that its RPC URL is right, or add another URL.',
     retry: true,
     cause: error,
   })
+}
+
+/** Parts of an address that are shorter are words such as `mainnet`. */
+const shortestKey = 12
+
+/** What a node says without the keys in its address, which some repeat when they refuse one. */
+function withoutKeys(text: string, rpcUrls: readonly string[]): string {
+  const parts = rpcUrls.flatMap((url) => url.replace(hostOf(url), '').split(/[/?&=:@#]/))
+  return parts.filter((part) => part.length >= shortestKey).reduce((rest, key) => rest.replaceAll(key, '…'), text)
 }
 
 /** Nodes put the bytes in `data`, or in `data.data`. */

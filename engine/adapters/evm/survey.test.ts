@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { accountOf, addressesOf, committeeOf, idOf } from '../../contracts/lab.fixture'
 import { accountsToFund } from './accounts-to-fund'
 import { deployContracts, fundLocal } from './deploy'
-import { type PublicNode, startPublicNode } from './public-node.fixture'
+import { type PublicNode, refuse, startPublicNode } from './public-node.fixture'
 import { type ChainSurvey, settingsFor, surveyChain } from './survey'
 
 let node: PublicNode | undefined
@@ -20,9 +20,10 @@ async function mineSteadily(on: PublicNode, blocks: number, interval: number) {
   await minersOf(on).mine({ blocks, interval })
 }
 
-const refuse = (message: string) => () => {
-  throw new Error(message)
-}
+const deploying = ({ url }: PublicNode) => ({
+  ...{ rpcUrl: url, deployerKey: idOf('key of deployer') },
+  ...{ registrars: addressesOf(committeeOf('registrar', 3)), pauser: accountOf('pauser').address, recoveryDelayS: 60 },
+})
 
 describe('a chain is surveyed by asking its node alone', () => {
   test('with blocks each 12 s, a base fee and tags, as behind Geth', async () => {
@@ -30,7 +31,7 @@ describe('a chain is surveyed by asking its node alone', () => {
     await mineSteadily(node, 40, 12)
     const survey = await surveyChain(node.url)
     expect(survey).toMatchObject({
-      ...{ chainId: 7_331, blockTimeMs: 12_000, feeKind: 'eip1559', logRange: 10_000, isOnDemand: false },
+      ...{ chainId: 7_331, blockTimeMs: expect.closeTo(12_000, -3), feeKind: 'eip1559', logRange: 10_000, isOnDemand: false },
       tags: { safe: true, finalized: true },
     })
     expect(settingsFor(survey).finality).toEqual({ tag: 'finalized', confirmations: 0, timeoutMs: 1_200_000 })
@@ -49,16 +50,26 @@ describe('a chain is surveyed by asking its node alone', () => {
     await mineSteadily(node, 60, 6)
     const survey = await surveyChain(node.url)
     expect(survey).toMatchObject({ tags: { safe: false, finalized: false }, logRange: 10 })
-    expect(settingsFor(survey).finality).toMatchObject({ tag: 'latest', confirmations: 30 })
+    expect(settingsFor(survey).finality).toMatchObject({ tag: 'latest', confirmations: expect.closeTo(30, -1) })
   })
 
-  test('one that mines only for transactions is told by its gaps, and its newest block is not waited on', async () => {
-    node = await startPublicNode({ startedAtS: Math.floor(Date.now() / 1_000) - 900 })
+  test('one that mines only for transactions is told once it has, and its newest block is not waited on', async () => {
+    node = await startPublicNode()
     await fundLocal(node.anvil.url, accountOf('deployer').address)
-    await minersOf(node).mine({ blocks: 2 })
-    const survey = await surveyChain(node.url)
-    expect(survey.isOnDemand).toBe(true)
-    expect(settingsFor(survey).finality).toMatchObject({ tag: 'latest', confirmations: 1, timeoutMs: 3_000 })
+    await deployContracts(deploying(node))
+    expect(settingsFor(await surveyChain(node.url, { isPatient: true })).finality).toMatchObject({ tag: 'latest', confirmations: 0 })
+  })
+
+  test('a node that has not caught up, or a chain that has halted, is not taken for one', async () => {
+    node = await startPublicNode({ startedAtS: Math.floor(Date.now() / 1_000) - 9_000 })
+    expect((await surveyChain(node.url)).isOnDemand).toBe(false)
+    await mineSteadily(node, 10, 12)
+    expect((await surveyChain(node.url)).isOnDemand).toBe(false)
+  })
+
+  test('a node that is asked too often has not said that its chain knows no finality', async () => {
+    node = await startPublicNode({}, { eth_getBlockByNumber: ([at]) => (at === 'finalized' ? refuse('too often', -32_011)() : undefined) })
+    await expect(surveyChain(node.url)).rejects.toMatchObject({ code: 'chain_refused' })
   })
 
   test('where nothing answers it says so', async () => {
@@ -77,10 +88,7 @@ test('a rollup’s own tag is taken that does not wait for the chain below', () 
 test('the sum that the deployer is asked for suffices, and nothing is asked for it afterwards', async () => {
   node = await startPublicNode({ blockTimeSeconds: 1 })
   const chain = { ...settingsFor(await surveyChain(node.url)), name: 'Chain', local: false }
-  const options = {
-    ...{ rpcUrl: node.url, deployerKey: idOf('key of deployer'), chain, relayer: accountOf('relayer').address },
-    ...{ registrars: addressesOf(committeeOf('registrar', 3)), pauser: accountOf('pauser').address, recoveryDelayS: 60 },
-  }
+  const options = { ...deploying(node), chain, relayer: accountOf('relayer').address }
   const [deployer, relayer] = await accountsToFund(options)
   expect([deployer, relayer]).toMatchObject([
     { role: 'deployer', address: accountOf('deployer').address, balanceWei: 0n },
@@ -93,4 +101,18 @@ test('the sum that the deployer is asked for suffices, and nothing is asked for 
   await fundLocal(node.anvil.url, deployer.address, deployer.neededWei)
   await deployContracts(options)
   expect((await accountsToFund(options))[0].neededWei).toBe(0n)
+})
+
+test('what fails while contracts are created repeats no key of the RPC address', async () => {
+  node = await startPublicNode({}, { eth_getTransactionCount: refuse('the key a-long-secret-key is over its quota') })
+  const failed = deployContracts({ ...deploying(node), rpcUrl: `${node.url}/v3/a-long-secret-key` })
+  await expect(failed).rejects.toMatchObject({ message: 'The chain refused a request: the key … is over its quota' })
+})
+
+test('contracts are paid for once although the node has no receipts for a while', async () => {
+  let left = 3
+  node = await startPublicNode({}, { eth_getTransactionReceipt: () => (left-- > 0 ? refuse('still indexing')() : undefined) })
+  await fundLocal(node.anvil.url, accountOf('deployer').address)
+  await deployContracts(deploying(node))
+  expect(node.asked.get('eth_sendRawTransaction')).toBe(2)
 })

@@ -1,5 +1,7 @@
-import { type Hex, hexToBigInt, hexToNumber, numberToHex, type PublicClient } from 'viem'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Hex, HttpRequestError, hexToBigInt, hexToNumber, numberToHex, type PublicClient } from 'viem'
 import type { ChainSettings } from '../../world/chain'
+import { limitsRequests } from './node-limits'
 import { createRpc, readRefusal, toChainFault } from './rpc'
 import { chainIdAt } from './served-chain'
 
@@ -20,7 +22,8 @@ export interface ChainSurvey {
 }
 
 const spannedBlocks = 100
-const logRanges = [10_000, 2_000, 500, 100, 10]
+const logRanges = [10_000, 2_000, 500, 100, 10, 5]
+const tooWide: ReadonlySet<number | undefined> = new Set([400, 403, 413, 504])
 const minuteMs = 60_000
 /** A chain with fewer blocks is young enough to be somebody’s own. */
 const youngBlocks = 1_000
@@ -30,28 +33,22 @@ const lookedAt = 6
 const ROLLUPS: ReadonlySet<number> = new Set([10, 130, 8453, 42_161, 42_170, 59_144, 84_532, 421_614, 534_352, 11_155_420])
 
 /** Asks a node about its chain; nothing is sent there. @throws {Fault} `chain_unreachable`, `chain_refused`. */
-export async function surveyChain(url: string, { fetch, timeoutMs = 8_000 }: SurveyOptions = {}): Promise<ChainSurvey> {
+export async function surveyChain(url: string, { fetch, timeoutMs = 8_000, isPatient = false }: SurveyOptions = {}): Promise<ChainSurvey> {
   const place = { name: 'The chain', rpcUrls: [url] }
   try {
     const chainId = await chainIdAt(url, { fetch, signal: AbortSignal.timeout(timeoutMs) })
     const rpc = createRpc({ ...place, id: `eip155:${chainId}` }, { timeoutMs, ...(fetch ? { fetch } : {}) })
     const head = await need(rpc)
     const number = hexToNumber(head.number)
-    const [blockTimeMs, gasPriceWei, safe, finalized, logRange, isOnDemand] = await Promise.all([
-      blockTimeOf(rpc, head),
-      rpc.request({ method: 'eth_gasPrice' }).then(hexToBigInt),
-      read(rpc, 'safe'),
-      read(rpc, 'finalized'),
-      logRangeOf(rpc, number),
-      number < youngBlocks && isIrregular(rpc, head),
-    ])
+    // One after the other: some public nodes take no two questions at once.
+    const isOnDemand = number < youngBlocks && (await minesOnDemand(rpc, head, isPatient))
     return {
       chainId,
-      blockTimeMs: isOnDemand ? 1_000 : blockTimeMs,
+      blockTimeMs: isOnDemand ? 1_000 : await blockTimeOf(rpc, head),
       feeKind: head.baseFeePerGas ? 'eip1559' : 'legacy',
-      gasPriceWei,
-      tags: { safe: safe !== null, finalized: finalized !== null },
-      logRange,
+      gasPriceWei: hexToBigInt(await rpc.request({ method: 'eth_gasPrice' })),
+      tags: { safe: (await read(rpc, 'safe')) !== null, finalized: (await read(rpc, 'finalized')) !== null },
+      logRange: await logRangeOf(rpc, number),
       isOnDemand,
     }
   } catch (error) {
@@ -65,6 +62,8 @@ export interface SurveyOptions {
   fetch?: typeof globalThis.fetch
   /** How long the node may take for an answer. */
   timeoutMs?: number
+  /** Waits for a young chain’s next block, where nothing else tells whether one comes by itself. */
+  isPatient?: boolean
 }
 
 /** How a chain is used, as far as it follows from what its node says. */
@@ -83,7 +82,7 @@ export function settingsFor(survey: ChainSurvey): SurveyedSettings {
 }
 
 function finalityFor({ chainId, blockTimeMs, tags, isOnDemand }: ChainSurvey): ChainSettings['finality'] {
-  if (isOnDemand) return { tag: 'latest', confirmations: 1, timeoutMs: 3_000 }
+  if (isOnDemand) return { tag: 'latest', confirmations: 0, timeoutMs: 3_000 }
   const timeoutMs = 20 * minuteMs
   if (tags.safe && (ROLLUPS.has(chainId) || !tags.finalized)) return { tag: 'safe', confirmations: 0, timeoutMs }
   if (tags.finalized) return { tag: 'finalized', confirmations: 0, timeoutMs }
@@ -95,6 +94,13 @@ interface Header {
   number: Hex
   timestamp: Hex
   baseFeePerGas?: Hex | null
+  transactions: readonly unknown[]
+}
+
+/** Whether a node declines the question itself. One that is asked too often has said nothing about its chain. */
+function isDeclined(error: unknown): boolean {
+  const refusal = readRefusal(error)
+  return refusal !== null && !limitsRequests(refusal)
 }
 
 /** A block’s header; null where the node does not have it, or does not know the tag. */
@@ -103,7 +109,7 @@ async function read(rpc: PublicClient, at: 'latest' | 'safe' | 'finalized' | Hex
     const block = await rpc.request({ method: 'eth_getBlockByNumber', params: [at, false] })
     return block?.number ? { ...block, number: block.number } : null
   } catch (error) {
-    if (readRefusal(error)) return null
+    if (isDeclined(error)) return null
     throw error
   }
 }
@@ -125,18 +131,28 @@ async function blockTimeOf(rpc: PublicClient, head: Header): Promise<number> {
   return Math.min(Math.max(Math.round((secondsBetween(earlier, head) * 1_000) / blocks), 100), minuteMs)
 }
 
-/** Whether some of the newest blocks came much later than others, or none has come for long. */
-async function isIrregular(rpc: PublicClient, head: Header): Promise<boolean> {
+/**
+ * Whether each of the newest blocks was made for a transaction, and at no steady pace. A gap alone would be true of a chain that has halted, and of
+ * a node that has not caught up.
+ */
+async function minesOnDemand(rpc: PublicClient, head: Header, isPatient: boolean): Promise<boolean> {
   const number = hexToNumber(head.number)
-  const earlier = await Promise.all(
-    Array.from({ length: Math.min(number, lookedAt) }, (_, index) => read(rpc, numberToHex(number - index - 1))),
-  )
-  const blocks = [head, ...earlier.filter((block) => block !== null)]
+  // Arbitrum’s chains wait for transactions too, but the chain below makes their blocks final.
+  if (number < 2 || 'l1BlockNumber' in head) return false
+  const blocks: Header[] = []
+  for (let at = number; at > Math.max(number - lookedAt, 0); at--) {
+    const block = at === number ? head : await read(rpc, numberToHex(at))
+    if (!block?.transactions.length) return false
+    blocks.push(block)
+  }
   const gaps = blocks.slice(1).map((block, index) => secondsBetween(block, blocks[index] ?? head))
-  const usual = gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0
-  const longest = Math.max(...gaps, Date.now() / 1_000 - hexToNumber(head.timestamp))
-  // Of two blocks nobody can tell yet.
-  return longest > 5 * usual + (blocks.length < 3 ? 60 : 4)
+  const overdueS = Math.min(3 * Math.min(...gaps) + 5, 90)
+  if (!isPatient) return Math.max(...gaps, Date.now() / 1_000 - hexToNumber(head.timestamp)) > overdueS
+  for (let looks = 0; looks < lookedAt; looks++) {
+    await sleep((overdueS * 1_000) / lookedAt)
+    if ((await need(rpc)).number !== head.number) return false
+  }
+  return true
 }
 
 async function logRangeOf(rpc: PublicClient, head: number): Promise<number> {
@@ -146,7 +162,8 @@ async function logRangeOf(rpc: PublicClient, head: number): Promise<number> {
       await rpc.request({ method: 'eth_getLogs', params: [{ ...span, address: `0x${'00'.repeat(19)}01` }] })
       return range
     } catch (error) {
-      if (!readRefusal(error)) throw error
+      // Gateways turn a wide question away by a status alone.
+      if (!readRefusal(error) && !(error instanceof HttpRequestError && tooWide.has(error.status))) throw error
     }
   }
   return 0
