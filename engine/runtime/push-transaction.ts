@@ -2,8 +2,9 @@ import * as z from 'zod'
 import { Fault } from '../../bricks/kit'
 import { hexSchema } from '../../bricks/kit/hex'
 import type { Store } from '../world'
+import { tellRun } from './chain-trouble'
+import { raiseFee } from './raise-fee'
 import { lower, send } from './relay'
-import { raiseFee } from './watch-nonces'
 import type { RuntimeWorld } from './world'
 
 /** What an operator wants done about a transaction that waits. */
@@ -56,7 +57,10 @@ export async function pushTransaction(world: RuntimeWorld, text: string): Promis
     if (act === 'send') return await send(world, chain, newest)
     if (act === 'cancel') await world.store.expireSettlement(id, address, nonce, world.clock.nowMs())
     const settlement = record.purpose === 'settlement' ? await world.store.settlementByNonce(id, address, nonce) : null
-    await raiseFee(world, chain, record, newest, await chain.head(), settlement)
+    await raiseFee(world, chain, { record, newest, settlement }, await chain.head()).catch(async (error: unknown) => {
+      if (settlement) await tellRun(world, settlement.run, Fault.from(error))
+      throw error
+    })
   } finally {
     await lease.release()
     world.kick(id)

@@ -130,7 +130,7 @@ async function once(world: RuntimeWorld, chain: Chain, { ref, call, ...relayed }
   for (const start = world.clock.nowMs(); world.clock.nowMs() - start < minedWithinMs; await sleep(local ? lookAgainMs : askAgainMs))
     if ((await isMined()) && (await done())) return
   throw new Fault('not_mined_yet', `${name} has not mined the ${relayed.purpose.replace('_', ' ')} yet.`, {
-    remedy: 'Nothing: it is looked for again.',
+    remedy: 'The report follows once it has.',
     retry: true,
   })
 }

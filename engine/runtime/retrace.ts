@@ -3,12 +3,16 @@ import type { BlockRef, Chain, NonceRecord, SettlementRecord, TxRecord } from '.
 import { advance } from './advance'
 import { forgetSeals } from './epoch'
 import { openAccount } from './open-account'
+import { markBroadcast } from './raise-fee'
 import { forgetReady } from './ready-target'
 import { lower, send } from './relay'
-import { markBroadcast } from './watch-nonces'
+import { isFinalAtOnce } from './watch-pace'
 import type { RuntimeWorld } from './world'
 
 const batch = 20
+
+/** Whether a block that a node lacks may well be on the chain: behind a public address stand many nodes, and some are behind. */
+export const mayLag = ({ settings }: Chain): boolean => !settings.local && !isFinalAtOnce(settings)
 
 /**
  * Compares what the database holds as mined with the chain, newest first, back to one whose block is still there; what fell out is sent again
@@ -17,7 +21,7 @@ const batch = 20
 export async function retraceChain(world: RuntimeWorld, chain: Chain): Promise<BlockRef> {
   const head = await chain.head()
   await openAccount(world, chain)
-  const lost = await findLost(world, chain)
+  const lost = await findLost(world, chain, head)
   if (lost.length > 0) {
     forgetReady(world)
     forgetSeals(world)
@@ -48,19 +52,26 @@ async function sendAgain(world: RuntimeWorld, chain: Chain, { purpose, address, 
   if (settlement?.status === 'signed') await markBroadcast(world, settlement, tx.hash)
 }
 
-async function findLost(world: RuntimeWorld, chain: Chain): Promise<NonceRecord[]> {
+async function findLost(world: RuntimeWorld, chain: Chain, head: BlockRef): Promise<NonceRecord[]> {
   const lost: NonceRecord[] = []
   let below: number | undefined
   for (;;) {
     const mined = await world.store.minedNonces(chain.settings.id, lower(chain.relayer), batch, below)
     for (const record of mined) {
-      if (record.blockNumber === null) continue
-      if ((await chain.block(record.blockNumber))?.hash === record.blockHash) return lost.reverse()
+      if (record.blockNumber === null || (record.blockNumber > head.number && mayLag(chain))) continue
+      const standing = await chain.block(record.blockNumber)
+      if (standing ? standing.hash === record.blockHash : mayLag(chain)) return lost.reverse()
       lost.push(record)
     }
     below = mined.at(-1)?.nonce
     if (below === undefined || mined.length < batch) return lost.reverse()
   }
+}
+
+/** Has a settlement looked for again whose block is not the chain’s: its receipt came from a node on another branch. */
+export async function retraceSettlement(world: RuntimeWorld, { chain, account, nonce }: SettlementRecord): Promise<void> {
+  const [record] = await world.store.minedNonces(chain, account, 1, nonce + 1)
+  if (record?.nonce === nonce) await reopen(world, record)
 }
 
 async function reopen(world: RuntimeWorld, record: NonceRecord) {

@@ -10,7 +10,9 @@ import { readyTarget } from './ready-target'
 import { relay, send } from './relay'
 import { chainOf, type RuntimeWorld } from './world'
 
-const tryAgainMs = 2_000
+/** Each attempt asks a chain’s nodes several things, and those of others count; waiting for a block asks nothing. */
+const tryAgainMs = (world: RuntimeWorld, { chain }: SlotReport, error: unknown): number =>
+  world.chains.get(chain)?.settings.local || Fault.from(error).code === 'not_mined_yet' ? 2_000 : 10_000
 
 /**
  * Step 6 for a run that was attested just now. `change` is what that brought: with a single report it is stored in one transaction with the signed
@@ -32,7 +34,7 @@ export async function settleAttested(
     await carry(world, loaded, report, attestations, { change: { ...opening, wakeMs: null } })
   } catch (error) {
     const reason = tell(world, run.id, report, error)
-    await advance(world, { ...opening, run: run.id, reason, wakeMs: world.clock.nowMs() + tryAgainMs })
+    await advance(world, { ...opening, run: run.id, reason, wakeMs: world.clock.nowMs() + tryAgainMs(world, report, error) })
   }
   return null
 }
@@ -48,20 +50,28 @@ export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<
     world.store.attestations(id),
     world.store.settlements(id),
   ])
-  const troubles: string[] = []
-  for (const report of outcome.reports) {
-    const earlier = settlements.find(({ slot }) => slot === report.slot)
-    if (earlier && earlier.status !== 'reverted') continue
-    if (world.clock.nowMs() > Number(report.report.validUntil)) continue
-    try {
-      await carry(world, loaded, report, attestations, earlier ? { revertedNonce: earlier.nonce } : {})
-    } catch (error) {
-      troubles.push(tell(world, id, report, error))
+  let isCarried = false
+  const carryTo = async (chain: string) => {
+    const met: { reason: string; waitMs: number }[] = []
+    for (const report of outcome.reports.filter((one) => one.chain === chain)) {
+      const earlier = settlements.find(({ slot }) => slot === report.slot)
+      if (earlier && earlier.status !== 'reverted') continue
+      if (world.clock.nowMs() > Number(report.report.validUntil)) continue
+      try {
+        await carry(world, loaded, report, attestations, earlier ? { revertedNonce: earlier.nonce } : {})
+        isCarried = true
+      } catch (error) {
+        met.push({ reason: tell(world, id, report, error), waitMs: tryAgainMs(world, report, error) })
+      }
     }
+    return met
   }
-  if ((await finish(world, id)) || troubles.length === 0) return null
-  await advance(world, { run: id, from: ['settling'], reason: troubles.join(' ') })
-  return world.clock.nowMs() + tryAgainMs
+  // Side by side: a chain that hangs must not let the reports of another expire.
+  const troubles = (await Promise.all([...new Set(outcome.reports.map(({ chain }) => chain))].map(carryTo))).flat()
+  if (await finish(world, id)) return null
+  const reason = [...new Set(troubles.map((trouble) => trouble.reason))].join(' ')
+  if (reason !== '' || (isCarried && loaded.run.reason !== '')) await advance(world, { run: id, from: ['settling'], reason })
+  return troubles.length === 0 ? null : world.clock.nowMs() + Math.min(...troubles.map(({ waitMs }) => waitMs))
 }
 
 /** What kept a report from being sent, for the run’s page. What a library says is for the log. */

@@ -21,11 +21,14 @@ const tryAgainMs = 10_000
 export function watchChains(world: RuntimeWorld): ChainWatchers {
   const watched = new Map<ChainId, { chain: Chain; watcher: Watcher }>()
   const stopping = new Set<Promise<void>>()
+  /** Chains whose gaps were closed: that is for a start, and not for each change of their settings. */
+  const begun = new Set<ChainId>()
   let isStopped = false
 
   async function begin(chain: Chain): Promise<Watcher> {
     await openAccount(world, chain)
-    await closeGap(world, chain)
+    if (!begun.has(chain.settings.id)) await closeGap(world, chain)
+    begun.add(chain.settings.id)
     return watchChain(world, chain)
   }
 

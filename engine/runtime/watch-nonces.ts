@@ -5,14 +5,14 @@ import { oracleAnchorAbi } from '../contracts/abi.gen'
 import type { BlockRef, Chain, NonceRecord, Receipt, SettlementRecord, TxRecord } from '../world'
 import { advance } from './advance'
 import { tellRun, whenMended } from './chain-trouble'
+import { isWorthRaising, markBroadcast, raiseFee, type Stuck } from './raise-fee'
 import { lower, noteSent, send } from './relay'
-import { carriedOver } from './withdraw'
 import type { RuntimeWorld } from './world'
 
 /** When a transaction is sent again that no block has taken: a node may have forgotten it. */
 const sendAgainFor = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
 /** A nonce can be counted before its receipt can be read; only after this is it taken for another’s. */
-const foreignAfterMs = 15_000
+const foreignAfterFor = ({ settings: { local } }: Chain): number => (local ? 15_000 : 120_000)
 
 /** A transaction that waits for longer is shown as sent; most are mined sooner. */
 const shownAfterMs = 500
@@ -47,7 +47,7 @@ export async function watchNonces(world: RuntimeWorld, chain: Chain, head: Block
     if (landed) {
       missingSince.delete(keyOf(record))
       await land(world, chain, record, settlement, landed)
-    } else if (record.nonce < mined) await suspectForeign(world, record, settlement)
+    } else if (record.nonce < mined) await suspectForeign(world, chain, record, settlement)
     else await push(world, chain, record, settlement, sent, { head, awaitedBlocks: record.nonce === mined ? awaitedBlocks : 0n })
     return landed === null
   }
@@ -86,10 +86,11 @@ async function findReceipt(chain: Chain, sent: readonly TxRecord[]): Promise<Rec
 }
 
 async function land(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null, receipt: Receipt) {
-  if (settlement && (await landSettlement(world, chain, settlement, receipt))) return
+  const delivered = settlement && receipt.status === 'success' ? await deliveryOf(chain, settlement, receipt) : null
+  if (settlement && (await landSettlement(world, settlement, receipt, delivered))) return
   const { hash: txHash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
-  // What a settlement that succeeded cost stands with it.
-  const isCounted = record.purpose === 'settlement' && receipt.status === 'success'
+  // What a settlement that succeeded cost stands with it; the transfer that took its place is counted here.
+  const isCounted = record.purpose === 'settlement' && (settlement ? delivered !== null : receipt.status === 'success')
   const feeWei = isCounted ? null : gasUsed * effectiveGasPriceWei
   await world.store.markNonce({ ...record, status: statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
 }
@@ -97,9 +98,13 @@ async function land(world: RuntimeWorld, chain: Chain, record: NonceRecord, sett
 const statusOf = ({ status }: Receipt) => (status === 'success' ? 'mined' : 'reverted')
 
 /** True when the settlement’s nonce was marked with it. */
-async function landSettlement(world: RuntimeWorld, chain: Chain, settlement: SettlementRecord, receipt: Receipt): Promise<boolean> {
+async function landSettlement(
+  world: RuntimeWorld,
+  settlement: SettlementRecord,
+  receipt: Receipt,
+  delivered: boolean | null,
+): Promise<boolean> {
   const { run, slot, status } = settlement
-  const delivered = receipt.status === 'success' ? await deliveryOf(chain, settlement, receipt) : null
   if (delivered === null) {
     // Mined without the report: reverted, or the self-transfer that took an expired report’s place.
     const expired = world.clock.nowMs() > settlement.validUntilMs
@@ -163,11 +168,11 @@ async function deliveryOf(chain: Chain, { anchor, report, run, slot }: Settlemen
 
 const keyOf = ({ chain, address, nonce }: NonceRecord): string => `${chain}/${address}/${nonce}`
 
-async function suspectForeign(world: RuntimeWorld, record: NonceRecord, settlement: SettlementRecord | null) {
+async function suspectForeign(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null) {
   const key = keyOf(record)
   const since = missingSince.get(key) ?? world.clock.nowMs()
   missingSince.set(key, since)
-  if (world.clock.nowMs() - since < foreignAfterMs) return
+  if (world.clock.nowMs() - since < foreignAfterFor(chain)) return
   world.log(
     `Nonce ${record.nonce} of ${record.address} on ${record.chain} was spent by a transaction that is not ours. Use this key nowhere else.`,
   )
@@ -202,47 +207,30 @@ async function push(
   record: NonceRecord,
   settlement: SettlementRecord | null,
   sent: readonly TxRecord[],
-  { head, awaitedBlocks }: Position,
+  position: Position,
 ) {
   const newest = sent.at(-1)
   if (!newest) return
   const nowMs = performance.now()
-  const bumpAfter = BigInt(world.patience.bumpAfterBlocks)
-  if (awaitedBlocks > bumpAfter && head.number - newest.signedAtBlock > bumpAfter)
-    return raiseFee(world, chain, record, newest, head, settlement)
   const sentMs = world.sent.get(newest.hash)
   const isUnseen = settlement?.status === 'signed'
   const sendAgainMs = sendAgainFor(chain)
   // Another process may be about to send it; a second later it is ours to do.
   if (sentMs === undefined) return noteSent(world, newest.hash, isUnseen ? nowMs - sendAgainMs + 1_000 : nowMs)
-  if (nowMs - sentMs > sendAgainMs) await send(world, chain, newest)
+  if (nowMs - sentMs > sendAgainMs && (await sendOrRaise(world, chain, { record, newest, settlement }, position)) === 'raised') return
   if (isUnseen && nowMs - sentMs > shownAfterMs) await markBroadcast(world, settlement, newest.hash)
 }
 
-/** Raises the fee of a transaction that is not taken; one whose report has expired gives its nonce to a transfer to itself. */
-export async function raiseFee(
-  world: RuntimeWorld,
-  chain: Chain,
-  record: NonceRecord,
-  newest: TxRecord,
-  head: BlockRef,
-  settlement: SettlementRecord | null,
-) {
-  const nowMs = world.clock.nowMs()
-  const isExpired = settlement !== null && nowMs > settlement.validUntilMs
-  const call = isExpired ? { to: record.address, data: '0x' as const, gas: 21_000n } : { to: record.to, data: record.data, gas: newest.gas }
-  const signed = await chain.sign({ ...call, ...carriedOver(record, newest) }, record.nonce, newest)
-  await world.store.addTransaction({ ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number }, nowMs)
-  await send(world, chain, signed)
-  if (settlement && !isExpired) await markBroadcast(world, settlement, signed.hash)
-}
-
-/** Notes that a settlement’s bytes were sent, or sent again under a higher fee. */
-export async function markBroadcast(world: RuntimeWorld, { run, slot }: SettlementRecord, hash: Hex) {
-  await advance(world, {
-    run,
-    from: ['settling'],
-    settlement: { slot, from: ['signed', 'broadcast'], status: 'broadcast', txHash: hash },
-    events: [{ type: 'settlement.broadcast', data: { slot, hash } }],
-  })
+async function sendOrRaise(world: RuntimeWorld, chain: Chain, stuck: Stuck, { head, awaitedBlocks }: Position): Promise<'sent' | 'raised'> {
+  const bumpAfter = BigInt(world.patience.bumpAfterBlocks)
+  const isLate = awaitedBlocks > bumpAfter && head.number - stuck.newest.signedAtBlock > bumpAfter
+  try {
+    if (isLate && (await isWorthRaising(world, chain, stuck))) return await raiseFee(world, chain, stuck, head).then(() => 'raised')
+  } catch (error) {
+    // What cannot be raised, as at the cap, a node must not forget: every later nonce waits for it.
+    await send(world, chain, stuck.newest)
+    throw error
+  }
+  await send(world, chain, stuck.newest)
+  return 'sent'
 }

@@ -9,21 +9,22 @@ const paceFor = (over: Partial<ChainSettings> = {}) => paceOf({ local: false, bl
 
 const look = (number: bigint, agoMs: number, over: Partial<Look> = {}): Look => ({
   head: { number, hash, parentHash: hash, timeMs: begunMs - agoMs },
-  ...{ isNew: true, open: 1, settling: 1, finalInMs: null, isFollowed: false },
+  ...{ open: 1, settling: 1, finalInMs: null, isFollowed: false },
   ...over,
 })
 
 test('a chain that makes a block each 12 s is looked at no more often, whatever its settings say', () => {
   const pace = paceFor()
   pace.pauseMs(look(1n, 36_000), 0)
-  expect(pace.pauseMs(look(3n, 12_000), 1)).toBe(12_000)
-  expect(pace.pauseMs(look(3n, 24_000, { isNew: false }), 2)).toBe(12_000)
+  pace.pauseMs(look(3n, 12_000), 1)
+  expect(pace.leastMs(look(3n, 12_000))).toBe(12_000)
 })
 
 test('one where nothing waits is not looked at, and one that mines on demand soon after its last block', () => {
   const idle = { open: 0, settling: 0 }
   expect(paceFor().pauseMs(look(1n, 0, idle), 0)).toBe(unannouncedMs)
-  const onDemand = paceFor({ finality: { tag: 'latest', confirmations: 1, timeoutMs: 3_000 } })
+  const onDemand = paceFor({ finality: { tag: 'latest', confirmations: 0, timeoutMs: 3_000 } })
   onDemand.pauseMs(look(1n, 900_000), 0)
-  expect(onDemand.pauseMs(look(2n, 0, { open: 0, finalInMs: 1_000 }), 1)).toBe(3_000)
+  onDemand.pauseMs(look(2n, 0), 1)
+  expect(onDemand.leastMs(look(2n, 0))).toBe(1_000)
 })

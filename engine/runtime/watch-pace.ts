@@ -3,8 +3,6 @@ import type { BlockRef, ChainSettings } from '../world'
 /** What one look at a chain found, as far as it tells when to look again. */
 export interface Look {
   head: BlockRef
-  /** Whether that block was new. */
-  isNew: boolean
   /** Transactions that are not known to be mined. */
   open: number
   /** Settlements that are not final. */
@@ -28,7 +26,7 @@ const eagerMs = [10, 20, 40, 80, 160]
 const apartMs = { few: 15, many: 100 }
 const few = 3
 
-/** How often a chain is looked at: a local one as soon as something may have happened, another once a block at the most, for its nodes count. */
+/** How often a chain is looked at: a local one as soon as something may have happened, another once a block at the most, for its nodes count. A kick ends the pause, but never the least time between two looks. */
 export const paceOf = (chain: Chain): { pauseMs(look: Look, looks: number): number; leastMs(look: Look): number } =>
   chain.local ? localPace(chain) : publicPace(chain)
 
@@ -40,31 +38,28 @@ const localPace = ({ blockTimeMs }: Chain): ReturnType<typeof paceOf> => {
   }
 }
 
-const publicPace = ({ blockTimeMs, finality }: Chain): ReturnType<typeof paceOf> => {
-  const leastMs = Math.max(blockTimeMs, 1_000)
+const publicPace = (chain: Chain): ReturnType<typeof paceOf> => {
+  const leastMs = Math.max(chain.blockTimeMs, 1_000)
   /** Between the newest blocks: settings may be made while a chain is too young to tell. */
   let usualMs = leastMs
   let last: BlockRef | undefined
   const learnFrom = ({ head }: Look) => {
     const blocks = last ? Number(head.number - last.number) : 0
-    if (last && blocks > 0) usualMs = Math.min(Math.max((head.timeMs - last.timeMs) / blocks, leastMs), Math.max(leastMs, longestBlockMs))
+    if (last && blocks > 0) usualMs = Math.max(Math.min((head.timeMs - last.timeMs) / blocks, longestBlockMs), leastMs)
     last = head
-  }
-  /** Just after the next block is due. */
-  const nextBlockMs = ({ head, isNew }: Look): number => {
-    const dueMs = head.timeMs + 1.125 * usualMs - Date.now()
-    return isNew && dueMs > usualMs / 2 && dueMs < 1.5 * usualMs ? dueMs : usualMs
   }
   return {
     pauseMs: (look) => {
-      learnFrom(look)
-      if (look.open > 0) return nextBlockMs(look)
-      // What was mined just now is looked at with the next block, or once there has been none for long.
-      if (look.settling > 0) return Math.max(look.finalInMs ?? 0, Math.min(usualMs, Math.max(finality.timeoutMs, leastMs)))
+      if (!isFinalAtOnce(chain)) learnFrom(look)
+      if (look.open > 0) return 0
+      if (look.settling > 0) return look.finalInMs ?? 0
       return look.isFollowed ? Math.max(followMs, 8 * usualMs) : unannouncedMs
     },
-    leastMs: () => leastMs / 2,
+    leastMs: () => usualMs,
   }
 }
+
+/** How a chain is set that mines on demand: no block would come to confirm its newest, and the time between two says nothing. */
+export const isFinalAtOnce = ({ finality }: Pick<Chain, 'finality'>): boolean => finality.tag === 'latest' && finality.confirmations === 0
 
 const waitingOf = ({ open, settling }: Look): number => open + settling

@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../bricks/kit'
 import type { BlockRef, Chain } from '../world'
-import { createTrouble } from './chain-trouble'
+import { createStandstill, createTrouble } from './chain-trouble'
 import { sealSoon } from './epoch'
 import { succeedRelayers } from './former-relayers'
 import { createPause } from './pause'
 import { lower } from './relay'
-import { resumeSettling, retraceChain } from './retrace'
-import { watchFinality } from './watch-finality'
+import { mayLag, resumeSettling, retraceChain } from './retrace'
+import { type Waiting, watchFinality } from './watch-finality'
 import { type Open, watchNonces } from './watch-nonces'
-import { type Look, paceOf, unannouncedMs } from './watch-pace'
+import { isFinalAtOnce, type Look, paceOf, unannouncedMs } from './watch-pace'
 import type { RuntimeWorld } from './world'
 
 /** One chain’s watcher in this process. */
@@ -44,6 +44,7 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
     await resumeSettling(world)
     let isBusy = true
     let askedMs = 0
+    const standstill = createStandstill(chain.settings)
     while (!stopping.signal.aborted && !isLost()) {
       const fromMs = performance.now()
       const isQuiet = local && !isBusy && !isKicked && fromMs - askedMs < unannouncedMs
@@ -52,7 +53,8 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
       const found = await look(world, chain, former, seen, isQuiet)
       seen = found
       isBusy = found.open + found.settling > 0
-      await trouble.end()
+      const held = standstill(found.head, isBusy) ?? found.overdue
+      await (held ? trouble.meet(held) : trouble.end())
       await pause.take(pace.pauseMs(found, looks++))
       const leastMs = pace.leastMs(found) - (performance.now() - fromMs)
       if (leastMs > 0) await sleep(leastMs, undefined, { signal: stopping.signal }).catch(() => {})
@@ -112,25 +114,34 @@ const readOpen = async ({ store }: RuntimeWorld, chain: Chain, former: readonly 
 }
 
 /** One look at the chain, and unless it is quiet at what waits for it. A chain that is not local is asked nothing while nothing concerns it. */
-async function look(world: RuntimeWorld, chain: Chain, former: readonly Chain[], seen: Seen, isQuiet: boolean): Promise<Look & Seen> {
+async function look(
+  world: RuntimeWorld,
+  chain: Chain,
+  former: readonly Chain[],
+  seen: Seen,
+  isQuiet: boolean,
+): Promise<Look & Seen & Waiting> {
   const { id, local, finality } = chain.settings
   let open = isQuiet ? null : await readOpen(world, chain, former)
-  const nothing = { ...seen, isNew: false, open: 0, settling: 0, finalInMs: null, isFollowed: false }
+  const nothing = { ...seen, open: 0, settling: 0, finalInMs: null, overdue: null, isFollowed: false }
   if (!local && open?.nonces.length === 0 && open.settlements.length === 0 && seen.head.number >= seen.followTo) return nothing
   const head = await chain.head()
+  // Whether blocks were replaced shows once there are as many again.
+  if (head.number < seen.head.number && mayLag(chain))
+    return { ...nothing, open: open?.nonces.length ?? 0, settling: open?.settlements.length ?? 0, isFollowed: true }
   if (await wentBack(chain, seen.head, head)) {
     for (const one of [...former, chain]) await retraceChain(world, one)
     open = await readOpen(world, chain, former)
   }
   if (id === world.homeChain) await sealSoon(world, head.timeMs)
-  const found = { ...nothing, head, isNew: head.hash !== seen.head.hash }
+  const found = { ...nothing, head }
   if (open === null) return found
   const settled = await watchFinality(world, chain, open.settlements, head)
   let waiting = 0
   for (const one of [chain, ...former])
     waiting += await watchNonces(world, one, head, { ...open, nonces: open.nonces.filter(({ address }) => address === lower(one.relayer)) })
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
-  const followTo = isWaiting && finality.tag === 'latest' ? head.number + followedBlocks : seen.followTo
+  const followTo = isWaiting && finality.tag === 'latest' && !isFinalAtOnce(chain.settings) ? head.number + followedBlocks : seen.followTo
   return { ...found, open: waiting, ...settled, followTo, isFollowed: head.number < followTo }
 }
 

@@ -82,6 +82,12 @@ export const chainCodes: CodeGroup = {
       cause: 'The node does not know the block tag that the settings use to tell what is final.',
       remedy: 'Set the finality tag to latest, with a number of confirmations.',
     },
+    chain_stalled: {
+      title: 'The chain does not move on',
+      cause: 'It makes no blocks or calls none final, or its node is behind. Nothing counts as final just because time has passed.',
+      remedy:
+        'Wait, or add another RPC address. A chain that makes blocks only for transactions is set to be final at the newest, with 0 on top.',
+    },
     block_missing: {
       title: 'A block is missing',
       cause: 'The node does not keep the block that is needed, or the chain had none yet at that time.',
