@@ -49,6 +49,7 @@ import { letThrough } from './start/allowed-addresses'
 import { type ChainCases, chainCases } from './start/chains/chain-cases'
 import { type ChainAccess, followChains, keepOpen } from './start/chains/follow-chains'
 import { createNodeFetch, type NodeFigures } from './start/chains/node-fetch'
+import { shownChain } from './start/chains/shown-chain'
 import type { KnownChains } from './start/chains/stored-chains'
 import type { EngineSettings } from './start/settings'
 import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, WorkRecord } from './world'
@@ -155,7 +156,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
   const relayerKey = generatePrivateKey()
   const setChains = ({ chains: wanted, readable }: KnownChains) => {
     nodes.know(readable)
-    keepOpen(chains, wanted, (chain) => createEvmChain({ settings: chain, relayerKey, fetch: nodes.fetch }))
+    keepOpen(chains, wanted, (chain) => shownChain(createEvmChain({ settings: chain, relayerKey, fetch: nodes.fetch })))
   }
   setChains(followed.now())
   followed.tell(setChains)

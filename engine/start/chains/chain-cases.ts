@@ -1,10 +1,10 @@
 import { Fault } from '../../../bricks/kit'
-import { type ChainSurvey, settingsFor, surveyChain } from '../../adapters/evm'
+import { type ChainSurvey, probeChain, settingsFor, surveyChain } from '../../adapters/evm'
 import type { ChainSettings, Clock, SecretVault, Store } from '../../world'
 import { begun, type ChainSetup, chainSetupSchema } from './chain-setup'
 import { type ComparedNode, compareNodes } from './compare-nodes'
 import type { ChainAccess } from './follow-chains'
-import { type StoredChain, type StoredSettings, settingsOf, storeChain } from './stored-chains'
+import { readStoredChains, type StoredChain, type StoredSettings, settingsOf, storeChain, withTyped } from './stored-chains'
 
 /** A chain as its settings are shown: of its RPC addresses only the hosts. */
 export interface ChainSettingsView {
@@ -29,7 +29,7 @@ export interface ChainCases {
   surveyNode(rpcUrl: string): Promise<ChainSurvey & Pick<ChainSettings, 'finality'>>
   /** Has an engine set up the chain of these nodes. @throws {Fault} `chain_known`, `chain_id_mismatch`, and what `surveyNode` does. */
   addChain(chain: { name: string; rpcUrls: string[] }): Promise<string>
-  /** @throws {Fault} `chain_unknown`, `chain_id_mismatch`, and what `surveyNode` does. */
+  /** @throws {Fault} `chain_unknown`, `chain_id_mismatch`, `finality_tag_unsupported`, and what `surveyNode` does. */
   changeChain(id: string, change: ChainChange): Promise<void>
   /** @throws {Fault} `chain_unknown`, `chain_first`. */
   removeChain(id: string): Promise<void>
@@ -47,9 +47,14 @@ interface CaseOptions extends ChainAccess {
 
 /** Chains’ settings, as use-cases. */
 export function chainCases({ first, store, vault, clock, followed, nodes }: CaseOptions): ChainCases {
-  const find = (id: string) => followed.now().stored.find((chain) => chain.id === id && chain.state !== 'removed')
+  /** As the database has it now: what this process has heard may be older, and would be written back. */
+  const read = async (id: string) => (await readStoredChains(store, vault, console.error)).find((chain) => chain.id === id)
+  const find = async (id: string) => {
+    const chain = await read(id)
+    return chain?.state === 'removed' ? undefined : chain
+  }
   const put = (chain: StoredChain) => storeChain(store, vault, chain, clock.nowMs())
-  const survey = (url: string) => surveyChain(url, { fetch: nodes.fetch })
+  const survey = (url: string) => surveyChain(url, { fetch: nodes.fetchAnyway })
 
   async function surveyAll(rpcUrls: readonly string[], wanted?: number): Promise<ChainSurvey[]> {
     const surveys = await Promise.all(rpcUrls.map(survey))
@@ -65,6 +70,13 @@ export function chainCases({ first, store, vault, clock, followed, nodes }: Case
         )
     }
     return surveys
+  }
+
+  /** An engine does not use a chain whose tag is unknown there, and with such a first chain it does not start. */
+  async function checkTag(id: string, tag: ChainSettings['finality']['tag'] | undefined) {
+    const used = followed.now().chains.find((chain) => chain.id === id)
+    if (!used || tag === undefined || tag === 'latest' || tag === used.finality.tag) return
+    await probeChain({ ...used, finality: { ...used.finality, tag } }, { fetch: nodes.fetchAnyway })
   }
 
   return {
@@ -83,43 +95,45 @@ export function chainCases({ first, store, vault, clock, followed, nodes }: Case
       if (!found) throw new Error('There is no address to ask.')
       const id = `eip155:${found.chainId}`
       const known = followed.now().chains.find((chain) => chain.id === id)
-      const standing = find(id)
-      if (known || standing?.state === 'adding')
+      const standing = await read(id)
+      if (known || standing?.state === 'adding' || standing?.state === 'ready')
         throw new Fault('chain_known', `This installation has the chain ${id} already: ${known?.name ?? standing?.settings.name ?? id}.`, {
-          remedy: 'Look at it on the page Chains. Another RPC address is added there too.',
+          remedy: 'Look at it on the page Chain. Another RPC address is added there too.',
         })
       await put({
         ...{ id, state: 'adding', takenFrom: standing?.takenFrom ?? null, setup: begun },
         settings: { name, local: false, ...settingsFor(found) },
-        nodes: rpcUrls.map((url) => ({ url, isTyped: true })),
+        // Workflows go on reading where they did.
+        nodes: withTyped(standing?.state === 'reading' ? standing.nodes : [], rpcUrls),
       })
       return id
     },
     async changeChain(id, { keepNodes, addRpcUrls = [], ...settings }) {
-      const standing = find(id) ?? (id === first?.id ? { ...blank, id } : undefined)
-      if (!standing) throw unknown(id)
       await surveyAll(addRpcUrls, Number(id.replace('eip155:', '')))
+      await checkTag(id, settings.finality?.tag)
+      const standing = (await find(id)) ?? (id === first?.id ? { ...blank, id } : undefined)
+      if (!standing) throw unknown(id)
       const kept = standing.nodes.filter((_, index) => keepNodes?.includes(index) ?? true)
-      const added = addRpcUrls.filter((url) => !kept.some((node) => node.url === url)).map((url) => ({ url, isTyped: true }))
-      if (id !== first?.id && kept.length + added.length === 0)
+      if (id !== first?.id && kept.length + addRpcUrls.length === 0)
         throw new Fault('chain_without_node', `${standing.settings.name ?? id} would have no RPC address left.`, {
           remedy: 'Add another one first, or remove the chain.',
         })
-      await put({ ...standing, settings: { ...standing.settings, ...settings }, nodes: [...kept, ...added] })
+      await put({ ...standing, settings: { ...standing.settings, ...settings }, nodes: withTyped(kept, addRpcUrls) })
     },
     async removeChain(id) {
-      const standing = find(id)
+      const standing = await find(id)
       if (id === first?.id)
         throw new Fault('chain_first', 'The first chain cannot be removed: committees are drawn from its blocks.', {
           remedy: 'Start an installation of its own for another first chain.',
         })
       if (!standing) throw unknown(id)
-      await store.changeChain(id, standing.state, { state: 'removed', setup: null }, clock.nowMs())
+      const wasRead = standing.state === 'adding' && standing.nodes.some(({ isTyped }) => !isTyped)
+      await store.changeChain(id, standing.state, { state: wasRead ? 'reading' : 'removed', setup: null }, clock.nowMs())
     },
     async compareNodes(id) {
       const settings = followed.now().chains.find((chain) => chain.id === id)
       if (!settings) throw unknown(id)
-      return compareNodes(settings, nodes.fetch)
+      return compareNodes(settings, nodes.fetchAnyway)
     },
   }
 }

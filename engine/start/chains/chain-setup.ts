@@ -14,6 +14,8 @@ export const chainSetupSchema = z.object({
   remedy: z.string().nullable(),
   /** The transaction that settled the report for trial. */
   trial: hex.nullable(),
+  /** Its gas over what it takes on Ethereum: some chains count in a unit of their own. */
+  gasRatio: z.number().positive().exactOptional(),
 })
 export type ChainSetup = z.output<typeof chainSetupSchema>
 

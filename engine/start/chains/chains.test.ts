@@ -92,6 +92,11 @@ describe('chains of settings files', () => {
     expect(joinChains(given(), await read()).chains[1]?.name).toBe('By the file')
   })
 
+  test('keep their contracts when nodes.json names nodes for them', async () => {
+    await takeOver({ chains: installation.settings.chains, readOnlyChains: [{ id: 'eip155:77', rpcUrls: ['https://new.example'] }] })
+    expect(joinChains(given(), await read()).chains[1]).toMatchObject({ anchor: settings.anchor, rpcUrls: ['https://new.example'] })
+  })
+
   test('stay away once they were removed', async () => {
     await takeOver()
     expect(await store.changeChain('eip155:77', 'ready', { state: 'removed' }, Date.now())).toBe(true)

@@ -1,3 +1,5 @@
+import * as z from 'zod'
+import { limitsRequests, turnsAway } from '../../adapters/evm/node-limits'
 import { guardedFetch } from '../../adapters/http'
 import { letThrough } from '../allowed-addresses'
 import type { ReadableChain } from '../settings'
@@ -17,14 +19,18 @@ export interface NodeFigures {
 /** Asks nodes of chains for all who need them. */
 export interface NodeFetch {
   fetch: typeof fetch
+  /** Asks a node that is passed over too, to show how it stands. */
+  fetchAnyway: typeof fetch
   /** Says which addresses belong to which chain, and which of them were typed on a page. */
   know(chains: readonly ReadableChain[]): void
   figures(): NodeFigures[]
 }
 
 const minuteMs = 60_000
-/** So long a node that failed is passed over while its chain has another. */
-const restMs = 10_000
+/** So long a node that failed is passed over while its chain has another: longer where finding out costs a wait, or gives old answers. */
+const restMs = { short: 10_000, long: 5 * minuteMs }
+/** So long a node that was asked too much gets one request at a time: some count those under way, and would refuse every attempt. */
+const inLineMs = 10 * minuteMs
 
 interface Node {
   chain: string
@@ -35,6 +41,8 @@ interface Node {
   failed: number[]
   problem: string | null
   restsUntilMs: number
+  /** Until when it gets one request at a time, and the last that waits for its turn. */
+  line: { untilMs: number; last: Promise<unknown> }
 }
 
 /**
@@ -46,16 +54,64 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
   let nodes = new Map<string, Node>()
   const recent = (times: number[]): number[] => times.filter((atMs) => nowMs() - atMs < minuteMs)
 
+  const note = (times: number[]) => {
+    const atMs = nowMs()
+    times.push(atMs)
+    while (atMs - (times[0] ?? atMs) >= minuteMs) times.shift()
+  }
+  const rests = ({ restsUntilMs }: Node) => nowMs() < restsUntilMs
+  const isPassedOver = (node: Node) => rests(node) && [...nodes.values()].some((other) => other.chain === node.chain && !rests(other))
+
+  function inTurn({ line }: Node, ask: () => Promise<Response>): Promise<Response> {
+    if (nowMs() >= line.untilMs) return ask()
+    const reply = line.last.then(ask, ask)
+    line.last = reply
+    return reply
+  }
+
+  const asking =
+    (mayPass: boolean): typeof fetch =>
+    async (input, init) => {
+      const { url, headers } = apart(input instanceof Request ? input.url : String(input), init?.headers)
+      const node = nodes.get(keyOf(url))
+      // One that nobody named is of no setting: the stricter rule holds.
+      if (!node) return guarded(url, { ...init, headers })
+      if (mayPass && isPassedOver(node)) throw new Error(`${node.host} has just failed, and another node is asked.`)
+      note(node.asked)
+      const fail = (problem: string, forMs = restMs.short) => {
+        note(node.failed)
+        Object.assign(node, { problem, restsUntilMs: nowMs() + forMs })
+      }
+      try {
+        const reply = await inTurn(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
+        if (reply.status === 429) node.line.untilMs = nowMs() + inLineMs
+        const said = node.isAlone || !asksForHead(init?.body) ? undefined : await readHead(reply)
+        if (turnsAway(reply.status) || reply.status >= 500) fail(`HTTP status ${reply.status}`)
+        else if (said === 'limited') fail('too many requests')
+        else Object.assign(node, { problem: null, restsUntilMs: said === 'old' ? nowMs() + restMs.long : 0 })
+        return reply
+      } catch (error) {
+        if (init?.signal?.aborted) fail('no answer in time', restMs.long)
+        else fail('no answer')
+        throw error
+      }
+    }
+
   return {
     know(chains) {
       const before = nodes
       nodes = new Map(
         chains.flatMap(({ id, rpcUrls, typedUrls = [] }) =>
           rpcUrls.map((url): [string, Node] => {
-            const known = before.get(keyOf(url)) ?? { asked: [], failed: [], problem: null, restsUntilMs: 0 }
-            const { asked, failed, problem, restsUntilMs } = known
+            const known = before.get(keyOf(url)) ?? {
+              asked: [],
+              failed: [],
+              problem: null,
+              restsUntilMs: 0,
+              line: { untilMs: 0, last: Promise.resolve() },
+            }
             const place = { chain: id, host: new URL(url).host, isTyped: typedUrls.includes(url), isAlone: rpcUrls.length === 1 }
-            return [keyOf(url), { ...place, asked, failed, problem, restsUntilMs }]
+            return [keyOf(url), { ...known, ...place }]
           }),
         ),
       )
@@ -66,27 +122,29 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
         asked: recent(asked).length,
         failed: recent(failed).length,
       })),
-    async fetch(input, init) {
-      const { url, headers } = apart(input instanceof Request ? input.url : String(input), init?.headers)
-      const node = nodes.get(keyOf(url))
-      // One that nobody named is of no setting: the stricter rule holds.
-      if (!node) return guarded(url, { ...init, headers })
-      if (!node.isAlone && nowMs() < node.restsUntilMs) throw new Error(`${node.host} has just failed, and another node is asked.`)
-      node.asked = [...recent(node.asked), nowMs()]
-      const fail = (problem: string) => {
-        Object.assign(node, { problem, failed: [...recent(node.failed), nowMs()], restsUntilMs: nowMs() + restMs })
-      }
-      try {
-        const reply = await (node.isTyped ? guarded : fetch)(url, { ...init, headers })
-        if (reply.status === 429 || reply.status === 401 || reply.status === 403 || reply.status >= 500) fail(`HTTP status ${reply.status}`)
-        else Object.assign(node, { problem: null, restsUntilMs: 0 })
-        return reply
-      } catch (error) {
-        fail(init?.signal?.aborted ? 'no answer in time' : 'no answer')
-        throw error
-      }
-    },
+    fetch: asking(true),
+    fetchAnyway: asking(false),
   }
+}
+
+const asksForHead = (body: unknown): boolean => typeof body === 'string' && body.includes('"eth_getBlockByNumber","params":["latest"')
+
+const headSchema = z.object({
+  result: z.object({ timestamp: z.coerce.number() }).optional(),
+  error: z.object({ code: z.number(), message: z.string() }).optional(),
+})
+
+/** What is wrong with a node’s newest block although its status is fine: a node that has fallen behind answers everything. */
+async function readHead(reply: Response): Promise<'limited' | 'old' | undefined> {
+  const { result, error } =
+    headSchema.safeParse(
+      await reply
+        .clone()
+        .json()
+        .catch(() => null),
+    ).data ?? {}
+  if (error && limitsRequests(error)) return 'limited'
+  return result && Date.now() - result.timestamp * 1_000 > minuteMs ? 'old' : undefined
 }
 
 /** What stands before the @ of an address travels as a header. */

@@ -89,12 +89,28 @@ export async function takeOverFiles(
 ): Promise<void> {
   const files = chainsOfFiles(settings)
   if (files.length === 0) return
-  const records = await store.chainRecords()
+  // What cannot be read any more is taken over anew.
+  const stored = await readStoredChains(store, vault, () => {})
   for (const chain of files) {
-    if (records.find(({ id }) => id === chain.id)?.takenFrom === chain.takenFrom) continue
-    await storeChain(store, vault, chain, atMs)
+    const standing = stored.find(({ id }) => id === chain.id)
+    if (standing?.takenFrom === chain.takenFrom) continue
+    const isWritten = standing?.state === 'ready' || standing?.state === 'adding'
+    await storeChain(store, vault, isWritten && chain.state === 'reading' ? withNodesOf(chain, standing) : chain, atMs)
   }
 }
+
+/** An entry of `nodes.json` names nodes: it takes no contracts from a chain that is written to. */
+const withNodesOf = ({ nodes, takenFrom }: StoredChain, standing: StoredChain): StoredChain => ({
+  ...standing,
+  takenFrom,
+  nodes: withTyped(nodes, urlsOf(standing.nodes).typedUrls),
+})
+
+/** Nodes, and after them those addresses typed on a page that are new. */
+export const withTyped = (nodes: readonly StoredNode[], urls: readonly string[]): StoredNode[] => [
+  ...nodes,
+  ...[...new Set(urls)].filter((url) => !nodes.some((node) => node.url === url)).map((url) => ({ url, isTyped: true })),
+]
 
 /** Chains as they are to be used: those that are written to, the first one first, and all that may be read. */
 export interface KnownChains {

@@ -13,6 +13,7 @@ import {
   feedAddress,
   signersHash,
 } from '../../settle/encode'
+import { firstGas, settleGas } from '../../settle/gas'
 import type { Chain, ChainCall, Receipt, Signer } from '../../world'
 
 const validityMs = 3_600_000
@@ -21,13 +22,16 @@ const deliveryGas = 120_000
 /** Chains that count gas in a unit of their own need more of it. */
 const multipliers = [1, 4, 16, 64, 256, 1_024, 4_096, 16_384]
 const answer = 42n
-const raisedAfterBlocks = 10
+const raisedAfterLooks = 10
+const mostOffers = 6
 
 /** What a trial found out. */
 export interface Trial {
   hash: Hex
   /** How much more gas than on Ethereum a delivery needs to get. */
   deliveryMultiplier: number
+  /** The gas that it took, over what it takes on Ethereum. */
+  gasRatio: number
 }
 
 /**
@@ -72,11 +76,14 @@ export async function tryOut(chain: Chain, registrars: readonly Signer[]): Promi
     }
     return { to: anchor, data: encodeSettle({ report, payload, signers, signatures: signAll(reportDigest(report, domain)) }) }
   }
+  const usualGas = (await read(chain, receiver)) === null ? firstGas(signers.length).settlement : settleGas(signers.length)
   for (const deliveryMultiplier of multipliers) {
     const call = settling(deliveryMultiplier)
     if (!(await delivers(chain, call))) continue
-    const { hash } = await send(chain, call)
-    if ((await read(chain, receiver)) === answer) return { hash, deliveryMultiplier }
+    const { hash, gasUsed } = await send(chain, call)
+    // The node that is asked may be a block behind the one that had the receipt.
+    for (let left = 3; left > 0; left--, await nextLook(chain))
+      if ((await read(chain, receiver)) === answer) return { hash, deliveryMultiplier, gasRatio: ratioOf(gasUsed, usualGas) }
     throw new Fault('trial_failed', `${name} mined a report, and its feed does not have the value.`, {
       remedy: 'It is tried again. If this goes on, its nodes do not agree: use others.',
       retry: true,
@@ -87,31 +94,49 @@ export async function tryOut(chain: Chain, registrars: readonly Signer[]): Promi
   })
 }
 
+/** What differs by less than the estimates themselves do is Ethereum’s unit. */
+function ratioOf(gasUsed: bigint, usualGas: number): number {
+  const ratio = Number(gasUsed) / usualGas
+  return ratio === 0 || (ratio > 0.75 && ratio < 1.25) ? 1 : Number(ratio.toPrecision(3))
+}
+
+const nextLook = ({ settings }: Chain) => sleep(Math.min(Math.max(settings.blockTimeMs, 1_000), 6_000))
+
+/** Takes one kind of failure for “not yet”. */
+const nullFor = (code: string) => (error: unknown) => {
+  if (Fault.from(error).code === code) return null
+  throw error
+}
+
 async function delivers(chain: Chain, call: ChainCall): Promise<boolean> {
   const data = await chain.call(call)
   return data !== null && decodeFunctionResult({ abi: oracleAnchorAbi, functionName: 'settle', data }) === 1
 }
 
 async function read(chain: Chain, feed: Hex): Promise<bigint | null> {
-  const data = await chain.call({ to: feed, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' }) })
+  const data = await chain
+    .call({ to: feed, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' }) })
+    .catch(nullFor('call_reverted'))
   return data === null ? null : decodeFunctionResult({ abi: phatFeedAbi, functionName: 'latestRoundData', data })[1]
 }
 
-/** Sends a call and waits until it is mined; one that waits for long offers more. @throws {Fault} `trial_failed` for one that reverted. */
+/** Sends a call and waits until it is mined; one that waits for long offers more. @throws {Fault} `trial_failed` for one that reverted or is not mined. */
 async function send(chain: Chain, call: ChainCall): Promise<Receipt> {
-  const { blockTimeMs, name } = chain.settings
+  const { name } = chain.settings
   const nonce = await chain.nonce(chain.relayer, 'latest')
   let sent = await chain.sign(call, nonce)
   const hashes = [sent.hash]
   await chain.broadcast(sent.raw)
   for (let looks = 1; ; looks++) {
-    await sleep(Math.min(Math.max(blockTimeMs / 2, 100), 6_000))
+    await nextLook(chain)
     for (const hash of hashes) {
-      const receipt = await chain.receipt(hash)
+      const receipt = await chain.receipt(hash).catch(nullFor('chain_refused'))
       if (receipt?.status === 'success') return receipt
       if (receipt) throw new Fault('trial_failed', `${name} reverted ${hash}.`, { remedy: 'It is tried again.', retry: true })
     }
-    if (looks % (2 * raisedAfterBlocks) !== 0) continue
+    if (looks % raisedAfterLooks !== 0) continue
+    if (hashes.length === mostOffers)
+      throw new Fault('trial_failed', `${name} does not mine ${sent.hash}.`, { remedy: 'It is tried again.', retry: true })
     sent = await chain.sign(call, nonce, sent)
     hashes.push(sent.hash)
     await chain.broadcast(sent.raw)
