@@ -123,7 +123,9 @@ async function surveyAll(rpcUrls: readonly string[]): Promise<Found> {
   if (!first) throw asked.find((answer) => answer.status === 'rejected')?.reason
   if (answers.some(({ survey }) => survey.id !== first.survey.id))
     throw new ProblemError(localProblem('chain_id_mismatch', 422, texts.differ, texts.differRemedy))
-  const silent = rpcUrls.filter((_, index) => asked[index]?.status === 'rejected').map((url) => new URL(url).host)
+  const silent = rpcUrls
+    .filter((_, index) => asked[index]?.status === 'rejected')
+    .map((url) => (URL.canParse(url) && new URL(url).host) || texts.noAddress)
   return { survey: first.survey, rpcUrls: answers.map(({ url }) => url), silent }
 }
 

@@ -12,11 +12,11 @@ export const settingTexts = {
     urlsHint: 'one a line',
     urlsHelp: 'The next one is asked when one fails. Keys in them are shown to nobody.',
     look: 'Look at the chain',
-    looking: 'The nodes are asked what their chain is like.',
     failed: 'The chain cannot be added',
     none: 'Give an RPC address first',
     found: 'What the chain is like',
     silent: (hosts: string) => `${hosts} did not answer and is left out.`,
+    noAddress: 'A line that is no address',
     differ: 'These addresses belong to different chains.',
     differRemedy: 'Leave those of one chain.',
     name: 'Name',
@@ -39,7 +39,7 @@ export const settingTexts = {
   setup: {
     title: (name: string) => `Adding ${name}`,
     hint: 'It goes on by itself, also when this page is closed.',
-    steps: { fund: 'Fund two accounts', deploy: 'Create the contracts', try: 'Settle a report for trial', done: 'Ready' },
+    steps: { fund: 'Fund two accounts', deploy: 'Create the contracts', try: 'Settle a report for trial' },
     states: { done: 'done', now: 'now', later: 'later' },
     waiting: 'An engine looks at the chain.',
     roles: {

@@ -66,8 +66,11 @@ export const chainTexts = {
     id: 'Id',
     head: 'Newest block',
     finality: 'Final after',
-    finalityOf: (tag: string, confirmations: number) =>
-      tag !== 'latest' ? `the ${tag} block` : confirmations === 1 ? '1 confirmation' : `${confirmations} confirmations`,
+    finalityOf: (tag: string, confirmations: number) => {
+      const onTop = confirmations === 1 ? '1 confirmation' : `${confirmations} confirmations`
+      if (tag === 'latest') return confirmations === 0 ? 'its own block' : onTop
+      return confirmations === 0 ? `the ${tag} block` : `the ${tag} block and ${onTop}`
+    },
     blockTime: 'A block every',
     gasPrice: 'Gas price',
     anchor: 'Anchor',

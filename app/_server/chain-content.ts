@@ -6,8 +6,7 @@ import { bundleTexts } from './bundles'
 import { findChain } from './chain-reads'
 import { type Database, database } from './database'
 import { newestVersions } from './deployment-rows'
-import { installation } from './installation'
-import { viewTargets } from './target-views'
+import { viewTargetsOn } from './target-views'
 import { whyReverted } from './why-reverted'
 
 type ChainContent = RouteResult<typeof routes.getChainContent>
@@ -55,11 +54,9 @@ async function feedsOn(db: Database, chain: string): Promise<ChainContent['feeds
       const text = texts.get(version?.bundleId ?? '')
       if (!version || text === undefined) return []
       const { content } = readBundle(text, version.bundleId)
-      const views = await viewTargets(content, version.act.terms, hex32.parse(row.id), installation().chains)
-      return views.flatMap(({ chain: on, node, address, feed }) =>
-        on === chain && feed
-          ? [{ deployment: { id: row.id, name: row.name }, node, address, description: feed.description, now: feed.now }]
-          : [],
+      const views = await viewTargetsOn(content, version.act.terms, hex32.parse(row.id), new Map([[chain, findChain(chain)]]))
+      return views.flatMap(({ node, address, feed }) =>
+        feed ? [{ deployment: { id: row.id, name: row.name }, node, address, description: feed.description, now: feed.now }] : [],
       )
     }),
   )
@@ -111,8 +108,9 @@ export async function listTransactions({
     take: limit + 1,
   })
   const page = rows.slice(0, limit)
+  // By their runs: a settlement that reverted has moved on to another nonce.
   const settlements = await db.settlement.findMany({
-    where: { chain, account: { in: [...new Set(page.map(({ address }) => address))] }, nonce: { in: page.map(({ nonce }) => nonce) } },
+    where: { chain, runId: { in: page.flatMap(({ purpose, ref }) => (purpose === 'settlement' ? ref.split('/', 1) : [])) } },
     include: { run: { include: { deployment: { select: { id: true, name: true } } } } },
   })
   const names = await namesOf(
@@ -180,8 +178,9 @@ function purposeOf(
     const name = names.get(id)
     return { purpose, deployment: name === undefined ? null : { id, name }, version: version === undefined ? null : Number(version) }
   }
-  const settled = settlements.find((one) => one.nonce === nonce && one.account === address)
+  const settled = settlements.find((one) => `${one.runId}/${one.slot}` === ref.split('#')[0])
   if (purpose !== 'settlement' || !settled) return undefined
-  const { runId, slot, delivered, run } = settled
+  const { runId, slot, run } = settled
+  const delivered = settled.nonce === nonce && settled.account === address ? settled.delivered : null
   return { purpose, run: { id: runId, number: run.number, slot }, deployment: run.deployment, delivered }
 }

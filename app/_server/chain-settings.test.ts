@@ -6,10 +6,12 @@ import { PUT as change, DELETE as remove } from '@/app/api/v1/chain-settings/[ch
 import { POST as add, GET as list } from '@/app/api/v1/chain-settings/route'
 import { POST as survey } from '@/app/api/v1/chain-surveys/route'
 import { GET as nodes } from '@/app/api/v1/chains/[chain]/nodes/route'
+import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
 import { fundLocal, startAnvil } from '@/engine/adapters/evm'
 import { type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
 import { openVault } from '@/engine/adapters/vault'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/installation.fixture'
+import { gasRatios } from './chains'
 import { serveInstallation } from './installed.fixture'
 import { ask } from './test-api'
 
@@ -18,9 +20,10 @@ vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 })
 const chain = 'eip155:7331'
 let node: PublicNode
 let installation: Installation
+let deployment: `0x${string}`
 
 beforeAll(async () => {
-  node = await startPublicNode({ blockTimeSeconds: 1 })
+  node = await startPublicNode({ blockTimeSeconds: 1 }, { eth_getBlockByNumber: ([at]) => (at === 'safe' ? null : undefined) })
   installation = await serveInstallation({ isRunning: false })
   const { host } = new URL(node.url)
   installation.settings.allow.push(host)
@@ -64,7 +67,7 @@ test('an address that is none of HTTP is refused by a sentence', async () => {
 
 test('a node says what its chain is like', async () => {
   const { body } = await ask<ChainSurvey>(survey, { method: 'POST', body: { rpcUrl: node.url } })
-  expect(body).toMatchObject({ id: chain, feeKind: 'eip1559', tags: { safe: true, finalized: true }, logRange: 10_000, isAdded: false })
+  expect(body).toMatchObject({ id: chain, feeKind: 'eip1559', tags: { safe: false, finalized: true }, logRange: 10_000, isAdded: false })
 })
 
 test('a chain that is added names whom to fund, goes on once they are, and a feed settles there', async () => {
@@ -92,8 +95,10 @@ test('a chain that is added names whom to fund, goes on once they are, and a fee
   expect(ready?.setup).toMatchObject({ step: 'done', problem: null, trial: expect.stringMatching(/^0x[0-9a-f]{64}$/) })
   expect(JSON.stringify(await settings())).not.toContain('a-secret')
 
+  expect(gasRatios().get(chain)).toBe(1)
+
   const targets = { write: [{ chain, contract: 'feed' as const }] }
-  const deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4, { targets })
+  deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4, { targets })
   const { run } = await untilEnded(installation.engine, await pressRun(installation, deployment), 120_000)
   expect(run.status, run.reason).toBe('settled')
 
@@ -101,7 +106,7 @@ test('a chain that is added names whom to fund, goes on once they are, and a fee
   expect(inUse).toMatchObject({ status: 409, body: { code: 'chain_in_use', detail: '“A feed” writes to this chain.' } })
 })
 
-test('a second node that has another chain’s blocks stands out, and one of another number is refused', async () => {
+test('a further node is held to the allowed addresses too, and each node says how it stands', async () => {
   const fork = await startPublicNode({ blockTimeSeconds: 1 })
   const { host } = new URL(fork.url)
   process.env.PHAT_ALLOW_HOSTS = `${process.env.PHAT_ALLOW_HOSTS},${host}`
@@ -121,4 +126,19 @@ test('settings that are changed count at once; the first chain stays', async () 
   await vi.waitFor(async () => expect(await find()).toMatchObject({ name: 'Renamed', settings: { finality } }), 20_000)
   const first = await ask<Problem>(remove, { method: 'DELETE', params: { chain: 'eip155:31337' } })
   expect(first).toMatchObject({ status: 409, body: { code: 'chain_first' } })
+})
+
+test('a finality tag that the chain does not know is not saved', async () => {
+  const body = { finality: { tag: 'safe', confirmations: 0, timeoutMs: 60_000 } }
+  expect(await ask(change, { method: 'PUT', params: { chain }, body })).toMatchObject({
+    status: 422,
+    body: { code: 'finality_tag_unsupported' },
+  })
+})
+
+test('a deployment that wrote to a chain can still be looked at once that is removed', async () => {
+  await installation.engine.act(installation.owner.act('close', deployment))
+  expect(await ask(remove, { method: 'DELETE', params: { chain } })).toMatchObject({ status: 200 })
+  await vi.waitFor(async () => expect(await find()).toBeUndefined(), 20_000)
+  expect(await ask(getDeployment, { params: { id: deployment } })).toMatchObject({ status: 200, body: { targets: [] } })
 })

@@ -59,6 +59,7 @@ export async function changeChain({
   return { id: chain }
 }
 
+const AWAITED_MS = 3_600_000
 const usersSchema = z.array(z.object({ name: z.string() }))
 
 /** Removes a chain that nothing writes to any more. @throws {Fault} `chain_in_use`, `chain_first`, `chain_unknown`. */
@@ -80,6 +81,12 @@ export async function removeChain({
       },
     )
   }
+  // Older ones would keep a chain that is gone from ever being removed.
+  const waiting = { chain, status: { in: ['signed', 'broadcast', 'included'] }, createdMs: { gt: Date.now() - AWAITED_MS } }
+  if (await database().settlement.findFirst({ where: waiting, select: { slot: true } }))
+    throw new Fault('chain_in_use', 'A settlement on this chain is not final yet.', {
+      remedy: 'Remove the chain once it is, or in an hour.',
+    })
   await installation().removeChain(chain)
   return { id: chain }
 }

@@ -23,12 +23,20 @@ const SYMBOLS: Record<string, string> = {
 }
 
 /** A relayer with gas for fewer writes than this is low. */
-const LOW_AT_WRITES = 50n
+const LOW_AT_WRITES = 50
 /** Gas of a dear write, for judging a balance. */
-const DEAR_WRITE_GAS = 400_000n
+const DEAR_WRITE_GAS = 400_000
 
 /** The coin that pays gas on a chain. */
 export const symbolOf = (id: string, local: boolean): string => (local ? 'test ETH' : (SYMBOLS[id] ?? 'ETH'))
+
+/** What each chain counts for a unit of Ethereum’s gas, as its report for trial showed. */
+export const gasRatios = (): Map<string, number> =>
+  new Map(
+    installation()
+      .listChainSettings()
+      .map(({ id, setup }) => [id, setup?.gasRatio ?? 1]),
+  )
 
 /** Lists target chains with who pays gas there. A price of a coin that nobody asked for yet is waited for as long as told. */
 export async function listChains(priceMs = 0): Promise<{ chains: ChainInfo[] }> {
@@ -72,7 +80,7 @@ async function viewChain(
       ? {
           address: account.address,
           balanceWei: account.balanceWei === null ? null : account.balanceWei.toString(),
-          low: isLow(account.balanceWei, gasPriceWei),
+          low: isLow(account.balanceWei, gasPriceWei, gasRatios().get(id)),
           howToFund: local
             ? 'The local chain’s own test money; phat start fills it.'
             : `Send ${symbol} to it on ${name}. Its key is PHAT_RELAYER_KEY, or in the data folder.`,
@@ -90,5 +98,6 @@ async function stateOf(chain: Chain): Promise<Pick<ChainInfo, 'state' | 'problem
   }
 }
 
-const isLow = (balanceWei: bigint | null, gasPriceWei: bigint | null): boolean =>
-  balanceWei !== null && (balanceWei === 0n || (gasPriceWei !== null && balanceWei < gasPriceWei * DEAR_WRITE_GAS * LOW_AT_WRITES))
+const isLow = (balanceWei: bigint | null, gasPriceWei: bigint | null, gasRatio = 1): boolean =>
+  balanceWei !== null &&
+  (balanceWei === 0n || (gasPriceWei !== null && balanceWei < gasPriceWei * BigInt(Math.ceil(gasRatio * DEAR_WRITE_GAS * LOW_AT_WRITES))))

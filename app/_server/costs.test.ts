@@ -74,3 +74,9 @@ test('where a chain takes a fee for bytes too, each amount has it', async () => 
   const [cost] = costsOf({ ...writing, dataPrices, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '1')])
   expect(cost).toMatchObject({ gasPerWrite: 125_000, weiPerWrite: String(125_000 + 1_235_000) })
 })
+
+test('a chain with a unit of gas of its own is priced in that unit', () => {
+  const gasRatios = new Map([['eip155:1', 4]])
+  const [cost] = costsOf({ ...writing, gasRatios, targets: [target('eip155:1', 'absent')] }, [chain('eip155:1', '2')])
+  expect(cost).toMatchObject({ gasPerWrite: 500_000, weiPerWrite: '1000000', gasPerFirstWrite: 4 * 898_000 })
+})

@@ -18,6 +18,8 @@ interface Writing {
   isUpgrade: boolean
   /** What each chain takes for a kilobyte beside gas, in wei; null where it does not answer. */
   dataPrices: ReadonlyMap<string, bigint | null>
+  /** What a chain counts for a unit of Ethereum’s gas; 1 for those that are missing. */
+  gasRatios?: ReadonlyMap<string, number>
 }
 
 /** What a deployment pays on each chain that it writes to: for its first write, each next one, and in a month. */
@@ -39,12 +41,13 @@ const add = (works: readonly Work[]): Work =>
 const times = (factor: number, { gas, bytes }: Work): Work => ({ gas: factor * gas, bytes: factor * bytes })
 
 function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: ChainInfo, writing: Writing): ChainCost {
-  const { targets, n, runsPerDay, dataPrices } = writing
+  const { targets, n, runsPerDay, dataPrices, gasRatios } = writing
+  const gasOf = ({ gas }: Work) => Math.ceil(gas * (gasRatios?.get(id) ?? 1))
   const dataPriceWei = dataPrices.get(id) ?? null
   const weiOf = (work: Work | null) =>
     work === null || gasPriceWei === null || dataPriceWei === null
       ? null
-      : (BigInt(gasPriceWei) * BigInt(Math.ceil(work.gas)) + dataWei(dataPriceWei, work.bytes)).toString()
+      : (BigInt(gasPriceWei) * BigInt(gasOf(work)) + dataWei(dataPriceWei, work.bytes)).toString()
   const { value } = worksOf(n)
   const first = firstWrite(writing)
   const most = runsPerDay === null ? null : runsPerDay * targets.length
@@ -53,9 +56,9 @@ function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: Chai
     chain: id,
     ...{ name, symbol, local, gasPriceWei, coinUsd, relayer },
     writesPerRun: targets.length,
-    gasPerWrite: value.gas,
+    gasPerWrite: gasOf(value),
     weiPerWrite: weiOf(value),
-    gasPerFirstWrite: first.gas,
+    gasPerFirstWrite: gasOf(first),
     weiPerFirstWrite: weiOf(first),
     weiPerDayAtMost: most === null ? null : weiOf(times(Math.ceil(most), value)),
     weiPerMonthAtLeast: least === null ? null : weiOf(month(least, n)),

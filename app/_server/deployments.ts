@@ -9,7 +9,7 @@ import { installation } from './installation'
 import { presentNotices } from './notices'
 import { pageOf, readCursor } from './pages'
 import { graphOf } from './runs'
-import { viewTargets } from './target-views'
+import { viewTargetsOn } from './target-views'
 import { isAhead } from './workflow-rows'
 
 /** Lists deployments, newest first. */
@@ -54,7 +54,7 @@ export async function getDeployment({
   return {
     ...summary,
     instance,
-    targets: await viewTargets(content, terms, id, installation().chains),
+    targets: await viewTargetsOn(content, terms, id, installation().chains),
     policy: terms.committee,
     validityMs: terms.validityMs,
     permissions: content.permissions,

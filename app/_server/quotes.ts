@@ -2,7 +2,7 @@ import type { Quote, RouteCall, routes } from '@/app/_schemas'
 import { type BundleContent, deploymentIdOf, type OwnerKey, quorumOf, readBundle, secretNeeds } from '@/engine/core'
 import { dataPriceOf } from '@/engine/server'
 import { catalogue } from './catalogue'
-import { listChains } from './chains'
+import { gasRatios, listChains } from './chains'
 import { compareBundles } from './compare-bundles'
 import { compareFeeds } from './compare-feeds'
 import { bundleToDeploy } from './compile'
@@ -47,7 +47,10 @@ export async function quote({
   const hosts = loadOf(content, catalogue, committee.n, schedule.runsPerDay)
   const { runsPerDay } = schedule
   const dataPrices = await readDataPrices(views.map(({ chain }) => chain))
-  const costs = costsOf({ content, targets: views, n: committee.n, runsPerDay, isUpgrade: before !== null, dataPrices }, chains)
+  const costs = costsOf(
+    { content, targets: views, n: committee.n, runsPerDay, isUpgrade: before !== null, dataPrices, gasRatios: gasRatios() },
+    chains,
+  )
   const overspent = await whyOverspent(costs, owner?.key ?? NOBODY, known ?? NOBODY)
   return {
     instance,

@@ -4,6 +4,13 @@ import { type Chain, forwarderAddress, resolveTargets, writeGapOf } from '@/engi
 import { catalogue } from './catalogue'
 import { readFeed } from './feed-state'
 
+/** Those of a deployment’s places that are on these chains: one that it wrote to may have been removed since. */
+export function viewTargetsOn(...[content, terms, deployment, chains]: Parameters<typeof viewTargets>): Promise<DeploymentTarget[]> {
+  const kept = Object.entries(terms.targets).map(([node, targets]) => [node, targets.filter(({ chain }) => chains.has(chain))] as const)
+  const settlements = content.settlements.filter((point) => kept.some(([node, targets]) => node === point.node && targets.length > 0))
+  return viewTargets({ ...content, settlements }, { targets: Object.fromEntries(kept) }, deployment, chains)
+}
+
 /** Every place a deployment writes, with what its feeds say now. @throws {Fault} `chain_unknown`, `target_missing`, `target_no_feed`. */
 export async function viewTargets(
   content: BundleContent,
