@@ -10,7 +10,7 @@ const chainAt = (head: number | null): ChainInfo => ({
   symbol: 'ETH',
   local: true,
   blockTimeMs: 1000,
-  finality: { tag: 'finalized', confirmations: 12, timeoutMs: 60_000 },
+  finality: { tag: 'latest', confirmations: 12, timeoutMs: 60_000 },
   anchor: `0x${'11'.repeat(20)}`,
   feedFactory: `0x${'22'.repeat(20)}`,
   samples: [],
@@ -30,9 +30,9 @@ const [broadcast] = foldRun(
 if (!final || !included || !broadcast) throw new Error('The sample run has no settlement.')
 
 describe('confirmations', () => {
-  it('count the block that holds the transaction as the first', () => {
-    expect(countConfirmations(included, chainAt(34_118_207))).toEqual({ have: 1, need: 12 })
-    expect(countConfirmations(included, chainAt(34_118_213))).toEqual({ have: 7, need: 12 })
+  it('count the blocks on top of the transaction’s own, as the engine does', () => {
+    expect(countConfirmations(included, chainAt(34_118_207))).toEqual({ have: 0, need: 12 })
+    expect(countConfirmations(included, chainAt(34_118_213))).toEqual({ have: 6, need: 12 })
   })
   it('never exceed what is needed, nor fall below none', () => {
     expect(countConfirmations(included, chainAt(40_000_000))).toEqual({ have: 12, need: 12 })
@@ -40,6 +40,10 @@ describe('confirmations', () => {
   })
   it('are all there once final, even when the chain is down', () => {
     expect(countConfirmations(final, chainAt(null))).toEqual({ have: 12, need: 12 })
+  })
+  it('are not counted where the chain itself says what is final', () => {
+    const finality = { tag: 'finalized', confirmations: 0, timeoutMs: 1 } as const
+    expect(countConfirmations(included, { ...chainAt(40_000_000), finality })).toBeUndefined()
   })
   it('are unknown before a block and without a chain', () => {
     expect(countConfirmations(broadcast, chainAt(9))).toBeUndefined()

@@ -7,7 +7,7 @@ import { runTexts } from './texts'
 
 const texts = runTexts.settlement
 
-/** On a phone, the three facts of the first settlement stand right below the value. */
+/** On a phone, the three facts of a settlement stand right below the value: of one that is awaited, else of the first. */
 export function FactsStrip({
   view,
   chains,
@@ -17,14 +17,18 @@ export function FactsStrip({
   chains: readonly ChainInfo[]
   confirmationsOf: (settlement: SettlementView) => Confirmations | undefined
 }) {
-  const [first] = view.settlements
+  const first = view.settlements.find(({ state }) => state !== 'final') ?? view.settlements[0]
   if (!first) return null
   const inclusion = 'inclusion' in first ? first.inclusion : undefined
   const confirmations = confirmationsOf(first)
   const symbol = chains.find(({ id }) => id === first.chain)?.symbol ?? ''
   const facts = [
     { id: 'block', name: texts.block, value: inclusion ? formatCount(inclusion.block) : texts.pending },
-    { id: 'confirmed', name: texts.confirmed, value: confirmations ? texts.of(confirmations.have, confirmations.need) : texts.pending },
+    {
+      id: 'confirmed',
+      name: texts.confirmed,
+      value: confirmations ? texts.of(confirmations.have, confirmations.need) : first.state === 'final' ? texts.yes : texts.pending,
+    },
     {
       id: 'cost',
       name: texts.cost,

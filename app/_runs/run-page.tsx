@@ -36,6 +36,7 @@ import { runTexts } from './texts'
 import { isOver, type LiveRun, useRun } from './use-run'
 import { evidencePath, useChecks, useVerified, type Verified } from './use-verified'
 import { VerifiedPanel } from './verified-panel'
+import { WaitNotice } from './wait-notice'
 
 const CHAIN_MS = 2000
 
@@ -89,7 +90,7 @@ export function RunBody({
       settlement,
       chains.find(({ id }) => id === settlement.chain),
     )
-  const [first] = view.settlements
+  const awaited = view.settlements.find(({ state }) => state !== 'final') ?? view.settlements[0]
   const header = <RunHeader run={run} view={view} chains={chains} verified={verified} />
   const { clearedMs } = run
   if (clearedMs !== null)
@@ -113,8 +114,9 @@ export function RunBody({
         <StaleBanner text={runTexts.incomplete(view.missing.length)} onRetry={query.retry} />
       )}
       <EndNotice view={view} />
+      <WaitNotice run={run} />
       <MissingNotice run={run} />
-      <StageStrip view={view} confirmations={first && confirmationsOf(first)} />
+      <StageStrip view={view} confirmations={awaited && confirmationsOf(awaited)} />
       <section className="grid overflow-hidden rounded-3 border border-line bg-panel max-md:-order-1 xl:grid-cols-[15.5rem_minmax(0,1fr)]">
         <div>
           <AgreedCard view={view} brick={brick} decimals={decimals} />

@@ -48,6 +48,8 @@ export function wordsOfStage(stage: StageView, view: RunView, confirmations?: { 
     case 'settle':
       return settleWords(view) ?? runTexts.stageState[stage.state]
     case 'final':
+      if (view.settlements.length > 1)
+        return runTexts.settlement.finalOf(view.settlements.filter(({ state }) => state === 'final').length, view.settlements.length)
       return confirmations
         ? `${confirmations.have} of ${confirmations.need} ${confirmations.need === 1 ? 'block' : 'blocks'}`
         : runTexts.stageState[stage.state]

@@ -28,7 +28,9 @@ export function SettlementPanel({
   const { settlements, status } = view
   const wroteNothing = status.kind === 'ended' && settlements.length === 0
   const [first] = settlements
-  const confirmations = first && confirmationsOf(first)
+  const chainOf = ({ chain }: SettlementView) => chains.find(({ id }) => id === chain)
+  const nameOf = (settlement: SettlementView) => chainOf(settlement)?.name ?? settlement.chain ?? texts.slot(settlement.slot)
+  const wordsOf = (settlement: SettlementView) => stateWords(settlement, confirmationsOf(settlement), chainOf(settlement))
   return (
     <FactsSection
       title={
@@ -37,7 +39,7 @@ export function SettlementPanel({
           {texts.title}
         </span>
       }
-      end={settlements.length === 1 && first && <span className="font-medium text-accent">{stateWords(first, confirmations)}</span>}
+      end={settlements.length === 1 && first && <span className="font-medium text-accent">{wordsOf(first)}</span>}
     >
       {settlements.length === 0 && (
         <p className="text-ink-3 text-xs">{view.effects.length > 0 ? texts.onlyEffects : wroteNothing ? texts.skipped : texts.none}</p>
@@ -45,9 +47,9 @@ export function SettlementPanel({
       {settlements.map((settlement) => (
         <div key={settlement.slot} className="not-first:mt-4">
           {settlements.length > 1 && (
-            <p className="mb-1 flex justify-between text-xs">
-              <span className="font-medium">{texts.slot(settlement.slot)}</span>
-              <span className="text-accent">{stateWords(settlement, confirmationsOf(settlement))}</span>
+            <p className="mb-1 flex justify-between gap-3 text-xs">
+              <span className="min-w-0 truncate font-medium">{nameOf(settlement)}</span>
+              <span className="shrink-0 text-accent">{wordsOf(settlement)}</span>
             </p>
           )}
           <Meter confirmations={confirmationsOf(settlement)} />
@@ -56,7 +58,7 @@ export function SettlementPanel({
               settlement,
               run,
               run?.settlements.find(({ slot }) => slot === settlement.slot),
-              chains.find(({ id }) => id === settlement.chain),
+              chainOf(settlement),
             )}
           />
           {settlement.reorgs > 0 && <p className="mt-1 text-warn text-xs">{texts.reorged(settlement.reorgs)}</p>}
@@ -66,8 +68,9 @@ export function SettlementPanel({
   )
 }
 
-function stateWords(settlement: SettlementView, confirmations: Confirmations | undefined): string {
+function stateWords(settlement: SettlementView, confirmations: Confirmations | undefined, chain: ChainInfo | undefined): string {
   if (settlement.state === 'included' && confirmations) return texts.confirmations(confirmations.have, confirmations.need)
+  if (settlement.state === 'included' && chain && chain.finality.tag !== 'latest') return texts.awaits(chain.finality.tag)
   return texts.states[settlement.state]
 }
 

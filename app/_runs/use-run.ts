@@ -21,6 +21,8 @@ export interface LiveRun {
 const RETRY_MS = 3000
 /** Rows follow their events; a burst of events asks for them once. */
 const ROWS_MS = 300
+/** No event says what a settlement waits for. */
+const SETTLING_MS = 4000
 
 /** True when nothing more will happen to a run: it ended, and its transactions are final. */
 export const isOver = ({ status, stages, missing }: RunView): boolean =>
@@ -46,6 +48,13 @@ export function useRun(id: string): LiveRun {
   const { retry } = query
   const askRows = useRef(retry)
   askRows.current = retry
+
+  const maySettle = data?.status === 'attesting' || data?.status === 'settling'
+  useEffect(() => {
+    if (!maySettle) return
+    const timer = setInterval(() => document.hidden || askRows.current(), SETTLING_MS)
+    return () => clearInterval(timer)
+  }, [maySettle])
 
   useEffect(() => {
     if (!loaded) return

@@ -1,0 +1,16 @@
+import { Hourglass } from 'lucide-react'
+import type { Run } from '../_schemas'
+import { runTexts } from './texts'
+
+/** What a run’s settlements wait for, such as funds or a node, while they do. */
+export function WaitNotice({ run: { status, reason } }: { run: Pick<Run, 'status' | 'reason'> }) {
+  if (status !== 'settling' || reason === '') return null
+  return (
+    <section role="status" className="flex gap-3 rounded-3 border border-line bg-panel px-4 py-3 max-md:-order-2">
+      <Hourglass size={16} aria-hidden="true" className="mt-px shrink-0 text-warn" />
+      <p className="min-w-0 flex-1 break-words text-sm">
+        <span className="font-strong text-warn">{runTexts.settlement.waits}</span> {reason}
+      </p>
+    </section>
+  )
+}
