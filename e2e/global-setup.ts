@@ -7,17 +7,15 @@ import { startInstance } from './instance'
 export default async function setup(): Promise<(() => Promise<void>) | undefined> {
   if (process.env.PHAT_E2E_URL !== undefined) return undefined
   const installed = installProduct()
-  const [receiver, node] = [await freePort(), await freePort()]
+  const receiver = await freePort()
   const instance = await startInstance({
     log: path.resolve(import.meta.dirname, '../test-results/instance.log'),
     phat: installed.phat,
-    env: { PHAT_ALLOW_HOSTS: `127.0.0.1:${receiver},127.0.0.1:${node}` },
+    env: { PHAT_ALLOW_HOSTS: `127.0.0.1:${receiver}` },
   })
   process.env.PHAT_E2E_URL = instance.url
   // Where a journey may listen for what workflows send.
   process.env.PHAT_E2E_RECEIVER = String(receiver)
-  // Where a journey may run the node of a chain.
-  process.env.PHAT_E2E_NODE = String(node)
   process.env.PHAT_E2E_HOME = instance.home
   process.env.PHAT_E2E_CHAIN = instance.chainRpcUrl
   return async () => {

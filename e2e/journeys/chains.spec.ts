@@ -1,97 +1,190 @@
 import { readFileSync } from 'node:fs'
-import { createServer } from 'node:http'
-import { text } from 'node:stream/consumers'
-import AxeBuilder from '@axe-core/playwright'
-import { expect, type Page, test } from '@playwright/test'
-import { type Address, createPublicClient, http, numberToHex, parseAbi, parseEther } from 'viem'
-import { type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
+import path from 'node:path'
+import { expect as asked, type Page, test } from '@playwright/test'
+import { type Address, createPublicClient, getAddress, http, parseAbi, parseEther } from 'viem'
+import { fundLocal } from '@/engine/adapters/evm/deploy'
+import { legacyAnswers, type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
+import type { Graph } from '@/engine/core'
+import { type Instance, startInstance } from '../instance'
+import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
+import { signIn } from '../wallet/sign-in'
 
-const port = Number(process.env.PHAT_E2E_NODE)
+/** Much here waits for blocks. */
+const expect = asked.configure({ timeout: 150_000 })
 const aggregator = parseAbi(['function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)'])
-let node: PublicNode
-let door: ReturnType<typeof createServer>
+const KEY = 'a-secret-key'
+
+type Chain = PublicNode & { id: string; name: string }
+let slow: Chain
+let legacy: Chain
+let onDemand: Chain
+// Of its own: other journeys must not meet a chain that hangs.
+let instance: Instance
 
 test.beforeAll(async () => {
-  test.skip(!port, 'The product that runs may reach no node of the test.')
-  node = await startPublicNode({ blockTimeSeconds: 1 })
-  door = createServer(async (request, response) => {
-    const reply = await fetch(node.url, { method: 'POST', headers: { 'content-type': 'application/json' }, body: await text(request) })
-    response.writeHead(reply.status, { 'content-type': 'application/json' }).end(await reply.text())
+  test.setTimeout(300_000)
+  slow = { id: 'eip155:7331', name: 'Slow chain', ...(await startPublicNode({ chainId: 7_331, blockTimeSeconds: 12 })) }
+  legacy = { id: 'eip155:7332', name: 'Legacy chain', ...(await startPublicNode({ chainId: 7_332, blockTimeSeconds: 1 }, legacyAnswers)) }
+  onDemand = { id: 'eip155:7333', name: 'Quiet chain', ...(await startPublicNode({ chainId: 7_333 })) }
+  instance = await startInstance({
+    log: path.resolve(import.meta.dirname, '../../test-results/chains.log'),
+    env: { PHAT_ALLOW_HOSTS: [slow, legacy, onDemand].map(({ url }) => new URL(url).host).join() },
   })
-  await new Promise<void>((resolve) => door.listen(port, '127.0.0.1', resolve))
 })
 
 test.afterAll(async () => {
-  door?.closeAllConnections()
-  door?.close()
-  await node?.close()
+  await instance?.stop()
+  await Promise.all([slow, legacy, onDemand].map((chain) => chain?.close()))
 })
 
-/** Gives each account that the page names the sum that it names, and no more. */
-async function fundWhatIsNamed(page: Page): Promise<void> {
-  const accounts = page.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^Payment to the/ }) })
-  await expect(accounts).toHaveCount(2, { timeout: 60_000 })
-  for (const account of await accounts.all()) {
-    const address = await account.getByTitle(/^0x[0-9a-fA-F]{40}$/).getAttribute('title')
-    const [, sum = ''] = /Send at least\s*([\d.]+)/.exec(await account.innerText()) ?? []
-    await createPublicClient({ transport: http(node.anvil.url) }).request<{
-      Method: 'anvil_setBalance'
-      Parameters: string[]
-      ReturnType: null
-    }>({
-      method: 'anvil_setBalance',
-      params: [address ?? '', numberToHex(parseEther(sum))],
-    })
+const addingOf = (page: Page, { name }: Chain) => page.getByRole('heading', { name: new RegExp(`^Adding ${name}`) })
+
+/** Adds a chain, and gives each account that the page names the sum that it names, and no more. Returns the relayer. */
+async function addAndFund(page: Page, chain: Chain, fees: string): Promise<Address> {
+  await page.getByRole('button', { name: 'Add a chain' }).click()
+  const dialog = page.getByRole('dialog')
+  await dialog.getByLabel('RPC addresses').fill(`${chain.url}/v3/${KEY}`)
+  await dialog.getByRole('button', { name: 'Look at the chain' }).click()
+  await expect(dialog.getByText(chain.id)).toBeVisible()
+  await expect(dialog.getByText(fees, { exact: true })).toBeVisible()
+  await dialog.getByRole('textbox', { name: 'Name' }).fill(chain.name)
+  await dialog.getByRole('button', { name: 'Add this chain' }).click()
+  const card = page.locator('section').filter({ has: addingOf(page, chain) })
+  const accounts = card.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^Payment to the/ }) })
+  await expect(accounts).toHaveCount(2)
+  if (chain === onDemand) expect(await seriousOn(page)).toEqual([])
+  const read = async (index: number) => ({
+    address: getAddress(
+      (await accounts
+        .nth(index)
+        .getByTitle(/^0x[0-9a-fA-F]{40}$/)
+        .getAttribute('title')) ?? '',
+    ),
+    wei: parseEther(/Send at least\s*([\d.]+)/.exec(await accounts.nth(index).innerText())?.[1] ?? ''),
+  })
+  const [deployer, relayer] = [await read(0), await read(1)]
+  for (const { address, wei } of [deployer, relayer]) await fundLocal(chain.anvil.url, address, wei)
+  return relayer.address
+}
+
+async function openWhenReady(page: Page, chain: Chain): Promise<void> {
+  await expect
+    .poll(async () => (await page.request.get(`${instance.url}/api/v1/chains`)).text(), { intervals: [2_000] })
+    .toContain(chain.id)
+  await page.goto(`${instance.url}/chain`)
+  await page.getByRole('combobox', { name: 'Chain' }).click()
+  await page.getByRole('option', { name: new RegExp(chain.name) }).click()
+  await expect(page.getByText(new URL(chain.url).host)).toBeVisible()
+  expect(await page.content()).not.toContain(KEY)
+}
+
+/** Deploys the demo feed, started by hand and written each time, and opens its deployment. */
+async function deployTo(page: Page, chains: readonly Chain[]): Promise<void> {
+  const demo: Graph = JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8'))
+  const graph: Graph = {
+    ...demo,
+    nodes: demo.nodes
+      .filter(({ id }) => id !== 'deviation')
+      .map((node) => (node.id === 'trigger' ? { ...node, brick: 'manual', config: {} } : node)),
+    wires: demo.wires
+      .filter(({ from }) => from.node !== 'deviation')
+      .map(({ from, to }) => ({ from, to: to.node === 'deviation' ? { ...to, node: 'feed' } : to })),
+    meta: { ...demo.meta, targets: { feed: chains.map(({ id }) => ({ chain: id, contract: 'feed' })) } },
+  }
+  const { id } = await (await page.request.post(`${instance.url}/api/v1/workflows`, { data: { graph } })).json()
+  await page.goto(`${instance.url}/w/${id}`)
+  await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+  const sheet = page.getByRole('dialog')
+  await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
+  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
+  await page.waitForURL(/\/deployments\/0x/)
+}
+
+async function runNow(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Run now' }).first().click()
+  await page
+    .getByRole('link', { name: /^Run 1\b|^1$/ })
+    .first()
+    .click()
+  await page.waitForURL(/\/runs\/0x/)
+}
+
+const stateOn = (page: Page, { name }: Chain) => page.getByRole('paragraph').filter({ has: page.getByText(name, { exact: true }) })
+
+/** Waits until the page shows the run as settled, and reads its value from each chain. */
+async function expectWritten(page: Page, chains: readonly Chain[]): Promise<void> {
+  await expect(page.getByText('Settled', { exact: true }).first()).toBeVisible()
+  const { reports } = await (await page.request.get(`${instance.url}/api/v1${new URL(page.url()).pathname}/evidence`)).json()
+  const shown = Number((await page.locator('[data-agreed]').first().innerText()).replace(/[,\s]/g, ''))
+  for (const [slot, { anvil }] of chains.entries()) {
+    const feed = { address: reports[slot].report.receiver, abi: aggregator, functionName: 'latestRoundData' } as const
+    const [, answer] = await createPublicClient({ transport: http(anvil.url) }).readContract(feed)
+    expect(answer).toBe(BigInt(Math.round(shown * 1e8)))
   }
 }
 
-test('a chain behind a public node is added on the page, funded as it says, and a feed settles there', async ({ page, context }) => {
-  test.setTimeout(300_000)
-  await installTestWallet(context, { uris: ['//Settler'], policy: 'approve' })
-  await page.goto('/chain')
-  await page.getByRole('button', { name: 'Add a chain' }).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.getByLabel('RPC addresses').fill(`http://127.0.0.1:${port}/v3/a-secret-key`)
-  await dialog.getByRole('button', { name: 'Look at the chain' }).click()
-  await expect(dialog.getByText('eip155:7331')).toBeVisible({ timeout: 20_000 })
-  await dialog.getByRole('textbox', { name: 'Name' }).fill('Second chain')
-  await dialog.getByRole('button', { name: 'Add this chain' }).click()
+test('chains behind public nodes are added on the page and funded as it says, and feeds settle there through trouble', async ({
+  page,
+  context,
+}) => {
+  test.setTimeout(900_000)
+  await installTestWallet(context, { uris: ['//Alice'], policy: 'approve' })
+  await signIn(page, instance.url)
+  await page.goto(`${instance.url}/chain`)
+  // The slow one is set up while the others are used.
+  await addAndFund(page, slow, 'base fee and tip')
+  const relayer = await addAndFund(page, legacy, 'gas price')
+  await addAndFund(page, onDemand, 'base fee and tip')
+  const notice = page.getByRole('status').filter({ hasText: 'Not final yet.' })
 
-  const adding = page.getByRole('heading', { name: /^Adding Second chain/ })
-  await expect(adding).toBeVisible()
-  await fundWhatIsNamed(page)
-  const { violations } = await new AxeBuilder({ page }).analyze()
-  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(({ id }) => id)).toEqual([])
-  await expect(adding).toBeHidden({ timeout: 120_000 })
-  await page.getByRole('combobox', { name: 'Chain' }).click()
-  await page.getByRole('option', { name: /Second chain/ }).click()
-  await expect(page.getByText('eip155:7331')).toBeVisible()
-  expect(await page.content()).not.toContain('a-secret-key')
-
-  const graph = JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8'))
-  const write = graph.nodes.find(({ brick }: { brick: string }) => brick === 'feed-write').id
-  graph.name = 'A feed on the second chain'
-  graph.meta.targets = { [write]: [{ chain: 'eip155:7331', contract: 'feed' }] }
-  const { id } = await (await page.request.post('/api/v1/workflows', { data: { graph } })).json()
-  await page.goto(`/w/${id}`)
-  await page.getByRole('button', { name: 'Deploy', exact: true }).click()
-  const sheet = page.getByRole('dialog')
-  await sheet.getByRole('button', { name: 'Connect wallet' }).click()
-  await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
-  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
-  const run = page.getByRole('link', { name: /^Run 1\b|^1$/ }).first()
-  await expect(run).toBeVisible({ timeout: 90_000 })
-  await run.click()
-  await page.waitForURL(/\/runs\/0x/)
-  await expect(page.getByText('Settled').first()).toBeVisible({ timeout: 90_000 })
-
-  const evidence = await (await page.request.get(`/api/v1${new URL(page.url()).pathname}/evidence`)).json()
-  const address: Address = evidence.reports[0].report.receiver
-  const [, answer] = await createPublicClient({ transport: http(node.url) }).readContract({
-    address,
-    abi: aggregator,
-    functionName: 'latestRoundData',
+  await test.step('an empty relayer', async () => {
+    await openWhenReady(page, legacy)
+    await page.getByRole('button', { name: 'Settings' }).click()
+    await page.getByRole('combobox', { name: 'Final once' }).click()
+    await page.getByRole('option', { name: 'newest' }).click()
+    await page.getByLabel('Blocks on top of it').fill('20')
+    await page.getByRole('button', { name: 'Save' }).click()
+    await expect(page.getByText('20 confirmations')).toBeVisible()
+    await deployTo(page, [legacy])
+    await fundLocal(legacy.anvil.url, relayer, 0n)
+    await runNow(page)
+    await expect(notice).toContainText(`${relayer} has 0 on Legacy chain`)
+    await fundLocal(legacy.anvil.url, relayer, parseEther(/Send it ([\d.]+)/.exec(await notice.innerText())?.[1] ?? ''))
   })
-  expect(answer).toBeGreaterThan(0n)
+
+  await test.step('a reorg of five blocks or more', async () => {
+    await expect(page.getByText(/of 20 confirmations/).first()).toBeVisible()
+    await expect(notice).toBeHidden()
+    const miner = createPublicClient({ transport: http(legacy.anvil.url) })
+    const { settlements } = await (await page.request.get(`${instance.url}/api/v1${new URL(page.url()).pathname}`)).json()
+    const { blockNumber } = await miner.getTransactionReceipt({ hash: settlements[0].txHash })
+    const depth = Math.max(5, Number((await miner.getBlockNumber()) - blockNumber) + 3)
+    await miner.request<{ Method: 'anvil_reorg'; Parameters: [number, []]; ReturnType: null }>({
+      method: 'anvil_reorg',
+      params: [depth, []],
+    })
+    // Money that was set, not sent, may have gone with the blocks.
+    await fundLocal(legacy.anvil.url, relayer)
+    await expect(page.getByText('Its block was replaced once; it was sent again.')).toBeVisible()
+  })
+
+  await test.step('a node that hangs for half a minute', async () => {
+    legacy.freeze(true)
+    await Promise.all([page.waitForTimeout(30_000), expect(notice).toContainText(/Legacy chain cannot be reached.*did not answer in time/)])
+    legacy.freeze(false)
+    await expectWritten(page, [legacy])
+    await expect(notice).toBeHidden()
+  })
+
+  await test.step('one run on two chains, each followed to its own finality', async () => {
+    await openWhenReady(page, onDemand)
+    await openWhenReady(page, slow)
+    await deployTo(page, [slow, onDemand])
+    await runNow(page)
+    await expect(stateOn(page, onDemand)).toContainText('Final')
+    await expect(stateOn(page, slow)).toContainText('In a block, not finalized yet')
+    await expectWritten(page, [slow, onDemand])
+    await expect(page.getByText('2 of 2 final')).toBeVisible()
+  })
 })

@@ -1,5 +1,24 @@
-import { expect, open, withReply } from '../shared-steps'
+import type { Page } from '@playwright/test'
+import { expect, open, openChanged, withReply } from '../shared-steps'
 import type { State } from '../state'
+
+const finality = { tag: 'safe', confirmations: 0, timeoutMs: 1_200_000 }
+const base = { id: 'eip155:8453', name: 'Base', symbol: 'ETH', blockTimeMs: 2_000, gasPriceWei: '6000000', finality }
+const account = (role: string, digits: string, balanceWei: string) => ({
+  role,
+  address: `0x${digits.repeat(10)}`,
+  neededWei: '4200000000000000',
+  balanceWei,
+})
+
+async function openAddDialog(page: Page): Promise<void> {
+  // No node is asked.
+  const found = { ...base, feeKind: 'eip1559', tags: { safe: true, finalized: true }, logRange: 10_000, isAdded: false }
+  await page.route('**/api/v1/chain-surveys', (route) => route.fulfill({ json: found }))
+  await open(page, '/chain')
+  await page.getByRole('button', { name: 'Add a chain' }).click()
+  await expect(page.getByRole('button', { name: /^Polkadot Hub/ })).toBeVisible()
+}
 
 /** The chains of the installation. */
 export const chainStates: readonly State[] = [
@@ -43,6 +62,55 @@ export const chainStates: readonly State[] = [
       await open(page, '/chain')
       await page.getByRole('button', { name: 'Set a budget', exact: true }).click()
       await expect(page.getByRole('dialog')).toContainText('0 allows nothing')
+    },
+  },
+  { name: 'chain-add', steps: ({ page }) => openAddDialog(page) },
+  {
+    name: 'chain-add-found',
+    steps: async ({ page }) => {
+      await openAddDialog(page)
+      await page.getByLabel('RPC addresses').fill('https://node.example.invalid')
+      await page.getByRole('button', { name: 'Look at the chain' }).click()
+      await expect(page.getByText(base.id)).toBeVisible()
+    },
+  },
+  {
+    name: 'chain-funding',
+    fold: true,
+    steps: async ({ page }) => {
+      const accounts = [account('deployer', '5a1c', '0'), account('relayer', '9e07', '1000000000000000')]
+      const setup = { step: 'fund', accounts, problem: null, remedy: null, trial: null }
+      const chains = [{ ...base, state: 'adding', isFirst: false, settings: null, nodes: [], setup }]
+      await openChanged(page, '/chain', 'chain-settings', () => ({ chains }))
+      await expect(page.getByRole('img', { name: /^Payment to the/ })).toHaveCount(2)
+    },
+  },
+  {
+    name: 'chain-settings',
+    steps: async ({ page }) => {
+      await open(page, '/chain')
+      await page.getByRole('button', { name: 'Settings' }).click()
+      await expect(page.getByLabel('Blocks on top of it')).toBeVisible()
+    },
+  },
+  {
+    name: 'run-two-chains',
+    steps: async ({ page, made }) => {
+      await page.route(/\/events(\?|$)/, () => {})
+      await page.route(/\/api\/v1\/chains$/, async (route) => {
+        const { chains } = await (await route.fetch()).json()
+        await route.fulfill({ json: { chains: [...chains, { ...chains[0], ...base, local: false, coinUsd: '3012.4' }] } })
+      })
+      await openChanged(page, `/runs/${made.settled}`, 'runs/0x[0-9a-f]+', (reply) => {
+        const own = (reply.events as { type: string; data: object }[]).filter(({ type }) => type !== 'run.ended')
+        const there = own
+          .filter(({ type }) => type.startsWith('settlement.') && type !== 'settlement.final')
+          .map((event) => ({ ...event, data: { ...event.data, slot: 1, chain: base.id } }))
+        const events = [...own, ...there].map((event, index) => ({ ...event, seq: index + 1 }))
+        const reason = 'Base cannot be reached at node.example.invalid: it did not answer in time.'
+        return { ...reply, status: 'settling', endedMs: null, reason, events }
+      })
+      await expect(page.getByText('In a block, not safe yet')).toBeVisible()
     },
   },
   { name: 'chain-none', steps: withReply('/chain', 'chains', { chains: [] }) },
