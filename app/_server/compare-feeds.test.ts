@@ -12,6 +12,7 @@ const settings = {
   name: 'Local chain',
   anchor: `0x${'11'.repeat(20)}`,
   feedFactory: `0x${'22'.repeat(20)}`,
+  gas: { estimateMultiplier: 1.25 },
 }
 type Chains = Parameters<typeof compareFeeds>[3]
 const chains: Chains = new Map([[LOCAL, { settings }]]) as never
