@@ -22,7 +22,7 @@ import { packSigners } from '../../settle/signers'
 import type { ChainSettings } from '../../world/chain'
 import { readMarket } from './fee-market'
 import { offerFees } from './fees'
-import { readRefusal, toChainFault } from './rpc'
+import { readRefusal, toChainFault, withoutKeys } from './rpc'
 
 /** Where the contracts of one chain are. */
 export interface DeployedContracts {
@@ -180,7 +180,7 @@ export async function create(
   const nonce = await client.getTransactionCount({ address: account.address, blockTag: 'latest' })
   const hash = await wallet.sendTransaction({ data, nonce, chain: null, ...fees }).catch(async (cause) => {
     const balanceWei = await client.getBalance({ address: account.address })
-    const why = cause instanceof BaseError ? cause.details : String(cause)
+    const why = withoutKeys(String(cause instanceof BaseError ? cause.details : cause), [rpcUrl])
     throw new Fault('deploy_failed', `The deployer ${account.address}, who has ${balanceWei} wei, could not create ${name}: ${why}`, {
       remedy: /already|underpriced|nonce/i.test(why) ? later : 'Send it funds on this chain, and start again.',
       cause,

@@ -83,7 +83,7 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
 const shortestKey = 12
 
 /** What a node says without the keys in its address, which some repeat when they refuse one. */
-function withoutKeys(text: string, rpcUrls: readonly string[]): string {
+export function withoutKeys(text: string, rpcUrls: readonly string[]): string {
   const parts = rpcUrls.flatMap((url) => url.replace(hostOf(url), '').split(/[/?&=:@#]/))
   return parts.filter((part) => part.length >= shortestKey).reduce((rest, key) => rest.replaceAll(key, '…'), text)
 }
