@@ -26,7 +26,7 @@ export function NodesSection({ chain }: { chain: ChainInfo }) {
     <FactsSection
       title={texts.title}
       end={
-        <Button size="sm" variant="ghost" className="-my-1 -mr-2" onClick={() => setOpen(true)}>
+        <Button size="sm" className="-my-1" onClick={() => setOpen(true)}>
           {texts.change}
         </Button>
       }

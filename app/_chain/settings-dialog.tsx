@@ -115,21 +115,21 @@ function Form({
       <Field label={texts.name} reserveError={false}>
         <TextInput value={name} maxLength={60} onChange={(event) => setName(event.target.value)} />
       </Field>
-      <div className="grid gap-x-3 gap-y-1 sm:grid-cols-2">
-        <Field label={texts.tag}>
+      <div className="grid gap-3 sm:grid-cols-2">
+        <Field label={texts.tag} reserveError={false}>
           <Select value={tag} options={TAGS} onValueChange={setTag} />
         </Field>
-        <Field label={texts.confirmations} error={wrong(read.confirmations)}>
+        <Field label={texts.confirmations} error={wrong(read.confirmations)} reserveError={false}>
           <NumberInput integer value={confirmations} onValueChange={setConfirmations} />
         </Field>
         <Field label={texts.multiplier} help={texts.multiplierHelp} error={wrong(read.multiplier)}>
-          <NumberInput value={multiplier} unit="×" onValueChange={setMultiplier} />
+          <NumberInput value={multiplier} unit={texts.times} onValueChange={setMultiplier} />
         </Field>
-        <Field label={texts.cap} error={wrong(read.capWei)}>
+        <Field label={texts.cap} error={wrong(read.capWei)} reserveError={false}>
           <NumberInput value={cap} unit={chainTexts.one.gwei('').trim()} onValueChange={setCap} />
         </Field>
         <Field label={texts.delivery} help={texts.deliveryHelp} error={wrong(read.delivery)} className="sm:col-span-2">
-          <NumberInput integer value={delivery} unit="×" onValueChange={setDelivery} />
+          <NumberInput integer value={delivery} unit={texts.times} onValueChange={setDelivery} />
         </Field>
       </div>
       <Field group label={texts.nodes} reserveError={false}>

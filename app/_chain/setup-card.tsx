@@ -21,7 +21,7 @@ const STEPS = ['fund', 'deploy', 'try'] as const
 
 /** A chain that is being added: what is done, whom to fund with how much, and what holds it up. */
 export function SetupCard({ chain: { id, name, symbol, setup } }: { chain: ChainSettings }) {
-  const at = STEPS.findIndex((step) => step === setup?.step)
+  const at = setup?.step === 'done' ? STEPS.length : STEPS.indexOf(setup?.step ?? 'fund')
   return (
     <Card title={texts.title(name)} hint={texts.hint} end={<Stop id={id} name={name} />}>
       <div className="flex flex-col gap-4">
@@ -40,7 +40,7 @@ export function SetupCard({ chain: { id, name, symbol, setup } }: { chain: Chain
         {setup?.step === 'fund' && (
           <ul className="grid gap-4 md:grid-cols-2">
             {setup.accounts.map((account) => (
-              <Account key={account.role} account={account} chain={id} symbol={symbol} />
+              <Account key={account.role} account={account} chain={id} name={name} symbol={symbol} />
             ))}
           </ul>
         )}
@@ -53,10 +53,12 @@ export function SetupCard({ chain: { id, name, symbol, setup } }: { chain: Chain
 function Account({
   account: { role, address, neededWei, balanceWei },
   chain,
+  name,
   symbol,
 }: {
   account: Setup['accounts'][number]
   chain: string
+  name: string
   symbol: string
 }) {
   const { title, text } = texts.roles[role]
@@ -78,6 +80,7 @@ function Account({
               {amount} {symbol}
             </span>
             <CopyButton text={amount} className="-my-1 text-ink-3" />
+            {texts.on(name)}
           </p>
         ) : (
           <Badge tone="ok" className="self-start">
@@ -107,7 +110,7 @@ function Stop({ id, name }: { id: string; name: string }) {
   return (
     <Dialog
       trigger={
-        <Button size="sm" variant="ghost" busy={busy}>
+        <Button size="sm" busy={busy}>
           {texts.stop}
         </Button>
       }

@@ -5,6 +5,8 @@ import type { State } from '../state'
 
 async function openSheet(page: Page, workflow: string) {
   await page.goto(`/w/${workflow}`)
+  // A phone offers to deploy what was seen to work.
+  if (page.viewportSize()?.width === 390) await page.getByRole('button', { name: /^Dry run/ }).click()
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
   const sheet = page.getByRole('dialog')
   // A new version also names what stays as it was, folded away.
@@ -58,7 +60,6 @@ export const deployStates: readonly State[] = [
   },
   {
     name: 'deploy-two-chains',
-    only: 'wide',
     steps: async ({ page, made }) => {
       await page.route('**/api/v1/quotes', async (route) => {
         const quote = await (await route.fetch()).json()
