@@ -112,7 +112,7 @@ export const chainNodesSchema = z.object({
       problem: z.string().nullable(),
       /** False when it has another block than most others at the same height. */
       agrees: z.boolean(),
-      /** Requests that the engine sent it in the last minute; null while that is not known here. */
+      /** Requests that engine and web app sent it in the last minute; null while that is not known here. */
       asked: z.int().nullable(),
       failed: z.int().nullable(),
     }),

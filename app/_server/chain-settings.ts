@@ -99,7 +99,7 @@ const healthSchema = z.object({
 export async function listChainNodes({
   params: { chain },
 }: RouteCall<typeof routes.listChainNodes>): Promise<RouteResult<typeof routes.listChainNodes>> {
-  const [nodes, figures] = await Promise.all([installation().compareNodes(chain), engineFigures()])
+  const [nodes, figures] = await Promise.all([installation().compareNodes(chain), askedFigures()])
   return {
     nodes: nodes.map(({ head, host, ...node }) => {
       const own = figures?.filter((figure) => figure.chain === chain && figure.host === host)
@@ -115,13 +115,13 @@ export async function listChainNodes({
   }
 }
 
-/** What the engine beside this web app has asked; null where it runs elsewhere. */
-async function engineFigures() {
+/** What this web app and the engine beside it have asked; null where that runs elsewhere. */
+async function askedFigures() {
   const url = process.env.ENGINE_URL
   if (!url) return null
   try {
     const reply = await fetch(`${url}/health`, { signal: AbortSignal.timeout(2_000) })
-    return healthSchema.parse(await reply.json()).nodes
+    return [...healthSchema.parse(await reply.json()).nodes, ...(await installation().nodeFigures())]
   } catch {
     // How often it asks is worth a figure, not an error.
     return null
