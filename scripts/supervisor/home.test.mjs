@@ -6,7 +6,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { prepareHome, rememberPorts, rememberProcesses, takeLock } from './home.mjs'
-import { isAlive } from './processes.mjs'
+import { commandOf, isAlive } from './processes.mjs'
 
 let folder
 
@@ -24,13 +24,16 @@ function put(file, text) {
 }
 
 /** A process that does nothing until it is ended. */
-function idle(name = 'idle.mjs') {
+async function idle(name = 'idle.mjs') {
   put(name, 'setInterval(() => {}, 1000)')
-  return spawn(process.execPath, [at(name)], { detached: true, stdio: 'ignore' })
+  const child = spawn(process.execPath, [at(name)], { detached: true, stdio: 'ignore' })
+  // In its first moment a process has no command line.
+  await expect.poll(() => commandOf(child.pid), { timeout: 10_000 }).toContain(name)
+  return child
 }
 
-test('a second instance is refused and told where the first one is', () => {
-  const other = idle('start.mjs')
+test('a second instance is refused and told where the first one is', async () => {
+  const other = await idle('start.mjs')
   try {
     put('instance.json', JSON.stringify({ pid: other.pid, address: 'http://127.0.0.1:3000' }))
     expect(() => takeLock(folder)).toThrow(/already runs here at http:\/\/127\.0\.0\.1:3000/)
@@ -40,7 +43,7 @@ test('a second instance is refused and told where the first one is', () => {
 })
 
 test('the lock of a process that is gone is taken over', async () => {
-  const other = idle('start.mjs')
+  const other = await idle('start.mjs')
   put('instance.json', JSON.stringify({ pid: other.pid }))
   other.kill('SIGKILL')
   await new Promise((resolve) => other.once('close', resolve))
@@ -48,8 +51,8 @@ test('the lock of a process that is gone is taken over', async () => {
   expect(JSON.parse(readFileSync(at('instance.json'), 'utf8')).pid).toBe(process.pid)
 })
 
-test('the lock of a process number that is now another program is taken over', () => {
-  const other = idle('something-else.mjs')
+test('the lock of a process number that is now another program is taken over', async () => {
+  const other = await idle('something-else.mjs')
   try {
     put('instance.json', JSON.stringify({ pid: other.pid }))
     takeLock(folder)
@@ -60,7 +63,7 @@ test('the lock of a process number that is now another program is taken over', (
 })
 
 test('after a reboot another installation with the numbers of this one is left alone, and no obstacle', async () => {
-  const other = idle('start.mjs')
+  const other = await idle('start.mjs')
   try {
     const noted = { pid: other.pid, birth: 'another boot 7' }
     put('instance.json', JSON.stringify(noted))
@@ -110,8 +113,8 @@ test('what runs is known also while it cannot be written down, and written down 
 })
 
 test('what a killed start left is ended, and a stranger with its number is not', async () => {
-  const left = idle('engine.mjs')
-  const stranger = idle('stranger.mjs')
+  const left = await idle('engine.mjs')
+  const stranger = await idle('stranger.mjs')
   try {
     const processes = rememberProcesses(folder)
     processes.note('engine', left.pid, 'engine.mjs')
