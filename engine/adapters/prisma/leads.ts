@@ -6,25 +6,29 @@ const beatMs = 5_000
 
 /** Locks that one process holds at a time. A session that did not get its lock is kept, and asks again with the next try. */
 export function createLeads(databaseUrl: string): { tryLead: Store['tryLead']; close(): Promise<void> } {
-  const waiting = new Map<string, Client>()
+  const waiting = new Map<string, { session: Client; sinceMs: number }>()
 
   async function open(name: string): Promise<Client> {
+    const kept = waiting.get(name)
+    waiting.delete(name)
+    if (kept && performance.now() - kept.sinceMs < beatMs) return kept.session
+    // The database may be ending it for its silence just now.
+    void kept?.session.end().catch(() => {})
     const session = await connectAlive(databaseUrl)
     session.once('end', () => {
-      if (waiting.get(name) === session) waiting.delete(name)
+      if (waiting.get(name)?.session === session) waiting.delete(name)
     })
     return session
   }
 
   return {
     async tryLead(name) {
-      const session = waiting.get(name) ?? (await open(name))
-      waiting.delete(name)
+      const session = await open(name)
       try {
         const ask = 'select pg_try_advisory_lock(hashtextextended($1, 0)) as held'
         const { rows } = await session.query<{ held: boolean }>(ask, [name])
         if (!rows[0]?.held) {
-          waiting.set(name, session)
+          waiting.set(name, { session, sinceMs: performance.now() })
           return null
         }
       } catch (error) {
@@ -39,7 +43,7 @@ export function createLeads(databaseUrl: string): { tryLead: Store['tryLead']; c
       return { release: () => session.end(), lost }
     },
     async close() {
-      await Promise.all([...waiting.values()].map((session) => session.end().catch(() => {})))
+      await Promise.all([...waiting.values()].map(({ session }) => session.end().catch(() => {})))
     },
   }
 }
