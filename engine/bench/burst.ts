@@ -8,6 +8,9 @@ const DEPLOYMENTS = 500
 const MEMBERS = 4
 const TIMES = 2
 
+// PHAT_BENCH_PUNCTUAL=1 has every owner switch off that runs start apart.
+const punctual = process.env.PHAT_BENCH_PUNCTUAL === '1'
+
 const installation = await openInstallation({ threads: 2 })
 const database = new Client({ connectionString: installation.settings.databaseUrl })
 try {
@@ -17,7 +20,7 @@ try {
   const soonMs = Date.now() + 90_000
   const at = new Date(soonMs - (soonMs % 60_000) + 60_000)
   // Every other minute, so that the first time is over before the second.
-  const trigger = { brick: 'cron', config: { expression: `${at.getUTCMinutes() % 2}-59/2 * * * *`, timeZone: 'UTC' } }
+  const trigger = { brick: 'cron', config: { expression: `${at.getUTCMinutes() % 2}-59/2 * * * *`, timeZone: 'UTC', punctual } }
   await Promise.all(
     Array.from({ length: DEPLOYMENTS }, () => deployGraph(installation, feedGraph(source.origin, trigger), MEMBERS, { stakePha: 10 })),
   )

@@ -12,7 +12,7 @@ const WARM_UP = 200
 const MANY = 1000
 /** Another version may be slow, and gets fewer: that is no harder for it. */
 const MANY_BESIDE = 200
-const IDLE_SECONDS = 10
+const IDLE_SECONDS = 60
 
 const here = path.resolve(import.meta.dirname, '../..')
 const beside = process.env.PHAT_BENCH_BESIDE
@@ -64,9 +64,9 @@ await inTurns(async ({ ask }) => void (await ask(`round ${WARM_UP}`)))
 await inTurns(async (player, { rounds }) => {
   rounds.push(await player.ask<Round>(`round ${player === players[0] ? MANY : MANY_BESIDE}`))
 })
-await inTurns(async ({ ask }, own) => {
-  own.idle = await ask<Idle>(`idle ${IDLE_SECONDS}`)
-})
+// Doing nothing, they are not in each other’s way.
+const idles = await Promise.all(players.map(({ ask }) => ask<Idle>(`idle ${IDLE_SECONDS}`)))
+for (const [place, own] of turns.entries()) own.idle = idles[place] ?? own.idle
 
 /** A figure of this version, and beside it the other’s with how many times as much that is, or how many times less. */
 function compare(name: string, figure: (own: Turns) => number, unit: string, digits = 0) {

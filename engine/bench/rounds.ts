@@ -142,8 +142,8 @@ async function round(count: number): Promise<Round> {
 }
 
 async function idle(seconds: number): Promise<Idle> {
-  // Until what the runs left in memory is cleared away.
-  await sleep(25_000)
+  // Until the simulated network has heard of the runs, which it does once a minute, and what they left in memory is cleared away.
+  await sleep(90_000)
   const before = await costs()
   const fromMs = Date.now()
   await sleep(seconds * 1000)

@@ -3,6 +3,7 @@ import { providePrograms } from './programs.mjs'
 /** What tests and benchmarks start in processes and threads of their own. */
 const PROGRAMS = {
   member: 'engine/runtime/chaos/member.fixture.ts',
+  network: 'engine/start/play-network.ts',
   'engine-child': 'engine/runtime/engine-child.fixture.ts',
   'worker-thread': 'engine/adapters/worker-threads/worker-thread.fixture.ts',
 }
