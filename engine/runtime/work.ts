@@ -10,12 +10,16 @@ import type { RuntimeWorld } from './world'
 
 /** Runs that a process drives side by side. */
 const atOnce = 80
+/** The same while requests queue up before a host’s limit, and the most that begin at one look: what they ask shows only then. */
+const handful = 16
 /** So many must be done before others are looked for, so that a look is worth its while. */
 const worth = 8
 const few = 4
 const apartMs = 80
 /** One that takes longer waits for its sources, and others may begin meanwhile. */
 const patientMs = 1_000
+/** Under strain it waits for this process, and more runs would only make sources seem slow: it keeps its place for up to so long. */
+const strainedMs = 15_000
 /** Runs under way in all, with those that wait. */
 const mostHeld = 400
 /** How often runs are looked for that nobody announced: those of a process that died, and those put off. */
@@ -52,10 +56,12 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
       // Several that are done are followed together.
       if (busy <= atOnce - worth) pause.end()
     }
-    const patience = setTimeout(rest, patientMs)
     const beganMs = performance.now()
+    const patience = setInterval(() => {
+      if (!world.strain?.() || performance.now() - beganMs > strainedMs) rest()
+    }, patientMs)
     await driveOn(run)
-    clearTimeout(patience)
+    clearInterval(patience)
     const members = await loadVersion(world, run.deploymentId, run.version).then(
       ({ terms }) => terms.committee.n,
       () => 1,
@@ -108,9 +114,11 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
       const restMs = busy >= few ? lookedMs + apartMs - performance.now() : 0
       if (restMs > 0) await sleep(restMs)
       lookedMs = performance.now()
-      const free = Math.min(atOnce - busy, mostHeld - under.size)
+      const free = Math.min((world.strain?.() === 'turns' ? handful : atOnce) - busy, mostHeld - under.size, handful)
       try {
-        for (const run of await claims.take(Math.max(free, 0), world.clock.nowMs())) {
+        const taken = await claims.take(Math.max(free, 0), world.clock.nowMs())
+        if (taken.length === handful) pause.end()
+        for (const run of taken) {
           const done: Promise<void> = work(run).finally(() => under.delete(done))
           under.add(done)
         }

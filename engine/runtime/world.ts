@@ -19,6 +19,9 @@ export interface Patience {
 /** Waiting times of an installation, unless told otherwise. */
 export const defaultPatience: Patience = { observeMs: 5_000, graceMs: 400, attestMs: 20_000, effectMs: 1_000, bumpAfterBlocks: 8 }
 
+/** `processor`: its threads have all they can do. `turns`: requests queue up before a host’s limit. */
+export type Strain = 'processor' | 'turns'
+
 /** What the coordinator can reach. It may choose, delay and drop; it holds no worker’s key. */
 export interface RuntimeWorld {
   store: Store
@@ -37,6 +40,8 @@ export interface RuntimeWorld {
   retention?: RetentionRule | undefined
   /** How many runs may be under way before the schedule holds others back; 500 when absent. */
   runsAtOnce?: number | undefined
+  /** What runs wait for in this process, where it is not their sources. */
+  strain?(): Strain | undefined
   /** When this process sent each transaction that is not known to be mined, by `performance.now()`. */
   sent: Map<Hex, number>
   /** Has this process’s watcher of a chain look at once. */

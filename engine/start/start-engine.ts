@@ -1,6 +1,8 @@
+import { performance } from 'node:perf_hooks'
+import { setFlagsFromString } from 'node:v8'
 import type { Hex } from 'viem'
 import { createEvmChain } from '../adapters/evm'
-import { createHttp, createTurns, guardedSocket } from '../adapters/http'
+import { createHttp, createTurns, guardedSocket, longestWaitMs } from '../adapters/http'
 import { createMail } from '../adapters/mail'
 import { openVault, recoverSigner } from '../adapters/vault'
 import { createNetworkPlayer, createWorkers } from '../adapters/worker-threads'
@@ -23,12 +25,15 @@ import type { MemberSettings } from './member-settings'
 import { openRelayers } from './relayers'
 import { sayOnce } from './say-once'
 import type { EngineSettings } from './settings'
+import { watchStrain } from './strain'
 
 // Built beside this program; tests, which run the sources, have it from the last build.
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)
 
 /** Runs the deployments of an installation in this process. @throws {Fault} `instance_replaced`, `chain_replaced`, and what `probeChain` finds. */
 export async function startEngine(settings: EngineSettings, cases: CaseWorld, { followed, nodes }: ChainAccess): Promise<RunningEngine> {
+  // On a machine with much memory V8 lets each thread’s heap grow to four times what it holds before it collects.
+  setFlagsFromString('--heap-growing-percent=70')
   const { clock, catalogue } = cases
   const vault = openVault(settings.phatDir)
   const store = { ...cases.store, ...vouchedNetwork(cases.store, vault.registrars()) }
@@ -68,6 +73,7 @@ export async function startEngine(settings: EngineSettings, cases: CaseWorld, { 
         patience,
         retention,
         runsAtOnce,
+        strain: watchStrain([() => performance.eventLoopUtilization().active, workers.activeMs], () => longestWaitMs(turns)),
         chains,
         registrars: vault.registrars(),
         recover: recoverSigner,

@@ -55,7 +55,8 @@ export function createHttp({
   const rate = limitHosts(hostRate, { memory: turns })
   const agent = new Agent({
     connect: guardedConnector(allow, resolve),
-    connections: 32,
+    // The rate is what spares a host. A request that waited for a connection would lose that time, and its source be called slow.
+    connections: 512,
     pipelining: 1,
     keepAliveTimeout: 4000,
     maxHeaderSize: 16_384,

@@ -32,9 +32,17 @@ function publishedPace({ requests, perMs, burst: published }: PublishedLimit): P
 
 // So many that two hosts hardly ever share a place; if they do, they share their pace.
 const PLACES = 65_536
+/** Where it is noted until when any request waits for this installation’s limit. */
+const WAITING = 2 * PLACES
+
+const sharedNowUs = (): bigint => process.hrtime.bigint() / 1000n
 
 /** Memory in which the threads of a process note when each host may be asked next, as they share its address: by this installation, then by the host. */
-export const createTurns = (): SharedArrayBuffer => new SharedArrayBuffer(2 * PLACES * BigInt64Array.BYTES_PER_ELEMENT)
+export const createTurns = (): SharedArrayBuffer => new SharedArrayBuffer((WAITING + 1) * BigInt64Array.BYTES_PER_ELEMENT)
+
+/** How long the last request in any host’s queue still has to wait, ms. */
+export const longestWaitMs = (memory: SharedArrayBuffer, nowUs = sharedNowUs): number =>
+  Math.max(0, Number(Atomics.load(new BigInt64Array(memory), WAITING) - nowUs()) / 1000)
 
 /** What threads have in common; a clock in microseconds that all of them read alike. */
 export interface Turns {
@@ -43,7 +51,7 @@ export interface Turns {
 }
 
 /** Spreads requests, each host’s in order of calling. Only what this installation allows is a limit: what a host publishes may be less than it grants. */
-export function limitHosts(rate: HostRate, { memory = createTurns(), nowUs = () => process.hrtime.bigint() / 1000n }: Turns = {}) {
+export function limitHosts(rate: HostRate, { memory = createTurns(), nowUs = sharedNowUs }: Turns = {}) {
   // For each pace of a host: until when all that has passed would have taken, had it gone one by one.
   const busyUntil = new BigInt64Array(memory)
 
@@ -78,6 +86,7 @@ export function limitHosts(rate: HostRate, { memory = createTurns(), nowUs = () 
     async pass(host: string, mostMs: number): Promise<number> {
       const waitMs = takeTurn(placeOf(host), ownPace(rate), mostMs)
       if (waitMs === undefined) throw tooOften(host, rate)
+      if (waitMs > longestWaitMs(memory, nowUs)) Atomics.store(busyUntil, WAITING, nowUs() + BigInt(waitMs * 1000))
       if (waitMs > 0) await wait(waitMs)
       return waitMs
     },

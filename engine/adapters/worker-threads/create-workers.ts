@@ -12,6 +12,8 @@ export interface ThreadedWorkers extends Workers {
   tellAll(method: string, settings: object): Promise<void>
   /** What a method of every thread answers. */
   askAll<Result>(method: string): Promise<Result[]>
+  /** For how long a thread has had something to do, on average, ms. */
+  activeMs(): number
 }
 
 /** Workers in threads of this process; each call goes to the thread with the fewest under way. */
@@ -33,6 +35,7 @@ export function createWorkers(options: WorkerThreadsOptions): ThreadedWorkers {
       await Promise.all(threads.map((thread) => thread.tell(method, settings)))
     },
     askAll: <Result>(method: string) => Promise.all(threads.map((thread) => thread.call(method, []) as Promise<Result>)),
+    activeMs: () => threads.reduce((sum, thread) => sum + thread.activeMs, 0) / threads.length,
     async stop() {
       await Promise.all(threads.map((thread) => thread.stop()))
     },

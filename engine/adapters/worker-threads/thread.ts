@@ -34,6 +34,7 @@ export class Thread {
   #worker: Promise<Worker>
   /** What the thread has been sent already. */
   #pack = createLender()
+  #running: Worker | undefined
   #next = 0
   #stopped = false
 
@@ -45,6 +46,11 @@ export class Thread {
 
   /** Calls under way, those that wait for the thread to start among them. */
   load = 0
+
+  /** For how long it has had something to do since it began, ms. */
+  get activeMs(): number {
+    return this.#running?.performance.eventLoopUtilization().active ?? 0
+  }
 
   async call(method: string, args: unknown[]): Promise<unknown> {
     this.load++
@@ -81,6 +87,7 @@ export class Thread {
     const { entry, settings } = this.#options
     this.#pack = createLender()
     const worker = new Worker(entry, { workerData: { settings }, execArgv: [] })
+    this.#running = worker
     return new Promise((resolve, reject) => {
       worker.on('message', (answer: Answer) => {
         if ('ready' in answer) resolve(worker)
