@@ -24,3 +24,22 @@ test('a run goes on after two transactions stood in each other’s way, and ends
   expect(await endAfter(new Fault('database_refused', 'deadlock detected', { remedy: '', retry: true }))).toEqual([])
   expect(await endAfter(new Fault('database_refused', 'invalid input', { remedy: '' }))).toEqual(['failed'])
 })
+
+test('while requests queue up a handful of runs is begun, and behind slow ones the next still gets its turn', async () => {
+  let end = () => {}
+  const slow = new Promise<never>((_, reject) => {
+    end = () => reject(new Error('over'))
+  })
+  const store = new Proxy({}, { get: () => () => slow })
+  const world = { store, clock: { nowMs: () => 0 }, log: () => {}, strain: () => 'turns' } as unknown as RuntimeWorld
+  const begun: number[] = []
+  async function take(most: number) {
+    if (most > 0) begun.push(most)
+    return Array.from({ length: most }, () => ({ id: '0x01', deploymentId: '0x02', version: 1 }) as unknown as RunRecord)
+  }
+  const work = workOnRuns(world, { take, leave: () => {}, close: async () => {} })
+  await vi.waitUntil(() => begun.length >= 3, { timeout: 30_000 })
+  end()
+  await work.stop()
+  expect(begun.slice(0, 3)).toEqual([16, 1, 1])
+})

@@ -23,7 +23,7 @@ const strainedMs = 15_000
 /** Runs under way in all, with those that wait. */
 const mostHeld = 400
 /** How often runs are looked for that nobody announced: those of a process that died, and those put off. */
-const lookEveryMs = 800
+const lookEveryMs = 850
 const firstDelayMs = 200
 /** After longer pauses than this the run is left to others. */
 const longestDelayMs = 3_000
@@ -109,14 +109,18 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
 
   async function look() {
     let lookedMs = 0
+    let takenMs = 0
     while (!stopping.signal.aborted) {
       // Where many are under way, those that were announced meanwhile are taken together.
       const restMs = busy >= few ? lookedMs + apartMs - performance.now() : 0
       if (restMs > 0) await sleep(restMs)
       lookedMs = performance.now()
-      const free = Math.min((world.strain?.() === 'turns' ? handful : atOnce) - busy, mostHeld - under.size, handful)
+      const room = (world.strain?.() === 'turns' ? handful : atOnce) - busy
+      // Slow runs of one owner must not shut out whoever is next in the queue.
+      const free = Math.min(Math.max(room, lookedMs - takenMs > lookEveryMs / 2 ? 1 : 0), mostHeld - under.size, handful)
       try {
-        const taken = await claims.take(Math.max(free, 0), world.clock.nowMs())
+        const taken = await claims.take(free, world.clock.nowMs())
+        if (taken.length > 0) takenMs = lookedMs
         if (taken.length === handful) pause.end()
         for (const run of taken) {
           const done: Promise<void> = work(run).finally(() => under.delete(done))
