@@ -136,7 +136,8 @@ export async function buildWeb(context) {
 /** @param {Context} context @param {number} port @returns {Promise<Running>} */
 export async function startWeb(context, port) {
   const { options, env } = context
-  const { WORKERS_DATABASE_URL: _, ...webEnv } = { ...process.env, ...env }
+  // The web app signs nothing.
+  const { WORKERS_DATABASE_URL: _, PHAT_RELAYER_KEY: _key, PHAT_RELAYER_SIGNER: _signer, ...webEnv } = { ...process.env, ...env }
   const extra = {
     // A proxy or program keeps a connection for a minute or so: whoever closes it first must not be the server, or the next request is lost.
     KEEP_ALIVE_TIMEOUT: webEnv.KEEP_ALIVE_TIMEOUT ?? '75000',
