@@ -68,15 +68,11 @@ await inTurns(async (player, { rounds }) => {
 const idles = await Promise.all(players.map(({ ask }) => ask<Idle>(`idle ${IDLE_SECONDS}`)))
 for (const [place, own] of turns.entries()) own.idle = idles[place] ?? own.idle
 
-/** A figure of this version, and beside it the other’s with how many times as much that is, or how many times less. */
+/** A figure of this version, and beside it the other’s with their ratio. */
 function compare(name: string, figure: (own: Turns) => number, unit: string, digits = 0) {
   const [own = Number.NaN, other] = turns.map(figure)
   const say = (value: number) => `${value.toFixed(digits)} ${unit}`
-  print(
-    name,
-    say(own),
-    other === undefined ? '' : `the other version: ${say(other)}, ratio ${Math.max(own / other, other / own).toFixed(1)}`,
-  )
+  print(name, say(own), other === undefined ? '' : `the other version: ${say(other)}, this one ${(own / other).toFixed(2)} times that`)
 }
 
 const included = ({ singles }: Turns) => singles.flatMap(({ includedMs }) => includedMs)

@@ -6,7 +6,7 @@ import { startLoopback } from '../adapters/http/loopback.fixture'
 import { deployGraph, feedGraph, openInstallation } from '../runtime/installation.fixture'
 import { type EngineChild, spawnEngine } from '../runtime/spawn-engine.fixture'
 import { defaultPatience } from '../runtime/world'
-import { print } from './print'
+import { print, secondsOf } from './print'
 import { holdToQuota } from './quota'
 
 // One and several engine processes, which share runs whose source takes its time. One engine can keep a small machine busy, and more gain nothing
@@ -55,6 +55,25 @@ async function measure(how: string) {
   print(`settled a second by ${children.length}, ${how}`, perSecond.toFixed(1), remark)
 }
 
+/** From the death of the engine that has a run until another asks the source for it, ms. */
+async function takeOver(): Promise<number> {
+  const [doomed, ...others] = children
+  const untilAsked = async (times: number) => {
+    while (source.asked.length < times) await sleep(2, undefined, { ref: false })
+  }
+  const before = source.asked.length
+  for (const other of others) other.kill('SIGSTOP')
+  const settled = settle(1)
+  await untilAsked(before + 4)
+  for (const other of others) other.kill('SIGCONT')
+  // The worst moment: the others have just looked, and found the run taken.
+  await sleep(SOURCE_MS / 4)
+  doomed?.kill('SIGKILL')
+  const seconds = await secondsOf(() => Promise.race([untilAsked(before + 5), settled]))
+  await settled
+  return seconds * 1_000
+}
+
 try {
   await database.connect()
   for (const count of ENGINES) {
@@ -70,6 +89,7 @@ try {
       for (const release of releases) release()
     }
   }
+  print('a dead engine’s run goes on after', `${(await takeOver()).toFixed(0)} ms`)
 } finally {
   for (const child of children) child.kill('SIGKILL')
   await database.end()

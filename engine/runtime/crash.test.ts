@@ -1,6 +1,6 @@
 import { Client } from 'pg'
 import { decodeEventLog } from 'viem'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './installation.fixture'
@@ -146,6 +146,41 @@ test('three engines share runs, one dies in the middle, the chain loses its last
   }
   await expect.poll(() => settledOnChain(current()), { timeout: 20_000 }).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
   await expectNoGap(current())
+})
+
+test('an engine that stands still in the middle of runs and comes back settles none twice, and has no worker sign again', {
+  timeout: 300_000,
+}, async () => {
+  installation = await openInstallation()
+  const { engine, settings, source } = installation
+  const away = await start(settings)
+  const deployment = await deployGraph(installation, feedGraph(source.origin), 4, { validityMs: 3_600_000 })
+  const runs = [await pressRun(installation, deployment)]
+  await untilEnded(engine, runs[0] ?? '0x')
+  // One after the other, so that each is in another phase.
+  for (let i = 0; i < 12; i++) runs.push(await pressRun(installation, deployment))
+  await vi.waitUntil(() => source.asked.length > 4 * 8, { interval: 1, timeout: 60_000 })
+  away.kill('SIGSTOP')
+  installation.setPrice('1999.5')
+
+  const other = await start(settings)
+  const ends = () => Promise.all(runs.map((run) => untilEnded(engine, run, 120_000)))
+  const before = await ends()
+  other.kill('SIGKILL')
+  away.kill('SIGCONT')
+  const last = await pressRun(installation, deployment)
+  expect((await untilEnded(engine, last, 120_000)).run.status).toBe('settled')
+  away.kill('SIGTERM')
+  await away.ended
+
+  expect((await ends()).map(({ run, events }) => [run.status, events])).toEqual(before.map(({ events }) => ['settled', events]))
+  expect(await settledOnChain(installation)).toEqual(new Map([...runs, last].map((run) => [`${run}/0`, 1])))
+  await expectNoGap(installation)
+  const client = new Client({ connectionString: settings.databaseUrl })
+  await client.connect()
+  const { rows } = await client.query('select distinct count(distinct digest)::int as digests from workers.attestation group by run, slot')
+  await client.end()
+  expect(rows).toEqual([{ digests: 1 }])
 })
 
 function current(): Installation {

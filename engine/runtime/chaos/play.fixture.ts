@@ -133,10 +133,10 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
     let isOver = false
     const trouble = async () => {
       // Each kind comes, in an order of its own.
-      while (!isOver)
+      for (let round = 0; !isOver; round++)
         for (const cause of troubles.toSorted(() => dice() - 0.5)) {
           await sleep(troubleMs)
-          if (!isOver) await cause()
+          if (round === 0 || !isOver) await cause()
         }
     }
     const troubled = trouble()
@@ -165,7 +165,7 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
       for (const untilMs = Date.now() + settledWithinMs; Date.now() < untilMs; ) {
         const run = await insist(() => pressRun(installation, deployment))
         let status = ''
-        while (!['settled', 'failed', 'skipped'].includes(status) && Date.now() < untilMs) {
+        while (!['settled', 'failed', 'refused', 'skipped'].includes(status) && Date.now() < untilMs) {
           await sleep(200)
           status = (await database.query<{ status: string }>('select status from run where id = $1', [run])).rows[0]?.status ?? ''
         }
@@ -219,6 +219,10 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
     return found
   }
 }
+
+/** Troubles that never came. */
+export const spared = (summary: ChaosSummary): string[] =>
+  (['kills', 'restarts of Postgres', 'reorgs', 'moods of the node', 'jumps of the clock'] as const).filter((kind) => summary[kind] === 0)
 
 /** What must hold, whatever happens. */
 export const unharmed = { duplicates: 0, missing: 0, gaps: 0, orphans: 0 }
