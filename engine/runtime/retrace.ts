@@ -60,7 +60,8 @@ async function findLost(world: RuntimeWorld, chain: Chain, head: BlockRef): Prom
     for (const record of mined) {
       if (record.blockNumber === null || (record.blockNumber > head.number && mayLag(chain))) continue
       const standing = await chain.block(record.blockNumber)
-      if (standing ? standing.hash === record.blockHash : mayLag(chain)) return lost.reverse()
+      // A node that lacks a block below its newest keeps only so many.
+      if (standing ? standing.hash === record.blockHash : record.blockNumber <= head.number) return lost.reverse()
       lost.push(record)
     }
     below = mined.at(-1)?.nonce

@@ -1,0 +1,22 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { createStore } from '../adapters/prisma/store'
+import { openVault } from '../adapters/vault'
+import { openChains } from '../start/open-chains'
+import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './installation.fixture'
+import { retraceChain } from './retrace'
+import { chainOf, type RuntimeWorld } from './world'
+
+test('blocks that a node no longer keeps are not taken for a reorg', async () => {
+  const installation = await openInstallation()
+  const { engine, source, settings } = installation
+  const store = createStore(settings.databaseUrl)
+  onTestFinished(() => store.close().then(installation.close))
+  await engine.start()
+  const run = await pressRun(installation, await deployGraph(installation, feedGraph(source.origin), 4))
+  const { events } = await untilEnded(engine, run)
+
+  const chain = chainOf({ chains: openChains(settings, openVault(settings.phatDir).relayerKey()) }, settings.homeChain)
+  const world = { store, clock: { nowMs: Date.now }, sent: new Map(), log: () => {} } as unknown as RuntimeWorld
+  await retraceChain(world, { ...chain, block: async () => null })
+  expect(await engine.getRun(run)).toMatchObject({ run: { status: 'settled' }, events })
+})
