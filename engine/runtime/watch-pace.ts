@@ -16,7 +16,7 @@ export interface Look {
 type Chain = Pick<ChainSettings, 'local' | 'blockTimeMs' | 'finality'>
 
 /** While nothing waits for a chain, only the database is asked, this seldom, whether something does that nobody announced. */
-export const unannouncedMs = 10_000
+export const unannouncedMs = 20_000
 const idleMs = 1_000
 const followMs = 60_000
 const longestBlockMs = 15_000
