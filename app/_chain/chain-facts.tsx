@@ -65,7 +65,7 @@ function Payer({ chain: { relayer, symbol }, spent }: { chain: ChainInfo; spent:
   // At what settlements have cost so far.
   const left = spent && balance && BigInt(spent.wei) > 0n ? (BigInt(balance) * BigInt(spent.settlements)) / BigInt(spent.wei) : undefined
   return (
-    <FactsSection title={texts.title}>
+    <FactsSection title={texts.title} end={<TextLink href="/docs/command-line#funds">{texts.withdraw}</TextLink>}>
       {relayer ? (
         <KeyValue
           facts={[

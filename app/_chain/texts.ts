@@ -39,6 +39,7 @@ export const chainTexts = {
     notDelivered: 'the receiver refused it',
     signerSet: (version: number | null) => (version === null ? 'Signer set' : `Signer set ${version}`),
     feed: 'New feed',
+    withdrawal: 'Withdrawal to',
     open: (hash: string) => `Show transaction ${hash}`,
   },
   one: {
@@ -80,6 +81,7 @@ export const chainTexts = {
   },
   payer: {
     title: 'Who pays gas',
+    withdraw: 'How to withdraw',
     none: 'No key pays here.',
     account: 'Account',
     balance: 'Balance',

@@ -141,10 +141,11 @@ export function What({ purpose }: { purpose: TransactionPurpose }) {
         </span>
       )
     case 'feed':
+    case 'withdrawal':
       return (
         <span className="flex flex-wrap items-baseline gap-x-1.5">
-          <span className="font-medium">{texts.feed}</span>
-          <span className="figures text-ink-3">{shortenId(purpose.feed, 8, 4)}</span>
+          <span className="font-medium">{texts[purpose.purpose]}</span>
+          <span className="figures text-ink-3">{shortenId(purpose.purpose === 'feed' ? purpose.feed : purpose.to, 8, 4)}</span>
         </span>
       )
   }

@@ -35,6 +35,7 @@ export const transactionPurposeSchema = z.discriminatedUnion('purpose', [
     version: z.int().nullable(),
   }),
   z.object({ purpose: z.literal('feed'), feed: z.string() }),
+  z.object({ purpose: z.literal('withdrawal'), to: evmAddress }),
 ])
 export type TransactionPurpose = z.output<typeof transactionPurposeSchema>
 
@@ -56,6 +57,8 @@ export const relayedSchema = z.object({
 export type RelayedTransaction = z.output<typeof relayedSchema>
 /** `GET chains/{chain}/transactions`: newest first; `before` is the nonce of the oldest one of the page before. */
 export const relayedListQuery = z.object({
+  /** An earlier relayer, instead of the present one: each counts its own nonces. */
+  account: evmAddress.optional(),
   before: z.coerce.number().int().min(1).optional(),
   limit: z.coerce.number().int().min(1).max(100).default(25),
 })

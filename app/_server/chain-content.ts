@@ -98,12 +98,14 @@ const namesOf = async (db: Database, ids: readonly string[]): Promise<Map<string
 /** Lists what the relayer sent to a chain, newest first. */
 export async function listTransactions({
   params: { chain },
-  query: { before, limit },
+  query: { account, before, limit },
 }: RouteCall<typeof routes.listTransactions>): Promise<RouteResult<typeof routes.listTransactions>> {
   const at = findChain(chain)
   const db = database()
+  const former = await db.account.findMany({ where: { chain, isFormer: true }, select: { address: true } })
+  const address = account?.toLowerCase() ?? { notIn: former.map((one) => one.address) }
   const rows = await db.nonce.findMany({
-    where: { chain, ...(before === undefined ? {} : { nonce: { lt: before } }) },
+    where: { chain, address, ...(before === undefined ? {} : { nonce: { lt: before } }) },
     orderBy: { nonce: 'desc' },
     take: limit + 1,
   })
@@ -168,11 +170,12 @@ interface Settled {
 }
 
 function purposeOf(
-  { purpose, ref, nonce, address }: { purpose: string; ref: string; nonce: number; address: string },
+  { purpose, ref, nonce, address, to }: Nonce,
   settlements: readonly Settled[],
   names: ReadonlyMap<string, string>,
 ): z.input<typeof transactionPurposeSchema> | undefined {
   if (purpose === 'feed') return { purpose, feed: ref }
+  if (purpose === 'withdrawal') return { purpose, to }
   if (purpose === 'signer_set') {
     const [id = '', version] = ref.split('/')
     const name = names.get(id)

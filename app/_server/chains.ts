@@ -81,9 +81,7 @@ async function viewChain(
           address: account.address,
           balanceWei: account.balanceWei === null ? null : account.balanceWei.toString(),
           low: isLow(account.balanceWei, gasPriceWei, gasRatios().get(id)),
-          howToFund: local
-            ? 'The local chain’s own test money; phat start fills it.'
-            : `Send ${symbol} to it on ${name}. Its key is PHAT_RELAYER_KEY, or in the data folder.`,
+          howToFund: local ? 'The local chain’s own test money; phat start fills it.' : `Send ${symbol} to it on ${name}.`,
         }
       : null,
   }

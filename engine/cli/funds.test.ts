@@ -2,8 +2,9 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createTestClient, type Hex, http, parseEther, parseGwei } from 'viem'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { fundLocal } from '../adapters/evm'
+import { createStore } from '../adapters/prisma/store'
 import {
   deployGraph,
   feedGraph,
@@ -13,7 +14,9 @@ import {
   readerOf,
   untilEnded,
 } from '../runtime/installation.fixture'
+import { signWithdrawal } from '../runtime/withdraw'
 import { defaultPatience } from '../runtime/world'
+import { openPurses } from '../start/purses'
 import { EXIT } from './command'
 import { main } from './main'
 
@@ -120,6 +123,28 @@ test('“all” leaves a waiting settlement its gas', async () => {
   expect(await done).toBe(EXIT.ok)
   expect((await untilEnded(engine, run)).run.status).toBe('settled')
   expect(await balanceOf(to)).toBeGreaterThan(parseEther('1.999'))
+})
+
+test('a withdrawal of more than is left by then becomes smaller, and holds up no settlement', async () => {
+  await miner().setIntervalMining({ interval: 0 })
+  const done = withdraw('all', '--yes')
+  await untilSigned()
+  await fundLocal(installation.anvil.url, relayer, parseEther('1'))
+  await miner().setIntervalMining({ interval: 1 })
+  expect(await done).toBe(EXIT.ok)
+  expect(printed[0]).toMatch(/^Sent 0\.999/)
+  await fundLocal(installation.anvil.url, relayer)
+  expect((await untilEnded(installation.engine, await pressRun(installation, deployment))).run.status).toBe('settled')
+})
+
+test('a withdrawal whose storing was not answered is not said to have failed', async () => {
+  const store = createStore(installation.settings.databaseUrl)
+  onTestFinished(() => store.close())
+  const [purse] = await openPurses(installation.settings, store)
+  const reserve: typeof store.reserve = (reservation) => store.reserve(reservation).then(() => Promise.reject(new Error('reset')))
+  const signed = purse && signWithdrawal({ store: { ...store, reserve }, clock: { nowMs: Date.now } }, purse.chain, { to, wei: 5n })
+  await expect(signed).rejects.toMatchObject({ code: 'withdrawal_unsure' })
+  await expect.poll(() => balanceOf(to), { timeout: 60_000 }).toBe(5n)
 })
 
 test.each([

@@ -10,7 +10,10 @@ import type { RuntimeWorld } from './world'
 export async function succeedRelayers({ store }: Pick<RuntimeWorld, 'store'>, chain: Chain): Promise<Chain[]> {
   const { id, name } = chain.settings
   await store.appointRelayer(id, lower(chain.relayer))
-  const former = (await store.accounts()).filter((account) => account.chain === id && account.isFormer)
+  const accounts = (await store.accounts()).filter((account) => account.chain === id)
+  const present = accounts.find(({ isFormer }) => !isFormer)
+  // One with another first block paid on a chain that this one has replaced.
+  const former = accounts.filter(({ isFormer, genesis }) => isFormer && genesis === present?.genesis)
   return former.map(({ address }) => ({
     ...chain,
     relayer: address,

@@ -21,7 +21,7 @@ export type Push = z.output<typeof pushSchema>
 /** Asks for a push of whichever engine is first. @throws {Fault} `transaction_over`, `engine_down`. */
 export async function askForPush(store: Store, push: Push): Promise<void> {
   const { chain, nonce, hash, act } = push
-  const accounts = (await store.accounts()).filter((account) => account.chain === chain)
+  const accounts = (await store.accounts()).filter((account) => account.chain === chain && !account.isFormer)
   const found = await Promise.all(
     accounts.map(async ({ address }) => {
       const record = (await store.openNonces(chain, address)).find((open) => open.nonce === nonce)
@@ -31,13 +31,9 @@ export async function askForPush(store: Store, push: Push): Promise<void> {
   )
   const record = found.find((one) => one !== undefined)
   if (!record || (act === 'cancel' && record.purpose !== 'settlement'))
-    throw new Fault(
-      'transaction_over',
-      record ? 'Only a settlement can be cancelled: a feed needs the others.' : 'This transaction waits no more.',
-      {
-        remedy: 'Load the list again: it says what became of it.',
-      },
-    )
+    throw new Fault('transaction_over', record ? 'Only a settlement can be cancelled.' : 'This transaction waits no more.', {
+      remedy: 'Load the list again: it says what became of it.',
+    })
   if ((await store.engines()) === 0)
     throw new Fault('engine_down', 'No engine is running that could send it.', { remedy: 'Start one, and press again.', retry: true })
   await store.notify('phat_pushes', JSON.stringify(push))

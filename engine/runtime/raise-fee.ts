@@ -3,7 +3,7 @@ import type { BlockRef, Chain, ChainCall, NonceRecord, SettlementRecord, TxRecor
 import { advance } from './advance'
 import { lookAtMarket } from './market'
 import { send } from './relay'
-import { carriedOver } from './withdraw'
+import { carriedOver, grossOf } from './withdraw'
 import type { RuntimeWorld } from './world'
 
 /** A nonce that no block has taken, with the newest transaction signed for it. */
@@ -27,7 +27,9 @@ export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: S
   const { newest } = stuck
   if (isExpired(world, stuck) && parseTransaction(newest.raw).data !== undefined) return true
   const { balanceWei, maxFeePerGasWei } = await lookAtMarket(chain)
-  return newest.maxFeePerGasWei < ample * maxFeePerGasWei && newest.gas * newest.maxFeePerGasWei < balanceWei
+  if (newest.gas * newest.maxFeePerGasWei >= balanceWei) return false
+  // A withdrawal of more than is left is replaced by a smaller one.
+  return newest.maxFeePerGasWei < ample * maxFeePerGasWei || grossOf(newest) > balanceWei
 }
 
 /** Raises the fee of a transaction that is not taken; one whose report has expired gives its nonce to a transfer to itself. */
@@ -39,7 +41,7 @@ export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, 
   const simulated = await chain.simulate(call)
   const needed = simulated.ok ? BigInt(Math.ceil(Number(simulated.gas) * chain.settings.gas.estimateMultiplier)) : newest.gas
   const signed = await chain.sign(
-    { ...call, gas: isGivenUp || needed > newest.gas ? needed : newest.gas, ...carriedOver(record, newest) },
+    { ...call, gas: isGivenUp || needed > newest.gas ? needed : newest.gas, ...(await carriedOver(chain, newest)) },
     record.nonce,
     newest,
   )

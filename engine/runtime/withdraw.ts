@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { type Address, formatEther, parseTransaction } from 'viem'
 import { Fault } from '../../bricks/kit'
-import type { Chain, ChainCall, Clock, NonceRecord, Receipt, SignedTransaction, Store } from '../world'
+import type { Chain, ChainCall, Clock, Receipt, SignedTransaction, Store } from '../world'
 import { dataPriceOf, dataWei } from './data-price'
 import { lower } from './relay'
 
@@ -29,7 +29,7 @@ interface WithdrawWorld {
 /** With room for a price of bytes that doubles. */
 const TRANSFER_BYTES = 256
 const PLAIN_GAS = 21_000n
-const ALL = 'all/'
+const MOST_TRIES = 30
 
 /** Works out a withdrawal as things stand, and how much would arrive. @throws {Fault} `withdrawal_short`, `withdrawal_refused`. */
 export async function planWithdrawal(
@@ -38,9 +38,7 @@ export async function planWithdrawal(
   { to, wei }: Withdrawal,
 ): Promise<{ call: ChainCall; wei: bigint; feeWei: bigint }> {
   const { settings, relayer } = chain
-  const priceWei = await dataPriceOf(chain)
-  if (priceWei === null)
-    throw new Fault('chain_unreachable', `${settings.name} does not say what a transaction costs.`, { remedy: 'Try again.', retry: true })
+  const priceWei = await priceOfBytes(chain)
   // Before the balance: what is mined between the two is then counted twice, and not left out.
   const promisedWei = await promisedBy(store, chain, priceWei)
   const [balanceWei, { maxFeePerGasWei }] = await Promise.all([chain.balanceWei(relayer), chain.offer()])
@@ -63,7 +61,7 @@ export async function planWithdrawal(
     })
   const margin = simulated.gas === PLAIN_GAS ? 100n : BigInt(Math.ceil(settings.gas.estimateMultiplier * 100))
   const gas = (simulated.gas * margin) / 100n
-  const value = wei === 'all' ? { valueWei: freeWei, isGross: true } : { valueWei: wei }
+  const value = wei === 'all' ? { valueWei: freeWei, withinWei: freeWei } : { valueWei: wei }
   return { call: { to, data: '0x', gas, ...value }, wei: afford(gas, wei), feeWei: gas * maxFeePerGasWei }
 }
 
@@ -76,24 +74,54 @@ async function promisedBy(store: WithdrawWorld['store'], chain: Chain, priceWei:
   return [...newest.values()].reduce((sum, tx) => sum + grossOf(tx) + dataWei(priceWei, tx.raw.length / 2), 0n)
 }
 
-/** Signs a withdrawal. That of a chain’s relayer takes its nonce as a settlement does, so engines may run meanwhile. */
+/**
+ * Stores a withdrawal with the relayer’s next nonce, as a settlement is, so engines may run meanwhile.
+ * @throws {Fault} `withdrawal_behind`; `withdrawal_unsure` when it may be stored all the same.
+ */
+async function reserveWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedTransaction> {
+  const signedAtBlock = (await chain.head()).number
+  let call: ChainCall | undefined
+  let offered: SignedTransaction | undefined
+  let tries = 0
+  async function sign(nonce: number) {
+    offered = undefined
+    if (++tries > MOST_TRIES) throw behind(`Settlements on ${chain.settings.name} took every nonce first.`)
+    // Whoever took the last nonce has promised a part of “all”.
+    if (!call || withdrawal.wei === 'all') call = (await planWithdrawal(world, chain, withdrawal)).call
+    offered = await chain.sign(call, nonce)
+    return offered
+  }
+  try {
+    const at = { chain: chain.settings.id, address: lower(chain.relayer), atMs: world.clock.nowMs(), signedAtBlock }
+    const stored = await world.store.reserve({ ...at, purpose: 'withdrawal', ref: randomUUID(), to: withdrawal.to, data: '0x', sign })
+    if (stored) return stored
+  } catch (cause) {
+    if (!offered) throw cause
+    throw new Fault('withdrawal_unsure', `The database did not say whether it has stored ${offered.hash}.`, {
+      remedy: 'If it has, the engine sends it. Withdraw again only if the chain’s page lists no such withdrawal.',
+      cause,
+    })
+  }
+  throw behind('Its nonce was taken.')
+}
+
+const behind = (why: string) => new Fault('withdrawal_behind', why, { remedy: 'Nothing was sent. Try again later.', retry: true })
+
+/** For an account that no engine takes nonces of. @throws {Fault} `withdrawal_behind`. */
+async function signAlone(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedTransaction> {
+  const { settings, relayer } = chain
+  if ((await world.store.openNonces(settings.id, lower(relayer))).length > 0)
+    throw behind(`Transactions that ${relayer} signed as the relayer are not mined yet.`)
+  return chain.sign((await planWithdrawal(world, chain, withdrawal)).call, await chain.nonce(relayer, 'pending'))
+}
+
+/** Signs a withdrawal, and sends nothing. */
 export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<Withdrawing> {
-  const { store, clock } = world
+  const { store } = world
   const { id } = chain.settings
   const address = lower(chain.relayer)
-  // Worked out for each nonce anew: whoever took the last one has promised a part of the balance.
-  const sign = async (nonce: number) => chain.sign((await planWithdrawal(world, chain, withdrawal)).call, nonce)
   const isStored = (await store.accounts()).some((account) => account.chain === id && account.address === address && !account.isFormer)
-  const transaction = isStored
-    ? await store.reserve({
-        ...{ chain: id, address, to: withdrawal.to, data: '0x', sign },
-        purpose: 'withdrawal',
-        ref: `${withdrawal.wei === 'all' ? ALL : ''}${randomUUID()}`,
-        atMs: clock.nowMs(),
-        signedAtBlock: (await chain.head()).number,
-      })
-    : await sign(await chain.nonce(address, 'pending'))
-  if (transaction === null) throw new Error('The withdrawal was given no nonce.')
+  const transaction = await (isStored ? reserveWithdrawal : signAlone)(world, chain, withdrawal)
   return {
     transaction,
     isStored,
@@ -108,9 +136,23 @@ export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdra
   }
 }
 
-/** What a transaction carries that takes another’s place: the same sum, but that a withdrawal of all pays the higher fee out of it. */
-export const carriedOver = ({ ref }: NonceRecord, before: SignedTransaction): Pick<ChainCall, 'valueWei' | 'isGross'> =>
-  ref.startsWith(ALL) ? { valueWei: grossOf(before), isGross: true } : { valueWei: weiOf(before) }
+/** What a transaction carries that takes another’s place: the same sum, as far as it can be paid. One that cannot would hold up every later nonce. */
+export async function carriedOver(chain: Chain, before: SignedTransaction): Promise<Pick<ChainCall, 'valueWei' | 'withinWei'>> {
+  const valueWei = weiOf(before)
+  if (valueWei === 0n) return {}
+  return { valueWei, withinWei: (await chain.balanceWei(chain.relayer)) - dataWei(await priceOfBytes(chain), TRANSFER_BYTES) }
+}
+
+async function priceOfBytes(chain: Chain): Promise<bigint> {
+  const priceWei = await dataPriceOf(chain)
+  if (priceWei !== null) return priceWei
+  throw new Fault('chain_unreachable', `${chain.settings.name} does not say what a transaction costs.`, {
+    remedy: 'Try again.',
+    retry: true,
+  })
+}
 
 const weiOf = ({ raw }: SignedTransaction): bigint => parseTransaction(raw).value ?? 0n
-const grossOf = (tx: SignedTransaction): bigint => weiOf(tx) + tx.gas * tx.maxFeePerGasWei
+
+/** The most that a transaction takes from its account, for gas and as its value. */
+export const grossOf = (tx: SignedTransaction): bigint => weiOf(tx) + tx.gas * tx.maxFeePerGasWei

@@ -19,8 +19,8 @@ export interface ChainCall {
   gas?: bigint
   /** The chain’s coin that goes with it. */
   valueWei?: bigint
-  /** What is offered for gas is taken out of `valueWei`. */
-  isGross?: boolean
+  /** The most that value and gas may come to together: the value gives way. */
+  withinWei?: bigint
 }
 
 /** What a simulation said: gas it would use, or why it would revert. */

@@ -47,6 +47,16 @@ export const settlementCodes: CodeGroup = {
       cause: 'The account holds less than the sum, its gas, and what transactions that wait may still cost.',
       remedy: 'Withdraw the sum that the message names, or “all”.',
     },
+    withdrawal_behind: {
+      title: 'Other transactions come first',
+      cause: 'The account has transactions that must be mined before, or sends so many that the withdrawal got no nonce. Nothing was sent.',
+      remedy: 'Try again later. To take all from a busy relayer, pause what writes to its chain.',
+    },
+    withdrawal_unsure: {
+      title: 'The withdrawal may be on its way',
+      cause: 'It was signed, and the database gave no answer when it was stored.',
+      remedy: 'Look at the chain’s page. Withdraw again only if it is not listed there.',
+    },
     withdrawal_refused: {
       title: 'The receiver takes no coin',
       cause: 'The address is a contract that reverts when it is sent the chain’s coin.',

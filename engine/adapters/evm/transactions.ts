@@ -68,7 +68,9 @@ export function createSender(
     const gas = call.gas ?? bumpOf?.gas ?? (await estimateGas(call))
     const fees = offerFees(settings, await lookAtMarket(), bumpOf)
     const { maxFeePerGasWei: maxFeePerGas, maxPriorityFeePerGasWei: maxPriorityFeePerGas } = fees
-    const leftWei = (call.valueWei ?? 0n) - (call.isGross ? gas * maxFeePerGas : 0n)
+    const { valueWei = 0n, withinWei } = call
+    const roomWei = withinWei === undefined ? valueWei : withinWei - gas * maxFeePerGas
+    const leftWei = roomWei < valueWei ? roomWei : valueWei
     // A replacement goes even with nothing left: later transactions wait for its nonce.
     if (leftWei < 0n && !bumpOf)
       throw new Fault('withdrawal_short', `Gas on ${settings.name} costs more than is withdrawn.`, { remedy: 'Wait until gas is cheaper.' })
