@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto'
 import { type Address, formatEther, parseTransaction } from 'viem'
 import { Fault } from '../../bricks/kit'
+import { dataWei } from '../settle/data-fee'
 import type { Chain, ChainCall, Clock, Receipt, SignedTransaction, Store } from '../world'
-import { dataPriceOf, dataWei } from './data-price'
+import { dataPriceOf } from './data-price'
 import { lower } from './relay'
 
 /** What is to leave the account that a chain was opened with. */

@@ -1,9 +1,12 @@
-import { type Address, type Hex, hexToBigInt } from 'viem'
+import { type Address, type Hex, hexToBigInt, type PublicClient, size } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
-import { firstGas, settleGas } from '../../settle/gas'
+import { dataPriceCall, dataWei } from '../../settle/data-fee'
+import { firstBytes, firstGas, settleGas } from '../../settle/gas'
 import { anchorData, asking, clientOf, type DeployOptions, type DeployPlace, factoryData, findContracts } from './deploy'
 import { readMarket } from './fee-market'
 import { offerFees, scale } from './fees'
+import { isRevert } from './reverts'
+import { readRefusal } from './rpc'
 
 /** An account that pays for gas on a chain, with what it should have before the chain is used. */
 export interface AccountToFund {
@@ -31,24 +34,40 @@ export async function accountsToFund(
   const deployer = privateKeyToAccount(options.deployerKey).address
   const estimate = async (data: Hex) => hexToBigInt(await client.request({ method: 'eth_estimateGas', params: [{ from: deployer, data }] }))
   return asking(options, async () => {
-    const [found, deployerWei, relayerWei, market, forAnchor, forFactory] = await Promise.all([
+    const [found, deployerWei, relayerWei, market, forAnchor, forFactory, priceWei] = await Promise.all([
       findContracts(options),
       client.getBalance({ address: deployer }),
       client.getBalance({ address: relayer }),
       readMarket(chain, client),
       estimate(anchorData(options)),
       estimate(factoryData(relayer)),
+      readDataPrice(client),
     ])
     const { maxFeePerGasWei } = offerFees(chain, market)
-    const missing = (found.anchor ? 0n : forAnchor) + (found.feedFactory ? 0n : forFactory)
+    const costOf = (gas: bigint, bytes: number) => scale(gas * maxFeePerGasWei + dataWei(priceWei, bytes), margin)
+    const anchorWei = found.anchor ? 0n : costOf(forAnchor, size(anchorData(options)))
+    const factoryWei = found.feedFactory ? 0n : costOf(forFactory, size(factoryData(relayer)))
+    const bytes = firstBytes(committee)
+    const written = bytes.feed + bytes.signerSet + (1 + fundedUpdates) * bytes.settlement
     const { feed, signerSet, settlement } = firstGas(committee)
     const writes = BigInt(feed + signerSet + settlement + fundedUpdates * settleGas(committee))
     const inItsUnit = (writes * forAnchor) / BigInt(anchorGas)
     return [
-      { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: scale(missing * maxFeePerGasWei, margin) },
-      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: scale(inItsUnit * maxFeePerGasWei, margin) },
+      { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei },
+      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(inItsUnit, written) },
     ]
   })
+}
+
+async function readDataPrice(client: PublicClient): Promise<bigint> {
+  try {
+    const answer = await client.request({ method: 'eth_call', params: [dataPriceCall, 'latest'] })
+    return answer === '0x' ? 0n : hexToBigInt(answer)
+  } catch (error) {
+    const refusal = readRefusal(error)
+    if (refusal && isRevert(refusal)) return 0n
+    throw error
+  }
 }
 
 /** What accounts have: all that is asked while their funds are awaited. @throws what the node says. */

@@ -103,6 +103,15 @@ test('the sum that the deployer is asked for suffices, and nothing is asked for 
   expect((await accountsToFund(options))[0].neededWei).toBe(0n)
 })
 
+test('the sums count what a rollup takes for the bytes of transactions', async () => {
+  const kilobyteWei = 10n ** 18n
+  node = await startPublicNode({}, { eth_call: () => `0x${kilobyteWei.toString(16).padStart(64, '0')}` })
+  const chain = { ...settingsFor(await surveyChain(node.url)), name: 'Chain', local: false }
+  const [deployer, relayer] = await accountsToFund({ ...deploying(node), chain, relayer: accountOf('relayer').address })
+  expect(deployer.neededWei).toBeGreaterThan(12n * kilobyteWei)
+  expect(relayer.neededWei).toBeGreaterThan(25n * kilobyteWei)
+})
+
 test('what fails while contracts are created repeats no key of the RPC address', async () => {
   node = await startPublicNode({}, { eth_getTransactionCount: refuse('the key a-long-secret-key is over its quota') })
   const failed = deployContracts({ ...deploying(node), rpcUrl: `${node.url}/v3/a-long-secret-key` })
