@@ -85,9 +85,9 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
       try {
         const reply = await inTurn(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
         if (reply.status === 429) node.line.untilMs = nowMs() + inLineMs
-        const said = node.isAlone || !asksForHead(init?.body) ? undefined : await readHead(reply)
+        const said = node.isAlone || !isPlain(init?.body) ? undefined : await judge(reply.clone(), node.chain)
         if (turnsAway(reply.status) || reply.status >= 500) fail(`HTTP status ${reply.status}`)
-        else if (said === 'limited') fail('too many requests')
+        else if (said && said !== 'old') fail(said)
         else Object.assign(node, { problem: null, restsUntilMs: said === 'old' ? nowMs() + restMs.long : 0 })
         return reply
       } catch (error) {
@@ -127,24 +127,22 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
   }
 }
 
-const asksForHead = (body: unknown): boolean => typeof body === 'string' && body.includes('"eth_getBlockByNumber","params":["latest"')
+/** What every node of a chain can answer. */
+const isPlain = (body: unknown): boolean =>
+  typeof body === 'string' && body.startsWith('{') && /"eth_chainId"|"eth_getBlockByNumber","params":\["latest"/.test(body)
 
-const headSchema = z.object({
-  result: z.object({ timestamp: z.coerce.number() }).optional(),
-  error: z.object({ code: z.number(), message: z.string() }).optional(),
+const answerSchema = z.object({
+  result: z.union([z.string(), z.object({ timestamp: z.coerce.number() })]).nullish(),
+  error: z.object({ code: z.number(), message: z.string() }).nullish(),
 })
 
-/** What is wrong with a node’s newest block although its status is fine: a node that has fallen behind answers everything. */
-async function readHead(reply: Response): Promise<'limited' | 'old' | undefined> {
-  const { result, error } =
-    headSchema.safeParse(
-      await reply
-        .clone()
-        .json()
-        .catch(() => null),
-    ).data ?? {}
-  if (error && limitsRequests(error)) return 'limited'
-  return result && Date.now() - result.timestamp * 1_000 > minuteMs ? 'old' : undefined
+/** What is wrong with the answer to a plain question, whatever its status. `old`: a node that has fallen behind answers everything. */
+async function judge(reply: Response, chain: string): Promise<'too many requests' | 'no answer of this chain' | 'old' | undefined> {
+  const answer: unknown = await reply.json().catch(() => null)
+  const { result, error } = answerSchema.safeParse(answer).data ?? {}
+  if (error && limitsRequests(error)) return 'too many requests'
+  if (result && typeof result === 'object') return Date.now() - result.timestamp * 1_000 > minuteMs ? 'old' : undefined
+  return `eip155:${Number(result)}` === chain ? undefined : 'no answer of this chain'
 }
 
 /** What stands before the @ of an address travels as a header. */

@@ -1,0 +1,29 @@
+import { generatePrivateKey } from 'viem/accounts'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { type Anvil, createEvmChain, startAnvil } from '../../adapters/evm'
+import { startLoopback } from '../../adapters/http/loopback.fixture'
+import { firstChain } from '../settings'
+import { createNodeFetch } from './node-fetch'
+
+let quiet: Anvil
+beforeAll(async () => {
+  quiet = await startAnvil({ startedAtS: Math.floor(Date.now() / 1_000) - 900 })
+})
+afterAll(() => quiet.stop())
+
+test.each([
+  [404, 'Not found'],
+  [200, '<html>Parked</html>'],
+  [200, '{"jsonrpc":"2.0","id":1,"result":"0x1"}'],
+  [200, '{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"invalid key"}}'],
+])('a spare node that answers %i %s does not shut out the one whose newest block is old', async (status, body) => {
+  const spare = await startLoopback((_, response) => response.writeHead(status).end(body))
+  onTestFinished(spare.close)
+  const first = firstChain(quiet.url, { chainId: 31_337, anchor: '0x', feedFactory: '0x', local: false })
+  const settings = { ...first, rpcUrls: [quiet.url, spare.origin] }
+  const nodes = createNodeFetch([])
+  nodes.know([settings])
+  const chain = createEvmChain({ settings, relayerKey: generatePrivateKey(), fetch: nodes.fetch })
+  for (let i = 0; i < 3; i++) expect((await chain.head()).number).toBe(0n)
+  expect(nodes.figures().map(({ problem }) => problem)).toEqual([null, expect.any(String)])
+})
