@@ -134,7 +134,10 @@ async function advance({ keys, relayerOn, registrars, fetch }: SetUpWorld, store
   await say({ step: 'deploy' })
   const contracts = await deployContracts(options)
   // A young chain shows only by and by how it makes its blocks.
-  const { blockTimeMs, finality } = settingsFor(await surveyChain(options.rpcUrl, { fetch, isPatient: true }))
+  const survey = await surveyChain(options.rpcUrl, { fetch, isPatient: true })
+  const { blockTimeMs, finality: found } = settingsFor(survey)
+  // A tag that was found before stands: a node may fail to answer for it once.
+  const finality = survey.isOnDemand || settings.finality.tag === 'latest' ? found : settings.finality
   await say({ step: 'try' })
   const chain = createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch })
   const { hash: trial, deliveryMultiplier, gasRatio } = await tryOut(chain, registrars)
