@@ -11,19 +11,26 @@ const atOnce = { tag: 'latest', confirmations: 0, timeoutMs: 3_000 } as const
 describe('a chain that answers like a public one', () => {
   test('is asked once a block at the most for its newest one, and nothing while nothing is written to it', async () => {
     const { node, miner, settle } = await openFarChain({ blockTimeSeconds: 2 })
+    const askedInAWhile = async () => {
+      node.forget()
+      await sleep(5_000)
+      return [...node.asked]
+    }
+    await expect.poll(askedInAWhile, { timeout: 30_000 }).toEqual([])
     await settle()
     const from = await miner.getBlockNumber()
     node.forget()
     await settle()
     const blocks = Number((await miner.getBlockNumber()) - from) + 1
-    const { head = 0, eth_getTransactionCount: counts, eth_getBlockByNumber: others, ...once } = Object.fromEntries(node.asked)
-    // One is for the price of gas.
-    expect(head - 1).toBeLessThanOrEqual(blocks)
+    const { head = 0, eth_maxPriorityFeePerGas: prices = 0, ...rest } = Object.fromEntries(node.asked)
+    const { eth_getTransactionCount: counts, eth_getBlockByNumber: others, ...once } = rest
+    // A look at the price of gas reads the newest block too, and is made again where signing comes half a block later.
+    expect([1, 2]).toContain(prices)
+    expect(head - prices).toBeLessThanOrEqual(blocks)
     expect(counts).toBeLessThanOrEqual(blocks)
     expect(others).toBeLessThanOrEqual(2 * blocks)
     expect(once).toEqual({
       eth_estimateGas: 1,
-      eth_maxPriorityFeePerGas: 1,
       eth_getBalance: 1,
       eth_sendRawTransaction: 1,
       eth_getTransactionReceipt: 1,

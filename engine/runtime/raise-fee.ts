@@ -2,7 +2,7 @@ import { type Hex, parseTransaction } from 'viem'
 import type { BlockRef, Chain, ChainCall, NonceRecord, SettlementRecord, TxRecord } from '../world'
 import { advance } from './advance'
 import { lookAtMarket } from './market'
-import { send } from './relay'
+import { relayerEmpty, send } from './relay'
 import { carriedOver, grossOf } from './withdraw'
 import type { RuntimeWorld } from './world'
 
@@ -45,6 +45,9 @@ export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, 
     record.nonce,
     newest,
   )
+  // Only the newest is sent again, so it must be one that a node takes.
+  const balanceWei = await chain.balanceWei(chain.relayer)
+  if (grossOf(signed) > balanceWei) throw relayerEmpty(chain, balanceWei, grossOf(signed))
   await world.store.addTransaction(
     { ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number },
     world.clock.nowMs(),

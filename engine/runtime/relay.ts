@@ -82,7 +82,8 @@ export function noteSent({ sent }: RuntimeWorld, hash: Hex, atMs = performance.n
 /** The relayer’s address as the tables spell it. */
 export const lower = (address: string): `0x${string}` => `0x${address.slice(2).toLowerCase()}`
 
-function relayerEmpty({ settings, relayer }: Chain, balanceWei: bigint, neededWei: bigint): Fault {
+/** Says how much the relayer lacks. */
+export function relayerEmpty({ settings, relayer }: Chain, balanceWei: bigint, neededWei: bigint): Fault {
   const missing = formatEther(neededWei - balanceWei)
   return new Fault(
     'relayer_empty',

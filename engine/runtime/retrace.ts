@@ -16,7 +16,7 @@ export const mayLag = ({ settings }: Chain): boolean => !settings.local && !isFi
 
 /**
  * Compares what the database holds as mined with the chain, newest first, back to one whose block is still there; what fell out is sent again
- * in the order of its nonces. Returns the head it saw.
+ * in the order of its nonces. Returns the newest block it knows of, which a node that is behind, or on a shorter branch, has yet to reach.
  */
 export async function retraceChain(world: RuntimeWorld, chain: Chain): Promise<BlockRef> {
   const head = await chain.head()
@@ -42,7 +42,9 @@ export async function retraceChain(world: RuntimeWorld, chain: Chain): Promise<B
         world.log(`Nonce ${record.nonce}: ${Fault.from(error).message}`),
       )
   }
-  return head
+  const [last] = await world.store.minedNonces(chain.settings.id, address, 1)
+  const { blockNumber: number, blockHash: hash } = last ?? {}
+  return number && hash && number > head.number ? { ...head, number, hash } : head
 }
 
 async function sendAgain(world: RuntimeWorld, chain: Chain, { purpose, address, nonce }: NonceRecord, tx: TxRecord) {

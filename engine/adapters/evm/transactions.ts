@@ -7,7 +7,7 @@ import { type MarketLook, readMarket } from './fee-market'
 import { offerFees, scale } from './fees'
 import type { Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
-import { readRefusal, toChainFault } from './rpc'
+import { readRefusal, toChainFault, withoutKeys } from './rpc'
 
 const receiptRetries = 5
 const receiptRetryMs = 40
@@ -91,7 +91,7 @@ export function createSender(
       if (/already (known|imported|exists)|known transaction/i.test(message)) return
       // A node that is still indexing refuses the question, which must not hide why it refused the transaction.
       if (await isKnown(keccak256(raw)).catch(() => false)) return
-      throw refusedTransaction(settings.name, account.address, message, error)
+      throw refusedTransaction(settings.name, account.address, withoutKeys(message, settings.rpcUrls), error)
     }
   }
 
