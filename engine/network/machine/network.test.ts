@@ -83,15 +83,6 @@ test('what workers earned is what was paid, less that of machines that left', ()
   expect(records.down.every((blocks, worker) => blocks <= known(machines.upSince[worker]))).toBe(true)
 })
 
-test('a network that was written down without what its workers came to goes on', () => {
-  const whole = small()
-  whole.run(300)
-  const { records: _, ...old } = whole.snapshot()
-  const resumed = Network.resume(old)
-  for (const network of [whole, resumed]) network.run(301)
-  expect(resumed.stateHash()).toBe(whole.stateHash())
-})
-
 test('looking at a network does not change it', () => {
   const [watched, alone] = [small(wild), small(wild)]
   for (let block = 0; block < 300; block++) {

@@ -181,7 +181,7 @@ export class Network {
     }
   }
 
-  /** All that a network needs to go on as if it had never stopped. It can be sent to a worker thread. */
+  /** All that a network needs to go on as if it had never stopped. Installations store it: when its form changes, {@link file://./stored-snapshot.ts} learns the old one. */
   snapshot() {
     const { columns, rest } = this.#state()
     return { settings: this.parts.settings, columns: structuredClone(columns), rest, records: structuredClone(this.parts.records) }
@@ -211,12 +211,12 @@ export class Network {
   }
 
   /** The network that a snapshot was taken of. */
-  static resume({ settings, columns, rest, records }: Omit<NetworkSnapshot, 'records'> & Partial<NetworkSnapshot>): Network {
+  static resume({ settings, columns, rest, records }: NetworkSnapshot): Network {
     const network = new Network(settings)
     const { economy, workers, machines, ledger, pools, random, agenda, misbehaviour } = network.parts
     for (const [name, column] of Object.entries({ ...workers, ...machines, balances: ledger.balances }))
       column.set(columns[name as keyof typeof columns])
-    for (const [name, column] of Object.entries(network.parts.records)) column.set(records?.[name as keyof typeof records] ?? [])
+    for (const [name, column] of Object.entries(network.parts.records)) column.set(records[name as keyof typeof records])
     economy.restore(rest.economy)
     misbehaviour.goTo(economy.block)
     pools.restore(rest.pools)

@@ -1,7 +1,4 @@
-/**
- * What each worker has come to since it began. People read it; nothing that happens depends on it, so the hash of a network’s state leaves it out, and a
- * network that was written down without it goes on from nothing.
- */
+/** What each worker has come to since it began. People read it; nothing that happens depends on it, so the hash of a network’s state leaves it out. */
 export function makeRecords(size: number) {
   return {
     /** The block in which it began. */

@@ -1,7 +1,8 @@
 import { deserialize, serialize } from 'node:v8'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { Fault } from '../../../bricks/kit'
-import { Network, type NetworkSnapshot, ordinaryNetwork } from '../../network/machine/network'
+import { Network, ordinaryNetwork } from '../../network/machine/network'
+import { resumeStored } from '../../network/machine/stored-snapshot'
 import { slashOf } from '../../network/offences/amounts'
 import { censusOf, governanceOf } from '../../network/view'
 import type { NetworkFigures, NetworkPlayer, NetworkWork, Slash } from '../../world'
@@ -52,8 +53,7 @@ function takeIn({ parts: { economy }, demand }: Network, { worked, offences }: N
 function resume(state: Uint8Array): Network {
   try {
     // A later Node reads what an earlier one has serialized.
-    const snapshot: NetworkSnapshot = deserialize(inflateRawSync(state))
-    return Network.resume(snapshot)
+    return resumeStored(deserialize(inflateRawSync(state)))
   } catch (cause) {
     throw new Fault('network_damaged', 'Its stored state cannot be read.', { remedy: 'It begins anew. Runs do not depend on it.', cause })
   }
