@@ -84,7 +84,7 @@ export class Operators {
     const owner = accounts.owner(pool)
     const lacking = stake * MICRO - pools.freeOf(pool)
     if (lacking > known(ledger.balances[owner])) return false
-    if (lacking > 0) pools.contribute(pool, owner, lacking, economy.block)
+    if (lacking > 0 && pools.takes(pool, lacking)) pools.contribute(pool, owner, lacking, economy.block)
     if (stake * MICRO > pools.freeOf(pool)) return false
     pools.lock(pool, stake * MICRO)
     economy.start(worker, { score, confidence, stake })
@@ -146,7 +146,7 @@ export class Operators {
     const shares = Math.floor(pools.keptBy(pool, staker) * random.fraction())
     const purse = Math.floor(known(ledger.balances[staker]) / 100)
     if (random.fraction() < 0.5) {
-      if (purse > 0 && pools.worthOf(pool) > 0) pools.contribute(pool, staker, purse, economy.block)
+      if (purse > 0 && pools.takes(pool, purse)) pools.contribute(pool, staker, purse, economy.block)
     } else if (shares > 0) pools.withdraw(pool, staker, shares, economy.block)
   }
 

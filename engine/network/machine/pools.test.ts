@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { Account, Ledger, share } from './ledger'
+import { Network, ordinaryNetwork } from './network'
 import { StakePools } from './pools'
+import { publishedRules } from './rules'
 
 // Pool 0 and its owner, a vault and its owner, and two stakers.
 const [pool, vault] = [0, 1]
@@ -89,4 +91,22 @@ test('the ledger moves no part of a unit, and nothing that is not there', () => 
   expect(() => ledger.move(ann, bob, 1.5)).toThrow('cannot pay 1.5')
   expect(() => ledger.move(ann, bob, 1_001)).toThrow('cannot pay 1001')
   expect(share(9_007_199_254_740_991, 9_007_199_254_740_991, 9_007_199_254_740_991)).toBe(9_007_199_254_740_991)
+})
+
+test.each([90, 3_000])('a network of %i goes on in which pools lose all, or all but dust', (workers) => {
+  const network = new Network({
+    ...ordinaryNetwork,
+    workers,
+    stakesPerDay: workers < 100 ? 2 : 0,
+    rules: { ...publishedRules, blockSeconds: 864 },
+    faults: [
+      { kind: 'equivocate', share: 1, at: 1 },
+      { kind: 'advisory', share: 1, at: 1 },
+    ],
+  })
+  const { ledger, pools } = network.parts
+  const total = ledger.total()
+  network.run(3_000)
+  expect(ledger.total()).toBe(total)
+  expect(pools.shares.every(Number.isSafeInteger)).toBe(true)
 })

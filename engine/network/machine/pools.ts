@@ -76,14 +76,18 @@ export class StakePools {
     return all === 0 ? 0 : share(this.sharesOf(pool, holder), this.worthOf(pool), all)
   }
 
-  /** A holder puts money in, for shares at their present worth. */
+  /** Whether a pool takes so much more stake. One that has lost all, or all but dust, does not: the shares for it could not be counted. */
+  takes(pool: number, micro: number): boolean {
+    const all = known(this.shares[pool])
+    return all === 0 || all + (micro * all) / this.worthOf(pool) < Number.MAX_SAFE_INTEGER
+  }
+
+  /** A holder puts money in, for shares at their present worth. @throws {RangeError} unless the pool {@link takes} it. */
   contribute(pool: number, holder: number, micro: number, block: number): void {
     this.takeCommission(pool)
+    if (!this.takes(pool, micro)) throw new RangeError(`Pool ${pool} has lost everything and takes no more stake.`)
     const all = known(this.shares[pool])
-    const worth = this.worthOf(pool)
-    // After a total loss old shares are worth nothing, and nobody could buy any.
-    if (all > 0 && worth === 0) throw new RangeError(`Pool ${pool} has lost everything and takes no more stake.`)
-    const bought = all === 0 ? micro : share(micro, all, worth)
+    const bought = all === 0 ? micro : share(micro, all, this.worthOf(pool))
     this.#ledger.move(holder, known(this.book.free[pool]), micro)
     this.#hold(pool, holder, bought)
     if (all === 0) this.#settled[pool] = micro / bought
