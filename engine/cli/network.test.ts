@@ -109,9 +109,19 @@ test('a scenario gives a row for each event and each worker', async () => {
   ])
 })
 
+test('a machine above the highest score needs no more stake than one with it', async () => {
+  const workers = [6_000, 90_000].map((P) => ({ id: P, P, confidence: 1 }))
+  const { out } = await phat('scenario', file({ startBlock: 0, until: 5, workers }), '--json')
+  const [highest, above] = JSON.parse(out)
+  expect(above).toEqual({ ...highest, worker: 90_000 })
+})
+
 test.each([
   [['--faults', () => file([{ kind: 'outage', region: 'Atlantis', at: 1 }])], 1, 'at [0].region'],
   [['--workers', '10', '--faults', () => file([{ kind: 'lie', workers: [10] }])], 1, 'names worker 10'],
+  [['--workers', '10', '--faults', () => file([{ kind: 'lie', operator: 99 }])], 1, 'names operator 99'],
+  [['--faults', () => file([{ kind: 'outage', at: 0 }])], 1, 'something can happen is 1'],
+  [['--faults', () => file([{ kind: 'lie', from: 9, until: 9 }])], 1, 'ends before it has begun'],
   [['scenario', () => file({ startBlock: 1 })], 1, 'at until'],
   [['scenario'], 2, 'Name the scenario file'],
   [['scenario', 'x.json', '--seed', '3'], 2, 'takes no --seed'],

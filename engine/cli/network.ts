@@ -44,7 +44,10 @@ Exit 0: done. 1: the file is to be mended, or the worker has no good quote.`,
     const [what, ...rest] = positionals
     try {
       if (what === undefined) return await simulate({ ...values, json })
-      if (what === 'worker') return showWorker((await play(values)).network, onlyWorker(rest), json)
+      if (what === 'worker') {
+        const worker = onlyWorker(rest)
+        return showWorker((await play(values)).network, worker, json)
+      }
       if (what !== 'scenario') throw new UsageError(`There is no “phat network ${what}”.`)
       const other = Object.keys(values).find((name) => name !== 'json')
       if (other !== undefined) throw new UsageError(`A scenario says all by itself and takes no --${other}.`)
@@ -127,7 +130,7 @@ function printSummary(result: NetworkSummary & { stateHash: string; seconds: num
 function printRows(rows: readonly ScenarioRow[]): void {
   const columns = ['block', 'type', 'worker', 'V', 'Pt', 'payout', 'treasury', 'state'] as const
   const texts = [columns, ...rows.map((row) => columns.map((name) => String(row[name])))]
-  const widths = columns.map((_, at) => Math.max(...texts.map((row) => row[at]?.length ?? 0)))
+  const widths = columns.map((_, at) => texts.reduce((widest, row) => Math.max(widest, row[at]?.length ?? 0), 0))
   for (const row of texts)
     console.log(
       row

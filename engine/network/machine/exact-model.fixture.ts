@@ -38,7 +38,7 @@ export function playExactly({ params, startBlock, until, workers, events }: Scen
   const all = workers.map(({ id, P, V, S, confidence }) => {
     const score = exact(Math.min(P, 6000))
     const factor = factors[confidence - 1] as bigint
-    const stake = S === undefined ? by(rule.k, root(exact(P))) : exact(S)
+    const stake = S === undefined ? by(rule.k, root(score)) : exact(S)
     const promise = by(ONE + by(rule.Re - ONE, factor), stake + by(rule.rigK, score) + rule.rigB)
     const v = V === undefined ? promise : exact(V)
     const startMs = exact(startBlock * params.blockSeconds * 1000)

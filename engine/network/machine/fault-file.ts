@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { regions } from '../cities'
 
 const block = z.int().min(0).max(2_000_000_000)
+const at = block.min(1, 'The first block in which something can happen is 1.')
 const length = z.int().min(1).max(10_000_000)
 const perDay = z.number().min(0).max(100)
 
@@ -21,7 +22,7 @@ const span = { from: block.optional(), until: block.optional() }
 const faultSchema = z.discriminatedUnion('kind', [
   /** Machines stop: by chance, or all in one block. Without `lasts` they stay down until the network has noticed and the operator repairs them. */
   z.strictObject({ kind: z.literal('crash'), ...whom, ...span, perDay, lasts: length.optional() }),
-  z.strictObject({ kind: z.literal('outage'), ...whom, at: block, lasts: length.optional() }),
+  z.strictObject({ kind: z.literal('outage'), ...whom, at, lasts: length.optional() }),
   /** Machines that run for `up` blocks and are down for `down`, over and over. */
   z.strictObject({ kind: z.literal('flap'), ...whom, ...span, up: length, down: length }),
   /** Heartbeats that come `blocks` late. */
@@ -31,17 +32,22 @@ const faultSchema = z.discriminatedUnion('kind', [
   /** Machines that together call others silent that are not. */
   z.strictObject({ kind: z.literal('collude'), ...whom, ...span }),
   /** Machines that sign two answers to one question: by chance, once a day unless told otherwise, or all in one block. */
-  z.strictObject({ kind: z.literal('equivocate'), ...whom, ...span, perDay: perDay.optional(), at: block.optional() }),
+  z.strictObject({ kind: z.literal('equivocate'), ...whom, ...span, perDay: perDay.optional(), at: at.optional() }),
   /** Quotes that are renewed only `blocks` after they expired. */
   z.strictObject({ kind: z.literal('late-quote'), ...whom, ...span, blocks: length }),
   /** The vendor says of processors that they have this confidence level from a block on; without one it revokes them. */
-  z.strictObject({ kind: z.literal('advisory'), ...whom, at: block, level: z.int().min(1).max(5).optional() }),
+  z.strictObject({ kind: z.literal('advisory'), ...whom, at, level: z.int().min(1).max(5).optional() }),
 ])
 
 export type NetworkFault = z.infer<typeof faultSchema>
 
 /** What goes wrong in a simulated network, as a file says it. */
-export const faultFileSchema = z.array(faultSchema)
+export const faultFileSchema = z.array(
+  faultSchema.refine((fault) => !('until' in fault) || fault.until === undefined || fault.until > (fault.from ?? 0), {
+    path: ['until'],
+    message: 'It ends before it has begun.',
+  }),
+)
 
 /** What goes wrong unless a file says otherwise: each day one machine in a hundred dies. */
 export const ordinaryFaults: readonly NetworkFault[] = [

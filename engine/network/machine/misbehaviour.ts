@@ -117,6 +117,10 @@ function membersOf(
     throw new Fault('bad_input', `A fault names worker ${wrong}, which the network does not have.`, {
       remedy: `Its workers are numbered from 0 to ${size - 1}.`,
     })
+  if (operator !== undefined && !machines.pool.includes(operator))
+    throw new Fault('bad_input', `A fault names operator ${operator}, who has no machine in this network.`, {
+      remedy: 'Name another: operators are numbered from 0, and the first have most machines.',
+    })
   const place = region === undefined ? undefined : regions.indexOf(region)
   return Uint32Array.from(workers ?? machines.key.keys()).filter(
     (worker) =>

@@ -43,7 +43,7 @@ export const scenarioSchema = z
   .superRefine(({ params, startBlock, until, workers, events }, { addIssue }) => {
     const say = (path: (string | number)[], message: string) => addIssue({ code: 'custom', path, message })
     const ids = new Set<string | number>()
-    workers.forEach(({ id, P, V, S = leastStake(params, P), confidence }, at) => {
+    workers.forEach(({ id, P, V, S = leastStake(params, Math.min(P, MAX_SCORE)), confidence }, at) => {
       const score = Math.min(P, MAX_SCORE)
       const refusal = V === undefined ? refusalOf(params, { score, stake: S, factor: factorOf(confidence) }) : undefined
       if (refusal !== undefined) say(['workers', at], `The network refuses this machine. ${refusal}`)
@@ -80,15 +80,15 @@ export function playScenario({ params, startBlock, until, workers, events }: Sce
   const economy = new Economy(makeWorkers(workers.length), params, startBlock)
   const places = new Map(workers.map(({ id }, at) => [id, at]))
   const totals = workers.map(() => ({ payout: 0, treasury: 0 }))
-  workers.forEach(({ P, V, S = leastStake(params, P), confidence }, at) => {
+  workers.forEach(({ P, V, S = leastStake(params, Math.min(P, MAX_SCORE)), confidence }, at) => {
     economy.start(at, { score: P, stake: S, confidence, ...(V === undefined ? {} : { value: V }) })
   })
 
-  const happen = ({ type, worker, iterations, atMs }: Scenario['events'][number], at: number) => {
+  const happen = ({ type, iterations, atMs }: Scenario['events'][number], at: number) => {
     if (type === 'heartbeat') return economy.heartbeat(at, iterations, atMs)
     if (type === 'stop') return { payout: economy.stop(at), treasury: 0 }
     economy.challenge(at)
-    return { payout: 0, treasury: 0, worker }
+    return { payout: 0, treasury: 0 }
   }
   const row = (type: ScenarioRow['type'], at: number, { payout, treasury }: { payout: number; treasury: number }): ScenarioRow => ({
     block: economy.block,
