@@ -39,7 +39,8 @@ test('operators come in pages, each with its workers, and the network says who i
   await store.saveCensus(await player.count(), nowMs - 3_600_000)
   const { figures } = await player.play(300, [])
   await store.saveCensus(await player.count(), nowMs)
-  await store.saveNetwork({ ...figures, blockMs: 12_000, atMs: nowMs }, await player.save())
+  // Played so slowly that every quote is older than a day by the clock.
+  await store.saveNetwork({ ...figures, blockMs: 86_400_000, atMs: nowMs }, await player.save())
 
   const first = (await ask<OperatorList>(operators, { query: '?by=stake&limit=10' })).body
   const second = (await ask<OperatorList>(operators, { query: `?by=stake&limit=1000&before=${first.cursor}` })).body

@@ -10,16 +10,14 @@ export async function getNetworkWorker({
   params: { worker },
 }: RouteCall<typeof routes.getNetworkWorker>): Promise<RouteReply<typeof routes.getNetworkWorker>> {
   const engine = installation()
-  const [work, people, { address, past, committees }, network, { rosterSeed: seed }] = await Promise.all([
+  const [work, people, { address, past, committees }, { rosterSeed: seed }] = await Promise.all([
     engine.networkWorker(worker),
     engine.people(),
     engine.workerPast(worker),
-    engine.network(),
     engine.instance(),
   ])
   const now = people?.worker(worker)
-  const blockMs = network?.blockMs ?? 12_000
-  const context = people && { seed, blockMs, beganMs: people.atMs - people.block * blockMs, ...(address ? { address } : {}) }
+  const context = people && { seed, ...clockOf(people), ...(address ? { address } : {}) }
   const names = await namesOf(committees.map(({ deployment }) => deployment))
   return {
     worker,
@@ -39,6 +37,12 @@ export async function getNetworkWorker({
     past,
     committees: committees.map((committee) => ({ ...committee, name: names.get(committee.deployment) ?? '' })),
   }
+}
+
+/** Quotes age by the network’s own time, however fast its blocks are played. */
+function clockOf({ atMs, block, blocksADay }: { atMs: number; block: number; blocksADay: number }) {
+  const blockMs = 86_400_000 / blocksADay
+  return { blockMs, beganMs: atMs - block * blockMs }
 }
 
 async function namesOf(deployments: readonly string[]): Promise<Map<string, string>> {

@@ -28,6 +28,8 @@ export function createCensusStore(db: Database): CensusStore {
       const now = { block, atMs, content: whole(content) }
       const { mark, value, earned, down, price } = past
       const columns = { mark: whole(mark), value: whole(value), earned: whole(earned), down: whole(down), price: whole(price) }
+      // A network that began anew has not the past of the one before.
+      await db.pastCensus.deleteMany({ where: { block: { gt: block } } })
       await db.census.upsert({ where: { id }, create: now, update: now })
       const { count } = await db.pastCensus.createMany({ data: [{ hour, block, atMs, ...columns }], skipDuplicates: true })
       if (count === 0) return

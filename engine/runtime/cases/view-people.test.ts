@@ -60,3 +60,9 @@ test('a worker’s day is what it did since the day before, and all operators to
   }
   expect(people.worker(100_000)).toBeUndefined()
 })
+
+test('a network that began anew has not the past of the one before', async () => {
+  await store.saveCensus(packCensus(censusOf(new Network(network.parts.settings))), beganMs + 50.5 * HOUR_MS)
+  const { past } = await viewWorkerPast({ store }, 7)
+  expect(new Set(past.map(({ block }) => block))).toEqual(new Set([0]))
+})
