@@ -9,12 +9,12 @@ export const ownerWorkSchema = z.object({
   workflows: z.int(),
   deployments: z.int(),
   running: z.int(),
-  /** Runs by how they ended, counted a minute later; those that settled in part count as settled. A run counts once its committee has answered. */
+  /** Runs by how they ended, counted a minute later; those that settled in part count as settled. One that was skipped before a worker was asked does not count. */
   settled: z.int(),
   skipped: z.int(),
   refused: z.int(),
   failed: z.int(),
-  /** Time of all workers together: runs, times what a run of the same deployment takes now. */
+  /** Time of all workers together: runs, times what the newest of the same deployment took. */
   workerMs: z.int(),
   /** Values that chains took, and what that cost. */
   writes: z.array(z.object({ chain: chainId, values: z.int(), gas: weiText, wei: weiText })),
