@@ -50,13 +50,20 @@ const isRevoked = (state: number | undefined, level: number | undefined) => stat
 
 export function momentOf(network: Network): Moment {
   const { workers, machines, economy, records, pools, accounts } = network.parts
-  const down = (since: number, worker: number) => known(records.down[worker]) + (since === NEVER ? 0 : network.block - since)
+  const { block } = network
+  const { length } = workers.state
+  const mark = new Uint8Array(length)
+  const [value, earned, down] = [new Float32Array(length), new Float32Array(length), new Float32Array(length)]
+  // One plain pass: a page does this between two frames, and `from` takes many times as long.
+  for (let worker = 0; worker < length; worker++) {
+    const since = known(machines.downSince[worker])
+    mark[worker] = markNumber(known(workers.state[worker]), since)
+    value[worker] = economy.valueOf(worker)
+    earned[worker] = known(records.earned[worker]) / MICRO
+    down[worker] = known(records.down[worker]) + (since === NEVER ? 0 : block - since)
+  }
   return {
-    block: network.block,
-    mark: workers.state.map((state, worker) => markNumber(state, known(machines.downSince[worker]))),
-    value: Float32Array.from(workers.state, (_, worker) => economy.valueOf(worker)),
-    earned: Float32Array.from(records.earned, (micro) => micro / MICRO),
-    down: Float32Array.from(machines.downSince, down),
+    ...{ block, mark, value, earned, down },
     price: Float64Array.from({ length: accounts.pools }, (_, pool) => {
       const held = known(pools.shares[pool])
       return held === 0 ? 0 : pools.worthOf(pool) / held
