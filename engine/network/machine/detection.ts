@@ -33,16 +33,19 @@ export class Detection {
       dead += blocks * (noticed + others)
     }
     if (found === 0) return { mean: null, p99: null }
-    const mean = dead / found
-    // Kaplan and Meier: of those that were dead for so long, which part went on unnoticed.
-    let unnoticed = 1
-    for (let blocks = 0; blocks < this.#noticed.length; blocks++) {
+    // Kaplan and Meier: of those that were dead for so long, which part went on unnoticed. These parts add up to the average wait.
+    let [unnoticed, waited] = [1, 0]
+    let p99: number | undefined
+    for (let blocks = 0; all > 0; blocks++) {
       const noticed = this.#noticed[blocks] ?? 0
-      if (noticed > 0) unnoticed *= 1 - noticed / all
-      if (unnoticed < ONE_OF_100) return { mean, p99: blocks }
+      unnoticed *= 1 - noticed / all
+      waited += unnoticed
+      if (unnoticed < ONE_OF_100) p99 ??= blocks
       all -= noticed + (left[blocks] ?? 0)
     }
+    if (p99 !== undefined) return { mean: Number(waited.toPrecision(12)), p99 }
     // More than one of a hundred waits longer than was simulated. Challenges have no memory, so those go on as the others did.
+    const mean = dead / found
     return { mean, p99: Math.round(LN_100 * mean) }
   }
 
