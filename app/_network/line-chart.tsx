@@ -75,6 +75,7 @@ export function LineChart({
           )}
           {spot && <path d={`M${spot.x} 0V100`} vectorEffect="non-scaling-stroke" className="stroke-line-field" />}
         </svg>
+        {tall && points.length < 2 && <p className="absolute inset-0 grid place-items-center text-ink-3 text-xs">{texts.early}</p>}
         <Probe
           label={title}
           count={points.length}

@@ -14,10 +14,15 @@ export function sortPools(pools: readonly PoolRow[], by: PoolSort): PoolRow[] {
   return [...pools].sort(order)
 }
 
+/** The yield at the upper edge of {@link scatter}. */
+export function topYield(pools: readonly PoolRow[]): number {
+  const gains = pools.map((row) => row.yield ?? 0).sort((a, b) => a - b)
+  return Math.max(0, gains[Math.floor((gains.length - 1) * 0.99)] ?? 0) || 1
+}
+
 /** Where each pool stands in a picture of 100 by 100: what rests on one worker to the right, yield upwards. The few with the most share the edge. */
 export function scatter(pools: readonly PoolRow[]): { x: number; y: number }[] {
-  const gains = pools.map((row) => row.yield ?? 0).sort((a, b) => a - b)
-  const most = gains[Math.floor((gains.length - 1) * 0.99)] || 1
+  const most = topYield(pools)
   return pools.map((row) => ({ x: row.largest * 100, y: 100 - Math.min(1, Math.max(0, row.yield ?? 0) / most) * 100 }))
 }
 

@@ -15,7 +15,7 @@ import { KeyFigures } from './key-figures'
 import { LongTable } from './people/long-table'
 import { showYield } from './people/operator-table'
 import { peopleTexts } from './people/texts'
-import { averagesOf, POOL_SORTS, type PoolSort, scatter, sortPools } from './pool-table'
+import { averagesOf, POOL_SORTS, type PoolSort, scatter, sortPools, topYield } from './pool-table'
 import { Probe } from './probe'
 import { networkTexts } from './texts'
 import { Transport } from './transport'
@@ -152,9 +152,9 @@ function Scatter({ pools }: { pools: readonly PoolRow[] }) {
           onChoose={(at) => router.push(`/network/pools/${pools[at]?.pool}`)}
         />
       </div>
-      <p className="mt-1 flex justify-between text-2xs text-ink-3">
-        <span>{texts.columns.yield} ↑</span>
-        <span>{texts.columns.largest} →</span>
+      <p className="mt-1 flex justify-between gap-x-3 text-2xs text-ink-3">
+        <span>{texts.axis(texts.columns.yield, showPart(topYield(pools), 0))} ↑</span>
+        <span>{texts.axis(texts.columns.largest, showPart(1, 0))} →</span>
       </p>
     </>
   )

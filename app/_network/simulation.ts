@@ -160,7 +160,8 @@ export class Simulation {
 
   #due(): number {
     const block = this.#view.frame?.block ?? 0
-    if (block < FIRST_BLOCKS) return Math.min(FIRST_STEP, FIRST_BLOCKS - block)
+    // Only the grid shows that day pass: other pages would give the figures of its first hours for those of a day.
+    if (block < FIRST_BLOCKS) return Math.min(this.#painters.size > 0 ? FIRST_STEP : FIRST_BLOCKS, FIRST_BLOCKS - block)
     if (this.#view.running) return this.#view.speed
     const steps = this.#steps
     this.#steps = 0

@@ -6,7 +6,7 @@ export const settingsTexts = {
   title: 'Settings',
   lead: 'Your secrets, where you are told of trouble, and how long this installation keeps the details of runs.',
   work: {
-    title: 'What you built and ran',
+    title: 'Your progress',
     failed: 'Your work cannot be summed up',
     since: (day: string) => `since ${day}`,
     workflows: 'Workflows deployed',
@@ -16,7 +16,7 @@ export const settingsTexts = {
     workerTime: 'Worker time, about',
     running: (count: string) => `${count} of the deployments ${count === '1' ? 'runs' : 'run'} now.`,
     ended: (skipped: string, refused: string, failed: string) =>
-      `Other runs: ${skipped} had nothing to write, ${refused} were refused, ${failed} failed.`,
+      `Other runs: ${skipped} had nothing to write, ${refused} ${refused === '1' ? 'was' : 'were'} refused, ${failed} failed.`,
     spent: (amount: string, chain: string, gas: string) => `Writing on ${chain} took ${amount} for ${gas} gas.`,
   },
   secrets: 'Secrets',

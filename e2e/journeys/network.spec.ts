@@ -60,6 +60,14 @@ test('whoever watches votes on a rule, which comes into force, and proposes anot
   await expect(page.getByRole('table', { name: 'Rules in force' })).toContainText('88.2')
 })
 
+test('a worker’s page opens with a whole day behind it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await page.goto('/network/workers/13208')
+  const states = page.getByRole('listitem').filter({ hasText: /^block [\d,]+:/ })
+  await states.first().waitFor({ timeout: 60_000 })
+  expect(await states.last().textContent()).toContain('block 7,200')
+})
+
 test('an experiment plays what its address says, and its figures can be kept', async ({ page }) => {
   await page.goto('/network/experiment?vary=crash&from=0&to=90&steps=3&seeds=3&workers=300&show=online')
   await expect(page.getByText(/^9 networks/)).toBeVisible({ timeout: 60_000 })

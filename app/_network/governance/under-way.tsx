@@ -102,7 +102,9 @@ function Proposal({ proposal, stake, next }: { proposal: ProposalView; stake: nu
           </div>
           <p className="mt-1 flex flex-wrap justify-between gap-x-4 text-ink-2 text-xs">
             <span title={`${showPha(agreed)} PHA`}>{texts.agreed(showPart(part))}</span>
-            <span className="text-ink-3">{texts.voted(showPart(Math.min(1, (agreed + refused) / stake), 0))}</span>
+            <span className="text-ink-3 max-sm:order-last max-sm:w-full">
+              {texts.voted(showPart(Math.min(1, (agreed + refused) / stake), 0))}
+            </span>
             <span title={`${showPha(refused)} PHA`}>{texts.refused(showPart(1 - part))}</span>
           </p>
         </>

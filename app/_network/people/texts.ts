@@ -80,7 +80,7 @@ export const peopleTexts = {
       cities: 'Cities',
       vcpus: 'vCPUs',
       stake: 'Stake, PHA',
-      lately: 'PHA in a day',
+      lately: 'PHA, last day',
       earned: 'PHA in all',
       uptime: 'Uptime',
       online: 'Online',

@@ -73,7 +73,7 @@ export function SweepPlot({
       </div>
       <figcaption className="figures mt-1 flex justify-between text-2xs text-ink-3">
         <span>{means[0] && showValue(means[0].value)}</span>
-        <span>{means.length > 0 && floor === 0 ? '' : networkTexts.experiment.cut}</span>
+        <span>{means.length > 0 && floor !== 0 && networkTexts.experiment.cut(showFigure(floor))}</span>
         <span>{means.length > 1 && showValue(means.at(-1)?.value ?? 0)}</span>
       </figcaption>
     </figure>

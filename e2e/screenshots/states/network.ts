@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { expect, open, withReply } from '../shared-steps'
+import { expect, open, openChanged, withReply } from '../shared-steps'
 import type { State } from '../state'
 
 async function openStill(page: Page, address: string): Promise<void> {
@@ -12,6 +12,14 @@ async function openNetwork(page: Page): Promise<void> {
   await openStill(page, '/network')
   await expect(page.getByText('7,200', { exact: true }).first()).toBeVisible()
 }
+
+/** One strike of each kind, in a run. */
+const strikesIn = (run: string) =>
+  [
+    { worker: 7, level: 4, node: 'write', offPercent: null, slashedPha: null },
+    { worker: 7, level: 3, node: 'agree', offPercent: '-31.42', slashedPha: 512.07 },
+    { worker: 18_204, level: 3, node: 'agree', offPercent: null, slashedPha: 1_204.6 },
+  ].map((strike, nth) => ({ ...strike, run, address: `0x${'5'.repeat(40)}`, atMs: Date.now() - nth * 400_000 }))
 
 /** The simulated network. */
 export const networkStates: readonly State[] = [
@@ -34,7 +42,7 @@ export const networkStates: readonly State[] = [
     steps: async ({ page }) => {
       await openNetwork(page)
       await page.getByRole('button', { name: 'Change faults' }).click()
-      await expect(page.getByRole('slider', { name: 'Lie about their work' })).toBeVisible()
+      await expect(page.getByRole('slider', { name: 'Lie about their work' })).toBeInViewport()
     },
   },
   {
@@ -98,6 +106,20 @@ export const networkStates: readonly State[] = [
   { name: 'network-server-governance', steps: ({ page }) => open(page, '/network/server/governance') },
   { name: 'network-server-governance-failed', steps: withReply('/network/server/governance', 'network/governance', 'fails') },
   { name: 'network-strikes', steps: ({ page }) => open(page, '/network/strikes') },
+  {
+    name: 'network-strikes-some',
+    steps: ({ page, made }) => openChanged(page, '/network/strikes', 'network/offences', () => ({ offences: strikesIn(made.settled) })),
+  },
+  {
+    name: 'network-progress',
+    as: 'owner',
+    steps: ({ page }) =>
+      // The network counts runs once a minute.
+      expect(async () => {
+        await open(page, '/settings')
+        await expect(page.getByText(/Writing on/)).toBeVisible({ timeout: 5_000 })
+      }).toPass({ timeout: 150_000 }),
+  },
   { name: 'network-strikes-failed', steps: withReply('/network/strikes', 'network/offences', 'fails') },
   {
     name: 'network-experiment',
