@@ -56,6 +56,11 @@ test('workers that sign two reports are struck with proof, and behave again when
     await download.saveAs(file)
     expect((await run(process.execPath, [phat, 'verify', file])).stdout).toContain('signed two different answers')
 
+    await strike.first().locator('a[href^="/network/server/workers/"]').click()
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('Worker')
+    await expect(strike.first()).toBeVisible()
+    await page.goto('/network/strikes')
+
     await page.getByRole('button', { name: 'Have all behave' }).click()
     await expect(page.getByRole('button', { name: 'Have all behave' })).toBeHidden()
     await runUntil(page, deployment, 'Settled')

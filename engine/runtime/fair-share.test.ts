@@ -3,7 +3,10 @@ import type { Hex } from 'viem'
 import { afterEach, expect, test } from 'vitest'
 import { createStore } from '../adapters/prisma/store'
 import { openVault } from '../adapters/vault'
-import { deployGraph, feedGraph, type Installation, openInstallation, pressRun } from './installation.fixture'
+import { startEngine } from '../start/start-engine'
+import type { Claims, Store } from '../world'
+import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from './installation.fixture'
+import { openTestEngine } from './test-engine.fixture'
 
 let installation: Installation | undefined
 afterEach(async () => {
@@ -42,5 +45,40 @@ test('an engine with more to do than it can gives stakes of 5 : 3 : 2 their part
   for (const [at, percent] of [50, 30, 20].entries()) {
     expect((100 * (begun[at] ?? 0)) / all, `${begun}`).toBeGreaterThan(percent - 5)
     expect((100 * (begun[at] ?? 0)) / all, `${begun}`).toBeLessThan(percent + 5)
+  }
+})
+
+// That the queue shares out by what it is told here, whatever runs take, is held in fair-queue.test.ts.
+test('an engine charges a run with the time of all its members', { timeout: 240_000 }, async () => {
+  installation = await openInstallation({ faults: { lag: 4 }, lagMs: 1_000 })
+  const charges: Parameters<Claims['leave']>[] = []
+  const overheard = (store: Store): Store => ({
+    ...store,
+    async join() {
+      const claims = await store.join()
+      const leave: Claims['leave'] = (...charge) => {
+        charges.push(charge)
+        claims.leave(...charge)
+      }
+      return { ...claims, leave }
+    },
+  })
+  const engine = openTestEngine(installation.settings, {
+    run: (settings, cases, chains) => startEngine(settings, { ...cases, store: overheard(cases.store) }, chains),
+  })
+  try {
+    const running = await engine.start()
+    const deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4)
+    const beganMs = performance.now()
+    const { run, events } = await untilEnded(engine, await pressRun(installation, deployment), 180_000)
+    await running.stop()
+    const at = (type: string) => events.find((event) => event.type === type)?.at ?? Number.NaN
+    const own = charges.filter(([id, spent]) => id === run.id && spent?.deployment === deployment)
+    const chargedMs = own.reduce((sum, [, spent]) => sum + (spent?.workerMs ?? 0), 0)
+    // Each span lies within the next, however slow the machine is.
+    expect(chargedMs).toBeGreaterThan(4 * (at('attestation.received') - at('committee.ready')))
+    expect(chargedMs).toBeLessThan(4 * (performance.now() - beganMs))
+  } finally {
+    await engine.close()
   }
 })

@@ -110,10 +110,12 @@ test('with 5 % liars thirty committees settle what the honest saw, and every lia
   const lost = strikes.reduce((sum, { slashedPha }) => sum + (slashedPha ?? 0), 0)
   expect(lost).toBeGreaterThan(0)
   await expect.poll(async () => (await installation.engine.network())?.slashed, { timeout: 60_000 }).toBeGreaterThanOrEqual(lost)
-  const [first] = strikes
-  const record = await installation.engine.networkWorker(first?.worker ?? -1)
-  expect(record.offences).toContainEqual(first)
-  expect(record.epochs[0]?.wrong).toBeGreaterThan(0)
+  for (const strike of strikes) {
+    expect(strike.slashedPha).toBeGreaterThan(0)
+    const record = await installation.engine.networkWorker(strike.worker)
+    expect(record.offences).toContainEqual(strike)
+    expect(record.epochs[0]?.wrong).toBeGreaterThan(0)
+  }
 })
 
 test('with 20 % that collude the bad draws are refused, nothing wrong settles, and the liars pay all the same', {
@@ -121,11 +123,14 @@ test('with 20 % that collude the bad draws are refused, nothing wrong settles, a
 }, async () => {
   const isBad = (count: number) => count > f
   const liars = await dial({ collude: 20 }, (counts) => counts.filter(isBad).length >= 3 && Math.max(...counts) < q)
+  // So that a feed shows whether this run wrote to it.
+  const risen = 2003.5
+  installation.setPrice(String(risen))
   const ended = await runAll()
   for (const [id, { run, events }] of ended) {
     const count = liars.get(id)?.length ?? 0
     expect(run.status, `${count} of ${n} lied. ${run.reason}`).toBe(isBad(count) ? 'refused' : 'settled')
-    expect(await answerOf(id)).toBe(honest)
+    expect(await answerOf(id)).toBe(isBad(count) ? honest : risen)
     if (!isBad(count)) continue
     expect(events.find(({ type }) => type === 'agreement.refused')?.data).toMatchObject({ code: 'agreement_shortfall', need: q })
     expect(run.reason).not.toBe('')
