@@ -1,4 +1,4 @@
-import { hashesOf } from './hashes.fixture'
+import { hashesOf, playDay } from './hashes.fixture'
 
 // What the page of the browser’s test offers to it.
-Object.assign(globalThis, { hashesOf })
+Object.assign(globalThis, { hashesOf, playDay })

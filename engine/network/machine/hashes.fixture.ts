@@ -11,7 +11,11 @@ export const hashesOf = (seed: string): string[] =>
       workers: 2_000,
       leavePerDay: 1,
       stakesPerDay: 20,
+      decisionDays: 0.1,
       faults: [
+        { kind: 'equivocate', share: 0.1, perDay: 5 },
+        { kind: 'late-quote', share: 0.3, blocks: 40 },
+        { kind: 'advisory', share: 0.1, at: 120, level: 5 },
         { kind: 'crash', share: 1, perDay: 2 },
         { kind: 'flap', share: 0.1, up: 60, down: 25 },
         { kind: 'lag', share: 0.2, blocks: 14 },
@@ -21,3 +25,12 @@ export const hashesOf = (seed: string): string[] =>
     network.run(2_000)
     return network.stateHash()
   })
+
+/** A day of the ordinary network: its state hash, and how long making and playing it took. */
+export function playDay(): { hash: string; ms: number } {
+  const beganMs = performance.now()
+  const network = new Network(ordinaryNetwork)
+  network.run(7_200)
+  const ms = performance.now() - beganMs
+  return { hash: network.stateHash(), ms }
+}
