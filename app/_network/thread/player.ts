@@ -120,14 +120,15 @@ export class Player {
     const marks = old?.length === order.length ? old : new Uint8Array(order.length)
     const counts = MARKS.map(() => 0)
     const inCity = { workers: new Uint32Array(cities.length), online: new Uint32Array(cities.length) }
-    order.forEach((worker, at) => {
+    for (let at = 0; at < order.length; at++) {
+      const worker = order[at] as number
       const mark = markNumber(workers.state[worker] as number, machines.downSince[worker] as number)
       const place = city[worker] as number
       marks[at] = mark
       counts[mark] = (counts[mark] as number) + 1
       if (takesPart[mark]) inCity.workers[place] = (inCity.workers[place] as number) + 1
       if (isUp[mark]) inCity.online[place] = (inCity.online[place] as number) + 1
-    })
+    }
     return { block: this.#network.block, marks, counts, inCity }
   }
 
@@ -136,9 +137,10 @@ export class Player {
     const samples = last?.block === this.#network.block ? this.#samples : [...this.#samples, sampleOf(this.#network)]
     const { machines, workers } = this.#network.parts
     let vcpus = 0
-    workers.state.forEach((state, worker) => {
+    for (let worker = 0; worker < workers.state.length; worker++) {
+      const state = workers.state[worker] as number
       if (takesPart[markNumber(state, machines.downSince[worker] as number)]) vcpus += machines.vcpus[worker] as number
-    })
+    }
     return { samples, leaders: leadersOf(this.#network, by, LEADERS), vcpus }
   }
 }

@@ -10,37 +10,28 @@ export const expectedChallenges = (size: number): number => Math.min(MOST, (size
 export class Challenges {
   readonly #keys: Uint32Array
   readonly #workers: Uint32Array
-  /** Where the keys begin that have the same upper half. */
-  readonly #begins = new Uint32Array(2 ** 16 + 1)
 
+  /** Up to 2²¹ keys: each is sorted with its worker as one exact number. */
   constructor(keys: Uint32Array) {
-    this.#workers = Uint32Array.from(keys.keys()).sort((a, b) => known(keys[a]) - known(keys[b]) || a - b)
-    this.#keys = this.#workers.map((worker) => known(keys[worker]))
-    let at = 0
-    for (let half = 0; half < this.#begins.length; half++) {
-      while (at < keys.length && known(this.#keys[at]) < half * 2 ** 16) at++
-      this.#begins[half] = at
-    }
+    const pairs = new Float64Array(keys).map((key, worker) => key * keys.length + worker).sort()
+    this.#workers = new Uint32Array(pairs.map((pair) => pair % keys.length))
+    this.#keys = keys.toSorted()
   }
 
   /** Calls `found` for each such worker. `expected` is how many there are on average. */
   draw(seed: number, expected: number, found: (worker: number) => void): void {
-    const size = this.#keys.length
-    let left = Math.min(2 ** 32 - 1, Math.round((2 ** 32 * expected) / size)) >>> 0
-    // The numbers below the target fall into a range for each of its bits, and XOR moves a range as a whole.
-    for (let begin = 0; left !== 0; ) {
-      const bit = 31 - Math.clz32(left)
-      const width = (1 << bit) >>> 0
-      const from = (((begin ^ seed) >>> bit) << bit) >>> 0
-      for (let at = this.#firstFrom(from); at < size && known(this.#keys[at]) - from < width; at++) found(known(this.#workers[at]))
-      begin |= width
-      left ^= width
-    }
+    const keys = this.#keys
+    const target = Math.min(2 ** 32 - 1, Math.round((2 ** 32 * expected) / keys.length))
+    // Only keys that begin like the seed can be below it, and half of them or more are.
+    const width = 2 * ((1 << (31 - Math.clz32(target | 1))) >>> 0)
+    const from = seed - (seed % width)
+    for (let at = this.#firstFrom(from); at < keys.length && known(keys[at]) - from < width; at++)
+      if ((known(keys[at]) ^ seed) >>> 0 < target) found(known(this.#workers[at]))
   }
 
   #firstFrom(key: number): number {
-    let low = known(this.#begins[key >>> 16])
-    let high = known(this.#begins[(key >>> 16) + 1])
+    let low = 0
+    let high = this.#keys.length
     while (low < high) {
       const middle = (low + high) >>> 1
       if (known(this.#keys[middle]) < key) low = middle + 1

@@ -3,7 +3,7 @@ import { Random } from '../random'
 import { chanceOf } from './chance'
 import { known } from './columns'
 import type { Parts } from './parts'
-import { isOnline, NEVER, State } from './workers'
+import { NEVER, STATES, State } from './workers'
 
 /** Demand and supply meet so often. */
 const ROUND_SECONDS = 600
@@ -105,11 +105,8 @@ export class Demand {
 
   #meet(): void {
     const { settings, machines } = this.#parts
-    const offered = new Float64Array(PRICES)
-    this.#eachRunning((worker) => {
-      const asks = known(this.#asks[worker])
-      offered[asks] = known(offered[asks]) + known(machines.vcpus[worker])
-    })
+    const { idle, working } = this.#offered()
+    const offered = idle.map((vcpus, price) => vcpus + known(working[price]))
     const supply = offered.reduce((sum, vcpus) => sum + vcpus, 0)
     let own = 0
     for (const worker of this.#ran) own += known(machines.vcpus[worker])
@@ -119,8 +116,9 @@ export class Demand {
       step++
       awake += known(offered[step])
     }
-    if (settings.busy === undefined) this.#wakeUpTo(step)
-    this.#load = { supply, demand: known(wanted[0]), used: this.#used(), price: priceOf(Math.max(0, step)) }
+    const woken = settings.busy === undefined ? this.#wakeUpTo(step) : 0
+    const used = working.reduce((sum, vcpus) => sum + vcpus, woken)
+    this.#load = { supply, demand: known(wanted[0]), used, price: priceOf(Math.max(0, step)) }
     this.#ran.clear()
   }
 
@@ -142,29 +140,44 @@ export class Demand {
     return wanted
   }
 
-  /** Wakes whoever asks for no more than a price, and lets the others idle. */
-  #wakeUpTo(step: number): void {
-    const { economy, workers } = this.#parts
-    const isAwake = (worker: number) => workers.state[worker] === State.computing
-    this.#eachRunning((worker) => {
-      const isWanted = known(this.#asks[worker]) <= step
-      if (isWanted !== isAwake(worker) && (isWanted || !this.#ran.has(worker))) economy.compute(worker, isWanted)
-    })
+  /** For each price, the vCPUs of running machines that ask for it: those that idle, and those at work. */
+  #offered(): { idle: Int32Array; working: Int32Array } {
+    const { workers, machines } = this.#parts
+    const byState = sumByState(workers.state, this.#asks, machines)
+    const of = (state: number) => byState.subarray(state * PRICES, (state + 1) * PRICES)
+    return { idle: of(State.idle), working: of(State.computing) }
   }
 
-  #used(): number {
-    const { workers, machines } = this.#parts
-    let used = 0
-    this.#eachRunning((worker) => {
-      if (workers.state[worker] === State.computing) used += known(machines.vcpus[worker])
-    })
-    return used
+  /** Wakes whoever asks for no more than a price, and lets the others idle. Gives by how many vCPUs more are at work. */
+  #wakeUpTo(step: number): number {
+    const { economy, workers, machines } = this.#parts
+    const amiss = new Uint8Array(PRICES).fill(State.computing).fill(State.idle, 0, step + 1)
+    let more = 0
+    for (const worker of findAmiss(workers.state, this.#asks, amiss)) {
+      const isWanted = workers.state[worker] === State.idle
+      if (machines.downSince[worker] !== NEVER || (!isWanted && this.#ran.has(worker))) continue
+      economy.compute(worker, isWanted)
+      more += (isWanted ? 1 : -1) * known(machines.vcpus[worker])
+    }
+    return more
   }
+}
 
-  #eachRunning(see: (worker: number) => void): void {
-    const { workers, machines } = this.#parts
-    const [isUp, never] = [isOnline, NEVER]
-    for (let worker = 0; worker < workers.state.length; worker++)
-      if (isUp(workers.state[worker]) && machines.downSince[worker] === never) see(worker)
+// Both passes go over all workers in every round. They look up what they could ask, for no processor guesses who is at work.
+
+/** The vCPUs of running machines, for each state and within it for each price. */
+function sumByState(state: Uint8Array, asks: Uint8Array, { downSince, vcpus }: Parts['machines']): Int32Array {
+  const sums = new Int32Array(STATES.length * PRICES)
+  for (let worker = 0; worker < state.length; worker++) {
+    const at = known(state[worker]) * PRICES + known(asks[worker])
+    if (downSince[worker] === NEVER) sums[at] = known(sums[at]) + known(vcpus[worker])
   }
+  return sums
+}
+
+/** The workers whose state is the one that is amiss at their price. */
+function findAmiss(state: Uint8Array, asks: Uint8Array, amiss: Uint8Array): number[] {
+  const found: number[] = []
+  for (let worker = 0; worker < state.length; worker++) if (state[worker] === amiss[known(asks[worker])]) found.push(worker)
+  return found
 }

@@ -133,7 +133,7 @@ export class Network {
   }
 
   next(): void {
-    const { economy, machines, agenda, misbehaviour, blocksADay } = this.parts
+    const { economy, agenda, misbehaviour, blocksADay } = this.parts
     this.governance.beforeNext()
     const reported = this.#outages.reported(economy.block + 1)
     const silent = economy.next(reported)
@@ -143,32 +143,37 @@ export class Network {
       misbehaviour.goTo(block)
       this.beginFaults()
     }
-    for (const worker of [...reported, ...silent]) this.#outages.notice(worker)
-    for (const worker of agenda.take(block)) {
-      if (machines.stepAt[worker] === block) this.#operators.step(worker)
-      if (machines.failsAt[worker] === block) this.#outages.flap(worker)
-      if (machines.attestsAt[worker] === block && this.quotes.turn(worker)) this.#outages.notice(worker)
-      if (machines.backAt[worker] === block) this.#outages.recover(worker)
-      if (machines.answersAt[worker] === block) this.#heartbeats.receive(worker)
-    }
+    for (const worker of reported.concat(silent)) this.#outages.notice(worker)
+    for (const worker of agenda.take(block)) this.#attend(worker, block)
     this.#mishaps.strike()
     this.#operators.act()
     this.demand.follow()
     this.#heartbeats.challenge(this.#challenges, this.#operators.present)
   }
 
+  /** What is due for one machine. */
+  #attend(worker: number, block: number): void {
+    const { machines } = this.parts
+    if (machines.stepAt[worker] === block) this.#operators.step(worker)
+    if (machines.failsAt[worker] === block) this.#outages.flap(worker)
+    if (machines.attestsAt[worker] === block && this.quotes.turn(worker)) this.#outages.notice(worker)
+    if (machines.backAt[worker] === block) this.#outages.recover(worker)
+    if (machines.answersAt[worker] === block) this.#heartbeats.receive(worker)
+  }
+
   summary(): NetworkSummary {
     const { economy, workers } = this.parts
     const [toPools = 0, toTreasury = 0] = this.#heartbeats.paid
     let [taking, online, totalV, slashed] = [0, 0, 0, economy.values.slashed]
-    workers.state.forEach((state, worker) => {
+    for (let worker = 0; worker < workers.state.length; worker++) {
+      const state = known(workers.state[worker])
       if (state === State.benchmarking || state === State.ready || holdsStake(state)) taking++
       if (isOnline(state)) online++
-      if (!holdsStake(state)) return
+      if (!holdsStake(state)) continue
       const value = economy.valueOf(worker)
       totalV += value
       if (state === State.unresponsive) slashed += known(workers.value[worker]) - value
-    })
+    }
     return {
       blocks: economy.block,
       workers: taking,

@@ -106,9 +106,10 @@ export class Outages {
   unnoticed(): number[] {
     const { machines, workers, economy } = this.#parts
     const waiting: number[] = []
-    machines.downSince.forEach((since, worker) => {
+    for (let worker = 0; worker < machines.downSince.length; worker++) {
+      const since = known(machines.downSince[worker])
       if (since !== NEVER && isOnline(workers.state[worker])) waiting.push(economy.block - since)
-    })
+    }
     return waiting
   }
 

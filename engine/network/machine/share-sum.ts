@@ -123,11 +123,12 @@ export class ShareSum {
     const v = known(value[worker])
     const by = known(rate[worker])
     const gain = v >= this.#rules.Vmax ? 0 : by * v + known(income[worker])
+    const work = this.#workOf(worker)
     for (let point = 0; point < 3; point++) {
       const blocks = this.#from + point * this.#half - known(asOf[worker])
       const times = compound(by, Math.abs(blocks))
       const then = v + gain * (blocks < 0 ? -times / (1 + by * times) : times)
-      add(this.#sums, point, sign * this.#share(worker, then))
+      add(this.#sums, point, sign * Math.sqrt(then * then + work))
     }
   }
 

@@ -94,14 +94,15 @@ export class Voters {
       column[pool] = known(column[pool]) + more
       column[all] = known(column[all]) + more
     }
-    workers.state.forEach((state, worker) => {
-      if (!isOnline(state) && state !== State.unresponsive) return
+    for (let worker = 0; worker < workers.state.length; worker++) {
+      const state = known(workers.state[worker])
+      if (!isOnline(state) && state !== State.unresponsive) continue
       const pool = known(machines.pool[worker])
       add(count, pool, 1)
       add(score, pool, known(workers.score[worker]))
       add(stake, pool, known(workers.stake[worker]))
       if (state === State.unresponsive) add(silent, pool, 1)
-    })
+    }
     /** By what part a pool has more of something, for each of something else, than all have. */
     const over = (what: Float64Array, each: Float64Array, pool: number) => {
       const usual = known(what[all]) / known(each[all])

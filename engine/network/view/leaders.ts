@@ -56,14 +56,15 @@ export function leadersOf(network: Network, by: LeadersBy, count: number): Worke
     stake: (worker: number) => known(workers.stake[worker]),
   }[by]
   const first: { worker: number; size: number }[] = []
-  workers.state.forEach((state, worker) => {
-    if (!holdsStake(state)) return
+  for (let worker = 0; worker < workers.state.length; worker++) {
+    const state = known(workers.state[worker])
+    if (!holdsStake(state)) continue
     const size = measure(worker)
-    if (first.length === count && size <= (first[count - 1]?.size ?? 0)) return
+    if (first.length === count && size <= (first[count - 1]?.size ?? 0)) continue
     const at = first.findIndex((other) => other.size < size)
     first.splice(at === -1 ? first.length : at, 0, { worker, size })
     first.length = Math.min(first.length, count)
-  })
+  }
   const all = sumOfShares(network)
   return first.map(({ worker }) => rowOf(network, worker, all))
 }

@@ -29,10 +29,11 @@ export function sampleOf(network: Network): Sample {
   const { workers, economy } = network.parts
   const values = new Float64Array(workers.state.length)
   let [count, stake] = [0, 0]
-  workers.state.forEach((state, worker) => {
-    if (!holdsStake(state)) return
+  for (let worker = 0; worker < workers.state.length; worker++) {
+    const state = known(workers.state[worker])
+    if (!holdsStake(state)) continue
     values[count++] = economy.valueOf(worker)
     stake += known(workers.stake[worker])
-  })
+  }
   return { ...sums, ...network.demand.load, block: blocks, stake, gini: giniOf(values.subarray(0, count)), detection: detectionBlocks.mean }
 }
