@@ -97,10 +97,10 @@ export const networkStates: readonly State[] = [
     fold: true,
     steps: async ({ page }) => {
       await openStill(page, '/network/governance')
-      await page.getByRole('button', { name: 'Propose a change: Smallest stake, k' }).click()
+      await page.getByRole('button', { name: 'Propose a change: Treasury’s part' }).click()
       await page.getByLabel('New value').fill('500')
       await page.keyboard.press('Enter')
-      await expect(page.getByText('It can be from 10 to 200.')).toBeVisible()
+      await expect(page.getByText('It can be from 0 to 50.')).toBeVisible()
     },
   },
   { name: 'network-server-governance', steps: ({ page }) => open(page, '/network/server/governance') },
