@@ -1,6 +1,6 @@
 import { Agenda } from './agenda'
 import { add, known } from './columns'
-import { COOL_DOWN_SECONDS, factorOf, MAX_PACE, MAX_SCORE, promiseTo, type Rules, refusalOf } from './rules'
+import { factorOf, MAX_PACE, MAX_SCORE, periodsOf, promiseTo, type Rules, refusalOf } from './rules'
 import { ShareSum } from './share-sum'
 import { Values } from './values'
 import { holdsStake, isOnline, NEVER, State, type Workers } from './workers'
@@ -216,7 +216,7 @@ export class Economy {
 
   /** How many blocks a stake stays after its worker stopped. */
   get coolDownBlocks(): number {
-    return Math.ceil(COOL_DOWN_SECONDS / this.rules.blockSeconds)
+    return Math.ceil((periodsOf(this.rules).coolDownDays * 86_400) / this.rules.blockSeconds)
   }
 
   /** A worker’s V at the end of this block. */

@@ -1,10 +1,11 @@
 import { Fault } from '../../../bricks/kit/fault'
 import { Random } from '../random'
 import { known } from './columns'
-import { GOVERNED_RULES, type GovernedRule, HALVING, HALVING_DAYS, refusalOfChange, scaleOf, spokenOf, withRule } from './governed'
+import { GOVERNED_RULES, type GovernedRule, refusalOfChange, scaleOf, spokenOf, withRule } from './governed'
 import { Account, MICRO } from './ledger'
 import type { Parts } from './parts'
 import type { Rules } from './rules'
+import { periodsOf } from './rules'
 import { Voters } from './voters'
 
 /** Of the days that a decision takes, how many pass before the vote, during it, and until what was accepted becomes a rule. */
@@ -185,8 +186,9 @@ export class Governance {
 
   #wishes(rule: GovernedRule, mood: number): (voter: number) => number {
     const { settings, economy, blocksADay } = this.#parts
+    const { halving, halvingDays } = periodsOf(settings.rules)
     let halved = 1
-    for (let left = Math.floor(economy.block / (HALVING_DAYS * blocksADay)); left > 0; left--) halved *= HALVING
+    for (let left = Math.floor(economy.block / (halvingDays * blocksADay)); left > 0; left--) halved *= halving
     return this.#voters.wishesFor(rule, spokenOf(rule, { ...settings.rules, B: settings.rules.B * halved }), mood)
   }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { MICRO } from './ledger'
-import { leastStake, MAX_SCORE, promiseTo, type Rules } from './rules'
+import { leastStake, MAX_SCORE, periodsOf, promiseTo, type Rules } from './rules'
 
 const YEAR_SECONDS = 365 * 86_400
 const PERCENT = 0.01
@@ -58,10 +58,6 @@ export function withRule(rules: Rules, rule: GovernedRule, to: number): Rules {
   return { ...rules, [rule]: from + to * of(rules.blockSeconds) }
 }
 
-/** After so many days the budget of a block shrinks to this part. */
-export const HALVING_DAYS = 180
-export const HALVING = 0.75
-
 /** Why a rule cannot be changed to a value, or nothing. `reserve` is what is left for rewards, µPHA. */
 export function refusalOfChange(
   { rule, to }: { rule: GovernedRule; to: number },
@@ -75,7 +71,8 @@ export function refusalOfChange(
   const largest = promiseTo(next, { score: MAX_SCORE, stake: leastStake(next, MAX_SCORE) + 2, factor: 1 })
   if (largest > next.Vmax)
     return `The largest machines could not join: their V would begin at ${Math.ceil(largest)} PHA, above the largest V.`
-  // All its halvings together come to 1 / (1 − 0.75) periods.
-  const borne = (reserve / MICRO) * (1 - HALVING) * (rules.blockSeconds / (HALVING_DAYS * 86_400))
+  const { halving, halvingDays } = periodsOf(rules)
+  // All its halvings together come to 1 / (1 − halving) periods.
+  const borne = (reserve / MICRO) * (1 - halving) * (rules.blockSeconds / (halvingDays * 86_400))
   return rule === 'B' && to > borne ? `The reserve can bear ${Math.floor(borne)} PHA a block for good.` : undefined
 }

@@ -7,7 +7,6 @@ import { Economy } from './economy'
 import { ordinaryFaults } from './fault-file'
 import { fund } from './funding'
 import { DECISION_DAYS, Governance } from './governance'
-import { HALVING, HALVING_DAYS } from './governed'
 import { Heartbeats } from './heartbeats'
 import { MICRO } from './ledger'
 import { populate } from './machines'
@@ -18,7 +17,7 @@ import { Outages } from './outages'
 import type { NetworkSettings, Parts } from './parts'
 import { Quotes } from './quotes'
 import { makeRecords } from './records'
-import { publishedRules } from './rules'
+import { periodsOf, publishedRules } from './rules'
 import { hashState } from './state-hash'
 import { RegionalWatch } from './watch'
 import { holdsStake, isOnline, State } from './workers'
@@ -50,14 +49,12 @@ export interface NetworkSummary {
   detectionBlocks: { mean: number | null; p99: number | null }
 }
 
-/** For how long a place stays taken by a machine that left: its cool-down and a day. */
-const PLACE_DAYS = 8
-/** And for those that leave because their pool owes a withdrawal. */
+/** Places for machines that leave because their pool owes a withdrawal. */
 const OTHER_PLACES = 0.01
 
-/** How many places a network has for machines. */
-export const placesFor = ({ workers, leavePerDay }: NetworkSettings): number =>
-  workers + Math.ceil(workers * (leavePerDay * PLACE_DAYS + OTHER_PLACES))
+/** How many places a network has for machines. One that left keeps its place for its cool-down and a day. */
+export const placesFor = ({ workers, leavePerDay, rules }: NetworkSettings): number =>
+  workers + Math.ceil(workers * (leavePerDay * (periodsOf(rules).coolDownDays + 1) + OTHER_PLACES))
 
 /** A simulated network of workers, block by block: the same in Node and in a browser. */
 export class Network {
@@ -138,7 +135,8 @@ export class Network {
     const reported = this.#outages.reported(economy.block + 1)
     const silent = economy.next(reported)
     const { block } = economy
-    if (block % (HALVING_DAYS * blocksADay) === 0) economy.budget *= HALVING
+    const { halving, halvingDays } = periodsOf(economy.rules)
+    if (block % (halvingDays * blocksADay) === 0) economy.budget *= halving
     if (misbehaviour.changesIn(block)) {
       misbehaviour.goTo(block)
       this.beginFaults()

@@ -38,6 +38,10 @@ export const rulesSchema = z.strictObject({
   /** For how many blocks a challenged worker may be silent. */
   window: z.int().min(0).max(100_000).default(10),
   blockSeconds: z.number().positive().default(12),
+  // Stored networks do not name these; `periodsOf` has their published values.
+  halvingDays: z.int().min(1).exactOptional(),
+  halving: z.number().min(0).lt(1).exactOptional(),
+  coolDownDays: z.number().positive().exactOptional(),
 })
 
 export type Rules = z.infer<typeof rulesSchema>
@@ -51,8 +55,9 @@ export const MAX_SCORE = 6_000
 export const MIN_SCORE = 50
 /** What a worker does at a time counts up to this multiple of its score. */
 export const MAX_PACE = 1.2
-/** How long a stake stays after its worker stopped. */
-export const COOL_DOWN_SECONDS = 604_800
+
+/** After each `halvingDays` the budget of a block shrinks to the part `halving`. A stake stays for `coolDownDays` after its worker stopped. */
+export const periodsOf = ({ halvingDays = 180, halving = 0.75, coolDownDays = 7 }: Rules) => ({ halvingDays, halving, coolDownDays })
 
 /** What V gains in a block, for each PHA of it: `rho` − 1, without the digits that a subtraction of doubles would lose. */
 export function growthOf({ rho }: Rules): number {
