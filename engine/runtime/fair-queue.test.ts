@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { beforeEach, expect, test } from 'vitest'
+import { connect } from '../adapters/prisma/connect'
 import { createStore } from '../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../adapters/prisma/test-database'
 import type { Claims, Store } from '../world'
@@ -76,6 +77,17 @@ test('stakes of 5 : 3 : 2 get 50 : 30 : 20 of the worker time while all have wor
   expect(three).toBeLessThan(33)
   expect(two).toBeGreaterThan(17)
   expect(two).toBeLessThan(23)
+})
+
+test('before any run was measured, one of four workers counts as four of one', async () => {
+  const sorts = await queue({ four: { stakePha: 100, workerMs: 400, runs: 50 }, one: { stakePha: 100, workerMs: 100, runs: 50 } })
+  const client = await connect(database.url)
+  const act = { act: { terms: { committee: { n: 4 } } } }
+  await client.query('update deployment_version set signed_act = $1 where deployment_id = $2', [act, [...sorts.keys()][0]])
+  await client.end()
+  const claims = await store.join()
+  expect(shares(await work(claims, sorts, 40), sorts)).toEqual({ four: 50, one: 50 })
+  await claims.close()
 })
 
 test('a deployment with hardly any stake starts a run every few minutes, and the others go on sharing by their stake', async () => {
