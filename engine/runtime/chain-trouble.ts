@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../bricks/kit'
 import type { BlockRef, Chain, ChainSettings, RunChange } from '../world'
 import { advance } from './advance'
+import { joinSentences } from './finish'
 import { createMemories } from './memory'
 import type { RuntimeWorld } from './world'
 
@@ -11,7 +12,7 @@ const told = createMemories<string>(10_000)
 /** Says on a run’s page what keeps its settlement, once. */
 export async function tellRun(world: RuntimeWorld, run: Hex, { message, remedy }: Fault): Promise<void> {
   const reasons = told(world)
-  const reason = `${message} ${remedy}`
+  const reason = joinSentences([message, remedy])
   if (reasons.get(run) === reason) return
   await advance(world, { run, from: ['settling'], reason }).catch(() => false)
   reasons.set(run, reason)

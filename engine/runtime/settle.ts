@@ -3,7 +3,7 @@ import type { Attestation, Outcome, SlotReport } from '../attest/attestation'
 import { encodeSettle } from '../settle/encode'
 import type { RunChange } from '../world'
 import { advance } from './advance'
-import { finish } from './finish'
+import { finish, joinSentences } from './finish'
 import type { PreparedRun } from './load'
 import { outcomeOf } from './outcome'
 import { readyTarget } from './ready-target'
@@ -77,7 +77,7 @@ export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<
 /** What kept a report from being sent, for the run’s page. What a library says is for the log. */
 function tell(world: RuntimeWorld, run: string, { slot }: SlotReport, error: unknown): string {
   const fault = Fault.from(error)
-  if (error instanceof Fault) return `${fault.message} ${fault.remedy}`
+  if (error instanceof Fault) return joinSentences([fault.message, fault.remedy])
   world.log(`Settling slot ${slot} of run ${run} failed: ${fault.message}`)
   return 'Something failed here before the report was sent, and it is tried again. The engine’s log has the details.'
 }
