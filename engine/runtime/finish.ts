@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { Outcome } from '../attest/attestation'
 import type { RunEnd } from '../record/statuses'
-import type { RunChange, RunRecord, SettlementRecord } from '../world'
+import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../world'
 import { advance } from './advance'
 import { isPrepared, loadRun } from './load'
 import { outcomeOf } from './outcome'
@@ -22,13 +22,16 @@ export const joinSentences = (parts: readonly string[]): string =>
     .map((part, at, all) => (at < all.length - 1 && !/[.!?]$/.test(part) ? `${part}.` : part))
     .join(' ')
 
-/** Ends a run that has not ended, together with what belongs to its last step. */
+/** What a run goes through before it ends, in order. */
+export const phases: readonly RunStatus[] = ['due', 'observing', 'attesting', 'settling']
+
+/** Ends a run, together with what belongs to its last step. False when another process has taken it further than `run` is: that one knows better. */
 export function endRun(world: RuntimeWorld, run: RunRecord, end: RunEnd, why: Why, change: Partial<RunChange> = {}): Promise<boolean> {
   const note = run.prepared?.note ?? (run.status === 'due' ? run.reason : '')
   const reason = joinSentences([why.reason, note])
   return advance(world, {
     run: run.id,
-    from: ['due', 'observing', 'attesting', 'settling'],
+    from: phases.slice(0, phases.indexOf(run.status === 'due' ? 'observing' : run.status) + 1),
     to: end,
     reason,
     endedMs: world.clock.nowMs(),

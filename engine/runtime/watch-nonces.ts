@@ -170,9 +170,9 @@ const keyOf = ({ chain, address, nonce }: NonceRecord): string => `${chain}/${ad
 
 async function suspectForeign(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null) {
   const key = keyOf(record)
-  const since = missingSince.get(key) ?? world.clock.nowMs()
+  const since = missingSince.get(key) ?? performance.now()
   missingSince.set(key, since)
-  if (world.clock.nowMs() - since < foreignAfterFor(chain)) return
+  if (performance.now() - since < foreignAfterFor(chain)) return
   world.log(
     `Nonce ${record.nonce} of ${record.address} on ${record.chain} was spent by a transaction that is not ours. Use this key nowhere else.`,
   )

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../bricks/kit'
 import type { Claims, RunRecord } from '../world'
 import { drive } from './drive'
-import { endRun } from './finish'
+import { endRun, phases } from './finish'
 import { loadVersion } from './load'
 import { createPause } from './pause'
 import type { RuntimeWorld } from './world'
@@ -96,7 +96,7 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
       code: 'run_unstorable',
       remedy: 'See what its sources answer; if that is plain text, report this with the log.',
     }
-    const isEnded = await endRun(world, run, 'failed', why).catch(() => false)
+    const isEnded = await endRun(world, run, 'failed', why, { from: phases }).catch(() => false)
     if (!isEnded) await handBack(run)
   }
 

@@ -193,6 +193,11 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
       const failed: Record<string, number> = {}
       for (const { status, reason } of runs)
         if (status !== 'settled') failed[`${status}: ${reason}`] = (failed[`${status}: ${reason}`] ?? 0) + 1
+      for (const { id, status, reason } of runs.filter(({ id, status }) => (onChain.get(id) ?? 0) !== (status === 'settled' ? 1 : 0)))
+        console.log(
+          `Run ${id} is ${status}, unlike on its chain. ${reason}`,
+          await ask(`select type, at_ms from event where run_id = '${id}' order by seq`),
+        )
       const nonces = await ask<{ nonce: number; address: Hex }>('select nonce, address from nonce order by nonce')
       const [first] = nonces
       const mined = first ? await reader.getTransactionCount({ address: first.address }) : 0
