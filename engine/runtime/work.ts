@@ -9,11 +9,9 @@ import { createPause } from './pause'
 import type { RuntimeWorld } from './world'
 
 /** Runs that a process drives side by side. */
-const atOnce = 80
+const atOnce = 96
 /** The same while requests queue up before a host’s limit, and the most that begin at one look: what they ask shows only then. */
 const handful = 16
-/** So many must be done before others are looked for, so that a look is worth its while. */
-const worth = 8
 const few = 4
 const apartMs = 80
 /** One that takes longer waits for its sources, and others may begin meanwhile. */
@@ -53,8 +51,8 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
       if (!isBusy) return
       isBusy = false
       busy--
-      // Several that are done are followed together.
-      if (busy <= atOnce - worth) pause.end()
+      // Several that are done are followed together, so that a look is worth its while.
+      if (busy <= atOnce - handful) pause.end()
     }
     const beganMs = performance.now()
     const patience = setInterval(() => {
