@@ -12,6 +12,8 @@ const WARM_UP = 200
 const MANY = 1000
 /** Another version may be slow, and gets fewer: that is no harder for it. */
 const MANY_BESIDE = 200
+/** A shared machine is faster in one minute than in the next. */
+const TURNS = 3
 const IDLE_SECONDS = 60
 
 const here = path.resolve(import.meta.dirname, '../..')
@@ -61,9 +63,10 @@ const inTurns = async (play: (player: Player, own: Turns) => Promise<void>) => {
 }
 for (let i = 0; i < ONE_BY_ONE; i++) await inTurns(async ({ ask }, { singles }) => void singles.push(await ask<Round>('round 1')))
 await inTurns(async ({ ask }) => void (await ask(`round ${WARM_UP}`)))
-await inTurns(async (player, { rounds }) => {
-  rounds.push(await player.ask<Round>(`round ${player === players[0] ? MANY : MANY_BESIDE}`))
-})
+for (let turn = 0; turn < TURNS; turn++)
+  await inTurns(async (player, { rounds }) => {
+    rounds.push(await player.ask<Round>(`round ${player === players[0] ? MANY : MANY_BESIDE}`))
+  })
 // Doing nothing, they are not in each other’s way.
 const idles = await Promise.all(players.map(({ ask }) => ask<Idle>(`idle ${IDLE_SECONDS}`)))
 for (const [place, own] of turns.entries()) own.idle = idles[place] ?? own.idle

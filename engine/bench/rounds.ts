@@ -5,10 +5,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { Client } from 'pg'
 import type { Hex } from 'viem'
+import { startAnvil } from '../adapters/evm/anvil'
 
 const MEMBERS = 4
 const DEPLOYMENTS = 6
@@ -60,6 +61,16 @@ const installation = await fixture.openInstallation({
   requestsPerHost: 100_000,
   patience: { ...defaultPatience, observeMs: 60_000, attestMs: 60_000 },
 })
+// The tests’ chain writes its whole history to disk every second, which costs more with every run. Each version gets one that does not.
+await installation.anvil.stop()
+const { stateFile } = installation
+installation.anvil = await startAnvil({
+  port: installation.anvil.port,
+  stateFile,
+  saveEveryS: 3_600,
+  blockTimeSeconds: 1,
+  mixedMining: true,
+})
 const { engine, source, anvil, settings } = installation
 const database = new Client({ connectionString: settings.databaseUrl })
 await database.connect()
@@ -100,9 +111,9 @@ interface Ended {
 
 async function untilSettled(runs: readonly Hex[], everyMs: number): Promise<Ended[]> {
   for (const until = Date.now() + PATIENCE_MS; ; await sleep(everyMs)) {
-    const [count] = await ask<{ n: number }>('select count(*)::int as n from run where ended_ms is not null and id = any($1)', [runs])
-    if (count?.n === runs.length) break
-    if (Date.now() > until) throw new Error(`${count?.n} of ${runs.length} runs ended within ${PATIENCE_MS / 1000} s.`)
+    const [count] = await ask<{ n: number }>('select count(*)::int as n from run where ended_ms is null')
+    if (count?.n === 0) break
+    if (Date.now() > until) throw new Error(`${count?.n} of ${runs.length} runs did not end within ${PATIENCE_MS / 1000} s.`)
   }
   const ended = await ask<Ended>(
     `select status, reason, created_ms::float as from, ended_ms::float as to,
@@ -122,7 +133,15 @@ for (let i = 0; i < DEPLOYMENTS; i++) deployments.push(await fixture.deployGraph
 /** Acts are signed before: that is the wallet’s work. */
 function sign(count: number): () => Promise<Hex[]> {
   const acts = Array.from({ length: count }, (_, i) => installation.owner.act('run', deployments[i % DEPLOYMENTS] ?? '0x'))
-  return () => Promise.all(acts.map(async (act) => (await engine.act(act)).run ?? '0x'))
+  return async () => {
+    const started: Promise<Hex>[] = []
+    for (const act of acts) {
+      started.push(engine.act(act).then(({ run }) => run ?? '0x'))
+      // As requests come: the process does other things between two.
+      await nextTurn()
+    }
+    return Promise.all(started)
+  }
 }
 
 async function round(count: number): Promise<Round> {

@@ -10,8 +10,10 @@ export interface AnvilOptions {
   /** A free one is taken when absent. */
   port?: number
   chainId?: number
-  /** Where state is kept across restarts; saved every second and when stopped. */
+  /** Where state is kept across restarts; saved when stopped, and meanwhile. */
   stateFile?: string
+  /** Seconds between two saves; 1 when absent. */
+  saveEveryS?: number
   /** Seconds between blocks; without it a block is mined for each transaction and at no other time. */
   blockTimeSeconds?: number
   /** With `blockTimeSeconds`, also mines at once for each transaction. */
@@ -69,7 +71,7 @@ function toArguments(options: AnvilOptions): string[] {
     ...['--host', '127.0.0.1', '--port', `${port}`, '--chain-id', `${chainId}`, '--accounts', `${accounts}`],
     // Without it any web page may ask it anything.
     ...['--hardfork', 'prague', '--slots-in-an-epoch', '1', '--no-cors'],
-    ...(stateFile ? ['--state', stateFile, '--state-interval', '1'] : []),
+    ...(stateFile ? ['--state', stateFile, '--state-interval', `${options.saveEveryS ?? 1}`] : []),
     ...(blockTimeSeconds ? ['--block-time', `${blockTimeSeconds}`] : []),
     ...(blockTimeSeconds && mixedMining ? ['--mixed-mining'] : []),
     ...(startedAtS === undefined ? [] : ['--timestamp', `${startedAtS}`]),
