@@ -34,7 +34,7 @@ function ask(method, path, { headers, body } = {}) {
     const request = http.request({ agent, port, host: '127.0.0.1', method, path, headers: { ...headers } }, async (response) => {
       let text = ''
       for await (const part of response) text += part
-      resolve({ status: response.statusCode, text, reused: request.reusedSocket })
+      resolve({ status: response.statusCode, text, socket: request.socket })
     })
     request.on('error', reject).end(body)
   })
@@ -50,7 +50,11 @@ test('a message is taken past Next.js, and pages are not', async () => {
 
 test('a message that is refused half read or unread leaves its connection to the next one', async () => {
   const long = signedMessage(`{"price":"1"}${' '.repeat(3_000_000)}`)
-  expect(await ask('POST', hook, long)).toMatchObject({ status: 413 })
+  const first = await ask('POST', hook, long)
+  expect(first.status).toBe(413)
   expect(await ask('POST', hook, { ...long, headers: { ...long.headers, 'content-type': 'text/plain' } })).toMatchObject({ status: 415 })
-  expect(await ask('POST', hook, signedMessage('{"price":"32.5"}'))).toMatchObject({ status: 202, reused: true })
+  const last = await ask('POST', hook, signedMessage('{"price":"32.5"}'))
+  expect(last.status).toBe(202)
+  expect(last.socket.localPort).toBeGreaterThan(0)
+  expect(last.socket).toBe(first.socket)
 })
