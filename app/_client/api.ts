@@ -1,11 +1,12 @@
 import type { routes as described, Route, RouteInput, RouteReply } from '../_schemas'
 import { operations, streamed } from '../_schemas/operations'
+import { atBase } from '../_ui/base-path'
 import { offline, ProblemError, readProblem } from './problem'
 
 export { localProblem, offline, type Problem, ProblemError, readProblem, toProblem } from './problem'
 
 /** Where the API is, seen from a page. */
-export const API_BASE = '/api/v1'
+export const API_BASE = atBase('/api/v1')
 
 /** An operation as a page knows it: where it is, and by its type what it takes and answers. */
 export interface Operation<R extends Route = Route> {

@@ -1,4 +1,5 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto'
+import { checkOrigin } from './origin'
 import { Refusal } from './problem'
 
 /** The cookie of a browser that gave the access token. */
@@ -13,7 +14,6 @@ export interface GuardedRequest {
 }
 
 const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]'])
-const SAFE = new Set(['GET', 'HEAD', 'OPTIONS'])
 /** What a browser without the token needs to be asked for it, and the addresses of messages, which carry a proof of their own. */
 const OPEN = [
   /^\/api\/v1\/deployments\/0x[0-9a-f]{64}\/hook$/,
@@ -46,28 +46,6 @@ function nameOf(host: string): string {
     return new URL(`http://${host}`).hostname
   } catch {
     return ''
-  }
-}
-
-function checkOrigin(headers: Headers, host: string, method: string, path: string): void {
-  const origin = headers.get('origin')
-  const site = headers.get('sec-fetch-site')
-  const foreignOrigin = origin !== null && originHost(origin) !== host
-  const guarded = !SAFE.has(method) || path.startsWith('/api/')
-  const foreignSite = guarded && site !== null && site !== 'same-origin' && site !== 'none'
-  if (!foreignOrigin && !foreignSite) return
-  throw new Refusal(
-    'origin_refused',
-    `Another site (${(origin ?? site ?? '').slice(0, 80)}) sent this request.`,
-    'Use the app’s own pages, or a client that is no browser.',
-  )
-}
-
-function originHost(origin: string): string | undefined {
-  try {
-    return new URL(origin).host
-  } catch {
-    return undefined
   }
 }
 
