@@ -1,16 +1,22 @@
 import { type NextRequest, NextResponse } from 'next/server'
+import { accessToken } from '@/app/_server/access/access-token'
+import { letIn } from '@/app/_server/access/door'
 import { guard } from '@/app/_server/guard'
-import { problemResponse, Refusal } from '@/app/_server/problem'
+import { problemResponse } from '@/app/_server/problem'
+import { atBase } from '@/app/_ui/base-path'
 
-/** Stands before every page and route but that of messages: Host, Origin and access token. */
-export function proxy(request: NextRequest): Response {
+/** Stands before every page and route but that of messages: Host, Origin, and that somebody has signed in. */
+export async function proxy(request: NextRequest): Promise<Response> {
   const { pathname, search } = request.nextUrl
   try {
-    guard({ method: request.method, path: pathname, headers: request.headers }, process.env.PHAT_ACCESS_TOKEN || undefined)
+    guard({ method: request.method, path: pathname, headers: request.headers }, accessToken())
+    await letIn(pathname, request.headers)
   } catch (error) {
-    const asksForToken = error instanceof Refusal && (error.code === 'token_missing' || error.code === 'token_wrong')
-    if (!asksForToken || pathname.startsWith('/api/')) return problemResponse(error)
-    return NextResponse.redirect(new URL(`/login?next=${encodeURIComponent(pathname + search)}`, request.url), 303)
+    const refusal = problemResponse(error)
+    const isPage = !pathname.startsWith('/api/') && pathname !== '/metrics'
+    // Without the database no session is known: the sign-in page says so, and leads on once it is back.
+    if (!isPage || (refusal.status !== 401 && refusal.status !== 503)) return refusal
+    return NextResponse.redirect(new URL(atBase(`/login?next=${encodeURIComponent(pathname + search)}`), request.url), 303)
   }
   return NextResponse.next()
 }

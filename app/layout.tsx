@@ -1,10 +1,10 @@
 import type { Metadata, Viewport } from 'next'
 import type { ReactNode } from 'react'
+import { WhoCorner } from './_team/who-corner'
 import { fontVariables } from './_ui/fonts'
 import { Providers } from './_ui/providers'
 import { SkipLink } from './_ui/skip-link'
 import { uiTexts } from './_ui/texts'
-import { AccountButton } from './_wallet'
 import './globals.css'
 
 export const metadata: Metadata = {
@@ -23,7 +23,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
     <html lang="en" className={fontVariables} suppressHydrationWarning>
       <body>
         <SkipLink />
-        <Providers account={<AccountButton />}>{children}</Providers>
+        <Providers account={<WhoCorner />}>{children}</Providers>
       </body>
     </html>
   )

@@ -2,6 +2,7 @@
 import { Gauge, Pencil, Plus, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { callApi, routes, toProblem } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
 import { Queried } from '../_client/queried'
 import { refreshQueries, useQuery } from '../_client/use-query'
 import { centsOf, formatCents, formatWei } from '../_deploy/gas'
@@ -33,9 +34,11 @@ export function BudgetsCard({ chain }: { chain: ChainInfo }) {
       title={texts.title}
       hint={texts.hint}
       end={
-        <Button size="sm" icon={<Plus size={14} aria-hidden="true" />} onClick={() => setGiven(EMPTY)}>
-          {texts.add}
-        </Button>
+        <OnlyFor least="admin">
+          <Button size="sm" icon={<Plus size={14} aria-hidden="true" />} onClick={() => setGiven(EMPTY)}>
+            {texts.add}
+          </Button>
+        </OnlyFor>
       }
     >
       <Queried query={query} className="m-4" failed={texts.failed} loading={<SkeletonRows rows={2} />}>
@@ -84,16 +87,20 @@ export function BudgetTables({
       className: 'text-right whitespace-nowrap',
       cell: (budget) => (
         <>
-          <IconButton
-            label={texts.change(nameOf(budget))}
-            icon={<Pencil size={14} aria-hidden="true" />}
-            onClick={() => onEdit({ whose: whoseOf(budget), of: budget.of ?? '', amount: writeCoins(budget.weiPerDay) })}
-          />
-          <IconButton
-            label={texts.remove(nameOf(budget))}
-            icon={<Trash2 size={14} aria-hidden="true" />}
-            onClick={() => void remove(budget)}
-          />
+          <OnlyFor least="admin">
+            <IconButton
+              label={texts.change(nameOf(budget))}
+              icon={<Pencil size={14} aria-hidden="true" />}
+              onClick={() => onEdit({ whose: whoseOf(budget), of: budget.of ?? '', amount: writeCoins(budget.weiPerDay) })}
+            />
+          </OnlyFor>
+          <OnlyFor least="admin">
+            <IconButton
+              label={texts.remove(nameOf(budget))}
+              icon={<Trash2 size={14} aria-hidden="true" />}
+              onClick={() => void remove(budget)}
+            />
+          </OnlyFor>
         </>
       ),
     },
@@ -118,11 +125,13 @@ export function BudgetTables({
       head: <span className="sr-only">{texts.acts}</span>,
       className: 'text-right',
       cell: ({ deployment, name }) => (
-        <IconButton
-          label={texts.limit(name)}
-          icon={<Gauge size={14} aria-hidden="true" />}
-          onClick={() => onEdit({ whose: 'oneDeployment', of: deployment, amount: '' })}
-        />
+        <OnlyFor least="admin">
+          <IconButton
+            label={texts.limit(name)}
+            icon={<Gauge size={14} aria-hidden="true" />}
+            onClick={() => onEdit({ whose: 'oneDeployment', of: deployment, amount: '' })}
+          />
+        </OnlyFor>
       ),
     },
   ]

@@ -3,6 +3,7 @@ import { Plus } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { BudgetsCard } from '../_budgets/budgets-card'
 import { routes } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
 import { Queried, StaleMark } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import type { ChainInfo } from '../_schemas'
@@ -90,9 +91,11 @@ function ChainBody({
                 />
               </div>
             )}
-            <Button icon={<Plus size={14} aria-hidden="true" />} onClick={() => setAdding(true)}>
-              {settingTexts.add.open}
-            </Button>
+            <OnlyFor least="admin">
+              <Button icon={<Plus size={14} aria-hidden="true" />} onClick={() => setAdding(true)}>
+                {settingTexts.add.open}
+              </Button>
+            </OnlyFor>
           </>
         }
       />

@@ -1,6 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { routes } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
 import { useQuery } from '../_client/use-query'
 import type { ChainInfo, ChainNodes } from '../_schemas'
 import { Button } from '../_ui/button'
@@ -26,9 +27,11 @@ export function NodesSection({ chain }: { chain: ChainInfo }) {
     <FactsSection
       title={texts.title}
       end={
-        <Button size="sm" className="-my-1" onClick={() => setOpen(true)}>
-          {texts.change}
-        </Button>
+        <OnlyFor least="admin">
+          <Button size="sm" className="-my-1" onClick={() => setOpen(true)}>
+            {texts.change}
+          </Button>
+        </OnlyFor>
       }
     >
       {query.state === 'loading' && <Skeleton className="h-8 w-full" />}

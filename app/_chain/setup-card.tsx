@@ -1,6 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { callApi, routes, toProblem } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
 import { refreshQueries } from '../_client/use-query'
 import { showWei } from '../_runs/figures'
 import type { ChainSettings } from '../_schemas'
@@ -23,7 +24,15 @@ const STEPS = ['fund', 'deploy', 'try'] as const
 export function SetupCard({ chain: { id, name, symbol, setup } }: { chain: ChainSettings }) {
   const at = setup?.step === 'done' ? STEPS.length : STEPS.indexOf(setup?.step ?? 'fund')
   return (
-    <Card title={texts.title(name)} hint={texts.hint} end={<Stop id={id} name={name} />}>
+    <Card
+      title={texts.title(name)}
+      hint={texts.hint}
+      end={
+        <OnlyFor least="admin">
+          <Stop id={id} name={name} />
+        </OnlyFor>
+      }
+    >
       <div className="flex flex-col gap-4">
         <ol className="flex flex-wrap gap-x-5 gap-y-2 text-xs">
           {STEPS.map((step, index) => {

@@ -1,6 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
 import { ProblemState, Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import type { ChainInfo, RelayedTransaction, TransactionPurpose } from '../_schemas'
@@ -110,7 +111,11 @@ function columnsOf(chain: ChainInfo, onTransaction: (hash: string) => void): Col
       head: <span className="sr-only">{columns.push}</span>,
       numeric: true,
       className: 'w-8',
-      cell: (row) => <PushMenu chain={chain.id} row={row} />,
+      cell: (row) => (
+        <OnlyFor least="admin">
+          <PushMenu chain={chain.id} row={row} />
+        </OnlyFor>
+      ),
     },
   ]
 }

@@ -44,6 +44,12 @@ export class Query<T> {
     return this.#asking
   }
 
+  /** Asks again once the request that is on its way is answered. */
+  async refreshAnew(): Promise<void> {
+    await this.#asking
+    await this.refresh()
+  }
+
   /** Puts an answer in place that is already known, such as a saved edit. */
   put(data: T): void {
     this.#edits += 1

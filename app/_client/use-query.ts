@@ -17,10 +17,12 @@ export function queryFor<R extends Route>(route: Operation<R>, input: RouteInput
   return known as Query<RouteReply<R>>
 }
 
-/** Asks again for every operation in view whose path begins so, such as `deployments`. */
-export async function refreshQueries(pathStart: string): Promise<void> {
+/** Asks again for every operation in view whose path begins so, such as `deployments`. `anew`: a question that is on its way may be older than a change. */
+export async function refreshQueries(pathStart: string, { anew = false } = {}): Promise<void> {
   const begin = routePath(pathStart)
-  await Promise.all([...queries].flatMap(([key, query]) => (key.startsWith(begin) && query.watched ? [query.refresh()] : [])))
+  await Promise.all(
+    [...queries].flatMap(([key, query]) => (key.startsWith(begin) && query.watched ? [anew ? query.refreshAnew() : query.refresh()] : [])),
+  )
 }
 
 /** Reads an operation for a page and keeps it fresh: on mount, every `refreshMs`, and when the page comes back into view. */

@@ -7,6 +7,7 @@ import { DeploymentActions } from '../_deploy'
 import { RunTable } from '../_runs/run-table'
 import { useRuns } from '../_runs/use-runs'
 import type { Deployment } from '../_schemas'
+import { AccessButton } from '../_team/access-button'
 import { Badge } from '../_ui/badge'
 import { Button } from '../_ui/button'
 import { ButtonLink } from '../_ui/button-link'
@@ -68,7 +69,14 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
         crumbs={[{ label: texts.title, href: '/deployments' }, { label: texts.version(deployment.version) }]}
         title={deployment.name}
         badge={<Badge tone={deploymentTone(deployment.status)}>{texts.status[deployment.status]}</Badge>}
-        actions={<DeploymentActions deployment={deployment} onDone={reload} />}
+        actions={
+          deployment.role !== 'viewer' && (
+            <>
+              <AccessButton subject={`deployment:${deployment.id}`} workflow={deployment.workflowId} name={deployment.name} />
+              <DeploymentActions deployment={deployment} onDone={reload} />
+            </>
+          )
+        }
       />
       {banner}
       <Notices deployment={deployment} chains={known} />

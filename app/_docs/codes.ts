@@ -11,6 +11,7 @@ import { secretCodes } from './codes/secrets'
 import { settingsCodes } from './codes/settings'
 import { settlementCodes } from './codes/settlement'
 import { sourceCodes } from './codes/source'
+import { teamCodes } from './codes/team'
 import { trustCodes } from './codes/trust'
 import { valueCodes } from './codes/value'
 import { workerCodes } from './codes/worker'
@@ -33,6 +34,7 @@ export const codeGroups: readonly CodeGroup[] = [
   effectCodes,
   ownerCodes,
   secretCodes,
+  teamCodes,
   installationCodes,
 ]
 

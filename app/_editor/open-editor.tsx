@@ -3,9 +3,11 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { emptyGraph, type Graph } from '@/engine/core'
 import { callApi, type Problem, routes, toProblem } from '../_client/api'
 import { newId } from '../_client/new-id'
+import { useWho } from '../_client/use-who'
 import type { Workflow } from '../_schemas'
 import { ButtonLink } from '../_ui/button-link'
 import { ErrorState } from '../_ui/error-state'
+import { late } from '../_ui/late'
 import { MAIN_ID } from '../_ui/skip-link'
 import { TopBar } from '../_ui/top-bar'
 import { bringCanvas } from './canvas/canvas-frame'
@@ -23,7 +25,14 @@ import { startDry } from './state/dry-run'
 import { createEditorStore, type EditorStore } from './state/store'
 import { editorTexts } from './texts'
 
-type Opened = { state: 'loading' } | { state: 'failed'; problem: Problem } | { state: 'open'; store: EditorStore; saver: Saver }
+type Opened =
+  | { state: 'loading' }
+  | { state: 'failed'; problem: Problem }
+  | { state: 'open'; store: EditorStore; saver: Saver }
+  | { state: 'viewed'; store: EditorStore }
+
+// Only viewers meet it.
+const Preview = late(() => import('./share/preview').then(({ Preview }) => Preview), { rare: true, meanwhile: <EditorSkeleton /> })
 
 const taken = new WeakSet<Promise<string | undefined>>()
 
@@ -61,18 +70,24 @@ export function OpenEditor({
 }) {
   const [opened, setOpened] = useState<Opened>({ state: 'loading' })
   const [tries, setTries] = useState(0)
+  const isNewToViewer = useWho()?.role === 'viewer' && id === undefined
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a further try asks again
   useEffect(() => {
     let shown = true
     let saver: Saver | undefined
     const leave = new AbortController()
-    async function open(graph: Graph, workflow?: { id: string; revision: number }, asked = false) {
+    async function open(graph: Graph, workflow?: Pick<Workflow, 'id' | 'revision' | 'role'>, asked = false) {
       const canvas = graph.nodes.length > 0 ? bringCanvas().catch(() => {}) : undefined
       const [tab, bricks] = await Promise.all([takeTabName(newId()), bricksAround(graph, sketches), canvas])
       if (!shown) return undefined
-      const store = createEditorStore(bricks, graph)
+      const readOnly = workflow ? workflow.role === 'viewer' : isNewToViewer
+      const store = createEditorStore(bricks, graph, { readOnly })
       keepLearning(store, leave.signal)
+      if (readOnly) {
+        setOpened({ state: 'viewed', store })
+        return store
+      }
       saver = new Saver(
         {
           store,
@@ -121,10 +136,11 @@ export function OpenEditor({
       leave.abort()
       saver?.close()
     }
-  }, [id, template, run, tries])
+  }, [id, template, run, tries, isNewToViewer])
 
   if (opened.state === 'loading') return <EditorSkeleton>{still}</EditorSkeleton>
   if (opened.state === 'open') return <Editor store={opened.store} saver={opened.saver} still={still} />
+  if (opened.state === 'viewed') return <Preview store={opened.store} text={editorTexts.preview.viewed} />
   const { problem } = opened
   const missing = problem.status === 404 || problem.status === 410
   return (
@@ -140,6 +156,7 @@ export function OpenEditor({
           action={
             <>
               <ButtonLink href="/workflows">{editorTexts.error.toList}</ButtonLink>
+              {problem.code === 'workflow_deleted' && <ButtonLink href="/workflows/deleted">{editorTexts.error.toDeleted}</ButtonLink>}
               <ButtonLink href="/w/new">{editorTexts.error.new}</ButtonLink>
             </>
           }

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react'
 import { callApi, routes, toProblem } from '../_client/api'
 import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { useAdminsOnly } from '../_client/use-who'
 import type { WorkerFaults } from '../_schemas'
 import { Button } from '../_ui/button'
 import { Card } from '../_ui/card'
@@ -86,7 +87,8 @@ function FaultsForm({ faults: { parts, seed, owner }, onSaved }: { faults: Worke
     }
   }
 
-  const why = read.some(([, part]) => part === undefined) ? texts.wrong : sum > 100 ? texts.tooMany : undefined
+  const notYours = useAdminsOnly()
+  const why = notYours ?? (read.some(([, part]) => part === undefined) ? texts.wrong : sum > 100 ? texts.tooMany : undefined)
   return (
     <form
       noValidate
@@ -128,7 +130,7 @@ function FaultsForm({ faults: { parts, seed, owner }, onSaved }: { faults: Worke
         <Button type="submit" busy={busy} disabledReason={why}>
           {texts.save}
         </Button>
-        {isOn && (
+        {isOn && !notYours && (
           <Button variant="ghost" busy={busy} onClick={() => void save({})}>
             {texts.off}
           </Button>

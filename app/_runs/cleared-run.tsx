@@ -1,4 +1,4 @@
-import { Archive } from 'lucide-react'
+import { Archive, Lock } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { RunView, SettlementView } from '@/engine/core'
 import type { ChainInfo, Run } from '../_schemas'
@@ -16,9 +16,7 @@ import { mainBrick } from './run-words'
 import { SettlementPanel } from './settlement-panel'
 import { runTexts } from './texts'
 
-const texts = runTexts.cleared
-
-/** What is kept of a run whose details were cleared: its result, why, and what became of its transactions and effects. */
+/** What is kept of a run whose details were cleared or are withheld: its result, why, and what became of its transactions and effects. */
 export function ClearedRun({
   run,
   view: last,
@@ -26,13 +24,15 @@ export function ClearedRun({
   confirmationsOf,
   header,
 }: {
-  run: Run & { clearedMs: number }
+  run: Run
   view: RunView
   chains: readonly ChainInfo[]
   confirmationsOf: (settlement: SettlementView) => Confirmations | undefined
   header: ReactNode
 }) {
   const view = { ...last, agreement: readAgreed(run) }
+  const texts = run.withheld ? runTexts.withheld : { ...runTexts.cleared, title: runTexts.cleared.title(formatUtc(run.clearedMs ?? 0)) }
+  const Icon = run.withheld ? Lock : Archive
   const brick = mainBrick(view, (candidate) => amountAmong(view.agreement?.values[candidate]) !== undefined)
   return (
     <PageBody
@@ -45,9 +45,9 @@ export function ClearedRun({
     >
       {header}
       <section role="status" className="flex gap-3 rounded-3 border border-line bg-panel px-4 py-3">
-        <Archive size={16} aria-hidden="true" className="mt-px shrink-0 text-ink-3" />
+        <Icon size={16} aria-hidden="true" className="mt-px shrink-0 text-ink-3" />
         <div className="min-w-0 flex-1 text-xs">
-          <p className="font-strong text-sm">{texts.title(formatUtc(run.clearedMs))}</p>
+          <p className="font-strong text-sm">{texts.title}</p>
           <p className="mt-0.5 text-ink-2">
             {texts.text} <TextLink href="/settings">{texts.settings}</TextLink>
           </p>

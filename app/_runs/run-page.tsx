@@ -5,7 +5,9 @@ import type { RunView, SettlementView } from '@/engine/core'
 import { routes } from '../_client/api'
 import { ProblemState, StaleMark } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { useWho } from '../_client/use-who'
 import type { ChainInfo, Run } from '../_schemas'
+import { AccessButton } from '../_team/access-button'
 import { Badge, SimulatedBadge } from '../_ui/badge'
 import { Button } from '../_ui/button'
 import { buttonClass } from '../_ui/button-class'
@@ -32,7 +34,7 @@ import { mainBrick, wordsOfRun } from './run-words'
 import { SawChart } from './saw-chart'
 import { SettlementPanel } from './settlement-panel'
 import { StageStrip } from './stage-strip'
-import { runTexts } from './texts'
+import { runTexts, statusWords } from './texts'
 import { isOver, type LiveRun, useRun } from './use-run'
 import { evidencePath, useChecks, useVerified, type Verified } from './use-verified'
 import { VerifiedPanel } from './verified-panel'
@@ -40,12 +42,14 @@ import { WaitNotice } from './wait-notice'
 
 const CHAIN_MS = 2000
 
+const hasDetails = ({ clearedMs, withheld }: Run) => clearedMs === null && !withheld
+
 /** A run, live: who saw what, what was agreed and signed, what was written, and what this browser found when it checked all that. */
 export function RunPage({ id }: { id: string }) {
   const live = useRun(id)
   const { query, view } = live
   const run = query.state === 'ready' ? query.data : undefined
-  const isWhole = run !== undefined && run.clearedMs === null
+  const isWhole = run !== undefined && hasDetails(run)
   const waitsForBlocks = isWhole && view.settlements.some(({ state }) => state !== 'final') && !isOver(view)
   const chains = useQuery(routes.listChains, {}, { enabled: view.settlements.length > 0, refreshMs: waitsForBlocks ? CHAIN_MS : undefined })
   const verified = useVerified(id, view, { enabled: isWhole })
@@ -92,9 +96,7 @@ export function RunBody({
     )
   const awaited = view.settlements.find(({ state }) => state !== 'final') ?? view.settlements[0]
   const header = <RunHeader run={run} view={view} chains={chains} verified={verified} />
-  const { clearedMs } = run
-  if (clearedMs !== null)
-    return <ClearedRun run={{ ...run, clearedMs }} view={view} chains={chains} confirmationsOf={confirmationsOf} header={header} />
+  if (!hasDetails(run)) return <ClearedRun run={run} view={view} chains={chains} confirmationsOf={confirmationsOf} header={header} />
   return (
     <PageBody
       facts={
@@ -137,8 +139,10 @@ export function RunBody({
 }
 
 function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; chains: readonly ChainInfo[]; verified: Verified }) {
-  const { text, tone } = wordsOfRun(view)
+  const { text, tone } = run.withheld ? statusWords[run.status] : wordsOfRun(view)
   const chainNames = [...new Set(view.settlements.flatMap(({ chain }) => chains.find(({ id }) => id === chain)?.name ?? []))]
+  const mayEdit = run.role !== 'viewer'
+  const isGuest = useWho()?.kind === 'guest'
   const ended = view.status.kind === 'ended'
   const bytes = verified.state === 'done' ? verified.verdict.bytes : undefined
   return (
@@ -153,20 +157,21 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
       badge={<Badge tone={tone}>{text}</Badge>}
       actions={
         <>
-          <CancelButton run={run} status={view.status} />
+          {mayEdit && <CancelButton run={run} status={view.status} />}
+          {mayEdit && <AccessButton subject={`run:${run.id}`} name={`${run.deploymentName}, ${runTexts.run(formatCount(run.number))}`} />}
           {'again' in verified && (
             <Button variant="ghost" icon={<RotateCcw size={14} aria-hidden="true" />} onClick={verified.again}>
               {runTexts.verifyAgain}
             </Button>
           )}
-          {ended && <PinButton run={run} />}
-          {ended && run.graph !== null && run.clearedMs === null && (
+          {ended && mayEdit && <PinButton run={run} />}
+          {ended && run.graph !== null && hasDetails(run) && !isGuest && (
             <ButtonLink href={`/w/new?run=${run.id}`} variant="ghost">
               <Workflow size={14} aria-hidden="true" />
               {runTexts.onCanvas}
             </ButtonLink>
           )}
-          {ended && run.clearedMs === null ? (
+          {ended && hasDetails(run) ? (
             <a href={evidencePath(run.id)} download={`run-${run.number}.evidence.json`} className={buttonClass({ variant: 'secondary' })}>
               <Download size={14} aria-hidden="true" />
               {runTexts.evidence}
@@ -175,7 +180,9 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
           ) : (
             <Button
               icon={<Download size={14} aria-hidden="true" />}
-              disabledReason={run.clearedMs === null ? runTexts.evidenceEarly : runTexts.cleared.evidence}
+              disabledReason={
+                run.withheld ? runTexts.withheld.title : run.clearedMs === null ? runTexts.evidenceEarly : runTexts.cleared.evidence
+              }
             >
               {runTexts.evidence}
             </Button>

@@ -65,6 +65,11 @@ export const runTexts = {
     settings: 'How long runs keep their details',
     evidence: 'The details that evidence is made of were cleared.',
   },
+  withheld: {
+    title: 'This run uses somebody’s secret.',
+    text: 'What workers were answered, and the evidence, are for its owner and for admins of its workflow. What it wrote to a chain is public.',
+    settings: 'Sign in as its owner',
+  },
   evidenceEarly: 'Evidence is whole once the run has ended.',
   incomplete: (count: number) =>
     count === 1

@@ -41,7 +41,7 @@ export function useRun(id: string): LiveRun {
 
   const lastSeq = useRef(0)
   lastSeq.current = view.missing[0] === undefined ? view.lastSeq : view.missing[0] - 1
-  const isCleared = typeof data?.clearedMs === 'number'
+  const isCleared = typeof data?.clearedMs === 'number' || data?.withheld === true
   // Effects may come after the end.
   const over = isCleared || (isOver(view) && !data?.effects.some(({ status }) => status === 'pending'))
   const loaded = data !== undefined
@@ -49,7 +49,7 @@ export function useRun(id: string): LiveRun {
   const askRows = useRef(retry)
   askRows.current = retry
 
-  const maySettle = data?.status === 'attesting' || data?.status === 'settling'
+  const maySettle = data?.status === 'attesting' || data?.status === 'settling' || (data?.withheld === true && data.endedMs === null)
   useEffect(() => {
     if (!maySettle) return
     const timer = setInterval(() => document.hidden || askRows.current(), SETTLING_MS)

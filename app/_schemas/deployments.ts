@@ -5,6 +5,7 @@ import { permissionsSchema, settlementPointSchema } from './compile'
 import { chainId, contentId, evmAddress, graphInput, hex32, timeMs, weiText, workflowId } from './ids'
 import { noticeSchema } from './notices'
 import { nextPage, pageQuery } from './pages'
+import { yourRole } from './roles'
 import { runSummarySchema } from './runs'
 
 export const deploymentParams = z.object({ id: hex32 })
@@ -131,6 +132,7 @@ export const deploymentListSchema = z.object({ deployments: z.array(deploymentSu
 
 /** `GET deployments/{id}`. */
 export const deploymentSchema = deploymentSummarySchema.extend({
+  role: yourRole,
   instance: z.string(),
   targets: z.array(deploymentTargetSchema),
   policy: committeePolicySchema,

@@ -3,6 +3,7 @@ import { ownerKeySchema, type RunEvent } from '@/engine/core'
 import { effectStatusSchema, runStatusSchema, settlementStatusSchema } from '@/engine/record/statuses'
 import { chainId, contentId, evmAddress, hex32, hexBytes, timeMs } from './ids'
 import { pageQuery } from './pages'
+import { yourRole } from './roles'
 
 export const runParams = z.object({ id: hex32 })
 
@@ -80,6 +81,11 @@ export const controlledRunSchema = z.object({ id: hex32, status: runStatusSchema
 export const runSchema = runSummarySchema.extend({
   /** Who may cancel it and have its reports sent again. */
   owner: ownerKeySchema,
+  role: yourRole,
+  withheld: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'It uses somebody’s secret: you get only how it ended and what it sent to chains.' }),
   /** Signed reports that did not reach their chain before the run ended, and until when they may be sent again. */
   missing: z.object({ slots: z.array(z.int()), untilMs: timeMs }).nullable(),
   triggerKey: z.string(),

@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { deploymentStatusSchema } from '@/engine/record/statuses'
 import { contentId, graphInput, graphSchema, hex32, timeMs, workflowId } from './ids'
 import { nextPage, pageQuery } from './pages'
+import { roleSchema, yourRole } from './roles'
 
 /** Path of one workflow. */
 export const workflowParams = z.object({ id: workflowId })
@@ -32,6 +33,7 @@ export const workflowSummarySchema = z.object({
   brickIds: z.array(z.string()),
   /** Deployments that are not closed, newest first. */
   deployments: z.array(deploymentMark),
+  role: yourRole,
 })
 export type WorkflowSummary = z.output<typeof workflowSummarySchema>
 
@@ -75,6 +77,13 @@ export type StaleSave = z.output<typeof staleSaveSchema>
 
 /** `DELETE workflows/{id}`: hidden, and undone by `POST workflows/{id}/restore`. */
 export const deletedWorkflowSchema = z.object({ id: workflowId, deletedMs: timeMs })
+
+/** `GET deleted-workflows`. `keptUntilMs` is null for one that is kept for ever. */
+export const deletedListQuery = z.object(pageQuery)
+export const deletedListSchema = z.object({
+  workflows: z.array(deletedWorkflowSchema.extend({ name: z.string(), keptUntilMs: timeMs.nullable(), role: roleSchema })),
+  cursor: nextPage,
+})
 
 /** `GET workflows/{id}/revisions`: `before` is a revision’s number, `labelled` leaves out what has no label. */
 export const revisionListQuery = z.object({

@@ -1,4 +1,4 @@
-import { type BundleContent, readBundle } from '@/engine/core'
+import { type BundleContent, readBundle, secretNeeds } from '@/engine/core'
 import { triggerOf } from '@/engine/server'
 import { catalogue } from './catalogue'
 import type { Database } from './database'
@@ -13,6 +13,7 @@ export async function bundleTexts(db: Database, ids: readonly string[]): Promise
 export interface BundleFacts {
   /** Whether its trigger only looks whether to wake. */
   onlyLooks: boolean
+  usesSecrets: boolean
   settlements: BundleContent['settlements']
 }
 
@@ -28,7 +29,11 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
   )
   for (const [id, text] of texts) {
     const { content } = readBundle(text, id)
-    known.set(id, { onlyLooks: Boolean(triggerOf(content, catalogue)?.wake), settlements: content.settlements })
+    known.set(id, {
+      onlyLooks: Boolean(triggerOf(content, catalogue)?.wake),
+      usesSecrets: secretNeeds(content, catalogue).length > 0,
+      settlements: content.settlements,
+    })
   }
   return new Map(
     ids.flatMap((id) => {

@@ -1,6 +1,7 @@
 import { type Deployment, hex32, type RouteCall, type RouteResult, type routes } from '@/app/_schemas'
 import type { DeliverySpec } from '@/bricks/kit'
 import { type BundleContent, findBrick, readBundle, signedActSchema } from '@/engine/core'
+import { seenDeployments } from './access/hidden'
 import { catalogue } from './catalogue'
 import { type Database, database } from './database'
 import { deploymentUnknown, toSummaries, type VersionTerms, withTerms } from './deployment-rows'
@@ -13,12 +14,14 @@ import { viewTargetsOn } from './target-views'
 import { isAhead } from './workflow-rows'
 
 /** Lists deployments, newest first. */
-export async function listDeployments({
-  query: { owner, workflow, status, failing, limit, before },
-}: RouteCall<typeof routes.listDeployments>): Promise<RouteResult<typeof routes.listDeployments>> {
+export async function listDeployments(
+  { query: { owner, workflow, status, failing, limit, before } }: RouteCall<typeof routes.listDeployments>,
+  request: Request,
+): Promise<RouteResult<typeof routes.listDeployments>> {
   const db = database()
   const rows = await db.deployment.findMany({
     where: {
+      AND: await seenDeployments(request),
       ...(owner ? { ownerKey: owner } : {}),
       ...(workflow ? { workflowId: workflow } : {}),
       ...(status ? { status } : {}),

@@ -3,7 +3,7 @@ import { parse, type RouteContext } from './handle'
 import { installation } from './installation'
 
 /** Downloads a run’s evidence. @throws {Fault} `run_unknown`, `no_evidence`. */
-export async function downloadEvidence(context: RouteContext): Promise<Response> {
+export async function downloadEvidence(_: Request, context: RouteContext): Promise<Response> {
   const { id } = parse(runParams, await context.params, 'address')
   const evidence = await installation().getEvidence(id)
   return new Response(`${JSON.stringify(evidence, null, 1)}\n`, {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { guard, SESSION_COOKIE, sessionOf } from './guard'
+import { guard } from './guard'
 import { Refusal } from './problem'
 
 const TOKEN = 'a-long-enough-token'
@@ -45,27 +45,8 @@ test('our own pages and programs may write', () => {
   expect(codeOf({ host }, { method: 'POST' })).toBe('served')
 })
 
-describe('with a token', () => {
+test('with a token any name is served, and still no other site', () => {
   const host = 'phat.example'
-  const cookie = (value: string) => ({ host, cookie: `theme=dark; ${SESSION_COOKIE}=${value}` })
-  test('any name is served to who has it', () => {
-    expect(codeOf({ host, authorization: `Bearer ${TOKEN}` }, { token: TOKEN })).toBe('served')
-    expect(codeOf(cookie(sessionOf(TOKEN)), { token: TOKEN })).toBe('served')
-  })
-  test('nobody else is served, whatever Host they write', () => {
-    expect(codeOf({ host: '127.0.0.1:3000' }, { token: TOKEN })).toBe('token_missing')
-    expect(codeOf({ host, authorization: 'Bearer nope' }, { token: TOKEN })).toBe('token_wrong')
-    expect(codeOf(cookie(sessionOf('another-token')), { token: TOKEN })).toBe('token_wrong')
-    expect(codeOf(cookie(TOKEN), { token: TOKEN })).toBe('token_missing')
-  })
-  test('another site is refused although the browser adds the cookie', () =>
-    expect(codeOf({ ...cookie(sessionOf(TOKEN)), origin: 'https://evil.example' }, { token: TOKEN, method: 'POST' })).toBe(
-      'origin_refused',
-    ))
-  test('the page that asks for it needs none', () => expect(codeOf({ host }, { token: TOKEN, path: '/login' })).toBe('served'))
-  test('a message to a deployment needs none: it carries its own proof', () => {
-    const path = `/api/v1/deployments/0x${'ab'.repeat(32)}/hook`
-    expect(codeOf({ host }, { token: TOKEN, path })).toBe('served')
-    expect(codeOf({ host }, { token: TOKEN, path: `${path}/x` })).toBe('token_missing')
-  })
+  expect(codeOf({ host }, { token: TOKEN })).toBe('served')
+  expect(codeOf({ host, origin: 'https://evil.example' }, { token: TOKEN, method: 'POST' })).toBe('origin_refused')
 })

@@ -1,36 +1,61 @@
 import type { z } from 'zod'
-import type { Route, RouteCall, RouteReply, RouteResult } from '@/app/_schemas'
+import type { Route, RouteCall, RouteResult } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { admit, admitBody, subjectOf } from './access/admit'
+import { asSeen } from './access/as-seen'
+import { type Given, nameOf, type Place } from './access/rules'
 import { readJson } from './body'
 import { knowChains } from './installation'
-import { problemResponse, Refusal } from './problem'
+import { problemResponse, Refusal, statuses } from './problem'
+import { logAct } from './team/audit'
 
 /** What Next hands to a route beside the request. */
 export interface RouteContext {
   params: Promise<unknown>
 }
 
-/** Makes Next’s handler of a route and a use-case: parses what comes in, calls, presents what the schemas name and no more. */
-export function handle<R extends Route>(
-  route: R,
-  perform: (call: RouteCall<R>, request: Request) => Promise<RouteResult<R>>,
-): (request: Request, context: RouteContext) => Promise<Response> {
-  return async (request, context) => {
+type Handler = (request: Request, context?: RouteContext) => Promise<Response>
+
+/** Makes Next’s handler of an operation that answers in a way of its own. Only who may gets to it; who may not is noted. */
+export function serve(place: Place, answer: (request: Request, context: RouteContext, subject?: string) => Promise<Response>): Handler {
+  const name = nameOf(place)
+  return async (request, context = { params: Promise.resolve({}) }) => {
+    const subject = subjectOf(name, ((await context.params) ?? {}) as Given, queryOf(request))
     try {
-      const call = await readCall(route, request, context)
-      await knowChains()
-      const reply = route.reply.parse(await perform(call, request)) as RouteReply<R>
-      return Response.json(reply, { status: route.status ?? 200, headers: { 'cache-control': 'no-store' } })
+      await admit(name, request, subject)
+      return await answer(request, context, subject)
     } catch (error) {
+      // A missing owner’s session is how pages learn to ask for one.
+      if (error instanceof Fault && [401, 403].includes(statuses[error.code] ?? 0) && error.code !== 'owner_session_missing')
+        await logAct(name, request, subject, { refusal: error.code })
       return problemResponse(error)
     }
   }
 }
 
+/** Makes Next’s handler of a route and a use-case: parses what comes in, calls, presents what the schemas name and the caller may see. */
+export function handle<R extends Route>(
+  route: R,
+  perform: (call: RouteCall<R>, request: Request, answer: Headers) => Promise<RouteResult<R>>,
+): Handler {
+  const name = nameOf(route)
+  return serve(route, async (request, context, subject) => {
+    const call = await readCall(route, request, context)
+    if (route.body) await admitBody(name, request, subject, call.body)
+    await knowChains()
+    const headers = new Headers({ 'cache-control': 'no-store' })
+    const reply = route.reply.parse(await perform(call, request, headers))
+    await logAct(name, request, subject, { call, reply })
+    return Response.json(await asSeen(name, reply, request), { status: route.status ?? 200, headers })
+  })
+}
+
+const queryOf = (request: Request): Given => Object.fromEntries(new URL(request.url).searchParams)
+
 async function readCall<R extends Route>(route: R, request: Request, context: RouteContext): Promise<RouteCall<R>> {
-  const query = Object.fromEntries(new URL(request.url).searchParams)
   return {
     params: route.params ? parseAddress(route.params, await context.params, request.method) : undefined,
-    query: route.query ? parse(route.query, query, 'query') : undefined,
+    query: route.query ? parse(route.query, queryOf(request), 'query') : undefined,
     body: route.body ? parse(route.body, await readJson(request), 'body') : undefined,
   } as RouteCall<R>
 }

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { graphSchema, problemSchema, type Route, routes, streams } from '@/app/_schemas'
+import { nameOf, type Place, rules } from './access/rules'
 
 type JsonObject = Record<string, unknown>
 
@@ -18,6 +19,7 @@ export function openApi(): JsonObject {
         operationId: id,
         tags: [tag],
         summary,
+        description: whoMay({ method, path }),
         parameters: [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => ({ name, in: 'path', required: true, schema: { type: 'string' } })),
         ...('body' in rest ? { requestBody: bodyOf(rest.body) } : {}),
         responses: { 200: { description: 'The stream.', content: { [type]: { schema: { type: 'string' } } } }, default: reference400 },
@@ -34,7 +36,13 @@ export function openApi(): JsonObject {
     paths,
     components: {
       schemas: { Graph: schemaOf(graphSchema, 'input'), Problem: schemaOf(problemSchema, 'output') },
-      securitySchemes: { token: { type: 'http', scheme: 'bearer', description: 'PHAT_ACCESS_TOKEN, where the server asks for one.' } },
+      securitySchemes: {
+        token: {
+          type: 'http',
+          scheme: 'bearer',
+          description: 'An API token, a read-only link’s secret or PHAT_ACCESS_TOKEN, where the server asks for one.',
+        },
+      },
     },
     security: [{}, { token: [] }],
   }
@@ -45,12 +53,27 @@ const reference400 = {
   content: { 'application/problem+json': { schema: reference('Problem') } },
 }
 
+const NEEDED = {
+  nothing: 'no token',
+  link: 'any role, or a read-only link',
+  builder: 'an editor of the installation or of a workflow',
+  viewer: 'a viewer',
+  editor: 'an editor',
+  admin: 'an admin',
+} as const
+
+function whoMay(place: Place): string {
+  const { needs, on, byLink } = rules[nameOf(place)]
+  return `In a team it takes ${NEEDED[needs]}${on ? ' of the workflow' : ''}${byLink ? ', or a read-only link' : ''}.`
+}
+
 function operation(id: string, route: Route): JsonObject {
   const { summary, tag, params, query, body, reply, status = 200, problems = [] } = route
   return {
     operationId: id,
     tags: [tag],
     summary,
+    description: whoMay(route),
     parameters: [...parameters(params, 'path'), ...parameters(query, 'query')],
     ...(body ? { requestBody: bodyOf(body) } : {}),
     responses: {

@@ -1,12 +1,9 @@
 import { timingSafeEqual } from 'node:crypto'
-import { ownerSessionRequestSchema } from '@/app/_schemas'
 import { isForRuns, type OwnerKey, verifySignIn } from '@/engine/core'
-import { readJson } from './body'
-import { parse } from './handle'
+import { setCookie } from './access/cookies'
 import { installation } from './installation'
-import { problemResponse, Refusal } from './problem'
-
-const COOKIE = 'phat_owner'
+import { Refusal } from './problem'
+import type { Call, Reply } from './use-case'
 
 /** What an owner signed in for. */
 type Scope = 'secrets' | 'runs'
@@ -15,33 +12,30 @@ type Scope = 'secrets' | 'runs'
 const claimOf = (owner: OwnerKey, expiryMs: number, scope: Scope): string => `${owner}.${expiryMs}${scope === 'runs' ? '.runs' : ''}`
 
 /** Trades an owner’s signature for a cookie that scripts cannot read and other sites cannot send. */
-export async function openOwnerSession(request: Request): Promise<Response> {
-  try {
-    const { signIn, signature } = parse(ownerSessionRequestSchema, await readJson(request), 'body')
-    const engine = installation()
-    const nowMs = Date.now()
-    await verifySignIn(signIn, signature, { instance: (await engine.instance()).id, nowMs })
-    const { owner, expiryMs } = signIn
-    const [code] = engine.authenticate(claimOf(owner, expiryMs, isForRuns(signIn) ? 'runs' : 'secrets'))
-    return reply({ owner, expiryMs }, request, `${owner}.${expiryMs}.${code}`, Math.floor((expiryMs - nowMs) / 1000))
-  } catch (error) {
-    return problemResponse(error)
-  }
+export async function openOwnerSession(
+  { body: { signIn, signature } }: Call<'openOwnerSession'>,
+  request: Request,
+  answer: Headers,
+): Reply<'openOwnerSession'> {
+  const engine = installation()
+  const nowMs = Date.now()
+  await verifySignIn(signIn, signature, { instance: (await engine.instance()).id, nowMs })
+  const { owner, expiryMs } = signIn
+  const [code] = engine.authenticate(claimOf(owner, expiryMs, isForRuns(signIn) ? 'runs' : 'secrets'))
+  setCookie(request, answer, 'phat_owner', `${owner}.${expiryMs}.${code}`, Math.floor((expiryMs - nowMs) / 1000))
+  return { owner, expiryMs }
 }
 
 /** Takes the cookie back. */
-export const closeOwnerSession = (request: Request): Response => reply({ ok: true }, request, '', 0)
-
-function reply(body: object, request: Request, value: string, maxAgeS: number): Response {
-  const isTls = new URL(request.url).protocol === 'https:' || request.headers.get('x-forwarded-proto') === 'https'
-  const cookie = `${COOKIE}=${value}; Path=/; HttpOnly; SameSite=Strict; Max-Age=${maxAgeS}${isTls ? '; Secure' : ''}`
-  return Response.json(body, { headers: { 'set-cookie': cookie, 'cache-control': 'no-store' } })
+export async function closeOwnerSession(_: unknown, request: Request, answer: Headers): Reply<'closeOwnerSession'> {
+  setCookie(request, answer, 'phat_owner', '', 0)
+  return { ok: true }
 }
 
 /** The owner who signed in; null for nobody, or for a sign-in that has expired. */
-export const ownerSignedIn = (request: Request): OwnerKey | null => readSession(request, ['secrets', 'runs'])
+export const ownerSignedIn = (request: Pick<Request, 'headers'>): OwnerKey | null => readSession(request, ['secrets', 'runs'])
 
-function readSession(request: Request, scopes: readonly Scope[]): OwnerKey | null {
+function readSession(request: Pick<Request, 'headers'>, scopes: readonly Scope[]): OwnerKey | null {
   const [, key, expiry, code] =
     /(?:^|;\s*)phat_owner=0x([0-9a-f]{40,64})\.(\d{1,16})\.([0-9a-f]{64})(?:;|$)/.exec(request.headers.get('cookie') ?? '') ?? []
   if (key === undefined || expiry === undefined || code === undefined || Number(expiry) <= Date.now()) return null

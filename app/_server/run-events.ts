@@ -2,6 +2,8 @@ import * as z from 'zod'
 import { runParams } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { RunEvent } from '@/engine/core'
+import { admit } from './access/admit'
+import { forgetCaller } from './access/caller'
 import { database } from './database'
 import { parse, type RouteContext } from './handle'
 import { installation } from './installation'
@@ -23,7 +25,7 @@ function endOnStop(): void {
     })
 }
 
-/** Streams a run’s events: those after `Last-Event-ID` (or `?after=`), then each as it comes, with a heartbeat, until the reader leaves. */
+/** Streams a run’s events: those after `Last-Event-ID` (or `?after=`), then each as it comes, with a heartbeat, until the reader leaves or may read no more. */
 export async function streamRun(request: Request, context: RouteContext): Promise<Response> {
   const { id } = parse(runParams, await context.params, 'address')
   const after = request.headers.get('last-event-id') ?? new URL(request.url).searchParams.get('after') ?? '0'
@@ -39,13 +41,19 @@ export async function streamRun(request: Request, context: RouteContext): Promis
   open.add(controller)
   request.signal.addEventListener('abort', leave)
   const events = installation().streamEvents({ run: id, afterSeq, signal: controller.signal })
-  return new Response(toStream(events, leave), {
+  // Who comes again is told why it ended.
+  const mayRead = () =>
+    admit('runEvents', forgetCaller(request), `run:${id}`).then(
+      () => true,
+      () => false,
+    )
+  return new Response(toStream(events, leave, mayRead), {
     headers: { 'content-type': 'text/event-stream; charset=utf-8', 'cache-control': 'no-store, no-transform', 'x-accel-buffering': 'no' },
   })
 }
 
 /** Events as bytes. The next one is asked for when the reader has room, so a slow reader holds one event and not the run. */
-function toStream(events: AsyncGenerator<RunEvent>, leave: () => void): ReadableStream<Uint8Array> {
+function toStream(events: AsyncGenerator<RunEvent>, leave: () => void, mayRead: () => Promise<boolean>): ReadableStream<Uint8Array> {
   const encoder = new TextEncoder()
   let next: Promise<IteratorResult<RunEvent>> | undefined
   return new ReadableStream({
@@ -53,12 +61,13 @@ function toStream(events: AsyncGenerator<RunEvent>, leave: () => void): Readable
     async pull(controller) {
       next ??= events.next()
       const result = await beat(next)
+      if ((result !== 'heartbeat' && result.done) || !(await mayRead())) {
+        leave()
+        controller.close()
+        return void (await events.return(undefined))
+      }
       if (result === 'heartbeat') return controller.enqueue(encoder.encode(': still here\n\n'))
       next = undefined
-      if (result.done) {
-        leave()
-        return controller.close()
-      }
       controller.enqueue(encoder.encode(`id: ${result.value.seq}\ndata: ${JSON.stringify(result.value)}\n\n`))
     },
     cancel: leave,

@@ -46,7 +46,10 @@ const NEVER = 2n ** 63n - 1n
  * may walk through every newer run of others to reach those of one deployment or state. It may not sort either: it cannot tell how many runs such
  * a comparison leaves, and where it expects few it would read all of a deployment’s.
  */
-export async function findRuns(db: Database, { deployment, status, after = { atMs: NEVER, id: '' }, limit }: RunSearch): Promise<string[]> {
+export async function findRuns(
+  db: Database,
+  { deployment, hidden = [], status, after = { atMs: NEVER, id: '' }, limit }: RunSearch,
+): Promise<string[]> {
   const filters = [
     ...(deployment === undefined ? [] : [{ column: Prisma.sql`deployment_id`, value: deployment }]),
     ...(status === undefined ? [] : [{ column: Prisma.sql`status`, value: status }]),
@@ -55,11 +58,12 @@ export async function findRuns(db: Database, { deployment, status, after = { atM
   const values = filters.map(({ value }) => value)
   const order = [...columns, Prisma.sql`created_ms`]
   const from = filters.length === 0 ? Prisma.empty : Prisma.sql`and (${Prisma.join(columns)}) >= (${Prisma.join(values)})`
+  const seen = hidden.length === 0 ? Prisma.empty : Prisma.sql`and deployment_id <> all(${hidden}::text[])`
   const [, rows] = await db.$transaction([
     db.$queryRaw`select set_config('enable_sort', 'off', true), set_config('enable_incremental_sort', 'off', true)`,
     // No index holds the ids, by which runs of one time are sorted afterwards.
     db.$queryRaw`select id from (
-        select id, created_ms from run where (${Prisma.join(order)}, id) < (${Prisma.join([...values, after.atMs, after.id])}) ${from}
+        select id, created_ms from run where (${Prisma.join(order)}, id) < (${Prisma.join([...values, after.atMs, after.id])}) ${from} ${seen}
         order by ${Prisma.join(order.map((column) => Prisma.sql`${column} desc`))} fetch first ${limit} rows with ties
       ) as newest order by created_ms desc, id desc limit ${limit}`,
   ])
@@ -68,6 +72,8 @@ export async function findRuns(db: Database, { deployment, status, after = { atM
 
 interface RunSearch {
   deployment?: string | undefined
+  /** Deployments whose runs are left out. */
+  hidden?: readonly string[]
   status?: RunStatus | undefined
   /** The last run of the page before. */
   after?: { atMs: bigint; id: string } | undefined

@@ -10,6 +10,7 @@ import {
 } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { missingReports, parseRunEvent, signedActSchema } from '@/engine/core'
+import { hiddenDeployments } from './access/hidden'
 import { type Database, database } from './database'
 import { withTerms } from './deployment-rows'
 import { pageOf, readCursor } from './pages'
@@ -19,12 +20,14 @@ import { findRuns, summaryColumns, toRunSummary } from './run-rows'
 const withName = { deployment: { select: { name: true, workflowId: true, ownerKey: true } } } as const
 
 /** Lists runs, newest first. */
-export async function listRuns({
-  query: { deployment, status, limit, before },
-}: RouteCall<typeof routes.listRuns>): Promise<RouteResult<typeof routes.listRuns>> {
+export async function listRuns(
+  { query: { deployment, status, limit, before } }: RouteCall<typeof routes.listRuns>,
+  request: Request,
+): Promise<RouteResult<typeof routes.listRuns>> {
   const db = database()
   const after = before === undefined ? undefined : readCursor(before, hex32)
-  const ids = await findRuns(db, { deployment, status, after, limit: limit + 1 })
+  const hidden = deployment === undefined ? await hiddenDeployments(request) : []
+  const ids = await findRuns(db, { deployment, hidden, status, after, limit: limit + 1 })
   const rows = await db.run.findMany({
     where: { id: { in: ids } },
     select: summaryColumns,

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { deploymentStatusSchema, type RouteResult, type routes, type workflowSummarySchema } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
 import { Prisma } from '@/prisma/client/client'
 import type { Database, Transaction } from './database'
 
@@ -120,3 +121,9 @@ export async function isAhead(db: Database, deployment: string): Promise<boolean
   )
   return ahead
 }
+
+/** Nothing has this id. */
+export const workflowUnknown = (id: string): Fault =>
+  new Fault('workflow_unknown', `There is no workflow ${id} here.`, {
+    remedy: 'Look for it in the list of workflows; it may belong to another installation, or have been deleted over 30 days ago.',
+  })

@@ -1,44 +1,52 @@
-import { randomBytes } from 'node:crypto'
-import { type RouteCall, type RouteResult, type routes, workflowId } from '@/app/_schemas'
+import { workflowId } from '@/app/_schemas'
 import { canonicalJson, Fault } from '@/bricks/kit'
 import { emptyGraph, type Graph, graphSchema } from '@/engine/core'
 import { Prisma } from '@/prisma/client/client'
+import { admit } from './access/admit'
+import { asSeen } from './access/as-seen'
+import { callerOf } from './access/caller'
+import { hiddenWorkflows } from './access/hidden'
+import type { Asking } from './access/roles'
 import { type Database, database, type Transaction } from './database'
+import { eraseExpired, KEPT_MS, stillKept } from './deleted-workflows'
 import { freeName } from './free-name'
+import { newId } from './new-id'
 import { pageOf, readCursor } from './pages'
 import { Refusal } from './problem'
 import { readTemplate } from './templates'
-import { readRevisions, readSummaries } from './workflow-rows'
+import type { Call, Reply } from './use-case'
+import { readRevisions, readSummaries, workflowUnknown } from './workflow-rows'
 import { countWorkflows, matching, readTags, searchedBy } from './workflow-search'
 
-type Call<Name extends keyof typeof routes> = RouteCall<(typeof routes)[Name]>
-type Reply<Name extends keyof typeof routes> = Promise<RouteResult<(typeof routes)[Name]>>
-
-const newId = (): string =>
-  BigInt(`0x${randomBytes(10).toString('hex')}`)
-    .toString(36)
-    .padStart(16, '0')
-
 /** Lists workflows that are not deleted. */
-export async function listWorkflows({ query: { limit, before, ...wanted } }: Call<'listWorkflows'>): Reply<'listWorkflows'> {
+export async function listWorkflows(
+  { query: { limit, before, ...wanted } }: Call<'listWorkflows'>,
+  request: Asking,
+): Reply<'listWorkflows'> {
   const db = database()
   const after = before === undefined ? undefined : readCursor(before, workflowId)
-  const found = matching(wanted)
+  const seen = Prisma.sql`w.id <> all(${await hiddenWorkflows(request)}::text[])`
+  const found = Prisma.sql`${matching(wanted)} and ${seen}`
   const older = after ? Prisma.sql`and (w.updated_ms, w.id) < (${after.atMs}, ${after.id})` : Prisma.empty
   const [rows, total, tags] = await Promise.all([
     readSummaries(db, Prisma.sql`${found} ${older}`, limit === undefined ? undefined : limit + 1),
     countWorkflows(db, found),
-    readTags(db),
+    readTags(db, seen),
   ])
   const { page, cursor } = pageOf(rows, limit, ({ updatedMs }) => updatedMs)
   return { workflows: page, cursor, total, tags }
 }
 
-/** Makes a workflow: from a graph, else a template, else empty. */
-export async function createWorkflow({ body: { name, graph, template, numbered } }: Call<'createWorkflow'>): Reply<'createWorkflow'> {
+/** Makes a workflow: from a graph, else a template, else empty. Who makes it is its admin. */
+export async function createWorkflow(
+  { body: { name, graph, template, numbered } }: Call<'createWorkflow'>,
+  request: Asking,
+): Reply<'createWorkflow'> {
   const source = graph ?? (template === undefined ? emptyGraph() : (await readTemplate(template)).graph)
   const wanted = name ?? (source.name.trim() || 'Untitled')
   const id = newId()
+  const { member } = await callerOf(request)
+  await eraseExpired()
   const nowMs = Date.now()
   await database().$transaction(async (tx) => {
     const named: Graph = { ...source, name: numbered ? await freeName(tx, wanted) : wanted }
@@ -49,6 +57,7 @@ export async function createWorkflow({ body: { name, graph, template, numbered }
         revision: 1,
         createdMs: nowMs,
         updatedMs: nowMs,
+        roles: { create: member ? [{ memberId: member.id, role: 'admin' }] : [] },
         revisions: { create: { n: 1, graph: named, createdMs: nowMs } },
       },
     })
@@ -93,14 +102,15 @@ export async function saveWorkflow({ params: { id }, body: { revision, graph, sa
 export async function deleteWorkflow({ params: { id } }: Call<'deleteWorkflow'>): Reply<'deleteWorkflow'> {
   const workflow = await findWorkflow(database(), id)
   const deletedMs = Number(workflow.deletedMs ?? Date.now())
-  await database().workflow.update({ where: { id }, data: { deletedMs } })
+  await eraseExpired()
+  await database().workflow.updateMany({ where: { id, deletedMs: null }, data: { deletedMs, keptUntilMs: deletedMs + KEPT_MS } })
   return { id, deletedMs }
 }
 
 /** Brings a deleted workflow back. */
 export async function restoreWorkflow({ params: { id } }: Call<'restoreWorkflow'>): Reply<'restoreWorkflow'> {
-  await findWorkflow(database(), id)
-  await database().workflow.update({ where: { id }, data: { deletedMs: null } })
+  const { count } = await database().workflow.updateMany({ where: { id, ...stillKept() }, data: { deletedMs: null, keptUntilMs: null } })
+  if (count === 0) throw workflowUnknown(id)
   return readWorkflow(database(), id)
 }
 
@@ -112,7 +122,7 @@ export async function listRevisions({ params: { id }, query }: Call<'listRevisio
 
 /** Gives one revision’s graph. */
 export async function getRevision({ params: { id, n } }: Call<'getRevision'>): Reply<'getRevision'> {
-  const row = await database().revision.findUnique({ where: { workflowId_n: { workflowId: id, n } } })
+  const row = await database().revision.findFirst({ where: { workflowId: id, n, workflow: stillKept() } })
   if (!row) throw unknownRevision(n)
   return { n, label: row.label, createdMs: Number(row.createdMs), graph: graphSchema.parse(row.graph) }
 }
@@ -132,10 +142,11 @@ export async function newestGraph(id: string): Promise<Graph> {
 }
 
 /** A workflow for its page to bring along; undefined when there is none, which the API gives the reason for. */
-export async function workflowToShow(id: string) {
+export async function workflowToShow(id: string, request: Asking) {
   try {
+    await admit('getWorkflow', request, `workflow:${workflowId.parse(id)}`)
     await refuseDeleted(database(), id)
-    return await readWorkflow(database(), id)
+    return await asSeen('getWorkflow', await readWorkflow(database(), id), request)
   } catch {
     return undefined
   }
@@ -143,27 +154,22 @@ export async function workflowToShow(id: string) {
 
 async function readWorkflow(db: Database, id: string) {
   const [summary] = await readSummaries(db, Prisma.sql`w.id = ${id}`)
-  if (!summary) throw unknown(id)
+  if (!summary) throw workflowUnknown(id)
   const { graph } = await db.revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: summary.revision } } })
   return { ...summary, graph: graphSchema.parse(graph) }
 }
 
 async function findWorkflow(db: Database | Transaction, id: string) {
-  const workflow = await db.workflow.findUnique({ where: { id } })
-  if (!workflow) throw unknown(id)
+  const workflow = await db.workflow.findFirst({ where: { id, ...stillKept() } })
+  if (!workflow) throw workflowUnknown(id)
   return workflow
 }
 
 async function refuseDeleted(db: Database | Transaction, id: string) {
   const workflow = await findWorkflow(db, id)
   if (workflow.deletedMs === null) return workflow
-  throw new Refusal('workflow_deleted', `“${workflow.name}” was deleted.`, 'Restore it to go on.', { name: workflow.name })
+  throw new Refusal('workflow_deleted', `“${workflow.name}” was deleted.`, 'Restore it under Workflows, Deleted.', { name: workflow.name })
 }
 
 const unknownRevision = (n: number): Fault =>
   new Fault('revision_unknown', `The workflow has no revision ${n}.`, { remedy: 'Choose one of its list of revisions.' })
-
-const unknown = (id: string): Fault =>
-  new Fault('workflow_unknown', `There is no workflow ${id} here.`, {
-    remedy: 'Look for it in the list of workflows; it may belong to another installation.',
-  })

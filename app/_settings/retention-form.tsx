@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import { LEAST_DETAIL_DAYS } from '@/engine/core'
 import { callApi, routes, toProblem } from '../_client/api'
+import { useAdminsOnly } from '../_client/use-who'
 import type { Retention } from '../_schemas'
 import { Button } from '../_ui/button'
 import { Dialog } from '../_ui/dialog'
@@ -23,6 +24,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
   const [asked, setAsked] = useState<{ rule: Rule; clears: Retention['storage']['clears'] }>()
   const readDays = readLimit(days, { least: LEAST_DETAIL_DAYS, most: 9_999 })
   const readRuns = readLimit(runs, { least: 1, most: 999_999_999 })
+  const notYours = useAdminsOnly()
   const isSame = readDays === rule.days && readRuns === rule.runs
 
   async function attempt(work: () => Promise<void>) {
@@ -74,7 +76,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
           <NumberInput integer placeholder={texts.noLimit} unit={texts.runsUnit} value={runs} onValueChange={setRuns} />
         </Field>
       </div>
-      <Button type="submit" busy={busy && !asked} disabledReason={isSame ? texts.same : undefined}>
+      <Button type="submit" busy={busy && !asked} disabledReason={notYours ?? (isSame ? texts.same : undefined)}>
         {texts.save}
       </Button>
       {asked && (

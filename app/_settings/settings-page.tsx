@@ -1,12 +1,15 @@
 'use client'
 import { useEffect } from 'react'
 import { routes } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
 import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { ButtonLink } from '../_ui/button-link'
 import { Card } from '../_ui/card'
 import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import { SkeletonRows } from '../_ui/skeleton'
+import { uiTexts } from '../_ui/texts'
 import { useWallet } from '../_wallet'
 import { PlacesCard } from './places-card'
 import { SecretList } from './secret-list'
@@ -25,7 +28,18 @@ export function SettingsPage() {
   const isOther = query.state === 'ready' && account !== null && account.owner !== query.data.owner
   return (
     <PageBody>
-      <PageHeader title={texts.title} text={texts.lead} />
+      <PageHeader
+        title={texts.title}
+        text={texts.lead}
+        actions={
+          <>
+            <ButtonLink href="/team">{uiTexts.nav.team}</ButtonLink>
+            <OnlyFor least="admin">
+              <ButtonLink href="/operator">{uiTexts.nav.operator}</ButtonLink>
+            </OnlyFor>
+          </>
+        }
+      />
       {signedOut || isOther || isStaleSession ? (
         <SignInCard other={isOther && !isStaleSession} />
       ) : (

@@ -70,7 +70,7 @@ export const settingsTexts = {
   storage: {
     title: 'Storage',
     hint: 'of this installation, for all who use it',
-    shared: 'Whoever can open this page sets this for the runs of every owner. PHAT_KEEP_DETAILS, where Phat Bricks is started, fixes it.',
+    shared: 'This holds for the runs of every owner. PHAT_KEEP_DETAILS, where Phat Bricks is started, fixes it.',
     failed: 'The storage cannot be shown',
     lead: `Runs keep what each worker was answered, saw and signed while they are within both limits, and for at least ${LEAST_DETAIL_DAYS} days. Result, reason and settlements stay for good.`,
     days: 'Keep details for',

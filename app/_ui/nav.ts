@@ -15,12 +15,14 @@ export const navPages = [
 /** Everywhere the command palette can go; `words` are other ways to ask for it. */
 export const navEntries: readonly { href: string; label: string; words?: string }[] = [
   ...navPages,
+  { href: '/team', label: uiTexts.nav.team, words: 'members invite roles account sessions api tokens audit log' },
+  { href: '/operator', label: uiTexts.nav.operator, words: 'admin usage stop refused' },
   { href: '/docs/trust', label: uiTexts.palette.trust, words: 'trust security enclave simulated real' },
   { href: '/docs/errors', label: uiTexts.palette.errors, words: 'fault diagnostic code help' },
 ]
 
 /** Whether a page of the top bar is the one shown, or holds it. The front page lists workflows and holds each of them, at /w/. */
 export function isCurrent(href: string, pathname: string): boolean {
-  if (href === '/') return pathname === '/' || pathname.startsWith('/w/')
+  if (href === '/') return pathname === '/' || pathname.startsWith('/w/') || pathname.startsWith('/workflows/')
   return pathname === href || pathname.startsWith(`${href}/`)
 }

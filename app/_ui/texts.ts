@@ -33,6 +33,8 @@ export const uiTexts = {
     templates: 'Templates',
     docs: 'Docs',
     settings: 'Settings',
+    team: 'Team',
+    operator: 'Operator',
   },
   crumbs: 'Where you are',
   palette: {

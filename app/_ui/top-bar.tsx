@@ -16,7 +16,7 @@ import { ThemeToggle, useThemeEntries } from './theme-toggle'
 /** The frame of a top bar: the wordmark, then whatever the page puts there. The editor fills it with its own. */
 export function TopBarFrame({ markOnly = false, children }: { markOnly?: boolean; children: ReactNode }) {
   return (
-    <header className="sticky top-0 z-panel flex h-topbar shrink-0 items-center gap-2 border-line border-b bg-panel px-3">
+    <header className="group/bar sticky top-0 z-panel flex h-topbar shrink-0 items-center gap-2 border-line border-b bg-panel px-3">
       <AimedLink href="/" aria-label={uiTexts.nav.home} className="mr-1 shrink-0 rounded-2 p-0.5">
         <Logo markOnly={markOnly} />
       </AimedLink>
@@ -42,12 +42,12 @@ export function TopBarEnd({ children }: { children?: ReactNode }) {
   )
 }
 
-/** The top bar of every page but the editor's: the pages, search, theme, account; where they do not fit they are a menu. */
+/** The top bar of every page but the editor's: the pages, search, theme, account; where they do not fit they are a menu. An account with `data-outside` hides the pages. */
 export function TopBar({ children }: { children?: ReactNode }) {
   const pathname = usePathname()
   return (
     <TopBarFrame>
-      <nav aria-label={uiTexts.nav.label} className="flex items-center gap-0.5 max-lg:hidden">
+      <nav aria-label={uiTexts.nav.label} className="flex items-center gap-0.5 group-has-data-outside/bar:hidden max-lg:hidden">
         {navPages.map(({ href, label }) => {
           const current = isCurrent(href, pathname)
           return (
@@ -66,7 +66,7 @@ export function TopBar({ children }: { children?: ReactNode }) {
         })}
       </nav>
       <TopBarEnd>{children}</TopBarEnd>
-      <span className="lg:hidden">
+      <span className="group-has-data-outside/bar:hidden lg:hidden">
         <PhoneMenu pathname={pathname} />
       </span>
     </TopBarFrame>

@@ -12,17 +12,18 @@ import { AccountDots } from './account-dots'
 import { walletTexts } from './texts'
 import { useWallet, type Wallet } from './wallet-store'
 
-/** The account at the right end of a top bar: connects a wallet, then shows and changes who signs. */
-export function AccountButton() {
+/** The account at the right end of a top bar: connects a wallet, then shows and changes who signs. `tight`: on a phone it shares its room. */
+export function AccountButton({ tight = false }: { tight?: boolean }) {
   const wallet = useWallet()
   const local = useLocalMode()
   useEffect(() => wallet.restore(), [wallet.restore])
   const { account, state } = wallet
   const busy = state === 'connecting'
+  const connect = <span className={tight ? 'max-sm:sr-only' : undefined}>{busy ? walletTexts.connecting : walletTexts.connect}</span>
   if (!account && state === 'none' && !local)
     return (
       <Button icon={<WalletIcon size={14} aria-hidden="true" />} onClick={() => void wallet.connect()}>
-        {walletTexts.connect}
+        {connect}
       </Button>
     )
   return (
@@ -35,7 +36,7 @@ export function AccountButton() {
           {...(account ? {} : { icon: <WalletIcon size={14} aria-hidden="true" /> })}
           aria-label={account ? label(account) : undefined}
         >
-          {account ? <AccountName account={account} /> : busy ? walletTexts.connecting : walletTexts.connect}
+          {account ? <AccountName account={account} /> : connect}
         </Button>
       }
     />

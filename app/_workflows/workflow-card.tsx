@@ -1,15 +1,18 @@
 'use client'
-import { Copy, Download, Ellipsis, Rocket, Tag, Trash2, TriangleAlert } from 'lucide-react'
+import { Copy, Download, Ellipsis, Rocket, Tag, Trash2, TriangleAlert, Users } from 'lucide-react'
 import { useRouter } from 'next/navigation'
+import { useState } from 'react'
 import { routes } from '../_client/api'
 import { useQuery } from '../_client/use-query'
+import { useMay, useTeam } from '../_client/use-who'
 import { GraphPreview } from '../_previews/graph-preview'
 import type { Outline, WorkflowSummary } from '../_schemas'
+import { LateAccessWindow } from '../_team/access-button'
 import { AimedLink } from '../_ui/aimed-link'
 import { Badge } from '../_ui/badge'
 import { IconButton } from '../_ui/icon-button'
 import { late } from '../_ui/late'
-import { Menu } from '../_ui/menu'
+import { Menu, type MenuEntry } from '../_ui/menu'
 import { Skeleton } from '../_ui/skeleton'
 import { TimeAgo } from '../_ui/time-ago'
 import { CardFrame } from './card-frame'
@@ -93,8 +96,14 @@ function Problems({ count }: { count: number }) {
   )
 }
 
+const when = (isOffered: boolean, ...entries: MenuEntry[]) => (isOffered ? entries : [])
+
 function More({ workflow, acts }: { workflow: WorkflowSummary; acts: WorkflowActs }) {
   const router = useRouter()
+  const [showsAccess, setShowsAccess] = useState(false)
+  const isTeam = useTeam()
+  const mayMake = useMay('editor')
+  const mayEdit = workflow.role !== 'viewer'
   const [newest] = workflow.deployments
   return (
     <span className="relative z-10 -mt-1 -mr-2">
@@ -112,13 +121,30 @@ function More({ workflow, acts }: { workflow: WorkflowSummary; acts: WorkflowAct
                 },
               ]
             : []),
-          { id: 'edit', label: texts.edit, icon: <Tag size={14} />, onSelect: () => acts.edit(workflow) },
-          { id: 'duplicate', label: texts.duplicate, icon: <Copy size={14} />, onSelect: () => acts.duplicate(workflow) },
+          ...when(mayEdit, { id: 'edit', label: texts.edit, icon: <Tag size={14} />, onSelect: () => acts.edit(workflow) }),
+          ...when(mayEdit && isTeam, {
+            id: 'access',
+            label: texts.access,
+            icon: <Users size={14} />,
+            onSelect: () => setShowsAccess(true),
+          }),
+          ...when(mayMake, { id: 'duplicate', label: texts.duplicate, icon: <Copy size={14} />, onSelect: () => acts.duplicate(workflow) }),
           { id: 'export', label: texts.export, icon: <Download size={14} />, onSelect: () => acts.exportFile(workflow) },
-          { kind: 'separator', id: 'line' },
-          { id: 'delete', label: texts.delete, icon: <Trash2 size={14} />, danger: true, onSelect: () => acts.remove(workflow) },
+          ...when(
+            mayEdit,
+            { kind: 'separator', id: 'line' },
+            { id: 'delete', label: texts.delete, icon: <Trash2 size={14} />, danger: true, onSelect: () => acts.remove(workflow) },
+          ),
         ]}
       />
+      {showsAccess && (
+        <LateAccessWindow
+          subject={`workflow:${workflow.id}`}
+          workflow={workflow.id}
+          name={workflow.name}
+          onClose={() => setShowsAccess(false)}
+        />
+      )}
     </span>
   )
 }

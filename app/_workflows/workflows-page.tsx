@@ -5,6 +5,7 @@ import { routes } from '../_client/api'
 import { MoreButton } from '../_client/more-button'
 import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { useMay } from '../_client/use-who'
 import { GhostBricks } from '../_marks/ghost-bricks'
 import type { WorkflowSummary } from '../_schemas'
 import { Button } from '../_ui/button'
@@ -37,6 +38,7 @@ const EditWindow = late(() => import('./edit-window').then(({ EditWindow }) => E
 export function WorkflowsPage() {
   const { query, pages, filter, change, isFiltered } = useWorkflowList()
   const making = useCreate()
+  const mayMake = useMay('editor')
   const { gone, edit, ...acts } = useWorkflowActs(query.retry)
   const [edited, setEdited] = useState<WorkflowSummary>()
   const workflows = pages.items.filter(({ id }) => !gone.has(id))
@@ -50,9 +52,14 @@ export function WorkflowsPage() {
           text={texts.lead}
           actions={
             <>
-              <ImportBox busy={making.busy} mistakeAt={making.mistakeAt} onText={making.importText} onFile={making.importFile} />
+              <ButtonLink href="/workflows/deleted" variant="ghost">
+                {texts.bin.link}
+              </ButtonLink>
+              {mayMake && (
+                <ImportBox busy={making.busy} mistakeAt={making.mistakeAt} onText={making.importText} onFile={making.importFile} />
+              )}
               {/* An empty list offers it in its middle. */}
-              {!isEmpty && (
+              {mayMake && !isEmpty && (
                 <Button variant="primary" icon={<Plus size={14} aria-hidden="true" />} busy={making.busy} onClick={() => making.begin()}>
                   {texts.new}
                 </Button>
@@ -66,7 +73,13 @@ export function WorkflowsPage() {
           failed={texts.failed}
           loading={<GallerySkeleton />}
           isEmpty={() => isEmpty}
-          empty={<Begin busy={making.busy} onNew={() => making.begin()} onTemplate={(template) => making.begin(template)} />}
+          empty={
+            !mayMake ? (
+              <EmptyState title={texts.unsharedTitle} text={texts.unsharedText} />
+            ) : (
+              <Begin busy={making.busy} onNew={() => making.begin()} onTemplate={(template) => making.begin(template)} />
+            )
+          }
         >
           {({ tags, total }) => (
             <>

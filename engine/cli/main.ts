@@ -13,6 +13,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   eval: { summary: 'Evaluate a path or a formula over a file', load: () => import('./eval') },
   network: { summary: 'Simulate the worker network, or work a scenario out', load: () => import('./network') },
   setup: { summary: 'Create keys and deploy the contracts on the local chain', load: () => import('./setup') },
+  admin: { summary: 'Print a link that signs in as an admin', load: () => import('./admin') },
   funds: { summary: 'List what the accounts for gas hold, or withdraw it', load: () => import('./funds') },
   secrets: { summary: 'Rotate the key that seals the owners’ secrets', load: () => import('./secrets') },
   engine: { summary: 'Run the engine process (needs a database and a chain)', load: () => import('./engine') },

@@ -38,6 +38,26 @@ export type Bundle = Prisma.BundleModel
  */
 export type Workflow = Prisma.WorkflowModel
 /**
+ * Model Member
+ * A person with an account.
+ */
+export type Member = Prisma.MemberModel
+/**
+ * Model Pass
+ * Something that lets in. Of its secret only a hash is kept.
+ */
+export type Pass = Prisma.PassModel
+/**
+ * Model WorkflowRole
+ * A member's role for one workflow, in place of that in the installation.
+ */
+export type WorkflowRole = Prisma.WorkflowRoleModel
+/**
+ * Model AuditEntry
+ * Who did what. It has names as they were, and refers to no row, so that it outlives all.
+ */
+export type AuditEntry = Prisma.AuditEntryModel
+/**
  * Model Revision
  * 
  */

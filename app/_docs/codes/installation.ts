@@ -167,15 +167,5 @@ export const installationCodes: CodeGroup = {
       cause: 'A page of another site made the browser send this request.',
       remedy: 'Use the app’s own pages, or a client that is no browser.',
     },
-    token_missing: {
-      title: 'The access token is missing',
-      cause: 'The server was started with an access token and serves nobody without it.',
-      remedy: 'Sign in at /login, or send the token as a bearer.',
-    },
-    token_wrong: {
-      title: 'The access token is wrong',
-      cause: 'The token or the session is not of the value that the server was started with.',
-      remedy: 'Use the value of PHAT_ACCESS_TOKEN; ask whoever started the server.',
-    },
   },
 }

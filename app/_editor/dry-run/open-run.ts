@@ -1,5 +1,6 @@
 import { evidenceSchema, type Graph, parseGraph, recordingOf } from '@/engine/core'
 import { callApi, localProblem, ProblemError, readProblem, routePath, routes, streams } from '../../_client/api'
+import type { Workflow } from '../../_schemas'
 import { sameMeaning } from '../state/compiled'
 import type { PlayedRun } from '../state/dry-run'
 import { editorTexts } from '../texts'
@@ -8,7 +9,7 @@ import { same } from '../versions/same'
 /** A past run to be played on the canvas; `workflow` is where it is edited, or undefined when only a copy of what ran is shown. */
 export interface OpenedRun {
   graph: Graph
-  workflow: { id: string; revision: number } | undefined
+  workflow: Pick<Workflow, 'id' | 'revision' | 'role'> | undefined
   played: PlayedRun
 }
 
@@ -28,16 +29,20 @@ export async function openRun(id: string, signal: AbortSignal): Promise<OpenedRu
   const current = await currentOf(run.deploymentId, signal)
   // The workflow itself where it still is what ran; else a copy, as the workflow must not be put back.
   if (current && isSameDrawing(current.graph, graph))
-    return { graph: current.graph, workflow: { id: current.id, revision: current.revision }, played: { ...played, copy: false } }
+    return {
+      graph: current.graph,
+      workflow: { id: current.id, revision: current.revision, role: current.role },
+      played: { ...played, copy: false },
+    }
   return { graph: { ...graph, name: texts.name(graph.name, run.number) }, workflow: undefined, played: { ...played, copy: true } }
 }
 
-/** The workflow of a deployment as it is now; undefined when it is gone. */
+/** The workflow of a deployment as it is now; undefined when it is gone, or not shared. */
 async function currentOf(deployment: string, signal: AbortSignal) {
   const { workflow } = await callApi(routes.getDeployment, { params: { id: deployment } }, { signal })
   if (workflow === null || workflow.deleted) return undefined
   return callApi(routes.getWorkflow, { params: { id: workflow.id } }, { signal }).catch((error: unknown) => {
-    if (error instanceof ProblemError && error.problem.status === 404) return undefined
+    if (error instanceof ProblemError && [403, 404].includes(error.problem.status)) return undefined
     throw error
   })
 }

@@ -42,6 +42,7 @@ function Coming() {
 
 function Known({ node }: { node: GraphNode }) {
   const catalogue = useEditor((state) => state.catalogue)
+  const readOnly = useEditor((state) => state.readOnly)
   const n = useEditor((state) => state.dry.n)
   const zone = useFaces().get(node.id)?.zone
   const menu = useMenuEntries('brick')
@@ -74,13 +75,15 @@ function Known({ node }: { node: GraphNode }) {
             <CircleHelp size={15} aria-hidden="true" />
           </ButtonLink>
         )}
-        <Menu
-          label={editorTexts.inspector.more}
-          trigger={<IconButton label={editorTexts.inspector.more} icon={<Ellipsis size={15} aria-hidden="true" />} />}
-          entries={menu}
-        />
+        {!readOnly && (
+          <Menu
+            label={editorTexts.inspector.more}
+            trigger={<IconButton label={editorTexts.inspector.more} icon={<Ellipsis size={15} aria-hidden="true" />} />}
+            entries={menu}
+          />
+        )}
       </header>
-      <div className="px-4 pb-4">
+      <fieldset role="none" disabled={readOnly} className="min-w-0 px-4 pb-4">
         {brick ? (
           <ConfigForm node={node} brick={brick} diagnostics={diagnostics} />
         ) : (
@@ -94,7 +97,7 @@ function Known({ node }: { node: GraphNode }) {
         {brick && <TypedInputs node={node} kind={brick.kind} diagnostics={diagnostics} />}
         {/* Below the fields, which would move under the hand of whoever types into them. */}
         <Problems diagnostics={diagnostics.filter((one) => !hasField(one))} />
-      </div>
+      </fieldset>
       <BrickData node={node} brick={brick} inputs={scene.seen.inputs} types={dataTypes} />
       <Elsewhere node={node.id} />
     </FormSceneProvider>

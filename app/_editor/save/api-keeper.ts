@@ -52,5 +52,5 @@ async function readRevision(id: string, n: number): Promise<Kept> {
 
 function refusal(error: unknown): Refused {
   const { code, detail, remedy, status, retry } = toProblem(error)
-  return { kind: 'refused', code, message: detail, remedy, retry: retry || status >= 500 || status === 429 }
+  return { kind: 'refused', code, message: detail, remedy, retry: retry || status >= 500 || status === 429 || status === 401 }
 }

@@ -2,6 +2,7 @@
 import { Download, TriangleAlert } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { type Problem, toProblem } from '../../_client/api'
+import { AccessButton } from '../../_team/access-button'
 import { Button } from '../../_ui/button'
 import { CopyButton } from '../../_ui/copy-button'
 import { ErrorState } from '../../_ui/error-state'
@@ -12,6 +13,7 @@ import { uiTexts } from '../../_ui/texts'
 import { Window } from '../../_ui/window'
 import { useRun } from '../commands/use-run'
 import { exportFile } from '../commands/workflow'
+import { useSaveView } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { useFix } from '../use-fix'
@@ -23,6 +25,7 @@ export function ShareDialog() {
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
   const run = useRun()
+  const { id } = useSaveView()
   const fix = useFix()
   const open = useEditor((state) => state.compiled.result.diagnostics.find(({ code }) => code === 'plain_key'))
   const [link, setLink] = useState<ShareLink | undefined>(undefined)
@@ -76,9 +79,12 @@ export function ShareDialog() {
           )}
         </p>
       )}
-      <Button variant="ghost" className="-ml-3 self-start" icon={<Download size={14} aria-hidden="true" />} onClick={() => run(exportFile)}>
-        {texts.file}
-      </Button>
+      <div className="-ml-3 flex flex-wrap gap-2">
+        <Button variant="ghost" icon={<Download size={14} aria-hidden="true" />} onClick={() => run(exportFile)}>
+          {texts.file}
+        </Button>
+        {id !== undefined && <AccessButton label={texts.access} subject={`workflow:${id}`} workflow={id} name={graph.name} />}
+      </div>
     </Window>
   )
 }

@@ -1,23 +1,15 @@
 'use client'
-import { useRouter } from 'next/navigation'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { bricks } from '@/bricks'
 import { type Diagnostic, decodeShare, type ParsedGraph } from '@/engine/core'
-import { callApi, type Problem, routes, toProblem } from '../../_client/api'
-import { Button } from '../../_ui/button'
 import { ButtonLink } from '../../_ui/button-link'
 import { ErrorState } from '../../_ui/error-state'
 import { MAIN_ID } from '../../_ui/skip-link'
-import { TopBar, TopBarEnd, TopBarFrame } from '../../_ui/top-bar'
-import { Canvas } from '../canvas/canvas'
-import { FacesProvider } from '../canvas/faces-context'
-import { ShellProvider } from '../commands/use-run'
+import { TopBar } from '../../_ui/top-bar'
 import { EditorSkeleton } from '../editor-skeleton'
-import { BottomPanel } from '../panel/bottom-panel'
-import { EditorProvider } from '../state/context'
 import { createEditorStore, type EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
-import { useShell } from '../use-shell'
+import { Preview } from './preview'
 import { readStored } from './read-import'
 
 type Shown =
@@ -49,7 +41,7 @@ export function SharedPreview({ cid }: { cid?: string }) {
     }
   }, [cid])
   if (shown.state === 'loading') return <EditorSkeleton />
-  if (shown.state === 'open') return <Preview key={shown.turn} store={shown.store} />
+  if (shown.state === 'open') return <Preview key={shown.turn} store={shown.store} text={editorTexts.preview.text} />
   return (
     <div className="flex min-h-dvh flex-col">
       <TopBar />
@@ -62,62 +54,5 @@ export function SharedPreview({ cid }: { cid?: string }) {
         />
       </main>
     </div>
-  )
-}
-
-function Preview({ store }: { store: EditorStore }) {
-  const texts = editorTexts.preview
-  const router = useRouter()
-  const none = useRef(null)
-  const shell = useShell(store, undefined, none, none)
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem | undefined>(undefined)
-  const graph = store.getState().history.present
-  async function copy() {
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
-      router.push(`/w/${id}`)
-    } catch (error) {
-      setProblem(toProblem(error))
-      setBusy(false)
-    }
-  }
-  return (
-    <EditorProvider store={store}>
-      <ShellProvider shell={shell}>
-        <FacesProvider>
-          <div className="flex h-dvh flex-col overflow-hidden">
-            <TopBarFrame>
-              <h1 className="min-w-0 truncate font-strong text-sm">{graph.name}</h1>
-              <span className="truncate text-ink-3 text-xs max-md:hidden">{texts.text}</span>
-              <TopBarEnd>
-                <Button variant="primary" busy={busy} onClick={() => void copy()}>
-                  {texts.open}
-                </Button>
-              </TopBarEnd>
-            </TopBarFrame>
-            <main id={MAIN_ID} tabIndex={-1} className="relative flex min-h-0 flex-1 flex-col outline-none">
-              <div className="relative min-h-0 flex-1">
-                <Canvas />
-                {problem && (
-                  <div className="absolute top-3 left-3 w-105 max-w-[calc(100%-1.5rem)]">
-                    <ErrorState
-                      title={editorTexts.save.failed}
-                      what={problem.detail}
-                      remedy={problem.remedy}
-                      code={problem.code}
-                      onRetry={() => void copy()}
-                    />
-                  </div>
-                )}
-              </div>
-              <BottomPanel />
-            </main>
-          </div>
-        </FacesProvider>
-      </ShellProvider>
-    </EditorProvider>
   )
 }

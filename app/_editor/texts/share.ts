@@ -4,6 +4,7 @@ export const shareTexts = {
     title: 'Share this workflow',
     text: 'Who opens the link sees a copy of the graph as it is now. Secrets, pinned values, runs and deployments are never in it, nor in the file.',
     link: 'Link',
+    access: 'People and read-only links',
     copyLink: 'Copy the link',
     short: 'The graph is in the link itself; no server keeps it.',
     stored: 'The graph is too long for a link, so this installation keeps it under its content id.',
@@ -26,11 +27,18 @@ export const shareTexts = {
     lossy: 'Imported, but not all of it',
     drop: 'Drop to import',
   },
-  error: { title: 'This workflow did not open', missing: 'There is no such workflow', toList: 'All workflows', new: 'New workflow' },
+  error: {
+    title: 'This workflow did not open',
+    missing: 'There is no such workflow',
+    toDeleted: 'Deleted workflows',
+    toList: 'All workflows',
+    new: 'New workflow',
+  },
   preview: {
     title: 'A shared workflow',
     text: 'This is a preview. Open a copy to edit, dry run and deploy it.',
     open: 'Open a copy',
+    viewed: 'View only. Choose a brick to see its settings.',
     damaged: 'The link did not open',
   },
 } as const

@@ -9,6 +9,7 @@ import { noticeRoutes } from './notice-routes'
 import { placeRoutes } from './place-routes'
 import { runRoutes } from './run-routes'
 import { secretRoutes } from './secret-routes'
+import { teamRoutes } from './team-routes'
 import { workerFaultRoutes } from './worker-fault-routes'
 import { workflowRoutes } from './workflow-routes'
 
@@ -20,6 +21,7 @@ export const routes = {
   ...runRoutes,
   ...secretRoutes,
   ...noticeRoutes,
+  ...teamRoutes,
   ...placeRoutes,
   ...chainRoutes,
   ...budgetRoutes,

@@ -41,10 +41,17 @@ export const workflowRoutes = {
   deleteWorkflow: defineRoute({
     ...operations.deleteWorkflow,
     tag: 'Workflows',
-    summary: 'Hides a workflow; restore brings it back. Its deployments go on.',
+    summary: 'Hides a workflow; restore brings it back within 30 days. Its deployments go on.',
     params: workflows.workflowParams,
     reply: workflows.deletedWorkflowSchema,
     problems: ['workflow_unknown'],
+  }),
+  listDeletedWorkflows: defineRoute({
+    ...operations.listDeletedWorkflows,
+    tag: 'Workflows',
+    summary: 'Lists the deleted workflows that can be restored, last deleted first.',
+    query: workflows.deletedListQuery,
+    reply: workflows.deletedListSchema,
   }),
   restoreWorkflow: defineRoute({
     ...operations.restoreWorkflow,

@@ -1,4 +1,5 @@
 import type { Metadata } from 'next'
+import { headers } from 'next/headers'
 import { Suspense } from 'react'
 import { LARGE } from '../../_editor/canvas/draw'
 import { StillOverview } from '../../_editor/canvas/overview/still-overview'
@@ -12,7 +13,7 @@ export const metadata: Metadata = { title: 'Workflow' }
 export default async function WorkflowPage({ params }: { params: Promise<{ id: string }> }) {
   const { id } = await params
   // It travels while the page’s code does.
-  const workflow = workflowToShow(id)
+  const workflow = workflowToShow(id, { headers: await headers() })
   return (
     <OpenEditor
       sketches={sketches}

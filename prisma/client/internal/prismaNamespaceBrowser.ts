@@ -55,6 +55,10 @@ export const ModelName = {
   Chain: 'Chain',
   Bundle: 'Bundle',
   Workflow: 'Workflow',
+  Member: 'Member',
+  Pass: 'Pass',
+  WorkflowRole: 'WorkflowRole',
+  AuditEntry: 'AuditEntry',
   Revision: 'Revision',
   SharedGraph: 'SharedGraph',
   Owner: 'Owner',
@@ -155,10 +159,69 @@ export const WorkflowScalarFieldEnum = {
   revision: 'revision',
   createdMs: 'createdMs',
   updatedMs: 'updatedMs',
-  deletedMs: 'deletedMs'
+  deletedMs: 'deletedMs',
+  keptUntilMs: 'keptUntilMs',
+  others: 'others'
 } as const
 
 export type WorkflowScalarFieldEnum = (typeof WorkflowScalarFieldEnum)[keyof typeof WorkflowScalarFieldEnum]
+
+
+export const MemberScalarFieldEnum = {
+  id: 'id',
+  name: 'name',
+  role: 'role',
+  wallet: 'wallet',
+  address: 'address',
+  createdMs: 'createdMs'
+} as const
+
+export type MemberScalarFieldEnum = (typeof MemberScalarFieldEnum)[keyof typeof MemberScalarFieldEnum]
+
+
+export const PassScalarFieldEnum = {
+  id: 'id',
+  kind: 'kind',
+  hash: 'hash',
+  name: 'name',
+  memberId: 'memberId',
+  makerId: 'makerId',
+  role: 'role',
+  subject: 'subject',
+  createdMs: 'createdMs',
+  usedMs: 'usedMs',
+  expiresMs: 'expiresMs',
+  endedMs: 'endedMs'
+} as const
+
+export type PassScalarFieldEnum = (typeof PassScalarFieldEnum)[keyof typeof PassScalarFieldEnum]
+
+
+export const WorkflowRoleScalarFieldEnum = {
+  workflowId: 'workflowId',
+  memberId: 'memberId',
+  role: 'role'
+} as const
+
+export type WorkflowRoleScalarFieldEnum = (typeof WorkflowRoleScalarFieldEnum)[keyof typeof WorkflowRoleScalarFieldEnum]
+
+
+export const AuditEntryScalarFieldEnum = {
+  id: 'id',
+  atMs: 'atMs',
+  memberId: 'memberId',
+  who: 'who',
+  via: 'via',
+  action: 'action',
+  title: 'title',
+  subject: 'subject',
+  name: 'name',
+  detail: 'detail',
+  refusal: 'refusal',
+  times: 'times'
+} as const
+
+export type AuditEntryScalarFieldEnum = (typeof AuditEntryScalarFieldEnum)[keyof typeof AuditEntryScalarFieldEnum]
 
 
 export const RevisionScalarFieldEnum = {

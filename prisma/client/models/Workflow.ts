@@ -31,6 +31,7 @@ export type WorkflowAvgAggregateOutputType = {
   createdMs: number | null
   updatedMs: number | null
   deletedMs: number | null
+  keptUntilMs: number | null
 }
 
 export type WorkflowSumAggregateOutputType = {
@@ -38,6 +39,7 @@ export type WorkflowSumAggregateOutputType = {
   createdMs: bigint | null
   updatedMs: bigint | null
   deletedMs: bigint | null
+  keptUntilMs: bigint | null
 }
 
 export type WorkflowMinAggregateOutputType = {
@@ -48,6 +50,8 @@ export type WorkflowMinAggregateOutputType = {
   createdMs: bigint | null
   updatedMs: bigint | null
   deletedMs: bigint | null
+  keptUntilMs: bigint | null
+  others: string | null
 }
 
 export type WorkflowMaxAggregateOutputType = {
@@ -58,6 +62,8 @@ export type WorkflowMaxAggregateOutputType = {
   createdMs: bigint | null
   updatedMs: bigint | null
   deletedMs: bigint | null
+  keptUntilMs: bigint | null
+  others: string | null
 }
 
 export type WorkflowCountAggregateOutputType = {
@@ -69,6 +75,8 @@ export type WorkflowCountAggregateOutputType = {
   createdMs: number
   updatedMs: number
   deletedMs: number
+  keptUntilMs: number
+  others: number
   _all: number
 }
 
@@ -78,6 +86,7 @@ export type WorkflowAvgAggregateInputType = {
   createdMs?: true
   updatedMs?: true
   deletedMs?: true
+  keptUntilMs?: true
 }
 
 export type WorkflowSumAggregateInputType = {
@@ -85,6 +94,7 @@ export type WorkflowSumAggregateInputType = {
   createdMs?: true
   updatedMs?: true
   deletedMs?: true
+  keptUntilMs?: true
 }
 
 export type WorkflowMinAggregateInputType = {
@@ -95,6 +105,8 @@ export type WorkflowMinAggregateInputType = {
   createdMs?: true
   updatedMs?: true
   deletedMs?: true
+  keptUntilMs?: true
+  others?: true
 }
 
 export type WorkflowMaxAggregateInputType = {
@@ -105,6 +117,8 @@ export type WorkflowMaxAggregateInputType = {
   createdMs?: true
   updatedMs?: true
   deletedMs?: true
+  keptUntilMs?: true
+  others?: true
 }
 
 export type WorkflowCountAggregateInputType = {
@@ -116,6 +130,8 @@ export type WorkflowCountAggregateInputType = {
   createdMs?: true
   updatedMs?: true
   deletedMs?: true
+  keptUntilMs?: true
+  others?: true
   _all?: true
 }
 
@@ -214,6 +230,8 @@ export type WorkflowGroupByOutputType = {
   createdMs: bigint
   updatedMs: bigint
   deletedMs: bigint | null
+  keptUntilMs: bigint | null
+  others: string
   _count: WorkflowCountAggregateOutputType | null
   _avg: WorkflowAvgAggregateOutputType | null
   _sum: WorkflowSumAggregateOutputType | null
@@ -248,6 +266,9 @@ export type WorkflowWhereInput = {
   createdMs?: Prisma.BigIntFilter<"Workflow"> | bigint | number
   updatedMs?: Prisma.BigIntFilter<"Workflow"> | bigint | number
   deletedMs?: Prisma.BigIntNullableFilter<"Workflow"> | bigint | number | null
+  keptUntilMs?: Prisma.BigIntNullableFilter<"Workflow"> | bigint | number | null
+  others?: Prisma.StringFilter<"Workflow"> | string
+  roles?: Prisma.WorkflowRoleListRelationFilter
   revisions?: Prisma.RevisionListRelationFilter
   deployments?: Prisma.DeploymentListRelationFilter
 }
@@ -261,6 +282,9 @@ export type WorkflowOrderByWithRelationInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrderInput | Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrderInput | Prisma.SortOrder
+  others?: Prisma.SortOrder
+  roles?: Prisma.WorkflowRoleOrderByRelationAggregateInput
   revisions?: Prisma.RevisionOrderByRelationAggregateInput
   deployments?: Prisma.DeploymentOrderByRelationAggregateInput
 }
@@ -277,6 +301,9 @@ export type WorkflowWhereUniqueInput = Prisma.AtLeast<{
   createdMs?: Prisma.BigIntFilter<"Workflow"> | bigint | number
   updatedMs?: Prisma.BigIntFilter<"Workflow"> | bigint | number
   deletedMs?: Prisma.BigIntNullableFilter<"Workflow"> | bigint | number | null
+  keptUntilMs?: Prisma.BigIntNullableFilter<"Workflow"> | bigint | number | null
+  others?: Prisma.StringFilter<"Workflow"> | string
+  roles?: Prisma.WorkflowRoleListRelationFilter
   revisions?: Prisma.RevisionListRelationFilter
   deployments?: Prisma.DeploymentListRelationFilter
 }, "id">
@@ -290,6 +317,8 @@ export type WorkflowOrderByWithAggregationInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrderInput | Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrderInput | Prisma.SortOrder
+  others?: Prisma.SortOrder
   _count?: Prisma.WorkflowCountOrderByAggregateInput
   _avg?: Prisma.WorkflowAvgOrderByAggregateInput
   _max?: Prisma.WorkflowMaxOrderByAggregateInput
@@ -309,6 +338,8 @@ export type WorkflowScalarWhereWithAggregatesInput = {
   createdMs?: Prisma.BigIntWithAggregatesFilter<"Workflow"> | bigint | number
   updatedMs?: Prisma.BigIntWithAggregatesFilter<"Workflow"> | bigint | number
   deletedMs?: Prisma.BigIntNullableWithAggregatesFilter<"Workflow"> | bigint | number | null
+  keptUntilMs?: Prisma.BigIntNullableWithAggregatesFilter<"Workflow"> | bigint | number | null
+  others?: Prisma.StringWithAggregatesFilter<"Workflow"> | string
 }
 
 export type WorkflowCreateInput = {
@@ -320,6 +351,9 @@ export type WorkflowCreateInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  roles?: Prisma.WorkflowRoleCreateNestedManyWithoutWorkflowInput
   revisions?: Prisma.RevisionCreateNestedManyWithoutWorkflowInput
   deployments?: Prisma.DeploymentCreateNestedManyWithoutWorkflowInput
 }
@@ -333,6 +367,9 @@ export type WorkflowUncheckedCreateInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  roles?: Prisma.WorkflowRoleUncheckedCreateNestedManyWithoutWorkflowInput
   revisions?: Prisma.RevisionUncheckedCreateNestedManyWithoutWorkflowInput
   deployments?: Prisma.DeploymentUncheckedCreateNestedManyWithoutWorkflowInput
 }
@@ -346,6 +383,9 @@ export type WorkflowUpdateInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  roles?: Prisma.WorkflowRoleUpdateManyWithoutWorkflowNestedInput
   revisions?: Prisma.RevisionUpdateManyWithoutWorkflowNestedInput
   deployments?: Prisma.DeploymentUpdateManyWithoutWorkflowNestedInput
 }
@@ -359,6 +399,9 @@ export type WorkflowUncheckedUpdateInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  roles?: Prisma.WorkflowRoleUncheckedUpdateManyWithoutWorkflowNestedInput
   revisions?: Prisma.RevisionUncheckedUpdateManyWithoutWorkflowNestedInput
   deployments?: Prisma.DeploymentUncheckedUpdateManyWithoutWorkflowNestedInput
 }
@@ -372,6 +415,8 @@ export type WorkflowCreateManyInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
 }
 
 export type WorkflowUpdateManyMutationInput = {
@@ -383,6 +428,8 @@ export type WorkflowUpdateManyMutationInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
 }
 
 export type WorkflowUncheckedUpdateManyInput = {
@@ -394,6 +441,8 @@ export type WorkflowUncheckedUpdateManyInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
 }
 
 export type StringNullableListFilter<$PrismaModel = never> = {
@@ -413,6 +462,8 @@ export type WorkflowCountOrderByAggregateInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrder
+  others?: Prisma.SortOrder
 }
 
 export type WorkflowAvgOrderByAggregateInput = {
@@ -420,6 +471,7 @@ export type WorkflowAvgOrderByAggregateInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrder
 }
 
 export type WorkflowMaxOrderByAggregateInput = {
@@ -430,6 +482,8 @@ export type WorkflowMaxOrderByAggregateInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrder
+  others?: Prisma.SortOrder
 }
 
 export type WorkflowMinOrderByAggregateInput = {
@@ -440,6 +494,8 @@ export type WorkflowMinOrderByAggregateInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrder
+  others?: Prisma.SortOrder
 }
 
 export type WorkflowSumOrderByAggregateInput = {
@@ -447,6 +503,7 @@ export type WorkflowSumOrderByAggregateInput = {
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
   deletedMs?: Prisma.SortOrder
+  keptUntilMs?: Prisma.SortOrder
 }
 
 export type WorkflowScalarRelationFilter = {
@@ -474,6 +531,20 @@ export type NullableBigIntFieldUpdateOperationsInput = {
   decrement?: bigint | number
   multiply?: bigint | number
   divide?: bigint | number
+}
+
+export type WorkflowCreateNestedOneWithoutRolesInput = {
+  create?: Prisma.XOR<Prisma.WorkflowCreateWithoutRolesInput, Prisma.WorkflowUncheckedCreateWithoutRolesInput>
+  connectOrCreate?: Prisma.WorkflowCreateOrConnectWithoutRolesInput
+  connect?: Prisma.WorkflowWhereUniqueInput
+}
+
+export type WorkflowUpdateOneRequiredWithoutRolesNestedInput = {
+  create?: Prisma.XOR<Prisma.WorkflowCreateWithoutRolesInput, Prisma.WorkflowUncheckedCreateWithoutRolesInput>
+  connectOrCreate?: Prisma.WorkflowCreateOrConnectWithoutRolesInput
+  upsert?: Prisma.WorkflowUpsertWithoutRolesInput
+  connect?: Prisma.WorkflowWhereUniqueInput
+  update?: Prisma.XOR<Prisma.XOR<Prisma.WorkflowUpdateToOneWithWhereWithoutRolesInput, Prisma.WorkflowUpdateWithoutRolesInput>, Prisma.WorkflowUncheckedUpdateWithoutRolesInput>
 }
 
 export type WorkflowCreateNestedOneWithoutRevisionsInput = {
@@ -506,6 +577,82 @@ export type WorkflowUpdateOneWithoutDeploymentsNestedInput = {
   update?: Prisma.XOR<Prisma.XOR<Prisma.WorkflowUpdateToOneWithWhereWithoutDeploymentsInput, Prisma.WorkflowUpdateWithoutDeploymentsInput>, Prisma.WorkflowUncheckedUpdateWithoutDeploymentsInput>
 }
 
+export type WorkflowCreateWithoutRolesInput = {
+  id: string
+  name: string
+  summary?: string
+  tags?: Prisma.WorkflowCreatetagsInput | string[]
+  revision: number
+  createdMs: bigint | number
+  updatedMs: bigint | number
+  deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  revisions?: Prisma.RevisionCreateNestedManyWithoutWorkflowInput
+  deployments?: Prisma.DeploymentCreateNestedManyWithoutWorkflowInput
+}
+
+export type WorkflowUncheckedCreateWithoutRolesInput = {
+  id: string
+  name: string
+  summary?: string
+  tags?: Prisma.WorkflowCreatetagsInput | string[]
+  revision: number
+  createdMs: bigint | number
+  updatedMs: bigint | number
+  deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  revisions?: Prisma.RevisionUncheckedCreateNestedManyWithoutWorkflowInput
+  deployments?: Prisma.DeploymentUncheckedCreateNestedManyWithoutWorkflowInput
+}
+
+export type WorkflowCreateOrConnectWithoutRolesInput = {
+  where: Prisma.WorkflowWhereUniqueInput
+  create: Prisma.XOR<Prisma.WorkflowCreateWithoutRolesInput, Prisma.WorkflowUncheckedCreateWithoutRolesInput>
+}
+
+export type WorkflowUpsertWithoutRolesInput = {
+  update: Prisma.XOR<Prisma.WorkflowUpdateWithoutRolesInput, Prisma.WorkflowUncheckedUpdateWithoutRolesInput>
+  create: Prisma.XOR<Prisma.WorkflowCreateWithoutRolesInput, Prisma.WorkflowUncheckedCreateWithoutRolesInput>
+  where?: Prisma.WorkflowWhereInput
+}
+
+export type WorkflowUpdateToOneWithWhereWithoutRolesInput = {
+  where?: Prisma.WorkflowWhereInput
+  data: Prisma.XOR<Prisma.WorkflowUpdateWithoutRolesInput, Prisma.WorkflowUncheckedUpdateWithoutRolesInput>
+}
+
+export type WorkflowUpdateWithoutRolesInput = {
+  id?: Prisma.StringFieldUpdateOperationsInput | string
+  name?: Prisma.StringFieldUpdateOperationsInput | string
+  summary?: Prisma.StringFieldUpdateOperationsInput | string
+  tags?: Prisma.WorkflowUpdatetagsInput | string[]
+  revision?: Prisma.IntFieldUpdateOperationsInput | number
+  createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  revisions?: Prisma.RevisionUpdateManyWithoutWorkflowNestedInput
+  deployments?: Prisma.DeploymentUpdateManyWithoutWorkflowNestedInput
+}
+
+export type WorkflowUncheckedUpdateWithoutRolesInput = {
+  id?: Prisma.StringFieldUpdateOperationsInput | string
+  name?: Prisma.StringFieldUpdateOperationsInput | string
+  summary?: Prisma.StringFieldUpdateOperationsInput | string
+  tags?: Prisma.WorkflowUpdatetagsInput | string[]
+  revision?: Prisma.IntFieldUpdateOperationsInput | number
+  createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  revisions?: Prisma.RevisionUncheckedUpdateManyWithoutWorkflowNestedInput
+  deployments?: Prisma.DeploymentUncheckedUpdateManyWithoutWorkflowNestedInput
+}
+
 export type WorkflowCreateWithoutRevisionsInput = {
   id: string
   name: string
@@ -515,6 +662,9 @@ export type WorkflowCreateWithoutRevisionsInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  roles?: Prisma.WorkflowRoleCreateNestedManyWithoutWorkflowInput
   deployments?: Prisma.DeploymentCreateNestedManyWithoutWorkflowInput
 }
 
@@ -527,6 +677,9 @@ export type WorkflowUncheckedCreateWithoutRevisionsInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  roles?: Prisma.WorkflowRoleUncheckedCreateNestedManyWithoutWorkflowInput
   deployments?: Prisma.DeploymentUncheckedCreateNestedManyWithoutWorkflowInput
 }
 
@@ -555,6 +708,9 @@ export type WorkflowUpdateWithoutRevisionsInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  roles?: Prisma.WorkflowRoleUpdateManyWithoutWorkflowNestedInput
   deployments?: Prisma.DeploymentUpdateManyWithoutWorkflowNestedInput
 }
 
@@ -567,6 +723,9 @@ export type WorkflowUncheckedUpdateWithoutRevisionsInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  roles?: Prisma.WorkflowRoleUncheckedUpdateManyWithoutWorkflowNestedInput
   deployments?: Prisma.DeploymentUncheckedUpdateManyWithoutWorkflowNestedInput
 }
 
@@ -579,6 +738,9 @@ export type WorkflowCreateWithoutDeploymentsInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  roles?: Prisma.WorkflowRoleCreateNestedManyWithoutWorkflowInput
   revisions?: Prisma.RevisionCreateNestedManyWithoutWorkflowInput
 }
 
@@ -591,6 +753,9 @@ export type WorkflowUncheckedCreateWithoutDeploymentsInput = {
   createdMs: bigint | number
   updatedMs: bigint | number
   deletedMs?: bigint | number | null
+  keptUntilMs?: bigint | number | null
+  others?: string
+  roles?: Prisma.WorkflowRoleUncheckedCreateNestedManyWithoutWorkflowInput
   revisions?: Prisma.RevisionUncheckedCreateNestedManyWithoutWorkflowInput
 }
 
@@ -619,6 +784,9 @@ export type WorkflowUpdateWithoutDeploymentsInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  roles?: Prisma.WorkflowRoleUpdateManyWithoutWorkflowNestedInput
   revisions?: Prisma.RevisionUpdateManyWithoutWorkflowNestedInput
 }
 
@@ -631,6 +799,9 @@ export type WorkflowUncheckedUpdateWithoutDeploymentsInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deletedMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  keptUntilMs?: Prisma.NullableBigIntFieldUpdateOperationsInput | bigint | number | null
+  others?: Prisma.StringFieldUpdateOperationsInput | string
+  roles?: Prisma.WorkflowRoleUncheckedUpdateManyWithoutWorkflowNestedInput
   revisions?: Prisma.RevisionUncheckedUpdateManyWithoutWorkflowNestedInput
 }
 
@@ -640,11 +811,13 @@ export type WorkflowUncheckedUpdateWithoutDeploymentsInput = {
  */
 
 export type WorkflowCountOutputType = {
+  roles: number
   revisions: number
   deployments: number
 }
 
 export type WorkflowCountOutputTypeSelect<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
+  roles?: boolean | WorkflowCountOutputTypeCountRolesArgs
   revisions?: boolean | WorkflowCountOutputTypeCountRevisionsArgs
   deployments?: boolean | WorkflowCountOutputTypeCountDeploymentsArgs
 }
@@ -657,6 +830,13 @@ export type WorkflowCountOutputTypeDefaultArgs<ExtArgs extends runtime.Types.Ext
    * Select specific fields to fetch from the WorkflowCountOutputType
    */
   select?: Prisma.WorkflowCountOutputTypeSelect<ExtArgs> | null
+}
+
+/**
+ * WorkflowCountOutputType without action
+ */
+export type WorkflowCountOutputTypeCountRolesArgs<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
+  where?: Prisma.WorkflowRoleWhereInput
 }
 
 /**
@@ -683,6 +863,9 @@ export type WorkflowSelect<ExtArgs extends runtime.Types.Extensions.InternalArgs
   createdMs?: boolean
   updatedMs?: boolean
   deletedMs?: boolean
+  keptUntilMs?: boolean
+  others?: boolean
+  roles?: boolean | Prisma.Workflow$rolesArgs<ExtArgs>
   revisions?: boolean | Prisma.Workflow$revisionsArgs<ExtArgs>
   deployments?: boolean | Prisma.Workflow$deploymentsArgs<ExtArgs>
   _count?: boolean | Prisma.WorkflowCountOutputTypeDefaultArgs<ExtArgs>
@@ -697,6 +880,8 @@ export type WorkflowSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Exte
   createdMs?: boolean
   updatedMs?: boolean
   deletedMs?: boolean
+  keptUntilMs?: boolean
+  others?: boolean
 }, ExtArgs["result"]["workflow"]>
 
 export type WorkflowSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetSelect<{
@@ -708,6 +893,8 @@ export type WorkflowSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Exte
   createdMs?: boolean
   updatedMs?: boolean
   deletedMs?: boolean
+  keptUntilMs?: boolean
+  others?: boolean
 }, ExtArgs["result"]["workflow"]>
 
 export type WorkflowSelectScalar = {
@@ -719,10 +906,13 @@ export type WorkflowSelectScalar = {
   createdMs?: boolean
   updatedMs?: boolean
   deletedMs?: boolean
+  keptUntilMs?: boolean
+  others?: boolean
 }
 
-export type WorkflowOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"id" | "name" | "summary" | "tags" | "revision" | "createdMs" | "updatedMs" | "deletedMs", ExtArgs["result"]["workflow"]>
+export type WorkflowOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"id" | "name" | "summary" | "tags" | "revision" | "createdMs" | "updatedMs" | "deletedMs" | "keptUntilMs" | "others", ExtArgs["result"]["workflow"]>
 export type WorkflowInclude<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
+  roles?: boolean | Prisma.Workflow$rolesArgs<ExtArgs>
   revisions?: boolean | Prisma.Workflow$revisionsArgs<ExtArgs>
   deployments?: boolean | Prisma.Workflow$deploymentsArgs<ExtArgs>
   _count?: boolean | Prisma.WorkflowCountOutputTypeDefaultArgs<ExtArgs>
@@ -733,6 +923,7 @@ export type WorkflowIncludeUpdateManyAndReturn<ExtArgs extends runtime.Types.Ext
 export type $WorkflowPayload<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
   name: "Workflow"
   objects: {
+    roles: Prisma.$WorkflowRolePayload<ExtArgs>[]
     revisions: Prisma.$RevisionPayload<ExtArgs>[]
     deployments: Prisma.$DeploymentPayload<ExtArgs>[]
   }
@@ -751,6 +942,14 @@ export type $WorkflowPayload<ExtArgs extends runtime.Types.Extensions.InternalAr
     createdMs: bigint
     updatedMs: bigint
     deletedMs: bigint | null
+    /**
+     * Until when a deleted one can be restored; null for ever, 0 once it is erased.
+     */
+    keptUntilMs: bigint | null
+    /**
+     * The most that members may who are not named: editor, viewer, none.
+     */
+    others: string
   }, ExtArgs["result"]["workflow"]>
   composites: {}
 }
@@ -1145,6 +1344,7 @@ readonly fields: WorkflowFieldRefs;
  */
 export interface Prisma__WorkflowClient<T, Null = never, ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs, GlobalOmitOptions = {}> extends Prisma.PrismaPromise<T> {
   readonly [Symbol.toStringTag]: "PrismaPromise"
+  roles<T extends Prisma.Workflow$rolesArgs<ExtArgs> = {}>(args?: Prisma.Subset<T, Prisma.Workflow$rolesArgs<ExtArgs>>): Prisma.PrismaPromise<runtime.Types.Result.GetResult<Prisma.$WorkflowRolePayload<ExtArgs>, T, "findMany", GlobalOmitOptions> | Null>
   revisions<T extends Prisma.Workflow$revisionsArgs<ExtArgs> = {}>(args?: Prisma.Subset<T, Prisma.Workflow$revisionsArgs<ExtArgs>>): Prisma.PrismaPromise<runtime.Types.Result.GetResult<Prisma.$RevisionPayload<ExtArgs>, T, "findMany", GlobalOmitOptions> | Null>
   deployments<T extends Prisma.Workflow$deploymentsArgs<ExtArgs> = {}>(args?: Prisma.Subset<T, Prisma.Workflow$deploymentsArgs<ExtArgs>>): Prisma.PrismaPromise<runtime.Types.Result.GetResult<Prisma.$DeploymentPayload<ExtArgs>, T, "findMany", GlobalOmitOptions> | Null>
   /**
@@ -1184,6 +1384,8 @@ export interface WorkflowFieldRefs {
   readonly createdMs: Prisma.FieldRef<"Workflow", 'BigInt'>
   readonly updatedMs: Prisma.FieldRef<"Workflow", 'BigInt'>
   readonly deletedMs: Prisma.FieldRef<"Workflow", 'BigInt'>
+  readonly keptUntilMs: Prisma.FieldRef<"Workflow", 'BigInt'>
+  readonly others: Prisma.FieldRef<"Workflow", 'String'>
 }
     
 
@@ -1574,6 +1776,30 @@ export type WorkflowDeleteManyArgs<ExtArgs extends runtime.Types.Extensions.Inte
    * Limit how many Workflows to delete.
    */
   limit?: number
+}
+
+/**
+ * Workflow.roles
+ */
+export type Workflow$rolesArgs<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
+  /**
+   * Select specific fields to fetch from the WorkflowRole
+   */
+  select?: Prisma.WorkflowRoleSelect<ExtArgs> | null
+  /**
+   * Omit specific fields from the WorkflowRole
+   */
+  omit?: Prisma.WorkflowRoleOmit<ExtArgs> | null
+  /**
+   * Choose, which related nodes to fetch as well
+   */
+  include?: Prisma.WorkflowRoleInclude<ExtArgs> | null
+  where?: Prisma.WorkflowRoleWhereInput
+  orderBy?: Prisma.WorkflowRoleOrderByWithRelationInput | Prisma.WorkflowRoleOrderByWithRelationInput[]
+  cursor?: Prisma.WorkflowRoleWhereUniqueInput
+  take?: number
+  skip?: number
+  distinct?: Prisma.WorkflowRoleScalarFieldEnum | Prisma.WorkflowRoleScalarFieldEnum[]
 }
 
 /**

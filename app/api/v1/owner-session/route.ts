@@ -1,1 +1,6 @@
-export { closeOwnerSession as DELETE, openOwnerSession as POST } from '@/app/_server/owner-session'
+import { routes } from '@/app/_schemas'
+import { handle } from '@/app/_server/handle'
+import { closeOwnerSession, openOwnerSession } from '@/app/_server/owner-session'
+
+export const POST = handle(routes.openOwnerSession, openOwnerSession)
+export const DELETE = handle(routes.closeOwnerSession, closeOwnerSession)

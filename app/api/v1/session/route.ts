@@ -1,4 +1,7 @@
-import { problemResponse } from '@/app/_server/problem'
-import { openSession } from '@/app/_server/session'
+import { routes } from '@/app/_schemas'
+import { handle } from '@/app/_server/handle'
+import { closeSession, getSession, openSession } from '@/app/_server/team/sessions'
 
-export const POST = (request: Request): Promise<Response> => openSession(request).catch(problemResponse)
+export const GET = handle(routes.getSession, getSession)
+export const POST = handle(routes.openSession, openSession)
+export const DELETE = handle(routes.closeSession, closeSession)

@@ -1,6 +1,7 @@
+import { streams } from '@/app/_schemas'
+import { serve } from '@/app/_server/handle'
 import { streamOutside } from '@/app/_server/outside-requests'
-import { problemResponse } from '@/app/_server/problem'
 
 export const dynamic = 'force-dynamic'
 
-export const POST = (request: Request): Promise<Response> => streamOutside(request).catch(problemResponse)
+export const POST = serve(streams.dryRunRequests, streamOutside)

@@ -1,5 +1,5 @@
+import { streams } from '@/app/_schemas'
 import { downloadEvidence } from '@/app/_server/evidence'
-import type { RouteContext } from '@/app/_server/handle'
-import { problemResponse } from '@/app/_server/problem'
+import { serve } from '@/app/_server/handle'
 
-export const GET = (_: Request, context: RouteContext): Promise<Response> => downloadEvidence(context).catch(problemResponse)
+export const GET = serve(streams.runEvidence, downloadEvidence)

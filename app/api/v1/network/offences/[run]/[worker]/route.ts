@@ -1,5 +1,5 @@
-import type { RouteContext } from '@/app/_server/handle'
-import { problemResponse } from '@/app/_server/problem'
+import { streams } from '@/app/_schemas'
+import { serve } from '@/app/_server/handle'
 import { downloadProof } from '@/app/_server/worker-faults'
 
-export const GET = (request: Request, context: RouteContext): Promise<Response> => downloadProof(request, context).catch(problemResponse)
+export const GET = serve(streams.offenceProof, downloadProof)

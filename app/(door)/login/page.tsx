@@ -1,9 +1,9 @@
 import type { Metadata } from 'next'
-import { LoginForm } from './login-form'
+import { LoginForm } from '@/app/_team/door/login-form'
 
 export const metadata: Metadata = { title: 'Sign in' }
 
-/** Asks for the access token of an installation that others can reach. */
+/** Asks who comes to an installation that others can reach. */
 export default async function LoginPage({ searchParams }: { searchParams: Promise<{ next?: string | string[] }> }) {
   const { next } = await searchParams
   return <LoginForm next={typeof next === 'string' ? next : '/'} />

@@ -1,0 +1,8 @@
+import type { Metadata } from 'next'
+import { JoinForm } from '@/app/_team/door/join-form'
+
+export const metadata: Metadata = { title: 'Join', robots: { index: false } }
+
+export default function JoinPage() {
+  return <JoinForm />
+}

@@ -1,0 +1,8 @@
+import type { Metadata } from 'next'
+import { OpenLink } from '@/app/_team/door/open-link'
+
+export const metadata: Metadata = { title: 'Read-only link', robots: { index: false } }
+
+export default function LinkPage() {
+  return <OpenLink />
+}

@@ -1,0 +1,8 @@
+import type { Metadata } from 'next'
+import { TeamPage } from '@/app/_team/team-page'
+
+export const metadata: Metadata = { title: 'Team' }
+
+export default function Page() {
+  return <TeamPage />
+}

@@ -1,0 +1,91 @@
+'use client'
+import { useRouter } from 'next/navigation'
+import { useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { callApi, type Problem, routes, toProblem } from '../../_client/api'
+import { OnlyFor } from '../../_client/only-for'
+import { Button } from '../../_ui/button'
+import { ErrorState } from '../../_ui/error-state'
+import { Fence } from '../../_ui/fence'
+import { MAIN_ID } from '../../_ui/skip-link'
+import { TopBarEnd, TopBarFrame } from '../../_ui/top-bar'
+import { Canvas } from '../canvas/canvas'
+import { FacesProvider } from '../canvas/faces-context'
+import { ShellProvider } from '../commands/use-run'
+import { BrickPanel } from '../inspector/inspector'
+import { BottomPanel } from '../panel/bottom-panel'
+import { EditorProvider } from '../state/context'
+import type { EditorStore } from '../state/store'
+import { editorTexts } from '../texts'
+import { useShell } from '../use-shell'
+
+/** A graph to look at, with the settings of its bricks. Who may make workflows can open a copy. */
+export function Preview({ store, text }: { store: EditorStore; text: string }) {
+  const texts = editorTexts.preview
+  const router = useRouter()
+  const none = useRef(null)
+  const shell = useShell(store, undefined, none, none)
+  const [busy, setBusy] = useState(false)
+  const [problem, setProblem] = useState<Problem | undefined>(undefined)
+  const graph = store.getState().history.present
+  const chosen = useStore(store, ({ selection }) => (selection.size === 1 ? [...selection][0] : undefined))
+  async function copy() {
+    setBusy(true)
+    setProblem(undefined)
+    try {
+      const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
+      router.push(`/w/${id}`)
+    } catch (error) {
+      setProblem(toProblem(error))
+      setBusy(false)
+    }
+  }
+  return (
+    <EditorProvider store={store}>
+      <ShellProvider shell={shell}>
+        <FacesProvider>
+          <div className="flex h-dvh flex-col overflow-hidden">
+            <TopBarFrame>
+              <h1 className="min-w-0 truncate font-strong text-sm">{graph.name}</h1>
+              <span className="truncate text-ink-3 text-xs max-md:hidden">{text}</span>
+              <TopBarEnd>
+                <OnlyFor least="editor">
+                  <Button variant="primary" busy={busy} onClick={() => void copy()}>
+                    {texts.open}
+                  </Button>
+                </OnlyFor>
+              </TopBarEnd>
+            </TopBarFrame>
+            <main id={MAIN_ID} tabIndex={-1} className="relative flex min-h-0 flex-1 flex-col outline-none">
+              <div className="relative min-h-0 flex-1">
+                <Canvas />
+                {chosen !== undefined && (
+                  <aside
+                    aria-label={editorTexts.inspector.label}
+                    className="absolute right-0 bottom-0 z-panel flex flex-col overflow-y-auto border-line bg-panel max-md:left-0 max-md:max-h-3/5 max-md:border-t md:top-0 md:w-inspector md:border-l"
+                  >
+                    <Fence key={chosen}>
+                      <BrickPanel />
+                    </Fence>
+                  </aside>
+                )}
+                {problem && (
+                  <div className="absolute top-3 left-3 w-105 max-w-[calc(100%-1.5rem)]">
+                    <ErrorState
+                      title={editorTexts.save.failed}
+                      what={problem.detail}
+                      remedy={problem.remedy}
+                      code={problem.code}
+                      onRetry={() => void copy()}
+                    />
+                  </div>
+                )}
+              </div>
+              <BottomPanel />
+            </main>
+          </div>
+        </FacesProvider>
+      </ShellProvider>
+    </EditorProvider>
+  )
+}

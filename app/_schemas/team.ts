@@ -1,0 +1,133 @@
+import * as z from 'zod'
+import { timeMs } from './ids'
+import { nextPage, pageQuery } from './pages'
+import { roleSchema, subjectSchema } from './roles'
+
+const id = z.string().regex(/^[a-z0-9]{8,40}$/)
+const name = z
+  .string()
+  .trim()
+  .normalize()
+  .min(1)
+  .max(80)
+  .regex(/^[^\p{Cc}\p{Cs}\p{Bidi_Control}\u200b\u2060\ufeff]*$/u, 'Leave out control characters and invisible ones.')
+const days = z.int().min(1).max(3_650)
+
+/** Path of a member or a pass. */
+export const teamParams = z.object({ id })
+/** The answer where there is nothing to say. */
+export const doneSchema = z.object({ ok: z.literal(true) })
+
+/** A person with an account. `address` is the wallet’s that signs in. */
+export const memberSchema = z.object({ id, name: z.string(), role: roleSchema, address: z.string().nullable(), createdMs: timeMs })
+export type Member = z.output<typeof memberSchema>
+export const memberListSchema = z.object({ members: z.array(memberSchema) })
+export const changeMemberSchema = z.object({ role: roleSchema })
+export const renameSchema = z.object({ name })
+
+/** `GET session`: who asks. */
+export const whoSchema = z.object({
+  kind: z.enum(['alone', 'access_token', 'member', 'guest', 'nobody']).meta({
+    description: '`alone`: the installation has no access token, and so no accounts. `guest`: has read-only links only.',
+  }),
+  role: roleSchema.nullable(),
+  member: memberSchema.nullable(),
+})
+export type Who = z.output<typeof whoSchema>
+
+const address = z.string().min(1).max(100)
+/** `POST session/challenges`: a text for a wallet to sign, with the seal that goes back beside it. */
+export const challengeRequestSchema = z.object({ address })
+export const challengeSchema = z.object({ address, text: z.string().max(1_000), seal: z.string().max(100) })
+/** A challenge with the wallet’s signature over its text. */
+export const walletProofSchema = challengeSchema.extend({ signature: z.string().max(200) })
+export type WalletProof = z.output<typeof walletProofSchema>
+
+const passKind = z.enum(['session', 'token', 'invitation', 'link'])
+/** Something that lets in, without its secret. */
+export const passSchema = z.object({
+  id,
+  kind: passKind,
+  name: z.string(),
+  holder: z.string().nullable().meta({ description: 'The member as whom it lets in.' }),
+  maker: z.string().nullable(),
+  role: roleSchema.nullable().meta({ description: 'What an invitation gives; `viewer` for a token that only reads.' }),
+  subject: subjectSchema.nullable(),
+  current: z.boolean().meta({ description: 'This request came with it.' }),
+  createdMs: timeMs,
+  usedMs: timeMs.nullable(),
+  expiresMs: timeMs.nullable(),
+})
+export type Pass = z.output<typeof passSchema>
+/** A new one, with the secret that is given only now. */
+export const newPassSchema = passSchema.extend({
+  secret: z.string(),
+  path: z.string().nullable().meta({ description: 'Where a browser opens it; null for a token.' }),
+})
+export type NewPass = z.output<typeof newPassSchema>
+
+/** `GET passes`. */
+export const passListQuery = z.object({
+  kind: passKind,
+  subject: subjectSchema.optional().meta({ description: 'The links to this, whoever made them.' }),
+  all: z.stringbool().default(false).meta({ description: 'Those of everybody; for admins.' }),
+  ...pageQuery,
+})
+export const passListSchema = z.object({ passes: z.array(passSchema), cursor: nextPage })
+
+export const inviteSchema = z.object({ name, role: roleSchema, days: days.max(30).default(7) })
+export const signInLinkSchema = z.object({
+  reset: z.boolean().default(false).meta({ description: 'Ends the member’s sessions and tokens, and forgets the wallet.' }),
+})
+export const tokenRequestSchema = z.object({ name, readOnly: z.boolean().default(false), days: days.nullable().default(90) })
+export const linkRequestSchema = z.object({ subject: subjectSchema, days: days.nullable().default(30) })
+
+/** What stands after the # of an invitation or a read-only link. */
+export const secretOfPassSchema = z.object({ secret: z.string().max(200) })
+export const invitationSchema = z.object({ name: z.string(), role: roleSchema, maker: z.string().nullable(), isNew: z.boolean() })
+export type Invitation = z.output<typeof invitationSchema>
+export const joinSchema = secretOfPassSchema.extend({ name: name.optional() })
+export const openedLinkSchema = z.object({ subject: subjectSchema })
+
+const others = z.enum(['editor', 'viewer', 'none']).meta({ description: 'The most that members may who are not named.' })
+/** Who may do what with a workflow, its deployments and their runs. */
+export const workflowRolesSchema = z.object({
+  others,
+  members: z.array(z.object({ id, name: z.string(), role: roleSchema })),
+  yours: roleSchema.nullable(),
+})
+export type WorkflowRoles = z.output<typeof workflowRolesSchema>
+/** What is left out stays; a role of null takes a member off the list. */
+export const changeWorkflowRolesSchema = z.object({
+  others: others.optional(),
+  members: z
+    .array(z.object({ id, role: roleSchema.nullable() }))
+    .max(200)
+    .default([]),
+})
+
+/** One act in the audit log. */
+export const auditEntrySchema = z.object({
+  id,
+  atMs: timeMs,
+  memberId: id.nullable(),
+  who: z.string(),
+  via: z.string().meta({ description: 'The browser or the API token.' }),
+  action: z.string().meta({ description: 'The operation’s id in this document.' }),
+  title: z.string(),
+  subject: z.string().nullable(),
+  name: z.string().meta({ description: 'What the subject was called then.' }),
+  detail: z.string(),
+  refusal: z.string().nullable().meta({ description: 'The code with which it was refused.' }),
+  times: z.int().meta({ description: 'Saves, and refusals, of the same ten minutes stand in one entry.' }),
+})
+export type AuditEntry = z.output<typeof auditEntrySchema>
+/** `GET audit`: newest first. */
+export const auditQuery = z.object({
+  member: id.optional(),
+  subject: subjectSchema.optional(),
+  search: z.string().max(200).optional(),
+  limit: z.coerce.number().int().min(1).max(1_000).default(50),
+  before: pageQuery.before,
+})
+export const auditSchema = z.object({ entries: z.array(auditEntrySchema), cursor: nextPage })

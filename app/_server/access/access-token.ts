@@ -1,0 +1,18 @@
+import { createHash, createHmac, timingSafeEqual } from 'node:crypto'
+import { unescape as decodePercents } from 'node:querystring'
+
+/** The installation’s access token. Without one it serves one person, who needs no account. */
+export const accessToken = (): string | undefined => process.env.PHAT_ACCESS_TOKEN || undefined
+
+/** Whether two texts are equal; takes as long for any two. */
+export function same(a: string, b: string): boolean {
+  const digest = (text: string) => createHash('sha256').update(text).digest()
+  return timingSafeEqual(digest(a), digest(b))
+}
+
+/** Whether a text is the token. Letters beyond ASCII come as UTF-8 from curl, as Latin-1 from Python, and from `fetch` only escaped. */
+export const isToken = (text: string, token: string): boolean =>
+  [text, Buffer.from(text, 'latin1').toString(), decodePercents(text)].some((read) => same(read.normalize(), token.normalize()))
+
+/** A hash that changes with the token, so that a new token ends the sessions of the one before. */
+export const underToken = (text: string, token: string): string => createHmac('sha256', token).update(text).digest('hex')

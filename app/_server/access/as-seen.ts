@@ -1,0 +1,80 @@
+import type { RouteReply, routes } from '@/app/_schemas'
+import { callerOf } from './caller'
+import { hiddenDeployments } from './hidden'
+import { type Asking, roleOn, workflowRoles } from './roles'
+import type { OperationName } from './rules'
+import { withheldAmong, withholdDeployment, withholdRun, withholdSummary } from './withheld'
+
+type View<Reply> = (reply: Reply, request: Asking) => Promise<Reply>
+
+const idOf = ({ id }: { id: string }) => id
+const yours = async (request: Asking, subject: string) => ({ role: (await roleOn(request, subject)) ?? 'viewer' })
+
+/** What stands on a chain is public, and so are the workers’ records; the name of a hidden deployment is not. */
+async function namesFor(request: Asking) {
+  const hidden = new Set(await hiddenDeployments(request))
+  const named = <Row extends { name: string | null }>(row: Row, id: string | null): Row =>
+    id !== null && hidden.has(id) ? { ...row, name: 'A private deployment' } : row
+  const within = <Row extends { deployment: { id: string; name: string } | null }>(row: Row): Row =>
+    row.deployment ? { ...row, deployment: named(row.deployment, row.deployment.id) } : row
+  return { named, within }
+}
+
+const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[Name]>> } = {
+  async listWorkflows(reply, request) {
+    const roles = await workflowRoles(await callerOf(request), reply.workflows.map(idOf))
+    return { ...reply, workflows: reply.workflows.map((one) => ({ ...one, role: roles.get(one.id) ?? 'viewer' })) }
+  },
+  async getWorkflow(reply, request) {
+    const role = await roleOn(request, `workflow:${reply.id}`)
+    return role ? { ...reply, role } : { ...reply, role: 'viewer', deployments: [] }
+  },
+  async listDeployments(reply, request) {
+    const withheld = await withheldAmong(request, reply.deployments.map(idOf))
+    return { ...reply, deployments: reply.deployments.map((one) => (withheld.has(one.id) ? withholdDeployment(one) : one)) }
+  },
+  async getDeployment(reply, request) {
+    const seen = { ...reply, ...(await yours(request, `deployment:${reply.id}`)) }
+    if ((await withheldAmong(request, [reply.id])).size === 0) return seen
+    return { ...withholdDeployment(seen), notices: [] }
+  },
+  async listRuns(reply, request) {
+    const deployments = reply.runs.map(({ deploymentId }) => deploymentId)
+    const withheld = await withheldAmong(request, deployments)
+    return { ...reply, runs: reply.runs.map((run) => (withheld.has(run.deploymentId) ? withholdSummary(run) : run)) }
+  },
+  async getRun(reply, request) {
+    const seen = { ...reply, ...(await yours(request, `deployment:${reply.deploymentId}`)) }
+    return (await withheldAmong(request, [reply.deploymentId])).size === 0 ? seen : withholdRun(seen)
+  },
+  async listChains(reply, request) {
+    if ((await callerOf(request)).role !== null) return reply
+    return { chains: reply.chains.map((chain) => ({ ...chain, samples: [], publicRpcUrl: null, problem: null, relayer: null })) }
+  },
+  async getBudgets(reply, request) {
+    const { named } = await namesFor(request)
+    return {
+      ...reply,
+      budgets: reply.budgets.map((one) => named(one, one.of)),
+      spenders: reply.spenders.map((one) => named(one, one.deployment)),
+    }
+  },
+  async getChainContent(reply, request) {
+    const { within } = await namesFor(request)
+    return { ...reply, feeds: reply.feeds.map(within), signerSets: reply.signerSets.map(within) }
+  },
+  async listTransactions(reply, request) {
+    const { within } = await namesFor(request)
+    return { ...reply, transactions: reply.transactions.map((one) => ('deployment' in one.for ? { ...one, for: within(one.for) } : one)) }
+  },
+  async getNetworkWorker(reply, request) {
+    const { named } = await namesFor(request)
+    return { ...reply, committees: reply.committees.map((one) => named(one, one.deployment)) }
+  },
+}
+
+/** An answer as its caller may see it, with the caller’s role where pages need it. */
+export async function asSeen<Reply>(name: OperationName, reply: Reply, request: Asking): Promise<Reply> {
+  const view: View<Reply> | undefined = Reflect.get(views, name)
+  return view && (await callerOf(request)).role !== 'admin' ? view(reply, request) : reply
+}

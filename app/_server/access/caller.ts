@@ -1,0 +1,110 @@
+import { type Role, roleSchema, type Who } from '@/app/_schemas'
+import { database } from '../database'
+import { newId } from '../new-id'
+import { Refusal } from '../problem'
+import { accessToken, isToken, same, underToken } from './access-token'
+import { readCookie } from './cookies'
+import { findPasses, hashOf, looksLike, type PassRow, SESSION_MS } from './pass-rows'
+import { slowDown } from './wrong-tries'
+
+/** Who sent a request. */
+export interface Caller {
+  kind: Who['kind']
+  /** In the installation; null for guests and strangers. */
+  role: Role | null
+  member: PassRow['member']
+  /** The session or API token that it came with. */
+  pass: PassRow | null
+  /** What its read-only links lead to. */
+  linked: readonly string[]
+}
+
+/** A browser keeps so many read-only links. */
+export const MOST_LINKS = 20
+/** The name of the session that browsers share whose cookie follows from the access token alone, as the first release gave it. */
+export const SHARED_SESSION = 'Browsers that signed in before there were accounts'
+
+const nobody: Caller = { kind: 'nobody', role: null, member: null, pass: null, linked: [] }
+const known = new WeakMap<object, Promise<Caller>>()
+
+/** Who sent a request; asked once for each. */
+export function callerOf(request: { headers: Headers }): Promise<Caller> {
+  const caller = known.get(request) ?? identify(request.headers)
+  known.set(request, caller)
+  return caller
+}
+
+/** Has it asked anew who sent a request that takes long. */
+export function forgetCaller(request: Request): Request {
+  known.delete(request)
+  return request
+}
+
+/** The rest of a request is by who has just signed in with it. */
+export const becomeCaller = (request: Request, session: PassRow): void => void known.set(request, Promise.resolve(holderOf(session)))
+
+/** The secrets of the read-only links that a browser has opened, newest first. */
+export const linksOf = (headers: Headers): string[] =>
+  (readCookie(headers, 'phat_links') ?? '').split('.', MOST_LINKS).filter((secret) => looksLike('link', secret))
+
+/** The token that is meant for us. A proxy for single sign-on adds a JWT of its own to all that a browser sends. */
+function bearerOf(headers: Headers): string | undefined {
+  const bearer = /^Bearer (.+)$/i.exec(headers.get('authorization') ?? '')?.[1]
+  return bearer && /^eyJ[\w-]+\./.test(bearer) && !isToken(bearer, accessToken() ?? '') ? undefined : bearer
+}
+
+function sessionOf(headers: Headers): string | undefined {
+  const secret = readCookie(headers, 'phat_session') ?? ''
+  return looksLike('session', secret) ? secret : undefined
+}
+
+async function identify(headers: Headers): Promise<Caller> {
+  const token = accessToken()
+  if (token === undefined) return { ...nobody, kind: 'alone', role: 'admin' }
+  const bearer = bearerOf(headers)
+  if (bearer === undefined) return withLinks(await bySession(sessionOf(headers), token), linksOf(headers))
+  if (isToken(bearer, token)) return { ...nobody, kind: 'access_token', role: 'admin' }
+  const [pass] = looksLike('token', bearer) ? await findPasses('token', [hashOf(bearer)]) : []
+  const caller = pass ? holderOf(pass) : await withLinks(nobody, looksLike('link', bearer) ? [bearer] : [])
+  if (caller.kind === 'nobody') await slowDown()
+  return caller
+}
+
+async function bySession(secret: string | undefined, token: string): Promise<Caller> {
+  if (secret === undefined) return nobody
+  const hash = underToken(secret, token)
+  if (same(secret, underToken('phat.session/1', token))) {
+    const createdMs = Date.now()
+    const data = { id: newId(), kind: 'session', hash, name: SHARED_SESSION, createdMs, expiresMs: createdMs + SESSION_MS }
+    await database().pass.createMany({ data, skipDuplicates: true })
+  }
+  const [pass] = await findPasses('session', [hashOf(secret), hash])
+  return pass ? holderOf(pass) : nobody
+}
+
+function holderOf(pass: PassRow): Caller {
+  const { member, memberId } = pass
+  if (memberId === null) return { ...nobody, kind: 'access_token', role: 'admin', pass }
+  // The member is read by a second query, and may have been removed in between.
+  return member ? { ...nobody, kind: 'member', role: roleSchema.parse(pass.role ?? member.role), member, pass } : nobody
+}
+
+async function withLinks(caller: Caller, secrets: readonly string[]): Promise<Caller> {
+  const linked = (await findPasses('link', secrets.map(hashOf))).flatMap(({ subject }) => subject ?? [])
+  return linked.length === 0 ? caller : { ...caller, kind: caller.kind === 'nobody' ? 'guest' : caller.kind, linked }
+}
+
+/** A token lets nobody in. */
+const wrongToken = (): Refusal =>
+  new Refusal(
+    'token_wrong',
+    'The token is wrong, has expired or was revoked.',
+    'Use an API token of your own from the page Team, or the value of PHAT_ACCESS_TOKEN that the server was started with.',
+  )
+
+/** Why a request is nobody’s. */
+export function whyNobody(headers: Headers): Refusal {
+  if (bearerOf(headers) !== undefined) return wrongToken()
+  if (sessionOf(headers) !== undefined) return new Refusal('token_wrong', 'This session has ended.', 'Load the page again to sign in.')
+  return new Refusal('token_missing', 'This server asks who you are.', 'Sign in, or send “authorization: Bearer …”.')
+}

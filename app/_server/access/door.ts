@@ -1,0 +1,24 @@
+import { type Caller, callerOf, whyNobody } from './caller'
+
+/** What a browser needs to sign in, what tells nothing, and the addresses of messages, which carry a proof of their own. */
+const OPEN = [
+  /^\/api\/v1\/deployments\/0x[0-9a-f]{64}\/hook$/,
+  /^\/api\/v1\/session(?:\/[a-z-]+)?$/,
+  /^\/(?:login|join|link|healthz|readyz|icon\.svg|favicon\.ico)$/,
+  /^\/_next\/(?!data\/)/,
+]
+
+/** The API holds guests to their links by itself, and the page of a run brings nothing along. */
+function isForGuest(path: string, { linked }: Caller): boolean {
+  const [, area, id] = path.split('/')
+  if (area === 'w') return linked.includes(`workflow:${id}`)
+  if (area === 'deployments') return linked.includes(`deployment:${id}`)
+  return area === 'api' || area === 'docs' || (area === 'runs' && id !== undefined)
+}
+
+/** Keeps strangers from every page, file and route that is not open. @throws {Refusal} `token_missing`, `token_wrong`. */
+export async function letIn(path: string, headers: Headers): Promise<void> {
+  if (OPEN.some((pattern) => pattern.test(path))) return
+  const caller = await callerOf({ headers })
+  if (caller.role === null && !(caller.kind === 'guest' && isForGuest(path, caller))) throw whyNobody(headers)
+}

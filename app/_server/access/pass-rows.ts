@@ -1,0 +1,55 @@
+import { createHash, randomBytes } from 'node:crypto'
+import type { Pass } from '@/app/_schemas'
+import type { Prisma } from '@/prisma/client/client'
+import { type Database, database, type Transaction } from '../database'
+import { newId } from '../new-id'
+
+export const DAY_MS = 86_400_000
+/** A member’s session ends after so long without use, one of the access token so long after it began. */
+export const SESSION_MS = 30 * DAY_MS
+/** Uses are written down no more often. */
+const USE_MS = 60_000
+
+/** Beginnings by which people, and scanners for leaked keys, tell secrets apart. */
+const PREFIX = { session: '', token: 'phat_', invitation: '', link: 'phatlink_' } as const
+
+export const withPeople = { member: true, maker: true } as const
+export type PassRow = Prisma.PassGetPayload<{ include: typeof withPeople }>
+
+/** What the database knows a secret by. Secrets are 256 random bits, so a quick hash is enough. */
+export const hashOf = (secret: string): string => createHash('sha256').update(secret).digest('hex')
+
+/** Whether a text has the form of such a secret. */
+export const looksLike = (kind: Pass['kind'], text: string): boolean => new RegExp(`^${PREFIX[kind]}[0-9a-f]{64}$`).test(text)
+
+/** Passes that were not ended and have not expired. */
+export const good = () => ({ endedMs: null, OR: [{ expiresMs: null }, { expiresMs: { gt: Date.now() } }] })
+
+type Wanted = Omit<Prisma.PassCreateManyInput, 'id' | 'hash' | 'createdMs'> & { kind: Pass['kind'] }
+
+/** Makes a pass. Its secret is kept nowhere. */
+export async function makePass(db: Database | Transaction, wanted: Wanted, hash = hashOf): Promise<PassRow & { secret: string }> {
+  const secret = PREFIX[wanted.kind] + randomBytes(32).toString('hex')
+  const row = await db.pass.create({ data: { ...wanted, id: newId(), hash: hash(secret), createdMs: Date.now() }, include: withPeople })
+  return { ...row, secret }
+}
+
+/** The good passes of a kind with these hashes, whose use is noted. */
+export async function findPasses(kind: Pass['kind'], hashes: string[]): Promise<PassRow[]> {
+  if (hashes.length === 0) return []
+  const db = database()
+  const rows = await db.pass.findMany({ where: { kind, hash: { in: hashes }, ...good() }, include: withPeople })
+  const usedMs = Date.now()
+  for (const { id, member } of rows.filter((row) => usedMs - Number(row.usedMs) > USE_MS)) {
+    const data = { usedMs, ...(kind === 'session' && member ? { expiresMs: usedMs + SESSION_MS } : {}) }
+    // With a full disk people must still get in, to learn of it.
+    await db.pass.updateMany({ where: { id }, data }).catch((error: unknown) => console.error('The use of a pass was not noted:', error))
+  }
+  return rows
+}
+
+/** Ends passes, and says how many were still good. */
+export async function endPasses(db: Database | Transaction, where: Prisma.PassWhereInput): Promise<number> {
+  const { count } = await db.pass.updateMany({ where: { AND: [where, good()] }, data: { endedMs: Date.now() } })
+  return count
+}

@@ -1,0 +1,234 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import type { Graph } from '@/engine/core'
+import { signInMessage } from '@/engine/core'
+import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/installation.fixture'
+import { database } from '../database'
+import { type TestKey, testKey } from '../installed.fixture'
+import { member, places, proofBy, root, serveTeam, TOKEN, Visitor } from '../team/team.fixture'
+import { workflowToShow } from '../workflows'
+import type { OperationName } from './rules'
+
+type Made = Record<'workflow' | 'deployment' | 'run', string>
+let team: Awaited<ReturnType<typeof serveTeam>>
+let key: TestKey
+let ada: Visitor
+let ed: Visitor
+let vic: Visitor
+let open: Made
+let hidden: Made
+let keyed: Made
+
+async function signed(rest: object) {
+  const { nextNonce: nonce } = await root.does('getOwner', { params: { key: key.owner } })
+  return key.sign({
+    instance: (await team.engine.instance()).id,
+    owner: key.owner,
+    nonce,
+    expiryMs: Date.now() + 600_000,
+    ...rest,
+  } as never)
+}
+const toDeploy = async (graph: Graph) => ({ graph, signed: await signed({ action: 'deploy', terms: termsOf(bundleOf(graph), 4) }) })
+
+/** A workflow of Ada’s, deployed and run once. */
+async function make(graph: Graph): Promise<Made> {
+  const { id: workflow } = await ada.does('createWorkflow', { body: { graph } })
+  const { id } = await ada.does('deploy', { body: { ...(await toDeploy(graph)), workflowId: workflow, revision: 1 } })
+  const { runId } = await ada.does('runDeployment', { params: { id }, body: { signed: await signed({ action: 'run', deployment: id }) } })
+  await untilEnded(team.engine, runId)
+  return { workflow, deployment: id, run: runId }
+}
+
+beforeAll(async () => {
+  team = await serveTeam()
+  key = await testKey('//Ada')
+  ;[ada, ed, vic] = [await member('Ada', 'editor'), await member('Ed', 'editor'), await member('Vic', 'viewer')]
+  const plain = feedGraph(team.source.origin)
+  const signIn = { instance: (await team.engine.instance()).id, owner: key.owner, expiryMs: Date.now() + 3_600_000 }
+  await ada.does('openOwnerSession', { body: { signIn, signature: key.signText(signInMessage(signIn)) } })
+  await ada.does('putSecret', { params: { name: 'FEED_KEY' }, body: { value: 'sk-4f9a7c21d8', hosts: [team.source.host] } })
+  const headers = { 'x-key': '{secret:FEED_KEY}' }
+  open = await make(plain)
+  hidden = await make({ ...plain, name: 'Merger plans', meta: { ...plain.meta, tags: ['Merger'] } })
+  keyed = await make({
+    ...plain,
+    nodes: plain.nodes.map((node) => (node.id === 'fetch' ? { ...node, config: { ...node.config, headers } } : node)),
+  })
+  await give(hidden, { others: 'none' })
+}, 180_000)
+beforeEach(() => void vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN))
+afterAll(() => team.close())
+
+const give = ({ workflow }: Made, body: object) => ada.does('changeWorkflowRoles', { params: { id: workflow }, body })
+const names = (Object.keys(places) as OperationName[]).filter((name) => name !== 'sendMessage' && !places[name].path.startsWith('session'))
+const reading = names.filter((name) => places[name].method === 'GET')
+const changing = names.filter((name) => !reading.includes(name))
+
+/** An operation’s address, where it is about what was made. */
+function about(name: OperationName, { workflow, deployment, run }: Made) {
+  const { path } = places[name]
+  const id = path.includes('deployments/') ? deployment : path.startsWith('runs') ? run : workflow
+  return { params: { id, run, n: '1', worker: '1', chain: 'eip155:31337', key: key.owner } }
+}
+
+/** Those of some operations that are not refused with a code. */
+async function passed(visitor: Visitor, among: OperationName[], made: Made, code = 'role_missing') {
+  const through: OperationName[] = []
+  for (const name of among) if ((await visitor.tries(name, about(name, made))) !== code) through.push(name)
+  return through.sort()
+}
+
+const ownAccount = (name: OperationName) => /^(account|passes|owner-session)/.test(places[name].path)
+
+test('a stranger is refused by every operation', async () => expect(await passed(new Visitor(), names, open, 'token_missing')).toEqual([]))
+
+test('a viewer reads, and changes nothing but the own account; the log has each try', async () => {
+  const others = changing.filter((name) => !ownAccount(name))
+  expect(await passed(vic, others, open)).toEqual(['compile'])
+  expect(await vic.does('getWorkflow', about('getWorkflow', open))).toMatchObject({ role: 'viewer', revision: 1 })
+  expect(await vic.tries('runEvidence', about('getRun', open))).toBe('ok')
+  await vic.tries('deleteWorkflow', about('deleteWorkflow', open))
+  const { entries } = await root.does('listAudit', { query: { member: vic.id, search: 'DELETE workflow' } })
+  expect(entries[0]).toMatchObject({ who: 'Vic', refusal: 'role_missing', subject: `workflow:${open.workflow}` })
+})
+
+test('an editor changes workflows, and nothing of the installation', async () => {
+  const { id, graph } = await ed.does('getWorkflow', about('getWorkflow', open))
+  await ed.does('saveWorkflow', { params: { id }, body: { revision: 1, graph: { ...graph, name: 'Renamed' } } })
+  expect((await root.does('listAudit', { query: { member: ed.id } })).entries[0]).toMatchObject({ action: 'saveWorkflow', name: 'Renamed' })
+  const settings = changing.filter((name) => /^(chain|members|invitations|retention|network)|roles$/.test(places[name].path))
+  const forAdmins = [...settings, ...names.filter((name) => /^(audit|operator)/.test(places[name].path))]
+  expect(await passed(ed, forAdmins, open)).toEqual([])
+})
+
+test('the log says who signed, never a secret’s value, and comes in pages', async () => {
+  const { entries } = await root.does('listAudit', { query: { member: ada.id } })
+  expect(entries).toContainEqual(
+    expect.objectContaining({ action: 'deploy', subject: `deployment:${open.deployment}`, detail: `signed by ${key.owner}` }),
+  )
+  expect(entries).toContainEqual(expect.objectContaining({ action: 'putSecret', name: 'FEED_KEY', detail: '' }))
+  const first = await root.does('listAudit', { query: { member: ada.id, limit: 3 } })
+  expect((await root.does('listAudit', { query: { member: ada.id, before: first.cursor } })).entries).toEqual(entries.slice(3))
+})
+
+describe('a workflow without access for others', () => {
+  test('is refused at every address, and named in no answer', async () => {
+    const its = names.filter((name) => /^(workflows|deployments|runs)\/|\{run\}/.test(places[name].path))
+    expect(await passed(ed, its, hidden)).toEqual([])
+    expect(await ed.tries('listRuns', { query: { deployment: hidden.deployment } })).toBe('role_missing')
+    for (const name of reading) expect(await (await ed.send(name, about(name, hidden))).text(), name).not.toContain('Merger')
+    expect(await workflowToShow(hidden.workflow, { headers: new Headers(ed.headers) })).toBeUndefined()
+    expect(await workflowToShow(hidden.workflow, { headers: new Headers(ada.headers) })).toMatchObject({ name: 'Merger plans' })
+  })
+
+  test('is not reached through a body either', async () => {
+    const graph = feedGraph(team.source.origin)
+    expect(await ed.tries('deploy', { body: { ...(await toDeploy(graph)), workflowId: hidden.workflow } })).toBe('role_missing')
+    const { targets, committee } = termsOf(bundleOf(graph), 4)
+    expect(await ed.tries('quote', { body: { graph, targets, committee, deployment: hidden.deployment } })).toBe('role_missing')
+    expect(await ed.tries('makeLink', { body: { subject: `run:${hidden.run}` } })).toBe('role_missing')
+  })
+
+  test('is edited by a viewer who is named for it, and nothing else is', async () => {
+    const named = await member('Nia', 'viewer')
+    await give(hidden, { members: [{ id: named.id, role: 'editor' }] })
+    expect([await named.tries('pinRun', about('pinRun', hidden)), await named.tries('pinRun', about('pinRun', open))]).toEqual([
+      'ok',
+      'role_missing',
+    ])
+    expect(await named.tries('deploy', { body: await toDeploy(feedGraph(team.source.origin)) })).toBe('role_missing')
+  })
+})
+
+describe('replies behind a secret', () => {
+  const withReplies: OperationName[] = ['offenceProof', 'runEvents', 'runEvidence']
+
+  test('are in no answer to another editor', async () => {
+    const db = database()
+    const quoted = 'balance of Mrs Smith'
+    await db.run.update({ where: { id: keyed.run }, data: { reason: quoted } })
+    await db.observation.updateMany({ where: { runId: keyed.run }, data: { trace: { quoted } } })
+    await db.$executeRaw`update event set data = data || jsonb_build_object('reason', ${quoted}::text) where run_id = ${keyed.run} and type = 'run.ended'`
+    await db.failing.create({
+      data: { deploymentId: keyed.deployment, runs: 9, code: 'x', reason: quoted, remedy: quoted, sinceMs: 1, lastRunId: keyed.run },
+    })
+    expect(JSON.stringify(await ada.does('getRun', about('getRun', keyed)))).toContain(quoted)
+    expect(await passed(ed, withReplies, keyed, 'replies_withheld')).toEqual([])
+    for (const name of reading) expect(await (await ed.send(name, about(name, keyed))).text(), name).not.toContain(quoted)
+    expect(await ed.does('getRun', about('getRun', keyed))).toMatchObject({
+      withheld: true,
+      input: null,
+      status: 'settled',
+      agreement: null,
+      settlements: [{ slot: 0 }],
+    })
+  })
+
+  test('are for its owner, and for admins of its workflow', async () => {
+    const [owner, trusted] = [await member('Olga', 'viewer'), await member('Tom', 'viewer')]
+    await owner.does('linkWallet', await proofBy(key))
+    await give(keyed, { members: [{ id: trusted.id, role: 'admin' }] })
+    for (const visitor of [owner, trusted, root]) expect(await passed(visitor, withReplies, keyed, 'replies_withheld')).toEqual(withReplies)
+    expect(await owner.tries('getDeployment', about('getDeployment', hidden))).toBe('ok')
+  })
+})
+
+describe('a read-only link', () => {
+  async function guestOf(subject: string) {
+    const guest = new Visitor()
+    const link = await ada.does('makeLink', { body: { subject } })
+    await guest.does('openLink', { body: link })
+    return Object.assign(guest, { link })
+  }
+  const always = ['getBrick', 'listBricks', 'listChains']
+  const ofRun = ['getRun', 'runEvents', 'runEvidence']
+
+  test.each([
+    ['workflow', ['getWorkflow', 'outlineWorkflow']],
+    ['deployment', ['getDeployment', 'getFeedValues', 'listMessages', ...ofRun]],
+    ['run', ofRun],
+  ] as const)('to a %s opens that and nothing else', async (kind, opened) => {
+    const guest = await guestOf(`${kind}:${hidden[kind]}`)
+    expect(await passed(guest, names, hidden)).toEqual([...always, ...opened].sort())
+    expect(await passed(guest, reading, open)).toEqual(always)
+    expect([await guest.visits('/metrics'), await guest.visits('/team')]).toEqual([401, '/login?next=%2Fteam'])
+  })
+
+  test('shows no reply behind a secret, whoever made it', async () => {
+    const script = new Visitor((await guestOf(`run:${keyed.run}`)).link.secret)
+    expect(await script.tries('runEvidence', about('getRun', keyed))).toBe('replies_withheld')
+  })
+
+  test('that is revoked opens nothing, and its stream ends', async () => {
+    const guest = await guestOf(`run:${open.run}`)
+    const stream = await guest.send('runEvents', about('getRun', open))
+    await ed.does('endPass', { params: guest.link })
+    expect(await stream.text()).not.toContain('run.ended')
+    expect(await guest.tries('getRun', about('getRun', open))).toBe('token_missing')
+  })
+})
+
+test('a deleted workflow is listed and restored for 30 days; then it is erased, and its deployment stays as it was', async () => {
+  const db = database()
+  const listed = async (visitor: Visitor) => (await visitor.does('listDeletedWorkflows')).workflows.map(({ name }: Graph) => name).sort()
+  const [draft, earlier] = [
+    await ada.does('createWorkflow', { body: { name: 'Draft' } }),
+    await ada.does('createWorkflow', { body: { name: 'Earlier' } }),
+  ]
+  await db.workflow.update({ where: { id: earlier.id }, data: { deletedMs: 1 } })
+  for (const id of [draft.id, hidden.workflow]) await ada.does('deleteWorkflow', { params: { id } })
+  const age = (days: number) => db.workflow.updateMany({ data: { keptUntilMs: { decrement: days * 86_400_000 } } })
+  await age(29)
+  expect([await listed(ada), await listed(ed)]).toEqual([
+    ['Draft', 'Earlier', 'Merger plans'],
+    ['Draft', 'Earlier'],
+  ])
+  await age(1)
+  expect(await listed(ada)).toEqual(['Earlier'])
+  expect(await ada.tries('restoreWorkflow', { params: draft })).toBe('workflow_unknown')
+  await ada.does('createWorkflow', { body: {} })
+  expect(await db.revision.count({ where: { workflowId: draft.id } })).toBe(0)
+  expect(await ada.tries('restoreWorkflow', { params: earlier })).toBe('ok')
+  expect((await ada.does('getDeployment', about('getDeployment', hidden))).graph.name).toBe('Merger plans')
+  expect(await ed.tries('getDeployment', about('getDeployment', hidden))).toBe('role_missing')
+})

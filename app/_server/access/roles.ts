@@ -1,0 +1,90 @@
+import { type Role, roleSchema } from '@/app/_schemas'
+import { database } from '../database'
+import { ownerSignedIn } from '../owner-session'
+import { Refusal } from '../problem'
+import { type Caller, callerOf } from './caller'
+
+/** What roles are asked of: a request, or the headers of a page. */
+export type Asking = Pick<Request, 'headers'>
+
+const rank = (role: Role | null): number => (role === null ? -1 : roleSchema.options.indexOf(role))
+const lower = (a: Role | null, b: Role | null) => (rank(a) < rank(b) ? a : b)
+const higher = (a: Role | null, b: Role | null) => (rank(a) > rank(b) ? a : b)
+const onlyReads = ({ pass }: Caller): boolean => pass?.role === 'viewer'
+
+/** Whether a role is at least the one needed. */
+export const suffices = (role: Role | null, needed: Role): boolean => rank(role) >= rank(needed)
+
+/** A caller’s role for each of some workflows; null for one that is hidden. Those that do not exist are left out. */
+export async function workflowRoles(caller: Caller, ids: readonly string[]): Promise<Map<string, Role | null>> {
+  const rows = await database().workflow.findMany({
+    where: { id: { in: [...new Set(ids)] } },
+    select: { id: true, others: true, roles: { where: { memberId: caller.member?.id ?? '' } } },
+  })
+  const roleFor = ({ others, roles: [named] }: (typeof rows)[number]): Role | null => {
+    if (caller.role === 'admin') return 'admin'
+    if (named) return onlyReads(caller) ? 'viewer' : roleSchema.parse(named.role)
+    return others === 'none' ? null : lower(caller.role, roleSchema.parse(others))
+  }
+  return new Map(rows.map((row) => [row.id, roleFor(row)]))
+}
+
+/** The owners whose keys a member has shown: by the account’s wallet, and by an owner’s session. */
+export async function ownersOf(request: Asking): Promise<string[]> {
+  const { member } = await callerOf(request)
+  return member ? [member.wallet, ownerSignedIn(request)].filter((key) => key !== null) : []
+}
+
+/** The deployment that a subject is, or is a run of. */
+export async function deploymentOf(subject: string) {
+  const [kind, id = ''] = subject.split(':')
+  const select = { id: true, name: true, workflowId: true, ownerKey: true } as const
+  if (kind === 'deployment') return database().deployment.findUnique({ where: { id }, select })
+  return (await database().run.findUnique({ where: { id }, select: { deployment: { select } } }))?.deployment ?? null
+}
+
+/**
+ * What a caller may do with a workflow, a deployment or a run; with `byLink` read-only links count. For what does not exist it is the role in the
+ * installation, so that the use-case says what is wrong.
+ */
+export async function roleOn(request: Asking, subject: string, { byLink = false } = {}): Promise<Role | null> {
+  const caller = await callerOf(request)
+  if (caller.role === 'admin') return 'admin'
+  const [kind, id = ''] = subject.split(':')
+  const deployment = kind === 'workflow' ? null : await deploymentOf(subject)
+  const workflow = kind === 'workflow' ? id : deployment?.workflowId
+  const given = workflow ? (await workflowRoles(caller, [workflow])).get(workflow) : undefined
+  // Nobody takes from owners what they have staked on, by hiding its workflow.
+  const isOwn = deployment !== null && (await ownersOf(request)).includes(deployment.ownerKey)
+  const role = given === undefined ? caller.role : isOwn ? higher(given, caller.role) : given
+  const isLinked = byLink && caller.linked.some((linked) => linked === subject || linked === `deployment:${deployment?.id}`)
+  return role ?? (isLinked ? 'viewer' : null)
+}
+
+/** Whether a caller may edit anything at all, and so try it out and keep secrets for it. */
+export async function editsAnything(caller: Caller): Promise<boolean> {
+  if (suffices(caller.role, 'editor')) return true
+  if (!caller.member || onlyReads(caller)) return false
+  const where = { memberId: caller.member.id, role: { not: 'viewer' }, workflow: { deletedMs: null } }
+  return (await database().workflowRole.count({ where })) > 0
+}
+
+const A_ROLE = { viewer: 'a viewer', editor: 'an editor', admin: 'an admin' } as const
+
+/** Lets only those on who have a role: in the installation, or for a subject. @throws {Refusal} `role_missing`. */
+export async function requireRole(request: Asking, needed: Role, subject?: string, how?: { byLink: boolean }): Promise<void> {
+  const caller = await callerOf(request)
+  const role = subject === undefined ? caller.role : await roleOn(request, subject, how)
+  if (suffices(role, needed)) return
+  const what = subject?.split(':')[0] ?? 'installation'
+  if (caller.kind === 'guest')
+    throw new Refusal('role_missing', 'A read-only link does not allow this.', 'Sign in, or ask for an invitation.')
+  if (role === null) throw new Refusal('role_missing', `This ${what} is not shared with you.`, 'Ask an admin to add you to the workflow.')
+  if (onlyReads(caller))
+    throw new Refusal('role_missing', 'This API token may only do what viewers may.', 'Make one that is not read-only.')
+  throw new Refusal(
+    'role_missing',
+    `You are ${A_ROLE[role]} of this ${what}, and this takes ${A_ROLE[needed]}.`,
+    'Ask an admin for that role.',
+  )
+}

@@ -1,0 +1,173 @@
+import { operations, type Role, streamed } from '@/app/_schemas'
+
+export type OperationName = keyof typeof operations | keyof typeof streamed
+
+/** The ids in a request’s path, query or body. */
+export type Given = Readonly<Record<string, string | undefined>>
+
+/** Who may call an operation. */
+export interface Rule {
+  /** Beside the roles: `nothing`; `link`, a read-only link or any role; `builder`, an editor of the installation or of any workflow. */
+  needs: Role | 'nothing' | 'link' | 'builder'
+  /** What the role is needed for; without one, the installation. */
+  on?: (params: Given, query: Given) => string | undefined
+  /** A read-only link to it is enough. */
+  byLink?: true
+  /** It hands out what sources answered. */
+  hasReplies?: true
+  /** The role that it takes besides, for what its body names. */
+  also?: (body: Given) => [role: Role, subject?: string]
+}
+
+const anybody: Rule = { needs: 'nothing' }
+const guests: Rule = { needs: 'link' }
+const viewers: Rule = { needs: 'viewer' }
+const builders: Rule = { needs: 'builder' }
+const admins: Rule = { needs: 'admin' }
+
+function rulesFor(kind: string) {
+  const on: Rule['on'] = ({ id }) => `${kind}:${id}`
+  return {
+    guests: { needs: 'viewer', on, byLink: true },
+    viewers: { needs: 'viewer', on },
+    editors: { needs: 'editor', on },
+    admins: { needs: 'admin', on },
+  } satisfies Record<string, Rule>
+}
+const workflow = rulesFor('workflow')
+const deployment = rulesFor('deployment')
+const run = rulesFor('run')
+
+/** Every operation’s rule. Whose a pass is, and who may link to what, their use-cases ask besides. */
+export const rules: Readonly<Record<OperationName, Rule>> = {
+  listWorkflows: viewers,
+  listDeletedWorkflows: viewers,
+  createWorkflow: { needs: 'editor' },
+  getWorkflow: workflow.guests,
+  outlineWorkflow: workflow.guests,
+  saveWorkflow: workflow.editors,
+  deleteWorkflow: workflow.editors,
+  restoreWorkflow: workflow.editors,
+  listRevisions: workflow.viewers,
+  getRevision: workflow.viewers,
+  labelRevision: workflow.editors,
+  getWorkflowRoles: workflow.viewers,
+  changeWorkflowRoles: workflow.admins,
+  listTemplates: viewers,
+  getTemplate: viewers,
+  outlineTemplate: viewers,
+  shareGraph: builders,
+  getShare: viewers,
+
+  compile: viewers,
+  dryRun: builders,
+  dryRunRequests: builders,
+  simulate: builders,
+  tryBrick: builders,
+
+  quote: { ...builders, also: (body) => (body.deployment ? ['viewer', `deployment:${body.deployment}`] : ['viewer']) },
+  listDeployments: viewers,
+  deploy: { ...builders, also: ({ workflowId }) => (workflowId ? ['editor', `workflow:${workflowId}`] : ['editor']) },
+  getDeployment: deployment.guests,
+  getFeedValues: deployment.guests,
+  upgradeDeployment: { ...deployment.editors, also: ({ workflowId }) => (workflowId ? ['editor', `workflow:${workflowId}`] : ['viewer']) },
+  pauseDeployment: deployment.editors,
+  resumeDeployment: deployment.editors,
+  closeDeployment: deployment.editors,
+  runDeployment: deployment.editors,
+  sendMessage: anybody,
+  listMessages: deployment.guests,
+  sendTestMessage: deployment.editors,
+  getOwner: viewers,
+  getOwnerWork: viewers,
+
+  listRuns: { ...deployment.guests, on: (_, query) => (query.deployment === undefined ? undefined : `deployment:${query.deployment}`) },
+  getRun: run.guests,
+  runEvents: { ...run.guests, hasReplies: true },
+  runEvidence: { ...run.guests, hasReplies: true },
+  offenceProof: { needs: 'viewer', on: (params) => `run:${params.run}`, hasReplies: true },
+  cancelRun: run.editors,
+  resendReports: run.editors,
+  pinRun: run.editors,
+  unpinRun: run.editors,
+
+  listSecrets: viewers,
+  putSecret: builders,
+  deleteSecret: builders,
+  listNoticePlaces: viewers,
+  putNoticePlace: builders,
+  deleteNoticePlace: builders,
+  openOwnerSession: viewers,
+  closeOwnerSession: viewers,
+
+  listBricks: guests,
+  getBrick: guests,
+  listChains: guests,
+  getNetwork: viewers,
+  getNetworkWorker: viewers,
+  getGovernance: viewers,
+  listOperators: viewers,
+  getOperator: viewers,
+  getWorkerFaults: viewers,
+  saveWorkerFaults: admins,
+  listOffences: viewers,
+  getRetention: viewers,
+  saveRetention: admins,
+  getHealth: viewers,
+
+  getChainContent: viewers,
+  listBlocks: viewers,
+  listTransactions: viewers,
+  getTransaction: viewers,
+  getBudgets: viewers,
+  saveBudget: admins,
+  deleteBudget: admins,
+  listChainPresets: viewers,
+  surveyChain: admins,
+  listChainSettings: viewers,
+  addChain: admins,
+  changeChain: admins,
+  removeChain: admins,
+  listChainNodes: viewers,
+  pushTransaction: admins,
+
+  getSession: anybody,
+  openSession: anybody,
+  closeSession: anybody,
+  makeChallenge: anybody,
+  signInByWallet: anybody,
+  readInvitation: anybody,
+  join: anybody,
+  openLink: anybody,
+  renameAccount: viewers,
+  linkWallet: viewers,
+  unlinkWallet: viewers,
+  makeDeviceLink: viewers,
+  endOtherSessions: viewers,
+  makeToken: viewers,
+  listMembers: viewers,
+  changeMember: admins,
+  removeMember: admins,
+  makeSignInLink: admins,
+  invite: admins,
+  makeLink: builders,
+  listPasses: viewers,
+  endPass: viewers,
+  listAudit: admins,
+}
+
+/** Where an operation is. */
+export interface Place {
+  method: string
+  path: string
+}
+
+const places: Record<OperationName, Place> = { ...operations, ...streamed }
+const names = Object.keys(places) as OperationName[]
+
+/** The name of the operation at a place. */
+export function nameOf({ method, path }: Place): OperationName {
+  const name = names.find((one) => places[one].method === method && places[one].path === path)
+  if (name === undefined) throw new Error(`${method} ${path} is no operation.`)
+  return name
+}

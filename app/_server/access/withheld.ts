@@ -1,0 +1,72 @@
+import type { DeploymentSummary, Run, RunSummary } from '@/app/_schemas'
+import type { RunEvent } from '@/engine/core'
+import { bundleFacts } from '../bundles'
+import { database } from '../database'
+import { Refusal } from '../problem'
+import { callerOf } from './caller'
+import { type Asking, deploymentOf, ownersOf, workflowRoles } from './roles'
+
+/** Stands for words that may quote a reply. */
+const WITHHELD = 'Details are for its owner and admins: it uses a secret.'
+
+/**
+ * Those of some deployments whose replies a caller may not see: they use secrets, and the caller is neither their owner nor an admin of their
+ * workflow. Every version counts, since state carries what one has fetched into the next.
+ */
+export async function withheldAmong(request: Asking, ids: readonly string[]): Promise<Set<string>> {
+  const caller = await callerOf(request)
+  if (caller.role === 'admin') return new Set()
+  const db = database()
+  const rows = await db.deployment.findMany({
+    where: { id: { in: [...new Set(ids)] } },
+    select: { id: true, ownerKey: true, workflowId: true, versions: { select: { bundleCid: true } } },
+  })
+  const bundles = rows.flatMap(({ versions }) => versions.map(({ bundleCid }) => bundleCid))
+  const workflows = rows.flatMap(({ workflowId }) => workflowId ?? [])
+  const [facts, roles, owners] = await Promise.all([bundleFacts(db, bundles), workflowRoles(caller, workflows), ownersOf(request)])
+  return new Set(
+    rows
+      .filter(({ versions }) => versions.some(({ bundleCid }) => facts.get(bundleCid)?.usesSecrets !== false))
+      .filter(({ ownerKey, workflowId }) => !owners.includes(ownerKey) && roles.get(workflowId ?? '') !== 'admin')
+      .map(({ id }) => id),
+  )
+}
+
+/** Lets only those on who may see what a run was answered. @throws {Refusal} `replies_withheld`. */
+export async function requireReplies(request: Asking, subject: string): Promise<void> {
+  const deployment = await deploymentOf(subject)
+  if (!deployment || (await withheldAmong(request, [deployment.id])).size === 0) return
+  throw new Refusal(
+    'replies_withheld',
+    'This holds replies that were fetched with somebody’s secret.',
+    'If the deployment is yours, sign in as its owner under Settings. Otherwise ask to be made an admin of its workflow.',
+  )
+}
+
+/** A run in a list, without its value and its reason. */
+export const withholdSummary = <Summary extends RunSummary>(run: Summary): Summary => ({ ...run, amount: undefined, reason: WITHHELD })
+
+/** A deployment without what its runs said. What it wrote to a chain is public. */
+export const withholdDeployment = <Summary extends DeploymentSummary>(deployment: Summary): Summary => ({
+  ...deployment,
+  lastRun: deployment.lastRun && withholdSummary(deployment.lastRun),
+  failing: deployment.failing && { ...deployment.failing, reason: WITHHELD, remedy: '' },
+})
+
+function publicOf(event: RunEvent): RunEvent[] {
+  if (event.type === 'run.ended') return [{ ...event, data: { end: event.data.end, code: event.data.code, reason: WITHHELD } }]
+  return event.type.startsWith('settlement.') || event.type === 'run.reopened' ? [event] : []
+}
+
+/** A run with only how it ended and what it sent to chains. */
+export const withholdRun = (run: Run): Run => ({
+  ...withholdSummary(run),
+  withheld: true,
+  triggerKey: '',
+  input: null,
+  events: run.events.flatMap(publicOf),
+  observations: [],
+  agreement: null,
+  attestations: [],
+  effects: run.effects.map((effect) => ({ ...effect, detail: '' })),
+})

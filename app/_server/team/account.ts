@@ -1,0 +1,70 @@
+import type { Member } from '@/prisma/client/client'
+import { callerOf } from '../access/caller'
+import { endPasses, makePass } from '../access/pass-rows'
+import type { Transaction } from '../database'
+import { Refusal } from '../problem'
+import type { Call, Reply } from '../use-case'
+import { changeTeam, requireFreeName, toMember } from './member-rows'
+import { inDays, toNewPass } from './passes'
+import { signerOf, spend } from './wallet-proof'
+
+const DEVICE_MS = 15 * 60_000
+
+const inPerson = () =>
+  new Refusal(
+    'account_missing',
+    'This takes a member’s session, and no token.',
+    'Sign in with your wallet or a sign-in link. If you have only the access token, make an account on the page Team.',
+  )
+
+/** Changes the caller’s own account. An API token may not: one that has leaked would make itself successors. */
+async function changeOwn<Result>(request: Request, change: (tx: Transaction, member: Member) => Promise<Result>): Promise<Result> {
+  const { member, pass } = await callerOf(request)
+  return changeTeam(request, (tx) => {
+    if (!member || pass?.kind !== 'session') throw inPerson()
+    return change(tx, member)
+  })
+}
+
+/** Changes the caller’s name. The log keeps the earlier one for what was done under it. */
+export const renameAccount = ({ body: { name } }: Call<'renameAccount'>, request: Request): Reply<'renameAccount'> =>
+  changeOwn(request, async (tx, { id }) => {
+    await requireFreeName(tx, name, id)
+    return toMember(await tx.member.update({ where: { id }, data: { name } }))
+  })
+
+/** Lets a wallet sign in as the caller, in place of the one before. */
+export async function linkWallet({ body }: Call<'linkWallet'>, request: Request): Reply<'linkWallet'> {
+  const wallet = await signerOf(body)
+  return changeOwn(request, async (tx, { id }) => {
+    const other = await tx.member.findFirst({ where: { wallet, id: { not: id } } })
+    if (other) throw new Refusal('wallet_taken', `${other.name} signs in with this account.`, 'Choose another account of your wallet.')
+    await spend(tx, body)
+    return toMember(await tx.member.update({ where: { id }, data: { wallet, address: body.address } }))
+  })
+}
+
+/** Lets no wallet sign in as the caller. */
+export const unlinkWallet = (_: unknown, request: Request): Reply<'unlinkWallet'> =>
+  changeOwn(request, async (tx, { id }) => toMember(await tx.member.update({ where: { id }, data: { wallet: null, address: null } })))
+
+/** Makes a link that signs the caller in on a device without a wallet. */
+export const makeDeviceLink = (_: unknown, request: Request): Reply<'makeDeviceLink'> =>
+  changeOwn(request, async (tx, { id, name }) =>
+    toNewPass(await makePass(tx, { kind: 'invitation', name, memberId: id, makerId: id, expiresMs: Date.now() + DEVICE_MS })),
+  )
+
+/** Makes an API token that acts as the caller. */
+export const makeToken = ({ body: { name, readOnly, days } }: Call<'makeToken'>, request: Request): Reply<'makeToken'> =>
+  changeOwn(request, async (tx, { id }) =>
+    toNewPass(await makePass(tx, { kind: 'token', name, memberId: id, role: readOnly ? 'viewer' : null, expiresMs: inDays(days) })),
+  )
+
+/** Ends the caller’s other sessions, and links that would open one. */
+export async function endOtherSessions(_: unknown, request: Request): Reply<'endOtherSessions'> {
+  const { member, pass } = await callerOf(request)
+  if (pass?.kind === 'token') throw inPerson()
+  const kinds = member ? ['session', 'invitation'] : ['session']
+  await changeTeam(request, (tx) => endPasses(tx, { kind: { in: kinds }, memberId: member?.id ?? null, id: { not: pass?.id ?? '' } }))
+  return { ok: true }
+}

@@ -1,0 +1,111 @@
+import type { operations, RouteReply, routes } from '@/app/_schemas'
+import type { OwnerAct } from '@/engine/core'
+import type { Call } from '../use-case'
+
+/** What the log says beside who did what: never a secret, an RPC address or a graph. */
+export interface Told {
+  /** Where the request’s address does not name it. */
+  subject?: string | null
+  name?: string
+  detail?: string
+}
+
+/** How an operation stands in the audit log. */
+export interface Logged<Given, Answer> {
+  title: string
+  tell?: (call: Given, reply: Answer) => Told
+  /** It comes every few seconds while somebody works. */
+  isFrequent?: true
+}
+
+type Names = keyof typeof routes
+type Changing = { [Name in Names]: (typeof operations)[Name]['method'] extends 'GET' ? never : Name }[Names]
+
+const signer = ({ body }: { body: { signed: { act: OwnerAct } } }): Told => ({ detail: `signed by ${body.signed.act.owner}` })
+const settings = ({ body }: { body: object }): Told => ({ detail: JSON.stringify(body) })
+const lasting = (days: number | null) => (days === null ? 'until it is revoked' : `for ${days} ${days === 1 ? 'day' : 'days'}`)
+
+/** Every operation that is no GET; null for one that changes nothing, or that no person calls. */
+export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(typeof routes)[Name]>> | null } = {
+  createWorkflow: { title: 'Create workflow', tell: (_, { id }) => ({ subject: `workflow:${id}` }) },
+  saveWorkflow: { title: 'Edit workflow', isFrequent: true, tell: (_, { revision }) => ({ detail: `up to revision ${revision}` }) },
+  deleteWorkflow: { title: 'Delete workflow' },
+  restoreWorkflow: { title: 'Restore workflow' },
+  labelRevision: { title: 'Name a version', tell: (_, { n, label }) => ({ detail: `revision ${n}: ${label ?? 'no name'}` }) },
+  changeWorkflowRoles: {
+    title: 'Change who has access',
+    tell: (_, { members, others }) => ({
+      detail: [`others: ${others}`, ...members.map(({ name, role }) => `${name}: ${role}`)].join(', '),
+    }),
+  },
+  shareGraph: { title: 'Share a copy', tell: ({ body }, { cid }) => ({ name: body.graph.name, detail: cid }) },
+  compile: null,
+  dryRun: null,
+  simulate: null,
+  tryBrick: null,
+  quote: null,
+
+  deploy: { title: 'Deploy', tell: (call, { id }) => ({ ...signer(call), subject: `deployment:${id}` }) },
+  upgradeDeployment: { title: 'Deploy a new version', tell: signer },
+  pauseDeployment: { title: 'Pause deployment', tell: signer },
+  resumeDeployment: { title: 'Resume deployment', tell: signer },
+  closeDeployment: { title: 'Close deployment', tell: signer },
+  runDeployment: { title: 'Run now', isFrequent: true, tell: signer },
+  sendMessage: null,
+  sendTestMessage: { title: 'Send a test message' },
+  cancelRun: { title: 'Cancel run' },
+  resendReports: { title: 'Send reports again' },
+  pinRun: { title: 'Pin run' },
+  unpinRun: { title: 'Unpin run' },
+
+  putSecret: { title: 'Save secret', tell: ({ params }) => params },
+  deleteSecret: { title: 'Delete secret', tell: ({ params }) => params },
+  putNoticePlace: { title: 'Set where trouble is told', tell: ({ params }) => ({ detail: `for ${params.of}` }) },
+  deleteNoticePlace: { title: 'Stop telling of trouble', tell: ({ params }) => ({ detail: `for ${params.of}` }) },
+  openOwnerSession: { title: 'Sign in as an owner', tell: (_, { owner }) => ({ detail: `signed by ${owner}` }) },
+  closeOwnerSession: null,
+
+  saveWorkerFaults: { title: 'Set faults of workers', tell: settings },
+  saveRetention: { title: 'Set how long details are kept', tell: settings },
+  saveBudget: { title: 'Set budget', tell: (call) => ({ ...settings(call), name: call.params.chain }) },
+  deleteBudget: { title: 'Remove budget', tell: ({ params, query }) => ({ name: params.chain, detail: JSON.stringify(query) }) },
+  surveyChain: null,
+  addChain: { title: 'Add chain', tell: ({ body }) => ({ name: body.name }) },
+  changeChain: { title: 'Change chain', tell: ({ params, body }) => ({ name: params.chain, detail: Object.keys(body).join(', ') }) },
+  removeChain: { title: 'Remove chain', tell: ({ params }) => ({ name: params.chain }) },
+  pushTransaction: { title: 'Push transaction', tell: (call) => ({ ...settings(call), name: call.params.chain }) },
+
+  openSession: { title: 'Sign in with the access token' },
+  signInByWallet: { title: 'Sign in with a wallet', tell: ({ body }) => ({ detail: body.address }) },
+  join: {
+    title: 'Sign in by a link',
+    tell: (_, { isNew, name, role, maker }) => ({
+      detail: `${isNew ? `invitation for ${name}, as ${role}` : 'sign-in link'}${maker === null ? '' : `, from ${maker}`}`,
+    }),
+  },
+  closeSession: { title: 'Sign out' },
+  makeChallenge: null,
+  readInvitation: null,
+  openLink: null,
+  renameAccount: { title: 'Change name', tell: (_, { name }) => ({ name }) },
+  linkWallet: { title: 'Link wallet', tell: ({ body }) => ({ detail: body.address }) },
+  unlinkWallet: { title: 'Unlink wallet' },
+  makeDeviceLink: { title: 'Make a link for another device' },
+  endOtherSessions: { title: 'End other sessions' },
+  makeToken: {
+    title: 'Make API token',
+    tell: ({ body }) => ({ name: body.name, detail: `${body.readOnly ? 'read-only, ' : ''}${lasting(body.days)}` }),
+  },
+  invite: { title: 'Invite', tell: ({ body }) => ({ name: body.name, detail: `as ${body.role}` }) },
+  changeMember: { title: 'Change role', tell: (_, { name, role }) => ({ name, detail: `to ${role}` }) },
+  removeMember: { title: 'Remove member', tell: (_, { name }) => ({ name }) },
+  makeSignInLink: {
+    title: 'Make a sign-in link',
+    tell: ({ body }, { name }) => ({ name, detail: body.reset ? 'sessions and tokens ended, wallet unlinked' : '' }),
+  },
+  makeLink: { title: 'Make a read-only link', tell: ({ body }) => ({ subject: body.subject, detail: lasting(body.days) }) },
+  endPass: {
+    title: 'Revoke',
+    tell: (_, { kind, name, holder, subject }) => ({ subject, name, detail: holder ? `${kind} of ${holder}` : kind }),
+  },
+}

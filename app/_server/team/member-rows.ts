@@ -1,0 +1,49 @@
+import { type Member, roleSchema } from '@/app/_schemas'
+import type { Member as MemberRow } from '@/prisma/client/client'
+import { accessToken } from '../access/access-token'
+import { callerOf, whyNobody } from '../access/caller'
+import { good } from '../access/pass-rows'
+import { database, type Transaction } from '../database'
+import { Refusal } from '../problem'
+import { NAMELESS } from './audit'
+
+/** A member as the API gives one. */
+export const toMember = ({ id, name, role, address, createdMs }: MemberRow): Member => ({
+  id,
+  name,
+  role: roleSchema.parse(role),
+  address,
+  createdMs: Number(createdMs),
+})
+
+/**
+ * Changes who may come in, one change at a time. Who has lost a pass or a role while the request was on its way changes nothing.
+ * @throws {Refusal} `no_team`, `token_wrong`.
+ */
+export async function changeTeam<Result>(request: Request, change: (tx: Transaction) => Promise<Result>): Promise<Result> {
+  if (accessToken() === undefined)
+    throw new Refusal('no_team', 'This installation serves one person, and has no accounts.', 'Start it with PHAT_ACCESS_TOKEN set.')
+  const { pass, member } = await callerOf(request)
+  return database().$transaction(async (tx) => {
+    await tx.$executeRaw`select pg_advisory_xact_lock(hashtext('team'))`
+    if (pass && (await tx.pass.count({ where: { id: pass.id, ...good(), ...(member ? { member: { role: member.role } } : {}) } })) === 0)
+      throw whyNobody(request.headers)
+    return change(tx)
+  })
+}
+
+/** A member by id. @throws {Refusal} `member_unknown`. */
+export async function findMember(tx: Transaction, id: string): Promise<MemberRow> {
+  const member = await tx.member.findUnique({ where: { id } })
+  if (member) return member
+  throw new Refusal('member_unknown', `There is no member ${id} here.`, 'Look at the page Team; somebody may have removed them.')
+}
+
+const folded = (name: string): string => name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ')
+
+/** Keeps names apart, since the log tells people by them. @throws {Refusal} `name_taken`. */
+export async function requireFreeName(tx: Transaction, name: string, own = ''): Promise<void> {
+  const others = await tx.member.findMany({ where: { id: { not: own } }, select: { name: true } })
+  if ([...others.map((other) => other.name), ...Object.values(NAMELESS)].some((taken) => folded(taken) === folded(name)))
+    throw new Refusal('name_taken', `Somebody here is called “${name}” already.`, 'Add a surname or an initial.')
+}

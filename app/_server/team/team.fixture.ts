@@ -1,0 +1,99 @@
+import { NextRequest } from 'next/server'
+import { expect, vi } from 'vitest'
+import { routePath } from '@/app/_client/api'
+import { operations, type Role, streamed } from '@/app/_schemas'
+import { proxy } from '@/proxy'
+import type { OperationName } from '../access/rules'
+import { serveInstallation, type TestKey } from '../installed.fixture'
+
+export const TOKEN = 'sixteen-letters-or-more'
+export const places = { ...operations, ...streamed }
+
+/** An installation with an access token. */
+export async function serveTeam(how?: { isRunning: boolean }) {
+  const installation = await serveInstallation(how)
+  vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN)
+  return { ...installation, close: () => installation.close().finally(vi.unstubAllEnvs) }
+}
+
+interface Input {
+  params?: Record<string, string>
+  query?: Record<string, unknown>
+  body?: unknown
+}
+
+/** A browser with its cookies, or a script with a token. It calls routes past the proxy, so that each must hold by itself. */
+export class Visitor {
+  cookies = new Map<string, string>()
+  id = ''
+  constructor(readonly bearer?: string) {}
+
+  get headers() {
+    const cookie = [...this.cookies].map((pair) => pair.join('=')).join('; ')
+    return {
+      host: 'phat.example',
+      'content-type': 'application/json',
+      cookie,
+      ...(this.bearer ? { authorization: `Bearer ${this.bearer}` } : {}),
+    }
+  }
+
+  async send(name: OperationName, { params = {}, query, body }: Input = {}): Promise<Response> {
+    const { method, path } = places[name]
+    const file = `${import.meta.dirname}/../../api/v1/${path.replaceAll('{', '[').replaceAll('}', ']')}/route.ts`
+    const sent = body instanceof ReadableStream ? { body, duplex: 'half' } : { body: JSON.stringify(body) }
+    const request = new Request(`http://phat.example${routePath(path, params, query)}`, { method, headers: this.headers, ...sent })
+    const response: Response = await (await import(/* @vite-ignore */ file))[method](request, { params: Promise.resolve(params) })
+    for (const set of response.headers.getSetCookie()) {
+      const [cookie = '', value] = set.split(/[=;]/)
+      if (value) this.cookies.set(cookie, value)
+      else this.cookies.delete(cookie)
+    }
+    return response
+  }
+
+  /** The answer to what must succeed. */
+  async does(name: OperationName, input?: Input) {
+    const response = await this.send(name, input)
+    const body = await response.json()
+    expect(response.ok, `${name}: ${body.detail}`).toBe(true)
+    return body
+  }
+
+  /** `ok`, or the code of the refusal. */
+  async tries(name: OperationName, input?: Input): Promise<string> {
+    const response = await this.send(name, input)
+    if (!response.ok) return (await response.json()).code
+    await response.body?.cancel()
+    return 'ok'
+  }
+
+  /** What the proxy does with an address: `ok`, where it leads instead, or the status of its refusal. */
+  async visits(path: string) {
+    const { headers, status } = await proxy(new NextRequest(`http://phat.example${path}`, { headers: this.headers }))
+    return headers.has('x-middleware-next') ? 'ok' : (headers.get('location')?.replace('http://phat.example', '') ?? status)
+  }
+
+  /** Somebody who took the cookies along. */
+  copy(): Visitor {
+    return Object.assign(new Visitor(), { cookies: new Map(this.cookies) })
+  }
+}
+
+/** A script with the access token. */
+export const root = new Visitor(TOKEN)
+
+/** Somebody who was invited, and has joined. */
+export async function member(name: string, role: Role): Promise<Visitor> {
+  const { secret } = await root.does('invite', { body: { name, role } })
+  const visitor = new Visitor()
+  await visitor.does('join', { body: { secret } })
+  visitor.id = (await visitor.does('getSession')).member.id
+  return visitor
+}
+
+/** A challenge, signed by a key. */
+export async function proofBy({ address, signText }: Pick<TestKey, 'address' | 'signText'>) {
+  const challenge = await new Visitor().does('makeChallenge', { body: { address } })
+  return { body: { ...challenge, signature: signText(challenge.text) } }
+}

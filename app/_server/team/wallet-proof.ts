@@ -1,0 +1,60 @@
+import { randomBytes } from 'node:crypto'
+import type { WalletProof } from '@/app/_schemas'
+import { type OwnerKey, ownerKeyOf, verifyText } from '@/engine/core'
+import { same } from '../access/access-token'
+import { hashOf } from '../access/pass-rows'
+import type { Transaction } from '../database'
+import { installation } from '../installation'
+import { newId } from '../new-id'
+import { Refusal } from '../problem'
+import type { Call, Reply } from '../use-case'
+
+const GOOD_MS = 10 * 60_000
+
+const sealsOf = (address: string, text: string, untilMs: number): string[] =>
+  installation()
+    .authenticate(JSON.stringify(['challenge', address, text, untilMs]))
+    .map((code) => `${untilMs}.${code}`)
+
+/** Gives a text for a wallet to sign. Anybody may ask, so nothing is stored, and nothing says whether the wallet is known. */
+export async function makeChallenge({ body: { address } }: Call<'makeChallenge'>): Reply<'makeChallenge'> {
+  ownerKeyOf(address)
+  const untilMs = Date.now() + GOOD_MS
+  const text = [
+    'Phat Bricks: sign in to your team account',
+    'Sign this only on the page of your team. It deploys nothing and moves no funds.',
+    `Account: ${address}`,
+    '',
+    `Installation: ${(await installation().instance()).id}`,
+    `Good once, until: ${new Date(untilMs).toISOString()}`,
+    `Nonce: ${randomBytes(16).toString('hex')}`,
+  ].join('\n')
+  const [seal = ''] = sealsOf(address, text, untilMs)
+  return { address, text, seal }
+}
+
+/** The key that signed a challenge of ours in time. @throws {Fault} `act_expired`, `act_altered`, `bad_signature`. */
+export async function signerOf({ address, text, seal, signature }: WalletProof): Promise<OwnerKey> {
+  const untilMs = Number.parseInt(seal, 10)
+  if (!(untilMs > Date.now()) || !sealsOf(address, text, untilMs).some((ours) => same(ours, seal)))
+    throw new Refusal('act_expired', 'This text was not given out here within the last ten minutes.', 'Try again, and sign the new one.')
+  const key = ownerKeyOf(address)
+  await verifyText(text, signature.toLowerCase(), key)
+  return key
+}
+
+/** Lets a challenge count once. @throws {Refusal} `act_replayed`. */
+export async function spend(tx: Transaction, { text }: WalletProof): Promise<void> {
+  const createdMs = Date.now()
+  const data = {
+    id: newId(),
+    kind: 'challenge',
+    hash: hashOf(text),
+    name: '',
+    createdMs,
+    endedMs: createdMs,
+    expiresMs: createdMs + GOOD_MS,
+  }
+  const { count } = await tx.pass.createMany({ data, skipDuplicates: true })
+  if (count === 0) throw new Refusal('act_replayed', 'This signature was used already.', 'Try again, and sign the new text.')
+}

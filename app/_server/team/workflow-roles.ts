@@ -1,0 +1,29 @@
+import { workflowRolesSchema } from '@/app/_schemas'
+import { roleOn } from '../access/roles'
+import { database } from '../database'
+import type { Call, Reply } from '../use-case'
+import { workflowUnknown } from '../workflow-rows'
+import { changeTeam, findMember } from './member-rows'
+
+/** Says who may do what with a workflow. It answers for a deleted one too, whose deployments go on under its roles. */
+export async function getWorkflowRoles({ params: { id } }: { params: { id: string } }, request: Request): Reply<'getWorkflowRoles'> {
+  const row = await database().workflow.findUnique({ where: { id }, select: { others: true, roles: { include: { member: true } } } })
+  if (!row) throw workflowUnknown(id)
+  const members = row.roles.map(({ member, role }) => ({ ...member, role })).sort((a, b) => a.name.localeCompare(b.name))
+  return workflowRolesSchema.parse({ others: row.others, members, yours: await roleOn(request, `workflow:${id}`) })
+}
+
+/** Names members for a workflow or takes them off, and sets what the others may. */
+export async function changeWorkflowRoles({ params, body }: Call<'changeWorkflowRoles'>, request: Request): Reply<'changeWorkflowRoles'> {
+  const { id: workflowId } = params
+  await changeTeam(request, async (tx) => {
+    if ((await tx.workflow.count({ where: { id: workflowId } })) === 0) throw workflowUnknown(workflowId)
+    if (body.others) await tx.workflow.update({ where: { id: workflowId }, data: { others: body.others } })
+    for (const { id: memberId, role } of body.members) {
+      await findMember(tx, memberId)
+      await tx.workflowRole.deleteMany({ where: { workflowId, memberId } })
+      if (role !== null) await tx.workflowRole.create({ data: { workflowId, memberId, role } })
+    }
+  })
+  return getWorkflowRoles({ params }, request)
+}

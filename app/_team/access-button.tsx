@@ -1,0 +1,24 @@
+'use client'
+import { Users } from 'lucide-react'
+import { useState } from 'react'
+import { useTeam } from '../_client/use-who'
+import { Button } from '../_ui/button'
+import { late } from '../_ui/late'
+import type { Shared } from './access-window'
+
+/** Who has access to one thing; only teams meet it. */
+export const LateAccessWindow = late(() => import('./access-window').then(({ AccessWindow }) => AccessWindow), { rare: true })
+
+/** Opens who has access to a workflow, a deployment or a run. Nothing for a person alone. */
+export function AccessButton({ label = 'Access', ...shared }: Shared & { label?: string }) {
+  const [isOpen, setOpen] = useState(false)
+  if (!useTeam()) return null
+  return (
+    <>
+      <Button variant="ghost" icon={<Users size={14} aria-hidden="true" />} onClick={() => setOpen(true)}>
+        {label}
+      </Button>
+      {isOpen && <LateAccessWindow {...shared} onClose={() => setOpen(false)} />}
+    </>
+  )
+}

@@ -1,0 +1,56 @@
+'use client'
+import { useEffect, useState } from 'react'
+import { callApi, routes } from '../../_client/api'
+import { ProblemState } from '../../_client/queried'
+import { useQuery } from '../../_client/use-query'
+import { atBase } from '../../_ui/base-path'
+import { Button } from '../../_ui/button'
+import { Field } from '../../_ui/field'
+import { TextInput } from '../../_ui/text-input'
+import { teamTexts } from '../texts'
+import { useChange } from '../use-change'
+import { WalletSigns } from '../wallet-signs'
+import { DoorFrame } from './door-frame'
+import { safeNext } from './safe-next'
+
+const texts = teamTexts.door
+
+/** Loads the whole page, so that nothing stays of what a stranger was told. A shared graph stands after the #, which a redirect hands on. */
+const goOn = (next: string) => location.replace(atBase(safeNext(next + location.hash)))
+
+/** Signs in by wallet or by the access token, and leads on whoever is in: also by another tab. */
+export function LoginForm({ next }: { next: string }) {
+  const [token, setToken] = useState('')
+  const { busy, problem, change } = useChange({ inPlace: true })
+  const who = useQuery(routes.getSession, {}, { refreshMs: 5_000 })
+  const isIn = who.state === 'ready' && who.data.role !== null
+  useEffect(() => {
+    if (isIn) goOn(next)
+  }, [isIn, next])
+  return (
+    <DoorFrame title={texts.title} text={texts.text}>
+      {who.state === 'failed' && <ProblemState title={texts.away} problem={who.problem} onRetry={who.retry} />}
+      <WalletSigns action={texts.wallet} failed={texts.failed} onProof={(body) => callApi(routes.signInByWallet, { body })} />
+      <form
+        className="mt-2 flex flex-col gap-2 border-line border-t pt-5"
+        onSubmit={(event) => {
+          event.preventDefault()
+          change(() => callApi(routes.openSession, { body: { token: token.trim() } }))
+        }}
+      >
+        <Field label={teamTexts.accessToken} help={texts.tokenHelp} error={problem && `${problem.detail} ${problem.remedy}`}>
+          <TextInput
+            mono
+            type="password"
+            autoComplete="current-password"
+            value={token}
+            onChange={(event) => setToken(event.target.value)}
+          />
+        </Field>
+        <Button type="submit" size="lg" busy={busy || isIn} disabled={token.trim() === ''}>
+          {texts.title}
+        </Button>
+      </form>
+    </DoorFrame>
+  )
+}

@@ -1,0 +1,6 @@
+import { routes } from '@/app/_schemas'
+import { handle } from '@/app/_server/handle'
+import { changeMember, removeMember } from '@/app/_server/team/members'
+
+export const PUT = handle(routes.changeMember, changeMember)
+export const DELETE = handle(routes.removeMember, removeMember)

@@ -1,0 +1,6 @@
+import { routes } from '@/app/_schemas'
+import { handle } from '@/app/_server/handle'
+import { changeWorkflowRoles, getWorkflowRoles } from '@/app/_server/team/workflow-roles'
+
+export const GET = handle(routes.getWorkflowRoles, getWorkflowRoles)
+export const PUT = handle(routes.changeWorkflowRoles, changeWorkflowRoles)
