@@ -12,14 +12,14 @@ import { useOwnerAct } from './use-owner-act'
 const texts = runTexts.control
 
 interface Missing {
-  run: Pick<Run, 'id' | 'owner' | 'deploymentId' | 'missing'>
+  run: Pick<Run, 'id' | 'owner' | 'deploymentId' | 'missing' | 'role'>
 }
 
 /** Signed reports that a run ended without: its owner sends them again while they are good, and else runs the deployment anew. */
 export const MissingNotice = ({ run }: Missing) => <MissingAt run={run} nowMs={useNow()} />
 
 /** The same at a given time; undefined while that is not known. */
-export function MissingAt({ run: { id, owner, deploymentId, missing }, nowMs }: Missing & { nowMs: number | undefined }) {
+export function MissingAt({ run: { id, owner, deploymentId, missing, role }, nowMs }: Missing & { nowMs: number | undefined }) {
   const act = useOwnerAct(owner, () => callApi(routes.resendReports, { params: { id } }), {
     done: texts.resent,
     failed: texts.resendFailed,
@@ -32,10 +32,12 @@ export function MissingAt({ run: { id, owner, deploymentId, missing }, nowMs }: 
       <p className="min-w-0 flex-1 max-sm:basis-full">
         {texts.missing(missing.slots)} <span className="text-ink-2">{expiry}</span>
       </p>
-      <Button size="sm" icon={<Send size={14} aria-hidden="true" />} {...act} disabledReason={isExpired ? expiry : act.disabledReason}>
-        {texts.resend}
-      </Button>
-      {isExpired && (
+      {role !== 'viewer' && (
+        <Button size="sm" icon={<Send size={14} aria-hidden="true" />} {...act} disabledReason={isExpired ? expiry : act.disabledReason}>
+          {texts.resend}
+        </Button>
+      )}
+      {role !== 'viewer' && isExpired && (
         <ButtonLink size="sm" href={`/deployments/${deploymentId}`}>
           {texts.anew}
         </ButtonLink>

@@ -46,7 +46,7 @@ export function handle<R extends Route>(
     const headers = new Headers({ 'cache-control': 'no-store' })
     const reply = route.reply.parse(await perform(call, request, headers))
     await logAct(name, request, subject, { call, reply })
-    return Response.json(await asSeen(name, reply, request), { status: route.status ?? 200, headers })
+    return Response.json(await asSeen(name, reply, request, subject), { status: route.status ?? 200, headers })
   })
 }
 

@@ -37,7 +37,7 @@ export const teamTexts = {
   },
   members: {
     none: 'Nobody has an account yet.',
-    you: 'you',
+    you: '(you)',
     wallet: 'Wallet',
     noWallet: 'none',
     joined: 'Joined',

@@ -35,7 +35,7 @@ export function ImportBox({
   return (
     <>
       <form
-        className="w-80 min-w-0 max-sm:w-auto max-sm:flex-1"
+        className="w-80 min-w-0 max-sm:order-last max-sm:w-full"
         onSubmit={(event) => {
           event.preventDefault()
           given.current = text

@@ -7,6 +7,7 @@ import { docsStates } from './states/docs'
 import { editorStates } from './states/editor'
 import { listStates } from './states/lists'
 import { networkStates } from './states/network'
+import { teamStates } from './states/team'
 
 /** Every state that is pictured. A new one is an entry of its area’s list. */
 export const states: readonly State[] = [
@@ -18,4 +19,5 @@ export const states: readonly State[] = [
   ...networkStates,
   ...docsStates,
   ...accountStates,
+  ...teamStates,
 ]

@@ -53,7 +53,7 @@ export const teamCodes: CodeGroup = {
     },
     last_admin: {
       title: 'You are the only admin',
-      cause: 'Without you no member could manage the team.',
+      cause: 'Without you no member could manage the team, or the workflow.',
       remedy: 'Make somebody else an admin first.',
     },
     member_unknown: { title: 'No such member', cause: 'Nobody has this id, or has it any more.', remedy: 'Look at the page Team.' },

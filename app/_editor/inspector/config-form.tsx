@@ -27,7 +27,8 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   const advanced = fields.filter(({ schema }) => schema.advanced)
   const troubled = advanced.some(({ name }) => diagnostics.some(({ path }) => isWithin(path, name)) || node.config[name] !== undefined)
   const [opened, setOpened] = useState<boolean | undefined>(undefined)
-  const open = opened ?? troubled
+  const { readOnly } = store.getState()
+  const open = readOnly || (opened ?? troubled)
 
   function change(path: readonly (string | number)[], value: Json | undefined) {
     const { history, commit } = store.getState()
@@ -42,7 +43,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   return (
     <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={() => store.getState().seal()}>
       <Fields fields={plain} node={node} diagnostics={diagnostics} onChange={change} />
-      {advanced.length > 0 && (
+      {advanced.length > 0 && !readOnly && (
         <Button
           variant="ghost"
           size="sm"

@@ -3,9 +3,9 @@ import { callerOf } from './caller'
 import { hiddenDeployments } from './hidden'
 import { type Asking, roleOn, workflowRoles } from './roles'
 import type { OperationName } from './rules'
-import { withheldAmong, withholdDeployment, withholdRun, withholdSummary } from './withheld'
+import { isWithheld, withheldAmong, withholdDeployment, withholdRun, withholdSummary } from './withheld'
 
-type View<Reply> = (reply: Reply, request: Asking) => Promise<Reply>
+type View<Reply> = (reply: Reply, request: Asking, subject: string) => Promise<Reply>
 
 const idOf = ({ id }: { id: string }) => id
 const yours = async (request: Asking, subject: string) => ({ role: (await roleOn(request, subject)) ?? 'viewer' })
@@ -38,6 +38,10 @@ const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[N
     if ((await withheldAmong(request, [reply.id])).size === 0) return seen
     return { ...withholdDeployment(seen), notices: [] }
   },
+  getFeedValues: async (reply, request, subject) => ((await isWithheld(request, subject)) ? { ...reply, skipped: [] } : reply),
+  async listMessages(reply, request, subject) {
+    return (await isWithheld(request, subject)) ? { messages: reply.messages.map((one) => ({ ...one, reason: '', remedy: '' })) } : reply
+  },
   async listRuns(reply, request) {
     const deployments = reply.runs.map(({ deploymentId }) => deploymentId)
     const withheld = await withheldAmong(request, deployments)
@@ -49,7 +53,14 @@ const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[N
   },
   async listChains(reply, request) {
     if ((await callerOf(request)).role !== null) return reply
-    return { chains: reply.chains.map((chain) => ({ ...chain, samples: [], publicRpcUrl: null, problem: null, relayer: null })) }
+    return {
+      chains: reply.chains.map((chain) => ({
+        ...chain,
+        samples: [],
+        publicRpcUrl: null,
+        problem: chain.problem && 'Its node does not answer.',
+      })),
+    }
   },
   async getBudgets(reply, request) {
     const { named } = await namesFor(request)
@@ -74,7 +85,7 @@ const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[N
 }
 
 /** An answer as its caller may see it, with the caller’s role where pages need it. */
-export async function asSeen<Reply>(name: OperationName, reply: Reply, request: Asking): Promise<Reply> {
+export async function asSeen<Reply>(name: OperationName, reply: Reply, request: Asking, subject = ''): Promise<Reply> {
   const view: View<Reply> | undefined = Reflect.get(views, name)
-  return view && (await callerOf(request)).role !== 'admin' ? view(reply, request) : reply
+  return view && (await callerOf(request)).role !== 'admin' ? view(reply, request, subject) : reply
 }

@@ -1,11 +1,11 @@
 import { type Role, roleSchema, type Who } from '@/app/_schemas'
 import { database } from '../database'
-import { newId } from '../new-id'
 import { Refusal } from '../problem'
-import { accessToken, isToken, same, underToken } from './access-token'
+import { accessToken, isToken, underToken } from './access-token'
 import { readCookie } from './cookies'
-import { findPasses, hashOf, looksLike, type PassRow, SESSION_MS } from './pass-rows'
-import { slowDown } from './wrong-tries'
+import { findPasses, hashOf, looksLike, type PassRow } from './pass-rows'
+import { isSharedSession, noteSharedSession } from './shared-session'
+import { pause, slowDown } from './wrong-tries'
 
 /** Who sent a request. */
 export interface Caller {
@@ -15,16 +15,14 @@ export interface Caller {
   member: PassRow['member']
   /** The session or API token that it came with. */
   pass: PassRow | null
-  /** What its read-only links lead to. */
-  linked: readonly string[]
+  /** Its read-only links. */
+  links: readonly PassRow[]
 }
 
 /** A browser keeps so many read-only links. */
 export const MOST_LINKS = 20
-/** The name of the session that browsers share whose cookie follows from the access token alone, as the first release gave it. */
-export const SHARED_SESSION = 'Browsers that signed in before there were accounts'
 
-const nobody: Caller = { kind: 'nobody', role: null, member: null, pass: null, linked: [] }
+const nobody: Caller = { kind: 'nobody', role: null, member: null, pass: null, links: [] }
 const known = new WeakMap<object, Promise<Caller>>()
 
 /** Who sent a request; asked once for each. */
@@ -72,26 +70,31 @@ async function identify(headers: Headers): Promise<Caller> {
 
 async function bySession(secret: string | undefined, token: string): Promise<Caller> {
   if (secret === undefined) return nobody
-  const hash = underToken(secret, token)
-  if (same(secret, underToken('phat.session/1', token))) {
-    const createdMs = Date.now()
-    const data = { id: newId(), kind: 'session', hash, name: SHARED_SESSION, createdMs, expiresMs: createdMs + SESSION_MS }
-    await database().pass.createMany({ data, skipDuplicates: true })
-  }
-  const [pass] = await findPasses('session', [hashOf(secret), hash])
+  if (isSharedSession(secret, token)) await noteSharedSession(database(), token)
+  const [pass] = await findPasses('session', [hashOf(secret), underToken(secret, token)])
+  // The shared session’s cookie is a way to try a token.
+  if (!pass) await pause()
   return pass ? holderOf(pass) : nobody
 }
+
+/** A member as a caller, to ask what somebody else may. */
+export const asMember = (member: NonNullable<Caller['member']>): Caller => ({
+  ...nobody,
+  kind: 'member',
+  role: roleSchema.parse(member.role),
+  member,
+})
 
 function holderOf(pass: PassRow): Caller {
   const { member, memberId } = pass
   if (memberId === null) return { ...nobody, kind: 'access_token', role: 'admin', pass }
   // The member is read by a second query, and may have been removed in between.
-  return member ? { ...nobody, kind: 'member', role: roleSchema.parse(pass.role ?? member.role), member, pass } : nobody
+  return member ? { ...asMember(member), role: roleSchema.parse(pass.role ?? member.role), pass } : nobody
 }
 
 async function withLinks(caller: Caller, secrets: readonly string[]): Promise<Caller> {
-  const linked = (await findPasses('link', secrets.map(hashOf))).flatMap(({ subject }) => subject ?? [])
-  return linked.length === 0 ? caller : { ...caller, kind: caller.kind === 'nobody' ? 'guest' : caller.kind, linked }
+  const links = await findPasses('link', secrets.map(hashOf))
+  return links.length === 0 ? caller : { ...caller, kind: caller.kind === 'nobody' ? 'guest' : caller.kind, links }
 }
 
 /** A token lets nobody in. */

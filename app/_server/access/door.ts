@@ -9,7 +9,8 @@ const OPEN = [
 ]
 
 /** The API holds guests to their links by itself, and the page of a run brings nothing along. */
-function isForGuest(path: string, { linked }: Caller): boolean {
+function isForGuest(path: string, { links }: Caller): boolean {
+  const linked = links.map(({ subject }) => subject)
   const [, area, id] = path.split('/')
   if (area === 'w') return linked.includes(`workflow:${id}`)
   if (area === 'deployments') return linked.includes(`deployment:${id}`)

@@ -3,6 +3,7 @@ import type { Pass } from '@/app/_schemas'
 import type { Prisma } from '@/prisma/client/client'
 import { type Database, database, type Transaction } from '../database'
 import { newId } from '../new-id'
+import { accessToken, underToken } from './access-token'
 
 export const DAY_MS = 86_400_000
 /** A member’s session ends after so long without use, one of the access token so long after it began. */
@@ -27,10 +28,12 @@ export const good = () => ({ endedMs: null, OR: [{ expiresMs: null }, { expiresM
 
 type Wanted = Omit<Prisma.PassCreateManyInput, 'id' | 'hash' | 'createdMs'> & { kind: Pass['kind'] }
 
-/** Makes a pass. Its secret is kept nowhere. */
-export async function makePass(db: Database | Transaction, wanted: Wanted, hash = hashOf): Promise<PassRow & { secret: string }> {
+/** Makes a pass. Its secret is kept nowhere. Sessions and invitations that come of the access token end with it. */
+export async function makePass(db: Database | Transaction, wanted: Wanted): Promise<PassRow & { secret: string }> {
   const secret = PREFIX[wanted.kind] + randomBytes(32).toString('hex')
-  const row = await db.pass.create({ data: { ...wanted, id: newId(), hash: hash(secret), createdMs: Date.now() }, include: withPeople })
+  const isOfToken = wanted.kind === 'session' ? !wanted.memberId : wanted.kind === 'invitation' && !wanted.makerId
+  const hash = isOfToken ? underToken(secret, accessToken() ?? '') : hashOf(secret)
+  const row = await db.pass.create({ data: { ...wanted, id: newId(), hash, createdMs: Date.now() }, include: withPeople })
   return { ...row, secret }
 }
 

@@ -82,9 +82,9 @@ const ownAccount = (name: OperationName) => /^(account|passes|owner-session)/.te
 
 test('a stranger is refused by every operation', async () => expect(await passed(new Visitor(), names, open, 'token_missing')).toEqual([]))
 
-test('a viewer reads, and changes nothing but the own account; the log has each try', async () => {
+test('a viewer reads, and changes nothing but what is the viewer’s own; the log has each try', async () => {
   const others = changing.filter((name) => !ownAccount(name))
-  expect(await passed(vic, others, open)).toEqual(['compile'])
+  expect(await passed(vic, others, open)).toEqual(['compile', 'deleteNoticePlace', 'deleteSecret'])
   expect(await vic.does('getWorkflow', about('getWorkflow', open))).toMatchObject({ role: 'viewer', revision: 1 })
   expect(await vic.tries('runEvidence', about('getRun', open))).toBe('ok')
   await vic.tries('deleteWorkflow', about('deleteWorkflow', open))
@@ -106,7 +106,7 @@ test('the log says who signed, never a secret’s value, and comes in pages', as
   expect(entries).toContainEqual(
     expect.objectContaining({ action: 'deploy', subject: `deployment:${open.deployment}`, detail: `signed by ${key.owner}` }),
   )
-  expect(entries).toContainEqual(expect.objectContaining({ action: 'putSecret', name: 'FEED_KEY', detail: '' }))
+  expect(entries).toContainEqual(expect.objectContaining({ action: 'putSecret', name: 'FEED_KEY', detail: `of ${key.owner}` }))
   const first = await root.does('listAudit', { query: { member: ada.id, limit: 3 } })
   expect((await root.does('listAudit', { query: { member: ada.id, before: first.cursor } })).entries).toEqual(entries.slice(3))
 })
@@ -164,6 +164,13 @@ describe('replies behind a secret', () => {
     })
   })
 
+  test('are not in the chart, where a value was never written', async () => {
+    await database().run.update({ where: { id: keyed.run }, data: { status: 'skipped' } })
+    const skipped = async (visitor: Visitor) => (await visitor.does('getFeedValues', about('getFeedValues', keyed))).skipped.length
+    expect([await skipped(ada), await skipped(ed)]).toEqual([1, 0])
+    await database().run.update({ where: { id: keyed.run }, data: { status: 'settled' } })
+  })
+
   test('are for its owner, and for admins of its workflow', async () => {
     const [owner, trusted] = [await member('Olga', 'viewer'), await member('Tom', 'viewer')]
     await owner.does('linkWallet', await proofBy(key))
@@ -197,6 +204,16 @@ describe('a read-only link', () => {
   test('shows no reply behind a secret, whoever made it', async () => {
     const script = new Visitor((await guestOf(`run:${keyed.run}`)).link.secret)
     expect(await script.tries('runEvidence', about('getRun', keyed))).toBe('replies_withheld')
+  })
+
+  test('shows nothing once its maker is shut out, and a workflow’s only admin is not', async () => {
+    const leaver = await member('Lea', 'editor')
+    await give(hidden, { members: [{ id: leaver.id, role: 'editor' }] })
+    const script = new Visitor((await leaver.does('makeLink', { body: { subject: `deployment:${hidden.deployment}` } })).secret)
+    expect(await script.tries('getRun', about('getRun', hidden))).toBe('ok')
+    await give(hidden, { members: [{ id: leaver.id, role: null }] })
+    expect(await script.tries('getRun', about('getRun', hidden))).toBe('role_missing')
+    await expect(give(hidden, { members: [{ id: ada.id, role: null }] })).rejects.toThrow('the only admin')
   })
 
   test('that is revoked opens nothing, and its stream ends', async () => {

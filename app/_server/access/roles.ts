@@ -2,7 +2,7 @@ import { type Role, roleSchema } from '@/app/_schemas'
 import { database } from '../database'
 import { ownerSignedIn } from '../owner-session'
 import { Refusal } from '../problem'
-import { type Caller, callerOf } from './caller'
+import { asMember, type Caller, callerOf } from './caller'
 
 /** What roles are asked of: a request, or the headers of a page. */
 export type Asking = Pick<Request, 'headers'>
@@ -38,6 +38,7 @@ export async function ownersOf(request: Asking): Promise<string[]> {
 /** The deployment that a subject is, or is a run of. */
 export async function deploymentOf(subject: string) {
   const [kind, id = ''] = subject.split(':')
+  if (kind === 'workflow') return null
   const select = { id: true, name: true, workflowId: true, ownerKey: true } as const
   if (kind === 'deployment') return database().deployment.findUnique({ where: { id }, select })
   return (await database().run.findUnique({ where: { id }, select: { deployment: { select } } }))?.deployment ?? null
@@ -50,15 +51,24 @@ export async function deploymentOf(subject: string) {
 export async function roleOn(request: Asking, subject: string, { byLink = false } = {}): Promise<Role | null> {
   const caller = await callerOf(request)
   if (caller.role === 'admin') return 'admin'
-  const [kind, id = ''] = subject.split(':')
-  const deployment = kind === 'workflow' ? null : await deploymentOf(subject)
-  const workflow = kind === 'workflow' ? id : deployment?.workflowId
+  const deployment = await deploymentOf(subject)
+  const role = await roleOf(caller, subject, deployment, deployment ? await ownersOf(request) : [])
+  if (role !== null || !byLink) return role
+  for (const link of caller.links) {
+    const leadsHere = link.subject === subject || link.subject === `deployment:${deployment?.id}`
+    // A link shows no more than its maker sees now.
+    const { maker } = link
+    if (leadsHere && (!maker || (await roleOf(asMember(maker), subject, deployment, [maker.wallet])))) return 'viewer'
+  }
+  return null
+}
+
+async function roleOf(caller: Caller, subject: string, deployment: Awaited<ReturnType<typeof deploymentOf>>, owners: (string | null)[]) {
+  const workflow = subject.startsWith('workflow:') ? subject.split(':')[1] : deployment?.workflowId
   const given = workflow ? (await workflowRoles(caller, [workflow])).get(workflow) : undefined
+  if (given === undefined) return caller.role
   // Nobody takes from owners what they have staked on, by hiding its workflow.
-  const isOwn = deployment !== null && (await ownersOf(request)).includes(deployment.ownerKey)
-  const role = given === undefined ? caller.role : isOwn ? higher(given, caller.role) : given
-  const isLinked = byLink && caller.linked.some((linked) => linked === subject || linked === `deployment:${deployment?.id}`)
-  return role ?? (isLinked ? 'viewer' : null)
+  return deployment && owners.includes(deployment.ownerKey) ? higher(given, caller.role) : given
 }
 
 /** Whether a caller may edit anything at all, and so try it out and keep secrets for it. */

@@ -93,10 +93,11 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
 
   listSecrets: viewers,
   putSecret: builders,
-  deleteSecret: builders,
+  // Who edits no more still takes back what is their own.
+  deleteSecret: viewers,
   listNoticePlaces: viewers,
   putNoticePlace: builders,
-  deleteNoticePlace: builders,
+  deleteNoticePlace: viewers,
   openOwnerSession: viewers,
   closeOwnerSession: viewers,
 

@@ -32,10 +32,15 @@ export async function withheldAmong(request: Asking, ids: readonly string[]): Pr
   )
 }
 
+/** The same of one deployment or run. */
+export async function isWithheld(request: Asking, subject: string): Promise<boolean> {
+  const deployment = await deploymentOf(subject)
+  return deployment !== null && (await withheldAmong(request, [deployment.id])).size > 0
+}
+
 /** Lets only those on who may see what a run was answered. @throws {Refusal} `replies_withheld`. */
 export async function requireReplies(request: Asking, subject: string): Promise<void> {
-  const deployment = await deploymentOf(subject)
-  if (!deployment || (await withheldAmong(request, [deployment.id])).size === 0) return
+  if (!(await isWithheld(request, subject))) return
   throw new Refusal(
     'replies_withheld',
     'This holds replies that were fetched with somebody’s secret.',

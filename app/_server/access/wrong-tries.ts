@@ -17,3 +17,6 @@ const next = wrongTries()
 
 /** Holds back the answer to a wrong token. All senders count together, since each may claim any address; right tokens never wait. */
 export const slowDown = (): Promise<void> => sleep(next(performance.now()))
+
+/** Holds back an answer for the shortest of those times, where it is mostly people who meet it. */
+export const pause = (): Promise<void> => sleep(FIRST_MS)

@@ -1,6 +1,8 @@
 import type { Member } from '@/prisma/client/client'
+import { accessToken } from '../access/access-token'
 import { callerOf } from '../access/caller'
 import { endPasses, makePass } from '../access/pass-rows'
+import { noteSharedSession } from '../access/shared-session'
 import type { Transaction } from '../database'
 import { Refusal } from '../problem'
 import type { Call, Reply } from '../use-case'
@@ -10,7 +12,8 @@ import { signerOf, spend } from './wallet-proof'
 
 const DEVICE_MS = 15 * 60_000
 
-const inPerson = () =>
+/** An API token was sent where a person is asked for. */
+export const inPerson = (): Refusal =>
   new Refusal(
     'account_missing',
     'This takes a member’s session, and no token.',
@@ -65,6 +68,9 @@ export async function endOtherSessions(_: unknown, request: Request): Reply<'end
   const { member, pass } = await callerOf(request)
   if (pass?.kind === 'token') throw inPerson()
   const kinds = member ? ['session', 'invitation'] : ['session']
-  await changeTeam(request, (tx) => endPasses(tx, { kind: { in: kinds }, memberId: member?.id ?? null, id: { not: pass?.id ?? '' } }))
+  await changeTeam(request, async (tx) => {
+    if (!member) await noteSharedSession(tx, accessToken() ?? '')
+    await endPasses(tx, { kind: { in: kinds }, memberId: member?.id ?? null, id: { not: pass?.id ?? '' } })
+  })
   return { ok: true }
 }

@@ -1,5 +1,6 @@
 import type { operations, RouteReply, routes } from '@/app/_schemas'
 import type { OwnerAct } from '@/engine/core'
+import { ownerSignedIn } from '../owner-session'
 import type { Call } from '../use-case'
 
 /** What the log says beside who did what: never a secret, an RPC address or a graph. */
@@ -13,7 +14,7 @@ export interface Told {
 /** How an operation stands in the audit log. */
 export interface Logged<Given, Answer> {
   title: string
-  tell?: (call: Given, reply: Answer) => Told
+  tell?: (call: Given, reply: Answer, request: Request) => Told
   /** It comes every few seconds while somebody works. */
   isFrequent?: true
 }
@@ -22,6 +23,10 @@ type Names = keyof typeof routes
 type Changing = { [Name in Names]: (typeof operations)[Name]['method'] extends 'GET' ? never : Name }[Names]
 
 const signer = ({ body }: { body: { signed: { act: OwnerAct } } }): Told => ({ detail: `signed by ${body.signed.act.owner}` })
+const secret = ({ params }: { params: { name: string } }, _: unknown, request: Request): Told => ({
+  name: params.name,
+  detail: `of ${ownerSignedIn(request)}`,
+})
 const settings = ({ body }: { body: object }): Told => ({ detail: JSON.stringify(body) })
 const lasting = (days: number | null) => (days === null ? 'until it is revoked' : `for ${days} ${days === 1 ? 'day' : 'days'}`)
 
@@ -58,8 +63,8 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   pinRun: { title: 'Pin run' },
   unpinRun: { title: 'Unpin run' },
 
-  putSecret: { title: 'Save secret', tell: ({ params }) => params },
-  deleteSecret: { title: 'Delete secret', tell: ({ params }) => params },
+  putSecret: { title: 'Save secret', tell: secret },
+  deleteSecret: { title: 'Delete secret', tell: secret },
   putNoticePlace: { title: 'Set where trouble is told', tell: ({ params }) => ({ detail: `for ${params.of}` }) },
   deleteNoticePlace: { title: 'Stop telling of trouble', tell: ({ params }) => ({ detail: `for ${params.of}` }) },
   openOwnerSession: { title: 'Sign in as an owner', tell: (_, { owner }) => ({ detail: `signed by ${owner}` }) },

@@ -3,6 +3,7 @@ import { endPasses, makePass } from '../access/pass-rows'
 import { database, type Transaction } from '../database'
 import { Refusal } from '../problem'
 import type { Call, Reply } from '../use-case'
+import { inPerson } from './account'
 import { changeTeam, findMember, requireFreeName, toMember } from './member-rows'
 import { inDays, toNewPass } from './passes'
 
@@ -24,6 +25,7 @@ export const invite = ({ body: { name, role, days } }: Call<'invite'>, request: 
 /** Makes a link that signs a member in. With `reset` nothing else does any more, and links from that account open nothing. */
 export const makeSignInLink = ({ params: { id }, body: { reset } }: Call<'makeSignInLink'>, request: Request): Reply<'makeSignInLink'> =>
   changeTeam(request, async (tx) => {
+    if ((await callerOf(request)).pass?.kind === 'token') throw inPerson()
     const { name } = await findMember(tx, id)
     await endPasses(tx, reset ? { OR: [{ memberId: id }, { makerId: id }] } : { memberId: id, kind: 'invitation' })
     if (reset) await tx.member.update({ where: { id }, data: { wallet: null, address: null } })

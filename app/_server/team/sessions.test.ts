@@ -45,10 +45,12 @@ describe('the access token', () => {
     ])
   })
 
-  test('ends its own sessions when it is changed, and no member’s', async () => {
+  test('ends its own sessions and invitations when it is changed, and no member’s', async () => {
     const [browser, ann] = [new Visitor(), await member('Ann', 'viewer')]
     await browser.does('openSession', { body: { token: TOKEN } })
+    const kept = await root.does('invite', { body: { name: 'Later', role: 'admin' } })
     vi.stubEnv('PHAT_ACCESS_TOKEN', 'another-long-enough-token')
+    expect(await joins(kept)).toBe('link_over')
     expect([await browser.tries('listRuns'), await ann.tries('listRuns')]).toEqual(['token_wrong', 'ok'])
   })
 
@@ -168,7 +170,7 @@ describe('a session', () => {
 })
 
 test('an API token acts as its member does now, makes no successor, and is stored as a hash', async () => {
-  const kim = await member('Kim', 'editor')
+  const kim = await member('Kim', 'admin')
   const made = await kim.does('makeToken', { body: { name: 'CI' } })
   const script = new Visitor(made.secret)
   const reader = new Visitor((await kim.does('makeToken', { body: { name: 'Charts', readOnly: true } })).secret)
@@ -180,6 +182,7 @@ test('an API token acts as its member does now, makes no successor, and is store
   expect(await reader.tries('deleteWorkflow', { params: { id } })).toBe('role_missing')
   expect(await reader.tries('endPass', { params: made })).toBe('role_missing')
   expect(await script.tries('makeToken', { body: { name: 'Next' } })).toBe('account_missing')
+  expect(await script.tries('makeSignInLink', { params: { id: kim.id }, body: {} })).toBe('account_missing')
   await root.does('changeMember', { params: { id: kim.id }, body: { role: 'viewer' } })
   expect(await script.tries('deleteWorkflow', { params: { id } })).toBe('role_missing')
   await kim.does('endPass', { params: made })

@@ -1,8 +1,9 @@
 import { type Invitation, roleSchema } from '@/app/_schemas'
 import { accessToken, isToken, underToken } from '../access/access-token'
-import { becomeCaller, callerOf, SHARED_SESSION } from '../access/caller'
+import { becomeCaller, callerOf } from '../access/caller'
 import { LONGEST_S, setCookie } from '../access/cookies'
 import { DAY_MS, endPasses, findPasses, hashOf, looksLike, makePass, type PassRow, SESSION_MS } from '../access/pass-rows'
+import { SHARED_SESSION } from '../access/shared-session'
 import { slowDown } from '../access/wrong-tries'
 import { database, type Transaction } from '../database'
 import { newId } from '../new-id'
@@ -19,17 +20,17 @@ export async function getSession(_: unknown, request: Request): Reply<'getSessio
 }
 
 /** Opens a session for the member that `find` gives, in place of the one that the browser had. */
-async function signIn(request: Request, answer: Headers, find: (tx: Transaction) => Promise<string | null>, hash = hashOf): Promise<void> {
+async function signIn(request: Request, answer: Headers, find: (tx: Transaction) => Promise<string | null>): Promise<void> {
   const { member, pass } = await callerOf(request)
   const name = browserName(request.headers.get('user-agent') ?? '')
   const session = await changeTeam(request, async (tx) => {
     const memberId = await find(tx)
     const nowMs = Date.now()
     // Scripts may share a jar of cookies, and each give the access token again.
-    if (pass?.kind === 'session' && (member || memberId !== null)) await endPasses(tx, { id: pass.id })
+    if (pass?.kind === 'session' && pass.name !== SHARED_SESSION && (member || memberId !== null)) await endPasses(tx, { id: pass.id })
     // The shared session would begin anew if it were forgotten.
     await tx.pass.deleteMany({ where: { expiresMs: { lt: nowMs - DAY_MS }, name: { not: SHARED_SESSION } } })
-    return makePass(tx, { kind: 'session', name, memberId, usedMs: nowMs, expiresMs: nowMs + SESSION_MS }, hash)
+    return makePass(tx, { kind: 'session', name, memberId, usedMs: nowMs, expiresMs: nowMs + SESSION_MS })
   })
   becomeCaller(request, session)
   setCookie(request, answer, 'phat_session', session.secret, session.member ? LONGEST_S : SESSION_MS / 1000)
@@ -46,8 +47,7 @@ export async function openSession({ body }: Call<'openSession'>, request: Reques
       throw new Refusal('token_wrong', 'An API token opens no session.', 'Send it as a Bearer; sign in with a wallet or a sign-in link.')
     throw new Refusal('token_wrong', 'The access token is wrong.', 'Use the value of PHAT_ACCESS_TOKEN that the server was started with.')
   }
-  const noMember = async () => null
-  await signIn(request, answer, noMember, (secret) => underToken(secret, token))
+  await signIn(request, answer, async () => null)
   return { ok: true }
 }
 
@@ -72,7 +72,7 @@ const invitationOver = () =>
   new Refusal('link_over', 'This link was used already, has expired, was revoked, or is not whole.', 'Ask an admin for a new one.')
 
 async function findInvitation(secret: string): Promise<PassRow> {
-  const [pass] = await findPasses('invitation', [hashOf(secret)])
+  const [pass] = await findPasses('invitation', [hashOf(secret), underToken(secret, accessToken() ?? '')])
   if (!pass) throw invitationOver()
   return pass
 }

@@ -17,12 +17,13 @@ const sealsOf = (address: string, text: string, untilMs: number): string[] =>
     .map((code) => `${untilMs}.${code}`)
 
 /** Gives a text for a wallet to sign. Anybody may ask, so nothing is stored, and nothing says whether the wallet is known. */
-export async function makeChallenge({ body: { address } }: Call<'makeChallenge'>): Reply<'makeChallenge'> {
+export async function makeChallenge({ body: { address } }: Call<'makeChallenge'>, { headers }: Request): Reply<'makeChallenge'> {
   ownerKeyOf(address)
   const untilMs = Date.now() + GOOD_MS
   const text = [
     'Phat Bricks: sign in to your team account',
-    'Sign this only on the page of your team. It deploys nothing and moves no funds.',
+    `Sign this only at: ${(headers.get('origin') ?? headers.get('host') ?? '').replace(/[^!-~]/g, '').slice(0, 260)}`,
+    'It deploys nothing and moves no funds.',
     `Account: ${address}`,
     '',
     `Installation: ${(await installation().instance()).id}`,

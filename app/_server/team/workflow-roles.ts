@@ -1,6 +1,8 @@
 import { workflowRolesSchema } from '@/app/_schemas'
+import { callerOf } from '../access/caller'
 import { roleOn } from '../access/roles'
 import { database } from '../database'
+import { Refusal } from '../problem'
 import type { Call, Reply } from '../use-case'
 import { workflowUnknown } from '../workflow-rows'
 import { changeTeam, findMember } from './member-rows'
@@ -24,6 +26,8 @@ export async function changeWorkflowRoles({ params, body }: Call<'changeWorkflow
       await tx.workflowRole.deleteMany({ where: { workflowId, memberId } })
       if (role !== null) await tx.workflowRole.create({ data: { workflowId, memberId, role } })
     }
+    if ((await callerOf(request)).role !== 'admin' && (await tx.workflowRole.count({ where: { workflowId, role: 'admin' } })) === 0)
+      throw new Refusal('last_admin', 'You are the only admin of this workflow.', 'Make somebody else its admin first.')
   })
   return getWorkflowRoles({ params }, request)
 }

@@ -33,7 +33,7 @@ export const accountStates: readonly State[] = [
   },
   { name: 'settings-loading', steps: withReply('/settings', 'secrets', 'waits') },
   { name: 'settings-failed', steps: withReply('/settings', 'secrets', 'fails') },
-  { name: 'login', steps: ({ page }) => page.goto('/login') },
+  { name: 'login', steps: withReply('/login', 'session', { kind: 'nobody', role: null, member: null }) },
   {
     name: 'page-missing',
     steps: async ({ page }) => {

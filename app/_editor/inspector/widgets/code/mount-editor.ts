@@ -68,6 +68,7 @@ export function mountEditor(setup: EditorSetup): MountedEditor {
         theme,
         EditorView.theme({ '.cm-content': { minHeight: `${setup.minHeightPx}px` } }),
         languageExtension(setup.language),
+        EditorState.readOnly.of(setup.parent.closest('fieldset:disabled') !== null),
         drawSelection(),
         bracketMatching(),
         closeBrackets(),

@@ -1,0 +1,20 @@
+import type { Database, Transaction } from '../database'
+import { newId } from '../new-id'
+import { same, underToken } from './access-token'
+import { SESSION_MS } from './pass-rows'
+
+/** The first release gave all browsers one cookie, which follows from the access token. They share a session of this name. */
+export const SHARED_SESSION = 'Browsers that signed in before there were accounts'
+
+const cookieOf = (token: string) => underToken('phat.session/1', token)
+
+/** Whether a session’s cookie is that one. */
+export const isSharedSession = (secret: string, token: string): boolean => same(secret, cookieOf(token))
+
+/** Gives it a row unless it ever had one, so that it is listed, expires and can be ended. */
+export async function noteSharedSession(db: Database | Transaction, token: string): Promise<void> {
+  const createdMs = Date.now()
+  const hash = underToken(cookieOf(token), token)
+  const data = { id: newId(), kind: 'session', hash, name: SHARED_SESSION, createdMs, expiresMs: createdMs + SESSION_MS }
+  await db.pass.createMany({ data, skipDuplicates: true })
+}
