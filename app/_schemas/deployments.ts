@@ -304,7 +304,7 @@ export const quoteSchema = z.object({
   hosts: z.array(hostLoadSchema),
   /** What one worker does after each agreement, in words: whom it tells, where it stores. */
   effects: z.array(z.string()),
-  /** Secrets that it sends. `unknown` without an owner; `host`: the owner’s is not bound to all of these hosts. */
+  /** Secrets that it sends. `unknown` unless the owner has signed in; `host`: the owner’s is not bound to all of these hosts. */
   secrets: z.array(z.object({ name: z.string(), hosts: z.array(z.string()), state: z.enum(['unknown', 'ready', 'missing', 'host']) })),
   costs: z.array(chainCostSchema),
   /** The deployment’s id once signed with `nonce`; the id of the upgraded one for an upgrade; null without an owner. */

@@ -13,6 +13,7 @@ import { effectWords } from './effect-words'
 import { loadOf, scheduleOf } from './estimate'
 import { installation } from './installation'
 import { countEligible } from './network'
+import { ownerSignedIn } from './owner-session'
 import { readOwner } from './owners'
 import { viewReach } from './reach'
 import { viewTargets } from './target-views'
@@ -22,9 +23,10 @@ const NOBODY = `0x${'00'.repeat(32)}` as const
 const PRICE_MS = 1_500
 
 /** Says what a deployment may do, where it writes and what it costs. @throws {Fault} `does_not_compile`, `chain_unknown`, `target_missing`. */
-export async function quote({
-  body: { graph, targets, committee, owner: key, deployment },
-}: RouteCall<typeof routes.quote>): Promise<Quote> {
+export async function quote(
+  { body: { graph, targets, committee, owner: key, deployment } }: RouteCall<typeof routes.quote>,
+  request: Request,
+): Promise<Quote> {
   const { id: bundleId, content } = bundleToDeploy(graph)
   const engine = installation()
   // Said before anything is signed.
@@ -69,7 +71,7 @@ export async function quote({
     schedule,
     hosts,
     effects: effectWords(content, catalogue),
-    secrets: await secretsOf(content, owner?.key),
+    secrets: await secretsOf(content, owner?.key, request),
     costs,
     deployment: known,
     owner,
@@ -138,11 +140,11 @@ async function stakeOfOthers(deployment: string | undefined): Promise<number> {
   return Number((await database().deployment.aggregate({ where, _sum: { stakePha: true } }))._sum.stakePha ?? 0)
 }
 
-/** Each secret that would be sent, and whether the owner’s is ready to be. */
-async function secretsOf(content: BundleContent, owner: OwnerKey | undefined): Promise<Quote['secrets']> {
+/** Each secret that would be sent, and whether the owner’s is ready to be: anybody may name an owner, so only one who signed in is told. */
+async function secretsOf(content: BundleContent, owner: OwnerKey | undefined, request: Request): Promise<Quote['secrets']> {
   const needs = secretNeeds(content, catalogue)
   if (needs.length === 0) return []
-  const known = owner === undefined ? null : await installation().listSecrets(owner)
+  const known = owner === undefined || owner !== ownerSignedIn(request) ? null : await installation().listSecrets(owner)
   return needs.map(({ name, hosts }) => {
     const secret = known?.find((one) => one.name === name)
     const state = !known ? 'unknown' : !secret ? 'missing' : hosts.every((host) => secret.hosts.includes(host)) ? 'ready' : 'host'

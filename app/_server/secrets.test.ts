@@ -127,8 +127,8 @@ test('a deployment is told which secrets it lacks before it is signed, is refuse
   const { host } = installation.source
   const { cookie } = await session(bob)
   const keep = (hosts: string[]) => send(put, { method: 'PUT', name: 'FEED_KEY', cookie, body: { value: VALUE, hosts } })
-  const offerFor = async (owner?: string) =>
-    (await send<Quote>(quote, { method: 'POST', body: { graph, targets, committee, ...(owner ? { owner } : {}) } })).body
+  const offerFor = async (owner?: string, as = cookie) =>
+    (await send<Quote>(quote, { method: 'POST', cookie: as, body: { graph, targets, committee, ...(owner ? { owner } : {}) } })).body
   const runDry = async (as: string) =>
     (await send<DryRunResponse>(dryRun, { method: 'POST', cookie: as, body: { graph, committee: 1 } })).text
 
@@ -151,6 +151,8 @@ test('a deployment is told which secrets it lacks before it is signed, is refuse
   expect(await runDry(cookie)).toContain('may not be sent to')
   await keep([host])
   expect((await offerFor(bob.owner)).secrets).toMatchObject([{ state: 'ready' }])
+  for (const stranger of ['', (await session(alice)).cookie])
+    expect((await offerFor(bob.owner, stranger)).secrets).toEqual([{ name: 'FEED_KEY', hosts: [host], state: 'unknown' }])
 
   expect(await runDry('')).toContain('There is no secret FEED_KEY.')
   const used = await runDry(cookie)

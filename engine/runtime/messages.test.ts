@@ -109,4 +109,8 @@ test('a message by HMAC needs the owner’s secret, which the gateway alone open
 
   await engine.putSecret({ owner: owner.key, name: 'PARTNER', value: 'a newer one', hosts: [] })
   expect(await codeOf(engine.deliver(deployment, message('shared between us')))).toBe('webhook_signature')
+
+  await engine.deleteSecret(owner.key, 'PARTNER')
+  const refusal = await engine.deliver(deployment, message('a guess')).catch((error: unknown) => error)
+  expect(refusal).toMatchObject({ code: 'secret_missing', message: expect.not.stringContaining('PARTNER') })
 })

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import { secretMissing } from '../../witness/secrets'
+import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord, Store } from '../../world'
 import { createMemory } from '../memory'
 import type { SecretCases } from './secrets'
@@ -93,7 +93,7 @@ async function open(world: KnownWorld, read: Promise<DeploymentRecord | undefine
   let secret: Promise<string> | undefined
   const openSecret = async (wanted: string) => {
     const [found] = await world.openSecrets(deployment.owner, [wanted])
-    if (!found) throw secretMissing(wanted)
+    if (!found) throw uncheckable()
     return found.value
   }
   return {
@@ -132,3 +132,9 @@ function createReader(store: Pick<Store, 'deployments'>): (id: Hex) => Promise<D
     return (await next.found).get(id)
   }
 }
+
+/** Anybody may send a message, so the secret is not named. */
+const uncheckable = (): Fault =>
+  new Fault('secret_missing', 'Messages for this deployment cannot be checked.', {
+    remedy: 'Its owner adds the secret that its trigger names, under Settings, Secrets.',
+  })
