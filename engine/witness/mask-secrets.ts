@@ -1,15 +1,55 @@
-import { secretReference } from '../../bricks/kit'
+import { replaceSecrets, secretReference } from '../../bricks/kit'
 import { base64, base64urlnopad } from './base64'
+import { folded, maskParts } from './mask-parts'
 
 /** Shorter pieces of an encoding would be found in innocent text. */
 const SHORTEST = 6
 
-/** Replaces every form of the secrets’ values by `{secret:NAME}`: as they are, in JSON, URLs, HTML, hex and base64 at any offset. */
-export function maskWith(secrets: readonly { name: string; value: string }[]): (text: string) => string {
+/** In other capitals, a value that is one plain word is more likely that word. */
+const PLAIN_WORD = /^[A-Za-z][a-z]{0,11}$|^[A-Z]{1,12}$/
+const REFERENCE = /(\{secret:[A-Z0-9_]+\})/
+
+/**
+ * Replaces every form of the secrets’ values by `{secret:NAME}`: as they are, in JSON, URLs, HTML, hex and base64 at any offset, in any capitals.
+ * `asked` is the request with names in place of values: of the secrets that it sent, parts are replaced too.
+ */
+export function maskWith(secrets: readonly { name: string; value: string }[]): (text: string, asked?: string) => string {
+  if (secrets.length === 0) return (text) => text
   const forms = secrets
     .flatMap(({ name, value }) => formsOf(value).map((form) => ({ form, name: secretReference(name) })))
     .sort((a, b) => b.form.length - a.form.length)
-  return (text) => forms.reduce((masked, { form, name }) => (masked.includes(form) ? masked.replaceAll(form, name) : masked), text)
+  const loose = forms
+    .filter(({ form }) => form.length >= 8 && !PLAIN_WORD.test(form))
+    .map(({ form, name }) => ({ form: folded(form), name }))
+  return (text, asked = '') => {
+    let masked = forms.reduce((rest, { form, name }) => (rest.includes(form) ? rest.replaceAll(form, name) : rest), text)
+    const lower = folded(masked)
+    for (const { form, name } of loose) if (lower.includes(form)) masked = betweenNames(masked, (rest) => replaceFolded(rest, form, name))
+    const open = replaceSecrets(asked, secretReference)
+    for (const { name, value } of secrets) {
+      const reference = secretReference(name)
+      if (open.includes(reference)) masked = betweenNames(masked, (rest) => maskParts(rest, value, reference, open))
+    }
+    return masked
+  }
+}
+
+/** A name may spell a part of a value. */
+const betweenNames = (text: string, change: (rest: string) => string): string =>
+  text
+    .split(REFERENCE)
+    .map((piece, at) => (at % 2 === 0 ? change(piece) : piece))
+    .join('')
+
+function replaceFolded(text: string, form: string, name: string): string {
+  const lower = folded(text)
+  let masked = ''
+  let done = 0
+  for (let at = lower.indexOf(form); at >= 0; at = lower.indexOf(form, done)) {
+    masked += text.slice(done, at) + name
+    done = at + form.length
+  }
+  return masked + text.slice(done)
 }
 
 /** How a value may come back, each form once. */

@@ -41,10 +41,12 @@ function fillFor(host: string, secrets: readonly OpenSecret[]): (text: string, s
  * @throws {Fault} `secret_missing` when the owner has none of that name, `secret_host` when it is not bound to the request’s host.
  */
 export function withSecrets(http: HttpLike, secrets: readonly OpenSecret[], nowMs: () => number): HttpLike {
-  const mask = maskWith(secrets)
+  const maskAll = maskWith(secrets)
   return {
     async request(request) {
       const filled = fillRequest(request, secrets, nowMs)
+      const asked = secrets.length === 0 ? '' : JSON.stringify(request)
+      const mask = (text: string) => maskAll(text, asked)
       try {
         const { status, headers, body, receivedAtMs } = await http.request(filled)
         const masked = Object.fromEntries(Object.entries(headers).map(([name, value]) => [mask(name), mask(value)]))
@@ -66,7 +68,7 @@ export function mailWithSecrets(mail: Host['mail'], secrets: readonly OpenSecret
       try {
         await mail.send(filled)
       } catch (error) {
-        throw maskFault(error, mask)
+        throw maskFault(error, (text) => mask(text, JSON.stringify(message)))
       }
     },
   }
