@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '../_client/api'
 import { refreshQueries } from '../_client/use-query'
 import { Button } from '../_ui/button'
+import { ConcealedInput } from '../_ui/concealed-input'
 import { ErrorState } from '../_ui/error-state'
 import { Field } from '../_ui/field'
 import { Select } from '../_ui/select'
@@ -57,18 +58,20 @@ export function PlaceDialog({ of, onClose }: { of: 'all' | `0x${string}`; onClos
         <Field label={texts.channel} reserveError={false}>
           <Select<Channel> value={form.channel} options={CHANNELS} onValueChange={(channel) => change({ channel })} />
         </Field>
-        {FIELDS[form.channel].map((name) => (
-          <Field key={name} label={texts.fields[name]} error={tried && missing === name ? texts.missing : undefined}>
-            <TextInput
-              mono
-              {...(name === 'password' || name === 'token' ? { type: 'password', autoComplete: 'new-password' } : {})}
-              maxLength={2_000}
-              placeholder={texts.examples[name]}
-              value={form[name]}
-              onChange={(event) => change({ [name]: event.target.value })}
-            />
-          </Field>
-        ))}
+        {FIELDS[form.channel].map((name) => {
+          const Input = name === 'password' || name === 'token' ? ConcealedInput : TextInput
+          return (
+            <Field key={name} label={texts.fields[name]} error={tried && missing === name ? texts.missing : undefined}>
+              <Input
+                mono
+                maxLength={2_000}
+                placeholder={texts.examples[name]}
+                value={form[name]}
+                onChange={(event) => change({ [name]: event.target.value })}
+              />
+            </Field>
+          )
+        })}
         {form.channel === 'email' && (
           <Field label={texts.security} reserveError={false}>
             <Select value={form.security} options={SECURITIES} onValueChange={(security) => change({ security })} />

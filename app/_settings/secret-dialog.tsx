@@ -1,9 +1,10 @@
 'use client'
-import { useState } from 'react'
+import { type ClipboardEvent, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '../_client/api'
 import { refreshQueries } from '../_client/use-query'
 import type { SecretInfo } from '../_schemas'
 import { Button } from '../_ui/button'
+import { ConcealedInput, notALogin } from '../_ui/concealed-input'
 import { ErrorState } from '../_ui/error-state'
 import { Field } from '../_ui/field'
 import { TextInput } from '../_ui/text-input'
@@ -12,6 +13,7 @@ import { uiTexts } from '../_ui/texts'
 import { toast } from '../_ui/toast'
 import { Window } from '../_ui/window'
 import { readForm, type SecretForm } from './read-form'
+import { holdsKey } from './stray-key'
 import { settingsTexts as texts } from './texts'
 
 /** Adds a secret, or gives one a new value and hosts. What is typed leaves this dialog only to be sealed; `onSaved` is told the name. */
@@ -34,9 +36,24 @@ export function SecretDialog({
   const [taken, setTaken] = useState<string>()
   const [busy, setBusy] = useState(false)
   const [problem, setProblem] = useState<Problem>()
-  const read = readForm(form)
-  const errors = tried && !read.ok ? read.errors : {}
-  const change = (part: Partial<typeof form>) => setForm((before) => ({ ...before, ...part }))
+  const [refused, setRefused] = useState<Partial<SecretForm>>({})
+  const read = readForm(form, !secret)
+  const errors = { ...(tried && !read.ok ? read.errors : {}), ...refused }
+
+  function change(part: Partial<SecretForm>) {
+    setRefused({})
+    setForm((before) => ({ ...before, ...part }))
+  }
+
+  /** A field that shows what it holds takes no key, not even for a moment. */
+  const open = (field: 'name' | 'hosts') => ({
+    ...notALogin,
+    onPaste(event: ClipboardEvent) {
+      if (!holdsKey(field, event.clipboardData.getData('text'), form.value)) return
+      event.preventDefault()
+      setRefused({ [field]: texts.notPasted })
+    },
+  })
 
   async function save() {
     setTried(true)
@@ -79,6 +96,7 @@ export function SecretDialog({
             <TextInput
               mono
               autoFocus
+              {...open('name')}
               maxLength={64}
               placeholder="API_KEY"
               value={form.name}
@@ -86,18 +104,22 @@ export function SecretDialog({
             />
           </Field>
         )}
-        <Field label={texts.hosts} help={texts.hostsHelp} error={errors.hosts}>
-          <TextInput mono placeholder="api.example.com" value={form.hosts} onChange={(event) => change({ hosts: event.target.value })} />
-        </Field>
         <Field label={texts.value} help={texts.valueHelp} error={errors.value}>
-          <TextInput
+          <ConcealedInput
             mono
-            type="password"
-            autoComplete="new-password"
             autoFocus={secret !== undefined}
             maxLength={4096}
             value={form.value}
             onChange={(event) => change({ value: event.target.value })}
+          />
+        </Field>
+        <Field label={texts.hosts} help={texts.hostsHelp} error={errors.hosts}>
+          <TextInput
+            mono
+            {...open('hosts')}
+            placeholder="api.example.com"
+            value={form.hosts}
+            onChange={(event) => change({ hosts: event.target.value })}
           />
         </Field>
         {problem && (

@@ -46,6 +46,8 @@ export const settingsTexts = {
   nowhere: 'nowhere',
   value: 'Value',
   valueHelp: 'It cannot be shown again. At least 8 characters.',
+  strayKey: 'This looks like the key itself, and others can read this field. Put the key under Value.',
+  notPasted: 'Not pasted: that looks like a key, and others can read this field. Paste it under Value.',
   created: 'Created',
   lastUsed: 'Last used',
   never: 'never',

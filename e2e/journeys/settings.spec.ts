@@ -16,6 +16,18 @@ test('an owner signs in, seals a secret and deletes it, and nothing ever shows i
   ])
 
   const dialog = page.getByRole('dialog')
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.evaluate((key) => navigator.clipboard.writeText(key), VALUE)
+  for (const name of ['Name', 'Value', 'May be sent to']) {
+    const field = dialog.getByRole('textbox', { name })
+    await expect(field).toBeFocused()
+    await page.keyboard.press('ControlOrMeta+V')
+    await expect(field).toHaveValue(name === 'Value' ? VALUE : '')
+    if (name !== 'Value') await expect(field).toHaveAccessibleDescription(/looks like a key/)
+    await page.keyboard.press('Tab')
+  }
+  await expect(dialog.getByLabel('Value')).toHaveCSS('-webkit-text-security', 'disc')
+  await expect(dialog.locator('[type=password]')).toHaveCount(0)
   await dialog.getByRole('textbox', { name: 'Name' }).fill('api-key')
   await dialog.getByLabel('Value').fill('short')
   await dialog.getByRole('button', { name: 'Save' }).click()
