@@ -16,7 +16,7 @@ const STAGES = [
   'record',
   'dry-run',
 ]
-const ROOMS = ['start', 'network', 'sandbox', 'world', 'adapters', 'contracts', 'runtime', 'cli', 'bench']
+const ROOMS = ['start', 'network', 'sandbox', 'world', 'adapters', 'contracts', 'runtime', 'telemetry', 'cli', 'bench']
 const PURE = [
   'zod',
   'json-p3',
@@ -59,7 +59,7 @@ module.exports = {
       comment: 'Stages and the browser door take values and return values; only the runtime touches the world.',
       severity: 'error',
       from: { path: [stages(STAGES), '^engine/core\\.ts$'], pathNot: TEST },
-      to: { path: ['^engine/(start|adapters|runtime|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
+      to: { path: ['^engine/(start|adapters|runtime|telemetry|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
     },
     {
       name: 'stage-without-node',
@@ -109,7 +109,7 @@ module.exports = {
       from: { path: '^app/', pathNot: TEST },
       to: {
         path: '^(engine|bricks)/',
-        pathNot: '^engine/(core|server|record/statuses)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
+        pathNot: '^engine/(core|server|record/statuses|telemetry/index)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
       },
     },
     {
@@ -124,7 +124,7 @@ module.exports = {
       name: 'browser-without-server',
       severity: 'error',
       from: BROWSER,
-      to: { path: '^app/_server/|^engine/server\\.ts$|^engine/(start|adapters|runtime|cli)/|^prisma/' },
+      to: { path: '^app/_server/|^engine/server\\.ts$|^engine/(start|adapters|runtime|telemetry|cli)/|^prisma/' },
     },
     {
       name: 'ui-knows-no-product',

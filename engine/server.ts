@@ -1,4 +1,5 @@
 /** The server’s door to the engine: opens an installation, runs it, and serves its use-cases. */
+
 import type { Hex } from 'viem'
 import { generatePrivateKey } from 'viem/accounts'
 import { bricks } from '../bricks'
@@ -43,6 +44,7 @@ import { type RelayerView, viewRelayers } from './runtime/cases/view-relayers'
 import { viewRoster } from './runtime/cases/view-roster'
 import { type WorkerFaultCases, workerFaultCases } from './runtime/cases/worker-faults'
 import type { CaseWorld } from './runtime/cases/world'
+import { LEAST_FAILING } from './runtime/notices/find-troubles'
 import { askForPush, type Push } from './runtime/push-transaction'
 import type { RunningEngine } from './runtime/run-engine'
 import { letThrough } from './start/allowed-addresses'
@@ -52,7 +54,7 @@ import { createNodeFetch, type NodeFigures } from './start/chains/node-fetch'
 import { shownChain } from './start/chains/shown-chain'
 import type { KnownChains } from './start/chains/stored-chains'
 import type { EngineSettings } from './start/settings'
-import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, WorkRecord } from './world'
+import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, Tallies, WorkRecord } from './world'
 
 export { createHttp, createTurns } from './adapters/http'
 export { feedFactoryAbi, oracleAnchorAbi, phatFeedAbi, sampleReceiverAbi, sampleTokenAbi } from './contracts/abi.gen'
@@ -110,6 +112,9 @@ export interface Engine extends SecretCases, RetentionCases, NoticeCases, Budget
   getEvidence(id: Hex): Promise<Evidence>
   relayers(): Promise<RelayerView[]>
   health(): Promise<HealthView>
+  /** One small question, answered within seconds. */
+  databaseAnswers(): Promise<boolean>
+  tallies(): Promise<Tallies>
   /** The simulated network as it stands; null before it began. */
   network(): Promise<NetworkView | null>
   /** Its rules, and how they change; null before it began. */
@@ -204,6 +209,8 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     getEvidence: (id) => buildEvidence(cases, id),
     relayers: () => viewRelayers(cases),
     health: () => viewHealth(cases),
+    databaseAnswers: store.answers,
+    tallies: () => store.tallies(clock.nowMs(), LEAST_FAILING),
     network: () => viewNetwork(cases),
     governance: () => viewGovernance(cases),
     networkWorker: (worker) => viewWorker(cases, worker),

@@ -4,6 +4,7 @@ import { deployedName, type OwnerAct, type SignedAct } from '@/engine/core'
 import { bundleToDeploy, requireBundle } from './compile'
 import { database } from './database'
 import { installation } from './installation'
+import { noteOfRequest } from './monitoring/request-facts'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']
 type ActCall = RouteCall<typeof routes.pauseDeployment>
@@ -38,6 +39,7 @@ export async function runDeployment({
 }: RouteCall<typeof routes.runDeployment>): Promise<RouteReply<typeof routes.runDeployment>> {
   const { run } = await send(body.signed, 'run', id)
   if (!run) throw new Error(`The act to run ${id} started no run.`)
+  noteOfRequest({ run })
   return { id, runId: run }
 }
 

@@ -63,6 +63,7 @@ const questions: Record<string, () => Promise<unknown>> = {
   'a chain': () => ask(getChain, { params: { chain: CHAIN } }),
   transactions: () => ask(listTransactions, { params: { chain: CHAIN } }),
   health: () => ask(getHealth),
+  metrics: () => withStore((store) => store.tallies(Date.now(), 5)),
   'engine: what is due': () => withStore((store) => store.due(1, 50)),
   'engine: the newest run': () => withStore((store) => store.runs({ deployment, limit: 1 })),
   'engine: the state': () => withStore((store) => store.state(deployment)),

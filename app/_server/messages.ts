@@ -10,6 +10,7 @@ import { guard } from './guard'
 import { parse } from './handle'
 import { installation } from './installation'
 import { flushArrivals, noteArrival } from './message-log'
+import { noteOfRequest } from './monitoring/request-facts'
 import { requireOwnerOfRuns } from './owner-session'
 import { Refusal } from './problem'
 
@@ -61,6 +62,7 @@ async function takeMessage(
     const outcome = await installation().deliver(id, incoming)
     if ('run' in outcome) {
       const { run, repeated, skipped } = outcome
+      noteOfRequest({ run })
       noteArrival({ ...note, outcome: repeated ? 'repeated' : skipped ? 'skipped' : 'started', run })
     } else noteArrival({ ...note, outcome: 'greeted', reason: outcome.what })
     return outcome

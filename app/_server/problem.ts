@@ -1,5 +1,8 @@
+import { inspect } from 'node:util'
 import { PROBLEM_TYPE, type Problem } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { log } from '@/engine/telemetry'
+import { noteOfRequest, requestFacts } from './monitoring/request-facts'
 
 /** The status of each code; one that is not here is a defect of ours, 500. */
 export const statuses: Readonly<Record<string, number>> = {
@@ -118,7 +121,7 @@ export class Refusal extends Fault {
 export function problemOf(error: unknown): Problem {
   const known = databaseFault(error) ?? error
   if (!(known instanceof Fault) || statuses[known.code] === undefined) {
-    console.error('Request failed:', error)
+    log('error', 'A request failed.', { ...requestFacts.getStore(), stack: inspect(error) })
     return INTERNAL
   }
   const { code, message, remedy, retry } = known
@@ -137,6 +140,7 @@ export function problemOf(error: unknown): Problem {
 /** A problem document as a response. */
 export function problemResponse(error: unknown): Response {
   const problem = problemOf(error)
+  noteOfRequest({ code: problem.code })
   return new Response(JSON.stringify(problem), {
     status: problem.status,
     headers: { 'content-type': PROBLEM_TYPE, 'cache-control': 'no-store', ...retryAfter(error, problem) },

@@ -1,9 +1,12 @@
-import { createServer, type Server } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
 import { startEngine } from '../start/start-engine'
+import { createEngineMetrics } from '../telemetry/engine-metrics'
+import { openEnginePort } from '../telemetry/engine-port'
+import { checkLogSettings, log, logsJson, warn } from '../telemetry/log'
+import type { RunWatcher } from '../world'
 import { type Command, EXIT } from './command'
 import { stopSignal } from './stop-signal'
 
@@ -17,7 +20,9 @@ Environment:
   WORKERS_DATABASE_URL  the workers’ own role there (default: DATABASE_URL)
   PHAT_DIR              keys and settings (default: .phat)
   CHAIN_RPC_URL         the chain that “phat setup” deployed to
-  ENGINE_PORT           answers GET /health here, on 127.0.0.1 (default: any free port)
+  ENGINE_PORT           answers /healthz, /readyz, /metrics and /health here (default: any free port)
+  ENGINE_HOST           on which address (default: 127.0.0.1)
+  PHAT_LOG_FORMAT       text, or json for one object a line (default: text)
   PHAT_RELAYER_SIGNER   a service that signs transactions, for the account PHAT_RELAYER_ADDRESS (default: the key in PHAT_DIR)
   PHAT_FAULTS           members of each committee that misbehave, such as {"lie":1}
   PHAT_WORKER_FAULTS    percent of all workers that misbehave, such as {"lie":5} (default: as the page Strikes says)
@@ -33,27 +38,53 @@ export const command: Command = {
   help,
   async run(args) {
     parseArgs({ args, options: {} })
-    const engine = await startOnceChainAnswers()
-    let draining = false
-    const server = serveHealth(async () => ({ ...(await engine.health()), nodes: await engine.nodeFigures(), ok: true, draining }))
-    const port = await listen(server, Number(process.env.ENGINE_PORT ?? 0))
-    console.log(`The engine runs; its health is at http://127.0.0.1:${port}/health`)
-    await stopSignal()
-    draining = true
-    console.log('The engine finishes the runs under way and takes no new one. Tell it again to end it at once; no run is lost by that.')
-    await engine.close()
-    server.close()
+    checkLogSettings()
+    try {
+      await runUntilStopped()
+    } catch (error) {
+      if (!logsJson()) throw error
+      const { code, message, remedy } = Fault.from(error)
+      log('error', `${message} ${remedy}`, { code, stack: code === 'internal' && error instanceof Error ? error.stack : undefined })
+      return EXIT.refused
+    }
     // Idle connections of libraries would hold the process for a while.
     process.exit(EXIT.ok)
   },
 }
 
+async function runUntilStopped(): Promise<void> {
+  let engine: Engine | undefined
+  let isDraining = false
+  const metrics = createEngineMetrics()
+  // Before the engine: one that waits for its chain is alive, and must not be restarted for it.
+  const port = await openEnginePort(
+    {
+      state: () => (isDraining ? 'draining' : engine ? 'running' : 'starting'),
+      databaseAnswers: async () => engine?.databaseAnswers() ?? false,
+      health: async () => ({ ...(await engine?.health()), nodes: await engine?.nodeFigures() }),
+      metrics,
+    },
+    process.env.ENGINE_HOST || '127.0.0.1',
+    process.env.ENGINE_PORT || '0',
+  )
+  try {
+    engine = await startOnceChainAnswers(metrics)
+    log('notice', `The engine runs; its health is at ${port.url}/health`)
+    await stopSignal()
+    isDraining = true
+    log('notice', 'The engine finishes the runs under way and takes no new one. Tell it again to end it at once; no run is lost by that.')
+    await engine.close()
+  } finally {
+    port.close()
+  }
+}
+
 const askAgainMs = 5_000
 
 /** Starts the engine; while the chain that committees are drawn from does not answer, it waits for that. */
-async function startOnceChainAnswers(): Promise<Engine> {
+async function startOnceChainAnswers(metrics: RunWatcher): Promise<Engine> {
   for (let told = ''; ; ) {
-    const engine = openEngine(settingsFromEnv(), { run: startEngine })
+    const engine = openEngine(settingsFromEnv(), { run: (...given) => startEngine(...given, metrics) })
     try {
       await engine.start()
       return engine
@@ -62,32 +93,10 @@ async function startOnceChainAnswers(): Promise<Engine> {
       const { code, message, remedy } = Fault.from(error)
       if (code !== 'chain_unreachable') throw error
       // A blank line shows whoever started this that it is not stuck.
-      console.error(message === told ? '' : `${message} ${remedy} The engine starts once it answers.`)
+      if (message === told) console.error('')
+      else warn(`${message} ${remedy} The engine starts once it answers.`)
       told = message
     }
     await sleep(askAgainMs)
   }
-}
-
-function serveHealth(health: () => Promise<object>): Server {
-  return createServer((request, response) => {
-    if (request.url !== '/health') {
-      response.writeHead(404).end()
-      return
-    }
-    health().then(
-      (body) => response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(body)),
-      (error: unknown) => response.writeHead(503, { 'content-type': 'application/json' }).end(JSON.stringify(Fault.from(error))),
-    )
-  })
-}
-
-function listen(server: Server, port: number): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(port, '127.0.0.1', () => {
-      const address = server.address()
-      resolve(typeof address === 'object' && address ? address.port : port)
-    })
-  })
 }

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { supervise } from '../../scripts/supervisor/supervise.mjs'
 import { databaseTrouble } from '../adapters/prisma/trouble'
 import { provideDatabase } from '../start/provide-database'
+import { checkLogSettings } from '../telemetry/log'
 import { type Command, EXIT, UsageError } from './command'
 
 const help = `Usage: phat start [--port N] [--host ADDRESS] [--dev]
@@ -24,6 +25,7 @@ export const command: Command = {
   async run(argv) {
     // This runs as `dist/` has it, in the folder of the package.
     const root = path.resolve(import.meta.dirname, '..')
+    checkLogSettings()
     try {
       await supervise({ argv, env: process.env, root, provideDatabase, databaseTrouble })
       return EXIT.ok

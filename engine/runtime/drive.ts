@@ -44,8 +44,16 @@ async function conclude(world: RuntimeWorld, loaded: LoadedRun): Promise<Prepare
     })
     return null
   }
-  const agreed = status === 'attesting' ? drawn : await observe(world, drawn, task)
-  return agreed && attest(world, agreed, task, status !== 'attesting')
+  if (status === 'due') world.watcher?.took('wait', world.clock.nowMs() - loaded.run.createdMs)
+  const agreed = status === 'attesting' ? drawn : await timed(world, 'observe', () => observe(world, drawn, task))
+  return agreed && timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting'))
+}
+
+async function timed<Result>({ watcher }: RuntimeWorld, phase: 'observe' | 'attest', work: () => Promise<Result>): Promise<Result> {
+  const beganMs = performance.now()
+  const result = await work()
+  watcher?.took(phase, performance.now() - beganMs)
+  return result
 }
 
 /** What the owner has signed since the run was due that members would not run it for; undefined when nothing. */

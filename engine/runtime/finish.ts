@@ -26,18 +26,27 @@ export const joinSentences = (parts: readonly string[]): string =>
 export const phases: readonly RunStatus[] = ['due', 'observing', 'attesting', 'settling']
 
 /** Ends a run, together with what belongs to its last step. False when another process has taken it further than `run` is: that one knows better. */
-export function endRun(world: RuntimeWorld, run: RunRecord, end: RunEnd, why: Why, change: Partial<RunChange> = {}): Promise<boolean> {
+export async function endRun(
+  world: RuntimeWorld,
+  run: RunRecord,
+  end: RunEnd,
+  why: Why,
+  change: Partial<RunChange> = {},
+): Promise<boolean> {
   const note = run.prepared?.note ?? (run.status === 'due' ? run.reason : '')
   const reason = joinSentences([why.reason, note])
-  return advance(world, {
+  const endedMs = world.clock.nowMs()
+  const isEnded = await advance(world, {
     run: run.id,
     from: phases.slice(0, phases.indexOf(run.status === 'due' ? 'observing' : run.status) + 1),
     to: end,
     reason,
-    endedMs: world.clock.nowMs(),
+    endedMs,
     ...change,
     events: [...(change.events ?? []), { type: 'run.ended', data: { ...why, end, reason } }],
   })
+  if (isEnded) world.watcher?.ended({ run, end, code: why.code, atMs: endedMs })
+  return isEnded
 }
 
 /** What stateful steps remember for the next run. */

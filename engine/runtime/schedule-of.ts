@@ -49,7 +49,7 @@ export async function readSchedules<T>(
         const { exclusive, triggerFor } = await startOf(world, bundleId)
         found.push(workOut({ cursor, exclusive, trigger: requireTrigger(triggerFor(deployment)) }))
       } catch (error) {
-        world.log(`The schedule of ${deployment} cannot be followed: ${Fault.from(error).message}`)
+        world.log(`The schedule of ${deployment} cannot be followed: ${Fault.from(error).message}`, { deployment })
       }
     }
   }

@@ -78,7 +78,7 @@ export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<
 function tell(world: RuntimeWorld, run: string, { slot }: SlotReport, error: unknown): string {
   const fault = Fault.from(error)
   if (error instanceof Fault) return joinSentences([fault.message, fault.remedy])
-  world.log(`Settling slot ${slot} of run ${run} failed: ${fault.message}`)
+  world.log(`Settling slot ${slot} of run ${run} failed: ${fault.message}`, { run })
   return 'Something failed here before the report was sent, and it is tried again. The engine’s log has the details.'
 }
 
@@ -112,7 +112,9 @@ async function carry(
   })
   if (tx === null) return false
   // What is stored the watcher sends again, so the run is not held up by a node that does not take it now.
-  await send(world, chain, tx).catch((error: unknown) => world.log(`Sending ${tx.hash}: ${Fault.from(error).message}`))
+  await send(world, chain, tx).catch((error: unknown) =>
+    world.log(`Sending ${tx.hash}: ${Fault.from(error).message}`, { run: run.id, deployment: run.deploymentId, chain: chainId }),
+  )
   world.kick(chainId)
   return true
 }

@@ -41,7 +41,10 @@ export async function accuse(
   const found = findSignedTwice(signed, outcome, place, address)
   if (!found) return
   const offence = { run: place.run, worker: index, address, node: found.node, atMs: clock.nowMs() }
-  await store
-    .saveSignedTwice(offence, found.proof)
-    .catch((error: unknown) => log(`Worker ${index} signed twice in run ${place.run}, and that was not kept: ${Fault.from(error).message}`))
+  await store.saveSignedTwice(offence, found.proof).catch((error: unknown) =>
+    log(`Worker ${index} signed twice in run ${place.run}, and that was not kept: ${Fault.from(error).message}`, {
+      run: place.run,
+      deployment: place.deployment,
+    }),
+  )
 }

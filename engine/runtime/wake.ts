@@ -51,7 +51,7 @@ export function createWaker(world: Pick<ScheduleWorld, 'store' | 'clock' | 'log'
     const wake = stopped || under.size >= atOnce ? undefined : waiting.shift()
     if (!wake) return
     const done = checkWake(world, wake)
-      .catch((error: Fault) => world.log(`The wake-up check of ${wake.deployment}: ${error.message}`))
+      .catch((error: Fault) => world.log(`The wake-up check of ${wake.deployment}: ${error.message}`, { deployment: wake.deployment }))
       .then(() => {
         busy.delete(wake.deployment)
         under.delete(done)

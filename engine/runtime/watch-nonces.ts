@@ -56,7 +56,7 @@ export async function watchNonces(world: RuntimeWorld, chain: Chain, head: Block
       // Trouble with one holds up no other.
       judge(record).catch(async (error: unknown) => {
         const fault = Fault.from(error)
-        world.log(`Nonce ${record.nonce} on ${id}: ${fault.message}`)
+        world.log(`Nonce ${record.nonce} on ${id}: ${fault.message}`, { chain: id })
         const settlement = settlements.find(({ account, nonce }) => account === address && nonce === record.nonce)
         if (settlement) await tellRun(world, settlement.run, fault)
         return true

@@ -76,7 +76,8 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
         return await drive(world, run)
       } catch (error) {
         const fault = Fault.from(error)
-        if (!fault.retry || delayMs === firstDelayMs) world.log(`Run ${first.id}: ${fault.message}`)
+        if (!fault.retry || delayMs === firstDelayMs)
+          world.log(`Run ${first.id}: ${fault.message}`, { run: first.id, deployment: first.deploymentId })
         if (fault.code === 'database_refused' && !fault.retry) return giveUp(run)
         // It may be this process that has trouble: another may take the run.
         if (delayMs > longestDelayMs) return handBack(run)

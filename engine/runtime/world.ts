@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Catalogue } from '../compile/resolve'
-import type { Chain, ChainId, Clock, RecoverSigner, RetentionRule, Signer, Store, Workers } from '../world'
+import type { Chain, ChainId, Clock, RecoverSigner, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
 
 /** How long the coordinator waits. */
 export interface Patience {
@@ -47,7 +47,8 @@ export interface RuntimeWorld {
   /** Has this process’s watcher of a chain look at once. */
   kick(chain: ChainId): void
   /** One line for the operator. */
-  log(message: string): void
+  log(message: string, about?: { run?: string; deployment?: string; chain?: string }): void
+  watcher?: RunWatcher
 }
 
 /** A target’s chain. @throws when this installation does not have it, which deploying refuses. */

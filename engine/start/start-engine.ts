@@ -14,7 +14,9 @@ import { keepPlaying } from '../runtime/network/keep-playing'
 import { vouchedNetwork } from '../runtime/network/vouched'
 import { keepNoticing } from '../runtime/notices/keep-noticing'
 import { type RunningEngine, runEngine } from '../runtime/run-engine'
-import type { Chain } from '../world'
+import { warn } from '../telemetry/log'
+import { watchRuns } from '../telemetry/watch-runs'
+import type { Chain, RunWatcher } from '../world'
 import { letThrough } from './allowed-addresses'
 import { type ChainAccess, keepOpen } from './chains/follow-chains'
 import type { NodeFigures } from './chains/node-fetch'
@@ -31,14 +33,19 @@ import { watchStrain } from './strain'
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)
 
 /** Runs the deployments of an installation in this process. @throws {Fault} `instance_replaced`, `chain_replaced`, and what `probeChain` finds. */
-export async function startEngine(settings: EngineSettings, cases: CaseWorld, { followed, nodes }: ChainAccess): Promise<RunningEngine> {
+export async function startEngine(
+  settings: EngineSettings,
+  cases: CaseWorld,
+  { followed, nodes }: ChainAccess,
+  metrics?: RunWatcher,
+): Promise<RunningEngine> {
   // On a machine with much memory V8 lets each thread’s heap grow to four times what it holds before it collects.
   setFlagsFromString('--heap-growing-percent=70')
   const { clock, catalogue } = cases
   const vault = openVault(settings.phatDir)
   const store = { ...cases.store, ...vouchedNetwork(cases.store, vault.registrars()) }
   const { homeChain, demoMarket, allow, threads, patience, retention, runsAtOnce } = settings
-  const log = sayOnce((message) => console.error(message))
+  const log = sayOnce(warn)
   const relayerOn = openRelayers(vault)
   const open = (chain: Chain['settings']) =>
     createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch })
@@ -48,6 +55,7 @@ export async function startEngine(settings: EngineSettings, cases: CaseWorld, { 
   const atStart = followed.now()
   keepOpen(chains, atStart.chains, open)
   const place = { settings, vault, store, clock, log, chains, fetch: nodes.fetch }
+  const watcher = await watchRuns(store, metrics)
   const turns = createTurns()
   // A thread that hangs shows by its pulse. One call that takes long on a busy machine must not end all the others on its thread.
   const workers = createWorkers({
@@ -58,7 +66,7 @@ export async function startEngine(settings: EngineSettings, cases: CaseWorld, { 
     pulseMs: 20_000,
   })
   const http = createHttp({ clock, demoMarket, turns, allow: letThrough(allow) })
-  const close = () => Promise.allSettled([workers.stop(), http.close()])
+  const close = () => Promise.allSettled([workers.stop(), http.close(), watcher.close()])
   try {
     // Every thread is up before any run is under way: starting one takes a while, and members have only so long to answer. Until then it only
     // loads its code, so that what the engine finds in its place can be checked meanwhile.
@@ -79,6 +87,7 @@ export async function startEngine(settings: EngineSettings, cases: CaseWorld, { 
         recover: recoverSigner,
         roster: { seed: vault.rosterSeed, size: vault.rosterSize },
         log,
+        watcher,
       },
       http,
     )

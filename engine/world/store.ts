@@ -3,6 +3,7 @@ import type { BudgetStore } from './budget-store'
 import type { CensusStore } from './census-store'
 import type { ChainStore } from './chain-store'
 import type { DeploymentStore } from './deployment-store'
+import type { MonitorStore } from './monitor-store'
 import type { NetworkStore } from './network-store'
 import type { NoticeStore } from './notice-store'
 import type { RelayStore } from './relay-store'
@@ -48,6 +49,7 @@ export interface Store
     SecretStore,
     RetentionStore,
     NoticeStore,
+    MonitorStore,
     NetworkStore,
     CensusStore,
     WorkerRecordStore,

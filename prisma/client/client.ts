@@ -219,6 +219,11 @@ export type Settlement = Prisma.SettlementModel
  */
 export type Spending = Prisma.SpendingModel
 /**
+ * Model EndCount
+ * How often runs ended so; a trigger on events keeps it. Several rows may count the same, so that no transaction waits for another.
+ */
+export type EndCount = Prisma.EndCountModel
+/**
  * Model SpentDay
  * What a deployment spent on gas on a day (UTC, days since 1970); triggers on settlements and nonces keep it.
  */

@@ -19,7 +19,7 @@ const packagesOf = ({ inputs }) => new Set(Object.keys(inputs).flatMap((file) =>
 /** What the product starts with. @param {string} root */
 function sourcesIn(root) {
   const pages = readdirSync(path.join(root, 'app'), { recursive: true, encoding: 'utf8' }).filter((file) => PAGE.test(file))
-  return [...Object.values(PROGRAMS), 'proxy.ts', ...pages.map((file) => `app/${file}`)]
+  return [...Object.values(PROGRAMS), 'proxy.ts', 'instrumentation.ts', ...pages.map((file) => `app/${file}`)]
 }
 
 /** The folders of all packages that sources import, directly or not, and of those that come in any case. @param {string} root @param {string[]} sources */

@@ -18,7 +18,15 @@ import { commandOf, isAlive } from '../supervisor/processes.mjs'
 import { cacheFolder } from './cache-folder.mjs'
 
 const FOLDERS = ['app', 'bricks', 'docs', 'engine', 'prisma/client', 'public', 'scripts/build']
-const FILES = ['next.config.ts', 'proxy.ts', 'postcss.config.mjs', 'tsconfig.json', 'package.json', 'package-lock.json']
+const FILES = [
+  'next.config.ts',
+  'proxy.ts',
+  'instrumentation.ts',
+  'postcss.config.mjs',
+  'tsconfig.json',
+  'package.json',
+  'package-lock.json',
+]
 const NOT_BUILT = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/(bench|cli|contracts\/(src|test))\//
 
 /** A hash of everything the web build is made of; equal sources give an equal one. @param {string} root */

@@ -83,6 +83,12 @@ test('every environment variable that the sources read, and no other', () => {
   // Addresses that one part tells another, and a switch of the tests.
   const inner = new Set(['ENGINE_URL', 'PHAT_CRASH_AFTER'])
   const names = found(/\benv(?:\.|\[`|, ')([A-Z][A-Z0-9_]+)/g).map((name) => (name.endsWith('_') ? `${name}NAME` : name))
+  // OpenTelemetry’s packages read these.
+  names.push(
+    ...['EXPORTER_OTLP_HEADERS', 'SERVICE_NAME', 'RESOURCE_ATTRIBUTES', 'TRACES_SAMPLER', 'TRACES_SAMPLER_ARG'].map(
+      (name) => `OTEL_${name}`,
+    ),
+  )
   const variables = section(pageOf('operating'), 'Variables')
   const written = [...variables.matchAll(/^\| `([A-Z0-9_]+)`/gm)].map(([, name = '']) => name)
   expect(sorted(written)).toEqual(sorted(names).filter((name) => !inner.has(name)))

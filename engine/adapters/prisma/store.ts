@@ -8,6 +8,7 @@ import { openDatabase } from './client'
 import { createDeploymentStore } from './deployment-store'
 import { createLeads } from './leads'
 import { listen } from './listen'
+import { openMonitorStore } from './monitor-store'
 import { createNetworkStore } from './network-store'
 import { createNoticeStore } from './notice-store'
 import { createRelayStore } from './relay-store'
@@ -29,8 +30,10 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
   const sql = openSql(databaseUrl, Math.min(connections, 4))
   const finder = openTroubleFinder(databaseUrl)
   const leads = createLeads(databaseUrl)
+  const monitor = openMonitorStore(databaseUrl)
   let closing: Promise<unknown> | undefined
   return {
+    ...monitor,
     ...createRunStore(db, sql),
     ...createDeploymentStore(db, sql),
     ...createScheduleStore(db),
@@ -69,7 +72,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     },
     trouble: finder.find,
     async close() {
-      closing ??= Promise.all([db.$disconnect(), sql.close(), finder.close(), leads.close()])
+      closing ??= Promise.all([db.$disconnect(), sql.close(), finder.close(), leads.close(), monitor.close()])
       await closing
     },
   }

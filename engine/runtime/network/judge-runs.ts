@@ -20,7 +20,7 @@ interface Look {
   withinMs: number
   /** Whether this engine must write nothing more. */
   isOver(): boolean
-  log(message: string): void
+  log(message: string, about?: { run: Hex }): void
 }
 
 /**
@@ -73,7 +73,7 @@ async function judgeRefused(
 /** What working a run out again shows, by worker; nothing where that fails. */
 async function disprovedIn(run: Hex, workOut: WorkOut, log: Look['log']): Promise<Map<Hex, Strike>> {
   const found = await workOut(run).catch((error: unknown) => {
-    log(`Run ${run} convicts nobody: ${Fault.from(error).message}`)
+    log(`Run ${run} convicts nobody: ${Fault.from(error).message}`, { run })
     return []
   })
   return new Map(found.map((strike) => [strike.worker, strike]))

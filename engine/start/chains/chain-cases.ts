@@ -1,5 +1,6 @@
 import { Fault } from '../../../bricks/kit'
 import { type ChainSurvey, probeChain, settingsFor, surveyChain } from '../../adapters/evm'
+import { warn } from '../../telemetry/log'
 import type { ChainSettings, Clock, SecretVault, Store } from '../../world'
 import { begun, type ChainSetup, chainSetupSchema } from './chain-setup'
 import { type ComparedNode, compareNodes } from './compare-nodes'
@@ -48,7 +49,7 @@ interface CaseOptions extends ChainAccess {
 /** Chains’ settings, as use-cases. */
 export function chainCases({ first, store, vault, clock, followed, nodes }: CaseOptions): ChainCases {
   /** As the database has it now: what this process has heard may be older, and would be written back. */
-  const read = async (id: string) => (await readStoredChains(store, vault, console.error)).find((chain) => chain.id === id)
+  const read = async (id: string) => (await readStoredChains(store, vault, warn)).find((chain) => chain.id === id)
   const find = async (id: string) => {
     const chain = await read(id)
     return chain?.state === 'removed' ? undefined : chain

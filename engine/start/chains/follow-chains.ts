@@ -1,4 +1,5 @@
 import { canonicalJson, Fault } from '../../../bricks/kit'
+import { warn } from '../../telemetry/log'
 import type { Chain, ChainSettings, SecretVault, Store } from '../../world'
 import type { EngineSettings } from '../settings'
 import type { NodeFetch } from './node-fetch'
@@ -25,7 +26,7 @@ export function followChains(
   given: Pick<EngineSettings, 'chains' | 'readOnlyChains'>,
   store: Pick<Store, 'chainRecords' | 'saveChain' | 'secrets' | 'putSecret' | 'listen'>,
   vault: SecretVault,
-  log: (message: string) => void = (message) => console.error(message),
+  log: (message: string) => void = warn,
 ): FollowedChains {
   let known = joinChains(given, [])
   const listeners: ((known: KnownChains) => Promise<void> | void)[] = []

@@ -432,6 +432,7 @@ export const ModelName = {
   State: 'State',
   Settlement: 'Settlement',
   Spending: 'Spending',
+  EndCount: 'EndCount',
   SpentDay: 'SpentDay',
   GasBudget: 'GasBudget',
   Account: 'Account',
@@ -455,7 +456,7 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
     omit: GlobalOmitOptions
   }
   meta: {
-    modelProps: "instance" | "chain" | "bundle" | "workflow" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
+    modelProps: "instance" | "chain" | "bundle" | "workflow" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "endCount" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
     txIsolationLevel: TransactionIsolationLevel
   }
   model: {
@@ -3049,6 +3050,80 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
         }
       }
     }
+    EndCount: {
+      payload: Prisma.$EndCountPayload<ExtArgs>
+      fields: Prisma.EndCountFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.EndCountFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.EndCountFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>
+        }
+        findFirst: {
+          args: Prisma.EndCountFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.EndCountFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>
+        }
+        findMany: {
+          args: Prisma.EndCountFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>[]
+        }
+        create: {
+          args: Prisma.EndCountCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>
+        }
+        createMany: {
+          args: Prisma.EndCountCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.EndCountCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>[]
+        }
+        delete: {
+          args: Prisma.EndCountDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>
+        }
+        update: {
+          args: Prisma.EndCountUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>
+        }
+        deleteMany: {
+          args: Prisma.EndCountDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.EndCountUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.EndCountUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>[]
+        }
+        upsert: {
+          args: Prisma.EndCountUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$EndCountPayload>
+        }
+        aggregate: {
+          args: Prisma.EndCountAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateEndCount>
+        }
+        groupBy: {
+          args: Prisma.EndCountGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.EndCountGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.EndCountCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.EndCountCountAggregateOutputType> | number
+        }
+      }
+    }
     SpentDay: {
       payload: Prisma.$SpentDayPayload<ExtArgs>
       fields: Prisma.SpentDayFieldRefs
@@ -4123,10 +4198,23 @@ export const SpendingScalarFieldEnum = {
   chain: 'chain',
   settlements: 'settlements',
   gas: 'gas',
-  wei: 'wei'
+  wei: 'wei',
+  settlementsEver: 'settlementsEver',
+  gasEver: 'gasEver',
+  weiEver: 'weiEver'
 } as const
 
 export type SpendingScalarFieldEnum = (typeof SpendingScalarFieldEnum)[keyof typeof SpendingScalarFieldEnum]
+
+
+export const EndCountScalarFieldEnum = {
+  id: 'id',
+  status: 'status',
+  code: 'code',
+  runs: 'runs'
+} as const
+
+export type EndCountScalarFieldEnum = (typeof EndCountScalarFieldEnum)[keyof typeof EndCountScalarFieldEnum]
 
 
 export const SpentDayScalarFieldEnum = {
@@ -4587,6 +4675,7 @@ export type GlobalOmitConfig = {
   state?: Prisma.StateOmit
   settlement?: Prisma.SettlementOmit
   spending?: Prisma.SpendingOmit
+  endCount?: Prisma.EndCountOmit
   spentDay?: Prisma.SpentDayOmit
   gasBudget?: Prisma.GasBudgetOmit
   account?: Prisma.AccountOmit

@@ -86,6 +86,7 @@ export const ModelName = {
   State: 'State',
   Settlement: 'Settlement',
   Spending: 'Spending',
+  EndCount: 'EndCount',
   SpentDay: 'SpentDay',
   GasBudget: 'GasBudget',
   Account: 'Account',
@@ -555,10 +556,23 @@ export const SpendingScalarFieldEnum = {
   chain: 'chain',
   settlements: 'settlements',
   gas: 'gas',
-  wei: 'wei'
+  wei: 'wei',
+  settlementsEver: 'settlementsEver',
+  gasEver: 'gasEver',
+  weiEver: 'weiEver'
 } as const
 
 export type SpendingScalarFieldEnum = (typeof SpendingScalarFieldEnum)[keyof typeof SpendingScalarFieldEnum]
+
+
+export const EndCountScalarFieldEnum = {
+  id: 'id',
+  status: 'status',
+  code: 'code',
+  runs: 'runs'
+} as const
+
+export type EndCountScalarFieldEnum = (typeof EndCountScalarFieldEnum)[keyof typeof EndCountScalarFieldEnum]
 
 
 export const SpentDayScalarFieldEnum = {

@@ -30,12 +30,18 @@ export type SpendingAvgAggregateOutputType = {
   settlements: number | null
   gas: runtime.Decimal | null
   wei: runtime.Decimal | null
+  settlementsEver: number | null
+  gasEver: runtime.Decimal | null
+  weiEver: runtime.Decimal | null
 }
 
 export type SpendingSumAggregateOutputType = {
   settlements: number | null
   gas: runtime.Decimal | null
   wei: runtime.Decimal | null
+  settlementsEver: bigint | null
+  gasEver: runtime.Decimal | null
+  weiEver: runtime.Decimal | null
 }
 
 export type SpendingMinAggregateOutputType = {
@@ -43,6 +49,9 @@ export type SpendingMinAggregateOutputType = {
   settlements: number | null
   gas: runtime.Decimal | null
   wei: runtime.Decimal | null
+  settlementsEver: bigint | null
+  gasEver: runtime.Decimal | null
+  weiEver: runtime.Decimal | null
 }
 
 export type SpendingMaxAggregateOutputType = {
@@ -50,6 +59,9 @@ export type SpendingMaxAggregateOutputType = {
   settlements: number | null
   gas: runtime.Decimal | null
   wei: runtime.Decimal | null
+  settlementsEver: bigint | null
+  gasEver: runtime.Decimal | null
+  weiEver: runtime.Decimal | null
 }
 
 export type SpendingCountAggregateOutputType = {
@@ -57,6 +69,9 @@ export type SpendingCountAggregateOutputType = {
   settlements: number
   gas: number
   wei: number
+  settlementsEver: number
+  gasEver: number
+  weiEver: number
   _all: number
 }
 
@@ -65,12 +80,18 @@ export type SpendingAvgAggregateInputType = {
   settlements?: true
   gas?: true
   wei?: true
+  settlementsEver?: true
+  gasEver?: true
+  weiEver?: true
 }
 
 export type SpendingSumAggregateInputType = {
   settlements?: true
   gas?: true
   wei?: true
+  settlementsEver?: true
+  gasEver?: true
+  weiEver?: true
 }
 
 export type SpendingMinAggregateInputType = {
@@ -78,6 +99,9 @@ export type SpendingMinAggregateInputType = {
   settlements?: true
   gas?: true
   wei?: true
+  settlementsEver?: true
+  gasEver?: true
+  weiEver?: true
 }
 
 export type SpendingMaxAggregateInputType = {
@@ -85,6 +109,9 @@ export type SpendingMaxAggregateInputType = {
   settlements?: true
   gas?: true
   wei?: true
+  settlementsEver?: true
+  gasEver?: true
+  weiEver?: true
 }
 
 export type SpendingCountAggregateInputType = {
@@ -92,6 +119,9 @@ export type SpendingCountAggregateInputType = {
   settlements?: true
   gas?: true
   wei?: true
+  settlementsEver?: true
+  gasEver?: true
+  weiEver?: true
   _all?: true
 }
 
@@ -186,6 +216,9 @@ export type SpendingGroupByOutputType = {
   settlements: number
   gas: runtime.Decimal
   wei: runtime.Decimal
+  settlementsEver: bigint
+  gasEver: runtime.Decimal
+  weiEver: runtime.Decimal
   _count: SpendingCountAggregateOutputType | null
   _avg: SpendingAvgAggregateOutputType | null
   _sum: SpendingSumAggregateOutputType | null
@@ -216,6 +249,9 @@ export type SpendingWhereInput = {
   settlements?: Prisma.IntFilter<"Spending"> | number
   gas?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntFilter<"Spending"> | bigint | number
+  gasEver?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingOrderByWithRelationInput = {
@@ -223,6 +259,9 @@ export type SpendingOrderByWithRelationInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
 }
 
 export type SpendingWhereUniqueInput = Prisma.AtLeast<{
@@ -233,6 +272,9 @@ export type SpendingWhereUniqueInput = Prisma.AtLeast<{
   settlements?: Prisma.IntFilter<"Spending"> | number
   gas?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntFilter<"Spending"> | bigint | number
+  gasEver?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
 }, "chain">
 
 export type SpendingOrderByWithAggregationInput = {
@@ -240,6 +282,9 @@ export type SpendingOrderByWithAggregationInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
   _count?: Prisma.SpendingCountOrderByAggregateInput
   _avg?: Prisma.SpendingAvgOrderByAggregateInput
   _max?: Prisma.SpendingMaxOrderByAggregateInput
@@ -255,6 +300,9 @@ export type SpendingScalarWhereWithAggregatesInput = {
   settlements?: Prisma.IntWithAggregatesFilter<"Spending"> | number
   gas?: Prisma.DecimalWithAggregatesFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalWithAggregatesFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntWithAggregatesFilter<"Spending"> | bigint | number
+  gasEver?: Prisma.DecimalWithAggregatesFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalWithAggregatesFilter<"Spending"> | runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingCreateInput = {
@@ -262,6 +310,9 @@ export type SpendingCreateInput = {
   settlements: number
   gas: runtime.Decimal | runtime.DecimalJsLike | number | string
   wei: runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: bigint | number
+  gasEver?: runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingUncheckedCreateInput = {
@@ -269,6 +320,9 @@ export type SpendingUncheckedCreateInput = {
   settlements: number
   gas: runtime.Decimal | runtime.DecimalJsLike | number | string
   wei: runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: bigint | number
+  gasEver?: runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingUpdateInput = {
@@ -276,6 +330,9 @@ export type SpendingUpdateInput = {
   settlements?: Prisma.IntFieldUpdateOperationsInput | number
   gas?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  gasEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingUncheckedUpdateInput = {
@@ -283,6 +340,9 @@ export type SpendingUncheckedUpdateInput = {
   settlements?: Prisma.IntFieldUpdateOperationsInput | number
   gas?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  gasEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingCreateManyInput = {
@@ -290,6 +350,9 @@ export type SpendingCreateManyInput = {
   settlements: number
   gas: runtime.Decimal | runtime.DecimalJsLike | number | string
   wei: runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: bigint | number
+  gasEver?: runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingUpdateManyMutationInput = {
@@ -297,6 +360,9 @@ export type SpendingUpdateManyMutationInput = {
   settlements?: Prisma.IntFieldUpdateOperationsInput | number
   gas?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  gasEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingUncheckedUpdateManyInput = {
@@ -304,6 +370,9 @@ export type SpendingUncheckedUpdateManyInput = {
   settlements?: Prisma.IntFieldUpdateOperationsInput | number
   gas?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
   wei?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  settlementsEver?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  gasEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
+  weiEver?: Prisma.DecimalFieldUpdateOperationsInput | runtime.Decimal | runtime.DecimalJsLike | number | string
 }
 
 export type SpendingCountOrderByAggregateInput = {
@@ -311,12 +380,18 @@ export type SpendingCountOrderByAggregateInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
 }
 
 export type SpendingAvgOrderByAggregateInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
 }
 
 export type SpendingMaxOrderByAggregateInput = {
@@ -324,6 +399,9 @@ export type SpendingMaxOrderByAggregateInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
 }
 
 export type SpendingMinOrderByAggregateInput = {
@@ -331,12 +409,18 @@ export type SpendingMinOrderByAggregateInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
 }
 
 export type SpendingSumOrderByAggregateInput = {
   settlements?: Prisma.SortOrder
   gas?: Prisma.SortOrder
   wei?: Prisma.SortOrder
+  settlementsEver?: Prisma.SortOrder
+  gasEver?: Prisma.SortOrder
+  weiEver?: Prisma.SortOrder
 }
 
 
@@ -346,6 +430,9 @@ export type SpendingSelect<ExtArgs extends runtime.Types.Extensions.InternalArgs
   settlements?: boolean
   gas?: boolean
   wei?: boolean
+  settlementsEver?: boolean
+  gasEver?: boolean
+  weiEver?: boolean
 }, ExtArgs["result"]["spending"]>
 
 export type SpendingSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetSelect<{
@@ -353,6 +440,9 @@ export type SpendingSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Exte
   settlements?: boolean
   gas?: boolean
   wei?: boolean
+  settlementsEver?: boolean
+  gasEver?: boolean
+  weiEver?: boolean
 }, ExtArgs["result"]["spending"]>
 
 export type SpendingSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetSelect<{
@@ -360,6 +450,9 @@ export type SpendingSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Exte
   settlements?: boolean
   gas?: boolean
   wei?: boolean
+  settlementsEver?: boolean
+  gasEver?: boolean
+  weiEver?: boolean
 }, ExtArgs["result"]["spending"]>
 
 export type SpendingSelectScalar = {
@@ -367,9 +460,12 @@ export type SpendingSelectScalar = {
   settlements?: boolean
   gas?: boolean
   wei?: boolean
+  settlementsEver?: boolean
+  gasEver?: boolean
+  weiEver?: boolean
 }
 
-export type SpendingOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"chain" | "settlements" | "gas" | "wei", ExtArgs["result"]["spending"]>
+export type SpendingOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"chain" | "settlements" | "gas" | "wei" | "settlementsEver" | "gasEver" | "weiEver", ExtArgs["result"]["spending"]>
 
 export type $SpendingPayload<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
   name: "Spending"
@@ -379,6 +475,12 @@ export type $SpendingPayload<ExtArgs extends runtime.Types.Extensions.InternalAr
     settlements: number
     gas: runtime.Decimal
     wei: runtime.Decimal
+    /**
+     * The same for monitoring, never lowered; `weiEver` with the fees of all other transactions.
+     */
+    settlementsEver: bigint
+    gasEver: runtime.Decimal
+    weiEver: runtime.Decimal
   }, ExtArgs["result"]["spending"]>
   composites: {}
 }
@@ -806,6 +908,9 @@ export interface SpendingFieldRefs {
   readonly settlements: Prisma.FieldRef<"Spending", 'Int'>
   readonly gas: Prisma.FieldRef<"Spending", 'Decimal'>
   readonly wei: Prisma.FieldRef<"Spending", 'Decimal'>
+  readonly settlementsEver: Prisma.FieldRef<"Spending", 'BigInt'>
+  readonly gasEver: Prisma.FieldRef<"Spending", 'Decimal'>
+  readonly weiEver: Prisma.FieldRef<"Spending", 'Decimal'>
 }
     
 

@@ -1,0 +1,51 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { log, openTracing, spanIdOf, type Tracing, traceIdOf } from '@/engine/telemetry'
+import { type RequestFacts, requestFacts } from './request-facts'
+import { routeOf } from './route-of'
+
+const CHANNEL = 'http.server.request.start'
+const UNWATCHED = /\/_next\/|\/(healthz|readyz|metrics)$/
+const ABOUT = /\/(run|deployment)s\/(0x[0-9a-f]{64})(?:\/|$)/
+
+/** Logs and traces every request that this process answers, also those that never reach Next.js. Gives what ends that. */
+export async function watchRequests(): Promise<() => Promise<void>> {
+  const tracing = await openTracing('web')
+  const hear = (message: unknown) => watch(message as Parameters<typeof watch>[0], tracing)
+  subscribe(CHANNEL, hear)
+  return async () => {
+    unsubscribe(CHANNEL, hear)
+    await tracing?.close()
+  }
+}
+
+function watch({ request, response }: { request: IncomingMessage; response: ServerResponse }, tracing: Tracing | undefined): void {
+  const { method = 'GET', url = '' } = request
+  const [path = ''] = url.split('?')
+  const [, kind, id] = ABOUT.exec(path) ?? []
+  const facts: RequestFacts = kind ? { [kind]: id } : {}
+  requestFacts.enterWith(facts)
+  if (UNWATCHED.test(path)) return
+  const beganMs = performance.now()
+  const span = tracing?.request(method, request.headers)
+  if (span) facts.trace_id = span.spanContext().traceId
+  response.once('close', () => {
+    const route = routeOf(request, path)
+    const name = route ? `${method} ${route}` : method
+    const status = response.headersSent ? response.statusCode : undefined
+    const hasFailed = status !== undefined && status >= 500
+    // Open pages ask all the time, and anybody can be refused: neither is to push the rest out of the log.
+    const isDone = method !== 'GET' && method !== 'HEAD' && status !== undefined && status < 300
+    const line = { ...facts, method, route, status, duration_ms: Math.round(performance.now() - beganMs) }
+    log(hasFailed || isDone ? 'info' : 'debug', `${name}: ${status ?? 'the caller left'}.`, line)
+    if (!span) return
+    const { run, deployment, code } = facts
+    span.updateName(name).setAttributes({
+      ...{ 'http.request.method': method, 'http.route': route, 'http.response.status_code': status },
+      ...{ 'phat.run': run, 'phat.deployment': deployment, 'phat.code': code },
+    })
+    if (run) span.addLink({ context: { traceId: traceIdOf(run), spanId: spanIdOf(run), traceFlags: 0 } })
+    if (hasFailed) tracing?.fail(span, code ?? String(status))
+    span.end()
+  })
+}

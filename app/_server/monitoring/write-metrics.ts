@@ -1,0 +1,94 @@
+import { Counter, Gauge, Registry } from 'prom-client'
+import { deploymentStatusSchema, runEndSchema, runStatusSchema } from '@/engine/record/statuses'
+import type { Engine } from '@/engine/server'
+import packageJson from '@/package.json'
+import type { DiskRoom } from '../disk-room'
+
+type Said<Case extends 'health' | 'tallies' | 'relayers'> = Awaited<ReturnType<Engine[Case]>>
+
+/** What the parts said; undefined of one that is away. */
+interface Seen {
+  nowMs: number
+  health: Said<'health'> | undefined
+  tallies: Said<'tallies'> | undefined
+  relayers: Said<'relayers'> | undefined
+  room: DiskRoom | undefined
+}
+
+type Sample = [labels: Record<string, string>, value: number]
+/** A name that ends with `_total` is a counter. */
+type Metric = [name: string, help: string, samples: Sample[] | number]
+
+const WEI_PER_COIN = 1e18
+
+/** Prometheus’ text format. What is not known is left out: a counter at 0 would be taken for a restart, a balance at 0 for an empty account. */
+export function writeMetrics(seen: Seen): Promise<string> {
+  const { nowMs, health, tallies } = seen
+  const chains = health?.chains.map(({ id }) => id) ?? []
+  const registry = new Registry()
+  for (const [name, help, given] of [
+    ...ofParts(seen),
+    ...(tallies ? [...ofRuns(tallies, nowMs), ...ofChains(tallies, chains, nowMs)] : []),
+  ]) {
+    const samples: Sample[] = typeof given === 'number' ? [[{}, given]] : given
+    if (!samples[0]) continue
+    const settings = { name, help, labelNames: Object.keys(samples[0][0]), registers: [registry] }
+    const metric = name.endsWith('_total') ? new Counter(settings) : new Gauge(settings)
+    for (const [labels, value] of samples) metric.inc(labels, value)
+  }
+  return registry.metrics()
+}
+
+const secondsSince = (thenMs: number | null, nowMs: number) => Math.max(0, nowMs - (thenMs ?? nowMs)) / 1_000
+
+/** A sample for each status, also at 0, so that its first rise shows. */
+const byStatus = (label: string, statuses: readonly string[], rows: readonly { status: string; count: number }[], more = {}): Sample[] =>
+  statuses.map((status) => [{ ...more, [label]: status }, rows.reduce((sum, row) => sum + (row.status === status ? row.count : 0), 0)])
+
+function ofParts({ health, relayers = [], room }: Seen): Metric[] {
+  const up = { database: health?.database && !health.databaseTrouble, engine: health?.engines, disk: !room?.problem }
+  const balances = relayers.flatMap(({ chain, balanceWei }): Sample[] =>
+    balanceWei === null ? [] : [[{ chain }, Number(balanceWei) / WEI_PER_COIN]],
+  )
+  return [
+    ['phat_build_info', 'The version of the web app.', [[{ version: packageJson.version }, 1]]],
+    ['phat_part_up', '1 while a part works.', Object.entries(up).map(([part, works]) => [{ part }, works ? 1 : 0])],
+    ['phat_chain_up', '1 while a chain answers.', health?.chains.map(({ id, head }) => [{ chain: id }, head === null ? 0 : 1]) ?? []],
+    ['phat_engines', 'Engines that run.', health?.database ? health.engines : []],
+    ['phat_disk_free_bytes', 'Room on the disk of the data folder.', room?.freeBytes ?? []],
+    ['phat_relayer_balance_coins', 'What the account that pays gas holds.', balances],
+  ]
+}
+
+function ofRuns({ ends, underWay, oldestWaitMs, overdue, deployments, failing }: Said<'tallies'>, nowMs: number): Metric[] {
+  const phases = runStatusSchema.exclude(runEndSchema.options).options
+  const coded = ends.filter(({ code }) => code !== '').map(({ status, code, count }): Sample => [{ end: status, code }, count])
+  return [
+    ['phat_runs_total', 'Runs that ended.', byStatus('end', runEndSchema.options, ends)],
+    ['phat_run_codes_total', 'Runs that ended with a code that says why.', coded],
+    ['phat_runs_under_way', 'Runs that have not ended.', byStatus('status', phases, underWay)],
+    ['phat_queue_wait_seconds', 'How long the oldest run that could begin has waited.', secondsSince(oldestWaitMs, nowMs)],
+    ['phat_schedules_overdue', 'Schedules that are due and have no run yet.', overdue.count],
+    ['phat_schedule_late_seconds', 'How long the oldest overdue schedule has waited.', secondsSince(overdue.oldestMs, nowMs)],
+    ['phat_deployments', 'Deployments.', byStatus('status', deploymentStatusSchema.options, deployments)],
+    ['phat_deployments_failing', 'Running deployments whose last runs all failed for one reason.', failing],
+  ]
+}
+
+function ofChains({ spent, unfinished }: Said<'tallies'>, chains: readonly string[], nowMs: number): Metric[] {
+  const each = (value: (chain: string) => number) => chains.map((chain): Sample => [{ chain }, value(chain)])
+  const ever = (what: 'settlements' | 'gas' | 'wei', unit = 1) =>
+    each((id) => (spent.find(({ chain }) => chain === id)?.[what] ?? 0) / unit)
+  const on = (id: string) => unfinished.filter(({ chain }) => chain === id)
+  const underWay = chains.flatMap((chain) => byStatus('status', ['signed', 'broadcast', 'included'], on(chain), { chain }))
+  const waits = each((id) =>
+    Math.max(0, ...on(id).map(({ status, oldestMs }) => (status === 'included' ? 0 : secondsSince(oldestMs, nowMs)))),
+  )
+  return [
+    ['phat_settlements_total', 'Reports that were mined.', ever('settlements')],
+    ['phat_settlement_gas_total', 'Gas that mined reports used.', ever('gas')],
+    ['phat_fees_coins_total', 'What the relayer paid for gas.', ever('wei', WEI_PER_COIN)],
+    ['phat_settlements_under_way', 'Reports that are signed and not final.', underWay],
+    ['phat_settlement_wait_seconds', 'How long the oldest report that is not mined has waited.', waits],
+  ]
+}

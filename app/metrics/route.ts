@@ -1,0 +1,1 @@
+export { serveMetrics as GET } from '@/app/_server/monitoring/metrics'

@@ -1,0 +1,1 @@
+export { serveReadiness as GET } from '@/app/_server/monitoring/readiness'

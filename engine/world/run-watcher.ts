@@ -1,0 +1,16 @@
+import type { RunEnd } from '../record/statuses'
+import type { RunRecord } from './run-store'
+
+/** A run that this process has just ended, at `atMs`. */
+export interface EndedRun {
+  run: Pick<RunRecord, 'id' | 'deploymentId' | 'createdMs'>
+  end: RunEnd
+  code: string | undefined
+  atMs: number
+}
+
+/** Hears what becomes of runs. It neither waits nor throws. */
+export interface RunWatcher {
+  took(phase: 'wait' | 'observe' | 'attest', ms: number): void
+  ended(run: EndedRun): void
+}
