@@ -23,6 +23,7 @@ import { sayDiagnostic } from './compile'
 import { compileGraph } from './compile-graph'
 import { secretsFromEnv } from './env-secrets'
 import { readGraph, readPlain } from './read-graph'
+import { oneLine } from './safe-console'
 
 const recordingSchema = z.union([
   z.array(exchangeSchema).transform((exchanges) => ({ exchanges, nowMs: undefined })),
@@ -164,5 +165,5 @@ function printResult(result: DryRunResult): void {
       console.log(`report     slot ${slot}: ${signature} on ${chain}, digest ${digest}`)
   }
   const word = result.stoppedAt === undefined ? (result.ok ? 'skipped' : 'refused') : 'stopped'
-  if (result.reason) console.log(`${word}    ${result.reason.message}\n           ${result.reason.remedy}`)
+  if (result.reason) console.log(`${word}    ${oneLine(result.reason.message)}\n           ${result.reason.remedy}`)
 }

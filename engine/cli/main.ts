@@ -1,6 +1,7 @@
 import { Fault } from '../../bricks/kit/fault'
 import type { Command } from './command'
 import { EXIT, UsageError } from './command'
+import { withSafeConsole } from './safe-console'
 
 /** Every command by name; each is loaded only when it is called. */
 const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command: Command }> }> = {
@@ -25,7 +26,9 @@ function usage(): string {
 }
 
 /** Runs one command line and gives its exit code: 0 ok, 1 diagnostics or a difference, 2 usage, 3 refused. */
-export async function main(argv: readonly string[]): Promise<number> {
+export const main = (argv: readonly string[]): Promise<number> => withSafeConsole(() => runCommand(argv))
+
+async function runCommand(argv: readonly string[]): Promise<number> {
   const [name, ...rest] = argv
   if (name === undefined || name === '--help' || name === '-h' || name === 'help') {
     console.log(usage())

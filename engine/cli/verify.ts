@@ -7,6 +7,7 @@ import { type OffenceVerdict, verifyOffence } from '../network/offences/verify-o
 import { loadBricksOf } from '../start/load-catalogue'
 import { type Command, EXIT, onlyFile } from './command'
 import { readPlain } from './read-graph'
+import { oneLine } from './safe-console'
 
 /** `phat verify`: replays a run from its evidence, or checks a worker’s offence from its proof. */
 export const command: Command = {
@@ -19,7 +20,7 @@ Exit 0: everything follows and is signed. 1: the first difference is named.`,
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { json: { type: 'boolean' } } })
     const { ok, checks } = await verifyFile(onlyFile(positionals, 'evidence file'))
     if (values.json) console.log(JSON.stringify({ ok, checks }))
-    else for (const check of checks) console.log(`${check.ok ? 'ok  ' : 'DIFF'}  ${check.title}: ${check.detail}`)
+    else for (const check of checks) console.log(oneLine(`${check.ok ? 'ok  ' : 'DIFF'}  ${check.title}: ${check.detail}`))
     return ok ? EXIT.ok : EXIT.different
   },
 }
