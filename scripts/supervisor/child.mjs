@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import readline from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { openLogFile } from './log-file.mjs'
+import { asJson, inWords } from './log-lines.mjs'
 import { busyMs, stopGroup } from './processes.mjs'
 import { watchProgress } from './progress.mjs'
 
@@ -15,14 +16,21 @@ const LAST_LINES = 12
  * @property {Record<string, string | undefined>} env
  * @property {string} cwd
  * @property {string} log where all its output goes
+ * @property {boolean} [isStructured] its log is lines of JSON
  * @property {(line: string) => void} [echo] also gets each line
  * @property {((line: string) => void) | undefined} [say] hears when the log cannot be written
  */
 
 /** Starts a program in a process group of its own, so that Ctrl-C reaches the supervisor alone, which stops parts in order. @param {Command} command */
-export function startChild({ name, file, args, env, cwd, log, echo, say }) {
+export function startChild({ name, file, args, env, cwd, log, echo, say, isStructured = false }) {
   const sink = openLogFile(log, { say })
-  const child = spawn(file, args, { cwd, env, detached: true, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true })
+  const child = spawn(file, args, {
+    cwd,
+    env: isStructured ? { ...env, PHAT_LOG_FORMAT: 'json' } : env,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    windowsHide: true,
+  })
   let lines = 0
   /** @type {string[]} */
   const lastLines = []
@@ -30,10 +38,13 @@ export function startChild({ name, file, args, env, cwd, log, echo, say }) {
     stream.on('error', () => {})
     readline.createInterface({ input: stream }).on('line', (line) => {
       lines += 1
-      lastLines.push(line)
+      if (line.trim() === '') return
+      const words = inWords(line)
+      if (words !== undefined) lastLines.push(words)
       if (lastLines.length > LAST_LINES) lastLines.shift()
-      sink.write(line)
-      if (line.trim() !== '') echo?.(line)
+      const kept = isStructured ? asJson(line, stream === child.stderr ? 'warn' : 'notice') : line
+      sink.write(kept)
+      echo?.(kept)
     })
   }
   /** @type {string | undefined} */

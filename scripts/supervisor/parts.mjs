@@ -24,7 +24,8 @@ import { startPostgres } from './postgres/start-postgres.mjs'
 function startNode({ options, note, echo, say }, name, args, env, mark) {
   const log = path.join(options.home, 'logs', `${name}.log`)
   const tellers = { echo: (/** @type {string} */ line) => echo(name, line), say: (/** @type {string} */ line) => say(name, line) }
-  const child = startChild({ name, file: process.execPath, args, env, cwd: options.root, log, ...tellers })
+  const isStructured = name === 'engine' || name === 'web'
+  const child = startChild({ name, file: process.execPath, args, env, cwd: options.root, log, isStructured, ...tellers })
   note(name, child.pid, mark)
   child.exited.then(() => note(name, undefined, mark))
   return child
@@ -105,8 +106,10 @@ export async function setUp(context) {
 
 /** Chooses where the engine will answer, so that the web app may start before it. @param {Context} context */
 export async function placeEngine({ env, portFor }) {
-  env.ENGINE_PORT = String(await portFor('engine'))
-  env.ENGINE_URL = `http://127.0.0.1:${env.ENGINE_PORT}`
+  const { ENGINE_HOST: host, ENGINE_PORT: port } = process.env
+  // Alone, the port may be meant for a second engine on this machine.
+  env.ENGINE_PORT = host && port && port !== '0' ? port : String(await portFor('engine'))
+  env.ENGINE_URL = `http://${probeHost(host || '127.0.0.1')}:${env.ENGINE_PORT}`
 }
 
 /** @param {string} url */

@@ -5,6 +5,7 @@ import { buildIfChanged } from '../build/web.mjs'
 import { chainAnswers } from './chain/node.mjs'
 import { prepareHome, rememberPorts, rememberProcesses, takeLock } from './home.mjs'
 import { insist, keepUp } from './keep.mjs'
+import { openOutput } from './log-lines.mjs'
 import { readOptions } from './options.mjs'
 import * as parts from './parts.mjs'
 import { freePort, whyNotFree } from './ports.mjs'
@@ -12,15 +13,12 @@ import { signalGroup, stopGroup } from './processes.mjs'
 import { Refusal } from './refusal.mjs'
 import { whyNoRoom } from './room.mjs'
 
-const LABEL_WIDTH = 11
-
 /** @param {number} since */
 const seconds = (since) => `${((performance.now() - since) / 1000).toFixed(1)} s`
 
 const clock = () => new Date().toTimeString().slice(0, 8)
 
-/** @param {string} label @param {string} text */
-const say = (label, text) => process.stdout.write(`${label.padEnd(LABEL_WIDTH)}${text}\n`)
+const { say, echo, announce, fail } = openOutput(process.env)
 
 /** @param {number} wanted @param {string} host @returns {Promise<number>} @throws {Refusal} */
 async function choosePort(wanted, host) {
@@ -59,7 +57,7 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     if (stopping) return
     stopping = true
     stoppingSince = performance.now()
-    if (reason !== undefined) console.error(`\n${reason instanceof Error && !env.PHAT_DEBUG ? reason.message : String(reason)}\n`)
+    if (reason !== undefined) fail(reason instanceof Error && !env.PHAT_DEBUG ? reason.message : String(reason))
     for (const once of ['setup', 'build']) if (pids.has(once)) await stopGroup(pids.get(once))
     for (const part of kept.toReversed()) {
       const since = performance.now()
@@ -95,7 +93,7 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     provideDatabase,
     env: { PHAT_DIR: options.home, DATABASE_URL: options.databaseUrl, CHAIN_RPC_URL: options.chainRpcUrl },
     portFor: rememberPorts(options.home),
-    echo: (part, line) => say(part, `| ${line}`),
+    echo,
     say: (part, line) => say(part, `${clock()} ${line}`),
     note(part, pid, mark) {
       if (pid === undefined) pids.delete(part)
@@ -173,7 +171,7 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
 
     const address = `http://${parts.probeHost(options.host)}:${port}`
     lock.announce(address)
-    process.stdout.write(`\nOpen ${address}   (everything ready in ${seconds(began)}; Ctrl-C stops it)\n\n`)
+    announce(`Open ${address}   (everything ready in ${seconds(began)}; Ctrl-C stops it)`)
   }
 
   try {
