@@ -10,8 +10,10 @@ RUN npm install --global /tmp/phat-bricks-*.tgz && rm /tmp/phat-bricks-*.tgz \
  && install -d -o node -g node /data
 USER node
 WORKDIR /data
-ENV PHAT_DIR=/data HOST=0.0.0.0
+ENV PHAT_DIR=/data HOST=0.0.0.0 PHAT_LOG_FORMAT=json
 VOLUME /data
 EXPOSE 3000
+HEALTHCHECK --start-period=5m --timeout=10s CMD node -e "fetch(process.argv[1]).then(({ ok }) => process.exit(ok ? 0 : 1))" \
+  "http://127.0.0.1:${PORT:-3000}${BASE_PATH%/}/readyz"
 # Others reach a container’s port, so a start asks for PHAT_ACCESS_TOKEN.
 CMD ["phat", "start"]

@@ -12,6 +12,13 @@ services:
     stop_grace_period: 1m
     environment:
       PHAT_ACCESS_TOKEN: ${PHAT_ACCESS_TOKEN:?a secret of at least 16 characters}
+      # Handed on where they are set.
+      OTEL_EXPORTER_OTLP_ENDPOINT:
+      OTEL_EXPORTER_OTLP_PROTOCOL:
+      OTEL_EXPORTER_OTLP_HEADERS:
+    logging:
+      # Each run is a line, and the default driver keeps them all.
+      driver: local
     ports:
       - "127.0.0.1:3000:3000"
     volumes:
