@@ -1,4 +1,5 @@
 import { auditEntrySchema } from '@/app/_schemas'
+import { log } from '@/engine/telemetry'
 import { type Caller, callerOf } from '../access/caller'
 import { hashOf } from '../access/pass-rows'
 import { type OperationName, rules } from '../access/rules'
@@ -42,7 +43,7 @@ export async function logAct(action: OperationName, request: Request, about: str
       update: { ...newest, times: { increment: 1 } },
     })
   } catch (error) {
-    console.error(`The audit log did not take ${JSON.stringify(entry)}:`, error)
+    log('error', `The audit log did not take ${JSON.stringify(entry)}.`, { stack: String(error) })
   }
 }
 
