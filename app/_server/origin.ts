@@ -1,26 +1,36 @@
 import { Refusal } from './problem'
 
 const SAFE = new Set(['GET', 'HEAD', 'OPTIONS'])
+const PASS_HOST = 'must pass the header Host as the browser sent it, with its port. In nginx: proxy_set_header Host $http_host;'
 
-/** Refuses what the page of another site sends. @throws {Refusal} `origin_refused`. */
+/** Refuses what the page of another site sends, and tells a proxy’s mistake from that. @throws {Refusal} `origin_refused`. */
 export function checkOrigin(headers: Headers, host: string, method: string, path: string): void {
   const origin = headers.get('origin')
   const site = headers.get('sec-fetch-site')
-  const foreignOrigin = origin !== null && originHost(origin) !== host
+  const foreignOrigin = origin !== null && !isAt(origin, host)
   const guarded = !SAFE.has(method) || path.startsWith('/api/')
   const foreignSite = guarded && site !== null && site !== 'same-origin' && site !== 'none'
   if (!foreignOrigin && !foreignSite) return
+  const sender = (origin ?? site ?? '').slice(0, 80)
+  const forwarded = origin !== null && isAt(origin, headers.get('x-forwarded-host')?.split(',')[0] ?? '')
+  if (!foreignSite && (site === 'same-origin' || forwarded))
+    throw new Refusal(
+      'origin_refused',
+      `The page is at ${sender}, but its request arrived with “Host: ${host.slice(0, 80)}”.`,
+      `${forwarded ? 'X-Forwarded-Host is not enough. ' : ''}The proxy ${PASS_HOST}`,
+    )
+  // Without TLS a browser does not say whose page asks, so it may be our own.
+  const orProxy = site === null ? ` If this is the app’s own address, its proxy ${PASS_HOST}` : ''
   throw new Refusal(
     'origin_refused',
-    `Another site (${(origin ?? site ?? '').slice(0, 80)}) sent this request.`,
-    'Use the app’s own pages, or a client that is no browser.',
+    `Another site (${sender}) sent this request.`,
+    `Use the app’s own pages, or a client that is no browser.${orProxy}`,
   )
 }
 
-function originHost(origin: string): string | undefined {
-  try {
-    return new URL(origin).host
-  } catch {
-    return undefined
-  }
+/** A proxy may write out the port that a browser leaves away. */
+function isAt(origin: string, host: string): boolean {
+  if (!URL.canParse(origin)) return false
+  const { protocol, host: own } = new URL(origin)
+  return own !== '' && [own, `${own}:${protocol === 'https:' ? 443 : 80}`].includes(host.toLowerCase())
 }

@@ -164,8 +164,8 @@ export const installationCodes: CodeGroup = {
     },
     origin_refused: {
       title: 'Sent by another site',
-      cause: 'A page of another site made the browser send this request.',
-      remedy: 'Use the app’s own pages, or a client that is no browser.',
+      cause: 'A page of another site made the browser send this request, or a proxy changed its header Host.',
+      remedy: 'Use the app’s own pages, or a client that is no browser. Let a proxy pass Host as the browser sent it, with its port.',
     },
     token_missing: {
       title: 'The access token is missing',
