@@ -1,5 +1,6 @@
 import { timingSafeEqual } from 'node:crypto'
 import { ownerSessionRequestSchema } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 import { isForRuns, type OwnerKey, verifySignIn } from '@/engine/core'
 import { readJson } from './body'
 import { parse } from './handle'
@@ -34,7 +35,7 @@ export const closeOwnerSession = (request: Request): Response => reply({ ok: tru
 
 function reply(body: object, request: Request, value: string, maxAgeS: number): Response {
   const isTls = new URL(request.url).protocol === 'https:' || request.headers.get('x-forwarded-proto') === 'https'
-  const cookie = `${COOKIE}=${value}; Path=/; HttpOnly; SameSite=Strict; Max-Age=${maxAgeS}${isTls ? '; Secure' : ''}`
+  const cookie = `${COOKIE}=${value}; Path=${atBase('') || '/'}; HttpOnly; SameSite=Strict; Max-Age=${maxAgeS}${isTls ? '; Secure' : ''}`
   return Response.json(body, { headers: { 'set-cookie': cookie, 'cache-control': 'no-store' } })
 }
 

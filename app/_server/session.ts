@@ -1,4 +1,5 @@
 import { sessionRequestSchema } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 import { readJson } from './body'
 import { isToken, SESSION_COOKIE, sessionOf } from './guard'
 import { parse } from './handle'
@@ -13,7 +14,7 @@ export async function openSession(request: Request): Promise<Response> {
   if (!wanted || !isToken(token, wanted))
     throw new Refusal('token_wrong', 'The access token is wrong.', 'Use the value of PHAT_ACCESS_TOKEN that the server was started with.')
   const isTls = new URL(request.url).protocol === 'https:' || request.headers.get('x-forwarded-proto') === 'https'
-  const attributes = `Path=/; HttpOnly; SameSite=Lax; Max-Age=${DAYS_30}${isTls ? '; Secure' : ''}`
+  const attributes = `Path=${atBase('') || '/'}; HttpOnly; SameSite=Lax; Max-Age=${DAYS_30}${isTls ? '; Secure' : ''}`
   return Response.json(
     { ok: true },
     { headers: { 'set-cookie': `${SESSION_COOKIE}=${sessionOf(wanted)}; ${attributes}`, 'cache-control': 'no-store' } },

@@ -1,6 +1,7 @@
 'use client'
 import { type FormEvent, useState } from 'react'
 import { callApi, routes, toProblem } from '@/app/_client/api'
+import { atBase } from '@/app/_ui/base-path'
 import { Button } from '@/app/_ui/button'
 import { Field } from '@/app/_ui/field'
 import { Logo } from '@/app/_ui/logo'
@@ -27,7 +28,7 @@ export function LoginForm({ next }: { next: string }) {
     try {
       await callApi(routes.openSession, { body: { token: token.trim() } })
       // The whole page, so that everything it asks for carries the new cookie.
-      window.location.assign(safeNext(next))
+      window.location.assign(atBase(safeNext(next)))
     } catch (thrown) {
       const { detail, remedy } = toProblem(thrown)
       setError(`${detail} ${remedy}`)
