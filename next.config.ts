@@ -1,13 +1,28 @@
 import path from 'node:path'
 import type { NextConfig } from 'next'
+import { BASE_MARK } from './scripts/build/base-path/mark.mjs'
+
+const isDev = process.env.NODE_ENV === 'development'
+
+const replacing = (from: string, to: string) => [
+  { loader: path.join(import.meta.dirname, 'scripts/build/replace-text.cjs'), options: { from, to } },
+]
 
 const config: NextConfig = {
   // The build brings what it needs to run, and runs without the packages around it.
   output: 'standalone',
+  // Next.js fixes the path when it builds, so a build gets a mark in its place: see scripts/build/base-path.
+  basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_MARK,
   turbopack: {
     root: import.meta.dirname,
-    // zod brings its messages in fifty languages, 39 kB; the app has words of its own.
-    rules: { '**/zod/v4/locales/index.js': { loaders: [path.join(import.meta.dirname, 'scripts/build/empty-module.cjs')] } },
+    rules: {
+      // zod brings its messages in fifty languages, 39 kB; the app has words of its own.
+      '**/zod/v4/locales/index.js': { loaders: [path.join(import.meta.dirname, 'scripts/build/empty-module.cjs')] },
+      // It would try whether it may make code of text, which the content security policy forbids and reports.
+      '**/zod/v4/core/util.js': { condition: 'browser', loaders: replacing('globalConfig.jitless', 'true') },
+      // The minifier would write the length of the mark as a number.
+      '**/next/dist/**/remove-base-path.js': { loaders: replacing('basePath.length', 'decodeURI(basePath).length') },
+    },
   },
   // `npm test` checks the types; a start should not wait for them again.
   typescript: { ignoreBuildErrors: true },
@@ -17,7 +32,7 @@ const config: NextConfig = {
     turbopackChunking: { requestCost: 1_000_000, minChunkSize: 200_000 },
     // What a build writes for the next one, and for debuggers, takes a third of its time.
     turbopackFileSystemCacheForBuild: false,
-    turbopackSourceMaps: process.env.NODE_ENV === 'development',
+    turbopackSourceMaps: isDev,
     // While developing, a page opens with what it shows; the rest is compiled when it is asked for.
     turbopackLazyDynamicImports: true,
     turbopackLazyDynamicImportsSSR: true,

@@ -1,5 +1,6 @@
 import type { Metadata, Viewport } from 'next'
 import type { ReactNode } from 'react'
+import { atBase } from './_ui/base-path'
 import { fontVariables } from './_ui/fonts'
 import { Providers } from './_ui/providers'
 import { SkipLink } from './_ui/skip-link'
@@ -11,7 +12,7 @@ export const metadata: Metadata = {
   title: { default: uiTexts.brand, template: `%s · ${uiTexts.brand}` },
   description: uiTexts.tagline,
   applicationName: uiTexts.brand,
-  icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' } },
+  icons: { icon: { url: atBase('/icon.svg'), type: 'image/svg+xml' } },
 }
 
 export const viewport: Viewport = {

@@ -1,6 +1,7 @@
 import { Fault } from '@/bricks/kit/fault'
 import type { Problem } from '../_schemas'
 import { PROBLEM_TYPE } from '../_schemas/operations'
+import { atBase } from '../_ui/base-path'
 
 export type { Problem }
 
@@ -50,7 +51,7 @@ const isProblem = (value: unknown): value is Problem =>
 
 /** A problem that arose in the browser itself. */
 export function localProblem(code: string, status: number, detail: string, remedy: string): Problem {
-  return { type: `/docs/errors#${code}`, title: detail, status, detail, code, remedy, retry: true }
+  return { type: atBase(`/docs/errors#${code}`), title: detail, status, detail, code, remedy, retry: true }
 }
 
 /** No server answered. */

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { refreshQueries } from '@/app/_client/use-query'
 import type { Deployment } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 import { Button } from '@/app/_ui/button'
 import { Dialog } from '@/app/_ui/dialog'
 import { ErrorState } from '@/app/_ui/error-state'
@@ -98,7 +99,9 @@ async function send(action: Action, id: string, body: { signed: Awaited<ReturnTy
   switch (action) {
     case 'run': {
       const { runId } = await callApi(routes.runDeployment, input)
-      toast.ok(deployTexts.started, { action: { label: deployTexts.openRun, onClick: () => window.location.assign(`/runs/${runId}`) } })
+      toast.ok(deployTexts.started, {
+        action: { label: deployTexts.openRun, onClick: () => window.location.assign(atBase(`/runs/${runId}`)) },
+      })
       return
     }
     case 'pause':

@@ -4,6 +4,7 @@ import { emptyGraph, type Graph } from '@/engine/core'
 import { callApi, type Problem, routes, toProblem } from '../_client/api'
 import { newId } from '../_client/new-id'
 import type { Workflow } from '../_schemas'
+import { atBase } from '../_ui/base-path'
 import { ButtonLink } from '../_ui/button-link'
 import { ErrorState } from '../_ui/error-state'
 import { MAIN_ID } from '../_ui/skip-link'
@@ -85,7 +86,7 @@ export function OpenEditor({
           neighbours: tabNeighbours(),
           onNews: (news) => tellNews(store, news),
           // The address becomes the workflow’s own without loading anything again.
-          onCreated: (made) => history.replaceState(null, '', `/w/${made}`),
+          onCreated: (made) => history.replaceState(null, '', atBase(`/w/${made}`)),
         },
         workflow?.id,
         workflow?.revision ?? 0,
@@ -106,7 +107,7 @@ export function OpenEditor({
       } else if (run !== undefined) {
         const { openRun } = await import('./dry-run/open-run')
         const { graph, workflow, played } = await openRun(run, leave.signal)
-        if (workflow) history.replaceState(null, '', `/w/${workflow.id}`)
+        if (workflow) history.replaceState(null, '', atBase(`/w/${workflow.id}`))
         const store = await open(graph, workflow)
         store?.getState().set({ dry: { ...startDry(), n: played.members?.length ?? 7, recording: played } })
         if (store) void runDry(store)

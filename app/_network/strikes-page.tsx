@@ -4,6 +4,7 @@ import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import type { routes as apiRoutes, RouteReply } from '../_schemas'
 import { SimulatedBadge } from '../_ui/badge'
+import { atBase } from '../_ui/base-path'
 import { Card } from '../_ui/card'
 import { formatCount, formatDecimal } from '../_ui/format'
 import { PageBody } from '../_ui/page-body'
@@ -94,7 +95,7 @@ export function Strikes({ offences }: { offences: readonly Offence[] }) {
             cell: ({ run, worker, level }) => (
               <a
                 className="rounded-1 font-medium text-accent underline-offset-2 hover:underline"
-                href={`/api/v1/network/offences/${run}/${worker}?level=${level}`}
+                href={atBase(`/api/v1/network/offences/${run}/${worker}?level=${level}`)}
                 download
               >
                 {texts.download}

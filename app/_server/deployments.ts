@@ -1,4 +1,5 @@
 import { type Deployment, hex32, type RouteCall, type RouteResult, type routes } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 import type { DeliverySpec } from '@/bricks/kit'
 import { type BundleContent, findBrick, readBundle, signedActSchema } from '@/engine/core'
 import { catalogue } from './catalogue'
@@ -84,7 +85,7 @@ function hookOf(content: BundleContent, id: string): Deployment['hook'] {
   const found = deliveryOf(content)
   if (!found) return null
   const { delivery, config } = found
-  const path = `/api/v1/deployments/${id}/hook`
+  const path = atBase(`/api/v1/deployments/${id}/hook`)
   return {
     path,
     example: delivery.example(config, path),

@@ -45,6 +45,7 @@ test('a message is taken past Next.js, and pages are not', async () => {
   expect(taken.status).toBe(202)
   expect(JSON.parse(taken.text)).toMatchObject({ repeated: false, skipped: false })
   expect(await ask('GET', '/runs')).toMatchObject({ status: 200, text: 'a page' })
+  expect(await ask('POST', `/elsewhere${hook}`)).toMatchObject({ text: 'a page' })
   expect(await ask('GET', hook)).toMatchObject({ text: 'a page' })
 })
 

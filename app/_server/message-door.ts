@@ -1,13 +1,18 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { atBase } from '@/app/_ui/base-path'
 import { type MessageRequest, receiveMessage } from './messages'
 import { problemResponse } from './problem'
 
 /** What the server asks before it hands a request to Next.js; see `scripts/build/message-door.mjs`. */
-const door = globalThis as { phatTakeMessage?: (incoming: IncomingMessage, answer: ServerResponse) => void }
+const door = globalThis as { phatTakeMessage?: (incoming: IncomingMessage, answer: ServerResponse, base: string) => boolean }
 
 /** From now on messages come straight from the server: Next.js takes longer over one than its refusal costs, and a flood would hold up every page. */
 export function openMessageDoor(): void {
-  door.phatTakeMessage = (incoming, answer) => void take(incoming, answer).catch(() => answer.destroy())
+  door.phatTakeMessage = (incoming, answer, base) => {
+    if (base !== atBase('')) return false
+    void take(incoming, answer).catch(() => answer.destroy())
+    return true
+  }
 }
 
 async function take(incoming: IncomingMessage, answer: ServerResponse): Promise<void> {
@@ -23,7 +28,7 @@ function requestOf(incoming: IncomingMessage): MessageRequest {
   for (const [name, value] of Object.entries(incoming.headers)) if (value !== undefined) headers.set(name, String(value))
   return {
     method: incoming.method ?? 'POST',
-    url: new URL(incoming.url ?? '/', 'http://this'),
+    url: new URL(incoming.url?.slice(atBase('').length) ?? '/', 'http://this'),
     headers,
     chunks: () => incoming.iterator({ destroyOnReturn: false }),
   }

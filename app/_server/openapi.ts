@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { graphSchema, problemSchema, type Route, routes, streams } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 
 type JsonObject = Record<string, unknown>
 
@@ -31,6 +32,7 @@ export function openApi(): JsonObject {
       description:
         'Draw an oracle workflow, prove what it will do, have a committee run it and a chain accept the result. Acts of owners are signed; see the deployment operations.',
     },
+    servers: [{ url: atBase('') || '/' }],
     paths,
     components: {
       schemas: { Graph: schemaOf(graphSchema, 'input'), Problem: schemaOf(problemSchema, 'output') },

@@ -1,4 +1,5 @@
 import { PROBLEM_TYPE, type Problem } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 import { Fault } from '@/bricks/kit'
 
 /** The status of each code; one that is not here is a defect of ours, 500. */
@@ -93,7 +94,7 @@ export const statuses: Readonly<Record<string, number>> = {
 }
 
 const INTERNAL: Problem = {
-  type: '/docs/errors#internal',
+  type: atBase('/docs/errors#internal'),
   title: 'Something failed here',
   status: 500,
   detail: 'The server failed at this request. Nothing was changed.',
@@ -124,7 +125,7 @@ export function problemOf(error: unknown): Problem {
   const { code, message, remedy, retry } = known
   return {
     ...(known instanceof Refusal ? known.more : {}),
-    type: `/docs/errors#${code}`,
+    type: atBase(`/docs/errors#${code}`),
     title: message.split(/(?<=\.)\s/)[0] ?? message,
     status: statuses[code] ?? 500,
     detail: message,

@@ -1,4 +1,5 @@
 'use client'
+import { atBase } from './base-path'
 import { Button } from './button'
 import { buttonClass } from './button-class'
 import { FullPageState } from './full-page-state'
@@ -23,7 +24,7 @@ export function BrokenPage({ error, reset }: { error: Error & { digest?: string 
             {uiTexts.reload}
           </Button>
           {/* A full load, so that nothing of the broken page stays. */}
-          <a href="/workflows" className={buttonClass({ variant: 'secondary' })}>
+          <a href={atBase('/workflows')} className={buttonClass({ variant: 'secondary' })}>
             {missingPage.workflows}
           </a>
         </>

@@ -25,7 +25,11 @@ Exit 0: everything follows and is signed. 1: the first difference is named.`,
 }
 
 /** What `runs/{id}/evidence` answers instead, as a download keeps it. */
-const refusalSchema = z.object({ type: z.templateLiteral(['/docs/errors#', z.string()]), detail: z.string(), remedy: z.string() })
+const refusalSchema = z.object({
+  type: z.templateLiteral([z.string(), '/docs/errors#', z.string()]),
+  detail: z.string(),
+  remedy: z.string(),
+})
 
 /** A file that cannot be read as JSON is no evidence; one that is not there is no answer at all. @throws {Fault} `no_file`. */
 async function verifyFile(file: string): Promise<Pick<OffenceVerdict, 'ok' | 'checks'>> {

@@ -1,5 +1,7 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { BASE_MARK } from './base-path/mark.mjs'
+import { takeOutMark } from './base-path/take-out.mjs'
 
 // Next.js traces what it might need for pictures and fonts; the app has none that a server changes.
 const UNUSED = /[\\/]node_modules[\\/](sharp|@img|detect-libc|semver)([\\/]|$)|capsize-font-metrics\.json$/
@@ -32,6 +34,17 @@ export function assembleWeb(root) {
     writeFileSync(path.join(half, file), text.replaceAll(JSON.stringify(root).slice(1, -1), '.'))
   }
   writeFileSync(path.join(half, 'server.js'), `import './${DOOR}'\n${readFileSync(path.join(half, 'server.js'), 'utf8')}`)
+  addFront(root, half)
+  // Last: it notes places in the files as they are now.
+  takeOutMark(half)
   rmSync(to, { recursive: true, force: true })
   renameSync(half, to)
+}
+
+/** @param {string} root @param {string} web */
+function addFront(root, web) {
+  cpSync(path.join(root, 'scripts/build/front'), path.join(web, 'front'), { recursive: true })
+  const server = path.join(web, 'server.js')
+  const call = `import { standInFront } from './front/front.mjs'\nstandInFront(import.meta.dirname, '${BASE_MARK}')`
+  writeFileSync(server, `${call}\n${readFileSync(server, 'utf8')}`)
 }

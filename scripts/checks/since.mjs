@@ -4,7 +4,13 @@ import { execFileSync } from 'node:child_process'
 const PROGRAMS = /^((bricks|engine|prisma|scripts\/(build|supervisor))\/|package-lock\.json$)/
 const STARTS_PROGRAMS = ['engine/adapters/worker-threads', 'engine/cli', 'engine/runtime', 'e2e/released']
 // Nor are the pages, examples and sources that these read as files.
-const READ_FILES = ['app/_docs/codes/every-code', 'app/_docs/manual/lists', 'app/_ui/markdown-view', 'bricks/catalogue']
+const READ_FILES = [
+  'app/_docs/codes/every-code',
+  'app/_docs/manual/lists',
+  'app/_ui/markdown-view',
+  'bricks/catalogue',
+  'scripts/checks/root-addresses',
+]
 const PRODUCT =
   /^(app|bricks|docs|engine|prisma|public|scripts\/(build|supervisor))\/|^(next\.config\.ts|proxy\.ts|package(-lock)?\.json|phat\.mjs|postcss\.config\.mjs)$/
 const ONLY_TESTED = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/bench\//

@@ -9,6 +9,7 @@ import { Misuse, Refusal } from './refusal.mjs'
  * @property {boolean} dev
  * @property {string} host
  * @property {number} port 0 for any free one
+ * @property {string} basePath what the web app is served under, such as `/phat`; empty at the root
  * @property {string | undefined} databaseUrl the user's own Postgres
  * @property {string | undefined} workersDatabaseUrl
  * @property {string | undefined} chainRpcUrl the user's own chain
@@ -17,6 +18,7 @@ import { Misuse, Refusal } from './refusal.mjs'
 
 const LOOPBACK = new Set(['127.0.0.1', 'localhost', '::1'])
 const SHORTEST_TOKEN = 16
+const LONGEST_PATH = 100
 const MAKE_TOKEN = 'export PHAT_ACCESS_TOKEN=$(openssl rand -hex 16); echo "$PHAT_ACCESS_TOKEN"'
 
 /** @param {string} text @param {typeof Refusal} Wrong */
@@ -24,6 +26,16 @@ function readPort(text, Wrong) {
   const port = Number(text)
   if (/^\d+$/.test(text) && port <= 65_535) return port
   throw new Wrong(`"${text}" is not a port. Give a number from 0 to 65535, as in: npx phat start --port 3001`)
+}
+
+/** Only what means the same in an address, a script and a pattern: it is written into all three. @param {string} text @throws {Refusal} */
+function readBasePath(text) {
+  const base = text.replace(/\/$/, '')
+  if (!/^(\/[A-Za-z0-9][\w-]*)*$/.test(base) || base.length > LONGEST_PATH)
+    throw new Refusal(
+      `BASE_PATH is "${text}". Give a path such as /phat or /tools/phat: after each slash a letter or digit, then also - and _, at most ${LONGEST_PATH} characters in all.`,
+    )
+  return base
 }
 
 /** @param {string[]} argv */
@@ -70,6 +82,7 @@ export function readOptions(argv, env, root) {
     dev: args.dev ?? false,
     host,
     port: args.port === undefined ? readPort(env.PORT || '3000', Refusal) : readPort(args.port, Misuse),
+    basePath: readBasePath(env.BASE_PATH ?? ''),
     databaseUrl: env.DATABASE_URL || undefined,
     workersDatabaseUrl: env.WORKERS_DATABASE_URL || undefined,
     chainRpcUrl: env.CHAIN_RPC_URL || undefined,

@@ -51,3 +51,14 @@ test.each(['18.20.0', '20.18.3', '16.0.0'])('Node.js %s is too old', (version) =
 test.each(['20.19.0', '22.0.0', '24.1.0'])('Node.js %s will do', (version) => {
   expect(whyTooOld(version)).toBeUndefined()
 })
+
+test('BASE_PATH is a plain path, with or without a last slash', () => {
+  expect(['', '/', '/phat/', '/tools/phat-2'].map((BASE_PATH) => read([], { BASE_PATH }).basePath)).toEqual([
+    '',
+    '',
+    '/phat',
+    '/tools/phat-2',
+  ])
+  for (const BASE_PATH of ['phat', 'https://example.com/phat', '//phat', '/a b', '/a/../b', '/a"', '/_next', `/${'a'.repeat(100)}`])
+    expect(() => read([], { BASE_PATH }), BASE_PATH).toThrow(/Give a path such as \/phat/)
+})

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { assembleWeb } from '../build/assemble-web.mjs'
+import { placeWeb } from '../build/base-path/place-web.mjs'
 import { chainAnswers } from './chain/node.mjs'
 import { startChain } from './chain/start-chain.mjs'
 import { startChild, untilEnded, untilReady } from './child.mjs'
@@ -121,7 +122,6 @@ export async function startEngine(context) {
 }
 
 const NEXT = 'node_modules/next/dist/bin/next'
-const WEB = 'dist/web/server.js'
 // Of a clone; an installed package has no `.env` files.
 const ENV_FILES = './scripts/supervisor/env-files.mjs'
 
@@ -145,12 +145,16 @@ export async function startWeb(context, port) {
     NODE_ENV: options.dev ? 'development' : 'production',
     HOSTNAME: options.host,
     PORT: String(port),
+    BASE_PATH: options.basePath,
   }
   const before = existsSync(path.join(options.root, ENV_FILES)) ? ['--import', ENV_FILES] : []
-  const args = options.dev ? [NEXT, 'dev', '--hostname', options.host, '--port', String(port)] : ['--title=next-server', ...before, WEB]
+  const server = () => placeWeb(path.join(options.root, 'dist/web'), path.join(options.home, 'web'), options.basePath)
+  const args = options.dev
+    ? [NEXT, 'dev', '--hostname', options.host, '--port', String(port)]
+    : ['--title=next-server', ...before, await server()]
   // The web server renames its process, to this and its version.
   const child = startNode(context, 'web', args, { ...webEnv, ...extra }, options.dev ? 'next' : 'next-server')
-  const probe = `http://${probeHost(options.host)}:${port}/api/v1/health`
+  const probe = `http://${probeHost(options.host)}:${port}${options.basePath}/api/v1/health`
   // Any answer will do: it may ask for the token, or say that another part is down.
   await untilReady(child, async () => (await fetch(probe, { signal: AbortSignal.timeout(10_000) })).status > 0, tell(context, 'web'))
   return child

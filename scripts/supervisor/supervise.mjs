@@ -171,7 +171,7 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     })()
     await Promise.all([database, chain, build, engine, web])
 
-    const address = `http://${parts.probeHost(options.host)}:${port}`
+    const address = `http://${parts.probeHost(options.host)}:${port}${options.basePath}`
     lock.announce(address)
     process.stdout.write(`\nOpen ${address}   (everything ready in ${seconds(began)}; Ctrl-C stops it)\n\n`)
   }

@@ -1,6 +1,7 @@
 /** The pages of the manual in order, each a file of `docs/`, with its icon and what it is for. Its title stands in the file. */
 export const manualPages = [
   { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, backup, updates, more chains.' },
+  { id: 'proxy', title: 'Behind a proxy', icon: 'globe', text: 'TLS with nginx, Caddy or Traefik, a path of its own, security headers.' },
   { id: 'command-line', title: 'Command line', icon: 'code', text: 'Compile, dry run, verify and try bricks from a shell.' },
   { id: 'api', title: 'HTTP API', icon: 'plug', text: 'Routes, errors, signed acts, webhooks and events.' },
   { id: 'contracts', title: 'Contracts', icon: 'blocks', text: 'Read a feed or receive a report in a contract of yours.' },

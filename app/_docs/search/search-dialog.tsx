@@ -4,6 +4,7 @@ import { Search } from 'lucide-react'
 import { useRouter } from 'next/navigation'
 import * as Dialog from 'radix-ui/dialog'
 import { useEffect, useMemo, useState } from 'react'
+import { atBase } from '../../_ui/base-path'
 import { Kbd } from '../../_ui/kbd'
 import { uiTexts } from '../../_ui/texts'
 import { useReturnFocus } from '../../_ui/use-return-focus'
@@ -23,7 +24,7 @@ function loadIndex(): Promise<Entry[]> {
 }
 
 async function fetchIndex(): Promise<Entry[]> {
-  const { ok, status, body } = await fetch('/docs/search.gz')
+  const { ok, status, body } = await fetch(atBase('/docs/search.gz'))
   if (!ok || !body) throw new Error(`The index of the search answered ${status}.`)
   return new Response(body.pipeThrough(new DecompressionStream('gzip'))).json()
 }

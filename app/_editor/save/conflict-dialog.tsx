@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react'
 import type { Graph } from '@/engine/core'
 import { GraphPreview, type PreviewMark } from '../../_previews/graph-preview'
 import { outlineOf } from '../../_previews/outline'
+import { atBase } from '../../_ui/base-path'
 import { Button } from '../../_ui/button'
 import { TimeAgo } from '../../_ui/time-ago'
 import { toast } from '../../_ui/toast'
@@ -39,7 +40,7 @@ function Choosing({ conflict }: { conflict: Conflict }) {
     setBusy(true)
     const id = await saver?.saveCopy()
     setBusy(false)
-    if (id) window.open(`/w/${id}`, '_blank')
+    if (id) window.open(atBase(`/w/${id}`), '_blank')
     else toast.bad(editorTexts.save.failed)
   }
   return (

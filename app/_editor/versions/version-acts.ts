@@ -1,5 +1,6 @@
 import type { Graph } from '@/engine/core'
 import { callApi, routes, toProblem } from '../../_client/api'
+import { atBase } from '../../_ui/base-path'
 import { toast } from '../../_ui/toast'
 import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
@@ -46,7 +47,7 @@ export async function copyVersion(id: string, n: number): Promise<void> {
   const name = `${graph.name} (${texts.revision(n)})`.slice(0, 120)
   try {
     const made = await callApi(routes.createWorkflow, { body: { graph: { ...graph, name }, name, numbered: true } })
-    const address = `/w/${made.id}`
+    const address = atBase(`/w/${made.id}`)
     // A browser may refuse a new tab that was not asked for a moment ago.
     if (!window.open(address, '_blank'))
       toast.ok(texts.copied, { text: name, durationMs: 10_000, action: { label: texts.openIt, onClick: () => location.assign(address) } })
