@@ -16,6 +16,7 @@ export default async function setup(): Promise<(() => Promise<void>) | undefined
   process.env.PHAT_E2E_URL = instance.url
   // Where a journey may listen for what workflows send.
   process.env.PHAT_E2E_RECEIVER = String(receiver)
+  process.env.PHAT_E2E_PHAT = installed.phat
   process.env.PHAT_E2E_HOME = instance.home
   process.env.PHAT_E2E_CHAIN = instance.chainRpcUrl
   return async () => {
@@ -25,7 +26,7 @@ export default async function setup(): Promise<(() => Promise<void>) | undefined
 }
 
 /** A port that nothing listens on. */
-const freePort = (): Promise<number> =>
+export const freePort = (): Promise<number> =>
   new Promise((resolve, reject) => {
     const server = createServer().once('error', reject)
     server.listen(0, '127.0.0.1', () => {

@@ -46,7 +46,7 @@ export async function startInstance({ home, log, env = {}, phat = path.join(root
   const child = spawn(process.execPath, [phat, 'start'], {
     cwd: folder,
     // Tests ask no exchange.
-    env: { ...inherited, PHAT_DIR: folder, PORT: '0', PHAT_COIN_PRICES: 'off', ...env },
+    env: { ...inherited, PHAT_DIR: folder, PORT: '0', BASE_PATH: '', PHAT_COIN_PRICES: 'off', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   })
   const said: string[] = []

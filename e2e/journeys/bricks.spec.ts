@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './test.fixture'
 
 test('a pure brick is tried in the browser, without a word to the server', async ({ page }) => {
   await page.goto('/docs/bricks/round')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect as asked, type Page, test } from '@playwright/test'
+import { expect as asked, type Page } from '@playwright/test'
 import { type Address, createPublicClient, getAddress, http, parseAbi, parseEther } from 'viem'
 import { fundLocal } from '@/engine/adapters/evm/deploy'
 import { legacyAnswers, type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
@@ -9,6 +9,7 @@ import { type Instance, startInstance } from '../instance'
 import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
+import { test } from './test.fixture'
 
 /** Much here waits for blocks. */
 const expect = asked.configure({ timeout: 150_000 })

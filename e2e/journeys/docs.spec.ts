@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from './test.fixture'
 
 test('the docs are searched by keyboard, and nothing of the search comes before', async ({ page }) => {
   const asked: string[] = []

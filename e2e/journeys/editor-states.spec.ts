@@ -1,6 +1,7 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { seriousOn } from '../serious-on'
 import { brick } from './editor.fixture'
+import { test } from './test.fixture'
 
 const press = (keys: string) => (page: Page) => page.keyboard.press(keys)
 const dialog = (page: Page) => page.getByRole('dialog')

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { brick, byMouse, openEmpty, pasteText, savedGraph, templateText, waitSaved, wireWords } from './editor.fixture'
+import { test } from './test.fixture'
 
 const compiles = (page: Page) => expect(page.getByText('Compiles').first()).toBeVisible()
 

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { brick, openEmpty } from './editor.fixture'
+import { test } from './test.fixture'
 
 /** Code that the page asks for from now on takes a second to come. */
 const slowCode = (page: Page) =>

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { brick, bricksCalled, byMouse, openEmpty, savedGraph, wireWords } from './editor.fixture'
+import { test } from './test.fixture'
 
 const settings = (page: Page) => page.getByRole('complementary', { name: 'Settings' })
 

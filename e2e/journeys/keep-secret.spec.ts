@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { brick, openEmpty, pasteText, savedGraph, waitSaved } from './editor.fixture'
+import { test } from './test.fixture'
 
 const KEY = 'k3J9xQ2mZ7pL4vT8wR1n'
 

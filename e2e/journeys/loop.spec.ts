@@ -1,5 +1,6 @@
-import { expect, type Locator, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 import { bricksCalled, byMouse, openEmpty } from './editor.fixture'
+import { test } from './test.fixture'
 
 /** The field of a setting of the selected brick. */
 const field = (page: Page, name: string) => page.getByRole('complementary', { name: 'Settings' }).locator(`[data-field="${name}"]`)

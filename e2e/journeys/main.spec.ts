@@ -1,6 +1,6 @@
 import path from 'node:path'
-import { test } from '@playwright/test'
 import { walkTheRoad } from './road.fixture'
+import { test } from './test.fixture'
 
 test('from a template to a settled feed, its evidence and a shared copy', async ({ context }, info) => {
   test.setTimeout(300_000)

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { seriousOn } from '../serious-on'
+import { test } from './test.fixture'
 
 test('a region that is cut off goes dark, is noticed, and comes back', async ({ page }) => {
   test.setTimeout(240_000)

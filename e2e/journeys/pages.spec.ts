@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { LIMITS_KB, pageWeightKb } from '../page-weight'
 import { seriousOn } from '../serious-on'
+import { test } from './test.fixture'
 
 const pages = [
   '/workflows',

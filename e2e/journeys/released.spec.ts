@@ -3,9 +3,10 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { startInstance } from '../instance'
 import { readReleased, releases } from '../released/releases.fixture'
+import { test } from './test.fixture'
 
 interface Expected {
   workflows: string[]

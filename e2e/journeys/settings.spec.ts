@@ -1,9 +1,10 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import AxeBuilder from '@axe-core/playwright'
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
+import { test } from './test.fixture'
 
 const VALUE = 'sk-journey-5b1f0c77'
 

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { seriousOn } from '../serious-on'
+import { test } from './test.fixture'
 
 /** The lists: where each is, what feeds it, an empty answer, and what then is offered. */
 const lists = [

@@ -1,4 +1,5 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { test } from './test.fixture'
 
 /** Makes a workflow of the demo feed and opens it in the editor. */
 async function openDemo(page: Page): Promise<string> {

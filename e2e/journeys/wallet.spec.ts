@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { changeWallet, installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
+import { test } from './test.fixture'
 
 /** Opens the deploy sheet of a fresh workflow made from the demo template. */
 async function openSheet(page: Page) {

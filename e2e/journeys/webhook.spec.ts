@@ -1,8 +1,9 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { KNOWN_SENDERS, messageOf, senderSecret } from '../../engine/runtime/sender-messages.fixture'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { brick, byMouse, openEmpty, savedGraph } from './editor.fixture'
+import { test } from './test.fixture'
 
 const TITLES: Readonly<Record<string, string>> = {
   github: 'GitHub',

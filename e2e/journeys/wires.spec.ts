@@ -1,7 +1,8 @@
 import { createServer } from 'node:http'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { brick, openEmpty, type SavedGraph, savedGraph, wireWords } from './editor.fixture'
+import { test } from './test.fixture'
 
 /** Answers the guide’s question. */
 const answer = (page: Page, name: RegExp) => page.getByRole('region', { name: 'Guide' }).getByRole('button', { name }).click()

@@ -1,5 +1,6 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { brick, waitSaved } from './editor.fixture'
+import { test } from './test.fixture'
 
 /** The workflows whose names begin so, as the server lists them. */
 async function namesLike(page: Page, begin: string): Promise<string[]> {

@@ -1,0 +1,123 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { expect as asked, type Browser, type Page } from '@playwright/test'
+import { noteViolations } from '../policy-violations'
+import { installTestWallet } from '../wallet/install-test-wallet'
+
+const expect = asked.configure({ timeout: 60_000 })
+
+/** The access token of the installations that these walks visit. */
+export const TOKEN = 'a-token-for-the-walks'
+
+/** Opens the app at `url`, is led to the login, and sends the token. */
+export async function giveToken(page: Page, url: string): Promise<void> {
+  await page.goto(url)
+  await expect(page).toHaveURL(`${url}/login?next=%2F`)
+  // The page hears no key before its code is there.
+  await expect(async () => {
+    await page.getByLabel('Access token').clear()
+    await page.getByLabel('Access token').fill(TOKEN)
+    await expect(page.getByRole('button', { name: 'Sign in', exact: true })).toBeEnabled({ timeout: 2_000 })
+  }).toPass({ timeout: 60_000 })
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click()
+}
+
+/** Signs in at `url` and walks on. Fails where a page throws, asks for anything beside the app, misses a file or breaks the policy. */
+export async function visit(browser: Browser, url: string, walk: (page: Page) => Promise<void>): Promise<void> {
+  const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1440, height: 900 } })
+  context.setDefaultTimeout(60_000)
+  const troubles: string[] = []
+  noteViolations(context, troubles)
+  context.on('weberror', (error) => troubles.push(error.error().message))
+  context.on('response', (response) => {
+    const address = response.url()
+    const isMissing = response.status() === 404 && !address.includes('/api/')
+    if (!address.startsWith(url) || isMissing) troubles.push(`${response.status()} ${address}`)
+  })
+  try {
+    await installTestWallet(context)
+    const page = await context.newPage()
+    await giveToken(page, url)
+    await expect(page).toHaveURL(url)
+    const { pathname, protocol } = new URL(url)
+    expect(await context.cookies()).toMatchObject([{ path: pathname, secure: protocol === 'https:' }])
+    await walk(page)
+    expect(troubles).toEqual([])
+  } finally {
+    await context.close()
+  }
+}
+
+async function openTemplate(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}/workflows`, { waitUntil: 'networkidle' })
+  await expect(page).toHaveURL(url)
+  const link = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Templates' })
+  await link.click()
+  await expect(link).toHaveAttribute('aria-current', 'page')
+  await page.getByRole('button', { name: /^Use .*demo/i }).click()
+  await page.waitForURL(`${url}/w/*`)
+  await expect(page.getByText('Compiles').first()).toBeVisible()
+}
+
+/** Meets each way in which pages make an address: router, worker, share link, WebAssembly, the docs’ search. */
+export async function walkPages(page: Page, url: string): Promise<void> {
+  await openTemplate(page, url)
+  await page.getByRole('button', { name: /^Dry run/ }).click()
+  await expect(page.getByText('Agreed on').first()).toBeVisible()
+  await page.getByRole('button', { name: 'Share' }).click()
+  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(new RegExp(`^${url}/s#`))
+
+  await page.goto(`${url}/docs/bricks/script`)
+  await page.getByRole('button', { name: 'Run it' }).click()
+  await expect(page.getByTestId('tried')).toBeVisible()
+  await page.keyboard.press('/')
+  await page.getByRole('combobox', { name: 'Search the docs' }).fill('traefik')
+  await page.getByRole('option', { name: /^Traefik/ }).click()
+  await expect(page).toHaveURL(`${url}/docs/proxy#traefik`)
+  const addresses = await page.locator('[href^="/"]').evaluateAll((all) => all.map((one) => (one as HTMLAnchorElement).href))
+  expect(addresses).toContain(`${url}/icon.svg`)
+  expect(addresses.filter((address) => !address.startsWith(url))).toEqual([])
+}
+
+/** Asks as programs do, and as a cache would. */
+export async function walkApi({ request }: Page, url: string): Promise<void> {
+  const { pathname } = new URL(url)
+  expect((await (await request.get(`${url}/api/v1/openapi.json`)).json()).servers).toEqual([{ url: pathname }])
+  for (const page of ['', '/runs', '/docs/search.gz', '/api/v1/openapi.json'])
+    expect((await request.get(`${url}${page}`)).headers()['cache-control'], page).toBe('no-store')
+  // The first message passes Next.js, later ones take the door; neither needs the token.
+  for (const turn of ['first', 'second']) {
+    const reply = await request.post(`${url}/api/v1/deployments/0x${'ab'.repeat(32)}/hook`, { data: {}, headers: { cookie: 'none=' } })
+    expect(new URL((await reply.json()).type, url).href, turn).toBe(`${url}/docs/errors#deployment_unknown`)
+  }
+}
+
+/** Deploys, and watches a run from before its first step: the engine of the installation in `home` rests until the page listens. */
+export async function walkLiveRun(page: Page, url: string, home: string): Promise<void> {
+  await openTemplate(page, url)
+  await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+  const sheet = page.getByRole('dialog')
+  await sheet.getByRole('button', { name: 'Connect wallet' }).click()
+  await expect(sheet.getByRole('region', { name: 'Text to sign' })).toBeVisible()
+  const devtools = await page.context().newCDPSession(page)
+  await devtools.send('Network.enable')
+  let events = 0
+  devtools.on('Network.eventSourceMessageReceived', () => events++)
+  const engine: number = JSON.parse(readFileSync(path.join(home, 'processes.json'), 'utf8')).engine.pid
+  process.kill(engine, 'SIGSTOP')
+  try {
+    await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
+    await sheet.getByRole('link', { name: 'Open the deployment' }).click()
+    await page.waitForURL(`${url}/deployments/0x*`)
+    await page.getByRole('button', { name: 'Run now' }).first().click()
+    // A proxy that buffers would hold this answer until the run is over.
+    const [stream] = await Promise.all([page.waitForResponse(/\/events(\?|$)/), page.getByRole('button', { name: 'Open the run' }).click()])
+    expect(stream.status()).toBe(200)
+    events = 0
+  } finally {
+    process.kill(engine, 'SIGCONT')
+  }
+  await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+  await expect(page.getByText('Settled').first()).toBeVisible()
+  expect(events).toBeGreaterThan(3)
+}
