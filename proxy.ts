@@ -22,4 +22,5 @@ export async function proxy(request: NextRequest): Promise<Response> {
 }
 
 // Next.js reads the whole body of what passes here, so messages, which may be refused unread, are guarded by their own route.
-export const config = { matcher: ['/((?!_next/static/|api/v1/deployments/0x[0-9a-f]{64}/hook$).*)'] }
+// Under a path the pattern does not match the first page, so that is named by itself.
+export const config = { matcher: ['/', '/((?!_next/static/|api/v1/deployments/0x[0-9a-f]{64}/hook$).*)'] }

@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import type { Route, RouteCall, RouteResult } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
 import { Fault } from '@/bricks/kit'
 import { admit, admitBody, subjectOf } from './access/admit'
 import { asSeen } from './access/as-seen'
@@ -82,5 +83,5 @@ export function parse<Schema extends z.ZodType>(schema: Schema, value: unknown, 
       diagnostics,
     })
   }
-  throw new Refusal('bad_request', detail, 'See /api/v1/openapi.json for what this operation takes.', { errors })
+  throw new Refusal('bad_request', detail, `See ${atBase('/api/v1/openapi.json')} for what this operation takes.`, { errors })
 }

@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
-import { type Browser, expect, type Page, test } from '@playwright/test'
+import { type Browser, expect, type Page } from '@playwright/test'
 import { type Instance, startInstance } from '../instance'
 import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { brick, waitSaved } from './editor.fixture'
+import { test } from './test.fixture'
 
 const TOKEN = 'schlüssel-für-das-ganze-team'
 const root = path.resolve(import.meta.dirname, '../..')

@@ -3,6 +3,7 @@ export const manualPages = [
   { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, backup, updates, more chains.' },
   { id: 'team', title: 'Team', icon: 'shield-check', text: 'Accounts, roles, API tokens, read-only links and the audit log.' },
   { id: 'monitoring', title: 'Monitoring', icon: 'activity', text: 'Probes, Prometheus metrics, alerts, logs and traces.' },
+  { id: 'proxy', title: 'Behind a proxy', icon: 'globe', text: 'TLS with nginx, Caddy or Traefik, a path of its own, security headers.' },
   { id: 'command-line', title: 'Command line', icon: 'code', text: 'Compile, dry run, verify and try bricks from a shell.' },
   { id: 'api', title: 'HTTP API', icon: 'plug', text: 'Routes, errors, signed acts, webhooks and events.' },
   { id: 'contracts', title: 'Contracts', icon: 'blocks', text: 'Read a feed or receive a report in a contract of yours.' },
