@@ -1,5 +1,5 @@
 import { applyMigrations } from '../adapters/prisma/migrate'
-import { provideWorkersRole } from '../adapters/prisma/workers-role'
+import { checkWorkersRole, provideWorkersRole } from '../adapters/prisma/workers-role'
 
 /** What was done to a database so that it may be used. */
 export interface ProvidedDatabase {
@@ -9,11 +9,16 @@ export interface ProvidedDatabase {
   workersUrl: string | undefined
 }
 
-/** Brings a database up to date, and gives the workers a way of their own in when it is told their password. */
+/** Brings a database up to date, and gives the workers a way of their own in when it is told their password, or checks the one they have. */
 export async function provideDatabase(
   url: string,
-  { migrationsDir, workersPassword }: { migrationsDir: string; workersPassword?: string | undefined },
+  {
+    migrationsDir,
+    workersPassword,
+    workersUrl,
+  }: { migrationsDir: string; workersUrl?: string | undefined; workersPassword?: string | undefined },
 ): Promise<ProvidedDatabase> {
   const applied = await applyMigrations(url, { migrationsDir })
+  if (workersUrl !== undefined) await checkWorkersRole(workersUrl)
   return { applied: applied.length, workersUrl: workersPassword === undefined ? undefined : await provideWorkersRole(url, workersPassword) }
 }

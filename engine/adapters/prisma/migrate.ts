@@ -2,12 +2,13 @@ import { createHash, randomUUID } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Client } from 'pg'
-import { connect } from './connect'
+import { checkDatabase } from './check-database'
+import { enterOrCreate } from './enter'
 
 // The lock of Prisma's own schema engine, so that its CLI and this wait for each other.
-const MIGRATION_LOCK = 72_707_369
+export const MIGRATION_LOCK = 72_707_369
 
-const HISTORY = `create table if not exists _prisma_migrations (
+export const HISTORY = `create table if not exists _prisma_migrations (
   id varchar(36) primary key not null,
   checksum varchar(64) not null,
   finished_at timestamptz,
@@ -18,7 +19,7 @@ const HISTORY = `create table if not exists _prisma_migrations (
   applied_steps_count integer not null default 0
 )`
 
-interface Migration {
+export interface Migration {
   name: string
   sql: string
 }
@@ -31,7 +32,7 @@ interface Applied {
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex')
 
-async function readMigrations(folder: string): Promise<Migration[]> {
+export async function readMigrations(folder: string): Promise<Migration[]> {
   const entries = await readdir(folder, { withFileTypes: true })
   const names = entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name)
   return Promise.all(
@@ -67,15 +68,20 @@ function checkHistory(migrations: readonly Migration[], applied: readonly Applie
 const isPassing = (cause: unknown): boolean =>
   cause instanceof Error && 'code' in cause && typeof cause.code === 'string' && /^(40|53|57)/.test(cause.code)
 
+/** Runs a migration and writes it into the history, within the caller’s transaction. */
+export async function runMigration(client: Client, { name, sql }: Migration): Promise<void> {
+  await client.query(sql)
+  await client.query(
+    `insert into _prisma_migrations (id, checksum, migration_name, started_at, finished_at, applied_steps_count)
+       values ($1, $2, $3, now(), clock_timestamp(), 1)`,
+    [randomUUID(), sha256(sql), name],
+  )
+}
+
 async function apply(client: Client, { name, sql }: Migration) {
   await client.query('begin')
   try {
-    await client.query(sql)
-    await client.query(
-      `insert into _prisma_migrations (id, checksum, migration_name, started_at, finished_at, applied_steps_count)
-       values ($1, $2, $3, now(), clock_timestamp(), 1)`,
-      [randomUUID(), sha256(sql), name],
-    )
+    await runMigration(client, { name, sql })
     await client.query('commit')
   } catch (cause) {
     const isCutOff = await client.query('rollback').then(
@@ -89,41 +95,18 @@ async function apply(client: Client, { name, sql }: Migration) {
   }
 }
 
-async function createDatabase(databaseUrl: string) {
-  const url = new URL(databaseUrl)
-  const name = decodeURIComponent(url.pathname.slice(1))
-  url.pathname = '/postgres'
-  const admin = await connect(url.toString())
-  try {
-    await admin.query(`create database ${admin.escapeIdentifier(name)}`)
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined
-    // Another process created it, before or in the same moment.
-    if (code !== '42P04' && code !== '23505') throw error
-  } finally {
-    await admin.end()
-  }
-}
-
-async function connectOrCreate(databaseUrl: string) {
-  try {
-    return await connect(databaseUrl)
-  } catch (error) {
-    if (!(error instanceof Error && 'code' in error && error.code === '3D000')) throw error
-    await createDatabase(databaseUrl)
-    return connect(databaseUrl)
-  }
-}
-
 /**
  * Brings a database up to date. Each migration is one transaction, so it must hold no statement that Postgres forbids in one. Rows and lock are those of Prisma's migrate, whose CLI may take over at any time.
  * @returns the names of the migrations applied now, oldest first.
  */
 export async function applyMigrations(databaseUrl: string, { migrationsDir }: { migrationsDir: string }): Promise<string[]> {
   const migrations = await readMigrations(migrationsDir)
-  const client = await connectOrCreate(databaseUrl)
+  const client = await enterOrCreate(databaseUrl)
   try {
+    // A migration whose process was ended stops too, and holds up no next start. Not every system can tell.
+    await client.query('set client_connection_check_interval = 1000').catch(() => {})
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])
+    await checkDatabase(client, migrations)
     await client.query(HISTORY)
     const { rows } = await client.query<Applied>(
       'select migration_name, checksum, finished_at from _prisma_migrations where rolled_back_at is null',

@@ -1,4 +1,6 @@
+import { UnfitDatabase } from './check-database'
 import { connect } from './connect'
+import { enter } from './enter'
 
 const FORBIDDEN = '42501'
 
@@ -25,7 +27,32 @@ export async function provideWorkersRole(databaseUrl: string, password: string):
   } finally {
     await client.end()
   }
-  url.username = encodeURIComponent(`${database}_workers`)
+  return workersUrlOf(databaseUrl, password)
+}
+
+/** The address of a database under the role that is made for its workers. */
+export function workersUrlOf(databaseUrl: string, password: string): string {
+  const url = new URL(databaseUrl)
+  url.username = encodeURIComponent(`${decodeURIComponent(url.pathname.slice(1))}_workers`)
   url.password = encodeURIComponent(password)
   return url.toString()
+}
+
+const RIGHTS = `select quote_ident(current_user) as role, 'workers.' || c.relname as name,
+    has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'insert') as "isOpen"
+  from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = 'workers' and c.relkind = 'r' order by 2`
+
+/** Looks whether a role that somebody made for the workers may do their work: without that every run would be refused. @throws {UnfitDatabase} */
+export async function checkWorkersRole(workersUrl: string): Promise<void> {
+  const client = await enter(workersUrl, 'WORKERS_DATABASE_URL')
+  const { rows } = await client.query<{ role: string; name: string; isOpen: boolean }>(RIGHTS).finally(() => client.end())
+  const role = rows[0]?.role
+  if (role === undefined)
+    throw new UnfitDatabase('The database of WORKERS_DATABASE_URL has no tables of workers.', 'Name the same database as in DATABASE_URL.')
+  const closed = rows.filter(({ isOpen }) => !isOpen).map(({ name }) => name)
+  if (closed.length > 0)
+    throw new UnfitDatabase(
+      `The role ${role} of WORKERS_DATABASE_URL may not read and add to ${closed.join(', ')}.`,
+      `As their owner, run:\n  GRANT USAGE ON SCHEMA workers TO ${role};\n  GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA workers TO ${role};`,
+    )
 }

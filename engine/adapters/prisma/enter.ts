@@ -1,0 +1,69 @@
+import { type Client, escapeIdentifier } from 'pg'
+import { UnfitDatabase } from './check-database'
+import { connect } from './connect'
+
+const MISSING = '3D000'
+const FORBIDDEN = '42501'
+
+const codeOf = (error: unknown) => (error instanceof Error && 'code' in error ? String(error.code) : '')
+
+function namesIn(databaseUrl: string) {
+  const { pathname, username } = new URL(databaseUrl)
+  return { database: escapeIdentifier(decodeURIComponent(pathname.slice(1))), role: escapeIdentifier(decodeURIComponent(username)) }
+}
+
+/** Why somebody was not let in, without the password. */
+function refusal(error: unknown, databaseUrl: string, variable: string): UnfitDatabase {
+  if (!URL.canParse(databaseUrl) || !/^postgres(ql)?:/.test(databaseUrl))
+    return new UnfitDatabase(
+      `${variable} is no address of a database.`,
+      'Write it as postgresql://ROLE:PASSWORD@HOST:5432/DATABASE, with # / ? in the password as %23 %2F %3F.',
+    )
+  const { database, role } = namesIn(databaseUrl)
+  const { hostname, port } = new URL(databaseUrl)
+  const at = `${hostname}:${port || 5432}`
+  if (codeOf(error) === FORBIDDEN)
+    return new UnfitDatabase(
+      `The role ${role} may not connect to the database ${database}.`,
+      `As the database’s administrator, run:\n  GRANT CONNECT ON DATABASE ${database} TO ${role};`,
+    )
+  if (error instanceof Error && codeOf(error.cause) === 'ECONNREFUSED')
+    return new UnfitDatabase(`No database answers at ${at}.`, `Start it, or correct ${variable}.`)
+  return new UnfitDatabase(
+    `The role ${role} does not get into the database at ${at}: ${error instanceof Error ? error.message : error}.`,
+    `Correct ${variable}, or let that role in at the server.`,
+  )
+}
+
+/** Connects to a database that somebody named in `variable`. @throws {UnfitDatabase} */
+export const enter = (databaseUrl: string, variable = 'DATABASE_URL'): Promise<Client> =>
+  connect(databaseUrl).catch((error: unknown) => Promise.reject(refusal(error, databaseUrl, variable)))
+
+/** The same, and makes the database where it is missing. @throws {UnfitDatabase} */
+export async function enterOrCreate(databaseUrl: string): Promise<Client> {
+  try {
+    return await connect(databaseUrl)
+  } catch (error) {
+    if (codeOf(error) !== MISSING) throw refusal(error, databaseUrl, 'DATABASE_URL')
+  }
+  await createDatabase(databaseUrl)
+  return enter(databaseUrl)
+}
+
+async function createDatabase(databaseUrl: string) {
+  const { database, role } = namesIn(databaseUrl)
+  const url = new URL(databaseUrl)
+  url.pathname = '/postgres'
+  try {
+    const admin = await connect(url.toString())
+    await admin.query(`create database ${database}`).finally(() => admin.end())
+  } catch (error) {
+    // Another process created it, before or in the same moment.
+    if (['42P04', '23505'].includes(codeOf(error))) return
+    if (![FORBIDDEN, MISSING, '28000'].includes(codeOf(error))) throw error
+    throw new UnfitDatabase(
+      `There is no database ${database}, and the role ${role} may not create it.`,
+      `Correct its name in DATABASE_URL, or as the server’s administrator, run:\n  CREATE DATABASE ${database} OWNER ${role};`,
+    )
+  }
+}
