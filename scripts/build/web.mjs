@@ -166,6 +166,9 @@ export async function buildIfChanged(root, build, { shared = sharedBuilds(), say
   const wanted = buildOf(root)
   for (const folder of [path.dirname(lock), path.dirname(mark)]) mkdirSync(folder, { recursive: true })
   if (!(await takeTurn(lock, () => isWebBuilt(root, wanted), say))) return false
+  const release = () => rmSync(lock, { force: true })
+  // Ctrl-C may end the process before the build does.
+  process.once('exit', release)
   try {
     if (isWebBuilt(root, wanted)) return false
     rmSync(mark, { force: true })
@@ -180,6 +183,7 @@ export async function buildIfChanged(root, build, { shared = sharedBuilds(), say
     writeFileSync(mark, `${wanted}\n`)
     return !taken
   } finally {
-    rmSync(lock, { force: true })
+    process.off('exit', release)
+    release()
   }
 }

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -131,4 +131,12 @@ test('what was built while its sources changed is neither kept nor shared', asyn
   put('app/page.tsx', 'one')
   expect(await buildIfChanged(folder, build('whole'))).toBe(true)
   expect(readFileSync(at('dist/web/server.js'), 'utf8')).toBe('whole')
+})
+
+test('a process that is ended while it builds leaves no lock', async () => {
+  const script = `import { buildIfChanged } from '${new URL('web.mjs', import.meta.url)}'
+    await buildIfChanged(process.cwd(), () => process.exit(130), { shared: 'shared' })`
+  const child = spawn(process.execPath, ['--input-type=module', '-e', script], { cwd: folder })
+  expect(await new Promise((resolve) => child.once('close', resolve))).toBe(130)
+  expect(readdirSync(at('.cache'))).toEqual([])
 })
