@@ -16,7 +16,7 @@ const STAGES = [
   'record',
   'dry-run',
 ]
-const ROOMS = ['start', 'network', 'sandbox', 'world', 'adapters', 'contracts', 'runtime', 'cli', 'bench']
+const ROOMS = ['start', 'backup', 'network', 'sandbox', 'world', 'adapters', 'contracts', 'runtime', 'cli', 'bench']
 const PURE = [
   'zod',
   'json-p3',
@@ -59,7 +59,7 @@ module.exports = {
       comment: 'Stages and the browser door take values and return values; only the runtime touches the world.',
       severity: 'error',
       from: { path: [stages(STAGES), '^engine/core\\.ts$'], pathNot: TEST },
-      to: { path: ['^engine/(start|adapters|runtime|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
+      to: { path: ['^engine/(start|backup|adapters|runtime|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
     },
     {
       name: 'stage-without-node',

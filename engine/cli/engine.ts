@@ -1,7 +1,13 @@
+import { existsSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
+import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
+import { restoringIn } from '../../scripts/supervisor/home.mjs'
+import { UnfitDatabase } from '../adapters/prisma/check-database'
+import { enter } from '../adapters/prisma/enter'
+import { checkWorkersRole } from '../adapters/prisma/workers-role'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
 import { startEngine } from '../start/start-engine'
 import { type Command, EXIT } from './command'
@@ -11,6 +17,7 @@ const help = `Usage: phat engine
 
 Runs the engine: the schedule, the workers and the settlements. Any number of engines may share one database.
 SIGTERM or Ctrl-C drains it: it takes no new run, finishes those under way, and ends. Told again, it ends at once.
+On another machine, “phat restore” of what “phat pack-engine” wrote gives it keys and addresses.
 
 Environment:
   DATABASE_URL          Postgres, migrated
@@ -33,6 +40,7 @@ export const command: Command = {
   help,
   async run(args) {
     parseArgs({ args, options: {} })
+    await checkBrought()
     const engine = await startOnceChainAnswers()
     let draining = false
     const server = serveHealth(async () => ({ ...(await engine.health()), nodes: await engine.nodeFigures(), ok: true, draining }))
@@ -46,6 +54,22 @@ export const command: Command = {
     // Idle connections of libraries would hold the process for a while.
     process.exit(EXIT.ok)
   },
+}
+
+/** An engine elsewhere makes no keys of its own, and says plainly what it was not given. */
+async function checkBrought(): Promise<void> {
+  const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
+  if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoringIn(phatDir)))
+    throw new Fault('vault_missing', `${phatDir} does not hold what an engine needs.`, {
+      remedy: 'Run “npx phat pack-engine FILE” where the web app is, and “npx phat restore FILE” here.',
+    })
+  const { databaseUrl, workersUrl } = settingsFromEnv()
+  try {
+    await (await enter(databaseUrl)).end()
+    if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl)
+  } catch (cause) {
+    throw cause instanceof UnfitDatabase ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause
+  }
 }
 
 const askAgainMs = 5_000

@@ -1,4 +1,5 @@
 import { Fault } from '../../bricks/kit/fault'
+import { addKeptVariables } from '../start/kept-variables'
 import type { Command } from './command'
 import { EXIT, UsageError } from './command'
 
@@ -16,7 +17,13 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   funds: { summary: 'List what the accounts for gas hold, or withdraw it', load: () => import('./funds') },
   secrets: { summary: 'Rotate the key that seals the owners’ secrets', load: () => import('./secrets') },
   engine: { summary: 'Run the engine process (needs a database and a chain)', load: () => import('./engine') },
+  'pack-engine': { summary: 'Pack what an engine on another machine needs into a sealed file', load: () => import('./pack-engine') },
+  backup: { summary: 'Write database, keys and local chain into one sealed file', load: () => import('./backup') },
+  restore: { summary: 'Put a backup, or an engine’s pack, into an empty data folder', load: () => import('./restore') },
 }
+
+/** Commands that work on an installation, and take the variables that its data folder keeps. */
+const ON_INSTALLATION = ['start', 'setup', 'funds', 'secrets', 'engine', 'pack-engine', 'backup']
 
 function usage(): string {
   const width = Math.max(...Object.keys(COMMANDS).map((name) => name.length))
@@ -42,6 +49,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     return EXIT.ok
   }
   try {
+    if (ON_INSTALLATION.includes(name)) addKeptVariables(process.env)
     return await command.run(rest)
   } catch (error) {
     return explain(error, command, rest.includes('--json'))

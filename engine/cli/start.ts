@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { supervise } from '../../scripts/supervisor/supervise.mjs'
+import { occupantsOf } from '../adapters/prisma/occupants'
 import { databaseTrouble } from '../adapters/prisma/trouble'
 import { provideDatabase } from '../start/provide-database'
 import { type Command, EXIT, UsageError } from './command'
@@ -16,7 +17,7 @@ Environment:
   PHAT_DIR        where data is kept (default: .phat)
   DATABASE_URL    your own Postgres instead of the embedded one
   CHAIN_RPC_URL   your own EVM chain instead of the local one
-  ENGINE=external web app only; the engine runs elsewhere`
+  ENGINE=external all but the engine, which runs elsewhere: see “phat pack-engine”`
 
 /** `phat start`: everything, until told to stop. */
 export const command: Command = {
@@ -25,7 +26,7 @@ export const command: Command = {
     // This runs as `dist/` has it, in the folder of the package.
     const root = path.resolve(import.meta.dirname, '..')
     try {
-      await supervise({ argv, env: process.env, root, provideDatabase, databaseTrouble })
+      await supervise({ argv, env: process.env, root, provideDatabase, databaseTrouble, occupantsOf })
       return EXIT.ok
     } catch (error) {
       if (error instanceof Error && error.name === 'Misuse') throw new UsageError(error.message)

@@ -6,6 +6,7 @@ import { drawIn } from './draw'
 import { sealEpoch } from './epoch'
 import { endRun } from './finish'
 import type { LoadedRun, LoadedVersion, PreparedRun } from './load'
+import { findLostSet } from './lost-sets'
 import { createMemories } from './memory'
 import { resolveTargets } from './targets'
 import type { RuntimeWorld } from './world'
@@ -31,8 +32,11 @@ async function fix(world: RuntimeWorld, { run, deployment, bundle, terms }: Load
   const anchors = [...new Map(places.map(({ chain, anchor }) => [chain, { chain, anchor }])).values()]
   const set = { deploymentId: deployment.id, epoch: run.epoch, members }
   const key = JSON.stringify([set, anchors])
-  const versions =
-    anchors.length === 0 ? {} : await sets(world).once(key, () => world.store.ensureSignerSets(set, anchors, world.clock.nowMs()))
+  const number = async () => {
+    const found = anchors.map(async (at) => ({ ...at, lost: await findLostSet(world, { ...at, deploymentId: deployment.id }) }))
+    return world.store.ensureSignerSets(set, await Promise.all(found), world.clock.nowMs())
+  }
+  const versions = anchors.length === 0 ? {} : await sets(world).once(key, number)
   const stateful = bundle.content.plan.steps.some(({ brick, version }) => findBrick(world.catalogue, brick, version)?.stateful)
   return {
     committee,

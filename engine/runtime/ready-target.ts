@@ -1,14 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
+import { encodeFunctionData, type Hex } from 'viem'
 import { Fault } from '../../bricks/kit'
 import type { ResolvedTarget } from '../attest/attestation'
 import { chainNumber } from '../attest/evaluate-tail'
 import { signerSetDigest } from '../attest/report-digest'
-import { oracleAnchorAbi, phatFeedAbi } from '../contracts/abi.gen'
+import { phatFeedAbi } from '../contracts/abi.gen'
 import { encodeCreateFeed, encodeRegisterSet, signersHash } from '../settle/encode'
 import { firstGas } from '../settle/gas'
 import type { Chain, ChainCall, SignerSetRecord } from '../world'
 import type { LoadedVersion } from './load'
+import { readLostSet } from './lost-sets'
+import { currentVersion } from './registered-sets'
 import { type Relayed, relay, send } from './relay'
 import { feedKeyOf } from './targets'
 import { collectVouches, drawnSetOf } from './vouch'
@@ -66,18 +68,6 @@ async function readySet(world: RuntimeWorld, chain: Chain, loaded: LoadedVersion
   }
 }
 
-async function currentVersion(chain: Chain, anchor: Hex, deployment: Hex): Promise<number> {
-  const call = { to: anchor, data: encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'currentVersion', args: [deployment] }) }
-  const data = await chain.call(call)
-  if (data === null) {
-    throw new Fault('anchor_missing', `${chain.settings.name} has no anchor contract at ${anchor}.`, {
-      remedy: 'Deploy the contracts there, or correct the chain’s settings.',
-      retry: true,
-    })
-  }
-  return Number(decodeFunctionResult({ abi: oracleAnchorAbi, functionName: 'currentVersion', data }))
-}
-
 /** Version 1 is vouched for by a majority of registrars, each later one by the quorum of the set before it. */
 async function encodeRegistration(
   world: RuntimeWorld,
@@ -99,11 +89,13 @@ async function encodeRegistration(
         signatures: majority.map((registrar) => ({ signer: registrar.address, signature: registrar.sign(digest) })),
       }
     }
-    if (!before) throw new Error(`Signer set ${version} of ${deployment.id} has none before it.`)
-    const { set: outgoing } = await drawnSetOf(world, deployment, before)
+    const isKnown = before?.version === version - 1
+    const outgoing = isKnown
+      ? (await drawnSetOf(world, deployment, before)).set
+      : await readLostSet(world, chain, { ...record, version: version - 1 })
     const task = { deployment, chain: chain.settings.id, anchor, outgoing, next }
     return {
-      addresses: before.members.map(({ address }) => address),
+      addresses: outgoing.members.map(({ address }) => address),
       signatures: await collectVouches(world, task, terms.validityMs),
     }
   }

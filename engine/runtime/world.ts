@@ -35,6 +35,8 @@ export interface RuntimeWorld {
   recover: RecoverSigner
   catalogue: Catalogue
   roster: { seed: string; size: number }
+  /** When the installation was last restored from a backup, Unix ms. */
+  restoredMs?: number | undefined
   patience: Patience
   /** How long runs stay whole, where a variable says so instead of the operator’s setting. */
   retention?: RetentionRule | undefined

@@ -76,6 +76,7 @@ export async function startEngine(settings: EngineSettings, cases: CaseWorld, { 
         strain: watchStrain([() => performance.eventLoopUtilization().active, workers.activeMs], () => longestWaitMs(turns)),
         chains,
         registrars: vault.registrars(),
+        restoredMs: vault.restoredMs,
         recover: recoverSigner,
         roster: { seed: vault.rosterSeed, size: vault.rosterSize },
         log,

@@ -108,6 +108,8 @@ export interface Chain {
   /** Sends stored bytes; sending the same bytes again is not an error. */
   broadcast(raw: Hex): Promise<void>
   receipt(hash: Hex): Promise<Receipt | null>
+  /** The calldata of the first transaction that caused such an event within these blocks. */
+  callThatLogged(event: { address: Address; topics: (Hex | Hex[] | null)[]; from: bigint; to: bigint }): Promise<Hex | null>
   /** What `sign` would offer now. @throws a Fault `fee_above_cap`. */
   offer(): Promise<GasOffer>
   /** What a unit of gas probably costs now, for estimates. */

@@ -112,7 +112,8 @@ export interface DeploymentStore {
   /** The versions of an epoch’s set, by chain; the next number where it is new. @throws {Fault} `epoch_over` when a newer epoch’s set exists. */
   ensureSignerSets(
     set: Omit<SignerSetRecord, 'version' | 'chain' | 'anchor' | 'status'>,
-    anchors: { chain: string; anchor: Hex }[],
+    /** `lost`: the anchor’s newest set, where it has one that is not stored. Those before it are no longer used. */
+    anchors: { chain: string; anchor: Hex; lost?: { version: number; epoch: number } | null }[],
     atMs: number,
   ): Promise<Record<string, number>>
   /** Sets of a deployment up to a version, oldest first, on one anchor. */

@@ -8,6 +8,8 @@ export interface Vault {
   /** Seed of the simulated roster; public. */
   readonly rosterSeed: Hex
   readonly rosterSize: number
+  /** When the installation was last restored from a backup, Unix ms. */
+  readonly restoredMs?: number | undefined
   /** Vouch for a deployment’s first signer set; a majority signs. */
   registrars(): Signer[]
   /** Pays gas. */

@@ -81,12 +81,15 @@ export interface DrawnSet {
   members: { index: number; address: Hex }[]
 }
 
+/** A set that was registered between a backup and its restore: the chain has its members, and nobody what they were drawn from. */
+export type LostSet = Pick<DrawnSet, 'version' | 'members'>
+
 /** A signer set that a member of the outgoing one is asked to vouch for, on one anchor. */
 export interface SignSetTask {
   deployment: MemberTask['deployment']
   chain: ChainId
   anchor: Hex
-  outgoing: DrawnSet
+  outgoing: DrawnSet | LostSet
   next: DrawnSet
   worker: { index: number; address: Hex }
 }

@@ -63,14 +63,24 @@ function stillRuns({ pid, birth }, isLike) {
   return (birth === undefined || birthOf(pid) === birth) && isLike(commandOf(pid))
 }
 
+/** The process that has the folder, if another one does. @param {string} home */
+export function holderOf(home) {
+  const holder = readJson(path.join(home, 'instance.json'))
+  const ours = /start\.mjs|phat(\.mjs)?\S* (start|backup|restore|pack-engine)/
+  return stillRuns(holder, (command) => command === undefined || ours.test(command)) ? holder : undefined
+}
+
+/** The file that is there while a restore is not done. @param {string} home */
+export const restoringIn = (home) => path.join(home, 'restoring')
+
 /**
  * Takes the folder for this process alone. A lock whose holder is gone is taken over.
- * @param {string} home @throws {Refusal} when another instance runs here
+ * @param {string} home @param {string} [task] what for, unless for a start @throws {Refusal} when another instance runs here
  */
-export function takeLock(home) {
+export function takeLock(home, task) {
   const file = path.join(home, 'instance.json')
   const kept = openKeptJson(file)
-  const mine = { pid: process.pid, birth: birthOf(process.pid), startedAt: new Date().toISOString() }
+  const mine = { pid: process.pid, birth: birthOf(process.pid), startedAt: new Date().toISOString(), task }
   for (let attempt = 0; ; attempt++) {
     try {
       writeFileSync(file, `${JSON.stringify(mine)}\n`, { flag: 'wx', mode: 0o600 })
@@ -78,8 +88,10 @@ export function takeLock(home) {
     } catch (error) {
       if (codeOf(error) !== 'EEXIST') kept.remove()
       if (codeOf(error) !== 'EEXIST' || attempt === 3) throw unwritable(home, error)
-      const holder = readJson(file)
-      if (stillRuns(holder, (command) => command === undefined || /start\.mjs|phat(\.mjs)?\S* start/.test(command))) {
+      const holder = holderOf(home)
+      if (holder?.task !== undefined)
+        throw new Refusal(`A ${holder.task} is at work in ${home} (process ${holder.pid}). Wait until it is done.`)
+      if (holder !== undefined) {
         const where = holder.address === undefined ? '' : ` at ${holder.address}`
         throw new Refusal(
           `Phat Bricks already runs here${where} (process ${holder.pid}). Use it, stop it with: kill ${holder.pid}\nor run a second one on data of its own: PHAT_DIR=.phat2 npx phat start --port 3001`,
@@ -125,6 +137,12 @@ export function rememberPorts(home) {
   }
 }
 
+/** Writes down where a part was found running, so that commands find it too. @param {string} home @param {string} part @param {number} port */
+export function notePort(home, part, port) {
+  const kept = openKeptJson(path.join(home, 'ports.json'))
+  kept.write({ ...kept.read(), [part]: port })
+}
+
 /**
  * Which processes parts run in, written down so that the next start can end those that a killed one left.
  * @param {string} home
@@ -136,6 +154,12 @@ export function rememberProcesses(home) {
     note(part, pid, mark) {
       const { [part]: _, ...others } = kept.read()
       kept.write(pid === undefined ? others : { ...others, [part]: { pid, birth: birthOf(pid), mark } })
+    },
+    /** Takes parts off the list that have ended, and the list away with the last. @param {string[]} parts */
+    forget(parts) {
+      const others = Object.entries(kept.read()).filter(([part]) => !parts.includes(part))
+      if (others.length === 0) kept.remove()
+      else kept.write(Object.fromEntries(others))
     },
     /** Ends what a killed start left; gives the names of those parts. @returns {Promise<string[]>} */
     async endLeftovers() {

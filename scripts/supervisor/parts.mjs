@@ -5,6 +5,7 @@ import { assembleWeb } from '../build/assemble-web.mjs'
 import { chainAnswers } from './chain/node.mjs'
 import { startChain } from './chain/start-chain.mjs'
 import { startChild, untilEnded, untilReady } from './child.mjs'
+import { notePort } from './home.mjs'
 import { startPostgres } from './postgres/start-postgres.mjs'
 
 /**
@@ -12,7 +13,8 @@ import { startPostgres } from './postgres/start-postgres.mjs'
  * @typedef {object} Context
  * @property {import('./options.mjs').StartOptions} options
  * @property {(part: string) => Promise<number>} portFor
- * @property {(part: string, pid: number | undefined, mark: string) => void} note which process a part runs in; undefined once it ended
+ * @property {(part: string, pid: number | undefined, mark?: string) => void} note which process a part runs in; undefined once it ended.
+ *   One without a mark is not ended by the next start, but used
  * @property {(part: string, line: string) => void} echo hands on what a part says
  * @property {(part: string, line: string) => void} say tells what became of a part, and when
  * @property {import('./supervise.mjs').Start['provideDatabase']} provideDatabase
@@ -31,10 +33,13 @@ function startNode({ options, note, echo, say }, name, args, env, mark) {
 }
 
 /** @param {Context} context @returns {Promise<Running>} */
-export async function startDatabase({ options, portFor, env }) {
+export async function startDatabase({ options, portFor, env, note }) {
   // Once others know its address it comes back at the same one.
   const port = env.DATABASE_URL === undefined ? await portFor('postgres') : Number(new URL(env.DATABASE_URL).port)
-  const server = await startPostgres({ dir: path.join(options.home, 'postgres'), port })
+  const server = await startPostgres({ dir: path.join(options.home, 'postgres'), port, note: (pid) => note('database', pid) })
+  note('database', server.pid)
+  void server.exited.then(() => note('database', undefined))
+  if (server.port !== port) notePort(options.home, 'postgres', server.port)
   env.DATABASE_URL = server.url
   return { ...server, detail: `Postgres on port ${server.port}${server.reused ? ', found running' : ''}` }
 }
@@ -52,6 +57,7 @@ export async function migrate({ options, env, say, provideDatabase }) {
   const telling = setInterval(() => say('migrations', 'still at work: a database that holds many runs takes minutes'), 10_000)
   const { applied, workersUrl } = await provideDatabase(String(env.DATABASE_URL), {
     migrationsDir: path.join(root, 'prisma/migrations'),
+    workersUrl: workersDatabaseUrl,
     workersPassword: workersDatabaseUrl === undefined ? workersPassword(home) : undefined,
   }).finally(() => clearInterval(telling))
   const own = workersDatabaseUrl ?? workersUrl
@@ -98,7 +104,9 @@ export async function setUp(context) {
     if (line.startsWith('{')) anchor = JSON.parse(line).anchor
     else context.echo(part, line)
   }
-  const child = startNode({ ...context, echo }, 'setup', ['phat.mjs', 'setup', '--first'], { ...process.env, ...context.env }, 'phat.mjs')
+  // An engine elsewhere may bring keys of its own: the database becomes that of the first one.
+  const env = { ...process.env, ...context.env, ...(context.options.engine ? {} : { DATABASE_URL: '' }) }
+  const child = startNode({ ...context, echo }, 'setup', ['phat.mjs', 'setup', '--first'], env, 'phat.mjs')
   await toItsEnd(context, child, 'What it says is above.')
   return anchor === undefined ? undefined : `anchor ${anchor}`
 }

@@ -125,3 +125,17 @@ export async function stopGroup(pid, graceMs = 5_000) {
   signalGroup(pid, 'SIGKILL')
   for (const start = Date.now(); isAlive(pid) && Date.now() - start < 2_000; ) await sleep(20)
 }
+
+/**
+ * Signals processes with all they started, and blocks until they are gone: for an `exit` listener, which cannot wait otherwise.
+ * @param {readonly (readonly [pid: number, signal: NodeJS.Signals])[]} signals
+ */
+export function endNow(signals) {
+  for (const [pid, signal] of signals) signalGroup(pid, signal)
+  const left = () => signals.filter(([pid]) => isAlive(pid))
+  const never = new Int32Array(new SharedArrayBuffer(4))
+  // Postgres ends its own processes by force after five seconds. Without /proc an ended child looks alive until this process is gone.
+  const withinMs = existsSync('/proc/self/stat') ? 7_000 : 1_000
+  for (const start = Date.now(); left().length > 0 && Date.now() - start < withinMs; ) Atomics.wait(never, 0, 0, 10)
+  for (const [pid] of left()) signalGroup(pid, 'SIGKILL')
+}

@@ -1,3 +1,4 @@
+import type { occupantsOf } from '../../engine/adapters/prisma/occupants'
 import type { databaseTrouble } from '../../engine/adapters/prisma/trouble'
 import type { provideDatabase } from '../../engine/start/provide-database'
 
@@ -8,6 +9,7 @@ export interface Start {
   root: string
   provideDatabase: typeof provideDatabase
   databaseTrouble: typeof databaseTrouble
+  occupantsOf: typeof occupantsOf
 }
 
 /** Starts every part and comes back when all are ready; they are kept up until this process is told to stop. */

@@ -3,14 +3,16 @@ import path from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { buildIfChanged } from '../build/web.mjs'
 import { chainAnswers } from './chain/node.mjs'
-import { prepareHome, rememberPorts, rememberProcesses, takeLock } from './home.mjs'
+import { partsBesideWeb, watchElsewhere } from './engine-elsewhere.mjs'
+import { prepareHome, rememberPorts, rememberProcesses, restoringIn, takeLock } from './home.mjs'
 import { insist, keepUp } from './keep.mjs'
 import { readOptions } from './options.mjs'
 import * as parts from './parts.mjs'
 import { freePort, whyNotFree } from './ports.mjs'
-import { signalGroup, stopGroup } from './processes.mjs'
+import { endNow, stopGroup } from './processes.mjs'
 import { Refusal } from './refusal.mjs'
 import { whyNoRoom } from './room.mjs'
+import { noteVariables } from './started-with.mjs'
 
 const LABEL_WIDTH = 11
 
@@ -37,7 +39,7 @@ async function choosePort(wanted, host) {
  * Starts every part, says what is ready, and keeps them up until it is told to stop.
  * @param {import('./supervise.mjs').Start} given
  */
-export async function supervise({ argv, env, root, provideDatabase, databaseTrouble }) {
+export async function supervise({ argv, env, root, provideDatabase, databaseTrouble, occupantsOf }) {
   const began = performance.now()
   const options = readOptions(argv, env, root)
   // An installed package has no sources, and comes built.
@@ -45,6 +47,8 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
   if (options.dev && !isClone)
     throw new Refusal('--dev rebuilds pages as their sources change, and an installed package has none. Leave it out.')
   prepareHome(options.home, isClone ? [root, path.join(root, '.next'), path.join(root, 'dist')] : [])
+  // Before the lock: a signal that nobody listens to would leave it.
+  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'])) process.on(signal, onSignal)
   const lock = takeLock(options.home)
   const processes = rememberProcesses(options.home)
   /** @type {Map<string, number>} */
@@ -70,20 +74,21 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
       )
       say(part.name, trouble === undefined ? `stopped in ${seconds(since)}` : `could not be stopped: ${trouble.message}`)
     }
-    lock.release()
     process.exit(code)
   }
 
-  function onSignal() {
+  /** @param {NodeJS.Signals} signal */
+  function onSignal(signal) {
     if (!stopping) return void stop(0)
-    // One Ctrl-C may arrive twice: from the terminal, and handed on by npm.
-    if (performance.now() - stoppingSince < 1_000) return
-    // Asked again: at once. What is killed so goes on at the next start.
-    for (const pid of pids.values()) signalGroup(pid, 'SIGKILL')
-    lock.release()
-    process.exit(130)
+    // One Ctrl-C may arrive twice: from the terminal, and handed on by npm. Who closes the terminal is in no hurry.
+    if (signal !== 'SIGHUP' && performance.now() - stoppingSince >= 1_000) process.exit(130)
   }
-  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, onSignal)
+  // Whatever still runs then ends at once, and goes on at the next start. Told so, Postgres takes its own lock file away.
+  process.on('exit', () => {
+    endNow([...pids].map(([part, pid]) => [pid, part === 'database' ? 'SIGQUIT' : 'SIGKILL']))
+    processes.forget([...pids.keys()])
+    lock.release()
+  })
   // A defect here ends all that it started, too.
   process.on('uncaughtException', (error) => void stop(1, error))
   // A closed terminal or pipe takes no more lines; the parts run on until told otherwise.
@@ -100,12 +105,13 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     note(part, pid, mark) {
       if (pid === undefined) pids.delete(part)
       else pids.set(part, pid)
-      processes.note(part, pid, mark)
+      if (mark !== undefined) processes.note(part, pid, mark)
     },
   }
 
   /** Does one thing and says what came of it. @param {string} name @param {() => Promise<string | undefined | void>} work */
   async function step(name, work) {
+    if (stopping) throw new Error(`${name} is not started any more.`)
     const since = performance.now()
     const detail = await insist(work, (message) => say(name, message))
     if (!stopping) say(name, `ready in ${seconds(since)}${detail ? ` · ${detail}` : ''}`)
@@ -137,7 +143,11 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
       return (await part.ready).detail
     })
 
+  const occupants = () => occupantsOf(String(context.env.DATABASE_URL))
+
   async function startAll() {
+    if (existsSync(restoringIn(options.home)))
+      throw new Refusal(`A restore into ${options.home} was cut short. Run it again: npx phat restore FILE`)
     const left = await processes.endLeftovers()
     if (left.length > 0) say('cleaned up', `left by a start that was killed: ${left.join(', ')}`)
     const port = await choosePort(options.port, options.host)
@@ -147,10 +157,13 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
       if (options.databaseUrl === undefined) await keep('database', () => parts.startDatabase(context))
       await step('migrations', () => parts.migrate(context))
     })()
+    const here = options.engine
+      ? { setUp: true, localChain: true }
+      : database.then(occupants).then(({ instance }) => partsBesideWeb(options.home, instance))
     const chain = (async () => {
       const { chainRpcUrl: url } = options
       if (url !== undefined) await step('chain', () => parts.checkChain(url, options.home))
-      else if (options.engine) await keep('chain', () => parts.startLocalChain(context))
+      else if ((await here).localChain) await keep('chain', () => parts.startLocalChain(context))
     })()
     const build = (async () => {
       if (options.dev || !isClone) return
@@ -161,19 +174,21 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     })()
     const engine = (async () => {
       await Promise.all([database, chain])
-      if (!options.engine) return
-      await step('contracts', () => parts.setUp(context))
-      await keep('engine', () => parts.startEngine(context))
+      if ((await here).setUp && context.env.CHAIN_RPC_URL !== undefined) await step('contracts', () => parts.setUp(context))
+      if (options.engine) await keep('engine', () => parts.startEngine(context))
     })()
     const web = (async () => {
       await Promise.all([database, chain, build])
       await keep('web', () => parts.startWeb(context, port))
     })()
-    await Promise.all([database, chain, build, engine, web])
+    await Promise.all([database, here, chain, build, engine, web])
+    noteVariables(options.home, env)
+    const lack = options.engine ? undefined : await watchElsewhere(context, async () => (await occupants()).engines)
+    if (stopping) return
 
     const address = `http://${parts.probeHost(options.host)}:${port}`
     lock.announce(address)
-    process.stdout.write(`\nOpen ${address}   (everything ready in ${seconds(began)}; Ctrl-C stops it)\n\n`)
+    process.stdout.write(`\nOpen ${address}   (${lack ?? `everything ready in ${seconds(began)}`}; Ctrl-C stops it)\n\n`)
   }
 
   try {

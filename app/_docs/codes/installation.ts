@@ -56,6 +56,26 @@ export const installationCodes: CodeGroup = {
       cause: 'It is there, but cannot be read.',
       remedy: 'Put it back from a copy. Without it the deployments of this installation cannot go on.',
     },
+    backup_refused: {
+      title: 'A backup or a restore cannot be made',
+      cause: 'The folder, the file or the database is not as it must be: missing, taken, in use or full.',
+      remedy: 'Do what the message says, and run the command again. What was there is unchanged.',
+    },
+    backup_unreadable: {
+      title: 'The backup cannot be read',
+      cause: 'The file is no backup, was cut short or altered, or is of a newer version.',
+      remedy: 'Copy it again, take another one, or update Phat Bricks.',
+    },
+    passphrase_wrong: {
+      title: 'The passphrase does not do',
+      cause: 'It is missing, too short for a new file, or not the one that the file was sealed with.',
+      remedy: 'Type it, name a file with --passphrase-file, or set PHAT_PASSPHRASE.',
+    },
+    original_runs: {
+      title: 'Another copy of the installation has gone on',
+      cause: 'This one was restored from a backup, and the original has registered a committee on the chain since.',
+      remedy: 'Stop the original, back it up, and restore that backup.',
+    },
     instance_replaced: {
       title: 'The keys belong to another installation',
       cause: 'The database was set up with other keys than those in the data folder.',

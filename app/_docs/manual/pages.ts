@@ -1,6 +1,7 @@
 /** The pages of the manual in order, each a file of `docs/`, with its icon and what it is for. Its title stands in the file. */
 export const manualPages = [
-  { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, backup, updates, more chains.' },
+  { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, updates, more chains.' },
+  { id: 'backup', title: 'Backup', icon: 'database', text: 'One sealed file while it runs, and a restore anywhere.' },
   { id: 'command-line', title: 'Command line', icon: 'code', text: 'Compile, dry run, verify and try bricks from a shell.' },
   { id: 'api', title: 'HTTP API', icon: 'plug', text: 'Routes, errors, signed acts, webhooks and events.' },
   { id: 'contracts', title: 'Contracts', icon: 'blocks', text: 'Read a feed or receive a report in a contract of yours.' },

@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { Chain, ChainSettings } from '../../world/chain'
 import { createBlockReader } from './blocks'
 import { createCaller } from './calls'
+import { createLogReader } from './logs'
 import { type Payer, payerOf } from './payer'
 import { createRpc, type RpcOptions } from './rpc'
 import { createSender } from './transactions'
@@ -17,6 +18,7 @@ export function createEvmChain({ settings, ...options }: EvmChainOptions): Chain
     settings,
     relayer: account.address,
     ...createBlockReader(settings, rpc),
+    ...createLogReader(settings, rpc),
     ...createCaller(settings, rpc, account.address),
     ...createSender(settings, rpc, account),
   }

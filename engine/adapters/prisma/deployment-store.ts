@@ -127,10 +127,11 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
     },
     async ensureSignerSets({ deploymentId, epoch, members }, anchors, atMs) {
       const wanted = canonicalJson(members)
+      const lostOn = (id: string) => anchors.find(({ chain }) => chain === id)?.lost?.version ?? 0
       const versionsIn = async (from: Transaction | Database) => {
         const rows = await from.signerSet.findMany({ where: { deploymentId, epoch }, orderBy: { version: 'asc' } })
         // A new version of the deployment may have drawn another committee in the same epoch.
-        const alike = rows.filter((row) => canonicalJson(toSet(row).members) === wanted)
+        const alike = rows.filter((row) => row.version > lostOn(row.chain) && canonicalJson(toSet(row).members) === wanted)
         return new Map(alike.map(({ chain, version }) => [chain, version]))
       }
       const found = await versionsIn(db)
@@ -138,11 +139,11 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       return db.$transaction(async (tx) => {
         await tx.$queryRaw`select 1 from deployment where id = ${deploymentId} for update`
         const known = await versionsIn(tx)
-        for (const { chain, anchor } of anchors) {
+        for (const { chain, anchor, lost } of anchors) {
           if (known.has(chain)) continue
           const last = await tx.signerSet.findFirst({ where: { deploymentId, chain, anchor }, orderBy: { version: 'desc' } })
-          if ((last?.epoch ?? 0) > epoch) throw epochOver(epoch, chain)
-          const version = (last?.version ?? 0) + 1
+          if (Math.max(last?.epoch ?? 0, lost?.epoch ?? 0) > epoch) throw epochOver(epoch, chain)
+          const version = Math.max(last?.version ?? 0, lostOn(chain)) + 1
           await tx.signerSet.create({ data: { chain, anchor, deploymentId, version, epoch, members, status: 'pending', createdMs: atMs } })
           known.set(chain, version)
         }

@@ -28,6 +28,8 @@ const keysSchema = z.object({
   workersPassword: z.string().min(16),
   /** Seal the owners’ secrets: the first does, older ones still open. Absent in files made before there were secrets. */
   secretsKeys: z.array(key).min(1).optional(),
+  /** When this file came out of a backup, Unix ms. Workers believe it here, where nobody who can only write to the database can put it. */
+  restoredMs: z.int().optional(),
 })
 
 export type Keys = z.output<typeof keysSchema>
@@ -78,9 +80,15 @@ export function rotateSecretsKey(dir: string): boolean {
   return true
 }
 
+/** Writes down that the installation was restored from a backup. */
+export function noteRestore(dir: string, restoredMs: number): void {
+  const file = path.join(dir, 'keys.json')
+  writeKeys(file, { ...readKeys(file), restoredMs })
+}
+
 function writeKeys(file: string, keys: Keys) {
   // Written whole under another name first: half a key file would be worse than none.
-  writeFileSync(`${file}.new`, `${JSON.stringify(keys, null, 2)}\n`, { mode: 0o600 })
+  writeFileSync(`${file}.new`, `${JSON.stringify(keys, null, 2)}\n`, { mode: 0o600, flush: true })
   chmodSync(`${file}.new`, 0o600)
   renameSync(`${file}.new`, file)
 }
@@ -106,6 +114,7 @@ export function vaultOf(keys: Keys, secrets: SecretVault = secretVault(() => key
     instance: keys.instance,
     rosterSeed: keys.rosterSeed,
     rosterSize: keys.rosterSize,
+    restoredMs: keys.restoredMs,
     registrars: () => keys.registrars.map(signerOf),
     relayerKey: () => relayerKeyFromEnv() ?? keys.relayer,
     worker(index) {

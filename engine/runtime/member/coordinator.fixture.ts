@@ -41,7 +41,7 @@ export async function openCoordinator(): Promise<TestCoordinator> {
     const journal = createJournal(settings.workersUrl)
     journals.push(journal)
     const mail = createMail({ open: guardedSocket(() => true) })
-    return createMembers({ ...shared, bricksOf: loadBricksOf, vault, http, cache, mail, journal, faults: {} })
+    return createMembers({ ...shared, bricksOf: loadBricksOf, vault: openVault(settings.phatDir), http, cache, mail, journal, faults: {} })
   }
   const members = restart()
   await store.saveInstance({ id: vault.instance, rosterSeed: vault.rosterSeed, rosterSize: vault.rosterSize }, clock.nowMs())

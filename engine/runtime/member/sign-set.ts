@@ -1,11 +1,11 @@
-import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
+import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { chainNumber } from '../../attest/evaluate-tail'
 import { signerSetDigest } from '../../attest/report-digest'
-import { oracleAnchorAbi } from '../../contracts/abi.gen'
-import { epochMs } from '../../schedule/due'
+import { epochMs, epochOf } from '../../schedule/due'
 import { signersHash } from '../../settle/encode'
 import type { DrawnSet, SignSetTask } from '../../world'
+import { mayBeLost, registeredSet } from '../registered-sets'
 import { checkDrawn } from './check-drawn'
 import { refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
@@ -24,17 +24,12 @@ export async function signSetAsMember(task: SignSetTask, world: MemberWorld): Pr
   if (signer.address !== worker.address) throw refuse(`Worker ${worker.index} does not have the address ${worker.address}.`)
   if (!outgoing.members.some(({ address }) => address === signer.address)) throw refuse('The worker is not in the outgoing set.')
   if (next.version !== outgoing.version + 1) throw refuse(`Set ${next.version} does not follow set ${outgoing.version}.`)
-  if (next.epoch < outgoing.epoch) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${outgoing.epoch}.`)
-  // Within an epoch only a newer act of the owner draws another committee.
-  if (next.epoch === outgoing.epoch && next.signedAct.act.nonce <= outgoing.signedAct.act.nonce)
-    throw refuse(`Epoch ${next.epoch} is not newer than the outgoing set’s, and neither are the owner’s terms.`)
   if (next.epoch * epochMs > world.clock.nowMs() + maxAheadMs) throw refuse(`Epoch ${next.epoch} has not begun.`)
-  // Nonces count an owner’s acts: what was signed earlier no longer decides who comes next.
-  if (next.signedAct.act.nonce < outgoing.signedAct.act.nonce) throw refuse('The new set is drawn by terms older than the outgoing set’s.')
-  await checkDrawn(outgoing, await verifyTerms(outgoing.signedAct, deployment, world), deployment, world)
+  if ('signedAct' in outgoing) await checkFollows(task, outgoing, world)
   const terms = await verifyTerms(next.signedAct, deployment, world)
   await checkDrawn(next, terms, deployment, world)
-  await checkRegistered(task, outgoing, world)
+  const registeredMs = await checkRegistered(task, world)
+  if (!('signedAct' in outgoing)) checkLost(task, registeredMs, world)
 
   const hash = hashOf(next)
   const place = { chain, anchor, deploymentId: deployment.id, version: next.version }
@@ -48,14 +43,30 @@ export async function signSetAsMember(task: SignSetTask, world: MemberWorld): Pr
   return signer.sign(signerSetDigest(body, { chainId: chainNumber(chain), anchor }))
 }
 
-/** The anchor is the one that this worker knows on that chain, and the outgoing set is registered there. */
-async function checkRegistered({ deployment, chain: id, anchor }: SignSetTask, outgoing: DrawnSet, { chains }: MemberWorld) {
-  const chain = chains.get(id)
-  if (chain?.settings.anchor.toLowerCase() !== anchor) throw refuse(`This worker knows no anchor ${anchor} on ${id}.`)
-  const args = [deployment.id, BigInt(outgoing.version)] as const
-  const data = await chain.call({ to: anchor, data: encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'setOf', args }) })
-  const registered = data && decodeFunctionResult({ abi: oracleAnchorAbi, functionName: 'setOf', data }).signersHash
-  if (registered !== hashOf(outgoing)) throw refuse(`Set ${outgoing.version} is not registered on ${id}.`)
+async function checkFollows({ deployment, next }: SignSetTask, outgoing: DrawnSet, world: MemberWorld) {
+  if (next.epoch < outgoing.epoch) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${outgoing.epoch}.`)
+  // Within an epoch only a newer act of the owner draws another committee.
+  if (next.epoch === outgoing.epoch && next.signedAct.act.nonce <= outgoing.signedAct.act.nonce)
+    throw refuse(`Epoch ${next.epoch} is not newer than the outgoing set’s, and neither are the owner’s terms.`)
+  // Nonces count an owner’s acts: what was signed earlier no longer decides who comes next.
+  if (next.signedAct.act.nonce < outgoing.signedAct.act.nonce) throw refuse('The new set is drawn by terms older than the outgoing set’s.')
+  await checkDrawn(outgoing, await verifyTerms(outgoing.signedAct, deployment, world), deployment, world)
 }
 
-const hashOf = ({ members }: DrawnSet): Hex => signersHash(members.map(({ address }) => address))
+/** Only a restore excuses that a set’s draw is not shown; when it was registered then stands for its epoch. */
+function checkLost({ outgoing, next }: SignSetTask, registeredMs: number, { vault }: MemberWorld) {
+  if (!mayBeLost(registeredMs, vault.restoredMs))
+    throw refuse(`Set ${outgoing.version} comes without its draw, and no restore has lost that.`)
+  if (next.epoch < epochOf(registeredMs)) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${epochOf(registeredMs)}.`)
+}
+
+/** The anchor is the one that this worker knows on that chain, and the outgoing set is registered there; since when, Unix ms. */
+async function checkRegistered({ deployment, chain: id, anchor, outgoing }: SignSetTask, { chains }: MemberWorld) {
+  const chain = chains.get(id)
+  if (chain?.settings.anchor.toLowerCase() !== anchor) throw refuse(`This worker knows no anchor ${anchor} on ${id}.`)
+  const registered = await registeredSet(chain, anchor, deployment.id, outgoing.version)
+  if (registered?.signersHash !== hashOf(outgoing)) throw refuse(`Set ${outgoing.version} is not registered on ${id}.`)
+  return registered.atMs
+}
+
+const hashOf = ({ members }: Pick<DrawnSet, 'members'>): Hex => signersHash(members.map(({ address }) => address))

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -21,12 +21,13 @@ function claim(folder) {
 /**
  * A folder outside the checkout that this identity can enter, for when it cannot enter `dir` (a checkout under /root, say).
  * Its place is recorded in `dir`, and found there again by the next start.
- * @param {string} dir @param {Identity} identity
+ * @param {string} dir @param {Identity} identity @param {boolean} [wantsEmpty] not the one that an earlier `dir` had
  */
-export function shelterFor(dir, identity) {
+export function shelterFor(dir, identity, wantsEmpty = false) {
   const record = path.join(dir, 'shelter')
   const recorded = existsSync(record) ? readFileSync(record, 'utf8').trim() : undefined
-  const name = `phat-${createHash('sha256').update(dir).digest('hex').slice(0, 12)}`
+  const seed = wantsEmpty ? randomUUID() : dir
+  const name = `phat-${createHash('sha256').update(seed).digest('hex').slice(0, 12)}`
   const places = [recorded, ...['/var/tmp', os.tmpdir()].map((base) => path.join(base, name))]
   for (const place of places) {
     if (place === undefined || !claim(place) || !canEnter(identity, place)) continue

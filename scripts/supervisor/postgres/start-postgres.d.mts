@@ -2,6 +2,8 @@
 export interface Postgres {
   url: string
   port: number
+  /** Whether it was found running. */
+  reused: boolean
   stop(): Promise<void>
 }
 
@@ -11,4 +13,8 @@ export function startPostgres(options: {
   port?: number
   database?: string
   settings?: Record<string, string>
+  /** Hears the process that is started, before it answers; undefined once it ended. */
+  note?: (pid: number | undefined) => void
+  /** Leaves alone the data that an earlier folder of this name kept outside itself: that folder may only have been moved. */
+  keepsSheltered?: boolean
 }): Promise<Postgres>

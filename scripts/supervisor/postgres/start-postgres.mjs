@@ -28,7 +28,8 @@ import { canEnter, chooseIdentity } from './unprivileged.mjs'
 /**
  * @typedef {import('./unprivileged.mjs').Identity} Identity
  * @typedef {{ url: string, port: number, pid: number, reused: boolean, log: string, exited: Promise<void>, stop: () => Promise<void> }} Postgres
- * @typedef {{ dir: string, port?: number, database?: string, settings?: Record<string, string> }} Options
+ * @typedef {{ dir: string, port?: number, database?: string, settings?: Record<string, string>,
+ *   note?: (pid: number | undefined) => void, keepsSheltered?: boolean }} Options
  */
 
 const LOG_LIMIT_BYTES = 5_000_000
@@ -71,12 +72,12 @@ const wrongPassword = (data) =>
 
 /**
  * Where data and binaries live: in `dir`, unless the identity Postgres runs under cannot get there.
- * @param {string} dir
+ * @param {string} dir @param {boolean} wantsEmpty
  */
-function settle(dir) {
+function settle(dir, wantsEmpty) {
   const home = path.join(dir, 'data')
   const identity = chooseIdentity(home)
-  const shelter = () => shelterFor(dir, identity)
+  const shelter = () => shelterFor(dir, identity, wantsEmpty)
   const root = canEnter(identity, dir) ? dir : shelter()
   const data = path.join(root, 'data')
   const copyTo = () => (identity.uid === undefined ? dir : shelter())
@@ -139,19 +140,21 @@ function lastLines(log) {
 
 /**
  * Starts the server and waits until it answers; `undefined` when it gave up on its own, as it does while a killed one still lingers.
- * @param {{ data: string, native: string, identity: Identity, port: number, settings: Record<string, string>, log: string, adminUrl: string }} options
+ * @param {{ data: string, native: string, identity: Identity, port: number, settings: Record<string, string>, log: string, adminUrl: string, note: Options['note'] }} options
  */
-async function launch({ data, native, identity, port, settings, log, adminUrl }) {
+async function launch({ data, native, identity, port, settings, log, adminUrl, note }) {
   const all = { listen_addresses: '127.0.0.1', unix_socket_directories: '', max_connections: '200', shared_buffers: '128MB', ...settings }
   const args = ['-D', data, '-p', String(port), ...Object.entries(all).flatMap(([key, value]) => ['-c', `${key}=${value}`])]
   const out = openLog(log)
   const child = spawn(executable(native, 'postgres'), args, { ...identity, cwd: data, detached: true, stdio: ['ignore', out, out] })
   closeSync(out)
+  note?.(child.pid)
   let gone = false
   const exited = /** @type {Promise<void>} */ (
     new Promise((resolve) => {
       const end = () => {
         gone = true
+        note?.(undefined)
         resolve()
       }
       child.once('exit', end)
@@ -201,14 +204,14 @@ async function stopServer(pid) {
  * @param {Options} options `dir` keeps password, log and (where it can) data; without `port` a free one is taken.
  * @returns {Promise<Postgres>} `url` names `database`, which is created when missing.
  */
-export async function startPostgres({ dir, port, database = DATABASE, settings = {} }) {
+export async function startPostgres({ dir, port, database = DATABASE, settings = {}, note, keepsSheltered = false }) {
   const folder = path.resolve(dir)
   mkdirSync(folder, { recursive: true, mode: 0o711 })
   if (process.getuid?.() === 0) chmodSync(folder, 0o711)
   const hadPassword = existsSync(path.join(folder, 'password'))
   const password = readPassword(folder)
   checkOwner(path.join(folder, 'data'))
-  const { identity, data, native } = settle(folder)
+  const { identity, data, native } = settle(folder, keepsSheltered && !hadPassword)
   // Data whose password is lost can never be opened again; only a removed .phat leaves it behind.
   if (!hadPassword && path.dirname(data) !== folder) rmSync(data, { recursive: true, force: true })
   if (!existsSync(path.join(data, 'PG_VERSION'))) initialise({ data, native, identity, password })
@@ -239,7 +242,7 @@ export async function startPostgres({ dir, port, database = DATABASE, settings =
     }
     recovery = undefined
     const chosen = port || (await freePort())
-    const server = await launch({ data, native, identity, port: chosen, settings, log, adminUrl: urlOn(chosen, 'postgres') })
+    const server = await launch({ data, native, identity, port: chosen, settings, log, note, adminUrl: urlOn(chosen, 'postgres') })
     if (server !== undefined) return ready({ ...server, port: chosen, reused: false })
     const said = lastLines(log)
     // A full disk lets it write none.

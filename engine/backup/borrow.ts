@@ -1,0 +1,32 @@
+import path from 'node:path'
+import { rememberPorts, takeLock } from '../../scripts/supervisor/home.mjs'
+import { startPostgres } from '../../scripts/supervisor/postgres/start-postgres.mjs'
+import { endNow } from '../../scripts/supervisor/processes.mjs'
+
+/** Keeps others from a data folder during some work, which may start its embedded database. However the process ends, both are let go. */
+export async function borrowFolder<T>(home: string, task: string, work: (startDatabase: () => Promise<string>) => Promise<T>): Promise<T> {
+  const lock = takeLock(home, task)
+  let pid: number | undefined
+  let stop = async () => {}
+  const letGo = () => {
+    if (pid !== undefined) endNow([[pid, 'SIGQUIT']])
+    lock.release()
+  }
+  process.once('exit', letGo)
+  try {
+    return await work(async () => {
+      const note = (started: number | undefined) => {
+        pid = started
+      }
+      const port = await rememberPorts(home)('postgres')
+      const server = await startPostgres({ dir: path.join(home, 'postgres'), port, note, keepsSheltered: true })
+      // One that a killed start left may still serve its engine.
+      if (!server.reused || task === 'restore') stop = server.stop
+      return server.url
+    })
+  } finally {
+    await stop()
+    process.off('exit', letGo)
+    letGo()
+  }
+}

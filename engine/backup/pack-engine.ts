@@ -1,0 +1,55 @@
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { connect } from '../adapters/prisma/connect'
+import { workersUrlOf } from '../adapters/prisma/workers-role'
+import { withLocalParts } from '../cli/local-parts'
+import { OF_DATABASE, pickVariables, TRAVELLING } from '../start/kept-variables'
+import { FORMAT, type Manifest, manifestEntry } from './contents'
+import { writeSealed } from './sealed-file'
+import { type Order, type Source, settingsEntries, withSource } from './source'
+import { openSummary } from './summary'
+import { makeWhole } from './whole-file'
+
+/** Writes what an engine elsewhere needs into one file; gives lines that say what it holds. */
+export const packEngine = (order: Order): Promise<string[]> =>
+  makeWhole(order.file, order.replace, (aside) => withSource(order, (source) => write(aside, source, order.env)))
+
+async function write(file: string, { home, instance, databaseUrl, seal }: Source, env: NodeJS.ProcessEnv) {
+  const addresses = {
+    DATABASE_URL: databaseUrl,
+    WORKERS_DATABASE_URL: env.WORKERS_DATABASE_URL || (await workersUrlIn(home, databaseUrl)),
+    CHAIN_RPC_URL: withLocalParts(env).CHAIN_RPC_URL,
+  }
+  const variables = pickVariables({ ...env, ...addresses }, [...OF_DATABASE, ...TRAVELLING])
+  const manifest: Manifest = { format: FORMAT, instance, madeAt: new Date().toISOString(), variables, database: null }
+  const summary = openSummary()
+  await writeSealed(file, seal, [manifestEntry(manifest), ...settingsEntries(home).map(summary.count)])
+  return [...summary.lines(manifest), ...tunnelTo(Object.values(addresses))]
+}
+
+/** Undefined where the start could make no role for the workers. */
+async function workersUrlIn(home: string, databaseUrl: string): Promise<string | undefined> {
+  const file = path.join(home, 'workers-password')
+  if (!existsSync(file)) return undefined
+  const url = workersUrlOf(databaseUrl, readFileSync(file, 'utf8').trim())
+  try {
+    await (await connect(url)).end()
+    return url
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && String(error.code).startsWith('28')) return undefined
+    throw error
+  }
+}
+
+function tunnelTo(addresses: readonly (string | undefined)[]): string[] {
+  const urls = addresses.flatMap((address) => (address && URL.canParse(address) ? [new URL(address)] : []))
+  const forwards = urls
+    .filter(({ hostname }) => ['127.0.0.1', 'localhost', '[::1]'].includes(hostname))
+    .map(({ hostname, port, protocol }) => ({ hostname, port: port || ({ 'http:': 80, 'https:': 443 }[protocol] ?? 5432) }))
+    .map(({ hostname, port }) => `-L ${port}:${hostname}:${port}`)
+  if (forwards.length === 0) return []
+  return [
+    'It names addresses that only this machine reaches. On another one, keep a tunnel open:',
+    `  ssh -N ${[...new Set(forwards)].join(' ')} THIS-MACHINE`,
+  ]
+}

@@ -1,0 +1,189 @@
+import { execFileSync } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { Readable } from 'node:stream'
+import { brotliDecompressSync } from 'node:zlib'
+import { expect, onTestFinished, test } from 'vitest'
+import { readReleased, releases } from '../../e2e/released/releases.fixture'
+import { startPostgres } from '../../scripts/supervisor/postgres/start-postgres.mjs'
+import { noteVariables } from '../../scripts/supervisor/started-with.mjs'
+import { applyMigrations } from '../adapters/prisma/migrate'
+import { openSnapshot } from '../adapters/prisma/snapshot'
+import { createTestDatabase } from '../adapters/prisma/test-database'
+import { openVault } from '../adapters/vault'
+import { addKeptVariables } from '../start/kept-variables'
+import { ask, backUpTo, fingerprint, migrationsDir, plainDatabase, restoreFrom, scratch, seal } from './backup.fixture'
+import { type Entry, readSealed, writeSealed } from './sealed-file'
+import { makeWhole } from './whole-file'
+
+async function original() {
+  const at = scratch()
+  const { url, drop } = await createTestDatabase()
+  onTestFinished(drop)
+  const { instance } = openVault(at('old'))
+  await ask(url, `insert into instance (id, roster_seed, roster_size, created_ms) values ('${instance}', '0x', 31, 9007199254740993)`)
+  return { at, url, file: at('file'), env: { PHAT_DIR: at('old'), DATABASE_URL: url } }
+}
+
+const entriesOf = (file: string): Promise<Entry[]> => Readable.from(readSealed(file, seal.passphrase)).toArray()
+
+test('every row, sequence and rule comes back under a role without special rights, with keys from file and variable', async () => {
+  const { at, url, file, env } = await original()
+  await ask(
+    url,
+    String.raw`insert into chain (id, state, settings, created_ms, updated_ms) select n, repeat(E'é\t\n\\.\n😀', 200000), '1e40', 0, 0 from generate_series(1, 4) n`,
+  )
+  await ask(url, `select setval(oid, 41) from pg_class where relkind = 'S'`)
+  const key = 'ab'.repeat(32)
+  await backUpTo(file, { ...env, PHAT_SECRETS_KEY: key, PHAT_RELAYER_KEY: key })
+  expect((await entriesOf(file)).filter(({ name }) => name.startsWith('tables/chain/')).length).toBeGreaterThan(1)
+  const target = await plainDatabase()
+  await restoreFrom(file, { PHAT_DIR: at('new'), DATABASE_URL: target.url })
+  expect(await fingerprint(target.url)).toEqual(await fingerprint(url))
+  expect(openVault(at('new')).keys).toMatchObject(openVault(at('old')).keys)
+  const later = { PHAT_DIR: at('new'), PHAT_RELAYER_KEY: 'set' }
+  addKeptVariables(later)
+  expect(later).toMatchObject({ PHAT_SECRETS_KEY: key, PHAT_RELAYER_KEY: 'set', DATABASE_URL: target.url })
+  for (const name of ['file', 'new/keys.json', 'new/variables.json']) expect(statSync(at(name)).mode & 0o077, name).toBe(0)
+})
+
+test('what is written while a backup reads is in none of its tables', async () => {
+  const { url } = await original()
+  const snapshot = await openSnapshot(url, migrationsDir)
+  await ask(url, 'delete from instance')
+  const filled = new Set<string>()
+  for (const { name, text } of snapshot.tables()) for await (const _ of text) filled.add(name)
+  await snapshot.close()
+  expect(filled).toContain('instance')
+})
+
+test.each(releases)('the stopped installation of release $commit is backed up, restored and brought up to date', async ({ folder }) => {
+  const at = scratch()
+  execFileSync('tar', ['-xpf', '-', '-C', at('')], { input: brotliDecompressSync(readFileSync(`${folder}/installation.tar.br`)) })
+  await backUpTo(at('file'), { PHAT_DIR: at('phat') })
+  expect(['phat/instance.json', 'phat/postgres/data/postmaster.pid'].map(at).filter(existsSync)).toEqual([])
+  const { url } = await plainDatabase()
+  await restoreFrom(at('file'), { PHAT_DIR: at('new'), DATABASE_URL: url })
+  expect(await applyMigrations(url, { migrationsDir })).not.toEqual([])
+  expect(await ask(url, 'select id from run')).toHaveLength(readReleased<{ runs: number }>(folder, 'expected.json').runs)
+  expect(readdirSync(at('new/chain'))).not.toEqual([])
+})
+
+test('a file that is cut, altered, newer or not opened changes nothing', async () => {
+  const { at, file, env } = await original()
+  await backUpTo(file, env)
+  const refuses = (why: RegExp) => expect(restoreFrom(at('bad'), { PHAT_DIR: at('new') })).rejects.toThrow(why)
+  await refuses(/There is no file/)
+  await expect(restoreFrom(file, { PHAT_DIR: at('new') }, 'another one')).rejects.toMatchObject({ code: 'passphrase_wrong' })
+  const entries = await entriesOf(file)
+  // Several of age’s blocks, so that the damage comes after good ones.
+  await writeSealed(at('long'), seal, [...entries, { name: 'chain/state', bytes: randomBytes(300_000) }])
+  const whole = readFileSync(at('long'))
+  const firstBlocks = whole.indexOf('\n', whole.indexOf('\n--- ') + 1) + 17 + 2 * 65_552
+  const cuts = [30, firstBlocks, 200_000, -1].map((end) => whole.subarray(0, end))
+  for (const bad of [...cuts, whole.map((byte, place) => (place === 250_000 ? byte ^ 1 : byte)), Buffer.concat([whole, Buffer.of(0)])]) {
+    writeFileSync(at('bad'), bad)
+    await refuses(/cut short or altered/)
+  }
+  writeFileSync(at('bad'), '')
+  await refuses(/is no backup/)
+  for (const [from, to] of [
+    ['00000000000000_init', '29990101000000_later'],
+    ['phat.backup/1', 'phat.backup/2'],
+  ] as const) {
+    await writeSealed(
+      at('bad'),
+      seal,
+      entries.map(({ name, bytes }) => ({ name, bytes: Buffer.from(String(bytes).replace(from, to)) })),
+    )
+    await refuses(new RegExp(`newer version.*${to}`))
+  }
+  await writeSealed(at('bad'), seal, [...entries, { name: '../beside', bytes: Buffer.of(1) }])
+  await refuses(/does not know/)
+  expect(readdirSync(at('')).sort()).toEqual(['bad', 'file', 'long', 'old'])
+})
+
+test('a folder or a database that holds something is left as it is', async () => {
+  const { at, url, file, env } = await original()
+  await backUpTo(file, env)
+  const before = await fingerprint(url)
+  await expect(restoreFrom(file, { PHAT_DIR: at('old') })).rejects.toThrow(/not empty: it holds keys.json/)
+  await expect(restoreFrom(file, { PHAT_DIR: at('new'), DATABASE_URL: url })).rejects.toThrow(/holds an installation already/)
+  expect(await fingerprint(url)).toEqual(before)
+  expect(readdirSync(at('new'))).toEqual(['logs'])
+})
+
+test('a folder that was moved away keeps its database, also where root has that outside it', async () => {
+  const { at, file, env } = await original()
+  await backUpTo(file, env)
+  mkdirSync(at('closed'), { mode: 0o700 })
+  onTestFinished(() => {
+    for (const record of ['home', 'moved'].map((name) => at(`closed/${name}/postgres/shelter`)).filter(existsSync))
+      rmSync(readFileSync(record, 'utf8').trim(), { recursive: true, force: true })
+  })
+  const askIn = async (name: string, sql: string) => {
+    const { url, stop } = await startPostgres({ dir: at(`closed/${name}/postgres`) })
+    return ask(url, sql).finally(stop)
+  }
+  await askIn('home', 'create table kept as select 1 as n')
+  renameSync(at('closed/home'), at('closed/moved'))
+  await restoreFrom(file, { PHAT_DIR: at('closed/home') })
+  expect(await askIn('moved', 'select n from kept')).toEqual([{ n: 1 }])
+  expect(await askIn('home', 'select id from instance')).toHaveLength(1)
+})
+
+test('a restore that fails halfway leaves the database as it was and can be run again; other programs’ tables stay theirs', async () => {
+  const { at, url, file, env } = await original()
+  await ask(url, 'create table invoice as select 1 as n')
+  await backUpTo(file, env)
+  await writeSealed(at('bad'), seal, [...(await entriesOf(file)), { name: 'tables/run/1', bytes: Buffer.from('half a row\n') }])
+  const target = await plainDatabase()
+  await ask(target.url, 'create table invoice as select 2 as n')
+  const there = { PHAT_DIR: at('new'), DATABASE_URL: target.url }
+  await expect(restoreFrom(at('bad'), there)).rejects.toThrow(/missing data/)
+  expect(await ask(target.url, `select tablename from pg_tables where tableowner = current_user`)).toEqual([{ tablename: 'invoice' }])
+  expect(existsSync(at('new/restoring'))).toBe(true)
+  const { lines, manifest } = await restoreFrom(file, there)
+  expect(lines.join()).toContain('left out: invoice')
+  expect(await ask(target.url, 'select n from invoice')).toEqual([{ n: 2 }])
+  // As a kill leaves it just after the commit.
+  writeFileSync(at('new/restoring'), `${manifest.madeAt} ${target.url.split('@')[1]}`)
+  await restoreFrom(file, there)
+  expect(existsSync(at('new/restoring'))).toBe(false)
+})
+
+test('no backup is made that would lack a key, be of two installations, or take the place of another file', async () => {
+  const { at, file, env } = await original()
+  openVault(at('other'))
+  await expect(backUpTo(file, { ...env, PHAT_DIR: at('other') })).rejects.toThrow(/keys in .* are of phat-\w+, and the database/)
+  await expect(backUpTo(at('other/keys.json'), env)).rejects.toThrow(/exists/)
+  await expect(backUpTo(at('other/keys.json'), env, true)).rejects.toThrow(/is no backup/)
+  noteVariables(at('old'), { ...env, PHAT_SECRETS_KEY: 'ab' })
+  await expect(backUpTo(file, env)).rejects.toThrow(/started with PHAT_SECRETS_KEY/)
+  expect(readdirSync(at('')).sort()).toEqual(['old', 'other'])
+})
+
+test('no second database is started on a folder that another container may use', async () => {
+  const at = scratch()
+  openVault(at(''))
+  mkdirSync(at('postgres'))
+  writeFileSync(at('postgres/password'), 'hush')
+  writeFileSync(at('instance.json'), JSON.stringify({ pid: 999_999_999 }))
+  await expect(backUpTo(at('file'), { PHAT_DIR: at('') })).rejects.toThrow(/another container/)
+  expect(readdirSync(at('postgres'))).toEqual(['password'])
+})
+
+test('a backup that fails halfway keeps the one before, and takes away what a killed one left', async () => {
+  const at = scratch()
+  const entry = { name: 'keys.json', bytes: randomBytes(200_000) }
+  await writeSealed(at('file'), seal, [entry])
+  const before = readFileSync(at('file'))
+  writeFileSync(at('file.phat-999999999.part'), 'half')
+  function* failing() {
+    yield entry
+    throw new Error('The database went away.')
+  }
+  await expect(makeWhole(at('file'), true, (aside) => writeSealed(aside, seal, failing()))).rejects.toThrow('went away')
+  expect(readdirSync(at(''))).toEqual(['file'])
+  expect(readFileSync(at('file')).equals(before)).toBe(true)
+})

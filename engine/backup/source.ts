@@ -1,0 +1,86 @@
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { Fault } from '../../bricks/kit/fault'
+import { holderOf, restoringIn } from '../../scripts/supervisor/home.mjs'
+import { missingVariables } from '../../scripts/supervisor/started-with.mjs'
+import { appliedNames } from '../adapters/prisma/check-database'
+import { enter } from '../adapters/prisma/enter'
+import { occupantsOf } from '../adapters/prisma/occupants'
+import { openVault } from '../adapters/vault'
+import { withLocalParts } from '../cli/local-parts'
+import { borrowFolder } from './borrow'
+import { SETTINGS_FILES } from './contents'
+import type { Entry, Seal } from './sealed-file'
+
+/** A file that is to be made of an installation. */
+export interface Order {
+  file: string
+  replace: boolean
+  env: NodeJS.ProcessEnv
+  /** Asked once the installation is found. */
+  seal(): Promise<Seal>
+}
+
+/** An installation whose database answers. */
+export interface Source {
+  home: string
+  instance: string
+  databaseUrl: string
+  seal: Seal
+}
+
+const refused = (message: string, remedy: string) => new Fault('backup_refused', message, { remedy })
+
+/** Finds the installation of `PHAT_DIR`, running or not, and makes sure that keys and database belong together. */
+export async function withSource<T>({ env, seal: askSeal }: Order, work: (source: Source) => Promise<T>): Promise<T> {
+  const home = path.resolve(env.PHAT_DIR || '.phat')
+  checkFolder(home, env)
+  const { instance } = openVault(home, { create: false })
+  const seal = await askSeal()
+  const on = async (databaseUrl: string) => {
+    const owner = await instanceIn(databaseUrl)
+    if (owner !== null && owner !== instance)
+      throw refused(
+        `The keys in ${home} are of ${instance}, and the database is of ${owner ?? 'no installation'}.`,
+        'Set PHAT_DIR and DATABASE_URL as the installation has them, and let its first start finish.',
+      )
+    return work({ home, instance, databaseUrl, seal })
+  }
+  const holder = holderOf(home)
+  const url = holder && holder.task === undefined ? withLocalParts(env).DATABASE_URL : env.DATABASE_URL
+  const lock = path.join(home, 'instance.json')
+  // Processes of another container are not seen from here, and a second Postgres on its files would ruin them.
+  if (!url && !holder && existsSync(lock))
+    throw refused(
+      `${home} is in use in another container, or what used it was killed.`,
+      `Run this where it runs. If nothing does, remove ${lock}.`,
+    )
+  return url ? on(url) : borrowFolder(home, 'backup', async (startDatabase) => on(await startDatabase()))
+}
+
+function checkFolder(home: string, env: NodeJS.ProcessEnv) {
+  if (existsSync(restoringIn(home))) throw refused(`A restore into ${home} is not done.`, 'Let it finish, or run it again.')
+  if (!existsSync(path.join(home, 'keys.json')))
+    throw refused(
+      `There is no keys.json in ${home}.`,
+      'Set PHAT_DIR to the data folder, on a machine that has the keys, and run this as its owner.',
+    )
+  const missing = missingVariables(home, env)
+  if (missing.length > 0)
+    throw refused(
+      `The installation was started with ${missing.join(', ')}, and this command without.`,
+      'Set the same here: the file needs it.',
+    )
+  if (!env.DATABASE_URL && !existsSync(path.join(home, 'postgres/password')))
+    throw refused(`There is no database in ${home}.`, 'Set DATABASE_URL as the installation has it.')
+}
+
+/** Whose a database is; null before its first engine, undefined without our tables. */
+export async function instanceIn(databaseUrl: string): Promise<string | null | undefined> {
+  const client = await enter(databaseUrl)
+  const migrations = await appliedNames(client).finally(() => client.end())
+  return migrations.length === 0 ? undefined : (await occupantsOf(databaseUrl)).instance
+}
+
+export const settingsEntries = (home: string): Entry[] =>
+  SETTINGS_FILES.filter((name) => existsSync(path.join(home, name))).map((name) => ({ name, bytes: readFileSync(path.join(home, name)) }))

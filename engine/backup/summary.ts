@@ -1,0 +1,34 @@
+import { type Manifest, tableOf } from './contents'
+import type { Entry } from './sealed-file'
+
+/** Counts what goes by, to tell people what a file holds. */
+export function openSummary(): { count(entry: Entry): Entry; lines(manifest: Manifest): string[] } {
+  const rows = new Map<string, number>()
+  const files: string[] = []
+  return {
+    count(entry) {
+      const table = tableOf(entry)
+      if (table === undefined) files.push(entry.name)
+      else rows.set(table, (rows.get(table) ?? 0) + linesIn(entry.bytes))
+      return entry
+    },
+    lines({ instance, madeAt, database, variables }) {
+      const all = [...rows.values()].reduce((sum, count) => sum + count, 0)
+      const known = ['workflow', 'deployment', 'run'].map((table) => counted(rows.get(table) ?? 0, table)).join(', ')
+      return Object.entries({
+        installation: `${instance}, as of ${madeAt.slice(0, 19).replace('T', ' ')} UTC`,
+        database: database && `${known}; ${counted(all, 'row')} in ${database.tables.length} tables`,
+        files: files.join(', '),
+        variables: Object.keys(variables).join(', '),
+      }).flatMap(([label, text]) => (text ? [`  ${label.padEnd(14)}${text}`] : []))
+    },
+  }
+}
+
+const counted = (count: number, what: string) => `${count.toLocaleString('en')} ${what}${count === 1 ? '' : 's'}`
+
+function linesIn(bytes: Buffer): number {
+  let count = 0
+  for (let at = bytes.indexOf('\n'); at >= 0; at = bytes.indexOf('\n', at + 1)) count++
+  return count
+}

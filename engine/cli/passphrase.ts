@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs'
+import { createInterface } from 'node:readline'
+import { Fault } from '../../bricks/kit/fault'
+import { EXIT } from './command'
+
+const SHORTEST = 12
+
+const wrong = (message: string, remedy: string) => new Fault('passphrase_wrong', message, { remedy })
+
+/** From a file, the variable or the keyboard. A new one must be long, and is typed twice. @throws {Fault} `passphrase_wrong`. */
+export async function readPassphrase(file: string | undefined, use: 'seal' | 'open'): Promise<string> {
+  const given = file === undefined ? process.env.PHAT_PASSPHRASE || (await typed(use === 'seal')) : firstLine(file)
+  // Keyboards spell “é” in two ways.
+  const passphrase = given.normalize('NFC')
+  if (use === 'seal' && [...passphrase].length < SHORTEST)
+    throw wrong(`The passphrase has fewer than ${SHORTEST} characters.`, 'Take a longer one: it guards every key of the installation.')
+  return passphrase
+}
+
+function firstLine(file: string): string {
+  try {
+    return new TextDecoder().decode(readFileSync(file === '-' ? 0 : file)).split(/\r?\n/)[0] ?? ''
+  } catch (error) {
+    throw wrong(`${file} cannot be read (${(error as NodeJS.ErrnoException).code}).`, 'Name a file whose first line is the passphrase.')
+  }
+}
+
+async function typed(twice: boolean): Promise<string> {
+  if (!process.stdin.isTTY)
+    throw wrong('There is no passphrase, and no terminal to ask for one.', 'Add --passphrase-file FILE, or set PHAT_PASSPHRASE.')
+  // Without an output nothing that is typed is shown.
+  const keyboard = createInterface({ input: process.stdin, terminal: true, historySize: 0 })
+  const lines = keyboard[Symbol.asyncIterator]()
+  const ask = async (question: string): Promise<string> => {
+    process.stderr.write(question)
+    const { done, value } = await lines.next()
+    process.stderr.write('\n')
+    return done ? process.exit(EXIT.stopped) : value
+  }
+  try {
+    const passphrase = await ask('Passphrase: ')
+    if (twice && passphrase !== (await ask('Once more: '))) throw wrong('The two passphrases differ.', 'Run this again.')
+    return passphrase
+  } finally {
+    keyboard.close()
+  }
+}

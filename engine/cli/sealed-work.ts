@@ -1,0 +1,46 @@
+import { statSync } from 'node:fs'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import { Fault } from '../../bricks/kit/fault'
+import { UnfitDatabase } from '../adapters/prisma/check-database'
+import type { Order } from '../backup/source'
+import { EXIT, onlyFile, UsageError } from './command'
+import { readPassphrase } from './passphrase'
+
+// This runs as `dist/` has it, in the folder of the package.
+export const migrationsDir = path.resolve(import.meta.dirname, '../prisma/migrations')
+
+const NO_ROOM = ['ENOSPC', 'EDQUOT', 'EFBIG', '53100']
+
+/** Does the work of a command with a sealed file, and prints its lines. `left` says what a failure leaves. */
+export async function doSealedWork(left: string, work: () => Promise<string[]>): Promise<number> {
+  // What is half done is taken away by listeners of `exit`, which a signal alone would pass by.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(EXIT.stopped))
+  try {
+    console.log((await work()).join('\n'))
+    return EXIT.ok
+  } catch (cause) {
+    if (cause instanceof Fault || !(cause instanceof Error)) throw cause
+    if (cause instanceof UnfitDatabase) throw new Fault('backup_refused', cause.problem, { remedy: cause.remedy, cause })
+    const isFull = 'code' in cause && NO_ROOM.includes(String(cause.code))
+    if (process.env.PHAT_DEBUG) console.error(cause.stack)
+    const said = /^Connection terminated/.test(cause.message) ? 'The connection to the database was lost.' : cause.message
+    throw new Fault('backup_refused', isFull ? `There is no room on the disk (${cause.message}).` : said, {
+      remedy: `${left} ${isFull ? 'Make room' : 'Mend that'}, and run this again.`,
+      cause,
+    })
+  }
+}
+
+/** Runs a command that makes a sealed file. */
+export function makeSealed(args: string[], make: (order: Order) => Promise<string[]>): Promise<number> {
+  const options = { 'passphrase-file': { type: 'string' }, replace: { type: 'boolean', default: false } } as const
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true })
+  const file = onlyFile(positionals, 'file to write')
+  if (file === '-') throw new UsageError('Name a file: nothing is written to standard output.')
+  const seal = async () => ({ passphrase: await readPassphrase(values['passphrase-file'], 'seal') })
+  return doSealedWork(`${file} was not written.`, async () => {
+    const lines = await make({ file, replace: values.replace, env: process.env, seal })
+    return [`Wrote ${file}, ${Math.ceil(statSync(file).size / 1_000).toLocaleString('en')} kB:`, ...lines]
+  })
+}
