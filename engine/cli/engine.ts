@@ -1,6 +1,12 @@
+import { existsSync } from 'node:fs'
+import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
+import { restoringIn } from '../../scripts/supervisor/home.mjs'
+import { UnfitDatabase } from '../adapters/prisma/check-database'
+import { enter } from '../adapters/prisma/enter'
+import { checkWorkersRole } from '../adapters/prisma/workers-role'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
 import { startEngine } from '../start/start-engine'
 import { createEngineMetrics } from '../telemetry/engine-metrics'
@@ -14,6 +20,7 @@ const help = `Usage: phat engine
 
 Runs the engine: the schedule, the workers and the settlements. Any number of engines may share one database.
 SIGTERM or Ctrl-C drains it: it takes no new run, finishes those under way, and ends. Told again, it ends at once.
+On another machine, “phat restore” of what “phat pack-engine” wrote gives it keys and addresses.
 
 Environment:
   DATABASE_URL          Postgres, migrated
@@ -40,6 +47,7 @@ export const command: Command = {
     parseArgs({ args, options: {} })
     checkLogSettings()
     try {
+      await checkBrought()
       await runUntilStopped()
     } catch (error) {
       if (!logsJson()) throw error
@@ -76,6 +84,22 @@ async function runUntilStopped(): Promise<void> {
     await engine.close()
   } finally {
     port.close()
+  }
+}
+
+/** An engine elsewhere makes no keys of its own, and says plainly what it was not given. */
+async function checkBrought(): Promise<void> {
+  const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
+  if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoringIn(phatDir)))
+    throw new Fault('vault_missing', `${phatDir} does not hold what an engine needs.`, {
+      remedy: 'Run “npx phat pack-engine FILE” where the web app is, and “npx phat restore FILE” here.',
+    })
+  const { databaseUrl, workersUrl } = settingsFromEnv()
+  try {
+    await (await enter(databaseUrl)).end()
+    if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl)
+  } catch (cause) {
+    throw cause instanceof UnfitDatabase ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause
   }
 }
 

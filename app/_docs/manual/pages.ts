@@ -1,6 +1,7 @@
 /** The pages of the manual in order, each a file of `docs/`, with its icon and what it is for. Its title stands in the file. */
 export const manualPages = [
-  { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, backup, updates, more chains.' },
+  { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, updates, more chains.' },
+  { id: 'backup', title: 'Backup', icon: 'database', text: 'One sealed file while it runs, and a restore anywhere.' },
   { id: 'team', title: 'Team', icon: 'shield-check', text: 'Accounts, roles, API tokens, read-only links and the audit log.' },
   { id: 'monitoring', title: 'Monitoring', icon: 'activity', text: 'Probes, Prometheus metrics, alerts, logs and traces.' },
   { id: 'proxy', title: 'Behind a proxy', icon: 'globe', text: 'TLS with nginx, Caddy or Traefik, a path of its own, security headers.' },
