@@ -4,6 +4,7 @@ import { routes } from '../_client/api'
 import { ProblemState, Queried, StaleMark } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { DeploymentActions } from '../_deploy'
+import { DeploymentDrawing } from '../_drawings/drawing-card'
 import { RunTable } from '../_runs/run-table'
 import { useRuns } from '../_runs/use-runs'
 import type { Deployment } from '../_schemas'
@@ -82,6 +83,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
           skipped={skipped}
         />
       ))}
+      <DeploymentDrawing deployment={deployment} />
       <Card
         flush
         title={texts.runs.title}

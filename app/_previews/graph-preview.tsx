@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import type { Zone } from '../_marks/zone-mark'
 import type { Outline } from '../_schemas'
-import { CROWD, layoutPreview, PREVIEW_BRICK, type PreviewBrick, type PreviewWire } from './preview-layout'
+import { CROWD, layoutPreview, PREVIEW_BRICK, type Preview, type PreviewBrick, type PreviewWire } from './preview-layout'
 
 const HULLS: Record<Zone, string> = {
   worker: 'fill-zone-head stroke-zone-head-line',
@@ -28,17 +28,26 @@ export function GraphPreview({ outline, label, marks }: { outline: Outline; labe
       height={height * GROWN}
       className="max-h-full max-w-full"
     >
+      <Ground hulls={hulls} wires={wires} />
+      {drawn.length >= CROWD && <Crowd bricks={drawn} />}
+      {(drawn.length >= CROWD ? drawn.filter(({ id }) => marks?.has(id)) : drawn).map((brick) => (
+        <Brick key={brick.id} brick={brick} mark={marks?.get(brick.id)} />
+      ))}
+    </svg>
+  )
+}
+
+/** What lies under the bricks: zones and wires. */
+export function Ground({ hulls, wires }: Pick<Preview, 'hulls' | 'wires'>) {
+  return (
+    <>
       {hulls.map(({ zone, path }) => (
         <path key={zone} d={path} className={HULLS[zone]} />
       ))}
       {wires.map((wire) => (
         <Wire key={wire.id} wire={wire} />
       ))}
-      {drawn.length >= CROWD && <Crowd bricks={drawn} />}
-      {(drawn.length >= CROWD ? drawn.filter(({ id }) => marks?.has(id)) : drawn).map((brick) => (
-        <Brick key={brick.id} brick={brick} mark={marks?.get(brick.id)} />
-      ))}
-    </svg>
+    </>
   )
 }
 

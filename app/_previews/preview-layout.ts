@@ -41,10 +41,10 @@ export interface Preview {
 /** The size of a brick in a preview. */
 export const PREVIEW_BRICK = BRICK
 
-/** Lays a graph out for a preview: as it is drawn, or in columns where its bricks lie on one another or are very many. */
-export function layoutPreview({ bricks, wires }: Outline): Preview {
+/** Lays a graph out for a preview: as it is drawn, or in columns where its bricks lie on one another or are a `crowd`. */
+export function layoutPreview({ bricks, wires }: Outline, { crowd = CROWD } = {}): Preview {
   const zoneOf = new Map(bricks.map(({ id, zone }) => [id, zone]))
-  const crowded = bricks.length >= CROWD
+  const crowded = bricks.length >= crowd
   const { places, ...frame } =
     (crowded ? undefined : asDrawn(bricks)) ?? inColumns(crowded ? blocksOf(bricks) : columnsOf(bricks, wires, zoneOf))
   return {

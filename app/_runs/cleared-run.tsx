@@ -1,6 +1,7 @@
 import { Archive } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { RunView, SettlementView } from '@/engine/core'
+import { RunDrawing } from '../_drawings/drawing-card'
 import type { ChainInfo, Run } from '../_schemas'
 import { formatUtc } from '../_ui/format'
 import { PageBody } from '../_ui/page-body'
@@ -60,6 +61,7 @@ export function ClearedRun({
           <FactsStrip view={view} chains={chains} confirmationsOf={confirmationsOf} />
         </section>
       )}
+      <RunDrawing run={run} />
     </PageBody>
   )
 }

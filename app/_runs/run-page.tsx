@@ -5,6 +5,7 @@ import type { RunView, SettlementView } from '@/engine/core'
 import { routes } from '../_client/api'
 import { ProblemState, StaleMark } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { RunDrawing } from '../_drawings/drawing-card'
 import type { ChainInfo, Run } from '../_schemas'
 import { Badge, SimulatedBadge } from '../_ui/badge'
 import { Button } from '../_ui/button'
@@ -127,6 +128,7 @@ export function RunBody({
         </div>
       </section>
       <CommitteeCard view={view} brick={brick} decimals={decimals} checks={checks} />
+      <RunDrawing run={run} />
       <footer className="flex flex-wrap items-center gap-x-3 gap-y-2 text-ink-3 text-xs">
         <SimulatedBadge />
         <span className="min-w-0 flex-1 max-sm:order-1 max-sm:basis-full">{runTexts.simulated}</span>
@@ -160,7 +162,7 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
             </Button>
           )}
           {ended && <PinButton run={run} />}
-          {ended && run.graph !== null && run.clearedMs === null && (
+          {ended && run.clearedMs === null && (
             <ButtonLink href={`/w/new?run=${run.id}`} variant="ghost">
               <Workflow size={14} aria-hidden="true" />
               {runTexts.onCanvas}

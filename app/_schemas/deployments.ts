@@ -156,8 +156,8 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   notices: z.array(noticeSchema),
   /** Canonical text of the newest version’s bundle. */
   bundle: z.string(),
-  /** The graph of the newest version, for drawing it; null when its revision is not kept here. */
-  graph: z.json().nullable(),
+  /** The graph that the newest version’s bundle came from. */
+  graph: z.json(),
 })
 export type Deployment = z.output<typeof deploymentSchema>
 

@@ -26,6 +26,7 @@ export const operations = {
   getDeployment: { method: 'GET', path: 'deployments/{id}' },
   getFeedValues: { method: 'GET', path: 'deployments/{id}/values' },
   upgradeDeployment: { method: 'POST', path: 'deployments/{id}/versions' },
+  getVersionDrawing: { method: 'GET', path: 'deployments/{id}/versions/{n}/drawing' },
   pauseDeployment: { method: 'POST', path: 'deployments/{id}/pause' },
   resumeDeployment: { method: 'POST', path: 'deployments/{id}/resume' },
   closeDeployment: { method: 'POST', path: 'deployments/{id}/close' },
@@ -38,6 +39,7 @@ export const operations = {
 
   listRuns: { method: 'GET', path: 'runs' },
   getRun: { method: 'GET', path: 'runs/{id}' },
+  getRunDrawing: { method: 'GET', path: 'runs/{id}/drawing' },
   cancelRun: { method: 'POST', path: 'runs/{id}/cancel' },
   resendReports: { method: 'POST', path: 'runs/{id}/resend' },
   pinRun: { method: 'PUT', path: 'runs/{id}/pin' },

@@ -97,8 +97,8 @@ export const runSchema = runSummarySchema.extend({
   bundle: z.string(),
   /** The owner’s signed act of this version. */
   signed: z.json(),
-  /** The graph of this version, for drawing it; null when its revision is not kept here. */
-  graph: z.json().nullable(),
+  /** The graph that this version’s bundle came from. */
+  graph: z.json(),
   events: z.array(runEventSchema),
   observations: z.array(
     z.object({

@@ -1,8 +1,9 @@
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { deployedName, type OwnerAct, type SignedAct } from '@/engine/core'
+import { deployedName, type OwnerAct, type SignedAct, withoutPins } from '@/engine/core'
 import { bundleToDeploy, requireBundle } from './compile'
 import { database } from './database'
+import { revisionGiving } from './drawings'
 import { installation } from './installation'
 
 type DeployBody = RouteCall<typeof routes.deploy>['body']
@@ -58,14 +59,24 @@ async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): P
     throw new Fault('workflow_unknown', `There is no workflow ${workflowId} here.`, {
       remedy: 'Save the workflow first, or deploy without naming one.',
     })
+  const isOfRevision =
+    revision !== undefined && (await revisionGiving(database(), bundle.id, workflowId ?? (await workflowOf(signed.act)), revision))
   const { deployment, version } = await installation().deploy({
     signed,
     bundleText: bundle.text,
     name: deployedName(graph),
     ...(workflowId === undefined ? {} : { workflowId }),
-    ...(revision === undefined ? {} : { revision }),
+    revision: isOfRevision ? revision : null,
+    drawing: withoutPins(graph),
   })
   return { id: deployment, version }
+}
+
+/** The workflow of the deployment that an act is about. */
+async function workflowOf(act: OwnerAct): Promise<string | null> {
+  if (!('deployment' in act)) return null
+  const found = await database().deployment.findUnique({ where: { id: act.deployment }, select: { workflowId: true } })
+  return found?.workflowId ?? null
 }
 
 /** The address of a request says what it does; the act must say the same. */

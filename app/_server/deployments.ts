@@ -4,11 +4,11 @@ import { type BundleContent, findBrick, readBundle, signedActSchema } from '@/en
 import { catalogue } from './catalogue'
 import { type Database, database } from './database'
 import { deploymentUnknown, toSummaries, type VersionTerms, withTerms } from './deployment-rows'
+import { findDrawing } from './drawings'
 import { findFailing } from './failing'
 import { installation } from './installation'
 import { presentNotices } from './notices'
 import { pageOf, readCursor } from './pages'
-import { graphOf } from './runs'
 import { viewTargetsOn } from './target-views'
 import { isAhead } from './workflow-rows'
 
@@ -69,13 +69,13 @@ export async function getDeployment({
       id: workflow.id,
       name: workflow.name,
       revision: workflow.revision,
-      ahead: await isAhead(db, id),
+      ahead: workflow.deletedMs === null && (await isAhead(db, id)),
       deleted: workflow.deletedMs !== null,
     },
     hook: hookOf(content, id),
     notices: presentNotices(row.status === 'running' ? await installation().listNotices(id) : []),
     bundle: text,
-    graph: await graphOf(db, row.workflowId, newest.revision),
+    graph: (await findDrawing(db, id, newest.n)).graph,
   }
 }
 

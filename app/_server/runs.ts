@@ -10,8 +10,9 @@ import {
 } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { missingReports, parseRunEvent, signedActSchema } from '@/engine/core'
-import { type Database, database } from './database'
+import { database } from './database'
 import { withTerms } from './deployment-rows'
+import { findDrawing } from './drawings'
 import { pageOf, readCursor } from './pages'
 import { withAmounts } from './run-amounts'
 import { findRuns, summaryColumns, toRunSummary } from './run-rows'
@@ -69,7 +70,7 @@ export async function getRun({ params: { id } }: RouteCall<typeof routes.getRun>
     bundleId: version.bundleCid,
     bundle: version.bundle.text,
     signed: z.json().parse(version.signedAct),
-    graph: await graphOf(db, run.deployment.workflowId, version.revision),
+    graph: (await findDrawing(db, run.deploymentId, run.version)).graph,
     events,
     observations: run.observations.map(({ worker, body, signature, hash, receivedMs, trace }) => ({
       worker,
@@ -106,11 +107,4 @@ export async function getRun({ params: { id } }: RouteCall<typeof routes.getRun>
       updatedMs: Number(updatedMs),
     })),
   }
-}
-
-/** The graph that a version was made of; null when its revision is not kept here. */
-export async function graphOf(db: Database, workflowId: string | null, revision: number | null) {
-  if (workflowId === null || revision === null) return null
-  const row = await db.revision.findUnique({ where: { workflowId_n: { workflowId, n: revision } } })
-  return row ? z.json().parse(row.graph) : null
 }

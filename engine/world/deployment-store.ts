@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import type { OwnerAct, SignedAct } from '../deploy/act'
+import type { Graph } from '../graph/graph'
 import type { DeploymentStatus, SetStatus } from '../record/statuses'
 import type { EpochSeal, NewRun } from './run-store'
 
@@ -72,7 +73,7 @@ export interface ActChange {
     status: DeploymentStatus
     stakePha: number
     /** A new version. */
-    version?: { n: number; bundleId: string; bundleText: string; revision: number | null }
+    version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
     /** When it is due next; null never. */
     nextMs: number | null
   }

@@ -68,6 +68,11 @@ export type Deployment = Prisma.DeploymentModel
  */
 export type DeploymentVersion = Prisma.DeploymentVersionModel
 /**
+ * Model Drawing
+ * The graph that a version's bundle was compiled from, as JSON, without pinned values. Versions of earlier releases have none.
+ */
+export type Drawing = Prisma.DrawingModel
+/**
  * Model TriggerCursor
  * 
  */

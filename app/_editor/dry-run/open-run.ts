@@ -1,4 +1,4 @@
-import { evidenceSchema, type Graph, parseGraph, recordingOf } from '@/engine/core'
+import { evidenceSchema, type Graph, parseGraph, recordingOf, withoutPins } from '@/engine/core'
 import { callApi, localProblem, ProblemError, readProblem, routePath, routes, streams } from '../../_client/api'
 import { sameMeaning } from '../state/compiled'
 import type { PlayedRun } from '../state/dry-run'
@@ -21,8 +21,8 @@ export async function openRun(id: string, signal: AbortSignal): Promise<OpenedRu
   ])
   if (!reply.ok) throw new ProblemError(readProblem(reply, await reply.text()))
   const evidence = evidenceSchema.parse(await reply.json())
-  const parsed = run.graph === null ? undefined : parseGraph(run.graph)
-  if (!parsed?.ok) throw new ProblemError(localProblem('revision_unknown', 404, texts.noGraph, texts.fromEvidence))
+  const parsed = parseGraph(run.graph)
+  if (!parsed.ok) throw new ProblemError(localProblem('revision_unknown', 404, texts.noGraph, texts.fromEvidence))
   const { graph } = parsed
   const played = { ...recordingOf(evidence), number: evidence.run.number }
   const current = await currentOf(run.deploymentId, signal)
@@ -44,5 +44,5 @@ async function currentOf(deployment: string, signal: AbortSignal) {
 
 /** Whether two graphs run the same: where bricks stand and what the workflow is called do not matter. */
 function isSameDrawing(now: Graph, ran: Graph): boolean {
-  return sameMeaning(now, ran) || same({ ...now, name: '' }, { ...ran, name: '' })
+  return sameMeaning(now, ran) || same({ ...withoutPins(now), name: '' }, { ...ran, name: '' })
 }

@@ -5,6 +5,7 @@ import { chainRoutes } from './chain-routes'
 import { chainSettingsRoutes } from './chain-settings-routes'
 import { compileRoutes } from './compile-routes'
 import { deploymentRoutes } from './deployment-routes'
+import { drawingRoutes } from './drawing-routes'
 import { noticeRoutes } from './notice-routes'
 import { placeRoutes } from './place-routes'
 import { runRoutes } from './run-routes'
@@ -18,6 +19,7 @@ export const routes = {
   ...compileRoutes,
   ...deploymentRoutes,
   ...runRoutes,
+  ...drawingRoutes,
   ...secretRoutes,
   ...noticeRoutes,
   ...placeRoutes,

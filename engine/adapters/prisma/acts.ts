@@ -73,8 +73,9 @@ async function saveDeployment(
     },
   })
   if (version) {
-    const { n, bundleId, revision } = version
+    const { n, bundleId, revision, drawing } = version
     await tx.deploymentVersion.create({ data: { deploymentId: id, n, bundleCid: bundleId, signedAct: signed, revision, createdMs: atMs } })
+    if (drawing) await tx.drawing.create({ data: { deploymentId: id, n, text: JSON.stringify(drawing) } })
   }
   await tx.triggerCursor.upsert({
     where: { deploymentId: id },

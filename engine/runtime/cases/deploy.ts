@@ -7,6 +7,7 @@ import { type Catalogue, findBrick } from '../../compile/resolve'
 import type { DeploymentTerms, SignedAct } from '../../deploy/act'
 import { deploymentIdOf } from '../../deploy/deployment-id'
 import { actMessage } from '../../deploy/message'
+import type { Graph } from '../../graph/graph'
 import { triggerOf } from '../../schedule/due'
 import type { ActChange } from '../../world'
 import { resolveTargets } from '../targets'
@@ -24,6 +25,8 @@ export interface DeployRequest {
   workflowId?: string | null
   /** The workflow’s revision that was compiled. */
   revision?: number | null
+  /** What the bundle was compiled from; kept with the version. */
+  drawing?: Graph
 }
 
 /**
@@ -55,7 +58,7 @@ export async function deploy(
     ...(request.workflowId === undefined ? {} : { workflowId: request.workflowId }),
     status,
     stakePha: act.terms.stakePha,
-    version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null },
+    version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
     nextMs: triggerOf(bundle.content, world.catalogue, id)?.next(nowMs) ?? null,
   }
   const change = {

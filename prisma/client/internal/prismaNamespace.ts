@@ -407,6 +407,7 @@ export const ModelName = {
   OwnerAct: 'OwnerAct',
   Deployment: 'Deployment',
   DeploymentVersion: 'DeploymentVersion',
+  Drawing: 'Drawing',
   TriggerCursor: 'TriggerCursor',
   FairTurn: 'FairTurn',
   Failing: 'Failing',
@@ -455,7 +456,7 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
     omit: GlobalOmitOptions
   }
   meta: {
-    modelProps: "instance" | "chain" | "bundle" | "workflow" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
+    modelProps: "instance" | "chain" | "bundle" | "workflow" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "drawing" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
     txIsolationLevel: TransactionIsolationLevel
   }
   model: {
@@ -1196,6 +1197,80 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
         count: {
           args: Prisma.DeploymentVersionCountArgs<ExtArgs>
           result: runtime.Types.Utils.Optional<Prisma.DeploymentVersionCountAggregateOutputType> | number
+        }
+      }
+    }
+    Drawing: {
+      payload: Prisma.$DrawingPayload<ExtArgs>
+      fields: Prisma.DrawingFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.DrawingFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.DrawingFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>
+        }
+        findFirst: {
+          args: Prisma.DrawingFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.DrawingFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>
+        }
+        findMany: {
+          args: Prisma.DrawingFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>[]
+        }
+        create: {
+          args: Prisma.DrawingCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>
+        }
+        createMany: {
+          args: Prisma.DrawingCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.DrawingCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>[]
+        }
+        delete: {
+          args: Prisma.DrawingDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>
+        }
+        update: {
+          args: Prisma.DrawingUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>
+        }
+        deleteMany: {
+          args: Prisma.DrawingDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.DrawingUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.DrawingUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>[]
+        }
+        upsert: {
+          args: Prisma.DrawingUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$DrawingPayload>
+        }
+        aggregate: {
+          args: Prisma.DrawingAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateDrawing>
+        }
+        groupBy: {
+          args: Prisma.DrawingGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.DrawingGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.DrawingCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.DrawingCountAggregateOutputType> | number
         }
       }
     }
@@ -3801,6 +3876,15 @@ export const DeploymentVersionScalarFieldEnum = {
 export type DeploymentVersionScalarFieldEnum = (typeof DeploymentVersionScalarFieldEnum)[keyof typeof DeploymentVersionScalarFieldEnum]
 
 
+export const DrawingScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  n: 'n',
+  text: 'text'
+} as const
+
+export type DrawingScalarFieldEnum = (typeof DrawingScalarFieldEnum)[keyof typeof DrawingScalarFieldEnum]
+
+
 export const TriggerCursorScalarFieldEnum = {
   deploymentId: 'deploymentId',
   lastMs: 'lastMs',
@@ -4562,6 +4646,7 @@ export type GlobalOmitConfig = {
   ownerAct?: Prisma.OwnerActOmit
   deployment?: Prisma.DeploymentOmit
   deploymentVersion?: Prisma.DeploymentVersionOmit
+  drawing?: Prisma.DrawingOmit
   triggerCursor?: Prisma.TriggerCursorOmit
   fairTurn?: Prisma.FairTurnOmit
   failing?: Prisma.FailingOmit

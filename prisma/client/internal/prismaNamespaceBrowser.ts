@@ -61,6 +61,7 @@ export const ModelName = {
   OwnerAct: 'OwnerAct',
   Deployment: 'Deployment',
   DeploymentVersion: 'DeploymentVersion',
+  Drawing: 'Drawing',
   TriggerCursor: 'TriggerCursor',
   FairTurn: 'FairTurn',
   Failing: 'Failing',
@@ -231,6 +232,15 @@ export const DeploymentVersionScalarFieldEnum = {
 } as const
 
 export type DeploymentVersionScalarFieldEnum = (typeof DeploymentVersionScalarFieldEnum)[keyof typeof DeploymentVersionScalarFieldEnum]
+
+
+export const DrawingScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  n: 'n',
+  text: 'text'
+} as const
+
+export type DrawingScalarFieldEnum = (typeof DrawingScalarFieldEnum)[keyof typeof DrawingScalarFieldEnum]
 
 
 export const TriggerCursorScalarFieldEnum = {

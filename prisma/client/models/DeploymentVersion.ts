@@ -230,6 +230,7 @@ export type DeploymentVersionWhereInput = {
   createdMs?: Prisma.BigIntFilter<"DeploymentVersion"> | bigint | number
   deployment?: Prisma.XOR<Prisma.DeploymentScalarRelationFilter, Prisma.DeploymentWhereInput>
   bundle?: Prisma.XOR<Prisma.BundleScalarRelationFilter, Prisma.BundleWhereInput>
+  drawing?: Prisma.XOR<Prisma.DrawingNullableScalarRelationFilter, Prisma.DrawingWhereInput> | null
 }
 
 export type DeploymentVersionOrderByWithRelationInput = {
@@ -241,6 +242,7 @@ export type DeploymentVersionOrderByWithRelationInput = {
   createdMs?: Prisma.SortOrder
   deployment?: Prisma.DeploymentOrderByWithRelationInput
   bundle?: Prisma.BundleOrderByWithRelationInput
+  drawing?: Prisma.DrawingOrderByWithRelationInput
 }
 
 export type DeploymentVersionWhereUniqueInput = Prisma.AtLeast<{
@@ -256,6 +258,7 @@ export type DeploymentVersionWhereUniqueInput = Prisma.AtLeast<{
   createdMs?: Prisma.BigIntFilter<"DeploymentVersion"> | bigint | number
   deployment?: Prisma.XOR<Prisma.DeploymentScalarRelationFilter, Prisma.DeploymentWhereInput>
   bundle?: Prisma.XOR<Prisma.BundleScalarRelationFilter, Prisma.BundleWhereInput>
+  drawing?: Prisma.XOR<Prisma.DrawingNullableScalarRelationFilter, Prisma.DrawingWhereInput> | null
 }, "deploymentId_n">
 
 export type DeploymentVersionOrderByWithAggregationInput = {
@@ -291,6 +294,7 @@ export type DeploymentVersionCreateInput = {
   createdMs: bigint | number
   deployment: Prisma.DeploymentCreateNestedOneWithoutVersionsInput
   bundle: Prisma.BundleCreateNestedOneWithoutVersionsInput
+  drawing?: Prisma.DrawingCreateNestedOneWithoutVersionInput
 }
 
 export type DeploymentVersionUncheckedCreateInput = {
@@ -300,6 +304,7 @@ export type DeploymentVersionUncheckedCreateInput = {
   signedAct: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: number | null
   createdMs: bigint | number
+  drawing?: Prisma.DrawingUncheckedCreateNestedOneWithoutVersionInput
 }
 
 export type DeploymentVersionUpdateInput = {
@@ -309,6 +314,7 @@ export type DeploymentVersionUpdateInput = {
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deployment?: Prisma.DeploymentUpdateOneRequiredWithoutVersionsNestedInput
   bundle?: Prisma.BundleUpdateOneRequiredWithoutVersionsNestedInput
+  drawing?: Prisma.DrawingUpdateOneWithoutVersionNestedInput
 }
 
 export type DeploymentVersionUncheckedUpdateInput = {
@@ -318,6 +324,7 @@ export type DeploymentVersionUncheckedUpdateInput = {
   signedAct?: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  drawing?: Prisma.DrawingUncheckedUpdateOneWithoutVersionNestedInput
 }
 
 export type DeploymentVersionCreateManyInput = {
@@ -395,6 +402,11 @@ export type DeploymentVersionSumOrderByAggregateInput = {
   n?: Prisma.SortOrder
   revision?: Prisma.SortOrder
   createdMs?: Prisma.SortOrder
+}
+
+export type DeploymentVersionScalarRelationFilter = {
+  is?: Prisma.DeploymentVersionWhereInput
+  isNot?: Prisma.DeploymentVersionWhereInput
 }
 
 export type DeploymentVersionCreateNestedManyWithoutBundleInput = {
@@ -481,12 +493,27 @@ export type DeploymentVersionUncheckedUpdateManyWithoutDeploymentNestedInput = {
   deleteMany?: Prisma.DeploymentVersionScalarWhereInput | Prisma.DeploymentVersionScalarWhereInput[]
 }
 
+export type DeploymentVersionCreateNestedOneWithoutDrawingInput = {
+  create?: Prisma.XOR<Prisma.DeploymentVersionCreateWithoutDrawingInput, Prisma.DeploymentVersionUncheckedCreateWithoutDrawingInput>
+  connectOrCreate?: Prisma.DeploymentVersionCreateOrConnectWithoutDrawingInput
+  connect?: Prisma.DeploymentVersionWhereUniqueInput
+}
+
+export type DeploymentVersionUpdateOneRequiredWithoutDrawingNestedInput = {
+  create?: Prisma.XOR<Prisma.DeploymentVersionCreateWithoutDrawingInput, Prisma.DeploymentVersionUncheckedCreateWithoutDrawingInput>
+  connectOrCreate?: Prisma.DeploymentVersionCreateOrConnectWithoutDrawingInput
+  upsert?: Prisma.DeploymentVersionUpsertWithoutDrawingInput
+  connect?: Prisma.DeploymentVersionWhereUniqueInput
+  update?: Prisma.XOR<Prisma.XOR<Prisma.DeploymentVersionUpdateToOneWithWhereWithoutDrawingInput, Prisma.DeploymentVersionUpdateWithoutDrawingInput>, Prisma.DeploymentVersionUncheckedUpdateWithoutDrawingInput>
+}
+
 export type DeploymentVersionCreateWithoutBundleInput = {
   n: number
   signedAct: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: number | null
   createdMs: bigint | number
   deployment: Prisma.DeploymentCreateNestedOneWithoutVersionsInput
+  drawing?: Prisma.DrawingCreateNestedOneWithoutVersionInput
 }
 
 export type DeploymentVersionUncheckedCreateWithoutBundleInput = {
@@ -495,6 +522,7 @@ export type DeploymentVersionUncheckedCreateWithoutBundleInput = {
   signedAct: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: number | null
   createdMs: bigint | number
+  drawing?: Prisma.DrawingUncheckedCreateNestedOneWithoutVersionInput
 }
 
 export type DeploymentVersionCreateOrConnectWithoutBundleInput = {
@@ -541,6 +569,7 @@ export type DeploymentVersionCreateWithoutDeploymentInput = {
   revision?: number | null
   createdMs: bigint | number
   bundle: Prisma.BundleCreateNestedOneWithoutVersionsInput
+  drawing?: Prisma.DrawingCreateNestedOneWithoutVersionInput
 }
 
 export type DeploymentVersionUncheckedCreateWithoutDeploymentInput = {
@@ -549,6 +578,7 @@ export type DeploymentVersionUncheckedCreateWithoutDeploymentInput = {
   signedAct: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: number | null
   createdMs: bigint | number
+  drawing?: Prisma.DrawingUncheckedCreateNestedOneWithoutVersionInput
 }
 
 export type DeploymentVersionCreateOrConnectWithoutDeploymentInput = {
@@ -577,6 +607,58 @@ export type DeploymentVersionUpdateManyWithWhereWithoutDeploymentInput = {
   data: Prisma.XOR<Prisma.DeploymentVersionUpdateManyMutationInput, Prisma.DeploymentVersionUncheckedUpdateManyWithoutDeploymentInput>
 }
 
+export type DeploymentVersionCreateWithoutDrawingInput = {
+  n: number
+  signedAct: Prisma.JsonNullValueInput | runtime.InputJsonValue
+  revision?: number | null
+  createdMs: bigint | number
+  deployment: Prisma.DeploymentCreateNestedOneWithoutVersionsInput
+  bundle: Prisma.BundleCreateNestedOneWithoutVersionsInput
+}
+
+export type DeploymentVersionUncheckedCreateWithoutDrawingInput = {
+  deploymentId: string
+  n: number
+  bundleCid: string
+  signedAct: Prisma.JsonNullValueInput | runtime.InputJsonValue
+  revision?: number | null
+  createdMs: bigint | number
+}
+
+export type DeploymentVersionCreateOrConnectWithoutDrawingInput = {
+  where: Prisma.DeploymentVersionWhereUniqueInput
+  create: Prisma.XOR<Prisma.DeploymentVersionCreateWithoutDrawingInput, Prisma.DeploymentVersionUncheckedCreateWithoutDrawingInput>
+}
+
+export type DeploymentVersionUpsertWithoutDrawingInput = {
+  update: Prisma.XOR<Prisma.DeploymentVersionUpdateWithoutDrawingInput, Prisma.DeploymentVersionUncheckedUpdateWithoutDrawingInput>
+  create: Prisma.XOR<Prisma.DeploymentVersionCreateWithoutDrawingInput, Prisma.DeploymentVersionUncheckedCreateWithoutDrawingInput>
+  where?: Prisma.DeploymentVersionWhereInput
+}
+
+export type DeploymentVersionUpdateToOneWithWhereWithoutDrawingInput = {
+  where?: Prisma.DeploymentVersionWhereInput
+  data: Prisma.XOR<Prisma.DeploymentVersionUpdateWithoutDrawingInput, Prisma.DeploymentVersionUncheckedUpdateWithoutDrawingInput>
+}
+
+export type DeploymentVersionUpdateWithoutDrawingInput = {
+  n?: Prisma.IntFieldUpdateOperationsInput | number
+  signedAct?: Prisma.JsonNullValueInput | runtime.InputJsonValue
+  revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
+  createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  deployment?: Prisma.DeploymentUpdateOneRequiredWithoutVersionsNestedInput
+  bundle?: Prisma.BundleUpdateOneRequiredWithoutVersionsNestedInput
+}
+
+export type DeploymentVersionUncheckedUpdateWithoutDrawingInput = {
+  deploymentId?: Prisma.StringFieldUpdateOperationsInput | string
+  n?: Prisma.IntFieldUpdateOperationsInput | number
+  bundleCid?: Prisma.StringFieldUpdateOperationsInput | string
+  signedAct?: Prisma.JsonNullValueInput | runtime.InputJsonValue
+  revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
+  createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+}
+
 export type DeploymentVersionCreateManyBundleInput = {
   deploymentId: string
   n: number
@@ -591,6 +673,7 @@ export type DeploymentVersionUpdateWithoutBundleInput = {
   revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   deployment?: Prisma.DeploymentUpdateOneRequiredWithoutVersionsNestedInput
+  drawing?: Prisma.DrawingUpdateOneWithoutVersionNestedInput
 }
 
 export type DeploymentVersionUncheckedUpdateWithoutBundleInput = {
@@ -599,6 +682,7 @@ export type DeploymentVersionUncheckedUpdateWithoutBundleInput = {
   signedAct?: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  drawing?: Prisma.DrawingUncheckedUpdateOneWithoutVersionNestedInput
 }
 
 export type DeploymentVersionUncheckedUpdateManyWithoutBundleInput = {
@@ -623,6 +707,7 @@ export type DeploymentVersionUpdateWithoutDeploymentInput = {
   revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   bundle?: Prisma.BundleUpdateOneRequiredWithoutVersionsNestedInput
+  drawing?: Prisma.DrawingUpdateOneWithoutVersionNestedInput
 }
 
 export type DeploymentVersionUncheckedUpdateWithoutDeploymentInput = {
@@ -631,6 +716,7 @@ export type DeploymentVersionUncheckedUpdateWithoutDeploymentInput = {
   signedAct?: Prisma.JsonNullValueInput | runtime.InputJsonValue
   revision?: Prisma.NullableIntFieldUpdateOperationsInput | number | null
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  drawing?: Prisma.DrawingUncheckedUpdateOneWithoutVersionNestedInput
 }
 
 export type DeploymentVersionUncheckedUpdateManyWithoutDeploymentInput = {
@@ -652,6 +738,7 @@ export type DeploymentVersionSelect<ExtArgs extends runtime.Types.Extensions.Int
   createdMs?: boolean
   deployment?: boolean | Prisma.DeploymentDefaultArgs<ExtArgs>
   bundle?: boolean | Prisma.BundleDefaultArgs<ExtArgs>
+  drawing?: boolean | Prisma.DeploymentVersion$drawingArgs<ExtArgs>
 }, ExtArgs["result"]["deploymentVersion"]>
 
 export type DeploymentVersionSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetSelect<{
@@ -689,6 +776,7 @@ export type DeploymentVersionOmit<ExtArgs extends runtime.Types.Extensions.Inter
 export type DeploymentVersionInclude<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
   deployment?: boolean | Prisma.DeploymentDefaultArgs<ExtArgs>
   bundle?: boolean | Prisma.BundleDefaultArgs<ExtArgs>
+  drawing?: boolean | Prisma.DeploymentVersion$drawingArgs<ExtArgs>
 }
 export type DeploymentVersionIncludeCreateManyAndReturn<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
   deployment?: boolean | Prisma.DeploymentDefaultArgs<ExtArgs>
@@ -704,6 +792,7 @@ export type $DeploymentVersionPayload<ExtArgs extends runtime.Types.Extensions.I
   objects: {
     deployment: Prisma.$DeploymentPayload<ExtArgs>
     bundle: Prisma.$BundlePayload<ExtArgs>
+    drawing: Prisma.$DrawingPayload<ExtArgs> | null
   }
   scalars: runtime.Types.Extensions.GetPayloadResult<{
     deploymentId: string
@@ -1111,6 +1200,7 @@ export interface Prisma__DeploymentVersionClient<T, Null = never, ExtArgs extend
   readonly [Symbol.toStringTag]: "PrismaPromise"
   deployment<T extends Prisma.DeploymentDefaultArgs<ExtArgs> = {}>(args?: Prisma.Subset<T, Prisma.DeploymentDefaultArgs<ExtArgs>>): Prisma.Prisma__DeploymentClient<runtime.Types.Result.GetResult<Prisma.$DeploymentPayload<ExtArgs>, T, "findUniqueOrThrow", GlobalOmitOptions> | Null, Null, ExtArgs, GlobalOmitOptions>
   bundle<T extends Prisma.BundleDefaultArgs<ExtArgs> = {}>(args?: Prisma.Subset<T, Prisma.BundleDefaultArgs<ExtArgs>>): Prisma.Prisma__BundleClient<runtime.Types.Result.GetResult<Prisma.$BundlePayload<ExtArgs>, T, "findUniqueOrThrow", GlobalOmitOptions> | Null, Null, ExtArgs, GlobalOmitOptions>
+  drawing<T extends Prisma.DeploymentVersion$drawingArgs<ExtArgs> = {}>(args?: Prisma.Subset<T, Prisma.DeploymentVersion$drawingArgs<ExtArgs>>): Prisma.Prisma__DrawingClient<runtime.Types.Result.GetResult<Prisma.$DrawingPayload<ExtArgs>, T, "findUniqueOrThrow", GlobalOmitOptions> | null, null, ExtArgs, GlobalOmitOptions>
   /**
    * Attaches callbacks for the resolution and/or rejection of the Promise.
    * @param onfulfilled The callback to execute when the Promise is resolved.
@@ -1544,6 +1634,25 @@ export type DeploymentVersionDeleteManyArgs<ExtArgs extends runtime.Types.Extens
    * Limit how many DeploymentVersions to delete.
    */
   limit?: number
+}
+
+/**
+ * DeploymentVersion.drawing
+ */
+export type DeploymentVersion$drawingArgs<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
+  /**
+   * Select specific fields to fetch from the Drawing
+   */
+  select?: Prisma.DrawingSelect<ExtArgs> | null
+  /**
+   * Omit specific fields from the Drawing
+   */
+  omit?: Prisma.DrawingOmit<ExtArgs> | null
+  /**
+   * Choose, which related nodes to fetch as well
+   */
+  include?: Prisma.DrawingInclude<ExtArgs> | null
+  where?: Prisma.DrawingWhereInput
 }
 
 /**

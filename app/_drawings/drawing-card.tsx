@@ -1,0 +1,45 @@
+'use client'
+import { type ReactNode, useState } from 'react'
+import { routes } from '../_client/api'
+import { Queried } from '../_client/queried'
+import type { QueryState } from '../_client/query-store'
+import { useQuery } from '../_client/use-query'
+import type { Deployment, Drawing, Run } from '../_schemas'
+import { Card } from '../_ui/card'
+import { late } from '../_ui/late'
+import { Select } from '../_ui/select'
+import { SkeletonRows } from '../_ui/skeleton'
+import { drawingTexts as texts } from './texts'
+
+const waiting = <SkeletonRows rows={4} />
+const DrawingView = late(() => import('./drawing-view').then(({ DrawingView }) => DrawingView), { meanwhile: waiting })
+
+/** The drawing of a deployment’s newest version, or of the one that is chosen. */
+export function DeploymentDrawing({ deployment: { id, version, versions } }: { deployment: Deployment }) {
+  const [chosen, choose] = useState<string>()
+  const shown = Number(chosen ?? version)
+  const query = useQuery(routes.getVersionDrawing, { params: { id, n: shown } })
+  const options = versions.map(({ n }) => ({ value: String(n), label: texts.version(n) }))
+  return (
+    <DrawingCard
+      version={shown}
+      query={query}
+      end={options.length > 1 && <Select size="sm" label={texts.choose} value={String(shown)} onValueChange={choose} options={options} />}
+    />
+  )
+}
+
+/** The drawing of the version that a run ran. */
+export function RunDrawing({ run: { id, version } }: { run: Pick<Run, 'id' | 'version'> }) {
+  return <DrawingCard version={version} query={useQuery(routes.getRunDrawing, { params: { id } })} />
+}
+
+function DrawingCard({ version, query, end }: { version: number; query: QueryState<Drawing> & { retry: () => void }; end?: ReactNode }) {
+  return (
+    <Card flush title={texts.title} hint={texts.hint(version)} end={end}>
+      <Queried query={query} className="m-4" failed={texts.failed} loading={waiting}>
+        {(drawing) => <DrawingView drawing={drawing} />}
+      </Queried>
+    </Card>
+  )
+}

@@ -1,0 +1,19 @@
+import * as z from 'zod'
+import { contentId, graphSchema, hex32 } from './ids'
+import { outlineSchema } from './outlines'
+
+export const versionParams = z.object({ id: hex32, n: z.coerce.number().int().min(1).max(2_000_000_000) })
+
+/** The drawing that a version’s bundle came from. */
+export const drawingSchema = z.object({
+  version: z.int(),
+  bundleId: contentId,
+  source: z.enum(['deployed', 'revision', 'bundle']).meta({
+    description:
+      'The graph that was deployed; for a version of an earlier release, a revision that gives its bundle, or the bundle itself.',
+  }),
+  graph: graphSchema,
+  outline: outlineSchema,
+  titles: z.record(z.string(), z.string()).meta({ description: 'What each brick of the graph is called, by its id there.' }),
+})
+export type Drawing = z.output<typeof drawingSchema>
