@@ -8,6 +8,7 @@ export const LIMITS_KB: Readonly<Record<string, number>> = {
   '/runs': 250,
   '/templates': 250,
   '/chain': 250,
+  '/operator': 250,
   '/network': 250,
   '/settings': 250,
   '/docs': 250,

@@ -22,6 +22,7 @@ import { buildEvidence } from './runtime/cases/evidence'
 import { createKnownDeployments } from './runtime/cases/known-deployments'
 import { createMessageGate } from './runtime/cases/message-gate'
 import { type NoticeCases, noticeCases } from './runtime/cases/notices'
+import { type Operated, type OperatorOrder, operate } from './runtime/cases/operate'
 import { proveOffence } from './runtime/cases/prove-offence'
 import { resendReports } from './runtime/cases/resend'
 import { type RetentionCases, retentionCases } from './runtime/cases/retention'
@@ -94,6 +95,10 @@ export interface Engine extends SecretCases, RetentionCases, NoticeCases, Budget
   /** Refuses a bundle whose sources no worker may reach. @throws {Fault} `http_refused_address`. */
   checkReach(bundle: Pick<Bundle, 'content'>): void
   act(signed: SignedAct): Promise<ActResult>
+  /** Pauses or closes a deployment without its owner’s key, or takes such a pause back. */
+  operate(deployment: Hex, order: OperatorOrder): Promise<Operated>
+  /** Adds some runs that have ended to the figures of usage; false while more wait. */
+  countUsage(): Promise<boolean>
   /** Takes a message from outside for a deployment that messages start. */
   deliver(deployment: Hex, message: Incoming): Promise<Delivered | Greeting>
   owner(owner: Hex): Promise<OwnerAccount>
@@ -194,6 +199,8 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     deploy: (request) => deploy({ ...cases, known, runs, mayReach }, request),
     checkReach: (bundle) => checkReach(bundle, catalogue, mayReach),
     act: (signed) => act({ ...cases, known, runs }, signed),
+    operate: (id, order) => operate({ ...cases, known }, id, order),
+    countUsage: () => store.countUsage(),
     deliver: (id, message) => deliver({ ...cases, gate, runs, known }, id, message),
     owner: (owner) => store.owner(owner),
     cancelRun: (owner, id) => cancelRun(cases, owner, id),

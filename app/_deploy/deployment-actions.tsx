@@ -22,10 +22,10 @@ export function DeploymentActions({
   deployment,
   onDone,
 }: {
-  deployment: Pick<Deployment, 'id' | 'name' | 'owner' | 'instance' | 'status' | 'stakePha'>
+  deployment: Pick<Deployment, 'id' | 'name' | 'owner' | 'instance' | 'status' | 'operatorStop' | 'stakePha'>
   onDone?: () => void
 }) {
-  const { id, name, owner, instance, status, stakePha } = deployment
+  const { id, name, owner, instance, status, operatorStop, stakePha } = deployment
   const { account, isGone } = useWallet()
   const [busy, setBusy] = useState<Action>()
   const [closing, setClosing] = useState(false)
@@ -55,7 +55,7 @@ export function DeploymentActions({
 
   const button = (action: Action) => ({
     busy: busy === action,
-    disabledReason: reason ?? (action === 'run' && status === 'paused' ? deployTexts.onlyRunning : undefined),
+    disabledReason: reason ?? whyNot(action, deployment),
     disabled: busy !== undefined && busy !== action,
   })
   return (
@@ -65,9 +65,9 @@ export function DeploymentActions({
         <Button icon={<Zap size={14} aria-hidden="true" />} {...button('run')} onClick={() => void perform('run')}>
           {deployTexts.run}
         </Button>
-        {status === 'running' ? (
+        {status === 'running' || operatorStop?.ownerPaused === false ? (
           <Button icon={<Pause size={14} aria-hidden="true" />} {...button('pause')} onClick={() => void perform('pause')}>
-            {deployTexts.pause}
+            {operatorStop ? deployTexts.keepPaused : deployTexts.pause}
           </Button>
         ) : (
           <Button icon={<Play size={14} aria-hidden="true" />} {...button('resume')} onClick={() => void perform('resume')}>
@@ -91,6 +91,11 @@ export function DeploymentActions({
       {problem && <ErrorState title={problem.title} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
     </div>
   )
+}
+
+function whyNot(action: Action, { status, operatorStop }: Pick<Deployment, 'status' | 'operatorStop'>): string | undefined {
+  if (operatorStop && (action === 'run' || action === 'resume')) return deployTexts.operatorPaused
+  return action === 'run' && status === 'paused' ? deployTexts.onlyRunning : undefined
 }
 
 async function send(action: Action, id: string, body: { signed: Awaited<ReturnType<typeof signAct>> }, stakePha: number): Promise<void> {

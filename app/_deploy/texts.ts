@@ -201,6 +201,8 @@ export const deployTexts = {
   closeText: (stake: string) =>
     `It never runs again, and its stake of ${stake} test PHA returns to you. Its feed stays on the chain and gets old.`,
   connectFirst: 'Connect the owner’s account first.',
+  keepPaused: 'Keep paused',
+  operatorPaused: 'The operator has paused it, and alone can let it go on.',
   onlyRunning: 'It is paused. Resume it first.',
   acts: 'Acts of the owner',
 } as const

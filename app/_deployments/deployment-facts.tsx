@@ -130,7 +130,7 @@ function Relayer({ chain: { name, symbol, relayer } }: { chain: ChainInfo }) {
   )
 }
 
-function Versions({ deployment: { versions, version } }: { deployment: Deployment }) {
+function Versions({ deployment: { versions, version, status } }: { deployment: Deployment }) {
   const texts = deploymentTexts.versions
   return (
     <FactsSection title={texts.title}>
@@ -142,7 +142,7 @@ function Versions({ deployment: { versions, version } }: { deployment: Deploymen
               <span className="flex items-baseline justify-between gap-2">
                 <span>
                   <span className="font-medium">{texts.version(n)}</span>
-                  {n === version && <span className="text-ink-3">, {texts.current}</span>}
+                  {n === version && status === 'running' && <span className="text-ink-3">, {texts.current}</span>}
                 </span>
                 <MonoId id={bundleId} head={6} tail={4} copy={false} />
               </span>

@@ -18,6 +18,7 @@ const run = {
 }
 const deployment = (change: object) =>
   deploymentSummarySchema.parse({
+    operatorStop: null,
     ...{ id: hash('d'), name: 'Feed', status: 'running', owner: `0x${'1'.repeat(40)}`, workflowId: null, version: 1 },
     ...{ bundleId: `bafkrei${'a'.repeat(52)}`, stakePha: 1000, committee: { n: 7, f: 2, q: 5 }, chains: ['eip155:31337'] },
     ...{ createdMs: 1, updatedMs: 1, nextDueMs: null, runs: 2, lastRun: run, feedValue: null, failing: null },

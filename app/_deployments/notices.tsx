@@ -4,6 +4,7 @@ import { cutDecimals, showWei } from '../_runs/figures'
 import type { ChainInfo, Deployment, DeploymentNotice } from '../_schemas'
 import { ButtonLink } from '../_ui/button-link'
 import { formatCount } from '../_ui/format'
+import { TimeAgo } from '../_ui/time-ago'
 import { MendButton } from './mend-button'
 import { deploymentTexts } from './texts'
 
@@ -33,7 +34,7 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
         <Told
           key={notice.subject}
           notice={notice}
-          isShown={notice.subject === '' && failing !== null}
+          isShown={notice.code === 'operator_stopped' || (notice.subject === '' && failing !== null)}
           workflowId={workflow && !workflow.deleted ? workflow.id : undefined}
         />
       ))}
@@ -52,18 +53,27 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
           {texts.ahead(workflow.revision, revision)}
         </Notice>
       )}
-      {status === 'paused' && (
-        <Notice icon={<CircleSlash size={14} />} lead={texts.pausedLead}>
-          {texts.paused}
-        </Notice>
-      )}
-      {status === 'closed' && (
-        <Notice icon={<CircleSlash size={14} />} lead={texts.closedLead}>
-          {texts.closed}
-        </Notice>
-      )}
+      <NotRunning deployment={deployment} />
       {status !== 'closed' && own.map((chain) => <ChainNotice key={chain.id} chain={chain} />)}
     </>
+  )
+}
+
+/** Who stopped it, and what follows from that. */
+function NotRunning({ deployment: { status, operatorStop: stop } }: { deployment: Deployment }) {
+  const icon = <CircleSlash size={14} />
+  if (status === 'running') return null
+  if (!stop)
+    return (
+      <Notice icon={icon} lead={texts[`${status}Lead`]}>
+        {texts[status]}
+      </Notice>
+    )
+  return (
+    <Notice icon={icon} lead={texts.operatorLead[stop.status]} action={<TimeAgo atMs={stop.atMs} className="text-ink-2" />}>
+      <q className="break-words font-medium text-ink">{stop.reason}</q>{' '}
+      {status === 'closed' ? texts.closed : texts.operatorPaused(stop.ownerPaused)}
+    </Notice>
   )
 }
 

@@ -58,6 +58,9 @@ export const deploymentTexts = {
     toEditor: 'Open the editor to deploy them',
     pausedLead: 'Paused.',
     paused: 'No new run starts until the owner resumes it.',
+    operatorLead: { paused: 'Paused by the operator.', closed: 'Closed by the operator.' },
+    operatorPaused: (ownerPaused: boolean) =>
+      `No run starts until the operator lets it go on${ownerPaused ? ' and its owner resumes it' : ''}. Its owner may close it to get the stake back.`,
     closedLead: 'Closed.',
     closed: 'It is over for good; its stake went back to the owner. What it wrote stays readable.',
     lowLead: 'The relayer runs low.',

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { committeePolicySchema, deploymentTermsSchema, ownerKeySchema, signedActSchema, targetSchema } from '@/engine/core'
-import { deploymentStatusSchema } from '@/engine/record/statuses'
+import { deploymentStatusSchema, operatorStopSchema } from '@/engine/record/statuses'
 import { permissionsSchema, settlementPointSchema } from './compile'
 import { chainId, contentId, evmAddress, graphInput, hex32, timeMs, weiText, workflowId } from './ids'
 import { noticeSchema } from './notices'
@@ -100,6 +100,8 @@ export const deploymentSummarySchema = z.object({
   id: hex32,
   name: z.string(),
   status: deploymentStatusSchema,
+  /** Null unless the operator has paused or closed it. */
+  operatorStop: operatorStopSchema.nullable(),
   owner: ownerKeySchema,
   workflowId: workflowId.nullable(),
   version: z.int(),

@@ -37,6 +37,12 @@ export const operations = {
   getOwner: { method: 'GET', path: 'owners/{key}' },
   getOwnerWork: { method: 'GET', path: 'owners/{key}/work' },
 
+  getUsage: { method: 'GET', path: 'operator/usage' },
+  listReasons: { method: 'GET', path: 'operator/reasons' },
+  pauseAsOperator: { method: 'POST', path: 'operator/deployments/{id}/pause' },
+  resumeAsOperator: { method: 'POST', path: 'operator/deployments/{id}/resume' },
+  closeAsOperator: { method: 'POST', path: 'operator/deployments/{id}/close' },
+
   listRuns: { method: 'GET', path: 'runs' },
   getRun: { method: 'GET', path: 'runs/{id}' },
   getRunDrawing: { method: 'GET', path: 'runs/{id}/drawing' },

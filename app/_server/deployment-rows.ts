@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { deploymentStatusSchema, type deploymentSummarySchema } from '@/app/_schemas'
+import { deploymentStatusSchema, type deploymentSummarySchema, operatorStopSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import { type DeploymentTerms, quorumOf, type SignedAct, signedActSchema } from '@/engine/core'
 import type { Prisma } from '@/prisma/client/client'
@@ -69,6 +69,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
       id: row.id,
       name: row.name,
       status: deploymentStatusSchema.parse(row.status),
+      operatorStop: operatorStopSchema.nullable().parse(row.operatorStop),
       owner: row.ownerKey,
       workflowId: row.workflowId,
       version: row.version,

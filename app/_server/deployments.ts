@@ -73,7 +73,9 @@ export async function getDeployment({
       deleted: workflow.deletedMs !== null,
     },
     hook: hookOf(content, id),
-    notices: presentNotices(row.status === 'running' ? await installation().listNotices(id) : []),
+    notices: presentNotices(await installation().listNotices(id)).filter(({ code, sinceMs }) =>
+      code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
+    ),
     bundle: text,
     graph: (await findDrawing(db, id, newest.n)).graph,
   }

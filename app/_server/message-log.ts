@@ -58,10 +58,18 @@ export async function flushArrivals(db: Database): Promise<void> {
   const sorted = JSON.stringify(rows.toSorted((a, b) => (a.deployment + a.key < b.deployment + b.key ? -1 : 1)))
   const ids = [...new Set(rows.map(({ deployment }) => deployment))]
   try {
-    await db.$executeRaw`insert into received_message as old
-        (deployment_id, key, outcome, code, reason, remedy, run_id, times, is_test, at_ms)
-      select deployment, key, outcome, code, reason, remedy, run, times, "isTest", "atMs" from jsonb_to_recordset(${sorted}::jsonb)
+    await db.$executeRaw`with arrived as (select * from jsonb_to_recordset(${sorted}::jsonb)
         as new (deployment text, key text, outcome text, code text, reason text, remedy text, run text, times int, "isTest" bool, "atMs" bigint)
+      ), counted as (
+        insert into reason_day as kept (day, deployment_id, kind, code, times, last_ms, words)
+        select "atMs" / 86400000, deployment, 'message', code, sum(times), max("atMs"),
+          (array_agg(jsonb_build_object('reason', reason, 'remedy', remedy) order by "atMs" desc))[1]
+        from arrived where outcome = 'refused' group by 1, 2, 4 order by 1, 2, 4
+        on conflict (day, deployment_id, kind, code) do update set times = kept.times + excluded.times,
+          last_ms = greatest(kept.last_ms, excluded.last_ms), words = excluded.words
+      )
+      insert into received_message as old (deployment_id, key, outcome, code, reason, remedy, run_id, times, is_test, at_ms)
+      select deployment, key, outcome, code, reason, remedy, run, times, "isTest", "atMs" from arrived
       on conflict (deployment_id, key) do update set times = old.times + excluded.times, at_ms = greatest(old.at_ms, excluded.at_ms),
         reason = excluded.reason, remedy = excluded.remedy, is_test = excluded.is_test`
     await db.$executeRaw`delete from received_message where (deployment_id, key) in (
@@ -82,10 +90,13 @@ function join(older: Map<string, Row>, newer: ReadonlyMap<string, Row> = new Map
   return older
 }
 
-/** As the newest; the oldest goes when there are too many. */
+/** As the newest; when there are too many, the oldest goes of the kind that has more than are kept. */
 function put(rows: Map<string, Row>, row: Row): void {
   rows.delete(row.key)
   rows.set(row.key, row)
-  const [oldest] = rows.keys()
-  if (rows.size > 2 * MOST_KEPT && oldest !== undefined) rows.delete(oldest)
+  if (rows.size <= 2 * MOST_KEPT) return
+  const all = [...rows.values()]
+  const taken = all.filter(({ outcome }) => outcome !== 'refused')
+  const [oldest] = taken.length > MOST_KEPT ? taken : all.filter(({ outcome }) => outcome === 'refused')
+  if (oldest) rows.delete(oldest.key)
 }

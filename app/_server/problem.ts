@@ -38,6 +38,7 @@ export const statuses: Readonly<Record<string, number>> = {
   act_replayed: 409,
   stake_short: 409,
   not_running: 409,
+  operator_stopped: 409,
   run_under_way: 409,
   run_ended: 409,
   run_on_its_way: 409,

@@ -9,6 +9,7 @@ const pages = [
   '/deployments',
   '/runs',
   '/chain',
+  '/operator',
   '/network',
   '/network/workers/13208',
   '/network/strikes',

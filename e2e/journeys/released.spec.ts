@@ -46,6 +46,11 @@ for (const { commit, folder } of releases)
         const same = found.find((one) => one.id === id)
         expect(same).toMatchObject({ name, status })
         expect(same?.runs, name).toBeGreaterThanOrEqual(runs)
+        const { graph, bundleId } = await ask<{ graph: object; bundleId: string }>(`deployments/${id}`)
+        const compiled = await page.request.post(`${instance.url}/api/v1/compile`, { data: { graph } })
+        expect(await compiled.json(), `the drawing of ${name}`).toMatchObject({ bundleId })
+        const { sums } = await ask<{ sums: { bytes: number } }>(`operator/usage?search=${id}`)
+        expect(sums.bytes, name).toBeGreaterThan(0)
       }
       for (const { id, amount } of expected.settled) {
         const { runs } = await ask<{ runs: { id: string; amount?: string }[] }>(`runs?status=settled&limit=200`)

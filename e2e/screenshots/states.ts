@@ -7,6 +7,7 @@ import { docsStates } from './states/docs'
 import { editorStates } from './states/editor'
 import { listStates } from './states/lists'
 import { networkStates } from './states/network'
+import { operatorStates } from './states/operator'
 
 /** Every state that is pictured. A new one is an entry of its area’s list. */
 export const states: readonly State[] = [
@@ -15,6 +16,7 @@ export const states: readonly State[] = [
   ...deployStates,
   ...deployedStates,
   ...chainStates,
+  ...operatorStates,
   ...networkStates,
   ...docsStates,
   ...accountStates,

@@ -11,6 +11,8 @@ const signaturesAStep = 300
 const wordsMs = 86_400_000
 /** Workers sign for no set that is older than its reports are valid, which is a day at most. */
 const signaturesMs = 2 * 86_400_000
+/** The operator looks back on a month at most. */
+const usageMs = 31 * 86_400_000
 const lookMs = 60_000
 const leastRestMs = 50
 const steadyMs = 3_600_000
@@ -39,6 +41,7 @@ export function keepClearing(
     const words = await store.forgetFirstWords(nowMs - wordsMs, wordsAStep)
     const signatures = await store.forgetSignatures(nowMs - signaturesMs, signaturesAStep)
     const cleared = keepsAll(rule) ? 0 : await store.clearRuns(rule, nowMs, runsAStep)
+    if (cleared < runsAStep) await store.forgetUsage(nowMs - usageMs)
     // A busy database is left alone for longer.
     return words + signatures + cleared === 0 ? everyMs : Math.max(leastRestMs, 3 * (performance.now() - beganMs))
   }

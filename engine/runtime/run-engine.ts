@@ -1,6 +1,7 @@
 import { Fault } from '../../bricks/kit'
 import type { Http } from '../world'
 import { forgetBudgets } from './budget'
+import { keepCounting } from './keep-counting'
 import { keepTicking } from './keep-ticking'
 import { pushTransaction } from './push-transaction'
 import { keepClearing } from './retention'
@@ -33,6 +34,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
   const work = workOnRuns(world, await world.store.join())
   const schedule = keepTicking({ ...world, http })
   const clearing = keepClearing(world)
+  const counting = keepCounting(world)
   const unlisten = await Promise.all([
     world.store.listen('phat_chains', watchers.kick),
     world.store.listen('phat_deployments', (id) => {
@@ -48,7 +50,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
   return {
     followChains: watchers.follow,
     async stop() {
-      await Promise.all([...unlisten.map((end) => end()), schedule.stop(), clearing.stop(), work.stop()])
+      await Promise.all([...unlisten.map((end) => end()), schedule.stop(), clearing.stop(), counting.stop(), work.stop()])
       await watchers.stop()
     },
   }

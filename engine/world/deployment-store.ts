@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { OwnerAct, SignedAct } from '../deploy/act'
 import type { Graph } from '../graph/graph'
-import type { DeploymentStatus, SetStatus } from '../record/statuses'
+import type { DeploymentStatus, OperatorStop, SetStatus } from '../record/statuses'
 import type { EpochSeal, NewRun } from './run-store'
 
 /** A deployment as stored. */
@@ -13,6 +13,7 @@ export interface DeploymentRecord {
   name: string
   workflowId: string | null
   status: DeploymentStatus
+  operatorStop: OperatorStop | null
   stakePha: number
   /** The newest version’s number. */
   version: number
@@ -66,17 +67,29 @@ export interface ActChange {
   atMs: number
   /** PHA that the owner’s balance changes by; negative locks. */
   balancePha: number
+  /** The deployment that the change was worked out from; null for a new one. */
+  seen: DeploymentRecord | null
   deployment: {
     id: Hex
     name?: string
     workflowId?: string | null
     status: DeploymentStatus
+    operatorStop: OperatorStop | null
     stakePha: number
     /** A new version. */
     version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
     /** When it is due next; null never. */
     nextMs: number | null
   }
+}
+
+/** What the operator changes about a deployment. Closing it gives its stake back to its owner. */
+export interface StopChange extends Pick<DeploymentRecord, 'status' | 'operatorStop' | 'nextMs'> {
+  /** The deployment that the change was worked out from. */
+  seen: DeploymentRecord
+  /** Why its runs end of which nothing has left for a chain; null leaves them. */
+  cancel: { code: string; reason: string; remedy: string } | null
+  atMs: number
 }
 
 /**
@@ -92,8 +105,13 @@ export type PressOutcome = 'created' | 'replayed' | 'busy' | 'stale'
 export interface DeploymentStore {
   /** The owner’s account, as it would be if absent. */
   owner(owner: Hex): Promise<OwnerAccount>
-  /** Applies an act once. `replayed`: its nonce was used. `overtaken`: a newer act about the deployment came first. `short`: the balance does not cover it. */
-  applyAct(change: ActChange): Promise<'applied' | 'replayed' | 'overtaken' | 'short'>
+  /**
+   * Applies an act once. `replayed`: its nonce was used. `overtaken`: a newer act about the deployment came first. `short`: the balance does not
+   * cover it. `stale`: the deployment is no longer as it was seen.
+   */
+  applyAct(change: ActChange): Promise<'applied' | 'replayed' | 'overtaken' | 'short' | 'stale'>
+  /** Applies what the operator does, which is no act of the owner; gives how many runs it cancelled. */
+  applyStop(change: StopChange): Promise<number | 'stale'>
   /** Starts a run with the owner’s act that it carries, once; `message` is what was signed. Only `created` uses the act’s nonce. */
   pressRun(run: NewRun & { act: SignedAct }, message: string): Promise<PressOutcome>
   /** Starts a run of a deployment that runs its version; `skipped` is kept in its place when it is exclusive and meets another. */

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import type { OperatorStop } from '../record/statuses'
 import type { Exchange } from '../witness/observation'
 
 /** One click that mends a trouble: settings of a brick that change, `null` for one that goes. */
@@ -53,9 +54,17 @@ export interface Watched {
   failing: { runs: number; code: string; reason: string; remedy: string; sinceMs: number } | null
 }
 
+/** A deployment that does not run, whose owner may not know why. */
+export interface Stopped extends Pick<Watched, 'id' | 'owner' | 'name'> {
+  /** Null when the operator has let it go on, and its owner’s own pause is left. */
+  stop: OperatorStop | null
+}
+
 /** What owners are told of their deployments. */
 export interface NoticeStore {
   watched(): Promise<Watched[]>
+  /** What the operator has paused, or closed since a time. */
+  stopped(closedSinceMs: number): Promise<Stopped[]>
   /** What members were answered in the newest run that ended, and in the newest that did so `apartMs` before it. */
   answersOf(deployment: Hex, apartMs: number): Promise<{ endedMs: number; answers: Exchange[][] }[]>
   notices(deployment?: Hex): Promise<NoticeRecord[]>

@@ -10,6 +10,7 @@ import type { RetentionStore } from './retention-store'
 import type { RunRecord, RunStore } from './run-store'
 import type { ScheduleStore } from './schedule-store'
 import type { SecretStore } from './secret-store'
+import type { UsageStore } from './usage-store'
 import type { WorkerFaultsStore } from './worker-faults-store'
 import type { WorkerRecordStore } from './worker-record-store'
 
@@ -48,6 +49,7 @@ export interface Store
     SecretStore,
     RetentionStore,
     NoticeStore,
+    UsageStore,
     NetworkStore,
     CensusStore,
     WorkerRecordStore,

@@ -145,6 +145,21 @@ export type WorkerCommittee = Prisma.WorkerCommitteeModel
  */
 export type RunTally = Prisma.RunTallyModel
 /**
+ * Model Usage
+ * How far a deployment's runs are counted, and about how much room they take. `count_usage` keeps it and the next two.
+ */
+export type Usage = Prisma.UsageModel
+/**
+ * Model UsageDay
+ * The runs of a deployment that ended on a day (UTC, days since 1970).
+ */
+export type UsageDay = Prisma.UsageDayModel
+/**
+ * Model ReasonDay
+ * How often on a day runs of a deployment did not settle, or messages for it were refused, under one code.
+ */
+export type ReasonDay = Prisma.ReasonDayModel
+/**
  * Model WriteTally
  * What a deployment wrote to a chain, and what that cost.
  */

@@ -122,6 +122,11 @@ export const ownerCodes: CodeGroup = {
       cause: 'The deployment needs more test PHA than the account has free.',
       remedy: 'Lower the stake, or close a deployment to get its stake back.',
     },
+    operator_stopped: {
+      title: 'Stopped by the operator',
+      cause: 'Whoever operates this installation has paused or closed the deployment. Its page says why. No signature undoes that.',
+      remedy: 'Ask the operator to let it go on. The stake stays the owner’s, and is free again once the deployment is closed.',
+    },
     not_running: {
       title: 'Not running',
       cause: 'The deployment is paused or closed, or is in that state already.',

@@ -60,7 +60,7 @@ export const deploymentRoutes = {
     problems: [...signature, 'deployment_unknown', 'not_running', 'does_not_compile', 'bundle_differs', 'stake_short'],
   }),
   pauseDeployment: act(operations.pauseDeployment, 'Stops new runs until it is resumed; runs on their way finish.'),
-  resumeDeployment: act(operations.resumeDeployment, 'Lets runs start again.'),
+  resumeDeployment: act(operations.resumeDeployment, 'Lets runs start again.', ['operator_stopped']),
   closeDeployment: act(operations.closeDeployment, 'Ends a deployment for good and returns its stake.'),
   runDeployment: defineRoute({
     ...operations.runDeployment,
@@ -70,7 +70,7 @@ export const deploymentRoutes = {
     body: deployments.actRequestSchema,
     reply: deployments.ranSchema,
     status: 202,
-    problems: [...signature, 'deployment_unknown', 'not_running', 'run_under_way', 'too_many_runs'],
+    problems: [...signature, 'deployment_unknown', 'not_running', 'operator_stopped', 'run_under_way', 'too_many_runs'],
   }),
   sendMessage: defineRoute({
     ...operations.sendMessage,
@@ -122,7 +122,7 @@ export const deploymentRoutes = {
   }),
 } as const
 
-function act(operation: Pick<Route, 'method' | 'path'>, summary: string) {
+function act(operation: Pick<Route, 'method' | 'path'>, summary: string, problems: readonly string[] = []) {
   return defineRoute({
     ...operation,
     tag: 'Deployments',
@@ -130,6 +130,6 @@ function act(operation: Pick<Route, 'method' | 'path'>, summary: string) {
     params: deployments.deploymentParams,
     body: deployments.actRequestSchema,
     reply: deployments.actedSchema,
-    problems: [...signature, 'deployment_unknown', 'not_running'],
+    problems: [...signature, 'deployment_unknown', 'not_running', ...problems],
   })
 }

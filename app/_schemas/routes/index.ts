@@ -7,6 +7,7 @@ import { compileRoutes } from './compile-routes'
 import { deploymentRoutes } from './deployment-routes'
 import { drawingRoutes } from './drawing-routes'
 import { noticeRoutes } from './notice-routes'
+import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
 import { runRoutes } from './run-routes'
 import { secretRoutes } from './secret-routes'
@@ -25,6 +26,7 @@ export const routes = {
   ...placeRoutes,
   ...chainRoutes,
   ...budgetRoutes,
+  ...operatorRoutes,
   ...workerFaultRoutes,
   ...chainSettingsRoutes,
 } as const

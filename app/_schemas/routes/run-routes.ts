@@ -52,6 +52,6 @@ export const runRoutes = {
     params: runs.runParams,
     reply: runs.controlledRunSchema,
     status: 202,
-    problems: ['owner_session_missing', 'act_foreign', 'run_unknown', 'nothing_missing', 'settlement_expired'],
+    problems: ['owner_session_missing', 'act_foreign', 'run_unknown', 'nothing_missing', 'settlement_expired', 'operator_stopped'],
   }),
 } as const

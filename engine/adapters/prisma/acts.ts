@@ -1,13 +1,14 @@
 import * as z from 'zod'
 import type { ActChange } from '../../world/deployment-store'
+import { isAsSeen } from './as-seen'
 import { type Database, Prisma, type Transaction } from './client'
 
 /** What a new owner gets, in test PHA. */
 export const startingBalancePha = 10_000
 
-type Outcome = 'applied' | 'replayed' | 'overtaken' | 'short'
+type Outcome = 'applied' | 'replayed' | 'overtaken' | 'short' | 'stale'
 
-const lockedSchema = z.array(z.object({ act_nonce: z.int() })).max(1)
+const lockedSchema = z.array(z.object({ act_nonce: z.int(), as_seen: z.boolean() })).max(1)
 
 class Refused extends Error {
   constructor(readonly outcome: Exclude<Outcome, 'applied'>) {
@@ -26,7 +27,7 @@ export async function applyAct(db: Database, change: ActChange): Promise<Outcome
   }
 }
 
-async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, deployment }: ActChange) {
+async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment }: ActChange) {
   const { act, signature } = signed
   await tx.owner.createMany({ data: [{ key: act.owner, balancePha: startingBalancePha, createdMs: atMs }], skipDuplicates: true })
   // The owner’s row is locked by the update, so that two acts never both spend the same PHA.
@@ -40,24 +41,33 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, dep
   })
   if (used.count === 0) throw new Refused('replayed')
   if (paid.count === 0) throw new Refused('short')
-  await saveDeployment(tx, signed, deployment, atMs)
+  await saveDeployment(tx, { signed, seen, atMs }, deployment)
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
 
 async function saveDeployment(
   tx: Transaction,
-  signed: ActChange['signed'],
-  { id, name, workflowId, status, stakePha, version, nextMs }: ActChange['deployment'],
-  atMs: number,
+  { signed, seen, atMs }: Pick<ActChange, 'signed' | 'seen' | 'atMs'>,
+  { id, name, workflowId, status, operatorStop, stakePha, version, nextMs }: ActChange['deployment'],
 ) {
   const { owner, nonce } = signed.act
   if (version) {
     await tx.bundle.createMany({ data: [{ cid: version.bundleId, text: version.bundleText, createdMs: atMs }], skipDuplicates: true })
   }
-  const [standing] = lockedSchema.parse(await tx.$queryRaw`select act_nonce from deployment where id = ${id} for update`)
+  const [standing] = lockedSchema.parse(
+    await tx.$queryRaw`select act_nonce, ${seen ? isAsSeen(seen) : Prisma.sql`true`} as as_seen from deployment where id = ${id} for update`,
+  )
   // What an owner signed later counts, in whatever order it arrives: workers take no older act either.
   if (standing && nonce < standing.act_nonce) throw new Refused('overtaken')
-  const common = { status, stakePha, actNonce: nonce, updatedMs: atMs, ...(version ? { version: version.n } : {}) }
+  if (standing && !standing.as_seen) throw new Refused('stale')
+  const common = {
+    status,
+    operatorStop: operatorStop ?? Prisma.DbNull,
+    stakePha,
+    actNonce: nonce,
+    updatedMs: atMs,
+    ...(version ? { version: version.n } : {}),
+  }
   await tx.deployment.upsert({
     where: { id },
     update: { ...common, ...(name === undefined ? {} : { name }), ...(workflowId === undefined ? {} : { workflowId }) },

@@ -13,6 +13,7 @@ import { toDeployment, toHex, toVersion } from './rows'
 import { hex } from './shapes'
 import type { Sql } from './sql'
 import { createStarts } from './starts'
+import { applyStop } from './stops'
 
 const memberSchema = z.array(z.object({ index: z.int(), address: hex }))
 
@@ -80,6 +81,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       }
     },
     applyAct: (change) => applyAct(db, change),
+    applyStop: (change) => applyStop(db, change),
     ...createStarts(sql),
     async deployment(id) {
       const row = await db.deployment.findUnique({ where: { id }, include: { cursor: true } })

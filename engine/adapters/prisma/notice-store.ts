@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { Notice } from '../../../prisma/client/client'
+import { operatorStopSchema } from '../../record/statuses'
 import { exchangeSchema } from '../../witness/observation'
 import type { NoticeRecord, NoticeStore } from '../../world/notice-store'
 import { type Database, Prisma } from './client'
@@ -39,6 +40,8 @@ const watchedSchema = z.array(
     })),
 )
 
+const stoppedSchema = z.array(z.object({ id: hex, owner: hex, name: z.string(), stop: operatorStopSchema.nullable() }))
+
 const toNotice = ({ deploymentId, state, mend, sinceMs, toldMs, nextMs, ...row }: Notice): NoticeRecord => ({
   ...row,
   deploymentId: toHex(deploymentId),
@@ -68,6 +71,13 @@ export function createNoticeStore(db: Database): NoticeStore {
           left join lateral (select r.id, r.reason from run r where r.deployment_id = d.id and r.ended_ms is not null
             order by r.created_ms desc limit 1) ended on true
           where d.status = 'running'`,
+      )
+    },
+    async stopped(closedSinceMs) {
+      return stoppedSchema.parse(
+        await db.$queryRaw`select id, owner_key as owner, name, operator_stop as stop from deployment
+          where operator_stop is not null and (status = 'paused' or updated_ms >= ${closedSinceMs})
+            or status = 'paused' and id in (select deployment_id from notice where code = 'operator_stopped')`,
       )
     },
     async answersOf(deploymentId, apartMs) {

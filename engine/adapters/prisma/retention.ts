@@ -3,6 +3,7 @@ import type { RetentionRule, RetentionStore } from '../../world/retention-store'
 import { type Database, Prisma, type Transaction } from './client'
 import { letGo, surelyOverMs } from './let-go'
 import { storageFigures } from './storage-figures'
+import { resizeRuns } from './usage-store'
 
 const idsSchema = z.array(z.object({ id: z.string() }))
 const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
@@ -31,7 +32,7 @@ export function createRetentionStore(db: Database): RetentionStore {
     clearRuns: (rule, nowMs, limit) =>
       db.$transaction(async (tx) => {
         const ids = await findOver(tx, rule, nowMs, limit)
-        if (ids.length > 0) await clear(tx, ids, nowMs)
+        if (ids.length > 0) await resizeRuns(tx, ids, () => clear(tx, ids, nowMs))
         return ids.length
       }),
     forgetFirstWords: (beforeMs, limit) => db.$executeRaw`update workers.observation set said = null where (run, worker) in (

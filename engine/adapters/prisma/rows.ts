@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { Deployment, DeploymentVersion, Run, Settlement, TriggerCursor, Tx } from '../../../prisma/client/client'
 import { signedActSchema } from '../../deploy/act'
-import { deploymentStatusSchema, runStatusSchema, settlementStatusSchema } from '../../record/statuses'
+import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../record/statuses'
 import type { DeploymentRecord, VersionRecord } from '../../world/deployment-store'
 import type { SettlementRecord, TxRecord } from '../../world/relay-store'
 import type { RunRecord } from '../../world/run-store'
@@ -50,6 +50,7 @@ export function toDeployment(row: Deployment & { cursor: TriggerCursor | null })
     name: row.name,
     workflowId: row.workflowId,
     status: deploymentStatusSchema.parse(row.status),
+    operatorStop: row.operatorStop === null ? null : operatorStopSchema.parse(row.operatorStop),
     stakePha: Number(row.stakePha),
     version: row.version,
     nextMs: next === null ? null : Number(next),

@@ -18,6 +18,7 @@ import { createScheduleStore } from './schedule-store'
 import { createSecretStore } from './secret-store'
 import { openSql } from './sql'
 import { openTroubleFinder } from './trouble'
+import { createUsageStore } from './usage-store'
 import { createWorkerFaultsStore } from './worker-faults-store'
 import { createWorkerRecordStore } from './worker-record-store'
 
@@ -38,6 +39,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createSecretStore(db),
     ...createRetentionStore(db),
     ...createNoticeStore(db),
+    ...createUsageStore(db),
     ...createNetworkStore(db),
     ...createCensusStore(db),
     ...createWorkerRecordStore(db),

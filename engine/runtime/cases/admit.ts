@@ -45,8 +45,8 @@ export function checkName({ text }: OwnerAct, name: string): void {
   })
 }
 
-/** Writes an act down with what it changes, once. */
-export async function apply({ store, known }: ActWorld, change: ActChange): Promise<void> {
+/** Writes an act down with what it changes, once. False when the deployment has changed meanwhile: the act is then to be judged again. */
+export async function apply({ store, known }: ActWorld, change: ActChange): Promise<boolean> {
   const outcome = await store.applyAct(change)
   const { act } = change.signed
   if (outcome === 'replayed') throw replayed(act)
@@ -63,6 +63,7 @@ export async function apply({ store, known }: ActWorld, change: ActChange): Prom
   }
   // Other processes hear of it from the store.
   known.forget(change.deployment.id)
+  return outcome === 'applied'
 }
 
 /** The refusal of an act whose nonce was used. */

@@ -69,10 +69,14 @@ export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming):
 /** @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`. */
 function openHook(found: KnownDeployment | null, id: Hex): KnownDeployment & { brick: string; delivery: DeliveryGate } {
   if (!found) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the address of the message.' })
-  const { status } = found.deployment
+  const { status, operatorStop } = found.deployment
+  // Anybody may send a message, so the operator’s reason is not told here.
   if (status !== 'running') {
     throw new Fault('not_running', `The deployment is ${status}.`, {
-      remedy: status === 'paused' ? 'Send it again when the owner has resumed it.' : 'Send it to another deployment.',
+      remedy:
+        status === 'paused'
+          ? `Send it again when the ${operatorStop ? 'operator' : 'owner'} has resumed it.`
+          : 'Send it to another deployment.',
     })
   }
   const { brick, delivery } = found.trigger ?? {}

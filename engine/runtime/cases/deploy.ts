@@ -57,6 +57,7 @@ export async function deploy(
     name: request.name,
     ...(request.workflowId === undefined ? {} : { workflowId: request.workflowId }),
     status,
+    operatorStop: before?.operatorStop ?? null,
     stakePha: act.terms.stakePha,
     version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
     nextMs: triggerOf(bundle.content, world.catalogue, id)?.next(nowMs) ?? null,
@@ -66,10 +67,10 @@ export async function deploy(
     message: actMessage(act),
     atMs: nowMs,
     balancePha: (before?.stakePha ?? 0) - act.terms.stakePha,
+    seen: before,
     deployment,
   }
-  await apply(world, change)
-  return { deployment: id, version }
+  return (await apply(world, change)) ? { deployment: id, version } : deploy(world, request)
 }
 
 async function checkTerms(world: CaseWorld, bundle: Bundle, terms: DeploymentTerms, deployment: Hex) {

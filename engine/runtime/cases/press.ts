@@ -4,6 +4,7 @@ import type { SignedAct } from '../../deploy/act'
 import { actMessage } from '../../deploy/message'
 import { actKey } from '../../schedule/due'
 import { requireTrigger } from '../bundle-start'
+import { operatorStopped } from '../stop-words'
 import { newRun } from '../trigger'
 import { type ActWorld, checkName, type DeploymentAct, notRunning, replayed, requireOwn } from './admit'
 import type { KnownDeployment } from './known-deployments'
@@ -11,12 +12,13 @@ import type { KnownDeployment } from './known-deployments'
 /**
  * Starts a run as its owner signed, in one statement.
  * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `act_replayed`, `run_under_way`,
- * `too_many_runs`.
+ * `too_many_runs`, `operator_stopped`.
  */
 export async function press(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(world, wanted.deployment)
-  const { id, name, status, version } = requireOwn(found?.deployment ?? null, wanted)
+  const { id, name, status, operatorStop, version } = requireOwn(found?.deployment ?? null, wanted)
   checkName(wanted, name)
+  if (operatorStop) throw operatorStopped(operatorStop)
   if (!found || status !== 'running') throw notRunning('The deployment is paused.')
   const trigger = requireTrigger(found.trigger)
   if (trigger.delivery) {

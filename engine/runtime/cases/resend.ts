@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { missingReports } from '../../record/missing-reports'
 import type { RunStatus } from '../../world'
+import { operatorStopped } from '../stop-words'
 import { ownRun } from './own-run'
 import type { CaseWorld } from './world'
 
@@ -10,7 +11,7 @@ const short: readonly RunStatus[] = ['partly_settled', 'failed']
 /**
  * Takes a run up again that ended before all its reports had reached their chains, while those are good. The engine then sends what is missing,
  * and nothing that has landed.
- * @throws {Fault} `run_unknown`, `act_foreign`, `nothing_missing`, `settlement_expired`.
+ * @throws {Fault} `run_unknown`, `act_foreign`, `nothing_missing`, `settlement_expired`, `operator_stopped`.
  */
 export async function resendReports(world: Pick<CaseWorld, 'store' | 'clock'>, owner: Hex, id: Hex): Promise<void> {
   const { store, clock } = world
@@ -20,6 +21,7 @@ export async function resendReports(world: Pick<CaseWorld, 'store' | 'clock'>, o
     store.version(run.deploymentId, run.version),
     store.settlements(id),
   ])
+  if (version?.deployment.operatorStop) throw operatorStopped(version.deployment.operatorStop)
   const act = version?.version.signedAct.act
   const missing = act && 'terms' in act ? missingReports(events, act.terms.validityMs) : null
   if (!missing) throw nothingMissing()

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Trigger } from '../../schedule/due'
-import { readStart } from '../bundle-start'
+import { readStart, requireTrigger } from '../bundle-start'
 import { createMemories } from '../memory'
 import type { CaseWorld } from './world'
 
@@ -21,3 +21,8 @@ export const versionStart = ({ store, catalogue }: Pick<CaseWorld, 'store' | 'ca
     const { exclusive, triggerFor } = readStart(found.version.bundleText, found.version.bundleId, catalogue)
     return { trigger: triggerFor(id), exclusive }
   })
+
+/** When a version is due next if it runs from now on, Unix ms; null without a schedule. */
+export async function nextDue(world: Pick<CaseWorld, 'store' | 'catalogue' | 'clock'>, id: Hex, n: number): Promise<number | null> {
+  return requireTrigger((await versionStart(world, id, n)).trigger).next(world.clock.nowMs())
+}

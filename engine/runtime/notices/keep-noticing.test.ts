@@ -210,3 +210,27 @@ test('a place that cannot work is refused before it is kept', async () => {
   await expect(cases().putPlace(`0x${'b2'.repeat(32)}`, id, { url: hook.origin })).rejects.toMatchObject({ code: 'act_foreign' })
   expect(await cases().listPlaces(owner)).toEqual([])
 })
+
+test('an owner is told once of each thing that the operator does', async () => {
+  await cases().putPlace(owner, null, { channel: 'webhook', url: `${hook.origin}/hook/private` })
+  await look()
+  async function toldOf(next: 'running' | 'paused' | 'closed', reason?: string) {
+    const seen = await store.deployment(id)
+    if (!seen) throw new Error('The test’s deployment is gone.')
+    const operatorStop = next === 'running' || reason === undefined ? null : { status: next, reason, atMs: nowMs, ownerPaused: false }
+    await store.applyStop({ seen, status: next, operatorStop, nextMs: null, cancel: null, atMs: nowMs })
+    told = []
+    for (let minute = 0; minute < 3; minute++) await look()
+    return told.map(({ message }) => message)
+  }
+  for (const after of ['running', 'paused'] as const) {
+    expect(await toldOf('paused', 'Too much gas.')).toEqual([
+      expect.stringContaining('The operator has paused the deployment: “Too much gas.”'),
+    ])
+    expect(await toldOf(after)).toEqual([expect.stringContaining('The operator’s pause is over.')])
+  }
+  expect(await toldOf('paused', 'Again.')).toHaveLength(1)
+  expect(await toldOf('closed', 'No answer.')).toEqual([expect.stringContaining('closed the deployment: “No answer.” Its stake is back')])
+  await look(8 * 24 * 60)
+  expect([told.length, await store.notices(id)]).toEqual([1, []])
+})

@@ -2,12 +2,13 @@ import { Fault } from '../../../bricks/kit'
 import { readBundle } from '../../bundle/make-bundle'
 import { writeGapOf } from '../../schedule/write-gap'
 import { hashOf } from '../../witness/witness'
-import type { NoticeRecord, Store, Trouble, Watched } from '../../world'
+import type { NoticeRecord, Stopped, Store, Trouble, Watched } from '../../world'
 import { createPause } from '../pause'
 import { troubleOf } from './find-troubles'
 import { follow, isDue, notTold, told } from './follow'
 import { type Addressee, findPlace, type Message, type MessengerWorld, messageOf, messageOfMany, send } from './messenger'
 import { deploymentOf, isGreeting } from './places'
+import { CLOSED_NEWS_MS, isNews, isStop, troublesOfStop } from './stops'
 import { watchSources } from './watch-sources'
 
 const lookMs = 60_000
@@ -62,7 +63,9 @@ interface Item {
   known: NoticeRecord | undefined
 }
 
-/** Looks at deployments that run, and at places that were named. */
+type Whose = Watched | Stopped
+
+/** Looks at deployments that run or that the operator has stopped, and at places that were named. */
 export function createLook(world: NoticingWorld) {
   const { store, clock } = world
   const gapOf = createGaps(world)
@@ -111,7 +114,7 @@ export function createLook(world: NoticingWorld) {
   }
 
   /** Tells owners what is due: each thing by itself, and many at once in one message. */
-  async function tellAll(due: readonly (Item & { of: Watched })[]) {
+  async function tellAll(due: readonly (Item & { of: Whose })[]) {
     const places = new Map<string, (typeof due)[number][]>()
     for (const item of due) {
       const { owner, id: deployment } = item.of
@@ -120,8 +123,8 @@ export function createLook(world: NoticingWorld) {
       if (!place) await (item.notice.state === 'over' ? store.dropNotice(item.notice) : save(item))
       else places.set(`${owner} ${place.name}`, [...(places.get(`${owner} ${place.name}`) ?? []), item])
     }
-    const addressee = ({ of }: { of: Watched }): Addressee => ({ owner: of.owner, deployment: of.id })
-    const message = ({ notice, of }: { notice: NoticeRecord; of: Watched }) => messageOf(of.name, notice)
+    const addressee = ({ of }: { of: Whose }): Addressee => ({ owner: of.owner, deployment: of.id })
+    const message = ({ notice, of }: { notice: NoticeRecord; of: Whose }) => messageOf(of.name, notice)
     for (const items of places.values()) {
       const [first] = items
       if (first && items.length > MOST_MESSAGES) await settle(items, addressee(first), messageOfMany(items.map(message)))
@@ -135,19 +138,23 @@ export function createLook(world: NoticingWorld) {
     atGreetings: async () => greet(await store.notices()),
     async atAll() {
       const nowMs = clock.nowMs()
-      const [watched, all] = await Promise.all([store.watched(), store.notices()])
+      const [watched, stopped, all] = await Promise.all([store.watched(), store.stopped(nowMs - CLOSED_NEWS_MS), store.notices()])
       await greet(all)
-      const byId = new Map(watched.map((one) => [one.id, one]))
+      const byId = new Map([...watched, ...stopped].map((one) => [one.id, one]))
       const notices = all.filter((notice) => !isGreeting(notice))
-      const troubles = await findTroubles(watched, notices, nowMs)
+      const troubles = await findTroubles(
+        watched,
+        notices.filter((notice) => !isStop(notice)),
+        nowMs,
+      )
+      for (const trouble of stopped.flatMap(troublesOfStop)) troubles.set(keyOf(trouble), trouble)
       const before = new Map(notices.map((notice) => [keyOf(notice), notice]))
       const due: Parameters<typeof tellAll>[0][number][] = []
       for (const key of new Set([...before.keys(), ...troubles.keys()])) {
         const known = before.get(key)
         const trouble = troubles.get(key)
         const of = byId.get((known ?? trouble)?.deploymentId ?? '0x')
-        // Its owner has paused or closed it, and knows.
-        const notice = of ? follow(known, trouble, nowMs) : null
+        const notice = isFollowed(of, known, trouble) ? follow(known, trouble, nowMs) : null
         if (of && notice && isDue(notice, nowMs)) due.push({ of, notice, known })
         else if (notice) await save({ notice, known })
         else if (known) await store.dropNotice(known)
@@ -156,6 +163,10 @@ export function createLook(world: NoticingWorld) {
     },
   }
 }
+
+/** Without `of`, its owner has paused or closed it, and knows. */
+const isFollowed = (of: Whose | undefined, known: Trouble | undefined, trouble: Trouble | undefined): boolean =>
+  of !== undefined && (!('stop' in of) || isNews(of, known, trouble))
 
 const keyOf = ({ deploymentId, subject }: Pick<Trouble, 'deploymentId' | 'subject'>): string => `${deploymentId} ${subject}`
 

@@ -422,6 +422,9 @@ export const ModelName = {
   WorkerEpoch: 'WorkerEpoch',
   WorkerCommittee: 'WorkerCommittee',
   RunTally: 'RunTally',
+  Usage: 'Usage',
+  UsageDay: 'UsageDay',
+  ReasonDay: 'ReasonDay',
   WriteTally: 'WriteTally',
   Offence: 'Offence',
   SignerSet: 'SignerSet',
@@ -456,7 +459,7 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
     omit: GlobalOmitOptions
   }
   meta: {
-    modelProps: "instance" | "chain" | "bundle" | "workflow" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "drawing" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
+    modelProps: "instance" | "chain" | "bundle" | "workflow" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "drawing" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "usage" | "usageDay" | "reasonDay" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
     txIsolationLevel: TransactionIsolationLevel
   }
   model: {
@@ -2310,6 +2313,228 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
         }
       }
     }
+    Usage: {
+      payload: Prisma.$UsagePayload<ExtArgs>
+      fields: Prisma.UsageFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.UsageFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.UsageFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>
+        }
+        findFirst: {
+          args: Prisma.UsageFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.UsageFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>
+        }
+        findMany: {
+          args: Prisma.UsageFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>[]
+        }
+        create: {
+          args: Prisma.UsageCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>
+        }
+        createMany: {
+          args: Prisma.UsageCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.UsageCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>[]
+        }
+        delete: {
+          args: Prisma.UsageDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>
+        }
+        update: {
+          args: Prisma.UsageUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>
+        }
+        deleteMany: {
+          args: Prisma.UsageDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.UsageUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.UsageUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>[]
+        }
+        upsert: {
+          args: Prisma.UsageUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsagePayload>
+        }
+        aggregate: {
+          args: Prisma.UsageAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateUsage>
+        }
+        groupBy: {
+          args: Prisma.UsageGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.UsageGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.UsageCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.UsageCountAggregateOutputType> | number
+        }
+      }
+    }
+    UsageDay: {
+      payload: Prisma.$UsageDayPayload<ExtArgs>
+      fields: Prisma.UsageDayFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.UsageDayFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.UsageDayFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>
+        }
+        findFirst: {
+          args: Prisma.UsageDayFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.UsageDayFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>
+        }
+        findMany: {
+          args: Prisma.UsageDayFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>[]
+        }
+        create: {
+          args: Prisma.UsageDayCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>
+        }
+        createMany: {
+          args: Prisma.UsageDayCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.UsageDayCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>[]
+        }
+        delete: {
+          args: Prisma.UsageDayDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>
+        }
+        update: {
+          args: Prisma.UsageDayUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>
+        }
+        deleteMany: {
+          args: Prisma.UsageDayDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.UsageDayUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.UsageDayUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>[]
+        }
+        upsert: {
+          args: Prisma.UsageDayUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$UsageDayPayload>
+        }
+        aggregate: {
+          args: Prisma.UsageDayAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateUsageDay>
+        }
+        groupBy: {
+          args: Prisma.UsageDayGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.UsageDayGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.UsageDayCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.UsageDayCountAggregateOutputType> | number
+        }
+      }
+    }
+    ReasonDay: {
+      payload: Prisma.$ReasonDayPayload<ExtArgs>
+      fields: Prisma.ReasonDayFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.ReasonDayFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.ReasonDayFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>
+        }
+        findFirst: {
+          args: Prisma.ReasonDayFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.ReasonDayFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>
+        }
+        findMany: {
+          args: Prisma.ReasonDayFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>[]
+        }
+        create: {
+          args: Prisma.ReasonDayCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>
+        }
+        createMany: {
+          args: Prisma.ReasonDayCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.ReasonDayCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>[]
+        }
+        delete: {
+          args: Prisma.ReasonDayDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>
+        }
+        update: {
+          args: Prisma.ReasonDayUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>
+        }
+        deleteMany: {
+          args: Prisma.ReasonDayDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.ReasonDayUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.ReasonDayUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>[]
+        }
+        upsert: {
+          args: Prisma.ReasonDayUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ReasonDayPayload>
+        }
+        aggregate: {
+          args: Prisma.ReasonDayAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateReasonDay>
+        }
+        groupBy: {
+          args: Prisma.ReasonDayGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.ReasonDayGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.ReasonDayCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.ReasonDayCountAggregateOutputType> | number
+        }
+      }
+    }
     WriteTally: {
       payload: Prisma.$WriteTallyPayload<ExtArgs>
       fields: Prisma.WriteTallyFieldRefs
@@ -3858,7 +4083,8 @@ export const DeploymentScalarFieldEnum = {
   version: 'version',
   actNonce: 'actNonce',
   createdMs: 'createdMs',
-  updatedMs: 'updatedMs'
+  updatedMs: 'updatedMs',
+  operatorStop: 'operatorStop'
 } as const
 
 export type DeploymentScalarFieldEnum = (typeof DeploymentScalarFieldEnum)[keyof typeof DeploymentScalarFieldEnum]
@@ -4049,6 +4275,41 @@ export const RunTallyScalarFieldEnum = {
 } as const
 
 export type RunTallyScalarFieldEnum = (typeof RunTallyScalarFieldEnum)[keyof typeof RunTallyScalarFieldEnum]
+
+
+export const UsageScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  counted: 'counted',
+  unended: 'unended',
+  bytes: 'bytes'
+} as const
+
+export type UsageScalarFieldEnum = (typeof UsageScalarFieldEnum)[keyof typeof UsageScalarFieldEnum]
+
+
+export const UsageDayScalarFieldEnum = {
+  day: 'day',
+  deploymentId: 'deploymentId',
+  runs: 'runs',
+  failed: 'failed',
+  workerMs: 'workerMs'
+} as const
+
+export type UsageDayScalarFieldEnum = (typeof UsageDayScalarFieldEnum)[keyof typeof UsageDayScalarFieldEnum]
+
+
+export const ReasonDayScalarFieldEnum = {
+  day: 'day',
+  deploymentId: 'deploymentId',
+  kind: 'kind',
+  code: 'code',
+  times: 'times',
+  lastMs: 'lastMs',
+  runNumber: 'runNumber',
+  words: 'words'
+} as const
+
+export type ReasonDayScalarFieldEnum = (typeof ReasonDayScalarFieldEnum)[keyof typeof ReasonDayScalarFieldEnum]
 
 
 export const WriteTallyScalarFieldEnum = {
@@ -4661,6 +4922,9 @@ export type GlobalOmitConfig = {
   workerEpoch?: Prisma.WorkerEpochOmit
   workerCommittee?: Prisma.WorkerCommitteeOmit
   runTally?: Prisma.RunTallyOmit
+  usage?: Prisma.UsageOmit
+  usageDay?: Prisma.UsageDayOmit
+  reasonDay?: Prisma.ReasonDayOmit
   writeTally?: Prisma.WriteTallyOmit
   offence?: Prisma.OffenceOmit
   signerSet?: Prisma.SignerSetOmit

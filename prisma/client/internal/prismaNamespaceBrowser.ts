@@ -76,6 +76,9 @@ export const ModelName = {
   WorkerEpoch: 'WorkerEpoch',
   WorkerCommittee: 'WorkerCommittee',
   RunTally: 'RunTally',
+  Usage: 'Usage',
+  UsageDay: 'UsageDay',
+  ReasonDay: 'ReasonDay',
   WriteTally: 'WriteTally',
   Offence: 'Offence',
   SignerSet: 'SignerSet',
@@ -216,7 +219,8 @@ export const DeploymentScalarFieldEnum = {
   version: 'version',
   actNonce: 'actNonce',
   createdMs: 'createdMs',
-  updatedMs: 'updatedMs'
+  updatedMs: 'updatedMs',
+  operatorStop: 'operatorStop'
 } as const
 
 export type DeploymentScalarFieldEnum = (typeof DeploymentScalarFieldEnum)[keyof typeof DeploymentScalarFieldEnum]
@@ -407,6 +411,41 @@ export const RunTallyScalarFieldEnum = {
 } as const
 
 export type RunTallyScalarFieldEnum = (typeof RunTallyScalarFieldEnum)[keyof typeof RunTallyScalarFieldEnum]
+
+
+export const UsageScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  counted: 'counted',
+  unended: 'unended',
+  bytes: 'bytes'
+} as const
+
+export type UsageScalarFieldEnum = (typeof UsageScalarFieldEnum)[keyof typeof UsageScalarFieldEnum]
+
+
+export const UsageDayScalarFieldEnum = {
+  day: 'day',
+  deploymentId: 'deploymentId',
+  runs: 'runs',
+  failed: 'failed',
+  workerMs: 'workerMs'
+} as const
+
+export type UsageDayScalarFieldEnum = (typeof UsageDayScalarFieldEnum)[keyof typeof UsageDayScalarFieldEnum]
+
+
+export const ReasonDayScalarFieldEnum = {
+  day: 'day',
+  deploymentId: 'deploymentId',
+  kind: 'kind',
+  code: 'code',
+  times: 'times',
+  lastMs: 'lastMs',
+  runNumber: 'runNumber',
+  words: 'words'
+} as const
+
+export type ReasonDayScalarFieldEnum = (typeof ReasonDayScalarFieldEnum)[keyof typeof ReasonDayScalarFieldEnum]
 
 
 export const WriteTallyScalarFieldEnum = {

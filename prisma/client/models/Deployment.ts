@@ -84,6 +84,7 @@ export type DeploymentCountAggregateOutputType = {
   actNonce: number
   createdMs: number
   updatedMs: number
+  operatorStop: number
   _all: number
 }
 
@@ -146,6 +147,7 @@ export type DeploymentCountAggregateInputType = {
   actNonce?: true
   createdMs?: true
   updatedMs?: true
+  operatorStop?: true
   _all?: true
 }
 
@@ -247,6 +249,7 @@ export type DeploymentGroupByOutputType = {
   actNonce: number
   createdMs: bigint
   updatedMs: bigint
+  operatorStop: runtime.JsonValue | null
   _count: DeploymentCountAggregateOutputType | null
   _avg: DeploymentAvgAggregateOutputType | null
   _sum: DeploymentSumAggregateOutputType | null
@@ -284,6 +287,7 @@ export type DeploymentWhereInput = {
   actNonce?: Prisma.IntFilter<"Deployment"> | number
   createdMs?: Prisma.BigIntFilter<"Deployment"> | bigint | number
   updatedMs?: Prisma.BigIntFilter<"Deployment"> | bigint | number
+  operatorStop?: Prisma.JsonNullableFilter<"Deployment">
   act?: Prisma.XOR<Prisma.OwnerActScalarRelationFilter, Prisma.OwnerActWhereInput>
   workflow?: Prisma.XOR<Prisma.WorkflowNullableScalarRelationFilter, Prisma.WorkflowWhereInput> | null
   versions?: Prisma.DeploymentVersionListRelationFilter
@@ -303,6 +307,7 @@ export type DeploymentOrderByWithRelationInput = {
   actNonce?: Prisma.SortOrder
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
+  operatorStop?: Prisma.SortOrderInput | Prisma.SortOrder
   act?: Prisma.OwnerActOrderByWithRelationInput
   workflow?: Prisma.WorkflowOrderByWithRelationInput
   versions?: Prisma.DeploymentVersionOrderByRelationAggregateInput
@@ -326,6 +331,7 @@ export type DeploymentWhereUniqueInput = Prisma.AtLeast<{
   actNonce?: Prisma.IntFilter<"Deployment"> | number
   createdMs?: Prisma.BigIntFilter<"Deployment"> | bigint | number
   updatedMs?: Prisma.BigIntFilter<"Deployment"> | bigint | number
+  operatorStop?: Prisma.JsonNullableFilter<"Deployment">
   act?: Prisma.XOR<Prisma.OwnerActScalarRelationFilter, Prisma.OwnerActWhereInput>
   workflow?: Prisma.XOR<Prisma.WorkflowNullableScalarRelationFilter, Prisma.WorkflowWhereInput> | null
   versions?: Prisma.DeploymentVersionListRelationFilter
@@ -345,6 +351,7 @@ export type DeploymentOrderByWithAggregationInput = {
   actNonce?: Prisma.SortOrder
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
+  operatorStop?: Prisma.SortOrderInput | Prisma.SortOrder
   _count?: Prisma.DeploymentCountOrderByAggregateInput
   _avg?: Prisma.DeploymentAvgOrderByAggregateInput
   _max?: Prisma.DeploymentMaxOrderByAggregateInput
@@ -367,6 +374,7 @@ export type DeploymentScalarWhereWithAggregatesInput = {
   actNonce?: Prisma.IntWithAggregatesFilter<"Deployment"> | number
   createdMs?: Prisma.BigIntWithAggregatesFilter<"Deployment"> | bigint | number
   updatedMs?: Prisma.BigIntWithAggregatesFilter<"Deployment"> | bigint | number
+  operatorStop?: Prisma.JsonNullableWithAggregatesFilter<"Deployment">
 }
 
 export type DeploymentCreateInput = {
@@ -378,6 +386,7 @@ export type DeploymentCreateInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act: Prisma.OwnerActCreateNestedOneWithoutDeploymentInput
   workflow?: Prisma.WorkflowCreateNestedOneWithoutDeploymentsInput
   versions?: Prisma.DeploymentVersionCreateNestedManyWithoutDeploymentInput
@@ -397,6 +406,7 @@ export type DeploymentUncheckedCreateInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedCreateNestedManyWithoutDeploymentInput
   runs?: Prisma.RunUncheckedCreateNestedManyWithoutDeploymentInput
   cursor?: Prisma.TriggerCursorUncheckedCreateNestedOneWithoutDeploymentInput
@@ -411,6 +421,7 @@ export type DeploymentUpdateInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act?: Prisma.OwnerActUpdateOneRequiredWithoutDeploymentNestedInput
   workflow?: Prisma.WorkflowUpdateOneWithoutDeploymentsNestedInput
   versions?: Prisma.DeploymentVersionUpdateManyWithoutDeploymentNestedInput
@@ -430,6 +441,7 @@ export type DeploymentUncheckedUpdateInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedUpdateManyWithoutDeploymentNestedInput
   runs?: Prisma.RunUncheckedUpdateManyWithoutDeploymentNestedInput
   cursor?: Prisma.TriggerCursorUncheckedUpdateOneWithoutDeploymentNestedInput
@@ -447,6 +459,7 @@ export type DeploymentCreateManyInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
 }
 
 export type DeploymentUpdateManyMutationInput = {
@@ -458,6 +471,7 @@ export type DeploymentUpdateManyMutationInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
 }
 
 export type DeploymentUncheckedUpdateManyInput = {
@@ -472,6 +486,7 @@ export type DeploymentUncheckedUpdateManyInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
 }
 
 export type DeploymentListRelationFilter = {
@@ -506,6 +521,7 @@ export type DeploymentCountOrderByAggregateInput = {
   actNonce?: Prisma.SortOrder
   createdMs?: Prisma.SortOrder
   updatedMs?: Prisma.SortOrder
+  operatorStop?: Prisma.SortOrder
 }
 
 export type DeploymentAvgOrderByAggregateInput = {
@@ -684,6 +700,7 @@ export type DeploymentCreateWithoutWorkflowInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act: Prisma.OwnerActCreateNestedOneWithoutDeploymentInput
   versions?: Prisma.DeploymentVersionCreateNestedManyWithoutDeploymentInput
   runs?: Prisma.RunCreateNestedManyWithoutDeploymentInput
@@ -701,6 +718,7 @@ export type DeploymentUncheckedCreateWithoutWorkflowInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedCreateNestedManyWithoutDeploymentInput
   runs?: Prisma.RunUncheckedCreateNestedManyWithoutDeploymentInput
   cursor?: Prisma.TriggerCursorUncheckedCreateNestedOneWithoutDeploymentInput
@@ -747,6 +765,7 @@ export type DeploymentScalarWhereInput = {
   actNonce?: Prisma.IntFilter<"Deployment"> | number
   createdMs?: Prisma.BigIntFilter<"Deployment"> | bigint | number
   updatedMs?: Prisma.BigIntFilter<"Deployment"> | bigint | number
+  operatorStop?: Prisma.JsonNullableFilter<"Deployment">
 }
 
 export type DeploymentCreateWithoutActInput = {
@@ -758,6 +777,7 @@ export type DeploymentCreateWithoutActInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   workflow?: Prisma.WorkflowCreateNestedOneWithoutDeploymentsInput
   versions?: Prisma.DeploymentVersionCreateNestedManyWithoutDeploymentInput
   runs?: Prisma.RunCreateNestedManyWithoutDeploymentInput
@@ -774,6 +794,7 @@ export type DeploymentUncheckedCreateWithoutActInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedCreateNestedManyWithoutDeploymentInput
   runs?: Prisma.RunUncheckedCreateNestedManyWithoutDeploymentInput
   cursor?: Prisma.TriggerCursorUncheckedCreateNestedOneWithoutDeploymentInput
@@ -804,6 +825,7 @@ export type DeploymentUpdateWithoutActInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   workflow?: Prisma.WorkflowUpdateOneWithoutDeploymentsNestedInput
   versions?: Prisma.DeploymentVersionUpdateManyWithoutDeploymentNestedInput
   runs?: Prisma.RunUpdateManyWithoutDeploymentNestedInput
@@ -820,6 +842,7 @@ export type DeploymentUncheckedUpdateWithoutActInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedUpdateManyWithoutDeploymentNestedInput
   runs?: Prisma.RunUncheckedUpdateManyWithoutDeploymentNestedInput
   cursor?: Prisma.TriggerCursorUncheckedUpdateOneWithoutDeploymentNestedInput
@@ -834,6 +857,7 @@ export type DeploymentCreateWithoutVersionsInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act: Prisma.OwnerActCreateNestedOneWithoutDeploymentInput
   workflow?: Prisma.WorkflowCreateNestedOneWithoutDeploymentsInput
   runs?: Prisma.RunCreateNestedManyWithoutDeploymentInput
@@ -852,6 +876,7 @@ export type DeploymentUncheckedCreateWithoutVersionsInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   runs?: Prisma.RunUncheckedCreateNestedManyWithoutDeploymentInput
   cursor?: Prisma.TriggerCursorUncheckedCreateNestedOneWithoutDeploymentInput
 }
@@ -881,6 +906,7 @@ export type DeploymentUpdateWithoutVersionsInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act?: Prisma.OwnerActUpdateOneRequiredWithoutDeploymentNestedInput
   workflow?: Prisma.WorkflowUpdateOneWithoutDeploymentsNestedInput
   runs?: Prisma.RunUpdateManyWithoutDeploymentNestedInput
@@ -899,6 +925,7 @@ export type DeploymentUncheckedUpdateWithoutVersionsInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   runs?: Prisma.RunUncheckedUpdateManyWithoutDeploymentNestedInput
   cursor?: Prisma.TriggerCursorUncheckedUpdateOneWithoutDeploymentNestedInput
 }
@@ -912,6 +939,7 @@ export type DeploymentCreateWithoutCursorInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act: Prisma.OwnerActCreateNestedOneWithoutDeploymentInput
   workflow?: Prisma.WorkflowCreateNestedOneWithoutDeploymentsInput
   versions?: Prisma.DeploymentVersionCreateNestedManyWithoutDeploymentInput
@@ -930,6 +958,7 @@ export type DeploymentUncheckedCreateWithoutCursorInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedCreateNestedManyWithoutDeploymentInput
   runs?: Prisma.RunUncheckedCreateNestedManyWithoutDeploymentInput
 }
@@ -959,6 +988,7 @@ export type DeploymentUpdateWithoutCursorInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act?: Prisma.OwnerActUpdateOneRequiredWithoutDeploymentNestedInput
   workflow?: Prisma.WorkflowUpdateOneWithoutDeploymentsNestedInput
   versions?: Prisma.DeploymentVersionUpdateManyWithoutDeploymentNestedInput
@@ -977,6 +1007,7 @@ export type DeploymentUncheckedUpdateWithoutCursorInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedUpdateManyWithoutDeploymentNestedInput
   runs?: Prisma.RunUncheckedUpdateManyWithoutDeploymentNestedInput
 }
@@ -990,6 +1021,7 @@ export type DeploymentCreateWithoutRunsInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act: Prisma.OwnerActCreateNestedOneWithoutDeploymentInput
   workflow?: Prisma.WorkflowCreateNestedOneWithoutDeploymentsInput
   versions?: Prisma.DeploymentVersionCreateNestedManyWithoutDeploymentInput
@@ -1008,6 +1040,7 @@ export type DeploymentUncheckedCreateWithoutRunsInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedCreateNestedManyWithoutDeploymentInput
   cursor?: Prisma.TriggerCursorUncheckedCreateNestedOneWithoutDeploymentInput
 }
@@ -1037,6 +1070,7 @@ export type DeploymentUpdateWithoutRunsInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act?: Prisma.OwnerActUpdateOneRequiredWithoutDeploymentNestedInput
   workflow?: Prisma.WorkflowUpdateOneWithoutDeploymentsNestedInput
   versions?: Prisma.DeploymentVersionUpdateManyWithoutDeploymentNestedInput
@@ -1055,6 +1089,7 @@ export type DeploymentUncheckedUpdateWithoutRunsInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedUpdateManyWithoutDeploymentNestedInput
   cursor?: Prisma.TriggerCursorUncheckedUpdateOneWithoutDeploymentNestedInput
 }
@@ -1070,6 +1105,7 @@ export type DeploymentCreateManyWorkflowInput = {
   actNonce?: number
   createdMs: bigint | number
   updatedMs: bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
 }
 
 export type DeploymentUpdateWithoutWorkflowInput = {
@@ -1081,6 +1117,7 @@ export type DeploymentUpdateWithoutWorkflowInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   act?: Prisma.OwnerActUpdateOneRequiredWithoutDeploymentNestedInput
   versions?: Prisma.DeploymentVersionUpdateManyWithoutDeploymentNestedInput
   runs?: Prisma.RunUpdateManyWithoutDeploymentNestedInput
@@ -1098,6 +1135,7 @@ export type DeploymentUncheckedUpdateWithoutWorkflowInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
   versions?: Prisma.DeploymentVersionUncheckedUpdateManyWithoutDeploymentNestedInput
   runs?: Prisma.RunUncheckedUpdateManyWithoutDeploymentNestedInput
   cursor?: Prisma.TriggerCursorUncheckedUpdateOneWithoutDeploymentNestedInput
@@ -1114,6 +1152,7 @@ export type DeploymentUncheckedUpdateManyWithoutWorkflowInput = {
   actNonce?: Prisma.IntFieldUpdateOperationsInput | number
   createdMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
   updatedMs?: Prisma.BigIntFieldUpdateOperationsInput | bigint | number
+  operatorStop?: Prisma.NullableJsonNullValueInput | runtime.InputJsonValue
 }
 
 
@@ -1168,6 +1207,7 @@ export type DeploymentSelect<ExtArgs extends runtime.Types.Extensions.InternalAr
   actNonce?: boolean
   createdMs?: boolean
   updatedMs?: boolean
+  operatorStop?: boolean
   act?: boolean | Prisma.OwnerActDefaultArgs<ExtArgs>
   workflow?: boolean | Prisma.Deployment$workflowArgs<ExtArgs>
   versions?: boolean | Prisma.Deployment$versionsArgs<ExtArgs>
@@ -1188,6 +1228,7 @@ export type DeploymentSelectCreateManyAndReturn<ExtArgs extends runtime.Types.Ex
   actNonce?: boolean
   createdMs?: boolean
   updatedMs?: boolean
+  operatorStop?: boolean
   act?: boolean | Prisma.OwnerActDefaultArgs<ExtArgs>
   workflow?: boolean | Prisma.Deployment$workflowArgs<ExtArgs>
 }, ExtArgs["result"]["deployment"]>
@@ -1204,6 +1245,7 @@ export type DeploymentSelectUpdateManyAndReturn<ExtArgs extends runtime.Types.Ex
   actNonce?: boolean
   createdMs?: boolean
   updatedMs?: boolean
+  operatorStop?: boolean
   act?: boolean | Prisma.OwnerActDefaultArgs<ExtArgs>
   workflow?: boolean | Prisma.Deployment$workflowArgs<ExtArgs>
 }, ExtArgs["result"]["deployment"]>
@@ -1220,9 +1262,10 @@ export type DeploymentSelectScalar = {
   actNonce?: boolean
   createdMs?: boolean
   updatedMs?: boolean
+  operatorStop?: boolean
 }
 
-export type DeploymentOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"id" | "ownerKey" | "nonce" | "name" | "workflowId" | "status" | "stakePha" | "version" | "actNonce" | "createdMs" | "updatedMs", ExtArgs["result"]["deployment"]>
+export type DeploymentOmit<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = runtime.Types.Extensions.GetOmit<"id" | "ownerKey" | "nonce" | "name" | "workflowId" | "status" | "stakePha" | "version" | "actNonce" | "createdMs" | "updatedMs" | "operatorStop", ExtArgs["result"]["deployment"]>
 export type DeploymentInclude<ExtArgs extends runtime.Types.Extensions.InternalArgs = runtime.Types.Extensions.DefaultArgs> = {
   act?: boolean | Prisma.OwnerActDefaultArgs<ExtArgs>
   workflow?: boolean | Prisma.Deployment$workflowArgs<ExtArgs>
@@ -1273,6 +1316,10 @@ export type $DeploymentPayload<ExtArgs extends runtime.Types.Extensions.Internal
     actNonce: number
     createdMs: bigint
     updatedMs: bigint
+    /**
+     * That the operator paused or closed it, and why; it does not run meanwhile.
+     */
+    operatorStop: runtime.JsonValue | null
   }, ExtArgs["result"]["deployment"]>
   composites: {}
 }
@@ -1712,6 +1759,7 @@ export interface DeploymentFieldRefs {
   readonly actNonce: Prisma.FieldRef<"Deployment", 'Int'>
   readonly createdMs: Prisma.FieldRef<"Deployment", 'BigInt'>
   readonly updatedMs: Prisma.FieldRef<"Deployment", 'BigInt'>
+  readonly operatorStop: Prisma.FieldRef<"Deployment", 'Json'>
 }
     
 

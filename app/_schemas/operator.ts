@@ -1,0 +1,104 @@
+import * as z from 'zod'
+import { ownerKeySchema } from '@/engine/core'
+import { deploymentStatusSchema, operatorStopSchema, runEndSchema } from '@/engine/record/statuses'
+import { chainId, hex32, timeMs, weiText } from './ids'
+
+const NO_REASON = 'Say why: its owner reads it.'
+const oneLine = z.regex(/^[^\p{Cc}\p{Cs}]*$/u, 'Use one line of text, without control characters.')
+
+/** `POST operator/deployments/{id}/pause|close`. */
+export const stopRequestSchema = z.strictObject({
+  reason: z.string(NO_REASON).trim().min(1, NO_REASON).max(500, 'Say it in 500 characters at most.').check(oneLine),
+})
+export const operatedSchema = z.object({
+  id: hex32,
+  status: deploymentStatusSchema,
+  operatorStop: operatorStopSchema.nullable(),
+  cancelledRuns: z.int(),
+})
+
+/** Which days and deployments the operator looks at. */
+export const usageScopeQuery = z.object({
+  days: z.coerce.number().int().min(1).max(31).default(7).meta({ description: 'So many days (UTC), today among them.' }),
+  search: z.string().trim().max(200).check(oneLine).default('').meta({
+    description: 'Part of a deployment’s name, the beginning of its id or of its owner’s key, or its owner’s address.',
+  }),
+  status: z
+    .enum([...deploymentStatusSchema.options, 'stopped'])
+    .optional()
+    .meta({ description: '`stopped`: by the operator.' }),
+})
+export type UsageScope = z.output<typeof usageScopeQuery>
+
+/** `GET operator/usage`. */
+export const usageQuery = usageScopeQuery.extend({
+  by: z.enum(['deployment', 'owner']).default('deployment'),
+  sort: z.enum(['runs', 'failed', 'workerMs', 'gas', 'bytes', 'stakePha', 'name']).default('runs'),
+  chain: chainId.optional().meta({ description: 'Whose gas `sort=gas` goes by; without it, the installation’s first chain.' }),
+  order: z.enum(['desc', 'asc']).default('desc'),
+  limit: z.coerce.number().int().min(1).max(200).default(25),
+  offset: z.coerce.number().int().min(0).max(1_000_000_000).default(0),
+})
+export type UsageQuery = z.output<typeof usageQuery>
+
+const usedSchema = z.object({
+  deployments: z.int(),
+  running: z.int(),
+  /** That ended in those days. */
+  runs: z.int(),
+  /** Of them, failed or refused. */
+  failed: z.int(),
+  workerMs: z.number(),
+  /** Wei that relayers paid in those days, by chain. */
+  gas: z.record(z.string(), weiText),
+  /** About the room that all runs take now. */
+  bytes: z.number(),
+  /** Locked now. */
+  stakePha: z.int(),
+})
+
+const isCounted = z.boolean().meta({ description: 'False while runs wait to be counted, as after an update: figures are too low then.' })
+
+export const usageSchema = z.object({
+  rows: z.array(
+    usedSchema.extend({
+      owner: ownerKeySchema,
+      /** Null in a list of owners. */
+      deployment: z
+        .object({ id: hex32, name: z.string(), status: deploymentStatusSchema, operatorStop: operatorStopSchema.nullable() })
+        .nullable(),
+    }),
+  ),
+  /** How many rows all pages have, and their sums. */
+  total: z.int(),
+  sums: usedSchema,
+  isCounted,
+})
+export type Usage = z.output<typeof usageSchema>
+export type UsageRow = Usage['rows'][number]
+
+/** `GET operator/reasons`: the most frequent first. */
+export const reasonListSchema = z.object({
+  reasons: z.array(
+    z.object({
+      /** How the runs ended; `message`: messages were refused. */
+      kind: z.enum([...runEndSchema.exclude(['settled']).options, 'message']),
+      /** Empty where nothing is wrong, as when a condition said no. */
+      code: z.string(),
+      times: z.int(),
+      deployments: z.int(),
+      lastMs: timeMs,
+      /** The newest case of the deployment that has most of them. */
+      example: z.object({
+        deployment: hex32,
+        name: z.string(),
+        times: z.int(),
+        runId: hex32.nullable(),
+        reason: z.string(),
+        remedy: z.string(),
+      }),
+    }),
+  ),
+  isCounted,
+})
+export type Reason = z.output<typeof reasonListSchema>['reasons'][number]

@@ -1,0 +1,42 @@
+import { deploymentParams } from '../deployments'
+import { operations } from '../operations'
+import * as operator from '../operator'
+import { defineRoute } from '../route'
+
+const tag = 'Operator'
+const order = { tag, params: deploymentParams, reply: operator.operatedSchema, problems: ['deployment_unknown', 'not_running'] } as const
+
+/** What whoever operates the installation sees and does. */
+export const operatorRoutes = {
+  getUsage: defineRoute({
+    ...operations.getUsage,
+    tag,
+    summary: 'Lists deployments or owners with their runs, worker time, gas, storage and stake.',
+    query: operator.usageQuery,
+    reply: operator.usageSchema,
+  }),
+  listReasons: defineRoute({
+    ...operations.listReasons,
+    tag,
+    summary: 'Counts, by code, runs that did not settle and messages that were refused.',
+    query: operator.usageScopeQuery,
+    reply: operator.reasonListSchema,
+  }),
+  pauseAsOperator: defineRoute({
+    ...operations.pauseAsOperator,
+    ...order,
+    summary: 'Pauses a deployment without its owner’s key, and cancels its runs that are not signed yet.',
+    body: operator.stopRequestSchema,
+  }),
+  resumeAsOperator: defineRoute({
+    ...operations.resumeAsOperator,
+    ...order,
+    summary: 'Takes the operator’s pause back. What its owner has paused stays paused.',
+  }),
+  closeAsOperator: defineRoute({
+    ...operations.closeAsOperator,
+    ...order,
+    summary: 'Ends a deployment for good without its owner’s key; its stake goes back to the owner.',
+    body: operator.stopRequestSchema,
+  }),
+} as const

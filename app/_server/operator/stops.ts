@@ -1,0 +1,20 @@
+import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
+import { installation } from '../installation'
+
+type StopCall = RouteCall<typeof routes.pauseAsOperator>
+type Operated = RouteReply<typeof routes.pauseAsOperator>
+
+/** Pauses a deployment without its owner’s key. */
+export async function pauseAsOperator({ params: { id }, body: { reason } }: StopCall): Promise<Operated> {
+  return { id, ...(await installation().operate(id, { action: 'pause', reason })) }
+}
+
+/** Takes the operator’s pause back. */
+export async function resumeAsOperator({ params: { id } }: RouteCall<typeof routes.resumeAsOperator>): Promise<Operated> {
+  return { id, ...(await installation().operate(id, { action: 'resume' })) }
+}
+
+/** Closes a deployment without its owner’s key. */
+export async function closeAsOperator({ params: { id }, body: { reason } }: StopCall): Promise<Operated> {
+  return { id, ...(await installation().operate(id, { action: 'close', reason })) }
+}

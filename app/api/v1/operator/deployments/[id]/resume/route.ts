@@ -1,0 +1,5 @@
+import { routes } from '@/app/_schemas'
+import { handle } from '@/app/_server/handle'
+import { resumeAsOperator } from '@/app/_server/operator/stops'
+
+export const POST = handle(routes.resumeAsOperator, resumeAsOperator)

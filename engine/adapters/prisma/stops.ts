@@ -1,0 +1,43 @@
+import * as z from 'zod'
+import { CANCELLABLE } from '../../record/run-status'
+import { toStorableJson } from '../../witness/storable'
+import type { StopChange } from '../../world/deployment-store'
+import type { RunChange } from '../../world/run-store'
+import { isAsSeen } from './as-seen'
+import type { Database, Transaction } from './client'
+
+const countSchema = z.tuple([z.object({ runs: z.int() })])
+
+/** Applies what the operator does to a deployment: state, stake, schedule and waiting runs in one transaction. */
+export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, cancel, atMs }: StopChange): Promise<number | 'stale'> =>
+  db.$transaction(async (tx) => {
+    const { id, owner, stakePha } = seen
+    // The same order of locks as an owner’s act. Whoever starts a run locks the deployment too, so none slips in behind.
+    await tx.$queryRaw`select 1 from owner where key = ${owner} for update`
+    const changed = await tx.$executeRaw`update deployment
+      set status = ${status}, operator_stop = nullif(${toStorableJson(operatorStop)}::jsonb, 'null'), updated_ms = ${atMs}
+      where id = ${id} and ${isAsSeen(seen)}`
+    if (changed === 0) return 'stale'
+    if (status === 'closed') await tx.owner.update({ where: { key: owner }, data: { balancePha: { increment: stakePha } } })
+    await tx.triggerCursor.updateMany({ where: { deploymentId: id }, data: { lastMs: atMs, nextMs, waitsMs: null } })
+    await tx.$queryRaw`select pg_notify('phat_deployments', ${id})::text`
+    return cancel ? cancelRuns(tx, id, cancel, atMs) : 0
+  })
+
+async function cancelRuns(tx: Transaction, deployment: string, why: NonNullable<StopChange['cancel']>, atMs: number): Promise<number> {
+  const change: Omit<RunChange, 'run'> = {
+    from: CANCELLABLE,
+    to: 'cancelled',
+    reason: why.reason,
+    endedMs: atMs,
+    atMs,
+    events: [{ type: 'run.ended', data: { end: 'cancelled', ...why } }],
+  }
+  // In one order everywhere, like all changes of several runs.
+  const [{ runs }] = countSchema.parse(
+    await tx.$queryRaw`select count(*) filter (where advance_run(${toStorableJson(change)}::jsonb || jsonb_build_object('run', id)))::int as runs
+      from (select id from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]})
+        order by id collate "C") as waiting`,
+  )
+  return runs
+}

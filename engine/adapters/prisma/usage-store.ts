@@ -1,0 +1,39 @@
+import * as z from 'zod'
+import type { UsageStore } from '../../world/usage-store'
+import type { Database, Transaction } from './client'
+
+const runsAStep = 1_000
+const countedSchema = z.tuple([z.object({ runs: z.int() })])
+
+/** Usage in Postgres. */
+export function createUsageStore(db: Database): UsageStore {
+  return {
+    async countUsage() {
+      const [{ runs }] = countedSchema.parse(await db.$queryRaw`select count_usage(${runsAStep}::int) as runs`)
+      return runs < runsAStep
+    },
+    async forgetUsage(beforeMs) {
+      const where = { day: { lt: Math.floor(beforeMs / 86_400_000) } }
+      await db.$transaction(async (tx) => {
+        await holdCounting(tx)
+        await tx.usageDay.deleteMany({ where })
+        await tx.reasonDay.deleteMany({ where })
+      })
+    },
+  }
+}
+
+const holdCounting = (tx: Transaction) => tx.$queryRaw`select pg_advisory_xact_lock(hashtextextended('usage', 0))::text`
+
+/** Changes what is stored of runs, and with it the room that those of them take that are counted. */
+export async function resizeRuns(tx: Transaction, ids: readonly string[], change: () => Promise<void>): Promise<void> {
+  const add = (sign: number) => tx.$executeRaw`with r as materialized (select id, deployment_id, number from run where id = any(${ids}))
+    update usage set bytes = usage.bytes + ${sign}::int * sized.bytes
+    from (select r.deployment_id, sum(run_bytes(r.id)) as bytes from r join usage u on u.deployment_id = r.deployment_id
+      where r.number <= u.counted and r.number <> all(u.unended) group by 1) as sized
+    where usage.deployment_id = sized.deployment_id`
+  await holdCounting(tx)
+  const counted = await add(-1)
+  await change()
+  if (counted > 0) await add(1)
+}
