@@ -13,6 +13,7 @@ services:
     environment:
       PHAT_ACCESS_TOKEN: ${PHAT_ACCESS_TOKEN:?a secret of at least 16 characters}
       # Handed on where they are set.
+      BASE_PATH:
       OTEL_EXPORTER_OTLP_ENDPOINT:
       OTEL_EXPORTER_OTLP_PROTOCOL:
       OTEL_EXPORTER_OTLP_HEADERS:

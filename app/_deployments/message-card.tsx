@@ -13,7 +13,7 @@ import { LastMessages } from './last-messages'
 import { messageTexts as texts } from './message-texts'
 
 type Hook = NonNullable<Deployment['hook']>
-type Owned = Pick<Deployment, 'id' | 'owner'>
+type Owned = Pick<Deployment, 'id' | 'owner' | 'role'>
 
 /** Where messages for a deployment go, how one is signed and sent, and what became of the last. */
 export function MessageCard({ deployment, hook }: { deployment: Owned; hook: Hook }) {
@@ -42,7 +42,11 @@ export function AddressCard({
 }) {
   const url = `${origin}${path}`
   return (
-    <Card title={sender ? texts.from(sender.name) : texts.title} hint={texts.hint} end={testable && <TestButton deployment={deployment} />}>
+    <Card
+      title={sender ? texts.from(sender.name) : texts.title}
+      hint={texts.hint}
+      end={testable && deployment.role !== 'viewer' && <TestButton deployment={deployment} />}
+    >
       <div className="flex flex-col gap-3">
         <CodeBlock text={`${url}${sender?.suffix ?? ''}`} label={texts.url} wrap />
         {sender && <p className="text-xs">{sender.setup}</p>}

@@ -6,6 +6,7 @@ import { routes } from '../_client/api'
 import { ProblemState, StaleMark } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { useWho } from '../_client/use-who'
+import { RunDrawing } from '../_drawings/drawing-card'
 import type { ChainInfo, Run } from '../_schemas'
 import { AccessButton } from '../_team/access-button'
 import { Badge, SimulatedBadge } from '../_ui/badge'
@@ -129,6 +130,7 @@ export function RunBody({
         </div>
       </section>
       <CommitteeCard view={view} brick={brick} decimals={decimals} checks={checks} />
+      <RunDrawing run={run} />
       <footer className="flex flex-wrap items-center gap-x-3 gap-y-2 text-ink-3 text-xs">
         <SimulatedBadge />
         <span className="min-w-0 flex-1 max-sm:order-1 max-sm:basis-full">{runTexts.simulated}</span>
@@ -165,7 +167,7 @@ function RunHeader({ run, view, chains, verified }: { run: Run; view: RunView; c
             </Button>
           )}
           {ended && mayEdit && <PinButton run={run} />}
-          {ended && run.graph !== null && hasDetails(run) && !isGuest && (
+          {ended && hasDetails(run) && !isGuest && (
             <ButtonLink href={`/w/new?run=${run.id}`} variant="ghost">
               <Workflow size={14} aria-hidden="true" />
               {runTexts.onCanvas}

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { committeePolicySchema, deploymentTermsSchema, ownerKeySchema, signedActSchema, targetSchema } from '@/engine/core'
-import { deploymentStatusSchema } from '@/engine/record/statuses'
+import { deploymentStatusSchema, operatorStopSchema } from '@/engine/record/statuses'
 import { permissionsSchema, settlementPointSchema } from './compile'
 import { chainId, contentId, evmAddress, graphInput, hex32, timeMs, weiText, workflowId } from './ids'
 import { noticeSchema } from './notices'
@@ -101,6 +101,8 @@ export const deploymentSummarySchema = z.object({
   id: hex32,
   name: z.string(),
   status: deploymentStatusSchema,
+  /** Null unless the operator has paused or closed it. */
+  operatorStop: operatorStopSchema.nullable(),
   owner: ownerKeySchema,
   workflowId: workflowId.nullable(),
   version: z.int(),
@@ -158,8 +160,8 @@ export const deploymentSchema = deploymentSummarySchema.extend({
   notices: z.array(noticeSchema),
   /** Canonical text of the newest version’s bundle. */
   bundle: z.string(),
-  /** The graph of the newest version, for drawing it; null when its revision is not kept here. */
-  graph: z.json().nullable(),
+  /** The graph that the newest version’s bundle came from. */
+  graph: z.json(),
 })
 export type Deployment = z.output<typeof deploymentSchema>
 

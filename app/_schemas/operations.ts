@@ -27,6 +27,7 @@ export const operations = {
   getDeployment: { method: 'GET', path: 'deployments/{id}' },
   getFeedValues: { method: 'GET', path: 'deployments/{id}/values' },
   upgradeDeployment: { method: 'POST', path: 'deployments/{id}/versions' },
+  getVersionDrawing: { method: 'GET', path: 'deployments/{id}/versions/{n}/drawing' },
   pauseDeployment: { method: 'POST', path: 'deployments/{id}/pause' },
   resumeDeployment: { method: 'POST', path: 'deployments/{id}/resume' },
   closeDeployment: { method: 'POST', path: 'deployments/{id}/close' },
@@ -37,8 +38,15 @@ export const operations = {
   getOwner: { method: 'GET', path: 'owners/{key}' },
   getOwnerWork: { method: 'GET', path: 'owners/{key}/work' },
 
+  getUsage: { method: 'GET', path: 'operator/usage' },
+  listReasons: { method: 'GET', path: 'operator/reasons' },
+  pauseAsOperator: { method: 'POST', path: 'operator/deployments/{id}/pause' },
+  resumeAsOperator: { method: 'POST', path: 'operator/deployments/{id}/resume' },
+  closeAsOperator: { method: 'POST', path: 'operator/deployments/{id}/close' },
+
   listRuns: { method: 'GET', path: 'runs' },
   getRun: { method: 'GET', path: 'runs/{id}' },
+  getRunDrawing: { method: 'GET', path: 'runs/{id}/drawing' },
   cancelRun: { method: 'POST', path: 'runs/{id}/cancel' },
   resendReports: { method: 'POST', path: 'runs/{id}/resend' },
   pinRun: { method: 'PUT', path: 'runs/{id}/pin' },

@@ -6,11 +6,11 @@ import { seenDeployments } from './access/hidden'
 import { catalogue } from './catalogue'
 import { type Database, database } from './database'
 import { deploymentUnknown, toSummaries, type VersionTerms, withTerms } from './deployment-rows'
+import { findDrawing } from './drawings'
 import { findFailing } from './failing'
 import { installation } from './installation'
 import { presentNotices } from './notices'
 import { pageOf, readCursor } from './pages'
-import { graphOf } from './runs'
 import { viewTargetsOn } from './target-views'
 import { isAhead } from './workflow-rows'
 
@@ -73,13 +73,15 @@ export async function getDeployment({
       id: workflow.id,
       name: workflow.name,
       revision: workflow.revision,
-      ahead: await isAhead(db, id),
+      ahead: workflow.deletedMs === null && (await isAhead(db, id)),
       deleted: workflow.deletedMs !== null,
     },
     hook: hookOf(content, id),
-    notices: presentNotices(row.status === 'running' ? await installation().listNotices(id) : []),
+    notices: presentNotices(await installation().listNotices(id)).filter(({ code, sinceMs }) =>
+      code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
+    ),
     bundle: text,
-    graph: await graphOf(db, row.workflowId, newest.revision),
+    graph: (await findDrawing(db, id, newest.n)).graph,
   }
 }
 

@@ -120,7 +120,7 @@ export const teamTexts = {
     add: 'Add a member',
     remove: (name: string) => `Take ${name} off the list`,
     linkHint:
-      'Whoever has one sees this as it changes, with the settings of its bricks, and needs no account. Secrets and replies fetched with them stay hidden.',
+      'Whoever has one sees this as it changes, with the settings and notes of its drawing, and needs no account. Secrets and replies fetched with them stay hidden.',
     makeLink: 'Make a read-only link',
   },
   door: {

@@ -7,6 +7,7 @@ import { docsStates } from './states/docs'
 import { editorStates } from './states/editor'
 import { listStates } from './states/lists'
 import { networkStates } from './states/network'
+import { operatorStates } from './states/operator'
 import { teamStates } from './states/team'
 
 /** Every state that is pictured. A new one is an entry of its area’s list. */
@@ -16,6 +17,7 @@ export const states: readonly State[] = [
   ...deployStates,
   ...deployedStates,
   ...chainStates,
+  ...operatorStates,
   ...networkStates,
   ...docsStates,
   ...accountStates,

@@ -11,6 +11,7 @@ import type { RetentionStore } from './retention-store'
 import type { RunRecord, RunStore } from './run-store'
 import type { ScheduleStore } from './schedule-store'
 import type { SecretStore } from './secret-store'
+import type { UsageStore } from './usage-store'
 import type { WorkerFaultsStore } from './worker-faults-store'
 import type { WorkerRecordStore } from './worker-record-store'
 
@@ -50,6 +51,7 @@ export interface Store
     RetentionStore,
     NoticeStore,
     MonitorStore,
+    UsageStore,
     NetworkStore,
     CensusStore,
     WorkerRecordStore,

@@ -5,7 +5,9 @@ import { chainRoutes } from './chain-routes'
 import { chainSettingsRoutes } from './chain-settings-routes'
 import { compileRoutes } from './compile-routes'
 import { deploymentRoutes } from './deployment-routes'
+import { drawingRoutes } from './drawing-routes'
 import { noticeRoutes } from './notice-routes'
+import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
 import { runRoutes } from './run-routes'
 import { secretRoutes } from './secret-routes'
@@ -19,12 +21,14 @@ export const routes = {
   ...compileRoutes,
   ...deploymentRoutes,
   ...runRoutes,
+  ...drawingRoutes,
   ...secretRoutes,
   ...noticeRoutes,
   ...teamRoutes,
   ...placeRoutes,
   ...chainRoutes,
   ...budgetRoutes,
+  ...operatorRoutes,
   ...workerFaultRoutes,
   ...chainSettingsRoutes,
 } as const

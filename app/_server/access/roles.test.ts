@@ -188,11 +188,11 @@ describe('a read-only link', () => {
     return Object.assign(guest, { link })
   }
   const always = ['getBrick', 'listBricks', 'listChains']
-  const ofRun = ['getRun', 'runEvents', 'runEvidence']
+  const ofRun = ['getRun', 'getRunDrawing', 'runEvents', 'runEvidence']
 
   test.each([
     ['workflow', ['getWorkflow', 'outlineWorkflow']],
-    ['deployment', ['getDeployment', 'getFeedValues', 'listMessages', ...ofRun]],
+    ['deployment', ['getDeployment', 'getVersionDrawing', 'getFeedValues', 'listMessages', ...ofRun]],
     ['run', ofRun],
   ] as const)('to a %s opens that and nothing else', async (kind, opened) => {
     const guest = await guestOf(`${kind}:${hidden[kind]}`)

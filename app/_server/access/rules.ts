@@ -69,6 +69,7 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   listDeployments: viewers,
   deploy: { ...builders, also: ({ workflowId }) => (workflowId ? ['editor', `workflow:${workflowId}`] : ['editor']) },
   getDeployment: deployment.guests,
+  getVersionDrawing: deployment.guests,
   getFeedValues: deployment.guests,
   upgradeDeployment: { ...deployment.editors, also: ({ workflowId }) => (workflowId ? ['editor', `workflow:${workflowId}`] : ['viewer']) },
   pauseDeployment: deployment.editors,
@@ -83,6 +84,7 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
 
   listRuns: { ...deployment.guests, on: (_, query) => (query.deployment === undefined ? undefined : `deployment:${query.deployment}`) },
   getRun: run.guests,
+  getRunDrawing: run.guests,
   runEvents: { ...run.guests, hasReplies: true },
   runEvidence: { ...run.guests, hasReplies: true },
   offenceProof: { needs: 'viewer', on: (params) => `run:${params.run}`, hasReplies: true },
@@ -131,6 +133,12 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   removeChain: admins,
   listChainNodes: viewers,
   pushTransaction: admins,
+
+  getUsage: admins,
+  listReasons: admins,
+  pauseAsOperator: admins,
+  resumeAsOperator: admins,
+  closeAsOperator: admins,
 
   getSession: anybody,
   openSession: anybody,

@@ -27,6 +27,10 @@ const secret = ({ params }: { params: { name: string } }, _: unknown, request: R
   name: params.name,
   detail: `of ${ownerSignedIn(request)}`,
 })
+const stopped = ({ params, body }: Call<'pauseAsOperator'> | Call<'resumeAsOperator'>): Told => ({
+  subject: `deployment:${params.id}`,
+  detail: body?.reason ?? '',
+})
 const settings = ({ body }: { body: object }): Told => ({ detail: JSON.stringify(body) })
 const lasting = (days: number | null) => (days === null ? 'until it is revoked' : `for ${days} ${days === 1 ? 'day' : 'days'}`)
 
@@ -56,6 +60,9 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   resumeDeployment: { title: 'Resume deployment', tell: signer },
   closeDeployment: { title: 'Close deployment', tell: signer },
   runDeployment: { title: 'Run now', isFrequent: true, tell: signer },
+  pauseAsOperator: { title: 'Pause as operator', tell: stopped },
+  resumeAsOperator: { title: 'Let go on as operator', tell: stopped },
+  closeAsOperator: { title: 'Close as operator', tell: stopped },
   sendMessage: null,
   sendTestMessage: { title: 'Send a test message' },
   cancelRun: { title: 'Cancel run' },

@@ -7,6 +7,7 @@ import { type Catalogue, findBrick } from '../../compile/resolve'
 import type { DeploymentTerms, SignedAct } from '../../deploy/act'
 import { deploymentIdOf } from '../../deploy/deployment-id'
 import { actMessage } from '../../deploy/message'
+import type { Graph } from '../../graph/graph'
 import { triggerOf } from '../../schedule/due'
 import type { ActChange } from '../../world'
 import { resolveTargets } from '../targets'
@@ -24,6 +25,8 @@ export interface DeployRequest {
   workflowId?: string | null
   /** The workflow’s revision that was compiled. */
   revision?: number | null
+  /** What the bundle was compiled from; kept with the version. */
+  drawing?: Graph
 }
 
 /**
@@ -54,8 +57,9 @@ export async function deploy(
     name: request.name,
     ...(request.workflowId === undefined ? {} : { workflowId: request.workflowId }),
     status,
+    operatorStop: before?.operatorStop ?? null,
     stakePha: act.terms.stakePha,
-    version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null },
+    version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
     nextMs: triggerOf(bundle.content, world.catalogue, id)?.next(nowMs) ?? null,
   }
   const change = {
@@ -63,10 +67,10 @@ export async function deploy(
     message: actMessage(act),
     atMs: nowMs,
     balancePha: (before?.stakePha ?? 0) - act.terms.stakePha,
+    seen: before,
     deployment,
   }
-  await apply(world, change)
-  return { deployment: id, version }
+  return (await apply(world, change)) ? { deployment: id, version } : deploy(world, request)
 }
 
 async function checkTerms(world: CaseWorld, bundle: Bundle, terms: DeploymentTerms, deployment: Hex) {

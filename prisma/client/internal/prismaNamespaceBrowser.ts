@@ -65,6 +65,7 @@ export const ModelName = {
   OwnerAct: 'OwnerAct',
   Deployment: 'Deployment',
   DeploymentVersion: 'DeploymentVersion',
+  Drawing: 'Drawing',
   TriggerCursor: 'TriggerCursor',
   FairTurn: 'FairTurn',
   Failing: 'Failing',
@@ -79,6 +80,9 @@ export const ModelName = {
   WorkerEpoch: 'WorkerEpoch',
   WorkerCommittee: 'WorkerCommittee',
   RunTally: 'RunTally',
+  Usage: 'Usage',
+  UsageDay: 'UsageDay',
+  ReasonDay: 'ReasonDay',
   WriteTally: 'WriteTally',
   Offence: 'Offence',
   SignerSet: 'SignerSet',
@@ -279,7 +283,8 @@ export const DeploymentScalarFieldEnum = {
   version: 'version',
   actNonce: 'actNonce',
   createdMs: 'createdMs',
-  updatedMs: 'updatedMs'
+  updatedMs: 'updatedMs',
+  operatorStop: 'operatorStop'
 } as const
 
 export type DeploymentScalarFieldEnum = (typeof DeploymentScalarFieldEnum)[keyof typeof DeploymentScalarFieldEnum]
@@ -295,6 +300,15 @@ export const DeploymentVersionScalarFieldEnum = {
 } as const
 
 export type DeploymentVersionScalarFieldEnum = (typeof DeploymentVersionScalarFieldEnum)[keyof typeof DeploymentVersionScalarFieldEnum]
+
+
+export const DrawingScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  n: 'n',
+  text: 'text'
+} as const
+
+export type DrawingScalarFieldEnum = (typeof DrawingScalarFieldEnum)[keyof typeof DrawingScalarFieldEnum]
 
 
 export const TriggerCursorScalarFieldEnum = {
@@ -461,6 +475,41 @@ export const RunTallyScalarFieldEnum = {
 } as const
 
 export type RunTallyScalarFieldEnum = (typeof RunTallyScalarFieldEnum)[keyof typeof RunTallyScalarFieldEnum]
+
+
+export const UsageScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  counted: 'counted',
+  unended: 'unended',
+  bytes: 'bytes'
+} as const
+
+export type UsageScalarFieldEnum = (typeof UsageScalarFieldEnum)[keyof typeof UsageScalarFieldEnum]
+
+
+export const UsageDayScalarFieldEnum = {
+  day: 'day',
+  deploymentId: 'deploymentId',
+  runs: 'runs',
+  failed: 'failed',
+  workerMs: 'workerMs'
+} as const
+
+export type UsageDayScalarFieldEnum = (typeof UsageDayScalarFieldEnum)[keyof typeof UsageDayScalarFieldEnum]
+
+
+export const ReasonDayScalarFieldEnum = {
+  day: 'day',
+  deploymentId: 'deploymentId',
+  kind: 'kind',
+  code: 'code',
+  times: 'times',
+  lastMs: 'lastMs',
+  runNumber: 'runNumber',
+  words: 'words'
+} as const
+
+export type ReasonDayScalarFieldEnum = (typeof ReasonDayScalarFieldEnum)[keyof typeof ReasonDayScalarFieldEnum]
 
 
 export const WriteTallyScalarFieldEnum = {
