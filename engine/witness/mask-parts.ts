@@ -2,14 +2,16 @@ import { disorderOf } from '../../bricks/kit'
 
 /** Services show less of a key on purpose, and less would be found in innocent text. */
 const SHORTEST = 8
-/** Letters and digits in a row. An escape of JSON or a URL is no part of the word after it. */
-const WORD = /\\u[0-9a-f]{4}|\\.|%[0-9a-f]{2}|([a-z0-9]+)/g
+/** Letters and digits in a row. An escape of JSON or a URL is no part of the word after it, nor is a row of x that blanks something. */
+const WORD = /\\u[0-9a-f]{4}|\\.|%[0-9a-f]{2}|x{4,}|((?:(?!xxxx)[a-z0-9])+)/g
 /** What is between words of one key; anything else may be the structure of the reply. */
 const JOINT = /^[^\s"'\\,;<>{}[\]]+$/
-const CUT_BEFORE = /(?:\.\.\.|\*\*|…|•|\\u2026)$/
-const CUT_AFTER = /^(?:\.\.\.|\*\*|…|•|\\u2026)/
+const CUT_BEFORE = /(?:\.\.\.|\*{3}|xxxx|…|•|\\u2026)$/
+const CUT_AFTER = /^(?:\.\.\.|\*{3}|xxxx|…|•|\\u2026)/
 /** Other tokens of its issuer begin alike; only the signature is a JWT’s own. */
 const JWT_START = /eyJ[\w-]+\.eyJ[\w-]+\./
+/** Of `id:token`, replies name the id on purpose, and workflows read it. */
+const ACCOUNT = /^[^:]+:(?=.{12})/
 
 /** Small letters, with every sign in its place: only İ would become two. */
 export const folded = (text: string): string => text.replaceAll('İ', 'I').toLowerCase()
@@ -20,7 +22,7 @@ export const folded = (text: string): string => text.replaceAll('İ', 'I').toLow
  * repeat guesses could find the key sign by sign.
  */
 export function maskParts(text: string, value: string, reference: string, asked: string): string {
-  const own = value.replace(JWT_START, '')
+  const own = value.replace(JWT_START, '').replace(ACCOUNT, '')
   const key = folded(own)
   const lower = folded(text)
   // Any piece that is long enough holds one of these, and nearly every reply none.

@@ -18,6 +18,8 @@ test.each([
   [KEY, `"bad:\\n${KEY.slice(10).toUpperCase()}"`, '"bad:\\n#"'],
   [KEY, `${KEY.slice(0, 18)}****${KEY.slice(-8)}`, '#****#'],
   [`Bearer ${KEY}`, `token%20${KEY} is unknown`, 'token%20# is unknown'],
+  [KEY, `${KEY.slice(0, 26)}xxxxxxxx`, '#xxxxxxxx'],
+  ['AC4f9a7c21d8e03b:9x8Yq2Lm7Zp1', 'bad token 9x8Yq2Lm7Zp1', 'bad token #'],
   ['qwhzkvnrpxlmtbcd', 'qwhzkvnrpx… is wrong', '#… is wrong'],
   ['b54bcf4d-1bca-4e8e-9a24-22ff2c3d462c', 'key b54bcf4d-1bca-4e8e', 'key #'],
   [`${JWT}dozjgNryP4J3jVmNHl0w5N`, 'bad signature dozjgNryP4J3jVmNHl0w5N', 'bad signature #'],
@@ -27,6 +29,8 @@ test.each([
 
 test.each([
   ['ethereum', '{"name":"Ethereum"}'],
+  ['AC4f9a7c21d8e03b:9x8Yq2Lm7Zp1', '{"account_sid":"AC4f9a7c21d8e03b"}'],
+  ['ethereum-mainnet-4f9aQ7c21Zd8', '**Ethereum** is up'],
   ['v2/ethereum-mainnet/getLatestRoundData/4f9aQ7c21Zd8', '["ethereum-mainnet","getLatestRoundData"]'],
   ['key-2026-01-15T10:00:00Z-1999.25000000-12345678e10', '["2026-01-15T10:00:00Z",1999.25000000,12345678e10]'],
   [KEY, '{"id":"ch_77Q7c21Zd8Xk99","mode":"demo_live","last4":"Rt5y"}'],
