@@ -35,9 +35,9 @@ export function PermissionsSection({ quote }: { quote: Quote }) {
       </div>
       {quote.secrets.map(
         ({ name, state }) =>
-          (state === 'missing' || state === 'host') && (
+          state !== 'ready' && (
             <p key={name} className="mt-3 text-xs">
-              <ToneText tone="bad">{state === 'missing' ? deployTexts.secretMissing(name) : deployTexts.secretHost(name)}</ToneText>{' '}
+              <ToneText tone={state === 'unknown' ? 'warn' : 'bad'}>{deployTexts.secretIs[state](name)}</ToneText>{' '}
               <TextLink href="/settings" target="_blank">
                 {deployTexts.toSettings}
               </TextLink>

@@ -52,8 +52,11 @@ export const deployTexts = {
   secrets: 'Secrets',
   none: 'None',
   secretTo: (name: string, hosts: readonly string[]) => (hosts.length === 0 ? `${name}, sent nowhere` : `${name} to ${hosts.join(', ')}`),
-  secretMissing: (name: string) => `You have no secret ${name}.`,
-  secretHost: (name: string) => `Your secret ${name} is not bound to where this sends it.`,
+  secretIs: {
+    unknown: (name: string) => `It needs your secret ${name}. Sign in as its owner to see that it is there.`,
+    missing: (name: string) => `You have no secret ${name}.`,
+    host: (name: string) => `Your secret ${name} is not bound to where this sends it.`,
+  },
   toSettings: 'Open Settings',
   gateway: 'Trusts the gateway for its trigger: one machine alone sees it.',
   change: 'What changes',
