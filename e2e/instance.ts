@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { chmodSync, createWriteStream, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, createWriteStream, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import readline from 'node:readline'
@@ -82,7 +82,11 @@ export async function startInstance({ home, log, env = {}, phat = path.join(root
     async stop() {
       child.kill('SIGTERM')
       await ended
-      if (own !== undefined) rmSync(own, { recursive: true, force: true })
+      if (own === undefined) return
+      // As root, Postgres is copied out of a package that its user cannot reach.
+      const shelter = path.join(own, 'postgres/shelter')
+      if (existsSync(shelter)) rmSync(readFileSync(shelter, 'utf8').trim(), { recursive: true, force: true })
+      rmSync(own, { recursive: true, force: true })
     },
   }
 }

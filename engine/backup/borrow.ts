@@ -19,7 +19,7 @@ export async function borrowFolder<T>(home: string, task: string, work: (startDa
         pid = started
       }
       const port = await rememberPorts(home)('postgres')
-      const server = await startPostgres({ dir: path.join(home, 'postgres'), port, note, keepsSheltered: true })
+      const server = await startPostgres({ dir: path.join(home, 'postgres'), port, note })
       // One that a killed start left may still serve its engine.
       if (!server.reused || task === 'restore') stop = server.stop
       return server.url

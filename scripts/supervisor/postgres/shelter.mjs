@@ -21,14 +21,14 @@ function claim(folder) {
 /**
  * A folder outside the checkout that this identity can enter, for when it cannot enter `dir` (a checkout under /root, say).
  * Its place is recorded in `dir`, and found there again by the next start.
- * @param {string} dir @param {Identity} identity @param {boolean} [wantsEmpty] not the one that an earlier `dir` had
+ * @param {string} dir @param {Identity} identity @param {boolean} [wantsEmpty] not the one that an earlier `dir` had: that may only have been moved
  */
 export function shelterFor(dir, identity, wantsEmpty = false) {
   const record = path.join(dir, 'shelter')
   const recorded = existsSync(record) ? readFileSync(record, 'utf8').trim() : undefined
-  const seed = wantsEmpty ? randomUUID() : dir
-  const name = `phat-${createHash('sha256').update(seed).digest('hex').slice(0, 12)}`
-  const places = [recorded, ...['/var/tmp', os.tmpdir()].map((base) => path.join(base, name))]
+  const name = `phat-${createHash('sha256').update(dir).digest('hex').slice(0, 12)}`
+  const unused = (/** @type {string} */ place) => (wantsEmpty && existsSync(place) ? `${place}-${randomUUID().slice(0, 8)}` : place)
+  const places = [recorded, ...['/var/tmp', os.tmpdir()].map((base) => unused(path.join(base, name)))]
   for (const place of places) {
     if (place === undefined || !claim(place) || !canEnter(identity, place)) continue
     if (place !== recorded) writeFileSync(record, `${place}\n`)

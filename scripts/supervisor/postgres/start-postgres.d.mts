@@ -15,6 +15,4 @@ export function startPostgres(options: {
   settings?: Record<string, string>
   /** Hears the process that is started, before it answers; undefined once it ended. */
   note?: (pid: number | undefined) => void
-  /** Leaves alone the data that an earlier folder of this name kept outside itself: that folder may only have been moved. */
-  keepsSheltered?: boolean
 }): Promise<Postgres>

@@ -29,7 +29,7 @@ import { canEnter, chooseIdentity } from './unprivileged.mjs'
  * @typedef {import('./unprivileged.mjs').Identity} Identity
  * @typedef {{ url: string, port: number, pid: number, reused: boolean, log: string, exited: Promise<void>, stop: () => Promise<void> }} Postgres
  * @typedef {{ dir: string, port?: number, database?: string, settings?: Record<string, string>,
- *   note?: (pid: number | undefined) => void, keepsSheltered?: boolean }} Options
+ *   note?: (pid: number | undefined) => void }} Options
  */
 
 const LOG_LIMIT_BYTES = 5_000_000
@@ -204,16 +204,14 @@ async function stopServer(pid) {
  * @param {Options} options `dir` keeps password, log and (where it can) data; without `port` a free one is taken.
  * @returns {Promise<Postgres>} `url` names `database`, which is created when missing.
  */
-export async function startPostgres({ dir, port, database = DATABASE, settings = {}, note, keepsSheltered = false }) {
+export async function startPostgres({ dir, port, database = DATABASE, settings = {}, note }) {
   const folder = path.resolve(dir)
   mkdirSync(folder, { recursive: true, mode: 0o711 })
   if (process.getuid?.() === 0) chmodSync(folder, 0o711)
   const hadPassword = existsSync(path.join(folder, 'password'))
   const password = readPassword(folder)
   checkOwner(path.join(folder, 'data'))
-  const { identity, data, native } = settle(folder, keepsSheltered && !hadPassword)
-  // Data whose password is lost can never be opened again; only a removed .phat leaves it behind.
-  if (!hadPassword && path.dirname(data) !== folder) rmSync(data, { recursive: true, force: true })
+  const { identity, data, native } = settle(folder, !hadPassword)
   if (!existsSync(path.join(data, 'PG_VERSION'))) initialise({ data, native, identity, password })
 
   const log = path.join(folder, 'postgres.log')
