@@ -1,10 +1,12 @@
 import path from 'node:path'
+import { Fault } from '../../bricks/kit/fault'
 import { copyChain } from '../../scripts/supervisor/chain/copy.mjs'
 import { holderOf } from '../../scripts/supervisor/home.mjs'
 import { openSnapshot } from '../adapters/prisma/snapshot'
 import { withLocalParts } from '../cli/local-parts'
 import { pickVariables, TRAVELLING } from '../start/kept-variables'
 import { FORMAT, type Manifest, manifestEntry, tableEntries } from './contents'
+import { chainElsewhere, lackingBlocks, lackingKeys } from './lacks'
 import { writeSealed } from './sealed-file'
 import { type Order, type Source, settingsEntries, withSource } from './source'
 import { openSummary } from './summary'
@@ -12,18 +14,38 @@ import { makeWhole } from './whole-file'
 
 /** Writes an installation into one file; gives lines that say what it holds. */
 export const backUp = (order: Order, migrationsDir: string): Promise<string[]> =>
-  makeWhole(order.file, order.replace, (aside) => withSource(order, (source) => write(aside, source, order.env, migrationsDir)))
+  makeWhole(order.file, order.replace, (aside) => withSource(order, (source) => write(aside, source, order, migrationsDir)))
 
-async function write(file: string, { home, instance, databaseUrl, seal }: Source, env: NodeJS.ProcessEnv, migrationsDir: string) {
+async function write(
+  file: string,
+  { home, instance, databaseUrl, seal, unset }: Source,
+  { env, incomplete }: Order,
+  migrationsDir: string,
+) {
+  const madeAt = new Date().toISOString()
   const snapshot = await openSnapshot(databaseUrl, migrationsDir)
   try {
-    const madeAt = new Date().toISOString()
     const holder = holderOf(home)
     const runsChain = holder && holder.task === undefined && !env.CHAIN_RPC_URL
     // After the snapshot, never before: the chain then has all that the database calls settled, and the keys open all its secrets.
     const chain = await copyChain(path.join(home, 'chain'), runsChain ? withLocalParts(env).CHAIN_RPC_URL : undefined)
     const files = [...settingsEntries(home), ...chain.files.map(({ name, bytes }) => ({ name: `chain/${name}`, bytes }))]
-    const manifest: Manifest = { format: FORMAT, instance, madeAt, variables: pickVariables(env, TRAVELLING), database: snapshot.layout }
+    const lacking = [...lackingKeys(home, env, snapshot.facts), ...lackingBlocks(home, chain.unwritten)]
+    const named = lacking.map(({ what }) => what)
+    if (lacking.length > 0 && !incomplete)
+      throw new Fault('backup_refused', `The backup would lack ${named.join(', and ')}.`, {
+        remedy: `Nothing was written. ${lacking.map(({ remedy }) => remedy).join(' ')} To back up the rest, add --incomplete.`,
+      })
+    const lacks = [...unset, ...named, ...chainElsewhere(home, env)]
+    const manifest: Manifest = {
+      format: FORMAT,
+      instance,
+      madeAt,
+      variables: pickVariables(env, TRAVELLING),
+      database: snapshot.layout,
+      terms: snapshot.facts.terms,
+      lacks,
+    }
     const summary = openSummary()
     async function* entries() {
       yield manifestEntry(manifest)
@@ -31,8 +53,7 @@ async function write(file: string, { home, instance, databaseUrl, seal }: Source
       for (const { name, text } of snapshot.tables()) for await (const entry of tableEntries(name, text)) yield summary.count(entry)
     }
     await writeSealed(file, seal, entries())
-    const lack = `It lacks the local chain’s last ${chain.unwritten} blocks, which are not on the disk yet. Make room in ${home}, and back up again.`
-    return [...summary.lines(manifest), ...(chain.unwritten > 0 ? [lack] : [])]
+    return summary.lines(manifest)
   } finally {
     await snapshot.close()
   }

@@ -4,7 +4,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { onTestFinished } from 'vitest'
 import { connect } from '../adapters/prisma/connect'
-import { testDatabaseServer } from '../adapters/prisma/test-database'
+import { createTestDatabase, testDatabaseServer } from '../adapters/prisma/test-database'
+import { openVault } from '../adapters/vault'
 import { backUp } from './back-up'
 import { restore } from './restore'
 
@@ -13,8 +14,8 @@ export const seal = { passphrase: 'correct horse battery', workFactor: 4 }
 
 type Variables = Record<string, string>
 
-export const backUpTo = (file: string, env: Variables, replace = false) =>
-  backUp({ file, replace, env: { NODE_ENV: 'test', ...env }, seal: async () => seal }, migrationsDir)
+export const backUpTo = (file: string, env: Variables, replace = false, incomplete = false) =>
+  backUp({ file, replace, incomplete, env: { NODE_ENV: 'test', ...env }, seal: async () => seal }, migrationsDir)
 
 export const restoreFrom = (file: string, env: Variables, passphrase = seal.passphrase) =>
   restore({ file, env: { NODE_ENV: 'test', ...env }, migrationsDir, passphrase: async () => passphrase })
@@ -59,3 +60,13 @@ export const fingerprint = (url: string) =>
     union all select tgname, tgenabled::text from pg_trigger where not tgisinternal
     union all select migration_name, checksum from _prisma_migrations order by 1`,
   )
+
+/** Keys and a database that belong together. */
+export async function original() {
+  const at = scratch()
+  const { url, drop } = await createTestDatabase()
+  onTestFinished(drop)
+  const { instance } = openVault(at('old'))
+  await ask(url, `insert into instance (id, roster_seed, roster_size, created_ms) values ('${instance}', '0x', 31, 9007199254740993)`)
+  return { at, url, file: at('file'), env: { PHAT_DIR: at('old'), DATABASE_URL: url } }
+}

@@ -18,6 +18,10 @@ const manifestSchema = z.object({
   instance: z.string(),
   madeAt: z.iso.datetime(),
   variables: z.record(z.string(), z.string()),
+  /** What of the installation is not in the file, for people. */
+  lacks: z.array(z.string()).optional(),
+  /** By deployment, the nonce of the owner’s newest terms. */
+  terms: z.record(z.string(), z.int()).optional(),
   /** Null in what is packed for an engine. */
   database: z
     .object({

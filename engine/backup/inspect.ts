@@ -9,6 +9,7 @@ export interface Inspected {
   files: Entry[]
   /** Those that its database had. */
   migrations: Migration[]
+  hasMembers: boolean
   /** What it holds, for people. */
   lines: string[]
 }
@@ -31,7 +32,7 @@ export async function inspect(file: string, passphrase: string, migrationsDir: s
       if (!FOLDER_FILES.includes(entry.name)) throw tooNew(file, `the file ${JSON.stringify(entry.name)}`)
       files.push(entry)
     }
-    return { manifest, files, migrations, lines: summary.lines(manifest) }
+    return { manifest, files, migrations, hasMembers: summary.has('member'), lines: summary.lines(manifest) }
   } finally {
     await entries.return(undefined)
   }

@@ -1,18 +1,32 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { Fault } from '../../bricks/kit/fault'
 import { connect } from '../adapters/prisma/connect'
 import { workersUrlOf } from '../adapters/prisma/workers-role'
 import { withLocalParts } from '../cli/local-parts'
 import { OF_DATABASE, pickVariables, TRAVELLING } from '../start/kept-variables'
-import { FORMAT, type Manifest, manifestEntry } from './contents'
-import { writeSealed } from './sealed-file'
+import { FORMAT, type Manifest, manifestEntry, readManifest } from './contents'
+import { readSealed, writeSealed } from './sealed-file'
 import { type Order, type Source, settingsEntries, withSource } from './source'
 import { openSummary } from './summary'
 import { makeWhole } from './whole-file'
 
 /** Writes what an engine elsewhere needs into one file; gives lines that say what it holds. */
 export const packEngine = (order: Order): Promise<string[]> =>
-  makeWhole(order.file, order.replace, (aside) => withSource(order, (source) => write(aside, source, order.env)))
+  makeWhole(order.file, order.replace, (aside) =>
+    withSource(order, async (source) => {
+      if (existsSync(order.file)) await checkIsPack(order.file, source.seal.passphrase)
+      return write(aside, source, order.env)
+    }),
+  )
+
+/** From outside, a backup looks the same. */
+async function checkIsPack(file: string, passphrase: string) {
+  const entries = readSealed(file, passphrase)
+  const { value } = await entries.next().finally(() => entries.return(undefined))
+  if (readManifest(file, value).database !== null)
+    throw new Fault('backup_refused', `${file} is a backup, and a pack holds no database.`, { remedy: 'Name another file.' })
+}
 
 async function write(file: string, { home, instance, databaseUrl, seal }: Source, env: NodeJS.ProcessEnv) {
   const addresses = {

@@ -8,22 +8,14 @@ import { readReleased, releases } from '../../e2e/released/releases.fixture'
 import { startPostgres } from '../../scripts/supervisor/postgres/start-postgres.mjs'
 import { noteVariables } from '../../scripts/supervisor/started-with.mjs'
 import { applyMigrations } from '../adapters/prisma/migrate'
+import { hasMembers } from '../adapters/prisma/occupants'
 import { openSnapshot } from '../adapters/prisma/snapshot'
-import { createTestDatabase } from '../adapters/prisma/test-database'
-import { openVault } from '../adapters/vault'
+import { closeGap, openVault } from '../adapters/vault'
 import { addKeptVariables } from '../start/kept-variables'
-import { ask, backUpTo, fingerprint, migrationsDir, plainDatabase, restoreFrom, scratch, seal } from './backup.fixture'
+import { ask, backUpTo, fingerprint, migrationsDir, original, plainDatabase, restoreFrom, scratch, seal } from './backup.fixture'
+import { packEngine } from './pack-engine'
 import { type Entry, readSealed, writeSealed } from './sealed-file'
 import { makeWhole } from './whole-file'
-
-async function original() {
-  const at = scratch()
-  const { url, drop } = await createTestDatabase()
-  onTestFinished(drop)
-  const { instance } = openVault(at('old'))
-  await ask(url, `insert into instance (id, roster_seed, roster_size, created_ms) values ('${instance}', '0x', 31, 9007199254740993)`)
-  return { at, url, file: at('file'), env: { PHAT_DIR: at('old'), DATABASE_URL: url } }
-}
 
 const entriesOf = (file: string): Promise<Entry[]> => Readable.from(readSealed(file, seal.passphrase)).toArray()
 
@@ -118,7 +110,7 @@ test('a folder that was moved away keeps its database, also where root has that 
   await backUpTo(file, env)
   mkdirSync(at('closed'), { mode: 0o700 })
   onTestFinished(() => {
-    for (const record of ['home', 'moved'].map((name) => at(`closed/${name}/postgres/shelter`)).filter(existsSync))
+    for (const record of ['home', 'moved', 'second'].map((name) => at(`closed/${name}/postgres/shelter`)).filter(existsSync))
       rmSync(readFileSync(record, 'utf8').trim(), { recursive: true, force: true })
   })
   const askIn = async (name: string, sql: string) => {
@@ -127,6 +119,8 @@ test('a folder that was moved away keeps its database, also where root has that 
   }
   await askIn('home', 'create table kept as select 1 as n')
   renameSync(at('closed/home'), at('closed/moved'))
+  await expect(askIn('home', 'select n from kept')).rejects.toThrow(/does not exist/)
+  renameSync(at('closed/home'), at('closed/second'))
   await restoreFrom(file, { PHAT_DIR: at('closed/home') })
   expect(await askIn('moved', 'select n from kept')).toEqual([{ n: 1 }])
   expect(await askIn('home', 'select id from instance')).toHaveLength(1)
@@ -186,4 +180,41 @@ test('a backup that fails halfway keeps the one before, and takes away what a ki
   await expect(makeWhole(at('file'), true, (aside) => writeSealed(aside, seal, failing()))).rejects.toThrow('went away')
   expect(readdirSync(at(''))).toEqual(['file'])
   expect(readFileSync(at('file')).equals(before)).toBe(true)
+})
+
+test('a column added by hand comes back, and a restore says which keys it wrote down and that members need the token', async () => {
+  const { at, url, file, env } = await original()
+  await ask(
+    url,
+    `alter table instance add "My note" serial; insert into member (id, name, role, created_ms) values ('a', 'Ann', 'admin', 0)`,
+  )
+  expect(await hasMembers(url)).toBe(true)
+  await backUpTo(file, { ...env, PHAT_SECRETS_KEY: 'ab'.repeat(32) })
+  const target = await plainDatabase()
+  const { lines } = await restoreFrom(file, { PHAT_DIR: at('new'), DATABASE_URL: target.url })
+  expect(await ask(target.url, 'select "My note" as note from instance')).toEqual([{ note: '1' }])
+  expect(lines.join()).toMatch(/instance.My note.*variables.json now holds PHAT_SECRETS_KEY.*PHAT_ACCESS_TOKEN is unset/)
+})
+
+test('each restore adds the time from its backup to its first start', async () => {
+  const { at, file, env } = await original()
+  const copy = async (from: typeof env, name: string) => {
+    const to = { PHAT_DIR: at(name), DATABASE_URL: (await plainDatabase()).url }
+    await backUpTo(file, from, true)
+    const fromMs = Date.parse((await restoreFrom(file, to)).manifest.madeAt)
+    for (const startedAfterMs of [7, 9]) closeGap(at(name), fromMs + startedAfterMs)
+    return { to, gap: { fromMs, toMs: fromMs + 7 } }
+  }
+  const first = await copy(env, 'first')
+  const second = await copy(first.to, 'second')
+  expect(openVault(at('second')).gaps).toMatchObject([first.gap, second.gap])
+})
+
+test('a pack takes the place of a pack, never of a backup', async () => {
+  const { at, file, env } = await original()
+  const pack = (to: string) => packEngine({ file: to, replace: true, env: { NODE_ENV: 'test', ...env }, seal: async () => seal })
+  await backUpTo(file, env)
+  await expect(pack(file)).rejects.toThrow(/is a backup/)
+  await pack(at('pack'))
+  expect((await pack(at('pack'))).join()).toContain('keys.json')
 })

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import path from 'node:path'
 import { Fault } from '../../bricks/kit/fault'
 import { holderOf, prepareHome, restoringIn } from '../../scripts/supervisor/home.mjs'
+import { TOKEN_UNSET } from '../../scripts/supervisor/warnings.mjs'
 import { beginLoading } from '../adapters/prisma/load-snapshot'
 import type { Layout } from '../adapters/prisma/snapshot'
 import { noteRestore } from '../adapters/vault'
@@ -32,23 +33,30 @@ export async function restore({ file, env, migrationsDir, passphrase: ask }: Res
   checkFree(home, file)
   const passphrase = await ask()
   const backup = await inspect(file, passphrase, migrationsDir)
-  const { database, variables } = backup.manifest
+  const { database, variables, madeAt, terms = {} } = backup.manifest
+  const kept = { ...variables, ...(database ? pickVariables(env, OF_DATABASE) : {}) }
   prepareHome(home)
   await borrowFolder(home, 'restore', async (startDatabase) => {
     checkFree(home, file)
     const mark = () => writeFileSync(restoringIn(home), '', { flag: 'a', flush: true })
     const putFiles = () => {
       mark()
-      writeFolder(home, backup, { ...variables, ...(database ? pickVariables(env, OF_DATABASE) : {}) })
+      writeFolder(home, backup, kept)
     }
     if (database === null) putFiles()
     else {
       if (!env.DATABASE_URL) mark()
       await load({ file, passphrase, home, backup, database, putFiles }, env.DATABASE_URL || (await startDatabase()))
-      noteRestore(home, Date.now())
+      noteRestore(home, { fromMs: Date.parse(madeAt), toMs: Date.now(), terms })
     }
     rmSync(restoringIn(home))
   })
+  const secret = Object.keys(pickVariables(kept, ['PHAT_SECRETS_KEY', 'PHAT_RELAYER_KEY', ...OF_DATABASE]))
+  if (secret.length > 0)
+    backup.lines.push(
+      `${variablesFile(home)} now holds ${secret.join(', ')} in plain text. Take out what must not be on the disk, and set it at each start.`,
+    )
+  if (backup.hasMembers && !env.PHAT_ACCESS_TOKEN) backup.lines.push(TOKEN_UNSET)
   return backup
 }
 
@@ -100,6 +108,7 @@ async function load({ file, passphrase, home, backup, database, putFiles }: Load
     }
     writeFileSync(restoringIn(home), committing, { flush: true })
     await loading.commit()
+    if (loading.added.length > 0) backup.lines.push(`Columns that were added by hand came back as text: ${loading.added.join(', ')}.`)
     if (loading.foreign.length > 0) backup.lines.push(`Tables of other programs were left out: ${loading.foreign.join(', ')}.`)
   } finally {
     await loading.close()

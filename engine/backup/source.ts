@@ -16,6 +16,8 @@ import type { Entry, Seal } from './sealed-file'
 export interface Order {
   file: string
   replace: boolean
+  /** Also if it lacks a key or blocks. */
+  incomplete?: boolean
   env: NodeJS.ProcessEnv
   /** Asked once the installation is found. */
   seal(): Promise<Seal>
@@ -27,14 +29,17 @@ export interface Source {
   instance: string
   databaseUrl: string
   seal: Seal
+  /** Variables that it was started with, and that this command goes without. */
+  unset: string[]
 }
 
 const refused = (message: string, remedy: string) => new Fault('backup_refused', message, { remedy })
 
 /** Finds the installation of `PHAT_DIR`, running or not, and makes sure that keys and database belong together. */
-export async function withSource<T>({ env, seal: askSeal }: Order, work: (source: Source) => Promise<T>): Promise<T> {
+export async function withSource<T>({ env, incomplete, seal: askSeal }: Order, work: (source: Source) => Promise<T>): Promise<T> {
   const home = path.resolve(env.PHAT_DIR || '.phat')
-  checkFolder(home, env)
+  const unset = missingVariables(home, env)
+  checkFolder(home, env, incomplete ? unset.filter((name) => name === 'DATABASE_URL') : unset)
   const { instance } = openVault(home, { create: false })
   const seal = await askSeal()
   const on = async (databaseUrl: string) => {
@@ -44,7 +49,7 @@ export async function withSource<T>({ env, seal: askSeal }: Order, work: (source
         `The keys in ${home} are of ${instance}, and the database is of ${owner ?? 'no installation'}.`,
         'Set PHAT_DIR and DATABASE_URL as the installation has them, and let its first start finish.',
       )
-    return work({ home, instance, databaseUrl, seal })
+    return work({ home, instance, databaseUrl, seal, unset })
   }
   const holder = holderOf(home)
   const url = holder && holder.task === undefined ? withLocalParts(env).DATABASE_URL : env.DATABASE_URL
@@ -58,18 +63,17 @@ export async function withSource<T>({ env, seal: askSeal }: Order, work: (source
   return url ? on(url) : borrowFolder(home, 'backup', async (startDatabase) => on(await startDatabase()))
 }
 
-function checkFolder(home: string, env: NodeJS.ProcessEnv) {
+function checkFolder(home: string, env: NodeJS.ProcessEnv, missing: readonly string[]) {
   if (existsSync(restoringIn(home))) throw refused(`A restore into ${home} is not done.`, 'Let it finish, or run it again.')
   if (!existsSync(path.join(home, 'keys.json')))
     throw refused(
       `There is no keys.json in ${home}.`,
       'Set PHAT_DIR to the data folder, on a machine that has the keys, and run this as its owner.',
     )
-  const missing = missingVariables(home, env)
   if (missing.length > 0)
     throw refused(
       `The installation was started with ${missing.join(', ')}, and this command without.`,
-      'Set the same here: the file needs it.',
+      'Set the same here: the file needs it. If a key is lost, “phat backup --incomplete” saves the rest.',
     )
   if (!env.DATABASE_URL && !existsSync(path.join(home, 'postgres/password')))
     throw refused(`There is no database in ${home}.`, 'Set DATABASE_URL as the installation has it.')

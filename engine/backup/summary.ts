@@ -2,7 +2,7 @@ import { type Manifest, tableOf } from './contents'
 import type { Entry } from './sealed-file'
 
 /** Counts what goes by, to tell people what a file holds. */
-export function openSummary(): { count(entry: Entry): Entry; lines(manifest: Manifest): string[] } {
+export function openSummary(): { count(entry: Entry): Entry; has(table: string): boolean; lines(manifest: Manifest): string[] } {
   const rows = new Map<string, number>()
   const files: string[] = []
   return {
@@ -12,7 +12,8 @@ export function openSummary(): { count(entry: Entry): Entry; lines(manifest: Man
       else rows.set(table, (rows.get(table) ?? 0) + linesIn(entry.bytes))
       return entry
     },
-    lines({ instance, madeAt, database, variables }) {
+    has: (table) => rows.has(table),
+    lines({ instance, madeAt, database, variables, lacks = [] }) {
       const all = [...rows.values()].reduce((sum, count) => sum + count, 0)
       const known = ['workflow', 'deployment', 'run'].map((table) => counted(rows.get(table) ?? 0, table)).join(', ')
       return Object.entries({
@@ -20,6 +21,7 @@ export function openSummary(): { count(entry: Entry): Entry; lines(manifest: Man
         database: database && `${known}; ${counted(all, 'row')} in ${database.tables.length} tables`,
         files: files.join(', '),
         variables: Object.keys(variables).join(', '),
+        'it lacks': lacks.join('; '),
       }).flatMap(([label, text]) => (text ? [`  ${label.padEnd(14)}${text}`] : []))
     },
   }

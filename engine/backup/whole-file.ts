@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import path from 'node:path'
 import { Fault } from '../../bricks/kit/fault'
 import { isAlive } from '../../scripts/supervisor/processes.mjs'
@@ -28,10 +29,21 @@ export async function makeWhole<T>(file: string, replace: boolean, write: (aside
     sweep(file)
     const made = await write(aside)
     renameSync(aside, file)
+    await flushFolder(path.dirname(file))
     return made
   } finally {
     process.off('exit', remove)
     remove()
+  }
+}
+
+/** Lets a new name outlast a power cut, where the folder can be read and its file system knows how. */
+async function flushFolder(folder: string) {
+  try {
+    const handle = await open(folder)
+    await handle.sync().finally(() => handle.close())
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EIO') throw error
   }
 }
 

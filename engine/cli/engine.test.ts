@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { missingVariables } from '../../scripts/supervisor/started-with.mjs'
 import { startMoodyNode } from '../runtime/chaos/moody-node.fixture'
 import { openInstallation } from '../runtime/installation.fixture'
 
@@ -25,4 +26,5 @@ test('an engine whose first chain does not answer says so, and starts once it do
   await expect.poll(() => said.join(''), { timeout: 60_000 }).toContain('The engine starts once it answers.')
   node.mood = 'well'
   await expect.poll(() => said.join(''), { timeout: 60_000 }).toContain('The engine runs')
+  expect(missingVariables(settings.phatDir, {})).toContain('DATABASE_URL')
 })

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
 import { restoringIn } from '../../scripts/supervisor/home.mjs'
+import { noteEngineVariables } from '../../scripts/supervisor/started-with.mjs'
 import { UnfitDatabase } from '../adapters/prisma/check-database'
 import { enter } from '../adapters/prisma/enter'
 import { checkWorkersRole } from '../adapters/prisma/workers-role'
@@ -77,6 +78,7 @@ async function runUntilStopped(): Promise<void> {
   )
   try {
     engine = await startOnceChainAnswers(metrics)
+    noteEngineVariables(settingsFromEnv().phatDir, process.env)
     log('notice', `The engine runs; its health is at ${port.url}/health`)
     await stopSignal()
     isDraining = true
@@ -97,7 +99,7 @@ async function checkBrought(): Promise<void> {
   const { databaseUrl, workersUrl } = settingsFromEnv()
   try {
     await (await enter(databaseUrl)).end()
-    if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl)
+    if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
   } catch (cause) {
     throw cause instanceof UnfitDatabase ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause
   }

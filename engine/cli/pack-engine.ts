@@ -10,6 +10,6 @@ Writes what an engine on another machine needs into one file, sealed with a pass
 Run it with the data folder (PHAT_DIR) and the variables of “phat start”. There, run “phat restore FILE”, then “phat engine”.
 
   --passphrase-file FILE  its first line is the passphrase (else PHAT_PASSPHRASE, else you are asked)
-  --replace               takes the place of an earlier file of that name`,
+  --replace               takes the place of an earlier pack of that name and passphrase`,
   run: (args) => makeSealed(args, packEngine),
 }

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { parseArgs } from 'node:util'
+import { Fault } from '../../bricks/kit/fault'
 import { inspect } from '../backup/inspect'
 import { restore } from '../backup/restore'
 import { checkSealed } from '../backup/sealed-file'
@@ -12,7 +13,7 @@ const help = `Usage: phat restore FILE [--passphrase-file FILE] [--check]
 Puts what “phat backup” or “phat pack-engine” wrote into an empty data folder. It overwrites nothing, and starts nothing.
 
   --passphrase-file FILE  its first line is the passphrase (else PHAT_PASSPHRASE, else you are asked)
-  --check                 only reads the whole file, and says what it holds
+  --check                 only reads the whole file, and says what it holds; fails if it lacks something
 
 Environment:
   PHAT_DIR      the new data folder (default: .phat)
@@ -28,7 +29,7 @@ export const command: Command = {
     const passphrase = () => readPassphrase(values['passphrase-file'], 'open')
     return doSealedWork('The restore is not done.', async () => {
       await checkSealed(file)
-      if (values.check) return [`${file} is whole:`, ...(await inspect(file, await passphrase(), migrationsDir)).lines]
+      if (values.check) return check(file, await passphrase())
       const { env } = process
       const { manifest, lines } = await restore({ file, env, migrationsDir, passphrase })
       const phat = `${env.PHAT_DIR ? `PHAT_DIR=${JSON.stringify(env.PHAT_DIR)} ` : ''}npx phat`
@@ -38,4 +39,11 @@ export const command: Command = {
       return [`Restored into ${path.resolve(env.PHAT_DIR || '.phat')}:`, ...lines, next]
     })
   },
+}
+
+async function check(file: string, passphrase: string): Promise<string[]> {
+  const { manifest, lines } = await inspect(file, passphrase, migrationsDir)
+  if (!manifest.lacks?.length) return [`${file} is whole:`, ...lines]
+  console.log(lines.join('\n'))
+  throw new Fault('backup_refused', `${file} is undamaged, but not the whole installation.`, { remedy: 'What it holds can be restored.' })
 }

@@ -15,7 +15,7 @@ const NO_ROOM = ['ENOSPC', 'EDQUOT', 'EFBIG', '53100']
 /** Does the work of a command with a sealed file, and prints its lines. `left` says what a failure leaves. */
 export async function doSealedWork(left: string, work: () => Promise<string[]>): Promise<number> {
   // What is half done is taken away by listeners of `exit`, which a signal alone would pass by.
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(EXIT.stopped))
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT']) process.on(signal, () => process.exit(EXIT.stopped))
   try {
     console.log((await work()).join('\n'))
     return EXIT.ok
@@ -33,14 +33,19 @@ export async function doSealedWork(left: string, work: () => Promise<string[]>):
 }
 
 /** Runs a command that makes a sealed file. */
-export function makeSealed(args: string[], make: (order: Order) => Promise<string[]>): Promise<number> {
-  const options = { 'passphrase-file': { type: 'string' }, replace: { type: 'boolean', default: false } } as const
+export function makeSealed(args: string[], make: (order: Order) => Promise<string[]>, { mayLack = false } = {}): Promise<number> {
+  const options = {
+    'passphrase-file': { type: 'string' },
+    replace: { type: 'boolean', default: false },
+    incomplete: { type: 'boolean', default: false },
+  } as const
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true })
+  if (values.incomplete && !mayLack) throw new UsageError('Only “phat backup” takes --incomplete.')
   const file = onlyFile(positionals, 'file to write')
   if (file === '-') throw new UsageError('Name a file: nothing is written to standard output.')
   const seal = async () => ({ passphrase: await readPassphrase(values['passphrase-file'], 'seal') })
   return doSealedWork(`${file} was not written.`, async () => {
-    const lines = await make({ file, replace: values.replace, env: process.env, seal })
+    const lines = await make({ file, replace: values.replace, incomplete: values.incomplete, env: process.env, seal })
     return [`Wrote ${file}, ${Math.ceil(statSync(file).size / 1_000).toLocaleString('en')} kB:`, ...lines]
   })
 }

@@ -6,7 +6,7 @@ import { privateKeyToAddress } from 'viem/accounts'
 import { Fault } from '../../bricks/kit'
 import { deployContracts, deploySamples, fundLocal } from '../adapters/evm'
 import { createStore } from '../adapters/prisma/store'
-import { openVault } from '../adapters/vault'
+import { closeGap, openVault } from '../adapters/vault'
 import { addChain, writeJson } from '../start/add-chain'
 import { askWhichChain, deployWhenFunded } from '../start/deploy-when-funded'
 import { openRelayers } from '../start/relayers'
@@ -62,6 +62,7 @@ export const command: Command = {
     if (first || known || !standing) writeJson(file, { ...contracts, ...(settings ? { settings } : {}) })
     else addChain(phatDir, { ...firstChain(rpcUrl, { ...contracts, ...(settings ? { settings } : {}) }), name: `Chain ${chainId}` })
     if (process.env.DATABASE_URL) await writeDown(process.env.DATABASE_URL, vault)
+    if (first) closeGap(phatDir, Date.now())
     console.log(JSON.stringify({ instance: vault.instance, ...contracts, relayer }))
     return EXIT.ok
   },

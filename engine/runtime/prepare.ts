@@ -24,7 +24,7 @@ export async function prepare(world: RuntimeWorld, loaded: LoadedRun): Promise<P
   }
 }
 
-async function fix(world: RuntimeWorld, { run, deployment, bundle, terms }: LoadedRun): Promise<Prepared> {
+async function fix(world: RuntimeWorld, { run, deployment, bundle, terms, version }: LoadedRun): Promise<Prepared> {
   const seal = await sealEpoch(world, run.epoch)
   const committee = await committeeOf(world, { deployment, terms }, seal)
   const members = committee.members.map(({ index, address }) => ({ index, address }))
@@ -33,7 +33,10 @@ async function fix(world: RuntimeWorld, { run, deployment, bundle, terms }: Load
   const set = { deploymentId: deployment.id, epoch: run.epoch, members }
   const key = JSON.stringify([set, anchors])
   const number = async () => {
-    const found = anchors.map(async (at) => ({ ...at, lost: await findLostSet(world, { ...at, deploymentId: deployment.id }) }))
+    const found = anchors.map(async (at) => ({
+      ...at,
+      lost: await findLostSet(world, { ...at, deploymentId: deployment.id }, version.signedAct.act.nonce),
+    }))
     return world.store.ensureSignerSets(set, await Promise.all(found), world.clock.nowMs())
   }
   const versions = anchors.length === 0 ? {} : await sets(world).once(key, number)

@@ -9,8 +9,8 @@ import { encodeCreateFeed, encodeRegisterSet, signersHash } from '../settle/enco
 import { firstGas } from '../settle/gas'
 import type { Chain, ChainCall, SignerSetRecord } from '../world'
 import type { LoadedVersion } from './load'
-import { readLostSet } from './lost-sets'
-import { currentVersion } from './registered-sets'
+import { originalRuns, readLostSet, shownSet } from './lost-sets'
+import { currentVersion, hashOf } from './registered-sets'
 import { type Relayed, relay, send } from './relay'
 import { feedKeyOf } from './targets'
 import { collectVouches, drawnSetOf } from './vouch'
@@ -64,9 +64,13 @@ async function readySet(world: RuntimeWorld, chain: Chain, loaded: LoadedVersion
     const call = async () => ({ to: anchor, data: await encodeRegistration(world, chain, loaded, set, sets[index - 1]) })
     const ref = `${set.deploymentId}/${set.version}`
     await once(world, chain, { purpose: 'signer_set', ref, call, followedBy: settlement / own }, registered)
-    await world.store.markRegistered({ ...at, version: set.version })
+    if (await isOnChain(chain, set)) await world.store.markRegistered({ ...at, version: set.version })
+    else if (set.version === setVersion) throw originalRuns(chain, set.version)
   }
 }
+
+/** Another copy of the installation may have given the same number to other workers. */
+const isOnChain = async (chain: Chain, set: SignerSetRecord) => (await shownSet(chain, set)).signersHash === hashOf(set)
 
 /** Version 1 is vouched for by a majority of registrars, each later one by the quorum of the set before it. */
 async function encodeRegistration(
@@ -89,7 +93,7 @@ async function encodeRegistration(
         signatures: majority.map((registrar) => ({ signer: registrar.address, signature: registrar.sign(digest) })),
       }
     }
-    const isKnown = before?.version === version - 1
+    const isKnown = before?.version === version - 1 && (await isOnChain(chain, before))
     const outgoing = isKnown
       ? (await drawnSetOf(world, deployment, before)).set
       : await readLostSet(world, chain, { ...record, version: version - 1 })

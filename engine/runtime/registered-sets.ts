@@ -1,14 +1,18 @@
 import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import { Fault } from '../../bricks/kit'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
-import type { Chain } from '../world'
+import { signersHash } from '../settle/encode'
+import type { Chain, DrawnSet, Gap } from '../world'
 
-/** How far a chain’s clock may be ahead of the machine that restored, ms. */
-const aheadMs = 60_000
+/** How far a chain’s clock may be from that of the machine that backed up or restored, ms. */
+const skewMs = 60_000
 
-/** Whether a set may have been registered between a backup and its restore, so that nobody knows any more what it was drawn from. */
-export const mayBeLost = (registeredAtMs: number, restoredMs: number | undefined): boolean =>
-  restoredMs !== undefined && registeredAtMs <= restoredMs + aheadMs
+/** The gap in which a set was registered, if any: nobody may know any more what it was drawn from. */
+export const gapAt = (registeredAtMs: number, gaps: readonly Gap[] = []): Gap | undefined =>
+  gaps.find(({ fromMs, toMs }) => registeredAtMs >= fromMs - skewMs && registeredAtMs <= toMs + skewMs)
+
+/** By which the anchor knows a set. */
+export const hashOf = ({ members }: Pick<DrawnSet, 'members'>): Hex => signersHash(members.map(({ address }) => address))
 
 /** One of a deployment’s signer sets as the anchor has it; null where there is no anchor. */
 export async function registeredSet(

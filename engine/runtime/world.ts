@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Catalogue } from '../compile/resolve'
-import type { Chain, ChainId, Clock, RecoverSigner, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
+import type { Chain, ChainId, Clock, Gap, RecoverSigner, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
 
 /** How long the coordinator waits. */
 export interface Patience {
@@ -35,8 +35,8 @@ export interface RuntimeWorld {
   recover: RecoverSigner
   catalogue: Catalogue
   roster: { seed: string; size: number }
-  /** When the installation was last restored from a backup, Unix ms. */
-  restoredMs?: number | undefined
+  /** What restores made the database forget, oldest first. */
+  gaps?: readonly Gap[] | undefined
   patience: Patience
   /** How long runs stay whole, where a variable says so instead of the operator’s setting. */
   retention?: RetentionRule | undefined

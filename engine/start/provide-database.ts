@@ -19,6 +19,6 @@ export async function provideDatabase(
   }: { migrationsDir: string; workersUrl?: string | undefined; workersPassword?: string | undefined },
 ): Promise<ProvidedDatabase> {
   const applied = await applyMigrations(url, { migrationsDir })
-  if (workersUrl !== undefined) await checkWorkersRole(workersUrl)
+  if (workersUrl !== undefined) await checkWorkersRole(workersUrl, url)
   return { applied: applied.length, workersUrl: workersPassword === undefined ? undefined : await provideWorkersRole(url, workersPassword) }
 }

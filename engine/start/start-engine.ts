@@ -84,7 +84,7 @@ export async function startEngine(
         strain: watchStrain([() => performance.eventLoopUtilization().active, workers.activeMs], () => longestWaitMs(turns)),
         chains,
         registrars: vault.registrars(),
-        restoredMs: vault.restoredMs,
+        gaps: vault.gaps,
         recover: recoverSigner,
         roster: { seed: vault.rosterSeed, size: vault.rosterSize },
         log,

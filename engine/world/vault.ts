@@ -1,6 +1,14 @@
 import type { Hex } from 'viem'
 import type { Signer } from './signer'
 
+/** The time from a backup to the first start of its copy, Unix ms: the database knows nothing of it. */
+export interface Gap {
+  fromMs: number
+  toMs: number
+  /** By deployment, the nonce of the owner’s newest terms at the backup. */
+  terms: Record<string, number>
+}
+
 /** The installation’s secrets. Worker code alone asks for workers’ keys. */
 export interface Vault {
   /** Names this installation in every owner’s act. */
@@ -8,8 +16,8 @@ export interface Vault {
   /** Seed of the simulated roster; public. */
   readonly rosterSeed: Hex
   readonly rosterSize: number
-  /** When the installation was last restored from a backup, Unix ms. */
-  readonly restoredMs?: number | undefined
+  /** One for each restore, oldest first. */
+  readonly gaps?: readonly Gap[] | undefined
   /** Vouch for a deployment’s first signer set; a majority signs. */
   registrars(): Signer[]
   /** Pays gas. */

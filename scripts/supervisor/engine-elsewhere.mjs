@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { foreignKeys } from './warnings.mjs'
 
 const LOOK_AGAIN_MS = 2_000
 
@@ -40,11 +41,22 @@ async function watchEngines(count, say) {
 
 /**
  * Says what the web app lacks to be of use, and keeps telling of engines.
- * @param {import('./parts.mjs').Context} context @param {() => Promise<number>} count
+ * @param {import('./parts.mjs').Context} context @param {() => Promise<{ instance: string | null, engines: number }>} occupants
  * @returns {Promise<string | undefined>} in a few words; undefined when nothing lacks
  */
-export async function watchElsewhere({ options: { home }, env, say }, count) {
+export async function watchElsewhere({ options: { home }, env, say }, occupants) {
+  /** @type {string | undefined} */
+  let foreign
+  // At every look: a new database becomes that of the first engine, which may come later.
+  const count = async () => {
+    const { instance, engines } = await occupants()
+    const found = foreignKeys(home, instance)
+    if (found !== undefined && found !== foreign) say('keys', found)
+    foreign = found
+    return engines
+  }
   const engines = await watchEngines(count, (line) => say('engine', line))
+  if (foreign !== undefined) return 'the web app runs, but with the keys of another installation'
   const hasFirst = env.CHAIN_RPC_URL !== undefined && existsSync(path.join(home, 'contracts.json'))
   if (hasFirst || existsSync(path.join(home, 'chains.json')))
     return engines > 0 ? undefined : 'the web app is ready, and waits for an engine'

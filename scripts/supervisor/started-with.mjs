@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { openKeptJson, readJson } from './kept-json.mjs'
 
@@ -6,8 +7,26 @@ const VITAL = ['DATABASE_URL', 'CHAIN_RPC_URL', 'PHAT_SECRETS_KEY', 'PHAT_RELAYE
 
 const fileIn = (/** @type {string} */ home) => path.join(home, 'started-with.json')
 
-/** Writes down which of them are set, never to what: a backup from another shell, or from cron, must not silently lack them. */
-export const noteVariables = (home, env) => openKeptJson(fileIn(home)).write({ variables: VITAL.filter((name) => env[name]) })
+function note(home, who, env) {
+  const kept = openKeptJson(fileIn(home))
+  kept.write({ ...kept.read(), [who]: VITAL.filter((name) => env[name]) })
+}
 
-/** Those that the last start had, and `env` has not. */
-export const missingVariables = (home, env) => (readJson(fileIn(home)).variables ?? []).filter((name) => !env[name])
+/** Writes down which of them are set, never to what: a backup from another shell, or from cron, must not silently lack them. */
+export const noteVariables = (home, env) => note(home, 'variables', env)
+
+/** The same for an engine, which is also given the addresses of the folder’s own database and chain: a backup finds those by itself. */
+export function noteEngineVariables(home, env) {
+  const unlessOwn = (part, address) => (existsSync(path.join(home, part)) ? undefined : address)
+  note(home, 'engine', {
+    ...env,
+    DATABASE_URL: unlessOwn('postgres', env.DATABASE_URL),
+    CHAIN_RPC_URL: unlessOwn('chain', env.CHAIN_RPC_URL),
+  })
+}
+
+/** Those that the last start or engine had, and `env` has not. */
+export function missingVariables(home, env) {
+  const { variables = [], engine = [] } = readJson(fileIn(home))
+  return VITAL.filter((name) => !env[name] && [...variables, ...engine].includes(name))
+}

@@ -1,4 +1,4 @@
-import type { occupantsOf } from '../../engine/adapters/prisma/occupants'
+import type { hasMembers, occupantsOf } from '../../engine/adapters/prisma/occupants'
 import type { databaseTrouble } from '../../engine/adapters/prisma/trouble'
 import type { provideDatabase } from '../../engine/start/provide-database'
 
@@ -10,6 +10,7 @@ export interface Start {
   provideDatabase: typeof provideDatabase
   databaseTrouble: typeof databaseTrouble
   occupantsOf: typeof occupantsOf
+  hasMembers: typeof hasMembers
 }
 
 /** Starts every part and comes back when all are ready; they are kept up until this process is told to stop. */

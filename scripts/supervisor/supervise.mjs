@@ -14,6 +14,7 @@ import { endNow, stopGroup } from './processes.mjs'
 import { Refusal } from './refusal.mjs'
 import { whyNoRoom } from './room.mjs'
 import { noteVariables } from './started-with.mjs'
+import { TOKEN_UNSET } from './warnings.mjs'
 
 /** @param {number} since */
 const seconds = (since) => `${((performance.now() - since) / 1000).toFixed(1)} s`
@@ -37,7 +38,7 @@ async function choosePort(wanted, host) {
  * Starts every part, says what is ready, and keeps them up until it is told to stop.
  * @param {import('./supervise.mjs').Start} given
  */
-export async function supervise({ argv, env, root, provideDatabase, databaseTrouble, occupantsOf }) {
+export async function supervise({ argv, env, root, provideDatabase, databaseTrouble, occupantsOf, hasMembers }) {
   const began = performance.now()
   const options = readOptions(argv, env, root)
   // An installed package has no sources, and comes built.
@@ -154,6 +155,7 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     const database = (async () => {
       if (options.databaseUrl === undefined) await keep('database', () => parts.startDatabase(context))
       await step('migrations', () => parts.migrate(context))
+      if (!env.PHAT_ACCESS_TOKEN && (await hasMembers(String(context.env.DATABASE_URL)))) say('accounts', TOKEN_UNSET)
     })()
     const here = options.engine
       ? { setUp: true, localChain: true }
@@ -181,7 +183,7 @@ export async function supervise({ argv, env, root, provideDatabase, databaseTrou
     })()
     await Promise.all([database, here, chain, build, engine, web])
     noteVariables(options.home, env)
-    const lack = options.engine ? undefined : await watchElsewhere(context, async () => (await occupants()).engines)
+    const lack = options.engine ? undefined : await watchElsewhere(context, occupants)
     if (stopping) return
 
     const address = `http://${parts.probeHost(options.host)}:${port}${options.basePath}`

@@ -73,8 +73,8 @@ export const installationCodes: CodeGroup = {
     },
     original_runs: {
       title: 'Another copy of the installation has gone on',
-      cause: 'This one was restored from a backup, and the original has registered a committee on the chain since.',
-      remedy: 'Stop the original, back it up, and restore that backup.',
+      cause: 'An installation and a copy from its backup have both run, and the other one has registered a committee on the chain.',
+      remedy: 'Stop both. Restore a new backup of the other copy, or once more the backup that the copy was made from.',
     },
     instance_replaced: {
       title: 'The keys belong to another installation',

@@ -60,6 +60,10 @@ test('tables of another role are named, and so are those that the workers’ rol
   expect(said).toContain('workers.worker_bind')
   await ask(adminUrl, statementsIn(said))
   await checkWorkersRole(url)
+  await ask(adminUrl, 'create table workers.newer ()')
+  expect(await refusalOf(checkWorkersRole(url, url))).toContain('add to workers.newer')
+  await checkWorkersRole(url, adminUrl)
+  await expect(ask(url, 'delete from workers.newer')).rejects.toThrow(/permission denied/)
 })
 
 test('every table is known by the text of its migration', async () => {

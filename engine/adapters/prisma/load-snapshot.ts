@@ -11,6 +11,8 @@ import { columnList, listRelations, prepareForCopy } from './tables'
 export interface Loading {
   /** Tables of the snapshot that no migration makes: another program’s. Their rows are passed over. */
   foreign: string[]
+  /** Columns in our tables that no migration makes. They come back as text. */
+  added: string[]
   /** Takes whole lines of COPY’s text. */
   add(table: string, text: Uint8Array): Promise<void>
   commit(): Promise<void>
@@ -56,7 +58,15 @@ async function begin(client: Client, layout: Layout, migrations: readonly Migrat
   for (const { off } of rules) await client.query(off)
   // What a migration puts in is in the snapshot too.
   await client.query(`truncate ${tables.join(', ')}`)
+  const added: string[] = []
+  for (const { name, sql, columns } of made)
+    for (const column of layout.tables.find((table) => table.name === name)?.columns ?? []) {
+      if (columns.includes(column)) continue
+      await client.query(`alter table ${sql} add column ${columnList([column])} text`)
+      added.push(`${name}.${column}`)
+    }
   return {
+    added,
     foreign: layout.tables.map(({ name }) => name).filter((name) => !sqlOf.has(name)),
     async add(table, text) {
       const columns = layout.tables.find(({ name }) => name === table)?.columns ?? []

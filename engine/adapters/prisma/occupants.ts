@@ -18,3 +18,9 @@ export async function occupantsOf(databaseUrl: string): Promise<Occupants> {
   const { rows } = await client.query<Occupants>(ASK, [ENGINE_LOCK]).finally(() => client.end())
   return rows[0] ?? { instance: null, engines: 0 }
 }
+
+/** Whether people have accounts in a database that is up to date. */
+export async function hasMembers(databaseUrl: string): Promise<boolean> {
+  const client = await connect(databaseUrl, { query_timeout: 30_000 })
+  return (await client.query('select from member limit 1').finally(() => client.end())).rowCount === 1
+}

@@ -3,6 +3,7 @@ import { appliedNames, UnfitDatabase } from './check-database'
 import { createdNames } from './created-names'
 import { enter } from './enter'
 import { MIGRATION_LOCK, readMigrations } from './migrate'
+import { type Facts, readFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'
 
 /** A database without its rows. */
@@ -15,6 +16,7 @@ export interface Layout {
 /** A database as it was at one moment, while others go on writing. */
 export interface Snapshot {
   layout: Layout
+  facts: Facts
   /** Each table’s rows as text of COPY; one is read to its end before the next. */
   tables(): Iterable<{ name: string; text: AsyncIterable<Buffer> }>
   close(): Promise<void>
@@ -37,6 +39,7 @@ export async function openSnapshot(databaseUrl: string, migrationsDir: string): 
       sequences.push({ name, ...(await client.query(`select last_value::text as value, is_called as "isCalled" from ${sql}`)).rows[0] })
     return {
       layout: { migrations: await appliedNames(client), tables: tables.map(({ name, columns }) => ({ name, columns })), sequences },
+      facts: await readFacts(client, tables),
       *tables() {
         for (const { name, sql, columns } of tables) {
           // Who stops reading halfway no longer listens when the connection ends.

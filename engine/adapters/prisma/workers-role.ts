@@ -42,14 +42,24 @@ const RIGHTS = `select quote_ident(current_user) as role, 'workers.' || c.relnam
     has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'insert') as "isOpen"
   from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = 'workers' and c.relkind = 'r' order by 2`
 
-/** Looks whether a role that somebody made for the workers may do their work: without that every run would be refused. @throws {UnfitDatabase} */
-export async function checkWorkersRole(workersUrl: string): Promise<void> {
+/**
+ * Looks whether a role that somebody made for the workers may do their work: without that every run would be refused. One that has some of their
+ * tables is given the newer ones through `ownerUrl`, where that may. @throws {UnfitDatabase}
+ */
+export async function checkWorkersRole(workersUrl: string, ownerUrl?: string): Promise<void> {
   const client = await enter(workersUrl, 'WORKERS_DATABASE_URL')
   const { rows } = await client.query<{ role: string; name: string; isOpen: boolean }>(RIGHTS).finally(() => client.end())
   const role = rows[0]?.role
   if (role === undefined)
     throw new UnfitDatabase('The database of WORKERS_DATABASE_URL has no tables of workers.', 'Name the same database as in DATABASE_URL.')
   const closed = rows.filter(({ isOpen }) => !isOpen).map(({ name }) => name)
+  if (ownerUrl !== undefined && closed.length > 0 && closed.length < rows.length) {
+    const owner = await connect(ownerUrl)
+    // Where this fails, the second look says what to run.
+    await owner.query(`grant select, insert on all tables in schema workers to ${role}`).catch(() => {})
+    await owner.end()
+    return checkWorkersRole(workersUrl)
+  }
   if (closed.length > 0)
     throw new UnfitDatabase(
       `The role ${role} of WORKERS_DATABASE_URL may not read and add to ${closed.join(', ')}.`,

@@ -5,7 +5,7 @@ import { bytesToHex, type Hex, hexToBytes, keccak256 } from 'viem'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { defaultRosterSize } from '../../network/roster'
-import type { SecretVault, Signer, Vault } from '../../world'
+import type { Gap, SecretVault, Signer, Vault } from '../../world'
 import { signerOf } from './keys'
 import { relayerKeyFromEnv, secretKeysFromEnv, secretsOf, secretVault } from './secret-keys'
 
@@ -28,8 +28,8 @@ const keysSchema = z.object({
   workersPassword: z.string().min(16),
   /** Seal the owners’ secrets: the first does, older ones still open. Absent in files made before there were secrets. */
   secretsKeys: z.array(key).min(1).optional(),
-  /** When this file came out of a backup, Unix ms. Workers believe it here, where nobody who can only write to the database can put it. */
-  restoredMs: z.int().optional(),
+  /** One for each restore, open until a start. Workers believe it here, where nobody who can only write to the database can put it. */
+  gaps: z.array(z.object({ fromMs: z.int(), toMs: z.int(), terms: z.record(z.string(), z.int()), isOpen: z.boolean() })).optional(),
 })
 
 export type Keys = z.output<typeof keysSchema>
@@ -81,9 +81,19 @@ export function rotateSecretsKey(dir: string): boolean {
 }
 
 /** Writes down that the installation was restored from a backup. */
-export function noteRestore(dir: string, restoredMs: number): void {
+export function noteRestore(dir: string, gap: Gap): void {
+  closeGap(dir, gap.toMs)
   const file = path.join(dir, 'keys.json')
-  writeKeys(file, { ...readKeys(file), restoredMs })
+  const keys = readKeys(file)
+  writeKeys(file, { ...keys, gaps: [...(keys.gaps ?? []), { ...gap, isOpen: true }] })
+}
+
+/** The original may go on until its copy first starts. Later starts change nothing. */
+export function closeGap(dir: string, toMs: number): void {
+  const file = path.join(dir, 'keys.json')
+  const keys = readKeys(file)
+  if (keys.gaps?.some(({ isOpen }) => isOpen))
+    writeKeys(file, { ...keys, gaps: keys.gaps.map((gap) => (gap.isOpen ? { ...gap, toMs, isOpen: false } : gap)) })
 }
 
 function writeKeys(file: string, keys: Keys) {
@@ -114,7 +124,7 @@ export function vaultOf(keys: Keys, secrets: SecretVault = secretVault(() => key
     instance: keys.instance,
     rosterSeed: keys.rosterSeed,
     rosterSize: keys.rosterSize,
-    restoredMs: keys.restoredMs,
+    gaps: keys.gaps,
     registrars: () => keys.registrars.map(signerOf),
     relayerKey: () => relayerKeyFromEnv() ?? keys.relayer,
     worker(index) {

@@ -3,9 +3,8 @@ import { Fault } from '../../../bricks/kit'
 import { chainNumber } from '../../attest/evaluate-tail'
 import { signerSetDigest } from '../../attest/report-digest'
 import { epochMs, epochOf } from '../../schedule/due'
-import { signersHash } from '../../settle/encode'
 import type { DrawnSet, SignSetTask } from '../../world'
-import { mayBeLost, registeredSet } from '../registered-sets'
+import { gapAt, hashOf, registeredSet } from '../registered-sets'
 import { checkDrawn } from './check-drawn'
 import { refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
@@ -53,10 +52,11 @@ async function checkFollows({ deployment, next }: SignSetTask, outgoing: DrawnSe
   await checkDrawn(outgoing, await verifyTerms(outgoing.signedAct, deployment, world), deployment, world)
 }
 
-/** Only a restore excuses that a set’s draw is not shown; when it was registered then stands for its epoch. */
-function checkLost({ outgoing, next }: SignSetTask, registeredMs: number, { vault }: MemberWorld) {
-  if (!mayBeLost(registeredMs, vault.restoredMs))
-    throw refuse(`Set ${outgoing.version} comes without its draw, and no restore has lost that.`)
+/** Only a restore excuses that a set’s draw is not shown; when it was registered then stands for its epoch, and the backup’s terms for its own. */
+function checkLost({ deployment, outgoing, next }: SignSetTask, registeredMs: number, { vault }: MemberWorld) {
+  const gap = gapAt(registeredMs, vault.gaps)
+  if (!gap) throw refuse(`Set ${outgoing.version} comes without its draw, and no restore has lost that.`)
+  if (next.signedAct.act.nonce < (gap.terms[deployment.id] ?? 0)) throw refuse('The new set is drawn by terms older than the backup’s.')
   if (next.epoch < epochOf(registeredMs)) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${epochOf(registeredMs)}.`)
 }
 
@@ -68,5 +68,3 @@ async function checkRegistered({ deployment, chain: id, anchor, outgoing }: Sign
   if (registered?.signersHash !== hashOf(outgoing)) throw refuse(`Set ${outgoing.version} is not registered on ${id}.`)
   return registered.atMs
 }
-
-const hashOf = ({ members }: Pick<DrawnSet, 'members'>): Hex => signersHash(members.map(({ address }) => address))

@@ -7,7 +7,7 @@ import type { Chain, ChainId, Clock, Http, HttpCache, Journal, RecoverSigner, Va
 
 /** What worker code can reach. One process acts as many workers; each call says as which. */
 export interface MemberWorld {
-  vault: Pick<Vault, 'restoredMs' | 'instance' | 'rosterSeed' | 'rosterSize' | 'registrars' | 'worker' | 'secrets'>
+  vault: Pick<Vault, 'gaps' | 'instance' | 'rosterSeed' | 'rosterSize' | 'registrars' | 'worker' | 'secrets'>
   http: Http
   mail: Host['mail']
   /** Replies that bricks allow to be seen again; without it they are always asked for anew. */

@@ -17,10 +17,10 @@ const newestWritten = (dir) =>
 /** The files of a chain, with every block that it has made by now. @param {string} dir @param {string | undefined} url where it answers, if it runs */
 export async function copyChain(dir, url) {
   const isAsked = url !== undefined && existsSync(path.join(dir, 'state'))
-  const head = isAsked ? Number(await ask(url, 'eth_blockNumber').catch(() => 0)) : 0
-  const behind = () => (head === 0 ? 0 : Math.max(0, head - newestWritten(dir)))
+  const head = isAsked ? await ask(url, 'eth_blockNumber').then(Number, () => null) : 0
+  const behind = () => (head ? Math.max(0, head - newestWritten(dir)) : 0)
   for (const start = Date.now(); behind() > 0 && Date.now() - start < WRITTEN_WITHIN_MS; ) await sleep(20)
-  const unwritten = behind()
+  const unwritten = head === null ? null : behind()
   const names = CHAIN_FILES.filter((name) => existsSync(path.join(dir, name)))
   return { unwritten, files: names.map((name) => ({ name, bytes: readFileSync(path.join(dir, name)) })) }
 }

@@ -1,0 +1,27 @@
+import type { Client } from 'pg'
+
+/** What a backup must know of its rows. */
+export interface Facts {
+  secrets: { name: string; keyId: string }[]
+  /** Who pays on the chain that was last written to: one that is no longer used keeps the relayer of its time. */
+  relayers: { chain: string; address: string }[]
+  /** By deployment, the nonce of the owner’s newest terms. */
+  terms: Record<string, number>
+}
+
+// These are asked of every released layout; the first has neither `is_former` nor `act_seen`.
+const RELAYERS = `select chain, address from account a where to_jsonb(a) ->> 'is_former' is distinct from 'true'
+  and chain = coalesce((select chain from nonce order by created_ms desc limit 1), chain)`
+
+const SIGNED = `select deployment_id as id, (signed_act #>> '{act,nonce}')::int as nonce from deployment_version`
+const SEEN = `select deployment, nonce from workers.act_seen where kind = 'terms'`
+
+export async function readFacts(client: Client, tables: readonly { name: string }[]): Promise<Facts> {
+  const known = tables.some(({ name }) => name === 'workers.act_seen') ? `${SIGNED} union all ${SEEN}` : SIGNED
+  const newest = await client.query(`select id, max(nonce) as nonce from (${known}) known group by id`)
+  return {
+    secrets: (await client.query('select name, key_id as "keyId" from secret order by name')).rows,
+    relayers: (await client.query(RELAYERS)).rows,
+    terms: Object.fromEntries(newest.rows.map(({ id, nonce }) => [id, nonce ?? 0])),
+  }
+}
