@@ -14,7 +14,7 @@ test('every kind of reply has the security headers, and none is for shared cache
 
 test('a page runs its own scripts and no other, and journeys notice', async ({ page, violations }) => {
   // Made at the build, made when asked, and missing in both ways.
-  for (const path of ['/runs', '/login', '/nowhere', '/docs/nowhere']) {
+  for (const path of ['/runs', `/runs/0x${'ab'.repeat(32)}`, '/nowhere', '/docs/nowhere']) {
     await page.goto(path)
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
     expect(violations, path).toEqual([])

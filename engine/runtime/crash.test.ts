@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs'
 import { Client } from 'pg'
 import { decodeEventLog } from 'viem'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -137,8 +138,15 @@ test('three engines share runs, one dies in the middle, the chain loses its last
   const port = anvil.port
   const { stateFile } = installation
   await new Promise((resolve) => setTimeout(resolve, 1_500))
+  // Anvil writes its state in place, so a kill may leave half of it.
+  const saved = await vi.waitFor(() => {
+    const text = readFileSync(stateFile, 'utf8')
+    JSON.parse(text)
+    return text
+  }, 30_000)
   process.kill(anvil.pid, 'SIGKILL')
   await anvil.exited
+  writeFileSync(stateFile, saved)
   installation.anvil = await startAnvil({ port, stateFile, blockTimeSeconds: 1, mixedMining: true })
   for (const run of runs) {
     const { run: ended } = await untilEnded(engine, run, 90_000)
