@@ -16,7 +16,6 @@ import { installation } from './installation'
 const TIMEOUT_MS = 5_000
 /** Pages ask every few seconds; what is asked within one is answered once. */
 const KEPT_MS = 900
-const KEPT_BLOCKS = 500
 
 /** A chain of this installation. @throws {Fault} `chain_unknown`. */
 export function findChain(id: string): Chain {
@@ -31,11 +30,11 @@ export async function listBlocks({
   query: { before, limit },
 }: RouteCall<typeof routes.listBlocks>): Promise<RouteReply<typeof routes.listBlocks>> {
   const chain = localChain(id)
-  return kept(`${id} ${before} ${limit}`, () =>
+  return kept(`${chain.settings.rpcUrls[0]} ${before} ${limit}`, () =>
     reading(chain, async (client) => {
       const newest = before === undefined ? await client.getBlockNumber() : BigInt(before) - 1n
       const numbers = Array.from({ length: limit }, (_, back) => newest - BigInt(back)).filter((number) => number >= 0n)
-      return { blocks: await Promise.all(numbers.map((number) => readBlock(client, id, number, newest))) }
+      return { blocks: await Promise.all(numbers.map((number) => readBlock(client, number))) }
     }),
   )
 }
@@ -94,15 +93,10 @@ async function reading<T>({ settings: { name, rpcUrls } }: Chain, read: (client:
   }
 }
 
-const blocks = new Map<string, ChainBlock>()
-
-/** A block below the newest does not change any more on a chain of one miner. */
-async function readBlock(client: PublicClient, chain: string, number: bigint, newest: bigint): Promise<ChainBlock> {
-  const key = `${chain} ${number}`
-  const known = blocks.get(key)
-  if (known) return known
+/** Not kept by its number: after a reorganisation, that is another block’s. */
+async function readBlock(client: PublicClient, number: bigint): Promise<ChainBlock> {
   const { hash, timestamp, gasUsed, gasLimit, transactions } = await client.getBlock({ blockNumber: number })
-  const block = {
+  return {
     number: Number(number),
     hash,
     timeMs: Number(timestamp) * 1000,
@@ -110,12 +104,6 @@ async function readBlock(client: PublicClient, chain: string, number: bigint, ne
     gasLimit: Number(gasLimit),
     transactions: [...transactions],
   }
-  if (number < newest) blocks.set(key, block)
-  for (const oldest of blocks.keys()) {
-    if (blocks.size <= KEPT_BLOCKS) break
-    blocks.delete(oldest)
-  }
-  return block
 }
 
 const answers = new Map<string, { atMs: number; answer: Promise<unknown> }>()
