@@ -13,6 +13,8 @@ const config: NextConfig = {
   output: 'standalone',
   // Next.js fixes the path when it builds, so a build gets a mark in its place: see scripts/build/base-path.
   basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_MARK,
+  // It finds its native code beside itself.
+  serverExternalPackages: ['secp256k1'],
   turbopack: {
     root: import.meta.dirname,
     rules: {

@@ -6,6 +6,7 @@ import { bricks } from '../bricks'
 import { Fault, type Greeting } from '../bricks/kit'
 import { createEvmChain, withChainReads } from './adapters/evm'
 import { createStore } from './adapters/prisma/store'
+import { recoverSigner } from './adapters/vault/keys'
 import { secretsOf } from './adapters/vault/secret-keys'
 import type { Bundle } from './bundle/bundle'
 import { catalogueOf } from './compile/resolve'
@@ -181,7 +182,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
       retry: true,
     })
   }
-  const cases: CaseWorld = { store, clock, catalogue, instance, chains }
+  const cases: CaseWorld = { store, clock, catalogue, instance, chains, recover: recoverSigner }
   const secrets = secretCases(cases, vault)
   const known = createKnownDeployments({ ...cases, openSecrets: secrets.openSecrets })
   return {

@@ -43,11 +43,17 @@ const hashPair = (left: Hex, right: Hex): Hex => hashText(`phat.roster-node/1\n$
 export const hashLeaf = ({ fromPha, workers }: Pick<RosterLeaf, 'fromPha' | 'workers'>): Hex =>
   hashText(`phat.roster-leaf/1\n${JSON.stringify([fromPha, ...workers.map(({ index, city, stakePha }) => [index, city, stakePha])])}`)
 
+/** Every task of an epoch shows the same roster. */
+let last: { text: string; hash: Hex } | undefined
+
 /** The hash of a whole roster, which gatekeepers sign. */
-export const hashRoster = (groups: readonly RosterGroup[]): Hex =>
-  hashText(
-    `phat.roster/2\n${JSON.stringify(groups.map(({ region, confidence, workers, stakePha, root }) => [region, confidence, workers, stakePha, root]))}`,
+export function hashRoster(groups: readonly RosterGroup[]): Hex {
+  const text = JSON.stringify(
+    groups.map(({ region, confidence, workers, stakePha, root }) => [region, confidence, workers, stakePha, root]),
   )
+  if (last?.text !== text) last = { text, hash: hashText(`phat.roster/2\n${text}`) }
+  return last.hash
+}
 
 /** All levels of the tree over some leaves, the root last. One without a neighbour goes up as it is. */
 export function growTree(leaves: readonly Hex[]): Hex[][] {

@@ -1,4 +1,5 @@
-import { utf8ToBytes } from '@noble/hashes/utils.js'
+import { keccak_256 } from '@noble/hashes/sha3.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { Fault } from '../../bricks/kit'
 import type { OwnerAct, SignedAct } from './act'
 import { actMessage } from './message'
@@ -10,11 +11,11 @@ export interface ActContext {
   instance?: string
   /** The clock of who asks, Unix ms; left out by who verifies an act that was admitted long ago. */
   nowMs?: number
-  /** Who signed these bytes with an Ethereum key, found faster than here; null when it cannot say. */
+  /** Who signed this digest with an Ethereum key, found faster than here; null when it cannot say. */
   recover?: Recover
 }
 
-type Recover = (bytes: Uint8Array, signature: string) => string | null
+type Recover = (digest: `0x${string}`, signature: `0x${string}`) => string | null
 
 /** How far ahead a signature may expire: longer would let a stolen one lie in wait. */
 export const MAX_ACT_LIFE_MS = 60 * 60_000
@@ -52,7 +53,7 @@ export async function verifyText(text: string, signature: string, owner: OwnerKe
       remedy: 'Sign again with a Polkadot wallet.',
     })
   const bytes = textBytes(text)
-  if (recover?.(bytes, signature) === owner) return
+  if (recover?.(`0x${bytesToHex(keccak_256(bytes))}`, `0x${signature.slice(2)}`) === owner) return
   // Curves are heavy and a page verifies once, so they load when asked for.
   const { signerKind } = await import('./signature')
   if (signerKind(bytes, signature, owner) === undefined)

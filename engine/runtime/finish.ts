@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
-import * as z from 'zod'
 import type { Outcome } from '../attest/attestation'
 import type { RunEnd } from '../record/statuses'
+import { anyJson } from '../witness/storable'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../world'
 import { advance } from './advance'
 import { isPrepared, loadRun } from './load'
@@ -51,7 +51,7 @@ export async function endRun(
 
 /** What stateful steps remember for the next run. */
 export function statesOf({ state, stateVersion }: Outcome): Pick<RunChange, 'states'> {
-  const states = Object.entries(state).map(([step, value]) => ({ step, version: stateVersion, value: z.json().parse(value) }))
+  const states = Object.entries(state).map(([step, value]) => ({ step, version: stateVersion, value: anyJson.parse(value) }))
   return states.length > 0 ? { states } : {}
 }
 

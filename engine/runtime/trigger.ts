@@ -1,7 +1,7 @@
-import * as z from 'zod'
 import type { Value } from '../../bricks/kit'
 import type { SignedAct } from '../deploy/act'
 import { epochOf } from '../schedule/due'
+import { anyJson } from '../witness/storable'
 import { runIdOf } from '../witness/witness'
 import type { NewRun } from '../world'
 
@@ -65,4 +65,4 @@ export function skippedRun(start: RunStart, why: Skip): NewRun {
 }
 
 const dueEvent = ({ deployment, version, triggerKey, dueMs, input }: RunStart) =>
-  ({ type: 'run.due', data: { deployment, version, triggerKey, dueAtMs: dueMs, input: z.json().parse(input) } }) as const
+  ({ type: 'run.due', data: { deployment, version, triggerKey, dueAtMs: dueMs, input: anyJson.parse(input) } }) as const

@@ -1,3 +1,8 @@
+import * as z from 'zod'
+
+/** Any JSON. Made once: making it costs more than most checks with it. */
+export const anyJson = z.json()
+
 /** Escapes that stand in JSON for NUL and for halves of a character, which no text has and Postgres does not store. */
 const BAD = /\\u(?:0000|d[89a-f][0-9a-f]{2})/
 /** Every escape: a backslash that stands for itself takes what follows it with it. */

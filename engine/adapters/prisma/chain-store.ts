@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { Chain } from '../../../prisma/client/client'
+import { anyJson } from '../../witness/storable'
 import type { ChainRecord, ChainStore } from '../../world/chain-store'
 import { type Database, Prisma, type Transaction } from './client'
 
@@ -8,9 +9,9 @@ const stateSchema = z.enum(['adding', 'ready', 'reading', 'removed'])
 const toRecord = ({ id, state, settings, takenFrom, setup }: Chain): ChainRecord => ({
   id,
   state: stateSchema.parse(state),
-  settings: z.json().parse(settings),
+  settings: anyJson.parse(settings),
   takenFrom,
-  setup: z.json().parse(setup),
+  setup: anyJson.parse(setup),
 })
 
 const objectSchema = z.record(z.string(), z.json())

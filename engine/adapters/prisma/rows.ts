@@ -1,7 +1,7 @@
-import * as z from 'zod'
 import type { Deployment, DeploymentVersion, Run, Settlement, TriggerCursor, Tx } from '../../../prisma/client/client'
 import { signedActSchema } from '../../deploy/act'
 import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../record/statuses'
+import { anyJson } from '../../witness/storable'
 import type { DeploymentRecord, VersionRecord } from '../../world/deployment-store'
 import type { SettlementRecord, TxRecord } from '../../world/relay-store'
 import type { RunRecord } from '../../world/run-store'
@@ -25,7 +25,7 @@ export function toRun(row: Run): RunRecord {
     deploymentId: toHex(row.deploymentId),
     version: row.version,
     triggerKey: row.triggerKey,
-    input: z.json().parse(row.input),
+    input: anyJson.parse(row.input),
     dueMs: Number(row.dueMs),
     epoch: row.epoch,
     status: runStatusSchema.parse(row.status),

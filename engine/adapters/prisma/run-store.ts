@@ -5,7 +5,7 @@ import type { StepTrace } from '../../evaluate/evaluate'
 import { eventDataSchemas, type RunEvent } from '../../record/events'
 import { effectStatusSchema } from '../../record/statuses'
 import { exchangeSchema, observationSchema, settledReadSchema } from '../../witness/observation'
-import { toStorableJson } from '../../witness/storable'
+import { anyJson, toStorableJson } from '../../witness/storable'
 import type { NewRun, RunChange, RunRecord, RunStore } from '../../world/run-store'
 import type { Database, Transaction } from './client'
 import { grouped } from './grouped'
@@ -127,7 +127,7 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       const first = rows[0]
       return {
         version: newest,
-        values: Object.fromEntries(rows.map(({ step, value }) => [step, z.json().parse(value)])),
+        values: Object.fromEntries(rows.map(({ step, value }) => [step, anyJson.parse(value)])),
         run: first ? toHex(first.runId) : null,
       }
     },

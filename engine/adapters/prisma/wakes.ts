@@ -1,4 +1,4 @@
-import * as z from 'zod'
+import { anyJson } from '../../witness/storable'
 import type { WakeChange } from '../../world/schedule-store'
 import { type Database, Prisma } from './client'
 import { createRunIn } from './run-store'
@@ -17,7 +17,7 @@ export async function keepWake(db: Database, { deployment, version, dueMs, state
           deployment: { status: 'running', version },
           OR: [{ wakeMs: null }, { wakeMs: { lt: dueMs } }],
         },
-        data: { wakeState: z.json().parse(state) ?? Prisma.DbNull, wakeMs: dueMs },
+        data: { wakeState: anyJson.parse(state) ?? Prisma.DbNull, wakeMs: dueMs },
       })
       if (kept.count === 0) return 'stale'
       if (run && (await createRunIn(tx, run)) === 'busy') throw new Busy()

@@ -1,4 +1,3 @@
-import { keccak256 } from 'viem'
 import { canonicalJson } from '../../../bricks/kit'
 import { drawAgain } from '../../committee/epoch-seal'
 import { hashRoster } from '../../committee/roster-tree'
@@ -25,8 +24,7 @@ export async function verifyTerms(signed: SignedAct, deployment: MemberTask['dep
 
 /** The act is signed by the owner from whose first act the deployment’s id follows. */
 export async function verifyOwner(act: OwnerAct, signed: SignedAct, { id, owner, nonce }: MemberTask['deployment'], world: MemberWorld) {
-  const recover = (bytes: Uint8Array, signature: string) => world.recover(keccak256(bytes), `0x${signature.slice(2)}`)
-  await acts.once(canonicalJson(signed), () => verifyAct(signed, { instance: world.vault.instance, recover }))
+  await acts.once(canonicalJson(signed), () => verifyAct(signed, { instance: world.vault.instance, recover: world.recover }))
   // The id commits to the owner and the first act, so nobody else’s act fits it.
   const first = deploymentIdOf(ownerKeySchema.parse(owner), nonce)
   const named = act.action === 'deploy' ? deploymentIdOf(ownerKeySchema.parse(act.owner), act.nonce) : act.deployment
