@@ -6,6 +6,7 @@ const STAGES = [
   'compile',
   'bundle',
   'deploy',
+  'sight',
   'schedule',
   'committee',
   'evaluate',

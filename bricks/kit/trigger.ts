@@ -1,3 +1,4 @@
+import type { ChainWatch } from './chain-watch'
 import type { Host } from './host'
 import type { Value } from './values'
 
@@ -18,9 +19,9 @@ export interface TriggerSpec<Config> {
   trustsGateway?(config: Config): boolean
   /** The next due time after `afterMs` (Unix ms); null for a trigger without a schedule. */
   next(config: Config, afterMs: number, deployment?: string): number | null
-  /** The trigger’s input for a run due at `dueMs`; null where a message brings it. */
+  /** The trigger’s input for a run due at `dueMs`; null where a message or a chain brings it. */
   input(dueMs: number, deployment?: string): Value
-  /** What a dry run takes for the input, where a message brings it. */
+  /** What a dry run takes for the input, where a message or a chain brings it. */
   sample?(config: Config, nowMs: number): Value
   /** How old a due time may be when a worker first hears of it, ms; a week when absent, and at most. */
   freshMs?: number
@@ -30,6 +31,8 @@ export interface TriggerSpec<Config> {
   missed?(config: Config): Missed
   wake?: WakeSpec<Config>
   delivery?: DeliverySpec<Config>
+  /** What it waits for on a chain. Its runs’ input is a `Sighting`, and its witness `refetched`. @throws {Fault} for settings that do not compile. */
+  watch?(config: Config): ChainWatch
 }
 
 /** What a wake-up’s check found: whether to start a run, why, and what to remember until the next check. */

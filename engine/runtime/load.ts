@@ -23,7 +23,7 @@ export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepare
 const versions = createMemories<Promise<LoadedVersion>>(1_000)
 
 /** A version of a deployment, read once. */
-export const loadVersion = ({ store }: RuntimeWorld, deployment: Hex, n: number): Promise<LoadedVersion> =>
+export const loadVersion = ({ store }: Pick<RuntimeWorld, 'store'>, deployment: Hex, n: number): Promise<LoadedVersion> =>
   versions(store).once(`${deployment}/${n}`, async () => {
     const found = await store.version(deployment, n)
     if (!found) throw new Error(`Deployment ${deployment} has no version ${n}.`)

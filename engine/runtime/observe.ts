@@ -56,6 +56,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
       const atMs = nowMs()
       const endMs = atMs < deadlineMs ? deadlineMs : answerByOf(world, loaded, askedMs, seenMs)
       const isOver = countLate(asked) === 0 || atMs >= endMs
+      if (await log.isUnseen(atMs >= deadlineMs)) return null
       if (observations.length >= q) quorumMs ??= atMs
       const graceMs = quorumMs === undefined ? Number.POSITIVE_INFINITY : quorumMs + world.patience.graceMs - atMs
       if (isOver || (graceMs <= 0 && observations.length > judged)) {
@@ -123,10 +124,30 @@ function createLog(
   return {
     rest,
     async agreed(agreement: Agreement): Promise<PreparedRun | null> {
-      const change = { run: run.id, from: from(), to: 'attesting', agreement, ...rest([reachedEvent(agreement)]) } as const
+      const change = {
+        run: run.id,
+        from: from(),
+        to: 'attesting',
+        agreement,
+        reason: run.prepared.note,
+        ...rest([reachedEvent(agreement)]),
+      } as const
       if (!(await advance(world, change))) return null
       rememberAgreement(world, run.id, agreement)
       return { ...loaded, run: { ...run, status: 'attesting' } }
+    },
+    /** Whether too many members cannot see what woke the run. It then ends with its block, or once `isLate` is put off: nothing else would make up for it. */
+    async isUnseen(isLate: boolean): Promise<boolean> {
+      const faults = [...asked.refusals.map(({ fault }) => fault), ...asked.troubles]
+      const ofTooMany = (code: string) => faults.filter((fault) => fault.code === code)[committee.n - committee.q]
+      const replaced = ofTooMany('block_replaced')
+      const behind = isLate ? ofTooMany('chain_behind') : undefined
+      if (replaced) await endRun(world, run, 'skipped', { reason: replaced.message, code: replaced.code, remedy: replaced.remedy }, rest())
+      else if (behind) {
+        const wakeMs = world.clock.nowMs() + lookAgainMs
+        await advance(world, { run: run.id, from: from(), to: 'observing', reason: behind.message, wakeMs, ...rest() })
+      }
+      return Boolean(replaced ?? behind)
     },
     /** Lets the run be watched once it takes long. Returns when to do so next; null when another process, or the owner, has changed the run. */
     async show(atMs: number): Promise<number | null> {

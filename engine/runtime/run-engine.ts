@@ -1,6 +1,7 @@
 import { Fault } from '../../bricks/kit'
 import type { Http } from '../world'
 import { forgetBudgets } from './budget'
+import { keepFollowing } from './follow/keep-following'
 import { keepCounting } from './keep-counting'
 import { keepTicking } from './keep-ticking'
 import { pushTransaction } from './push-transaction'
@@ -33,6 +34,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
   await watchers.open()
   const work = workOnRuns(world, await world.store.join())
   const schedule = keepTicking({ ...world, http })
+  const following = keepFollowing(world, http)
   const clearing = keepClearing(world)
   const counting = keepCounting(world)
   const unlisten = await Promise.all([
@@ -40,6 +42,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
     world.store.listen('phat_deployments', (id) => {
       if (id === '') forgetBudgets(world)
       schedule.wake()
+      following.kick()
     }),
     world.store.listen('phat_runs', work.kick),
     world.store.listen('phat_pushes', (push) => {
@@ -47,10 +50,12 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
         pushTransaction(world, push).catch((error: unknown) => world.log(`Pushing a transaction: ${Fault.from(error).message}`))
     }),
   ])
+  // What was deployed before anybody listened.
+  following.kick()
   return {
     followChains: watchers.follow,
     async stop() {
-      await Promise.all([...unlisten.map((end) => end()), schedule.stop(), clearing.stop(), counting.stop(), work.stop()])
+      await Promise.all([...unlisten.map((end) => end()), schedule.stop(), following.stop(), clearing.stop(), counting.stop(), work.stop()])
       await watchers.stop()
     },
   }

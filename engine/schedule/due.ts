@@ -1,3 +1,5 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import {
   canonicalJson,
   type Delivery,
@@ -7,6 +9,7 @@ import {
   type Missed,
   type Permissions,
   type Receipt,
+  readSighting,
   type TriggerWitness,
   type Value,
   type WakeCheck,
@@ -14,6 +17,7 @@ import {
 } from '../../bricks/kit'
 import type { BundleContent } from '../bundle/bundle'
 import { type Catalogue, findBrick } from '../compile/resolve'
+import { type PlannedWatch, SLACK_MS, sightingKey, whyUnwanted } from '../sight/sighting'
 
 /** An epoch: a committee serves a deployment for one. */
 export const epochMs = 24 * 3_600_000
@@ -44,6 +48,8 @@ export interface Trigger {
   wake: Wake | null
   /** There when messages from outside start it. */
   delivery: DeliveryGate | null
+  /** There when a chain does. */
+  watch: PlannedWatch | null
 }
 
 /** What a wake-up’s check may reach, and the check. */
@@ -73,10 +79,12 @@ export function triggerOf({ plan }: Pick<BundleContent, 'plan'>, catalogue: Cata
   if (!step || !spec) return null
   const { config } = step
   const { wake, delivery } = spec
+  const watch = spec.watch?.(config)
   return {
     brick: step.brick,
+    watch: watch ? { ...watch, brick: step.brick, digest: digestOf(config) } : null,
     witness: witnessOf(spec, config),
-    freshMs: spec.freshMs ?? Number.POSITIVE_INFINITY,
+    freshMs: watch ? watch.backfillMs + SLACK_MS : (spec.freshMs ?? Number.POSITIVE_INFINITY),
     next: (afterMs) => spec.next(config, afterMs, deployment),
     input: (dueMs) => spec.input(dueMs, deployment),
     punctual: spec.punctual?.(config) ?? false,
@@ -103,6 +111,8 @@ export function triggerOf({ plan }: Pick<BundleContent, 'plan'>, catalogue: Cata
   }
 }
 
+const digestOf = (config: unknown): string => bytesToHex(sha256(utf8ToBytes(canonicalJson(config))).subarray(0, 8))
+
 /**
  * Checks all that can be checked of a run’s trigger without asking anyone: its key, its time and its input. A run by an owner’s act names the act,
  * which is checked elsewhere.
@@ -112,6 +122,12 @@ export function refuseTrigger(
   trigger: Trigger,
   { triggerKey, dueMs, input, act }: { triggerKey: string; dueMs: number; input: Value; act: { act: { nonce: number } } | null },
 ): string | undefined {
+  if (trigger.watch) {
+    if (act) return 'A chain starts these runs, and this one names an act.'
+    const sighting = readSighting(trigger.watch.kind, input)
+    if (triggerKey !== sightingKey(trigger.watch, sighting)) return 'The run is not named after what was seen.'
+    return whyUnwanted(trigger.watch, sighting)
+  }
   if (trigger.delivery) {
     if (act) return 'A message starts these runs, and this one names an act.'
     return triggerKey === deliveryKey(trigger.brick, trigger.delivery.verify(input, dueMs))

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { setFlagsFromString } from 'node:v8'
 import type { Hex } from 'viem'
-import { createEvmChain } from '../adapters/evm'
+import { createEvmChain, withChainReads } from '../adapters/evm'
 import { createHttp, createTurns, guardedSocket, longestWaitMs } from '../adapters/http'
 import { createMail } from '../adapters/mail'
 import { openVault, recoverSigner } from '../adapters/vault'
@@ -66,6 +66,8 @@ export async function startEngine(
     pulseMs: 20_000,
   })
   const http = createHttp({ clock, demoMarket, turns, allow: letThrough(allow) })
+  const readingOf = ({ readable }: KnownChains) => withChainReads(http, { nodes: readable, clock, fetch: nodes.fetch })
+  let reading = readingOf(atStart)
   const close = () => Promise.allSettled([workers.stop(), http.close(), watcher.close()])
   try {
     // Every thread is up before any run is under way: starting one takes a while, and members have only so long to answer. Until then it only
@@ -90,12 +92,13 @@ export async function startEngine(
         log,
         watcher,
       },
-      http,
+      { request: (request) => reading.request(request) },
     )
     const setChains = async (known: KnownChains) => {
       // Members check where a run writes, so they know a chain first.
       await workers.tellAll('setChains', memberSettings(settings, known, turns))
       keepOpen(chains, known.chains, open)
+      reading = readingOf(known)
       await leaveOutWrong(place)
       engine.followChains()
     }

@@ -78,6 +78,8 @@ export interface ActChange {
     stakePha: number
     /** A new version. */
     version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
+    /** The chain that wakes the new version, and by which trigger. */
+    wokenBy?: { chain: string; brick: string } | null
     /** When it is due next; null never. */
     nextMs: number | null
   }

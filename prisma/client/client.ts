@@ -303,3 +303,13 @@ export type Secret = Prisma.SecretModel
  * Something that an owner is told of once when it begins and once when it is over. It outlives a restart, so that nothing is told again.
  */
 export type Notice = Prisma.NoticeModel
+/**
+ * Model ChainCursor
+ * How far a deployment that a chain wakes has followed it.
+ */
+export type ChainCursor = Prisma.ChainCursorModel
+/**
+ * Model Sighting
+ * What was seen on a chain. It waits for its run while it has an input; a partial index lists those in order.
+ */
+export type Sighting = Prisma.SightingModel

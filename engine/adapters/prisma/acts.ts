@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { ActChange } from '../../world/deployment-store'
 import { isAsSeen } from './as-seen'
 import { type Database, Prisma, type Transaction } from './client'
+import { followAnew, followVersion } from './follow-store'
 
 /** What a new owner gets, in test PHA. */
 export const startingBalancePha = 10_000
@@ -42,6 +43,7 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
   if (used.count === 0) throw new Refused('replayed')
   if (paid.count === 0) throw new Refused('short')
   await saveDeployment(tx, { signed, seen, atMs }, deployment)
+  await (deployment.version ? followVersion(tx, deployment, atMs) : followAnew(tx, deployment.id, atMs))
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
 

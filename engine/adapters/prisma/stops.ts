@@ -5,6 +5,7 @@ import type { StopChange } from '../../world/deployment-store'
 import type { RunChange } from '../../world/run-store'
 import { isAsSeen } from './as-seen'
 import type { Database, Transaction } from './client'
+import { followAnew } from './follow-store'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])
 
@@ -20,6 +21,7 @@ export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, ca
     if (changed === 0) return 'stale'
     if (status === 'closed') await tx.owner.update({ where: { key: owner }, data: { balancePha: { increment: stakePha } } })
     await tx.triggerCursor.updateMany({ where: { deploymentId: id }, data: { lastMs: atMs, nextMs, waitsMs: null } })
+    await followAnew(tx, id, atMs)
     await tx.$queryRaw`select pg_notify('phat_deployments', ${id})::text`
     return cancel ? cancelRuns(tx, id, cancel, atMs) : 0
   })

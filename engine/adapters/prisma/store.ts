@@ -6,6 +6,7 @@ import { createChainStore } from './chain-store'
 import { ENGINE_LOCK, joinEngines } from './claims'
 import { openDatabase } from './client'
 import { createDeploymentStore } from './deployment-store'
+import { createFollowStore } from './follow-store'
 import { createLeads } from './leads'
 import { listen } from './listen'
 import { openMonitorStore } from './monitor-store'
@@ -38,6 +39,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createRunStore(db, sql),
     ...createDeploymentStore(db, sql),
     ...createScheduleStore(db),
+    ...createFollowStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db),
     ...createRetentionStore(db),

@@ -1,3 +1,4 @@
+import { readSighting } from '../../../bricks/kit'
 import { OUTCOME_SLOT } from '../../attest/attestation'
 import { quorumOf } from '../../committee/committee'
 import { drawAgain, gatekeepersNeeded, type SealedDraw, sealedBy } from '../../committee/epoch-seal'
@@ -27,8 +28,9 @@ export async function checkTrigger({ evidence: { run, deployment }, bundle, cata
   same('run.id', run.id, runIdOf(deployment.id, run.triggerKey))
   const trigger = triggerOf(bundle.content, catalogue, deployment.id)
   if (!trigger) return differ('The bundle’s trigger is not in this installation’s catalogue.')
-  if (!trigger.delivery) same('run.input', run.input, trigger.input(run.dueMs))
-  else if (run.act) differ('run.act is there, and messages start these runs.')
+  const isTimed = !trigger.delivery && !trigger.watch
+  if (isTimed) same('run.input', run.input, trigger.input(run.dueMs))
+  else if (run.act) differ(`run.act is there, and ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)
   if (run.act) {
     await verifyAct(run.act)
     if (run.act.act.action !== 'run') return differ(`run.act is “${run.act.act.action}”, which starts no run.`)
@@ -39,9 +41,13 @@ export async function checkTrigger({ evidence: { run, deployment }, bundle, cata
     same('run.act.act.deployment', run.act.act.deployment, deployment.id)
     return `pressed by the owner, nonce ${run.act.act.nonce}`
   }
-  if (!trigger.delivery) same('run.triggerKey', run.triggerKey, scheduledKey(trigger.brick, run.dueMs))
+  if (isTimed) same('run.triggerKey', run.triggerKey, scheduledKey(trigger.brick, run.dueMs))
   const reason = refuseTrigger(trigger, { ...run, input: run.input, act: null })
   if (reason) differ(`run.dueMs ${run.dueMs}: ${reason}`)
+  if (trigger.watch) {
+    const { number, hash } = readSighting(trigger.watch.kind, run.input).block
+    return `block ${number} of ${trigger.watch.chain}, ${hash}, by the members’ word`
+  }
   return new Date(run.dueMs).toISOString()
 }
 

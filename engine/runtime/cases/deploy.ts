@@ -52,6 +52,7 @@ export async function deploy(
   const nowMs = world.clock.nowMs()
   const version = (before?.version ?? 0) + 1
   const status = before?.status ?? 'running'
+  const trigger = triggerOf(bundle.content, world.catalogue, id)
   const deployment: ActChange['deployment'] = {
     id,
     name: request.name,
@@ -60,7 +61,8 @@ export async function deploy(
     operatorStop: before?.operatorStop ?? null,
     stakePha: act.terms.stakePha,
     version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
-    nextMs: triggerOf(bundle.content, world.catalogue, id)?.next(nowMs) ?? null,
+    wokenBy: trigger?.watch ?? null,
+    nextMs: trigger?.next(nowMs) ?? null,
   }
   const change = {
     signed: request.signed,
@@ -100,7 +102,7 @@ function checkBricks({ content }: Bundle, catalogue: Catalogue) {
     })
   }
   const trigger = triggerOf(content, catalogue)
-  if (!trigger || trigger.witness === 'refetched') {
+  if (!trigger || (trigger.witness === 'refetched' && !trigger.watch)) {
     throw new Fault('trigger_unsupported', 'Workers of this installation cannot check this trigger.', {
       remedy: 'Start the workflow by a schedule or by hand.',
     })

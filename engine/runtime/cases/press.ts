@@ -11,7 +11,7 @@ import type { KnownDeployment } from './known-deployments'
 
 /**
  * Starts a run as its owner signed, in one statement.
- * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `act_replayed`, `run_under_way`,
+ * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`, `act_replayed`, `run_under_way`,
  * `too_many_runs`, `operator_stopped`.
  */
 export async function press(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
@@ -25,6 +25,15 @@ export async function press(world: ActWorld, signed: SignedAct, wanted: Deployme
     throw new Fault('run_needs_message', 'This deployment runs when a signed message arrives, and none came with this act.', {
       remedy: 'Send a message to its address; the deployment’s page shows how.',
     })
+  }
+  if (trigger.watch) {
+    throw new Fault(
+      'run_needs_chain',
+      `This deployment runs when something happens on ${trigger.watch.chain}, and its workers look that up.`,
+      {
+        remedy: 'Make it happen on the chain, or try the workflow with a past event in a dry run.',
+      },
+    )
   }
   const atMs = world.clock.nowMs()
   const triggerKey = actKey(signed.act.nonce)

@@ -5,6 +5,7 @@ import { contradict, type OutcomePlace, outcomeStatement } from '../../network/o
 import type { Hex } from '../../witness/witness'
 import type { MemberAttestation, MemberTask } from '../../world'
 import { crashAfter } from '../crash-point'
+import { bindSighting } from './check-sighting'
 import { followSet } from './follow-set'
 import { noAnswer } from './observe'
 import { faultOf } from './own-fault'
@@ -22,10 +23,11 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, worl
   const { run, worker } = task
   const fault = faultOf(task, world)
   if (fault?.kind === 'crash') throw noAnswer()
-  const { agreement, outcome, terms, bundle } = await followSet(task, proposal, world)
+  const { agreement, outcome, terms, bundle, trigger } = await followSet(task, proposal, world)
   const nowMs = world.clock.nowMs()
   if (agreement.nowMs > nowMs + maxAheadMs) throw refuse('The set was observed later than now.')
   if (agreement.nowMs + terms.validityMs < nowMs) throw refuse('The report would be out of date already.')
+  if (trigger.watch) await bindSighting(task, trigger.watch, world)
 
   const signer = world.vault.worker(worker.index)
   const sign = (slot: number, digest: Hex) => ({ slot, digest, signature: signer.sign(digest) })

@@ -1,4 +1,5 @@
 import { bricks } from '../../../bricks'
+import { withChainReads } from '../../adapters/evm'
 import { createHttp, createHttpCache, guardedSocket } from '../../adapters/http'
 import { createMail } from '../../adapters/mail'
 import { createJournal } from '../../adapters/prisma/journal'
@@ -32,7 +33,7 @@ export async function openCoordinator(): Promise<TestCoordinator> {
   const clock = { nowMs: () => Date.now() + aheadMs }
   const vault = openVault(settings.phatDir)
   const store = createStore(settings.databaseUrl)
-  const http = createHttp({ clock, allow: () => true })
+  const http = withChainReads(createHttp({ clock, allow: () => true }), { nodes: settings.chains, clock })
   const chains = openChains(settings, vault.relayerKey())
   const shared = { chains, homeChain: settings.homeChain, clock, catalogue: catalogueOf(bricks), recover: recoverSigner }
   const cache = createHttpCache(clock.nowMs)

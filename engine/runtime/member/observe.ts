@@ -9,6 +9,7 @@ import { observationHash, signObservation } from '../../witness/witness'
 import type { MemberObservation, MemberTask } from '../../world'
 import { crashAfter } from '../crash-point'
 import { checkActs, refuseOlder } from './check-acts'
+import { checkSighting } from './check-sighting'
 import { openSecrets } from './open-secrets'
 import { faultOf } from './own-fault'
 import { refuse } from './refuse'
@@ -23,10 +24,11 @@ import type { MemberWorld } from './world'
  */
 export async function observeAsMember(task: MemberTask, world: MemberWorld): Promise<MemberObservation> {
   const { run, prepared, state, worker } = task
-  const { bundle, catalogue } = await verifyTask(task, world)
+  const { bundle, catalogue, trigger } = await verifyTask(task, world)
   const fault = faultOf(task, world)
   if (fault?.kind === 'crash') throw noAnswer()
   await checkActs(task, world)
+  if (trigger.watch) await checkSighting(task, trigger.watch, world)
   const settled = await readSettled(bundle, prepared, run.dueMs, world)
   const startedMs = performance.now()
   const http = withSecrets(world.http, openSecrets(task, bundle, world), () => world.clock.nowMs())

@@ -26,10 +26,11 @@ export interface Verified {
   /** Its bricks. */
   catalogue: Catalogue
   terms: DeploymentTerms
+  trigger: Trigger
 }
 
 const bundles = createMemory<Bundle>(1_000)
-const whole = createShown<Verified & { trigger: Trigger }>()
+const whole = createShown<Verified>()
 
 /** What of a task is the same for all members. */
 export const sharedParts = ({ prepared, draw, run, deployment, signedAct, bundleText, state }: MemberTask, world: MemberWorld) =>
@@ -39,14 +40,14 @@ export const sharedParts = ({ prepared, draw, run, deployment, signedAct, bundle
 export async function verifyTask(task: MemberTask, world: MemberWorld): Promise<Verified> {
   const { worker, prepared } = task
   checkTime(task, OLDEST_DUE_MS, world)
-  const { trigger, ...verified } = await whole(sharedParts(task, world), () => verifyShared(task, world))
+  const verified = await whole(sharedParts(task, world), () => verifyShared(task, world))
   if (!prepared.committee.members.some(({ index }) => index === worker.index))
     throw refuse(`Worker ${worker.index} is not in the committee.`)
-  checkTime(task, trigger.freshMs, world)
+  checkTime(task, verified.trigger.freshMs, world)
   return verified
 }
 
-async function verifyShared(task: MemberTask, world: MemberWorld): Promise<Verified & { trigger: Trigger }> {
+async function verifyShared(task: MemberTask, world: MemberWorld): Promise<Verified> {
   const { run, deployment, prepared } = task
   const terms = await verifyTerms(task.signedAct, deployment, world)
   const bundle = bundles.once(`${terms.bundleId}/${task.bundleText}`, () => readBundle(task.bundleText, terms.bundleId))
@@ -70,7 +71,7 @@ async function verifyShared(task: MemberTask, world: MemberWorld): Promise<Verif
 
 async function verifyTrigger({ run, deployment }: MemberTask, bundle: Bundle, catalogue: Catalogue, world: MemberWorld): Promise<Trigger> {
   const trigger = triggerOf(bundle.content, catalogue, deployment.id)
-  if (!trigger || trigger.witness === 'refetched') throw refuse('This worker does not know how to check the trigger.')
+  if (!trigger || (trigger.witness === 'refetched' && !trigger.watch)) throw refuse('This worker does not know how to check the trigger.')
   if (trigger.witness === 'gateway' && !bundle.content.permissions.gatewayTrust)
     throw refuse('The owner did not sign to trust the gateway.')
   const reason = refuseTrigger(trigger, run)

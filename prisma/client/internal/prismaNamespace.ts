@@ -448,7 +448,9 @@ export const ModelName = {
   Tx: 'Tx',
   Effect: 'Effect',
   Secret: 'Secret',
-  Notice: 'Notice'
+  Notice: 'Notice',
+  ChainCursor: 'ChainCursor',
+  Sighting: 'Sighting'
 } as const
 
 export type ModelName = (typeof ModelName)[keyof typeof ModelName]
@@ -464,7 +466,7 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
     omit: GlobalOmitOptions
   }
   meta: {
-    modelProps: "instance" | "chain" | "bundle" | "workflow" | "member" | "pass" | "workflowRole" | "auditEntry" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "drawing" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "usage" | "usageDay" | "reasonDay" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "endCount" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice"
+    modelProps: "instance" | "chain" | "bundle" | "workflow" | "member" | "pass" | "workflowRole" | "auditEntry" | "revision" | "sharedGraph" | "owner" | "ownerAct" | "deployment" | "deploymentVersion" | "drawing" | "triggerCursor" | "fairTurn" | "failing" | "receivedMessage" | "epoch" | "replacedEpoch" | "network" | "networkGovernance" | "census" | "pastCensus" | "networkWork" | "workerEpoch" | "workerCommittee" | "runTally" | "usage" | "usageDay" | "reasonDay" | "writeTally" | "offence" | "signerSet" | "run" | "event" | "observation" | "agreement" | "attestation" | "state" | "settlement" | "spending" | "endCount" | "spentDay" | "gasBudget" | "account" | "nonce" | "tx" | "effect" | "secret" | "notice" | "chainCursor" | "sighting"
     txIsolationLevel: TransactionIsolationLevel
   }
   model: {
@@ -4316,6 +4318,154 @@ export type TypeMap<ExtArgs extends runtime.Types.Extensions.InternalArgs = runt
         }
       }
     }
+    ChainCursor: {
+      payload: Prisma.$ChainCursorPayload<ExtArgs>
+      fields: Prisma.ChainCursorFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.ChainCursorFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.ChainCursorFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>
+        }
+        findFirst: {
+          args: Prisma.ChainCursorFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.ChainCursorFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>
+        }
+        findMany: {
+          args: Prisma.ChainCursorFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>[]
+        }
+        create: {
+          args: Prisma.ChainCursorCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>
+        }
+        createMany: {
+          args: Prisma.ChainCursorCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.ChainCursorCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>[]
+        }
+        delete: {
+          args: Prisma.ChainCursorDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>
+        }
+        update: {
+          args: Prisma.ChainCursorUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>
+        }
+        deleteMany: {
+          args: Prisma.ChainCursorDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.ChainCursorUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.ChainCursorUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>[]
+        }
+        upsert: {
+          args: Prisma.ChainCursorUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$ChainCursorPayload>
+        }
+        aggregate: {
+          args: Prisma.ChainCursorAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateChainCursor>
+        }
+        groupBy: {
+          args: Prisma.ChainCursorGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.ChainCursorGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.ChainCursorCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.ChainCursorCountAggregateOutputType> | number
+        }
+      }
+    }
+    Sighting: {
+      payload: Prisma.$SightingPayload<ExtArgs>
+      fields: Prisma.SightingFieldRefs
+      operations: {
+        findUnique: {
+          args: Prisma.SightingFindUniqueArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload> | null
+        }
+        findUniqueOrThrow: {
+          args: Prisma.SightingFindUniqueOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>
+        }
+        findFirst: {
+          args: Prisma.SightingFindFirstArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload> | null
+        }
+        findFirstOrThrow: {
+          args: Prisma.SightingFindFirstOrThrowArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>
+        }
+        findMany: {
+          args: Prisma.SightingFindManyArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>[]
+        }
+        create: {
+          args: Prisma.SightingCreateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>
+        }
+        createMany: {
+          args: Prisma.SightingCreateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        createManyAndReturn: {
+          args: Prisma.SightingCreateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>[]
+        }
+        delete: {
+          args: Prisma.SightingDeleteArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>
+        }
+        update: {
+          args: Prisma.SightingUpdateArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>
+        }
+        deleteMany: {
+          args: Prisma.SightingDeleteManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateMany: {
+          args: Prisma.SightingUpdateManyArgs<ExtArgs>
+          result: BatchPayload
+        }
+        updateManyAndReturn: {
+          args: Prisma.SightingUpdateManyAndReturnArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>[]
+        }
+        upsert: {
+          args: Prisma.SightingUpsertArgs<ExtArgs>
+          result: runtime.Types.Utils.PayloadToResult<Prisma.$SightingPayload>
+        }
+        aggregate: {
+          args: Prisma.SightingAggregateArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.AggregateSighting>
+        }
+        groupBy: {
+          args: Prisma.SightingGroupByArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.SightingGroupByOutputType>[]
+        }
+        count: {
+          args: Prisma.SightingCountArgs<ExtArgs>
+          result: runtime.Types.Utils.Optional<Prisma.SightingCountAggregateOutputType> | number
+        }
+      }
+    }
   }
 } & {
   other: {
@@ -5035,6 +5185,30 @@ export const NoticeScalarFieldEnum = {
 export type NoticeScalarFieldEnum = (typeof NoticeScalarFieldEnum)[keyof typeof NoticeScalarFieldEnum]
 
 
+export const ChainCursorScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  chain: 'chain',
+  brick: 'brick',
+  sinceMs: 'sinceMs',
+  place: 'place',
+  problem: 'problem'
+} as const
+
+export type ChainCursorScalarFieldEnum = (typeof ChainCursorScalarFieldEnum)[keyof typeof ChainCursorScalarFieldEnum]
+
+
+export const SightingScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  key: 'key',
+  name: 'name',
+  position: 'position',
+  input: 'input',
+  untilMs: 'untilMs'
+} as const
+
+export type SightingScalarFieldEnum = (typeof SightingScalarFieldEnum)[keyof typeof SightingScalarFieldEnum]
+
+
 export const SortOrder = {
   asc: 'asc',
   desc: 'desc'
@@ -5396,6 +5570,8 @@ export type GlobalOmitConfig = {
   effect?: Prisma.EffectOmit
   secret?: Prisma.SecretOmit
   notice?: Prisma.NoticeOmit
+  chainCursor?: Prisma.ChainCursorOmit
+  sighting?: Prisma.SightingOmit
 }
 
 /* Types for Logging */

@@ -102,7 +102,9 @@ export const ModelName = {
   Tx: 'Tx',
   Effect: 'Effect',
   Secret: 'Secret',
-  Notice: 'Notice'
+  Notice: 'Notice',
+  ChainCursor: 'ChainCursor',
+  Sighting: 'Sighting'
 } as const
 
 export type ModelName = (typeof ModelName)[keyof typeof ModelName]
@@ -799,6 +801,30 @@ export const NoticeScalarFieldEnum = {
 } as const
 
 export type NoticeScalarFieldEnum = (typeof NoticeScalarFieldEnum)[keyof typeof NoticeScalarFieldEnum]
+
+
+export const ChainCursorScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  chain: 'chain',
+  brick: 'brick',
+  sinceMs: 'sinceMs',
+  place: 'place',
+  problem: 'problem'
+} as const
+
+export type ChainCursorScalarFieldEnum = (typeof ChainCursorScalarFieldEnum)[keyof typeof ChainCursorScalarFieldEnum]
+
+
+export const SightingScalarFieldEnum = {
+  deploymentId: 'deploymentId',
+  key: 'key',
+  name: 'name',
+  position: 'position',
+  input: 'input',
+  untilMs: 'untilMs'
+} as const
+
+export type SightingScalarFieldEnum = (typeof SightingScalarFieldEnum)[keyof typeof SightingScalarFieldEnum]
 
 
 export const SortOrder = {

@@ -1,0 +1,33 @@
+import type { ChainWatch, Sighting } from '../../bricks/kit'
+import { hasTopics } from './events'
+
+/** A watch as a plan has it. `digest` is another with other settings. */
+export type PlannedWatch = ChainWatch & { brick: string; digest: string }
+
+/** How much longer than the back-fill reaches a sighting may wait for its run, ms. */
+export const SLACK_MS = 3_600_000
+
+/** Nobody can check since when a value stands beyond its line, so that counts once in this time, ms. */
+const STOOD_MS = 600_000
+
+/** What happened, in whichever block it ends up: one name is acted on once. */
+export function nameOf({ brick, digest }: PlannedWatch, sighting: Sighting): string {
+  if (sighting.kind === 'event') return `${brick}:${sighting.log.transaction}:${sighting.log.nth}`
+  const { number, timeMs } = sighting.block
+  if (sighting.kind === 'block') return `${brick}:${number}`
+  return `${brick}:${digest}:${sighting.crossed ? number : `stood-${Math.floor(timeMs / STOOD_MS)}`}`
+}
+
+/** What its run is called. In another block it is another run, for a member’s first word on a run stands. */
+export const sightingKey = (watch: PlannedWatch, sighting: Sighting): string => `${nameOf(watch, sighting)}:${sighting.block.hash}`
+
+/** Why a sighting is not what a watch waits for, whatever the chain says; undefined when it is. @throws {Fault} when it does not fit the signature. */
+export function whyUnwanted(watch: ChainWatch, sighting: Sighting): string | undefined {
+  if (watch.kind === 'event' && sighting.kind === 'event')
+    return hasTopics(watch, sighting.log.topics) && watch.passes(sighting.log) ? undefined : 'The event does not pass the trigger’s filter.'
+  if (watch.kind === 'state' && sighting.kind === 'state')
+    return watch.side(sighting.reading) === 'beyond' ? undefined : 'The value is not beyond the trigger’s line.'
+  if (watch.kind === 'block' && sighting.kind === 'block')
+    return sighting.block.number % watch.everyBlocks === 0 ? undefined : `The block’s number is no multiple of ${watch.everyBlocks}.`
+  return 'The trigger waits for something else.'
+}
