@@ -14,6 +14,7 @@ import { sourceCodes } from './codes/source'
 import { teamCodes } from './codes/team'
 import { trustCodes } from './codes/trust'
 import { valueCodes } from './codes/value'
+import { wokenCodes } from './codes/woken'
 import { workerCodes } from './codes/worker'
 
 export type { CodeEntry, CodeGroup } from './codes/entry'
@@ -29,6 +30,7 @@ export const codeGroups: readonly CodeGroup[] = [
   scriptCodes,
   runCodes,
   workerCodes,
+  wokenCodes,
   chainCodes,
   settlementCodes,
   effectCodes,

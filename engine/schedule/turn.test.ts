@@ -14,6 +14,7 @@ const every = (periodMs: number, missed: Missed): Trigger => ({
   punctual: false,
   missed,
   wake: null,
+  watch: null,
   delivery: null,
 })
 

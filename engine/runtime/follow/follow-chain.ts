@@ -39,7 +39,15 @@ export function followChain(world: FollowWorld, readerOn: (chain: string) => Cha
   }, say)
 
   const searchAgain = createSecondSearch(world, readerOn(chain))
-  const searches = repeat((signal) => searchAgain(signal).then(() => SEARCH_AGAIN_MS), say, SEARCH_AGAIN_MS / 4)
+  const searches = repeat(
+    (signal) =>
+      searchAgain(signal).then(() => {
+        leading?.kick()
+        return SEARCH_AGAIN_MS
+      }),
+    say,
+    SEARCH_AGAIN_MS / 4,
+  )
 
   return { kick: () => leading?.kick(), stop: async () => void (await Promise.all([leads.stop(), searches.stop()])) }
 }
@@ -78,5 +86,11 @@ function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chai
     return settings?.local ? LOCAL_MS : Math.max(1, last.atMs + everyMs - performance.now())
   }, say)
 
-  return { kick: lookout.reload, stop: async () => void (await Promise.all([starts.stop(), looks.stop()])) }
+  return {
+    kick() {
+      lookout.reload()
+      starts.kick()
+    },
+    stop: async () => void (await Promise.all([starts.stop(), looks.stop()])),
+  }
 }
