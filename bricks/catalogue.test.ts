@@ -53,7 +53,9 @@ describe.each(all.map((brick) => [brick.id, brick] as const))('%s', (id, brick) 
   it('starts with settings that pass its own checks', () => {
     const config = defaultConfig(brick)
     expect(config).toBeDefined()
-    expect(brick.check?.({ config, inputs: {} }) ?? []).toEqual([])
+    // No address can stand in for the one that is to be watched.
+    const isAsked = ({ code }: { code: string }) => code === 'address_missing' && brick.trigger?.watch !== undefined
+    expect((brick.check?.({ config, inputs: {} }) ?? []).filter((issue) => !isAsked(issue))).toEqual([])
   })
   it('gives every setting a title and a widget, so that a form can be made of it', () => {
     const schema = z.toJSONSchema(brick.config, { io: 'input' })

@@ -1,6 +1,8 @@
 // Written by "npm run generate" from the folders beside it. Do not edit.
 import bound from './bound'
 import byField from './by-field'
+import chainEvent from './chain-event'
+import chainThreshold from './chain-threshold'
 import collect from './collect'
 import condition from './condition'
 import constant from './constant'
@@ -34,6 +36,7 @@ import meanTrimmed from './mean-trimmed'
 import median from './median'
 import merge from './merge'
 import mode from './mode'
+import newBlock from './new-block'
 import notify from './notify'
 import onFailure from './on-failure'
 import parseNumber from './parse-number'
@@ -59,6 +62,8 @@ import webhook from './webhook'
 export const bricks = [
   bound,
   byField,
+  chainEvent,
+  chainThreshold,
   collect,
   condition,
   constant,
@@ -92,6 +97,7 @@ export const bricks = [
   median,
   merge,
   mode,
+  newBlock,
   notify,
   onFailure,
   parseNumber,

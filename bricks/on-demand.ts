@@ -5,6 +5,8 @@ import type { Brick } from './kit'
 export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Brick }>>> = {
   bound: () => import('./bound'),
   'by-field': () => import('./by-field'),
+  'chain-event': () => import('./chain-event'),
+  'chain-threshold': () => import('./chain-threshold'),
   collect: () => import('./collect'),
   condition: () => import('./condition'),
   constant: () => import('./constant'),
@@ -38,6 +40,7 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   median: () => import('./median'),
   merge: () => import('./merge'),
   mode: () => import('./mode'),
+  'new-block': () => import('./new-block'),
   notify: () => import('./notify'),
   'on-failure': () => import('./on-failure'),
   'parse-number': () => import('./parse-number'),

@@ -1,8 +1,8 @@
 import { type ConfigIssue, defineBrick, type PortValues, type Value } from '../kit'
+import { type Named, readFunction } from '../kit/abi/signature'
+import { wireOf } from '../kit/abi/values'
 import { type EvmReadConfig, evmReadConfig } from './config'
-import { type Named, readFunction } from './signature'
 import version1 from './v1'
-import { wireOf } from './values'
 
 /** What every feed with the AggregatorV3 interface answers. */
 const LATEST_ROUND =

@@ -1,9 +1,9 @@
-import { type AbiParameter, decodeAbiParameters, encodeFunctionData } from 'viem'
+import { type AbiParameter, decodeAbiParameters } from 'viem'
 import { type ChainAsk, callContract, type Host, type PinnedBlock, type PortValues, type Value } from '../kit'
-import { argumentsOf } from './arguments'
+import { encodeCall } from '../kit/abi/arguments'
+import { type ReadFunction, readFunction } from '../kit/abi/signature'
+import { decimalsFor, fieldsOf, fromAbi, mismatch, recordOf, wireOf } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
-import { type ReadFunction, readFunction } from './signature'
-import { decimalsFor, fieldsOf, fromAbi, mismatch, recordOf, wireOf } from './values'
 
 /** The wire type of what a function returns: its only result, or a record of all. */
 export function callType({ outputs }: ReadFunction, { unit, decimals, decimalsOf }: EvmReadConfig): string {
@@ -11,17 +11,6 @@ export function callType({ outputs }: ReadFunction, { unit, decimals, decimalsOf
   if (!only || others.length > 0) return recordOf(outputs)
   const type = wireOf(only)
   return type === 'decimal' && unit !== '' ? `decimal(${unit},${decimalsFor(only.name, { decimalsOf }) ?? decimals})` : type
-}
-
-/** The call data. @throws {Fault} `input_missing`, `bad_input`, `overflow`. */
-export function encodeCall(
-  { name, inputs: parameters }: ReadFunction,
-  inputs: PortValues,
-  { args, decimalsOf }: EvmReadConfig,
-): `0x${string}` {
-  const values = argumentsOf(parameters, inputs, args, { decimalsOf })
-  const abi = [{ type: 'function', name, inputs: parameters as readonly AbiParameter[], outputs: [], stateMutability: 'view' }] as const
-  return encodeFunctionData({ abi, functionName: name, args: values })
 }
 
 /** Calls the function at the block. @throws {Fault} `no_contract`, `abi_mismatch`, `rpc_error`. */

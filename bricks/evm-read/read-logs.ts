@@ -1,10 +1,10 @@
 import { type AbiEvent, decodeEventLog, encodeEventTopics } from 'viem'
 import * as z from 'zod'
 import { askChain, type ChainAsk, Fault, type Host, isHex, type PinnedBlock, type Value } from '../kit'
-import { argumentsOf } from './arguments'
+import { argumentsOf } from '../kit/abi/arguments'
+import { type ReadEvent, readEvent } from '../kit/abi/signature'
+import { fieldsOf, mismatch } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
-import { type ReadEvent, readEvent } from './signature'
-import { fieldsOf, mismatch } from './values'
 
 const hex = z.custom<`0x${string}`>(isHex)
 const quantity = z

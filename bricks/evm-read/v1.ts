@@ -16,12 +16,13 @@ import {
   type Value,
   writeDecimal,
 } from '../kit'
-import { portOf } from './arguments'
+import { encodeCall, portOf } from '../kit/abi/arguments'
+import { attempt, nameIn, short } from '../kit/abi/say'
+import { readEvent, readFunction } from '../kit/abi/signature'
+import { logRecordOf } from '../kit/abi/values'
 import { type EvmReadConfig, evmReadConfig } from './config'
-import { callType, encodeCall, readCall } from './read-call'
+import { callType, readCall } from './read-call'
 import { readLogs, topicsOf } from './read-logs'
-import { readEvent, readFunction } from './signature'
-import { logRecordOf } from './values'
 
 const WEI_DECIMALS = 18
 
@@ -157,19 +158,7 @@ const unknownNames = (path: string, given: Record<string, string>, known: readon
       message: `No ${path === 'topics' ? 'indexed parameter' : 'parameter'} is called “${name}”, so its value has no effect.`,
     }))
 
-function attempt(path: string, work: () => unknown): ConfigIssue[] {
-  try {
-    work()
-    return []
-  } catch (error) {
-    const { code, message } = Fault.from(error)
-    return [{ code, path, message }]
-  }
-}
-
 function whatOf({ mode, contract, account, function: signature, event }: EvmReadConfig): string {
-  const nameIn = (text: string) => /^\s*(?:function\s+|event\s+)?([\w$]+)/.exec(text)?.[1] ?? '…'
-  const short = (address: string) => (address === '' ? '…' : `${address.slice(0, 6)}…${address.slice(-4)}`)
   if (mode === 'call') return `${nameIn(signature)}() of ${short(contract)}`
   if (mode === 'logs') return `${nameIn(event)} events of ${short(contract)}`
   return mode === 'balance' ? `the balance of ${account === '' ? 'an account' : short(account)}` : 'the block'

@@ -1,4 +1,4 @@
-import { Fault, type Value, writeDecimal } from '../kit'
+import { Fault, type Value, writeDecimal } from '..'
 import { LOG_FIELDS, type Named } from './signature'
 
 /** Digits after the point of integers: `all`, or what is said for a name. */
@@ -19,13 +19,14 @@ export function rangeOf(type: string): { from: bigint; below: bigint } | undefin
   return integer[1] === 'u' ? { from: 0n, below: 1n << bits } : { from: -(1n << (bits - 1n)), below: 1n << (bits - 1n) }
 }
 
-const arrayOf = (named: Named): Named | undefined => {
+/** An item of a list; undefined for anything else. */
+export const arrayOf = (named: Named): Named | undefined => {
   const item = /^(.*)\[\d*\]$/.exec(named.type)?.[1]
   return item === undefined ? undefined : { ...named, type: item }
 }
 
 /** An indexed value that does not fit a topic is there as its hash only. */
-const isHashed = ({ type, indexed }: Named): boolean => indexed === true && /\]$|^(?:string|bytes|tuple)$/.test(type)
+export const isHashed = ({ type, indexed }: Named): boolean => indexed === true && /\]$|^(?:string|bytes|tuple)$/.test(type)
 
 /** The wire type of an ABI value. */
 export function wireOf(named: Named): string {

@@ -1,5 +1,6 @@
-import { amountOf, Fault, type InputPort, isLosslessNumber, type PortValues, parseLossless, readDecimal, rescale, type Value } from '../kit'
-import type { Named } from './signature'
+import { type AbiParameter, encodeFunctionData } from 'viem'
+import { amountOf, Fault, type InputPort, isLosslessNumber, type PortValues, parseLossless, readDecimal, rescale, type Value } from '..'
+import type { Named, ReadFunction } from './signature'
 import { type Decimals, decimalsFor, rangeOf, wireOf } from './values'
 
 /** The port that feeds a parameter; a parameter with a text in the settings needs no wire. */
@@ -29,6 +30,17 @@ export function argumentsOf(
       throw badInput(name, `${named.type} needs ${length} items, not ${value.length}`)
     return value.map((each: Value) => toAbi(named.name, item, each, scale))
   })
+}
+
+/** The call data. @throws {Fault} `input_missing`, `bad_input`, `overflow`. */
+export function encodeCall(
+  { name, inputs: parameters }: ReadFunction,
+  inputs: PortValues,
+  { args, decimalsOf }: { args: Readonly<Record<string, string>> } & Pick<Decimals, 'decimalsOf'>,
+): `0x${string}` {
+  const values = argumentsOf(parameters, inputs, args, { decimalsOf })
+  const abi = [{ type: 'function', name, inputs: parameters as readonly AbiParameter[], outputs: [], stateMutability: 'view' }] as const
+  return encodeFunctionData({ abi, functionName: name, args: values })
 }
 
 function textOf({ name, type }: Named, text: string | undefined): Value {

@@ -1,5 +1,5 @@
 import { type AbiEvent, type AbiFunction, type AbiParameter, parseAbiItem } from 'viem'
-import { Fault } from '../kit'
+import { Fault } from '..'
 
 /** A parameter or result as the brick names it: every name is there, unique and fit for a wire type, at every depth. */
 export interface Named {
@@ -41,12 +41,12 @@ export function readFunction(signature: string): ReadFunction {
 }
 
 /** An event by its signature, such as `Transfer(address indexed from, address indexed to, uint256 value)`. @throws {Fault} `bad_signature`. */
-export function readEvent(signature: string): ReadEvent {
+export function readEvent(signature: string, reserved: readonly string[] = LOG_FIELDS): ReadEvent {
   const item = parse(signature, 'event')
   if (item?.type !== 'event') throw badSignature(signature, 'It is no event')
   const { name, inputs }: AbiEvent = item
   refuseFunctions(signature, inputs)
-  return { name, inputs: named(inputs, 'arg', LOG_FIELDS) }
+  return { name, inputs: named(inputs, 'arg', reserved) }
 }
 
 /** No wire carries a function of a contract. */
@@ -60,6 +60,7 @@ function refuseFunctions(signature: string, parameters: readonly AbiParameter[])
 function parse(signature: string, kind: 'function' | 'event'): AbiFunction | AbiEvent | undefined {
   const text = signature
     .trim()
+    .replace(/\s+/g, ' ')
     .replace(/\s*;$/, '')
     .replace(new RegExp(`^${kind}\\s+`), '')
   if (!/^[A-Za-z_$][\w$]*\s*\(/.test(text)) throw badSignature(signature, 'It has no name')

@@ -1,0 +1,79 @@
+import * as z from 'zod'
+import { rangeOf } from '../kit/abi/values'
+import { badFilter, type Filtered, type Literal, readLiteral } from './literal'
+
+/** What one field must be. */
+export interface Condition {
+  holds(value: Literal): boolean
+  /** The values that it names. */
+  named: readonly Literal[]
+  /** Whether just those pass, so that a node can do the filtering. */
+  isList: boolean
+}
+
+const COMPARE: Readonly<Record<string, (value: Literal, bound: Literal) => boolean>> = {
+  '<': (value, bound) => value < bound,
+  '<=': (value, bound) => value <= bound,
+  '>': (value, bound) => value > bound,
+  '>=': (value, bound) => value >= bound,
+}
+
+/** Reads `a`, `a, b`, `!= a, b`, and for numbers `>= a` and `a..b`. Except on texts, `and` and `or` join them. @throws {Fault} `bad_filter`. */
+export function readCondition(field: Filtered, text: string): Condition {
+  if (field.type === 'string') return readTerm(field, text)
+  if (rangeOf(field.type) && /\d,\d/.test(text))
+    throw badFilter(field, `“${text}” may be one number or several; write 1000 or 0.5 for one, and a space after each comma for several`)
+  return anyOf(text.split(/\sor\s/i).map((choice) => allOf(choice.split(/\sand\s/i).map((term) => readTerm(field, term)))))
+}
+
+const anyOf = (all: readonly Condition[]): Condition => ({
+  holds: (value) => all.some((one) => one.holds(value)),
+  named: all.flatMap(({ named }) => named),
+  isList: all.every(({ isList }) => isList),
+})
+
+const allOf = (all: readonly Condition[]): Condition => ({
+  holds: (value) => all.every((one) => one.holds(value)),
+  named: all.flatMap(({ named }) => named),
+  isList: all.length === 1 && all.every(({ isList }) => isList),
+})
+
+function readTerm(field: Filtered, text: string): Condition {
+  const [, sign = '', rest = ''] = /^([<>=]=?|!=)?\s*(.*)$/s.exec(text.trim()) ?? []
+  if (rest === '') throw badFilter(field, 'a value is missing')
+  const isNumber = rangeOf(field.type) !== undefined
+  const compare = COMPARE[sign]
+  if (compare) {
+    if (!isNumber) throw badFilter(field, `${sign} compares numbers, and its type is ${field.type}`)
+    if (rest.includes(',')) throw badFilter(field, 'join comparisons with “and” or “or”, not with a comma')
+    const bound = readLiteral(field, rest)
+    return { holds: (value) => compare(value, bound), named: [bound], isList: false }
+  }
+  const listed = anyOf(
+    itemsOf(field, rest).map((item) => (isNumber && item.includes('..') ? readRange(field, item) : equalTo(readLiteral(field, item)))),
+  )
+  return sign === '!=' ? { holds: (value) => !listed.holds(value), named: listed.named, isList: false } : listed
+}
+
+const equalTo = (wanted: Literal): Condition => ({ holds: (value) => value === wanted, named: [wanted], isList: true })
+
+function readRange(field: Filtered, text: string): Condition {
+  const at = text.indexOf('..')
+  const from = readLiteral(field, text.slice(0, at).trim())
+  const to = readLiteral(field, text.slice(at + 2).trim())
+  if (from > to) throw badFilter(field, `${text} must begin with the smaller number`)
+  return { holds: (value) => value >= from && value <= to, named: [from, to], isList: false }
+}
+
+function itemsOf(field: Filtered, text: string): string[] {
+  if (field.type === 'string' && /"|^['“‘]|\s(?:or|and)\s/.test(text)) {
+    try {
+      return z.array(z.string()).parse(JSON.parse(`[${text}]`))
+    } catch {
+      throw badFilter(field, 'put each text into straight double quotes, with commas between them: "one", "two and three"')
+    }
+  }
+  const items = text.split(',').map((item) => item.trim())
+  if (items.includes('')) throw badFilter(field, 'a value is missing beside a comma')
+  return items
+}

@@ -1,0 +1,39 @@
+import * as z from 'zod'
+import { evmAddressSetting } from '../kit'
+import { backfillSetting, paceSettings, watchedChainSetting } from '../kit/watch/settings'
+
+/** Settings of the Chain event brick. */
+export const chainEventConfig = z.object({
+  chain: watchedChainSetting(),
+  contract: evmAddressSetting().default('').meta({ title: 'Contract', widget: 'contract', placeholder: '0x…' }),
+  event: z.string().max(2000).default('Transfer(address indexed from, address indexed to, uint256 value)').meta({
+    title: 'Event',
+    widget: 'abi-function',
+    abi: 'event',
+    description: 'As in Solidity. Each field becomes a port.',
+  }),
+  where: z.record(z.string(), z.string().max(5000)).default({}).meta({
+    title: 'Only where',
+    widget: 'map',
+    description: 'A field and what it must be: a value, several with commas, != a value, >= 1000, or 10..20.',
+  }),
+  decimals: z
+    .int()
+    .min(0)
+    .max(77)
+    .default(0)
+    .meta({
+      title: 'Decimals',
+      widget: 'number',
+      description: 'Digits after the point in every integer, also for the filter. USDC has 6.',
+    }),
+  decimalsOf: z
+    .record(z.string(), z.int().min(0).max(77))
+    .default({})
+    .meta({ title: 'Decimals by name', widget: 'map', description: 'Where a field differs.', advanced: true }),
+  ...paceSettings(),
+  backfillMs: backfillSetting(6 * 3_600_000),
+})
+
+/** Settings of the Chain event brick, complete. */
+export type ChainEventConfig = z.output<typeof chainEventConfig>

@@ -1,0 +1,90 @@
+import { type ConfigIssue, checkEvmAddress, defineBrick, readSighting } from '../kit'
+import { attempt, nameIn, short } from '../kit/abi/say'
+import type { Named } from '../kit/abi/signature'
+import { wireOf } from '../kit/abi/values'
+import { BY_BLOCKS, blockValues, madeUpBlock } from '../kit/watch/block'
+import { checkFinality, watching, watchRows } from '../kit/watch/settings'
+import { type ChainEventConfig, chainEventConfig } from './config'
+import { filterOf } from './filter'
+import { layoutOf, PLACE_PORTS, readLog } from './log'
+
+export default defineBrick({
+  id: 'chain-event',
+  version: 1,
+  kind: 'trigger',
+  title: 'Chain event',
+  summary: 'Starts a run for each event of a contract that passes a filter.',
+  keywords: ['log', 'emit', 'listen', 'subscribe', 'watch', 'transfer', 'whale', 'governance', 'onchain', 'on-chain'],
+  icon: 'radio',
+  needs: [],
+  config: chainEventConfig,
+  only: { confirmations: { finality: ['confirmations'] } },
+  inputs: {},
+  outputs: ({ config }) => ({
+    run: 'signal',
+    ...Object.fromEntries(layoutOf(config.event).inputs.map((field) => [field.name, wireOf(field)])),
+    ...PLACE_PORTS,
+  }),
+  onward: { first: 'value', aside: Object.keys(PLACE_PORTS) },
+  check: ({ config }) => [...checkEvmAddress('contract', config.contract), ...checkFields(config), ...checkFinality(config)],
+  permissions: ({ chain }) => ({ chainsRead: [chain] }),
+  words: (config) =>
+    `when ${config.contract === '' ? 'a contract' : short(config.contract)} on ${config.chain} emits ${nameIn(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,
+  subtitle: ({ event, contract }) => `${nameIn(event)} of ${short(contract)}`,
+  rows: (config) => watchRows(config, whereOf(config) ? [{ label: 'Only where', value: whereOf(config) }] : []),
+  codes: {
+    bad_filter: {
+      title: 'An event’s filter cannot work',
+      cause: 'A filter of Chain event names a field that the event lacks, cannot be read, or lets no value pass.',
+      remedy: 'Name the field as its port is called, and write a value, several with commas, != a value, >= 1000 or 10..20.',
+    },
+  },
+  trigger: {
+    ...BY_BLOCKS,
+    sample: (config, nowMs) => ({
+      kind: 'event',
+      block: madeUpBlock(nowMs),
+      log: { transaction: `0x${'0'.repeat(64)}`, nth: 0, ...filterOf(config).sample() },
+    }),
+    watch(config) {
+      const { topics, passes } = filterOf(config)
+      return {
+        kind: 'event',
+        ...watching(config),
+        backfillMs: config.backfillMs,
+        address: `0x${config.contract.slice(2).toLowerCase()}`,
+        topics,
+        passes,
+      }
+    },
+  },
+  execute({ config, trigger }) {
+    const { block, log } = readSighting('event', trigger)
+    return { run: true, ...readLog(layoutOf(config.event), log, config), transaction: log.transaction, ...blockValues(block) }
+  },
+})
+
+function checkFields(config: ChainEventConfig): ConfigIssue[] {
+  const ofEvent = attempt('event', () => filterOf({ ...config, where: {} }).sample())
+  if (ofEvent.length > 0) return ofEvent
+  const numbers = numbersIn(layoutOf(config.event).inputs)
+  return [
+    ...Object.entries(config.where).flatMap(([path, text]) => attempt('where', () => filterOf({ ...config, where: { [path]: text } }))),
+    // An error, since a filter on the field that was meant would be off by many digits.
+    ...Object.keys(config.decimalsOf)
+      .filter((name) => !numbers.includes(name))
+      .map((name) => ({
+        code: 'unknown_parameter',
+        path: 'decimalsOf',
+        message: `The event has no number called “${name}”; it has ${numbers.join(', ') || 'none'}.`,
+      })),
+  ]
+}
+
+const numbersIn = (fields: readonly Named[]): string[] =>
+  fields.flatMap(({ name, type, components = [] }) => (/^u?int/.test(type) ? [name] : numbersIn(components)))
+
+const whereOf = ({ where }: ChainEventConfig): string =>
+  Object.entries(where)
+    .map(([field, text]) => `${field} ${/^\s*[<>=!]/.test(text) ? '' : '= '}${text.trim().replace(/0x[0-9a-f]{40,}/gi, short)}`)
+    .join(' and ')

@@ -1,0 +1,41 @@
+import { isAddress, keccak256, stringToBytes } from 'viem'
+import { Fault, isHex, readDecimal, rescale, trimDecimal } from '../kit'
+import type { Named } from '../kit/abi/signature'
+import { rangeOf } from '../kit/abi/values'
+
+/** A value as a log has it: numbers without their point, hex in lower case, an indexed text as its hash. */
+export type Literal = bigint | boolean | string
+
+/** A field that is filtered, with its decimals. */
+export type Filtered = Named & { path: string; scale: number }
+
+/** A filter that cannot work. */
+export const badFilter = ({ path }: { path: string }, why: string): Fault =>
+  new Fault('bad_filter', `The filter on “${path}”: ${why}.`, { remedy: 'Mend it under “Only where”, or take it out.' })
+
+/** One value of a filter. @throws {Fault} `bad_filter`. */
+export function readLiteral(field: Filtered, text: string): Literal {
+  const { type, indexed, scale } = field
+  if (type === 'string') return indexed ? keccak256(stringToBytes(text)) : text
+  const range = rangeOf(type)
+  if (range) {
+    if (!/^(?:-?(?:0|[1-9]\d{0,99})(?:\.\d{1,99})?(?:e-?\d{1,2})?)$/i.test(text))
+      throw badFilter(field, `“${text}” is no number such as 1000, 0.5 or 1e18`)
+    const exact = trimDecimal(readDecimal(text))
+    if (exact.scale > scale) throw badFilter(field, `${text} has more than ${scale} decimals; say how many the field has under “Decimals”`)
+    const { coefficient } = rescale(exact, scale)
+    if (coefficient < range.from || coefficient >= range.below)
+      throw badFilter(field, `${text} with ${scale} decimals does not fit ${type}`)
+    return coefficient
+  }
+  const lower = text.toLowerCase()
+  if (type === 'bool') {
+    if (lower === 'true' || lower === 'false') return lower === 'true'
+    throw badFilter(field, `“${text}” is neither true nor false`)
+  }
+  const digits = type === 'address' ? 40 : 2 * Number(type.slice('bytes'.length))
+  if (!isHex(lower) || (digits > 0 && lower.length !== 2 + digits))
+    throw badFilter(field, `“${text}” is not 0x and ${digits || 'pairs of'} hexadecimal digits`)
+  if (type === 'address' && !isAddress(text)) throw badFilter(field, `the checksum of ${text} does not fit; copy it again`)
+  return type === 'bytes' && indexed ? keccak256(lower) : lower
+}

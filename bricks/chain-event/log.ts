@@ -1,0 +1,73 @@
+import { decodeAbiParameters, encodeAbiParameters, toEventSelector } from 'viem'
+import { Fault, type Hex, type SightedLog, type Value } from '../kit'
+import { type Named, type ReadEvent, readEvent } from '../kit/abi/signature'
+import { type Decimals, fieldsOf, isHashed, mismatch } from '../kit/abi/values'
+import { BLOCK_PORTS } from '../kit/watch/block'
+
+type Log = Pick<SightedLog, 'topics' | 'data'>
+
+/** The outputs that every event has. */
+export const PLACE_PORTS = { transaction: 'bytes(32)', ...BLOCK_PORTS }
+
+/** An event with its fields by where a log keeps them. */
+export interface EventLayout extends ReadEvent {
+  selector: Hex
+  indexed: readonly Named[]
+  inData: readonly Named[]
+}
+
+/** Fields are named as their ports are. @throws {Fault} `bad_signature`. */
+export function layoutOf(signature: string): EventLayout {
+  const { name, inputs } = readEvent(signature, ['run', ...Object.keys(PLACE_PORTS)])
+  const indexed = inputs.filter((field) => field.indexed)
+  if (indexed.length > 3)
+    throw new Fault('bad_signature', `${name} has ${indexed.length} indexed fields, and an event with a name has 3 at most.`, {
+      remedy: 'Copy it from the contract’s source. Anonymous events cannot be watched.',
+    })
+  return {
+    name,
+    inputs,
+    indexed,
+    inData: inputs.filter((field) => !field.indexed),
+    selector: toEventSelector({ type: 'event', name, inputs }),
+  }
+}
+
+const asTopic = (field: Named) => [{ type: isHashed(field) ? 'bytes32' : field.type }]
+
+/** The topic of an indexed field; of one that is hashed, the value is the hash. */
+export const topicOf = (field: Named, value: unknown): Hex => encodeAbiParameters(asTopic(field), [value])
+
+/** A log as a contract would write it. */
+export const writeLog = ({ selector, indexed, inData }: EventLayout, valueAt: (field: Named) => unknown): Log => ({
+  topics: [selector, ...indexed.map((field) => topicOf(field, valueAt(field)))],
+  data: encodeAbiParameters(inData, inData.map(valueAt)),
+})
+
+/** The fields of a log as they travel on wires. @throws {Fault} `abi_mismatch`. */
+export function readLog(event: EventLayout, { topics: [selector, ...topics], data }: Log, scales: Decimals): Record<string, Value> {
+  const { name, inputs, indexed, inData } = event
+  if (selector !== event.selector) throw mismatch(event)
+  if (topics.length !== indexed.length)
+    throw new Fault('abi_mismatch', `The contract’s ${name} has ${topics.length} indexed fields, and the signature ${indexed.length}.`, {
+      remedy: 'Mark as indexed what the contract does: a Transfer has 2 such fields in a token (ERC-20), and 3 in an NFT (ERC-721).',
+    })
+  try {
+    const values = inData.length === 0 ? [] : decodeAbiParameters(inData, data)
+    const decoded = [
+      ...indexed.map((field, at) => [field.name, decodeAbiParameters(asTopic(field), topics[at] ?? '0x')[0]]),
+      ...inData.map((field, at) => [field.name, withoutNul(values[at])]),
+    ]
+    return fieldsOf(inputs, Object.fromEntries(decoded), scales)
+  } catch (cause) {
+    throw mismatch(event, cause)
+  }
+}
+
+/** Anybody can put NUL into an event’s text, and databases refuse it. */
+function withoutNul(value: unknown): unknown {
+  if (typeof value === 'string') return value.replaceAll('\0', '\ufffd')
+  if (Array.isArray(value)) return value.map(withoutNul)
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, withoutNul(part)]))
+}

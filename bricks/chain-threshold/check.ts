@@ -1,0 +1,78 @@
+import { type ConfigIssue, checkEvmAddress, readDecimal } from '../kit'
+import { attempt } from '../kit/abi/say'
+import { readFunction } from '../kit/abi/signature'
+import type { ThresholdConfig } from './config'
+import { gaugeOf, questionOf } from './gauge'
+import { sideOf } from './line'
+
+/** Settings of the chosen mode that cannot work. */
+export function checkThreshold(config: ThresholdConfig): ConfigIssue[] {
+  if (config.mode === 'balance') {
+    const missing = { code: 'address_missing', path: 'account', message: 'Name the account whose balance is watched.' }
+    return [...(config.account === '' ? [missing] : checkEvmAddress('account', config.account)), ...checkLine(config)]
+  }
+  const ofContract = checkEvmAddress('contract', config.contract)
+  const ofFunction = attempt('function', () => readFunction(config.function))
+  if (ofFunction.length > 0) return [...ofContract, ...ofFunction]
+  const ofResult = attempt('result', () => gaugeOf(config).write(0n))
+  return [...ofContract, ...checkArguments(config), ...(ofResult.length > 0 ? ofResult : checkLine(config))]
+}
+
+function checkArguments(config: ThresholdConfig): ConfigIssue[] {
+  const { inputs } = readFunction(config.function)
+  const missing = inputs.filter(({ name }) => !Object.hasOwn(config.args, name))
+  if (missing.length > 0)
+    return missing.map(({ name, type }) => ({
+      code: 'bad_input',
+      path: 'args',
+      message: `Give “${name}” (${type}) a value under “Arguments”.`,
+    }))
+  const unfit = attempt('args', () => questionOf(config))
+  if (unfit.length > 0) return unfit
+  return Object.entries(config.args).flatMap(([name, text]): ConfigIssue[] => {
+    const type = inputs.find((one) => one.name === name)?.type
+    if (type !== undefined) return type === 'address' ? checkEvmAddress('args', text.trim()) : []
+    return [
+      {
+        code: 'unknown_parameter',
+        severity: 'warning',
+        path: 'args',
+        message: `No parameter is called “${name}”, so its value has no effect.`,
+      },
+    ]
+  })
+}
+
+function checkLine(config: ThresholdConfig): ConfigIssue[] {
+  const { when, line, rearm } = config
+  const { scale, range } = gaugeOf(config)
+  const code = 'bad_threshold'
+  if (rearm !== '' && sideOf(config, readDecimal(rearm)) === 'beyond')
+    return [
+      {
+        code,
+        path: 'rearm',
+        message: `At ${rearm} the value is still ${when} ${line}. Re-arm on the other side of the line.`,
+        fix: { title: 'Re-arm at the line', path: 'rearm', value: '' },
+      },
+    ]
+  const ends = [range.from, range.below - 1n].map((coefficient) => sideOf(config, { coefficient, scale }))
+  if (!ends.includes('beyond')) return [{ code, path: 'line', message: `This value can never be ${when} ${line}. Move the line.` }]
+  if (!ends.includes('back'))
+    return [
+      {
+        code,
+        path: rearm ? 'rearm' : 'line',
+        message: `This value can never be back at ${rearm || line}. Choose a level that it can reach.`,
+      },
+    ]
+  if (scale > 0 || !line.includes('.') || range.below === 2n) return []
+  return [
+    {
+      code,
+      severity: 'warning',
+      path: 'decimals',
+      message: `The result is read as a whole number, and the line is ${line}. Say how many decimals the result has.`,
+    },
+  ]
+}

@@ -1,0 +1,94 @@
+import { decodeAbiParameters, encodeAbiParameters } from 'viem'
+import { type Exact, Fault, type Hex, type StateWatch } from '../kit'
+import { encodeCall } from '../kit/abi/arguments'
+import { madeUp } from '../kit/abi/made-up'
+import { type Named, type ReadFunction, readFunction } from '../kit/abi/signature'
+import { mismatch, rangeOf } from '../kit/abi/values'
+import type { ThresholdConfig } from './config'
+
+/** A balance comes as a function with one result would give it. */
+const BALANCE: ReadFunction = { name: 'balance', inputs: [], outputs: [{ name: 'balance', type: 'uint256' }] }
+
+/** The watched number within what a node answers. */
+export interface Gauge {
+  scale: number
+  range: { from: bigint; below: bigint }
+  /** @throws {Fault} `no_contract`, `abi_mismatch`. */
+  read(reading: Hex): Exact
+  /** An answer with this integer in it. */
+  write(integer: bigint): Hex
+}
+
+/** Digits after the point in the watched number. */
+export const scaleOf = ({ mode, decimals }: ThresholdConfig): number => (mode === 'balance' ? 18 : decimals)
+
+/** What the node is asked. @throws {Fault} for a signature or arguments that cannot be read. */
+export function questionOf({ mode, account, contract, function: signature, args }: ThresholdConfig): StateWatch['read'] {
+  if (mode === 'balance') return { method: 'eth_getBalance', params: [account.toLowerCase()] }
+  return {
+    method: 'eth_call',
+    params: [{ to: contract.toLowerCase(), data: encodeCall(readFunction(signature), {}, { args, decimalsOf: {} }) }],
+  }
+}
+
+/** @throws {Fault} `bad_signature`, `bad_threshold`. */
+export function gaugeOf(config: ThresholdConfig): Gauge {
+  const fn = config.mode === 'balance' ? BALANCE : readFunction(config.function)
+  const { path, type, range } = pick(fn, config.mode === 'balance' ? '' : config.result.trim())
+  const isFlag = type === 'bool'
+  const scale = isFlag ? 0 : scaleOf(config)
+
+  function integerIn(reading: Hex): bigint {
+    try {
+      const decoded = decodeAbiParameters(fn.outputs, reading)
+      const results: unknown = Object.fromEntries(fn.outputs.map(({ name }, at) => [name, decoded[at]]))
+      const value = path.split('.').reduce((within, name) => Reflect.get(Object(within), name), results)
+      return BigInt(typeof value === 'boolean' ? value : String(value))
+    } catch (cause) {
+      throw mismatch(fn, cause)
+    }
+  }
+
+  return {
+    scale,
+    range,
+    read(reading) {
+      if (reading === '0x')
+        throw new Fault('no_contract', `${fn.name}() of ${config.contract} on ${config.chain} returned nothing.`, {
+          remedy: 'Check chain, address and function: there was no contract with it at this block.',
+        })
+      const coefficient = integerIn(reading)
+      if (coefficient < range.from || coefficient >= range.below) throw mismatch(fn)
+      return { coefficient, scale }
+    },
+    write(integer) {
+      const value = isFlag ? integer === 1n : integer
+      return encodeAbiParameters(
+        fn.outputs,
+        fn.outputs.map((result) => madeUp(result, (at) => (at === path ? value : undefined))),
+      )
+    },
+  }
+}
+
+type Result = { path: string; type: string; range: Gauge['range'] }
+
+function pick({ name, outputs }: ReadFunction, wanted: string): Result {
+  const all = numbersIn(outputs)
+  const exact = all.filter(({ path }) => path === wanted)
+  const [found, ...others] = exact.length > 0 ? exact : all.filter(({ path }) => wanted === '' || path.endsWith(`.${wanted}`))
+  if (found && others.length === 0) return found
+  const message =
+    all.length === 0
+      ? `${name}() returns no number.`
+      : `Name the result of ${name}() that is watched: ${all.map(({ path }) => path).join(', ')}.`
+  throw new Fault('bad_threshold', message, { remedy: 'Choose a function that returns a number, and name that under “Result”.' })
+}
+
+const numbersIn = (results: readonly Named[], within = ''): Result[] =>
+  results.flatMap(({ name, type, components = [] }) => {
+    const path = `${within}${name}`
+    if (type === 'tuple') return numbersIn(components, `${path}.`)
+    const range = type === 'bool' ? { from: 0n, below: 2n } : rangeOf(type)
+    return range ? [{ path, type, range }] : []
+  })

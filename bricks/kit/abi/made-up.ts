@@ -1,0 +1,28 @@
+import { Fault } from '..'
+import type { Named } from './signature'
+import { arrayOf, isHashed } from './values'
+
+const MOST_ITEMS = 1000
+
+/** Some value of an ABI type, for a sample. `chosen` gives those that matter, by a path such as `order.amount`. @throws {Fault} `bad_signature`. */
+export function madeUp(named: Named, chosen: (path: string, named: Named) => unknown = () => undefined): unknown {
+  function make(one: Named, path: string, copies: number): unknown {
+    const given = chosen(path, one)
+    if (given !== undefined) return given
+    if (isHashed(one)) return `0x${'11'.repeat(32)}`
+    const { type, components = [] } = one
+    const item = arrayOf(one)
+    if (item) {
+      const length = Number(/\[(\d+)\]$/.exec(type)?.[1] ?? 1)
+      if (length * copies > MOST_ITEMS)
+        throw new Fault('bad_signature', `“${named.name}” is a list of more than ${MOST_ITEMS} items.`, { remedy: 'Check its type.' })
+      return Array.from({ length }, () => make(item, path, length * copies))
+    }
+    if (type === 'tuple') return Object.fromEntries(components.map((part) => [part.name, make(part, `${path}.${part.name}`, copies)]))
+    if (type === 'bool') return true
+    if (type === 'string') return 'sample'
+    if (type.includes('int')) return 1n
+    return `0x${'11'.repeat(type === 'address' ? 20 : Number(type.slice('bytes'.length) || 4))}`
+  }
+  return make(named, named.name, 1)
+}

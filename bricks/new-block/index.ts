@@ -1,0 +1,39 @@
+import * as z from 'zod'
+import { defineBrick, formatCount, readSighting } from '../kit'
+import { BLOCK_PORTS, BY_BLOCKS, blockValues, madeUpBlock } from '../kit/watch/block'
+import { backfillSetting, everyBlocksSetting, paceSettings, watchedChainSetting, watching, watchRows } from '../kit/watch/settings'
+
+const blocks = (count: number) => (count === 1 ? 'block' : `${formatCount(count)} blocks`)
+
+export default defineBrick({
+  id: 'new-block',
+  version: 1,
+  kind: 'trigger',
+  title: 'New block',
+  summary: 'Starts a run at every block of a chain, or every few.',
+  keywords: ['height', 'head', 'mined', 'epoch', 'keeper', 'upkeep'],
+  icon: 'blocks',
+  needs: [],
+  config: z.object({
+    chain: watchedChainSetting(),
+    everyBlocks: everyBlocksSetting()
+      .default(10)
+      .meta({ title: 'Every', widget: 'number', unit: 'blocks', description: 'Those whose number is a multiple of this.' }),
+    ...paceSettings(),
+    backfillMs: backfillSetting(0),
+  }),
+  only: { confirmations: { finality: ['confirmations'] } },
+  inputs: {},
+  outputs: { run: 'signal', ...BLOCK_PORTS },
+  onward: { aside: Object.keys(BLOCK_PORTS) },
+  permissions: ({ chain }) => ({ chainsRead: [chain] }),
+  words: ({ everyBlocks, chain }) => `every ${blocks(everyBlocks)} on ${chain}`,
+  subtitle: ({ everyBlocks }) => `Every ${blocks(everyBlocks)}`,
+  rows: (config) => watchRows(config, []),
+  trigger: {
+    ...BY_BLOCKS,
+    sample: ({ everyBlocks }, nowMs) => ({ kind: 'block', block: madeUpBlock(nowMs, everyBlocks) }),
+    watch: (config) => ({ kind: 'block', ...watching(config), everyBlocks: config.everyBlocks, backfillMs: config.backfillMs }),
+  },
+  execute: ({ trigger }) => ({ run: true, ...blockValues(readSighting('block', trigger).block) }),
+})
