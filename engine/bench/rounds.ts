@@ -181,5 +181,6 @@ for await (const line of createInterface({ input: process.stdin })) {
   else break
 }
 await database.end()
-await installation.close()
+// Another version knows only the chain that it started itself.
+await Promise.all([installation.close(), root && anvil.stop()])
 process.exit(0)

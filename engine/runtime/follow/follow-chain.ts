@@ -70,7 +70,7 @@ function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chai
   const looks = repeat(async () => {
     const atMs = performance.now()
     const settings = world.chains.get(chain)?.settings
-    const everyMs = Math.min(Math.max(settings?.blockTimeMs ?? trail.blockMs ?? 0, LOOK_MS.least), LOOK_MS.most)
+    const everyMs = Math.min(Math.max(settings?.blockTimeMs ?? trail.blockMs, LOOK_MS.least), LOOK_MS.most)
     const height = settings?.local ? await trail.height().catch(() => last.height) : last.height
     const isDue = height !== last.height || atMs - last.atMs >= (settings?.local ? 2 * everyMs : everyMs)
     if (isDue) {

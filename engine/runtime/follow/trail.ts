@@ -8,8 +8,8 @@ export interface Trail extends ChainReader {
   renew(): void
   /** A node has named another block than the one that is kept. */
   forget(): void
-  /** The time between the newest blocks, ms; undefined until two were seen. */
-  readonly blockMs: number | undefined
+  /** The least time between the newest blocks, ms, for one that is late says nothing of the next; 0 until several were seen. */
+  readonly blockMs: number
 }
 
 /** Remembers the blocks of a chain, and finds out when they were replaced. */
@@ -18,7 +18,7 @@ export function createTrail(reader: ChainReader): Trail {
   const asked = createMemory<{ header: Promise<Header | null> }>(10_000)
   const readings = createMemory<{ reading: Promise<Hex> }>(10_000)
   const tips = new Map<BlockName, Header>()
-  let blockMs: number | undefined
+  let apartMs = [0, 0, 0, 0]
 
   async function follows(tip: Header, last: Header): Promise<boolean> {
     if (tip.number <= last.number) return (tip.number === last.number ? last : kept.get(String(tip.number)))?.hash === tip.hash
@@ -36,7 +36,7 @@ export function createTrail(reader: ChainReader): Trail {
       if (!isOnward || (name !== 'latest' && header.number > last.number)) kept.clear()
       if (isOnward && header.number > last.number) {
         kept.set(String(last.number), last)
-        blockMs = (header.timeMs - last.timeMs) / (header.number - last.number)
+        apartMs = [(header.timeMs - last.timeMs) / (header.number - last.number), ...apartMs.slice(0, -1)]
       }
       // One of several nodes may be behind.
       if (!isOnward || header.number > last.number) tips.set(name, header)
@@ -55,7 +55,7 @@ export function createTrail(reader: ChainReader): Trail {
     },
     forget: kept.clear,
     get blockMs() {
-      return blockMs
+      return Math.min(...apartMs)
     },
   }
 }
