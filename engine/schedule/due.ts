@@ -1,5 +1,3 @@
-import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import {
   canonicalJson,
   type Delivery,
@@ -17,7 +15,7 @@ import {
 } from '../../bricks/kit'
 import type { BundleContent } from '../bundle/bundle'
 import { type Catalogue, findBrick } from '../compile/resolve'
-import { type PlannedWatch, SLACK_MS, sightingKey, whyUnwanted } from '../sight/sighting'
+import { digestOf, isKeyOf, type PlannedWatch, SLACK_MS, whyUnwanted } from '../sight/sighting'
 
 /** An epoch: a committee serves a deployment for one. */
 export const epochMs = 24 * 3_600_000
@@ -111,8 +109,6 @@ export function triggerOf({ plan }: Pick<BundleContent, 'plan'>, catalogue: Cata
   }
 }
 
-const digestOf = (config: unknown): string => bytesToHex(sha256(utf8ToBytes(canonicalJson(config))).subarray(0, 8))
-
 /**
  * Checks all that can be checked of a run’s trigger without asking anyone: its key, its time and its input. A run by an owner’s act names the act,
  * which is checked elsewhere.
@@ -125,7 +121,7 @@ export function refuseTrigger(
   if (trigger.watch) {
     if (act) return 'A chain starts these runs, and this one names an act.'
     const sighting = readSighting(trigger.watch.kind, input)
-    if (triggerKey !== sightingKey(trigger.watch, sighting)) return 'The run is not named after what was seen.'
+    if (!isKeyOf(trigger.watch, sighting, triggerKey)) return 'The run is not named after what was seen.'
     return whyUnwanted(trigger.watch, sighting)
   }
   if (trigger.delivery) {

@@ -21,10 +21,16 @@ export async function finalBlock(blocks: Blocks, finality: Finality): Promise<Si
   return finality === 0 ? head : needBlock(blocks, Math.max(0, head.number - finality))
 }
 
+/** A node that lacks one of so many newest blocks is behind, and has not let it go. */
+const SURELY_KEPT = 256
+
 /** The newest block before a time, going back from one; the oldest that the node keeps where it has none so old. */
 export async function blockBefore(blocks: Blocks, newest: SightedBlock, timeMs: number): Promise<SightedBlock> {
   if (newest.timeMs < timeMs) return newest
-  const isBefore = async (number: number) => ((await blocks.header(number))?.timeMs ?? Number.NEGATIVE_INFINITY) < timeMs
+  const isBefore = async (number: number) => {
+    const block = await (newest.number - number < SURELY_KEPT ? needBlock(blocks, number) : blocks.header(number))
+    return block === null || block.timeMs < timeMs
+  }
   let after = newest.number
   let step = 1
   for (; after - step > 0 && !(await isBefore(after - step)); step *= 2) after -= step

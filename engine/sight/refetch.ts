@@ -19,9 +19,9 @@ export async function refetch(reader: ChainReader, watch: ChainWatch, sighting: 
   const it = `Block ${block.number} of ${watch.chain}`
   // In this order: a block that is read before it is final may be replaced in between.
   const final = await finalBlock(reader, watch.finality)
+  if (final.number < block.number) return { kind: 'early', reason: `${it} is not final enough yet.` }
   const standing = final.number === block.number ? final : await reader.header(block.number)
   if (standing && standing.hash !== block.hash) return { kind: 'replaced', reason: `${it} is not ${block.hash}, or not any more.` }
-  if (final.number < block.number) return { kind: 'early', reason: `${it} is not final enough yet.` }
   if (!standing) return { kind: 'absent', reason: `${it} is not kept by its node.` }
   if (standing.timeMs !== block.timeMs) return { kind: 'untrue', reason: `${it} is of another time.` }
   if (final.timeMs - block.timeMs > watch.backfillMs + SLACK_MS)

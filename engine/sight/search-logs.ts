@@ -36,7 +36,9 @@ export function createLogSearch(reader: ChainReader): LogSearch {
     const blocks = to - from + 1
     // A wide search may also end in a time-out, or a proxy’s page.
     if (fault.code !== 'rpc_error' && fault.code !== 'http_too_large' && blocks <= FREE_BLOCKS) throw fault
-    const ofOne = blocks === 1 ? fault : await reader.logs(joinFilters(filters.flat()), { from, to: from }).then(() => null, Fault.from)
+    const tryAt = (block: number) => reader.logs(joinFilters(filters.flat()), { from: block, to: block }).then(() => null, Fault.from)
+    // A node that is behind refuses the last block, however few are asked for.
+    const ofOne = blocks === 1 ? fault : ((await tryAt(to)) ?? (await tryAt(from)))
     answers = 0
     if (ofOne === null) most.blocks = blocks > FREE_BLOCKS ? Math.max(FREE_BLOCKS, blocks >> 1) : Math.ceil(blocks / 2)
     else if (ofOne.code !== 'rpc_error' && ofOne.code !== 'http_too_large') throw ofOne

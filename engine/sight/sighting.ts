@@ -1,4 +1,6 @@
-import type { ChainWatch, Sighting } from '../../bricks/kit'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { type ChainWatch, canonicalJson, type Sighting } from '../../bricks/kit'
 import { hasTopics } from './events'
 
 /** A watch as a plan has it. `digest` is another with other settings. */
@@ -18,8 +20,16 @@ export function nameOf({ brick, digest }: PlannedWatch, sighting: Sighting): str
   return `${brick}:${digest}:${sighting.crossed ? number : `stood-${Math.floor(timeMs / STOOD_MS)}`}`
 }
 
-/** What its run is called. In another block it is another run, for a member’s first word on a run stands. */
-export const sightingKey = (watch: PlannedWatch, sighting: Sighting): string => `${nameOf(watch, sighting)}:${sighting.block.hash}`
+/** A short name for settings. */
+export const digestOf = (settings: unknown): string => bytesToHex(sha256(utf8ToBytes(canonicalJson(settings))).subarray(0, 8))
+
+/** What its run is called. In another block it is another run, for a member’s first word on a run stands. An event is told by what found it. */
+export const sightingKey = (watch: PlannedWatch, sighting: Sighting): string =>
+  `${nameOf(watch, sighting)}:${sighting.block.hash}${watch.kind === 'event' ? `:${digestOf([watch.address, watch.topics])}` : ''}`
+
+/** Whether a run is called after a sighting: as it is, or as taken over by a later version. */
+export const isKeyOf = (watch: PlannedWatch, sighting: Sighting, key: string): boolean =>
+  key.replace(/:v\d{1,9}$/, '') === sightingKey(watch, sighting)
 
 /** Why a sighting is not what a watch waits for, whatever the chain says; undefined when it is. @throws {Fault} when it does not fit the signature. */
 export function whyUnwanted(watch: ChainWatch, sighting: Sighting): string | undefined {

@@ -78,10 +78,18 @@ export async function followAnew(tx: Transaction, id: string, atMs: number): Pro
 }
 
 /** A new version goes on where the last one stood, if the same kind of thing on the same chain wakes it. */
-export async function followVersion(tx: Transaction, { id, wokenBy }: ActChange['deployment'], atMs: number): Promise<void> {
+export async function followVersion(tx: Transaction, { id, version, wokenBy }: ActChange['deployment'], atMs: number): Promise<void> {
   const where = { deploymentId: id }
   const standing = await tx.chainCursor.findUnique({ where })
-  if (standing?.chain === wokenBy?.chain && standing?.brick === wokenBy?.brick) return
+  if (!standing && !wokenBy) return
+  if (standing?.chain === wokenBy?.chain && standing?.brick === wokenBy?.brick) {
+    // Members may refuse the run under way now. It is queued again, and is a repeat if they agree on it all the same.
+    await tx.$executeRaw`insert into sighting (deployment_id, key, name, position, input, until_ms)
+      select s.deployment_id, regexp_replace(s.key, ':v[0-9]+$', '') || ${`:v${version?.n}`}, s.name, s.position, r.input, s.until_ms
+      from run r join sighting s on s.deployment_id = r.deployment_id and s.key = r.trigger_key
+      where r.deployment_id = ${id} and r.status in ('due', 'observing') on conflict do nothing`
+    return
+  }
   await tx.sighting.deleteMany({ where })
   await tx.chainCursor.deleteMany({ where })
   if (wokenBy) await tx.chainCursor.create({ data: { ...where, chain: wokenBy.chain, brick: wokenBy.brick, sinceMs: atMs } })

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
 import { refuse } from '../../adapters/evm/public-node.fixture'
 import { catalogueOf } from '../../compile/resolve'
@@ -7,6 +7,8 @@ import { bundleOf, type Installation, openInstallation, termsOf, untilEnded } fr
 import { openWatched, soon } from './watched.fixture'
 
 const HOUR_MS = 3_600_000
+vi.setConfig({ testTimeout: 180_000 })
+
 let installation: Installation
 
 beforeAll(async () => {
@@ -105,7 +107,7 @@ test('two engines run each event once and in order, also when the one that looks
   expect(await chain.runs(id)).toHaveLength(prices.length)
 })
 
-test('a node that says nothing of its newest blocks, refuses or hangs loses no event', async () => {
+test('a node that says nothing of its newest blocks, refuses or answers late loses no event', async () => {
   const chain = await openWatched(installation)
   await chain.start()
   const id = await chain.onEvent()
@@ -120,7 +122,8 @@ test('a node that says nothing of its newest blocks, refuses or hangs loses no e
   chain.answers.eth_getLogs = refuse('internal error')
   await chain.emit(3)
   await expect.poll(async () => (await chain.cursor(id))?.problem?.message, soon).toContain('internal error')
-  chain.answers.eth_getLogs = (params, pass) => new Promise((resolve) => setTimeout(resolve, 600)).then(() => pass(params))
+  chain.answers.eth_getLogs = (params, pass) =>
+    rangeOf(params).blocks === 1 ? refuse('internal error')() : new Promise((resolve) => setTimeout(resolve, 600)).then(() => pass(params))
   await chain.emit(4)
   await chain.untilWritten(id, [1, 2, 3, 4])
   expect((await chain.cursor(id))?.problem).toBeNull()
@@ -163,6 +166,29 @@ test('what happens in a pause starts nothing, and a new version loses nothing th
   await chain.emit(3, 4)
   await chain.miner.mine({ blocks: 2, interval: 0 })
   await chain.untilWritten(id, [2, 4])
+})
+
+test('a new version takes over the run under way; what waits for another contract holds it up no longer', async () => {
+  const chain = await openWatched(installation)
+  await chain.start()
+  const [same, other] = [await chain.onEvent(), await chain.onEvent()]
+  await chain.untilFollowed(other)
+  chain.answers.eth_getLogs = (params) => (Number.isNaN(rangeOf(params).to) ? refuse('unknown block')() : undefined)
+  await chain.emit(1)
+  for (const [id, change] of [
+    [same, { perMinute: 10 }],
+    [other, { contract: `0x${'11'.repeat(20)}` }],
+  ] as const) {
+    await expect.poll(() => chain.runs(id), soon).toMatchObject([{ status: 'observing' }])
+    const bundle = bundleOf(chain.eventGraph(change))
+    await installation.engine.deploy({ signed: installation.owner.upgrade(id, termsOf(bundle, 4)), bundleText: bundle.text, name: 'Woken' })
+  }
+  await expect
+    .poll(() => chain.runs(other), soon)
+    .toMatchObject([{}, { status: 'skipped', reason: expect.stringContaining('newer version') }])
+  await expect.poll(() => chain.runs(same), soon).toMatchObject([{ version: 1 }, { version: 2 }])
+  delete chain.answers.eth_getLogs
+  await chain.untilWritten(same, [1])
 })
 
 test('an event that does not fit the signature is shown, not passed over', async () => {

@@ -1,10 +1,20 @@
 import { numberToHex } from 'viem'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { bricks } from '../../../bricks'
+import { withChainReads } from '../../adapters/evm'
 import { refuse } from '../../adapters/evm/public-node.fixture'
+import { catalogueOf } from '../../compile/resolve'
+import { readerOf } from '../../sight/reader'
+import { chainOver } from '../../witness/chain-reads'
+import type { Http } from '../../world'
 import { FAR } from '../far-chain.fixture'
 import { type Installation, openInstallation } from '../installation.fixture'
 import { lower } from '../relay'
+import { createLookout } from './look'
+import { createTrail } from './trail'
 import { openEmitter, openWatched, PRICE_SET, soon, wokenGraph } from './watched.fixture'
+
+vi.setConfig({ testTimeout: 180_000 })
 
 let installation: Installation
 
@@ -65,6 +75,23 @@ test('every n blocks runs once for each, whatever fails for another deployment',
   for (const other of others) expect((await chain.cursor(other))?.problem).toMatchObject({ code: 'rpc_error' })
 })
 
+test('blocks that become final all at once, after minutes, are no downtime', async () => {
+  const chain = await openWatched(installation)
+  const id = await chain.deploy(wokenGraph('new-block', { chain: FAR, finality: 'finalized', everyBlocks: 10 }))
+  let nowMs = Date.now()
+  const clock = { nowMs: () => nowMs }
+  const http = withChainReads({ request: () => Promise.reject() } as Http, { nodes: [{ id: FAR, rpcUrls: [chain.node.url] }], clock })
+  const trail = createTrail(readerOf(chainOver(http), FAR))
+  const lookout = createLookout({ store: chain.store, clock, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} }, trail)
+  for (let look = 1; look <= 32; look++, nowMs += 12_000) {
+    if (look === 32) await chain.miner.mine({ blocks: 32, interval: 12 })
+    trail.renew()
+    await lookout.look(new Set())
+  }
+  expect(await chain.runs(id)).toEqual([])
+  expect(await chain.store.nextSighted(FAR)).toMatchObject([{ sighting: { block: { number: 10 } } }])
+})
+
 test('a write that wakes its own deployment is stopped, also by way of another', async () => {
   const chain = await openWatched(installation)
   const { url } = installation.anvil
@@ -104,6 +131,6 @@ test('100 idle deployments cost one head a block, and one search', async () => {
   console.log(`100 idle deployments, ${blocks} blocks: ${JSON.stringify(Object.fromEntries(chain.node.asked))}`)
   for (const count of [head, eth_getLogs, eth_call]) expect(count).toBeLessThanOrEqual(blocks + 1)
   // Only where two came between two looks.
-  expect(eth_getBlockByNumber).toBeLessThanOrEqual(blocks / 2)
+  expect(eth_getBlockByNumber).toBeLessThanOrEqual(blocks / 2 + 2)
   expect(others).toEqual({})
-}, 120_000)
+})

@@ -116,13 +116,11 @@ const isBehind = ({ step, place }: Stepped): boolean => step.watch.kind !== 'sta
 
 function changeOf(stepped: Stepped, nowMs: number): Change {
   const { step, place, sighted } = stepped
-  // A node that stands still shows nothing new, which is not the same as that there is nothing.
-  const isUpToDate = !isBehind(stepped) && place.block.hash !== step.cursor.place?.block.hash
   return {
     ...following(step.cursor),
     sighted,
     gap: step.gap,
-    moved: { place: isUpToDate ? { ...place, lookedMs: nowMs } : place, problem: null },
+    moved: { place: isBehind(stepped) ? place : { ...place, lookedMs: nowMs }, problem: null },
   }
 }
 

@@ -49,6 +49,7 @@ async function deliveriesBehind(world: FollowWorld, readerOn: (chain: string) =>
   const all = await reader.logs({ address: [anchor], topics: [DELIVERIES] }, { blockHash: sighting.block.hash })
   if (sighting.kind !== 'event') return all.map(({ topics }) => topics)
   const beside = all.filter(({ transactionHash }) => transactionHash === sighting.log.transaction)
+  const receipt = beside.length > 0 ? await reader.receipt(sighting.log.transaction) : null
   // Anybody may carry a report. Who does so amid deeds of their own must not hide those behind it.
-  return beside.length > 0 && (await reader.receipt(sighting.log.transaction))?.to === anchor ? beside.map(({ topics }) => topics) : []
+  return receipt && receipt.to !== anchor ? [] : beside.map(({ topics }) => topics)
 }

@@ -10,6 +10,8 @@ import { type FollowWorld, type Step, watchOf } from './world'
 
 /** Between two questions, ms: runs need the node more. */
 const REST_MS = 200
+/** It comes minutes after the first search, so it reaches further back than a trigger makes up for. */
+const BEHIND_MS = 900_000
 
 /** `done`: up to which block this engine has searched for a deployment. `upTo`: how far it is to. */
 interface Mark {
@@ -31,7 +33,7 @@ export function createSecondSearch(world: FollowWorld, reader: ChainReader): (si
     const { watch } = await watchOf(world, cursor)
     if (watch.kind !== 'event' || place?.digest !== watch.digest || Math.max(done, place.from - 1) >= upTo) return null
     const final = await finalBlock(trail, watch.finality)
-    const oldestMs = final.timeMs - watch.backfillMs
+    const oldestMs = final.timeMs - watch.backfillMs - BEHIND_MS
     const last = await trail.header(Math.max(done, place.from - 1))
     const block = last && last.timeMs >= oldestMs ? await needBlock(trail, last.number) : await blockBefore(trail, final, oldestMs)
     return { cursor, watch, final, place: { ...place, block, from: Math.max(place.from, block.number + 1) } }

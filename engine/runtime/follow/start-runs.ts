@@ -1,13 +1,17 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { ChainReader } from '../../sight/reader'
-import { type PlannedWatch, sightingKey, whyUnwanted } from '../../sight/sighting'
+import { isKeyOf, type PlannedWatch, whyUnwanted } from '../../sight/sighting'
 import type { NextSighted } from '../../world'
 import { createMinuteCounts } from '../cases/minute-counts'
+import { createMemory } from '../memory'
 import { newRun, type Skip, skippedRun } from '../trigger'
 import { fewAtOnce } from './few-at-once'
 import { findOwnWrite } from './own-write'
 import { type FollowWorld, watchOf } from './world'
+
+/** After a failure, and ever longer. */
+const REST_MS = { least: 500, most: 15_000 }
 
 /** What became of the queues of a chain. */
 export interface Started {
@@ -23,6 +27,7 @@ export interface Started {
 export function createStarter(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): () => Promise<Started> {
   const { store, clock } = world
   const counts = createMinuteCounts()
+  const failed = createMemory<{ restMs: number; atMs: number }>(10_000)
 
   async function start(next: NextSighted): Promise<boolean> {
     const { deployment, version, key, sighting } = next
@@ -36,7 +41,9 @@ export function createStarter(world: FollowWorld, readerOn: (chain: string) => C
       await store.dropSighted(next)
       return true
     }
-    const own = standing && (await findOwnWrite(world, readerOn, next))
+    // The local chain lets old blocks go, which members then say; another node has only not got so far.
+    const isGone = !standing && world.chains.get(chain)?.settings.local
+    const own = why || isGone ? null : await findOwnWrite(world, readerOn, next)
     if (own) why = ownWrite(own)
     const atMs = clock.nowMs()
     const run = { deployment, version, triggerKey: key, input: sighting, dueMs: atMs, atMs }
@@ -49,9 +56,13 @@ export function createStarter(world: FollowWorld, readerOn: (chain: string) => C
     const waiting = await store.nextSighted(chain)
     let hasMoved = false
     await fewAtOnce(waiting, async (next) => {
+      const { restMs = 0, atMs = 0 } = failed.get(next.deployment) ?? {}
+      if (performance.now() < atMs + restMs) return
       try {
         if (await start(next)) hasMoved = true
+        failed.delete(next.deployment)
       } catch (error) {
+        failed.set(next.deployment, { restMs: Math.min(2 * restMs || REST_MS.least, REST_MS.most), atMs: performance.now() })
         world.log(`Starting a run for ${chain}: ${Fault.from(error).message}`, { chain, deployment: next.deployment })
       }
     })
@@ -71,7 +82,7 @@ function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSighted
       remedy: 'Narrow the filter, allow more runs a minute, or let the trigger make up for longer.',
     }
   try {
-    if (key === sightingKey(watch, sighting) && !whyUnwanted(watch, sighting)) return undefined
+    if (isKeyOf(watch, sighting, key) && !whyUnwanted(watch, sighting)) return undefined
     return { code: 'run_overtaken', reason: 'The deployment got a newer version before this run began, which waits for something else.' }
   } catch (error) {
     const { code, message, remedy } = Fault.from(error)

@@ -56,6 +56,7 @@ test('an event that is not on the chain is refused, whichever part of it was mad
   await expect(show(id, real, 'chain-event:again')).rejects.toThrow('not named after')
   await expect(show(await onEvent({ contract: numberToHex(1, { size: 20 }) }), real)).rejects.toThrow('has no such event')
   await expect(show(id, real)).resolves.toHaveProperty('signature')
+  await expect(show(id, real, `${(await taskFor(id, real)).run.triggerKey}:v2`)).rejects.toThrow('has looked for the same')
 })
 
 test('one that does not pass the filter is refused', async () => {
