@@ -4,6 +4,7 @@ const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/
 const STAGES = [
   'graph',
   'compile',
+  'draft',
   'bundle',
   'deploy',
   'sight',
