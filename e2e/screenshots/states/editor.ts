@@ -79,6 +79,15 @@ export const editorStates: readonly State[] = [
     },
   },
   { name: 'editor-template', steps: (stage) => openEditor(stage, '/w/new?template=eth-usd-demo') },
+  ...['governance-vote', 'liquidation-alert'].map(
+    (slug): State => ({
+      name: `editor-watching-${slug}`,
+      steps: async ({ page }) => {
+        await page.goto(`/w/new?template=${slug}`)
+        await expect(page.getByText('Notify', { exact: true }).filter({ visible: true }).first()).toBeVisible()
+      },
+    }),
+  ),
   {
     name: 'editor-brick-selected',
     steps: async (stage) => {
