@@ -25,7 +25,7 @@ export default defineBrick({
     ...Object.fromEntries(layoutOf(config.event).inputs.map((field) => [field.name, wireOf(field)])),
     ...PLACE_PORTS,
   }),
-  onward: { first: 'value', aside: Object.keys(PLACE_PORTS) },
+  onward: { first: 'value', numbersFirst: true, aside: Object.keys(PLACE_PORTS) },
   check: ({ config }) => [...checkEvmAddress('contract', config.contract), ...checkFields(config), ...checkFinality(config)],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   words: (config) =>

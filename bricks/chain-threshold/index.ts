@@ -72,7 +72,8 @@ export default defineBrick({
   },
   execute({ config, trigger }) {
     const { block, reading } = readSighting('state', trigger)
-    return { run: true, value: writeDecimal(gaugeOf(config).read(reading)), ...blockValues(block) }
+    const value = writeDecimal(gaugeOf(config).read(reading))
+    return { run: true, value, ...blockValues(block) }
   },
 })
 

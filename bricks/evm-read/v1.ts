@@ -84,7 +84,7 @@ export default defineBrick({
   codes: {
     abi_mismatch: {
       title: 'The reply does not fit the signature',
-      cause: 'What the contract returned, or an event it wrote, has other types than the signature in EVM read says.',
+      cause: 'What the contract returned, or an event it wrote, has other types than the brick’s signature says.',
       remedy: 'Check the types against the contract’s source, and which parameters of an event are indexed.',
     },
     too_many_logs: {

@@ -260,6 +260,8 @@ export interface Replaced<Config> {
 export interface Onward {
   /** The one that it takes before all others. */
   first?: string
+  /** Of the others it takes numbers first: their order is not the brick’s own. */
+  numbersFirst?: true
   /** Those that only tell of the value, such as its age, or that open another road: they are taken when somebody asks for them. */
   aside?: readonly string[]
   /** It hands its value on also when its signal does not come, so that only what waits for the signal heeds what it decides. */

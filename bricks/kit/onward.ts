@@ -12,9 +12,10 @@ export interface OnwardPorts {
 
 /** Tells a brick’s outputs apart by what the next brick would do with them. */
 export function onwardPorts(brick: Pick<Brick, 'kind' | 'onward'>, outputs: Readonly<Record<string, string>>): OnwardPorts {
-  const { first, aside = [] } = brick.onward ?? {}
+  const { first, numbersFirst = false, aside = [] } = brick.onward ?? {}
+  const rank = (port: string) => (port === first ? 2 : Number(numbersFirst && outputs[port] === 'decimal'))
   const names = Object.keys(outputs)
-  const data = names.filter((port) => outputs[port] !== 'signal').sort((a, b) => Number(b === first) - Number(a === first))
+  const data = names.filter((port) => outputs[port] !== 'signal').sort((a, b) => rank(b) - rank(a))
   const opens = brick.kind === 'trigger' || brick.kind === 'flow' || brick.kind === 'state'
   const gate = opens ? names.find((port) => outputs[port] === 'signal' && !aside.includes(port)) : undefined
   return {

@@ -35,5 +35,8 @@ export default defineBrick({
     sample: ({ everyBlocks }, nowMs) => ({ kind: 'block', block: madeUpBlock(nowMs, everyBlocks) }),
     watch: (config) => ({ kind: 'block', ...watching(config), everyBlocks: config.everyBlocks, backfillMs: config.backfillMs }),
   },
-  execute: ({ trigger }) => ({ run: true, ...blockValues(readSighting('block', trigger).block) }),
+  execute({ trigger }) {
+    const { block } = readSighting('block', trigger)
+    return { run: true, ...blockValues(block) }
+  },
 })
