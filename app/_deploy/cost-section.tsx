@@ -29,6 +29,7 @@ export function CostSection({ quote: { costs, warnings } }: { quote: Quote }) {
           <Table caption={texts.cost} columns={columns} rows={costs} rowKey={({ chain }) => chain} />
         </div>
       )}
+      <DayAtLimit costs={costs} />
       <p className="mt-2 text-2xs text-ink-3">{texts.firstMeans}</p>
       <h4 className="mt-4 mb-1 font-medium text-xs">{texts.payer}</h4>
       {costs.map((cost) => (
@@ -56,6 +57,19 @@ function Month({ costs }: { costs: readonly ChainCost[] }) {
       <span className="text-xs">{texts.aMonth}</span>
     </p>
   )
+}
+
+/** Nobody knows how often a chain will wake it, only how often it may. */
+function DayAtLimit({ costs }: { costs: readonly ChainCost[] }) {
+  const facts = costs
+    .filter(({ weiPerDayAtMost, weiPerMonthAtMost }) => weiPerDayAtMost !== null && weiPerMonthAtMost === null)
+    .map((cost) => ({
+      id: cost.chain,
+      name: costs.length === 1 ? texts.dayMost : `${texts.dayMost}, ${cost.name}`,
+      value: <Amount wei={cost.weiPerDayAtMost} cost={cost} />,
+      mono: true,
+    }))
+  return facts.length > 0 && <KeyValue dense facts={facts} />
 }
 
 /** An amount in the chain’s coin, and in dollars where the coin has a price. */

@@ -25,6 +25,7 @@ import { deployTexts } from './texts'
 import { useDeploy } from './use-deploy'
 import { type Purpose, usePurpose } from './use-purpose'
 import { WarningsSection } from './warnings-section'
+import { WatchSection } from './watch-section'
 
 /** What the sheet deploys. Where the owner has a deployment of the same workflow, the sheet offers it a new version. */
 export interface DeploySheetProps {
@@ -129,6 +130,7 @@ function Filled({
           {quote?.change && <FeedsSection feeds={quote.change.feeds} />}
           {quote?.change && <ChangeSection change={quote.change} />}
           <WarningsSection graph={graph} />
+          {quote && <WatchSection quote={quote} />}
           {quote && <PermissionsSection quote={quote} />}
           {settlements.length > 0 && <TargetsSection {...policy} settlements={settlements} chains={chains} />}
           <CommitteeSection {...policy} />

@@ -36,6 +36,20 @@ export const deployTexts = {
   feedStops: 'No longer updated. Its readers keep the last value, which gets old.',
   feedMoves: 'Give its readers the new address. For the same feed, keep its decimals, description and brick.',
   otherValues: (was: string, now: string) => `Same address, other values: its readers got ${was} and will get ${now}.`,
+  watch: {
+    title: 'When it runs',
+    hint: 'each worker checks the chain',
+    runs: (words: string) => `It runs ${words}.`,
+    beyond: 'The value is there already, which starts a first run.',
+    waits: 'Waits for',
+    finality(finality: string | number) {
+      if (typeof finality === 'string') return `a ${finality} block`
+      return finality === 1 ? '1 confirmation' : `${finality || 'no'} confirmations`
+    },
+    aDay: 'Runs a day',
+    about: (runs: string) => `about ${runs}`,
+    atMost: (runs: string) => `at most ${runs}`,
+  },
   may: 'What it may do',
   mayHint: (hosts: number, chains: number, calls: number) =>
     [
@@ -146,6 +160,7 @@ export const deployTexts = {
   gasOf: (first: string, next: string) => `${first}, then ${next}`,
   monthLeast: 'A month, at least',
   monthMost: 'A month, each run writing',
+  dayMost: 'A day, at most',
   month: 'A month',
   writesWhen: 'Writes',
   noSchedule: 'when it is started',
@@ -178,7 +193,7 @@ export const deployTexts = {
   sending: 'Deploying…',
   done: 'Deployed',
   doneUpgrade: 'New version in force',
-  doneText: 'It runs by its schedule from now on. Feeds appear with the first settled write.',
+  doneText: 'Its trigger starts its runs from now on. Feeds appear with the first settled write.',
   open: 'Open the deployment',
   quoting: 'Working out what it would do…',
   noChain: (node: string) => `Choose a chain for ${node}.`,

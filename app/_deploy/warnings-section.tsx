@@ -10,8 +10,12 @@ const catalogue = catalogueOf(bricks)
 
 /** What the compiler warns of, in its own words: whoever signs keeps it. Nothing when there is nothing. */
 export function WarningsSection({ graph }: { graph: Graph }) {
+  // Whether it wakes itself, the quote says for the targets that are chosen here.
   const warnings = useMemo(
-    () => compile(graph, catalogue, { deploying: true }).diagnostics.filter(({ severity }) => severity === 'warning'),
+    () =>
+      compile(graph, catalogue, { deploying: true }).diagnostics.filter(
+        ({ severity, code }) => severity === 'warning' && code !== 'wakes_itself',
+      ),
     [graph],
   )
   if (warnings.length === 0) return null

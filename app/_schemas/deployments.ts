@@ -305,6 +305,17 @@ export const quoteSchema = z.object({
   /** Test PHA behind the other deployments that run: while work waits, worker time is shared by stake. */
   othersPha: z.int(),
   schedule: z.object({ runsPerDay: z.number().nullable(), words: z.string() }),
+  /** There when a chain starts its runs. `isBeyond`: a threshold’s value is beyond its line now. Its warnings are among those of the whole too. */
+  watch: z
+    .object({
+      chain: z.string(),
+      chainName: z.string(),
+      finality: z.union([z.enum(['finalized', 'safe']), z.int()]),
+      mostRunsPerDay: z.number(),
+      isBeyond: z.boolean(),
+      warnings: z.array(z.object({ code: z.string(), message: z.string(), remedy: z.string() })),
+    })
+    .exactOptional(),
   hosts: z.array(hostLoadSchema),
   /** What one worker does after each agreement, in words: whom it tells, where it stores. */
   effects: z.array(z.string()),

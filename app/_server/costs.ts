@@ -14,6 +14,8 @@ interface Writing {
   n: number
   /** Null without a schedule. */
   runsPerDay: number | null
+  /** What a trigger without one allows. */
+  mostRunsPerDay?: number | undefined
   /** It has written before, so that what its first write makes is there. */
   isUpgrade: boolean
   /** What each chain takes for a kilobyte beside gas, in wei; null where it does not answer. */
@@ -41,7 +43,7 @@ const add = (works: readonly Work[]): Work =>
 const times = (factor: number, { gas, bytes }: Work): Work => ({ gas: factor * gas, bytes: factor * bytes })
 
 function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: ChainInfo, writing: Writing): ChainCost {
-  const { targets, n, runsPerDay, dataPrices, gasRatios } = writing
+  const { targets, n, runsPerDay, mostRunsPerDay = runsPerDay, dataPrices, gasRatios } = writing
   const gasOf = ({ gas }: Work) => Math.ceil(gas * (gasRatios?.get(id) ?? 1))
   const dataPriceWei = dataPrices.get(id) ?? null
   const weiOf = (work: Work | null) =>
@@ -60,7 +62,7 @@ function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: Chai
     weiPerWrite: weiOf(value),
     gasPerFirstWrite: gasOf(first),
     weiPerFirstWrite: weiOf(first),
-    weiPerDayAtMost: most === null ? null : weiOf(times(Math.ceil(most), value)),
+    weiPerDayAtMost: mostRunsPerDay === null ? null : weiOf(times(Math.ceil(mostRunsPerDay * targets.length), value)),
     weiPerMonthAtLeast: least === null ? null : weiOf(month(least, n)),
     weiPerMonthAtMost: most === null ? null : weiOf(month(most, n)),
   }

@@ -15,6 +15,7 @@ import { installation } from './installation'
 import { countEligible } from './network'
 import { ownerSignedIn } from './owner-session'
 import { readOwner } from './owners'
+import { quoteWatch } from './quote-watch'
 import { viewReach } from './reach'
 import { viewTargets } from './target-views'
 
@@ -45,12 +46,22 @@ export async function quote(
     next: { content, targets },
   }
   const feeds = versions && known !== null ? compareFeeds(versions.old, versions.next, known, engine.chains) : []
-  const schedule = scheduleOf(content, catalogue, Date.now())
+  const woken = await quoteWatch(content, views)
+  const schedule = { ...scheduleOf(content, catalogue, Date.now()), ...(woken && { runsPerDay: woken.runsPerDay }) }
   const hosts = loadOf(content, catalogue, committee.n, schedule.runsPerDay)
   const { runsPerDay } = schedule
   const dataPrices = await readDataPrices(views.map(({ chain }) => chain))
   const costs = costsOf(
-    { content, targets: views, n: committee.n, runsPerDay, isUpgrade: before !== null, dataPrices, gasRatios: gasRatios() },
+    {
+      content,
+      targets: views,
+      n: committee.n,
+      runsPerDay,
+      mostRunsPerDay: woken?.watch.mostRunsPerDay,
+      isUpgrade: before !== null,
+      dataPrices,
+      gasRatios: gasRatios(),
+    },
     chains,
   )
   const overspent = await whyOverspent(costs, owner?.key ?? NOBODY, known ?? NOBODY)
@@ -69,6 +80,7 @@ export async function quote(
     reach: viewReach(content, committee, roster),
     othersPha,
     schedule,
+    ...(woken && { watch: woken.watch }),
     hosts,
     effects: effectWords(content, catalogue),
     secrets: await secretsOf(content, owner?.key, request),
@@ -84,6 +96,7 @@ export async function quote(
         terms: before.act.terms,
       },
     warnings: [
+      ...(woken?.watch.warnings ?? []),
       ...overspent,
       ...feeds.flatMap(({ chainName, was, now }) =>
         was && was.address !== now?.address

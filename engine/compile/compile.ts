@@ -9,6 +9,7 @@ import { checkLooksBack } from './check-looks-back'
 import { checkScale } from './check-scale'
 import { checkUnused, isConstant } from './check-unused'
 import { checkWake } from './check-wake'
+import { checkWakesItself } from './check-wakes-itself'
 import { blameDisabled, viewsOfDisabled } from './disabled'
 import { findLoops, ITEMS_AT_ONCE, type Loops, offerCollect } from './loops'
 import { type NodeView, viewOf } from './node-view'
@@ -34,7 +35,7 @@ export interface CompileOptions {
 
 /**
  * Compiles a graph. The result depends on node ids, bricks, settings and wires only, never on positions, names or array order. Disabled
- * bricks are no part of it.
+ * bricks are no part of it. The graph’s targets can add a warning.
  */
 export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false }: CompileOptions = {}): CompileResult {
   const { graph, feeds, diagnostics } = withConstants(bypass(drawn), catalogue)
@@ -102,6 +103,7 @@ export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false 
     ...checkChance(sound),
     ...checkScale(sound),
     ...checkHosts(sound),
+    ...checkWakesItself(sound, drawn.meta.targets),
     ...checkUnused(resolved),
   )
 

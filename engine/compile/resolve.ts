@@ -121,6 +121,9 @@ export function resolveNode(
       : guessOutputs(brick, config, inputTypes)
   if (ready)
     for (const { severity = 'error', fix, wants, ...issue } of brick.check?.({ config, inputs: inputTypes }) ?? []) {
+      // What left it without outputs is said once, at its setting.
+      const said = diagnostics.findIndex(({ message, path, port }) => (path ?? port) === undefined && message.startsWith(issue.message))
+      if (said >= 0 && issue.path !== undefined) diagnostics.splice(said, 1)
       const found = { severity, node: node.id, ...issue, ...(fix ? { fix: fixOf(node.id, fix) } : {}) }
       diagnostics.push(mended(found, { node, brick, inputs: inputTypes, wants }))
     }

@@ -31,6 +31,22 @@ export const settingsCodes: CodeGroup = {
       cause: 'A run takes several seconds, so due times that fall into a run are skipped.',
       remedy: 'Run once a minute at most: write five fields.',
     },
+    few_confirmations: {
+      title: 'The block may still be replaced',
+      cause: 'A trigger acts on the newest blocks of a public chain. If one is replaced, what its run wrote or sent stays.',
+      remedy: 'Wait for more confirmations, or for a finalized block.',
+    },
+    wakes_itself: {
+      title: 'Its own write may wake it',
+      cause:
+        'The workflow watches a contract that its write passes through, or blocks that its writes make. Runs that follow from its own write are skipped.',
+      remedy: 'Nothing, if the write does not emit that event. Else filter it out, or put more blocks between two runs.',
+    },
+    too_many_blocks: {
+      title: 'More blocks than runs',
+      cause: 'The chain makes the blocks that New block waits for faster than its “Runs a minute” allow.',
+      remedy: 'Put more blocks between two runs, or raise “Runs a minute”.',
+    },
     heartbeat_short: {
       title: 'Every run writes',
       cause:
@@ -123,8 +139,8 @@ export const settingsCodes: CodeGroup = {
     },
     unknown_parameter: {
       title: 'No such parameter',
-      cause: 'Decimals are set for a parameter that the function does not have. They have no effect.',
-      remedy: 'Correct the parameter’s name, or take its decimals out.',
+      cause: 'Decimals or a value are set for a parameter that the function or event does not have.',
+      remedy: 'Correct the parameter’s name, or take it out.',
     },
   },
 }

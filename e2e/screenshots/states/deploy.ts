@@ -19,6 +19,15 @@ async function openSheet(page: Page, workflow: string) {
 export const deployStates: readonly State[] = [
   { name: 'deploy-no-account', only: 'wide', steps: ({ page, made }) => openSheet(page, made.workflow) },
   {
+    name: 'deploy-watching',
+    steps: async ({ page }) => {
+      await page.goto('/w/new?template=liquidation-alert')
+      if (page.viewportSize()?.width === 390) await page.getByRole('button', { name: /^Dry run/ }).click()
+      await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+      await expect(page.getByRole('dialog').getByText('has no node of')).toBeVisible()
+    },
+  },
+  {
     name: 'deploy-no-wallet',
     only: 'wide',
     steps: async ({ page, made }) => {
