@@ -75,7 +75,8 @@ export function resolveNode(
       const fault = Fault.from(error)
       if (fault.code === 'internal') throw error
       const message = addWords(fault.message, fault.remedy)
-      diagnostics.push(mended({ severity: 'error', code: fault.code, node: node.id, message }, { node, brick, inputs: inputTypes }))
+      if (!diagnostics.some((said) => said.code === fault.code && said.message.startsWith(fault.message)))
+        diagnostics.push(mended({ severity: 'error', code: fault.code, node: node.id, message }, { node, brick, inputs: inputTypes }))
       return otherwise
     }
   }
@@ -120,11 +121,11 @@ export function resolveNode(
       ? attempt(() => outputTypes(brick, config, inputTypes), {})
       : guessOutputs(brick, config, inputTypes)
   if (ready)
-    for (const { severity = 'error', fix, wants, ...issue } of brick.check?.({ config, inputs: inputTypes }) ?? []) {
+    for (const { severity = 'error', fix, wants, ...issue } of attempt(() => brick.check?.({ config, inputs: inputTypes }) ?? [], [])) {
       // What left it without outputs is said once, at its setting.
       const said = diagnostics.findIndex(({ message, path, port }) => (path ?? port) === undefined && message.startsWith(issue.message))
-      if (said >= 0 && issue.path !== undefined) diagnostics.splice(said, 1)
-      const found = { severity, node: node.id, ...issue, ...(fix ? { fix: fixOf(node.id, fix) } : {}) }
+      const [{ message } = issue] = said >= 0 && issue.path !== undefined ? diagnostics.splice(said, 1) : []
+      const found = { severity, node: node.id, ...issue, message, ...(fix ? { fix: fixOf(node.id, fix) } : {}) }
       diagnostics.push(mended(found, { node, brick, inputs: inputTypes, wants }))
     }
   diagnostics.push(...misnamed, ...checkVersion(node, brick, config, catalogue))
