@@ -17,16 +17,11 @@ export const chainEventConfig = z.object({
     widget: 'map',
     description: 'A field and what it must be: a value, several with commas, != a value, >= 1000, or 10..20.',
   }),
-  decimals: z
-    .int()
-    .min(0)
-    .max(77)
-    .default(0)
-    .meta({
-      title: 'Decimals',
-      widget: 'number',
-      description: 'Digits after the point in every integer, also for the filter. USDC has 6.',
-    }),
+  decimals: z.int().min(0).max(77).default(0).meta({
+    title: 'Decimals',
+    widget: 'number',
+    description: 'Digits after the point in every integer, also for the filter. USDC has 6.',
+  }),
   decimalsOf: z
     .record(z.string(), z.int().min(0).max(77))
     .default({})

@@ -40,15 +40,13 @@ export const thresholdConfig = z.object({
     .default('')
     .meta({ title: 'Re-arm at', widget: 'text', description: 'No further run starts until the value was back here. Empty: at the line.' }),
   unit: unitSetting().meta({ title: 'Unit', widget: 'text', placeholder: 'ETH', advanced: true }),
-  everyBlocks: everyBlocksSetting()
-    .default(1)
-    .meta({
-      title: 'Read every',
-      widget: 'number',
-      unit: 'blocks',
-      description: 'Each reading is a question to the chain’s node.',
-      advanced: true,
-    }),
+  everyBlocks: everyBlocksSetting().default(1).meta({
+    title: 'Read every',
+    widget: 'number',
+    unit: 'blocks',
+    description: 'Each reading is a question to the chain’s node.',
+    advanced: true,
+  }),
   ...paceSettings(),
 })
 
