@@ -53,6 +53,7 @@ import { letThrough } from './start/allowed-addresses'
 import { type ChainCases, chainCases } from './start/chains/chain-cases'
 import { type ChainAccess, followChains, keepOpen } from './start/chains/follow-chains'
 import { createNodeFetch, type NodeFigures } from './start/chains/node-fetch'
+import { type SampleCases, sampleCases } from './start/chains/sample-cases'
 import { shownChain } from './start/chains/shown-chain'
 import type { KnownChains } from './start/chains/stored-chains'
 import type { EngineSettings } from './start/settings'
@@ -73,6 +74,8 @@ export { writeGapOf } from './schedule/write-gap'
 export { dataWei } from './settle/data-fee'
 export { forwarderAddress } from './settle/encode'
 export { firstBytes, firstGas, settleGas } from './settle/gas'
+export { type Place as ChainPlace, placeSchema as chainPlaceSchema } from './sight/place'
+export { isKeyOf, whyUnwanted } from './sight/sighting'
 export { surveyWatch } from './sight/survey-watch'
 export { allowedAddresses, letThrough } from './start/allowed-addresses'
 export type { ChainSettingsView } from './start/chains/chain-cases'
@@ -84,7 +87,7 @@ export { withSecrets } from './witness/secrets'
 export type { Chain, NoticeRecord, SecretRecord } from './world'
 
 /** An installation: its use-cases, and the engine when this process is to run it. */
-export interface Engine extends SecretCases, RetentionCases, NoticeCases, BudgetCases, WorkerFaultCases, ChainCases {
+export interface Engine extends SecretCases, RetentionCases, NoticeCases, BudgetCases, WorkerFaultCases, ChainCases, SampleCases {
   readonly settings: EngineSettings
   /** Target chains, for reading; they come and go with the settings. */
   readonly chains: ReadonlyMap<string, Chain>
@@ -239,6 +242,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     ...retentionCases(cases, settings.retention),
     ...noticeCases(cases, vault),
     ...budgetCases(cases),
+    ...sampleCases(store),
     ...workerFaultCases(cases, vault, settings.workerFaults),
     ...chainCases({ first: settings.chains[0], store, vault, clock, followed, nodes }),
   }

@@ -17,7 +17,7 @@ import { Select } from '../_ui/select'
 import { PageSkeleton } from '../_ui/skeleton'
 import { BlocksCard } from './blocks-card'
 import { ChainFacts } from './chain-facts'
-import { AddChainDialog, SetupCard } from './late-dialogs'
+import { AddChainDialog, SamplesCard, SetupCard } from './late-dialogs'
 import { settingTexts } from './setting-texts'
 import { chainTexts as texts } from './texts'
 import { TransactionSheet } from './transaction-sheet'
@@ -110,6 +110,7 @@ function ChainBody({
       )}
       {chain.state === 'down' && <ErrorState title={texts.downTitle} what={chain.problem ?? texts.down} remedy={texts.downRemedy} />}
       <BlocksCard chain={chain} onTransaction={setHash} />
+      {chain.samples.length > 0 && <SamplesCard chain={chain} />}
       <TransactionsCard chain={chain} onTransaction={setHash} />
       <BudgetsCard chain={chain} />
       {isAdding && <AddChainDialog onClose={() => setAdding(false)} />}

@@ -7,3 +7,4 @@ export const ChainSettingsDialog = late(() => import('./settings-dialog').then((
   rare: true,
 })
 export const SetupCard = late(() => import('./setup-card').then(({ SetupCard }) => SetupCard), { rare: true })
+export const SamplesCard = late(() => import('./samples-card').then(({ SamplesCard }) => SamplesCard), { rare: true })

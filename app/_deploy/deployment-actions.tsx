@@ -23,7 +23,7 @@ export function DeploymentActions({
   deployment,
   onDone,
 }: {
-  deployment: Pick<Deployment, 'id' | 'name' | 'owner' | 'instance' | 'status' | 'operatorStop' | 'stakePha'>
+  deployment: Pick<Deployment, 'id' | 'name' | 'owner' | 'instance' | 'status' | 'operatorStop' | 'stakePha' | 'wokenBy'>
   onDone?: () => void
 }) {
   const { id, name, owner, instance, status, operatorStop, stakePha } = deployment
@@ -42,7 +42,7 @@ export function DeploymentActions({
       const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
       const text = { version: 2 as const, name, address: account.address }
       const signed = await signAct({ action, text, instance, owner, nonce: nextNonce, expiryMs: expiryFrom(nowMs), deployment: id })
-      await send(action, id, { signed }, stakePha)
+      await send(action, id, { signed }, deployment)
       void refreshQueries('deployments')
       void refreshQueries('runs')
       onDone?.()
@@ -63,9 +63,11 @@ export function DeploymentActions({
     <div className="flex flex-col gap-3">
       {/* biome-ignore lint/a11y/useSemanticElements: buttons that belong together, not fields of a form */}
       <div role="group" aria-label={deployTexts.acts} className="flex flex-wrap gap-2">
-        <Button icon={<Zap size={14} aria-hidden="true" />} {...button('run')} onClick={() => void perform('run')}>
-          {deployTexts.run}
-        </Button>
+        {!deployment.wokenBy && (
+          <Button icon={<Zap size={14} aria-hidden="true" />} {...button('run')} onClick={() => void perform('run')}>
+            {deployTexts.run}
+          </Button>
+        )}
         {status === 'running' || operatorStop?.ownerPaused === false ? (
           <Button icon={<Pause size={14} aria-hidden="true" />} {...button('pause')} onClick={() => void perform('pause')}>
             {operatorStop ? deployTexts.keepPaused : deployTexts.pause}
@@ -99,7 +101,12 @@ function whyNot(action: Action, { status, operatorStop }: Pick<Deployment, 'stat
   return action === 'run' && status === 'paused' ? deployTexts.onlyRunning : undefined
 }
 
-async function send(action: Action, id: string, body: { signed: Awaited<ReturnType<typeof signAct>> }, stakePha: number): Promise<void> {
+async function send(
+  action: Action,
+  id: string,
+  body: { signed: Awaited<ReturnType<typeof signAct>> },
+  { stakePha, wokenBy }: Pick<Deployment, 'stakePha' | 'wokenBy'>,
+): Promise<void> {
   const input = { params: { id }, body }
   switch (action) {
     case 'run': {
@@ -111,7 +118,7 @@ async function send(action: Action, id: string, body: { signed: Awaited<ReturnTy
     }
     case 'pause':
       await callApi(routes.pauseDeployment, input)
-      toast.ok(deployTexts.paused)
+      toast.ok(wokenBy ? deployTexts.pausedWatch : deployTexts.paused)
       return
     case 'resume':
       await callApi(routes.resumeDeployment, input)

@@ -211,6 +211,7 @@ export const deployTexts = {
   close: 'Close',
   run: 'Run now',
   paused: 'Paused: no new runs start.',
+  pausedWatch: 'Paused: what happens on the chain meanwhile starts no run.',
   resumed: 'Resumed.',
   closed: (stake: string) => `Closed. ${stake} test PHA are back.`,
   started: 'A run has started.',

@@ -32,7 +32,7 @@ function factsOf(deployment: Deployment): Fact[] {
   const texts = deploymentTexts.facts
   const { committee, policy, workflow } = deployment
   return [
-    { id: 'next', name: texts.next, value: <DueIn deployment={deployment} /> },
+    ...(deployment.wokenBy ? [] : [{ id: 'next', name: texts.next, value: <DueIn deployment={deployment} /> }]),
     { id: 'runs', name: texts.runs, value: formatCount(deployment.runs), mono: true },
     { id: 'owner', name: texts.owner, value: <MonoId id={ownerAddress(deployment.owner)} head={6} tail={6} /> },
     {

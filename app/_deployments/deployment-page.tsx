@@ -25,8 +25,9 @@ import { deploymentTone } from './status-tone'
 import { deploymentTexts as texts } from './texts'
 import { UseFeedCard } from './use-feed-card'
 
-// Few deployments are started by messages.
+// Few deployments are started by messages, or by a chain.
 const MessageCard = late(() => import('./message-card').then(({ MessageCard }) => MessageCard), { rare: true })
+const WatchCard = late(() => import('./watch-card').then(({ WatchCard }) => WatchCard), { rare: true })
 
 const FRESH_MS = 4000
 const CHAIN_MS = 15_000
@@ -82,6 +83,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       {banner}
       <Notices deployment={deployment} chains={known} />
       {deployment.hook && <MessageCard deployment={deployment} hook={deployment.hook} />}
+      {deployment.watch && <WatchCard watch={deployment.watch} isRunning={deployment.status === 'running'} chains={known} />}
       {deployment.targets.map((target) => (
         <UseFeedCard
           key={`${target.node}/${target.slot}`}
@@ -96,9 +98,11 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
         flush
         title={texts.runs.title}
         end={
-          <span className="text-ink-3">
-            {texts.facts.next} <DueIn deployment={deployment} />
-          </span>
+          deployment.wokenBy ? undefined : (
+            <span className="text-ink-3">
+              {texts.facts.next} <DueIn deployment={deployment} />
+            </span>
+          )
         }
       >
         <RunList list={list} owner={deployment.owner} />

@@ -7,10 +7,15 @@ import { deploymentTexts } from './texts'
 const texts = deploymentTexts.next
 
 /** When the next run is due, counted down; in words when none will come by itself. */
-export function DueIn({ deployment: { status, nextDueMs } }: { deployment: Pick<DeploymentSummary, 'status' | 'nextDueMs'> }) {
+export function DueIn({
+  deployment: { status, nextDueMs, wokenBy },
+}: {
+  deployment: Pick<DeploymentSummary, 'status' | 'nextDueMs' | 'wokenBy'>
+}) {
   const nowMs = useNow()
   if (status === 'closed') return <span className="text-ink-3">{texts.closed}</span>
   if (status === 'paused') return <span className="text-ink-3">{texts.stopped}</span>
+  if (wokenBy) return <span className="whitespace-nowrap text-ink-3">{texts.woken[wokenBy.kind]}</span>
   if (nextDueMs === null) return <span className="text-ink-3">{texts.none}</span>
   return (
     <time dateTime={new Date(nextDueMs).toISOString()} title={formatUtc(nextDueMs)} className="figures whitespace-nowrap">

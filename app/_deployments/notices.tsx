@@ -13,6 +13,7 @@ const texts = deploymentTexts.notices
 /** What keeps a deployment from doing what its owner may think it does, each with the way out. */
 export function Notices({ deployment, chains }: { deployment: Deployment; chains: readonly ChainInfo[] }) {
   const { status, workflow, versions, failing, notices } = deployment
+  const problem = deployment.watch?.problem
   const revision = versions.find(({ n }) => n === deployment.version)?.revision ?? null
   const own = chains.filter(({ id }) => deployment.chains.includes(id))
   return (
@@ -30,11 +31,18 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
           {deploymentTexts.failing.text(formatCount(failing.runs), failing.reason, failing.remedy)}
         </Notice>
       )}
+      {problem && (
+        <Notice icon={<Unplug size={14} />} lead={texts.notFollowedLead} action={<TimeAgo atMs={problem.sinceMs} className="text-ink-2" />}>
+          {problem.message} {problem.remedy}
+        </Notice>
+      )}
       {notices.map((notice) => (
         <Told
           key={notice.subject}
           notice={notice}
-          isShown={notice.code === 'operator_stopped' || (notice.subject === '' && failing !== null)}
+          isShown={
+            notice.code === 'operator_stopped' || notice.code === 'chain_not_followed' || (notice.subject === '' && failing !== null)
+          }
           workflowId={workflow && !workflow.deleted && deployment.role !== 'viewer' ? workflow.id : undefined}
         />
       ))}
@@ -60,26 +68,29 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
 }
 
 /** Who stopped it, and what follows from that. */
-function NotRunning({ deployment: { status, operatorStop: stop } }: { deployment: Deployment }) {
+function NotRunning({ deployment: { status, operatorStop: stop, wokenBy } }: { deployment: Deployment }) {
   const icon = <CircleSlash size={14} />
   if (status === 'running') return null
+  const meanwhile = status === 'paused' && wokenBy && ` ${wokenBy.kind === 'state' ? texts.pausedThreshold : texts.pausedWatch}`
   if (!stop)
     return (
       <Notice icon={icon} lead={texts[`${status}Lead`]}>
         {texts[status]}
+        {meanwhile}
       </Notice>
     )
   return (
     <Notice icon={icon} lead={texts.operatorLead[stop.status]} action={<TimeAgo atMs={stop.atMs} className="text-ink-2" />}>
       <q className="break-words font-medium text-ink">{stop.reason}</q>{' '}
       {status === 'closed' ? texts.closed : texts.operatorPaused(stop.ownerPaused)}
+      {meanwhile}
     </Notice>
   )
 }
 
 /** What the owner is told of, and why a message about it is not on its way. One that `isShown` already says the latter alone. */
 function Told({
-  notice: { code, text, remedy, mend, problem },
+  notice: { subject, code, text, remedy, mend, problem },
   isShown,
   workflowId,
 }: {
@@ -93,7 +104,7 @@ function Told({
       {!isShown && (
         <Notice
           icon={<CircleAlert size={14} />}
-          lead={code === 'source_gone' ? texts.sourceLead : texts.stoppedLead}
+          lead={code === 'source_gone' ? texts.sourceLead : subject === '' ? texts.stoppedLead : texts.missedLead}
           action={mend && workflowId !== undefined ? <MendButton workflowId={workflowId} mend={mend} /> : null}
         >
           {text} {remedy}
@@ -136,7 +147,7 @@ function Notice({ icon, lead, action, children }: { icon: ReactNode; lead: strin
         {icon}
       </span>
       <span className="font-medium text-warn">{lead}</span>
-      <span className="min-w-0 flex-1 text-ink-2 max-sm:basis-full">{children}</span>
+      <span className="min-w-0 flex-1 break-words text-ink-2 max-sm:basis-full">{children}</span>
       {action}
     </section>
   )

@@ -31,6 +31,7 @@ export const deploymentTexts = {
     stopped: 'not while it is paused',
     closed: 'never again',
     now: 'due now',
+    woken: { event: 'at an event', state: 'at a crossing', block: 'at a block' },
   },
   version: (n: number) => `version ${n}`,
   failing: {
@@ -58,6 +59,10 @@ export const deploymentTexts = {
     toEditor: 'Open the editor to deploy them',
     pausedLead: 'Paused.',
     paused: 'No new run starts until the owner resumes it.',
+    pausedWatch: 'What happens on the chain meanwhile starts no run, not afterwards either.',
+    pausedThreshold: 'Crossings meanwhile start no run. If the value is beyond its line when it resumes, that starts one.',
+    notFollowedLead: 'Its chain cannot be followed.',
+    missedLead: 'Something was missed.',
     operatorLead: { paused: 'Paused by the operator.', closed: 'Closed by the operator.' },
     operatorPaused: (ownerPaused: boolean) =>
       `No run starts until the operator lets it go on${ownerPaused ? ' and its owner resumes it' : ''}. Its owner may close it to get the stake back.`,

@@ -22,9 +22,7 @@ export function AgreedCard({ view, brick, decimals }: { view: RunView; brick: st
       </p>
       <div className="min-w-0">
         {figure === undefined ? (
-          <p className={cx('font-strong text-lg', refusal ? 'text-bad' : 'text-ink-3')}>
-            {refusal ? runTexts.agreed.none : runTexts.agreed.waiting}
-          </p>
+          <p className={cx('font-strong text-lg', refusal ? 'text-bad' : 'text-ink-3')}>{withoutFigure(view)}</p>
         ) : (
           <p className={cx('pixel break-all leading-tight', sizeOf(figure))} data-agreed="">
             {figure}
@@ -46,6 +44,13 @@ export function AgreedCard({ view, brick, decimals }: { view: RunView; brick: st
       )}
     </div>
   )
+}
+
+/** A workflow that only uses what its trigger brings has no value to agree on. */
+function withoutFigure({ agreement, refusal, committee, status }: RunView): string {
+  if (refusal) return runTexts.agreed.none
+  if (agreement) return runTexts.agreed.trigger
+  return status.kind === 'ended' && !committee ? runTexts.agreed.unasked : runTexts.agreed.waiting
 }
 
 /** A long figure is set smaller, so that it stays on one line. */

@@ -130,9 +130,10 @@ function Observed({ member: { sight }, brick, decimals }: { member: MemberView; 
   const values = brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
   const shown = showPorts(values, decimals)
   if (shown !== undefined) return <>{shown}</>
+  const none = brick === undefined && (sight.state === 'in' || sight.state === 'heard') ? texts.trigger : texts.none
   return (
     <span className="font-sans text-ink-3">
-      {sight.state === 'waiting' ? texts.notYet : faultsOf({ sight }) === undefined ? texts.none : texts.nothing}
+      {sight.state === 'waiting' ? texts.notYet : faultsOf({ sight }) === undefined ? none : texts.nothing}
     </span>
   )
 }

@@ -14,6 +14,7 @@ import { Button } from '../_ui/button'
 import { buttonClass } from '../_ui/button-class'
 import { ButtonLink } from '../_ui/button-link'
 import { formatBytes, formatCount, formatUtc } from '../_ui/format'
+import { late } from '../_ui/late'
 import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import { StaleBanner } from '../_ui/stale-banner'
@@ -41,6 +42,8 @@ import { evidencePath, useChecks, useVerified, type Verified } from './use-verif
 import { VerifiedPanel } from './verified-panel'
 import { WaitNotice } from './wait-notice'
 
+const SightingCard = late(() => import('./sighting-card').then(({ SightingCard }) => SightingCard), { rare: true })
+
 const CHAIN_MS = 2000
 
 const hasDetails = ({ clearedMs, withheld }: Run) => clearedMs === null && !withheld
@@ -52,7 +55,11 @@ export function RunPage({ id }: { id: string }) {
   const run = query.state === 'ready' ? query.data : undefined
   const isWhole = run !== undefined && hasDetails(run)
   const waitsForBlocks = isWhole && view.settlements.some(({ state }) => state !== 'final') && !isOver(view)
-  const chains = useQuery(routes.listChains, {}, { enabled: view.settlements.length > 0, refreshMs: waitsForBlocks ? CHAIN_MS : undefined })
+  const chains = useQuery(
+    routes.listChains,
+    {},
+    { enabled: view.settlements.length > 0 || run?.sighting !== undefined, refreshMs: waitsForBlocks ? CHAIN_MS : undefined },
+  )
   const verified = useVerified(id, view, { enabled: isWhole })
   const checks = useChecks(run, view)
   if (query.state === 'loading') return <RunSkeleton />
@@ -120,6 +127,7 @@ export function RunBody({
       <WaitNotice run={run} />
       <MissingNotice run={run} />
       <StageStrip view={view} confirmations={awaited && confirmationsOf(awaited)} />
+      {run.sighting && <SightingCard sighting={run.sighting} chains={chains} />}
       <section className="grid overflow-hidden rounded-3 border border-line bg-panel max-md:-order-1 xl:grid-cols-[15.5rem_minmax(0,1fr)]">
         <div>
           <AgreedCard view={view} brick={brick} decimals={decimals} />

@@ -41,7 +41,7 @@ export function RunTable({ runs, named = false, owner }: RunTableProps) {
             id: 'deployment',
             head: texts.deployment,
             className: 'max-sm:w-full',
-            cell: ({ deploymentId, deploymentName, reason }: RunSummary) => (
+            cell: ({ deploymentId, deploymentName, reason, sighting }: RunSummary) => (
               <>
                 <AimedLink
                   href={`/deployments/${deploymentId}`}
@@ -50,6 +50,7 @@ export function RunTable({ runs, named = false, owner }: RunTableProps) {
                 >
                   {deploymentName}
                 </AimedLink>
+                {sighting && <span className="wrap-anywhere block sm:hidden">{sighting.words}</span>}
                 <span className="line-clamp-2 text-ink-2 first-letter:uppercase sm:hidden">{reason}</span>
               </>
             ),
@@ -62,7 +63,12 @@ export function RunTable({ runs, named = false, owner }: RunTableProps) {
       head: texts.why,
       wideOnly: named,
       className: 'min-w-32 max-sm:w-full sm:min-w-52',
-      cell: ({ reason }) => <span className="inline-block text-ink-2 first-letter:uppercase">{reason}</span>,
+      cell: ({ reason, sighting }) => (
+        <>
+          {sighting && <span className="wrap-anywhere block">{sighting.words}</span>}
+          <span className="wrap-anywhere inline-block text-ink-2 first-letter:uppercase">{reason}</span>
+        </>
+      ),
     },
     {
       id: 'value',

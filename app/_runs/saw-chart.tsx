@@ -86,12 +86,12 @@ function rowOf(member: MemberView, brick: string | undefined, { committee }: Run
   const observed = brick !== undefined && 'observation' in sight ? showPorts(sight.observation?.values[brick], decimals) : undefined
   const row = { id: address, city, state: squareOf(member) }
   if (typeof off === 'string') return { ...row, off: Number(off), note: undefined, isFigure: false }
-  const note = noteOf(sight, observed, committee ? committee.deadlineMs - committee.atMs : 0)
+  const note = noteOf(sight, observed, committee ? committee.deadlineMs - committee.atMs : 0, brick !== undefined)
   return { ...row, off: undefined, note, isFigure: note === observed }
 }
 
 /** What stands in the row of a worker that has no place on the axis. */
-function noteOf(sight: SightView, observed: string | undefined, waitMs: number): string {
+function noteOf(sight: SightView, observed: string | undefined, waitMs: number, isAsked: boolean): string {
   const faults = faultsOf({ sight })
   switch (sight.state) {
     case 'silent':
@@ -104,7 +104,7 @@ function noteOf(sight: SightView, observed: string | undefined, waitMs: number):
       if (faults !== undefined) return runTexts.saw.faults(faults)
       return observed === undefined ? runTexts.saw.left : `${observed}, ${runTexts.saw.left}`
     default:
-      return observed ?? (faults === undefined ? runTexts.saw.fault : runTexts.saw.faults(faults))
+      return observed ?? (faults === undefined ? runTexts.saw[isAsked ? 'fault' : 'trigger'] : runTexts.saw.faults(faults))
   }
 }
 

@@ -112,3 +112,25 @@ export const chainContentSchema = z.object({
   ),
 })
 export type ChainContent = z.output<typeof chainContentSchema>
+
+/** `POST chains/{chain}/sample-events`. */
+export const sampleEventSchema = z.discriminatedUnion('event', [
+  z.strictObject({
+    event: z.literal('Transfer'),
+    amount: z
+      .string()
+      .regex(/^\d{1,30}(\.\d{1,18})?$/, 'Write an amount such as 1000 or 12.5, with at most 30 digits and 18 decimals.')
+      .meta({ description: 'Tokens, as a decimal. They are minted, so the event’s `from` is the zero address.' }),
+    to: z
+      .string()
+      .regex(/^0x[0-9a-fA-F]{40}$/, 'Write an address: 0x and 40 hex digits.')
+      .optional()
+      .meta({ description: 'The account that sends the transaction when absent.' }),
+  }),
+  z.strictObject({
+    event: z.literal('PriceSet'),
+    price: z.string().regex(/^\d{1,77}$/, 'Write a whole number such as 2000, with at most 77 digits.'),
+  }),
+])
+export type SampleEvent = z.output<typeof sampleEventSchema>
+export const emittedSchema = z.object({ transaction: hex32, block: z.int() })

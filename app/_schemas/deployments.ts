@@ -7,6 +7,7 @@ import { noticeSchema } from './notices'
 import { nextPage, pageQuery } from './pages'
 import { yourRole } from './roles'
 import { runSummarySchema } from './runs'
+import { watchSchema, wokenBySchema } from './watches'
 
 export const deploymentParams = z.object({ id: hex32 })
 
@@ -114,6 +115,8 @@ export const deploymentSummarySchema = z.object({
   updatedMs: timeMs,
   /** When the next run is due; null for a trigger without a schedule or that only looks whether to wake, and when not running. */
   nextDueMs: timeMs.nullable(),
+  /** Absent unless a chain wakes it. */
+  wokenBy: wokenBySchema.optional(),
   runs: z.int(),
   lastRun: runSummarySchema.nullable(),
   /** What its feed reads: what was written last, by which run, whatever runs came since. Null without a feed, and before the first write. */
@@ -156,6 +159,7 @@ export const deploymentSchema = deploymentSummarySchema.extend({
       testable: z.boolean(),
     })
     .nullable(),
+  watch: watchSchema.optional(),
   /** What its owner is told of, oldest first. */
   notices: z.array(noticeSchema),
   /** Canonical text of the newest version’s bundle. */

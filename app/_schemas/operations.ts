@@ -118,6 +118,7 @@ export const operations = {
   changeChain: { method: 'PUT', path: 'chain-settings/{chain}' },
   removeChain: { method: 'DELETE', path: 'chain-settings/{chain}' },
   listChainNodes: { method: 'GET', path: 'chains/{chain}/nodes' },
+  emitSampleEvent: { method: 'POST', path: 'chains/{chain}/sample-events' },
   pushTransaction: { method: 'POST', path: 'chains/{chain}/pushes' },
 } as const
 

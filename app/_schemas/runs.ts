@@ -4,6 +4,7 @@ import { effectStatusSchema, runStatusSchema, settlementStatusSchema } from '@/e
 import { chainId, contentId, evmAddress, hex32, hexBytes, timeMs } from './ids'
 import { pageQuery } from './pages'
 import { yourRole } from './roles'
+import { runSightingSchema } from './watches'
 
 export const runParams = z.object({ id: hex32 })
 
@@ -19,6 +20,8 @@ export const runSummarySchema = z.object({
   reason: z.string(),
   /** The agreed number as a decimal, for lists and charts; absent when the run agreed on none. */
   amount: z.string().optional(),
+  /** Absent unless a chain woke it, and once its details are cleared. */
+  sighting: runSightingSchema.optional(),
   dueMs: timeMs,
   createdMs: timeMs,
   endedMs: timeMs.nullable(),

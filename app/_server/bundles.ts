@@ -1,5 +1,6 @@
-import { type BundleContent, readBundle, secretNeeds } from '@/engine/core'
-import { triggerOf } from '@/engine/server'
+import type { Brick } from '@/bricks/kit'
+import { type BundleContent, findBrick, readBundle, secretNeeds } from '@/engine/core'
+import { type Trigger, triggerOf } from '@/engine/server'
 import { catalogue } from './catalogue'
 import type { Database } from './database'
 
@@ -9,10 +10,19 @@ export async function bundleTexts(db: Database, ids: readonly string[]): Promise
   return new Map(rows.map(({ cid, text }) => [cid, text]))
 }
 
+/** A trigger that a chain wakes. */
+export interface ChainTrigger {
+  brick: Brick
+  config: Readonly<Record<string, unknown>>
+  watch: NonNullable<Trigger['watch']>
+}
+
 /** What lists say of a bundle. */
 export interface BundleFacts {
   /** Whether its trigger only looks whether to wake. */
   onlyLooks: boolean
+  /** Its trigger, where a chain wakes it. */
+  chainTrigger: ChainTrigger | undefined
   usesSecrets: boolean
   settlements: BundleContent['settlements']
 }
@@ -29,8 +39,12 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
   )
   for (const [id, text] of texts) {
     const { content } = readBundle(text, id)
+    const trigger = triggerOf(content, catalogue)
+    const step = content.plan.steps.find(({ part }) => part === 'trigger')
+    const brick = step && findBrick(catalogue, step.brick, step.version)
     known.set(id, {
-      onlyLooks: Boolean(triggerOf(content, catalogue)?.wake),
+      onlyLooks: Boolean(trigger?.wake),
+      chainTrigger: brick && trigger?.watch ? { brick, config: step.config, watch: trigger.watch } : undefined,
       usesSecrets: secretNeeds(content, catalogue).length > 0,
       settlements: content.settlements,
     })

@@ -136,8 +136,15 @@ test('a finality tag that the chain does not know is not saved', async () => {
   })
 })
 
-test('a deployment that wrote to a chain can still be looked at once that is removed', async () => {
+test('a chain stays while it wakes a deployment; one that wrote to it can still be looked at once that is removed', async () => {
   await installation.engine.act(installation.owner.act('close', deployment))
+  const woken = await deployGraph(installation, feedGraph(installation.source.origin, { brick: 'new-block', config: { chain } }), 4)
+  await installation.engine.act(installation.owner.act('pause', woken))
+  expect(await ask(remove, { method: 'DELETE', params: { chain } })).toMatchObject({
+    status: 409,
+    body: { detail: 'This chain wakes “A feed”.' },
+  })
+  await installation.engine.act(installation.owner.act('close', woken))
   expect(await ask(remove, { method: 'DELETE', params: { chain } })).toMatchObject({ status: 200 })
   await vi.waitFor(async () => expect(await find()).toBeUndefined(), 20_000)
   expect(await ask(getDeployment, { params: { id: deployment } })).toMatchObject({ status: 200, body: { targets: [] } })

@@ -62,7 +62,12 @@ export async function changeChain({
 const AWAITED_MS = 3_600_000
 const usersSchema = z.array(z.object({ name: z.string() }))
 
-/** Removes a chain that nothing writes to any more. @throws {Fault} `chain_in_use`, `chain_first`, `chain_unknown`. */
+function namesOf(users: z.output<typeof usersSchema>): string {
+  const names = users.slice(0, 3).map(({ name }) => `“${name}”`)
+  return `${names.join(', ')}${users.length > 3 ? ' and others' : ''}`
+}
+
+/** Removes a chain that nothing writes to or is woken by. @throws {Fault} `chain_in_use`, `chain_first`, `chain_unknown`. */
 export async function removeChain({
   params: { chain },
 }: RouteCall<typeof routes.removeChain>): Promise<RouteResult<typeof routes.removeChain>> {
@@ -71,16 +76,18 @@ export async function removeChain({
       where d.status <> 'closed' and jsonb_path_exists(v.signed_act, '$.act.terms.targets.*[*].chain ? (@ == $chain)', jsonb_build_object('chain', ${chain}::text))
       order by d.created_ms desc limit 4`,
   )
-  if (users.length > 0) {
-    const names = users.slice(0, 3).map(({ name }) => `“${name}”`)
-    throw new Fault(
-      'chain_in_use',
-      `${users.length > 3 ? `${names.join(', ')} and others write` : `${names.join(', ')} ${users.length > 1 ? 'write' : 'writes'}`} to this chain.`,
-      {
-        remedy: 'Close them, or deploy them anew with another target, and remove the chain then.',
-      },
-    )
-  }
+  if (users.length > 0)
+    throw new Fault('chain_in_use', `${namesOf(users)} ${users.length > 1 ? 'write' : 'writes'} to this chain.`, {
+      remedy: 'Close them, or deploy them anew with another target, and remove the chain then.',
+    })
+  const woken = usersSchema.parse(
+    await database().$queryRaw`select d.name from deployment d join chain_cursor c on c.deployment_id = d.id
+      where d.status <> 'closed' and c.chain = ${chain} order by d.created_ms desc limit 4`,
+  )
+  if (woken.length > 0)
+    throw new Fault('chain_in_use', `This chain wakes ${namesOf(woken)}.`, {
+      remedy: 'Close them, or deploy them anew with another trigger, and remove the chain then.',
+    })
   // Older ones would keep a chain that is gone from ever being removed.
   const waiting = { chain, status: { in: ['signed', 'broadcast', 'included'] }, createdMs: { gt: Date.now() - AWAITED_MS } }
   if (await database().settlement.findFirst({ where: waiting, select: { slot: true } }))

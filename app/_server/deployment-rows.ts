@@ -64,6 +64,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
     const version = versions.get(row.id)
     if (!version) throw new Error(`Deployment ${row.id} has no version.`)
     const { act, bundleId } = version
+    const watch = facts.get(bundleId)?.chainTrigger?.watch
     const lastRun = runs.get(row.id) ?? null
     return {
       id: row.id,
@@ -81,6 +82,7 @@ export async function toSummaries(db: Database, rows: readonly DeploymentRow[]):
       updatedMs: Number(row.updatedMs),
       // A look at a price is no run.
       nextDueMs: isDue(row) && !facts.get(bundleId)?.onlyLooks ? Number(row.cursor?.nextMs) : null,
+      wokenBy: watch && { kind: watch.kind, chain: watch.chain },
       runs: lastRun?.number ?? 0,
       lastRun,
       feedValue: held.get(row.id) ?? null,

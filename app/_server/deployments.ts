@@ -12,6 +12,7 @@ import { installation } from './installation'
 import { presentNotices } from './notices'
 import { pageOf, readCursor } from './pages'
 import { viewTargetsOn } from './target-views'
+import { viewWatch } from './watch-view'
 import { isAhead } from './workflow-rows'
 
 /** Lists deployments, newest first. */
@@ -77,6 +78,7 @@ export async function getDeployment({
       deleted: workflow.deletedMs !== null,
     },
     hook: hookOf(content, id),
+    watch: await viewWatch(db, summary),
     notices: presentNotices(await installation().listNotices(id)).filter(({ code, sinceMs }) =>
       code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
     ),

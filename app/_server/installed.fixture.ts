@@ -3,6 +3,7 @@ import path from 'node:path'
 import { Keyring } from '@polkadot/keyring'
 import { u8aToHex } from '@polkadot/util'
 import { cryptoWaitReady } from '@polkadot/util-crypto'
+import { deploySamples } from '@/engine/adapters/evm'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { openVault } from '@/engine/adapters/vault'
 import { actBytes, type OwnerAct, type OwnerKey, ownerKeyOf, type SignedAct, textBytes } from '@/engine/core'
@@ -13,12 +14,15 @@ import { closeInstallation } from './installation'
 const NAMES = ['DATABASE_URL', 'PHAT_DIR', 'CHAIN_RPC_URL', 'PHAT_ALLOW_HOSTS'] as const
 
 /** An installation that the routes of this process serve. Its engine runs, unless the test starts it itself. */
-export async function serveInstallation({ isRunning = true }: { isRunning?: boolean } = {}): Promise<Installation> {
+export async function serveInstallation({ isRunning = true, hasSamples = false } = {}): Promise<Installation> {
   const installation = await openInstallation()
   const { settings, anvil, source } = installation
   const [chain] = settings.chains
   const before = NAMES.map((name) => [name, process.env[name]] as const)
-  const contracts = { chainId: 31_337, anchor: chain?.anchor, feedFactory: chain?.feedFactory, local: true }
+  const samples = hasSamples
+    ? await deploySamples({ rpcUrl: anvil.url, deployerKey: openVault(settings.phatDir).keys.deployer })
+    : undefined
+  const contracts = { chainId: 31_337, anchor: chain?.anchor, feedFactory: chain?.feedFactory, local: true, samples }
   writeFileSync(path.join(settings.phatDir, 'contracts.json'), JSON.stringify(contracts))
   Object.assign(process.env, {
     DATABASE_URL: settings.databaseUrl,

@@ -47,6 +47,8 @@ export const statuses: Readonly<Record<string, number>> = {
   deployment_unknown: 404,
   transaction_unknown: 404,
   chain_not_local: 404,
+  samples_missing: 404,
+  sample_not_emitted: 409,
   run_unknown: 404,
   offence_unknown: 404,
   stale_revision: 409,

@@ -3,6 +3,7 @@ import { type RunStatus, runStatusSchema } from '@/app/_schemas'
 import { Prisma } from '@/prisma/client/client'
 import type { Database } from './database'
 import { type RunSummaryRow, withAmounts } from './run-amounts'
+import { withSightings } from './run-sightings'
 
 /** What a list reads of a run; what was prepared for it, and its input, are long. */
 export const summaryColumns = {
@@ -37,6 +38,10 @@ export function toRunSummary(row: RunRow): RunSummaryRow {
     lastSeq: row.lastSeq,
   }
 }
+
+/** The same of many, with what each agreed on and what woke it. */
+export const toListed = async (db: Database, rows: readonly RunRow[]): Promise<RunSummaryRow[]> =>
+  withSightings(db, await withAmounts(db, rows.map(toRunSummary)))
 
 /** Later than any time there is. */
 const NEVER = 2n ** 63n - 1n
@@ -89,5 +94,5 @@ export async function newestRuns(db: Database, deployments: readonly string[]): 
       cross join lateral (select id from run where deployment_id = wanted.id order by number desc limit 1) as newest`,
   )
   const rows = await db.run.findMany({ where: { id: { in: found.map(({ id }) => id) } }, select: summaryColumns })
-  return new Map((await withAmounts(db, rows.map(toRunSummary))).map((run) => [run.deploymentId, run]))
+  return new Map((await toListed(db, rows)).map((run) => [run.deploymentId, run]))
 }

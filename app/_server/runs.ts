@@ -11,12 +11,13 @@ import {
 import { Fault } from '@/bricks/kit'
 import { missingReports, parseRunEvent, signedActSchema } from '@/engine/core'
 import { hiddenDeployments } from './access/hidden'
+import { bundleFacts } from './bundles'
 import { database } from './database'
 import { withTerms } from './deployment-rows'
 import { findDrawing } from './drawings'
 import { pageOf, readCursor } from './pages'
-import { withAmounts } from './run-amounts'
-import { findRuns, summaryColumns, toRunSummary } from './run-rows'
+import { findRuns, summaryColumns, toListed, toRunSummary } from './run-rows'
+import { viewSighting } from './run-sightings'
 
 const withName = { deployment: { select: { name: true, workflowId: true, ownerKey: true } } } as const
 
@@ -35,7 +36,7 @@ export async function listRuns(
     orderBy: [{ createdMs: 'desc' }, { id: 'desc' }],
   })
   const { page, cursor } = pageOf(rows, limit, ({ createdMs }) => createdMs)
-  return { runs: await withAmounts(db, page.map(toRunSummary)), cursor }
+  return { runs: await toListed(db, page), cursor }
 }
 
 /** Gives a run with everything that is needed to draw and to verify it. @throws {Fault} `run_unknown`. */
@@ -60,8 +61,10 @@ export async function getRun({ params: { id } }: RouteCall<typeof routes.getRun>
   })
   const { act } = signedActSchema.parse(version.signedAct)
   const events = run.events.flatMap(({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [])
+  const trigger = (await bundleFacts(db, [version.bundleCid])).get(version.bundleCid)?.chainTrigger
   return {
     ...toRunSummary(run),
+    sighting: await viewSighting(trigger, run),
     owner: run.deployment.ownerKey,
     missing: missingReports(events, withTerms(act, run.deploymentId).terms.validityMs),
     triggerKey: run.triggerKey,

@@ -9,6 +9,7 @@ import { listStates } from './states/lists'
 import { networkStates } from './states/network'
 import { operatorStates } from './states/operator'
 import { teamStates } from './states/team'
+import { wokenStates } from './states/woken'
 
 /** Every state that is pictured. A new one is an entry of its area’s list. */
 export const states: readonly State[] = [
@@ -16,6 +17,7 @@ export const states: readonly State[] = [
   ...editorStates,
   ...deployStates,
   ...deployedStates,
+  ...wokenStates,
   ...chainStates,
   ...operatorStates,
   ...networkStates,

@@ -106,8 +106,8 @@ export interface TestOwner {
 }
 
 /** The tests’ owner in an installation. */
-export function createOwner(instance: string): TestOwner {
-  const secret = hexToBytes(keccak256(stringToHex(`owner of ${instance}`)))
+export function createOwner(instance: string, name = 'owner'): TestOwner {
+  const secret = hexToBytes(keccak256(stringToHex(`${name} of ${instance}`)))
   const key = addressOfKey(secret)
   let nonce = 0
   const signText = (text: string) => signDigest(keccak256(bytesToHex(textBytes(text))), secret)

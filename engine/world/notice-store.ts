@@ -60,9 +60,20 @@ export interface Stopped extends Pick<Watched, 'id' | 'owner' | 'name'> {
   stop: OperatorStop | null
 }
 
+/** The newest run with one code that tells of something on a chain which a running version did not act on. */
+export interface PassedOver {
+  deployment: Hex
+  code: string
+  reason: string
+  remedy: string
+  atMs: number
+}
+
 /** What owners are told of their deployments. */
 export interface NoticeStore {
   watched(): Promise<Watched[]>
+  /** Among the runs since a time, and each deployment’s last one. */
+  passedOver(sinceMs: number): Promise<PassedOver[]>
   /** What the operator has paused, or closed since a time. */
   stopped(closedSinceMs: number): Promise<Stopped[]>
   /** What members were answered in the newest run that ended, and in the newest that did so `apartMs` before it. */

@@ -26,15 +26,30 @@ export const chainCodes: CodeGroup = {
       cause: 'Each chain stands once in an installation, with as many RPC addresses as you like.',
       remedy: 'Open it under Chains, and add the address there.',
     },
+    samples_missing: {
+      title: 'The chain has no sample contracts',
+      cause: 'They stand only on the chain that Phat Bricks runs itself.',
+      remedy: 'Use the local chain.',
+    },
+    sample_not_emitted: {
+      title: 'The sample emitted nothing',
+      cause: 'Its transaction reverted, or the chain made no block for half a minute.',
+      remedy: 'Look at the newest blocks on the Chain page.',
+    },
+    chain_not_followed: {
+      title: 'The chain cannot be followed',
+      cause: 'For five minutes the chain’s nodes have not answered what a trigger asks, so nothing there starts a run.',
+      remedy: 'The deployment’s page says what the node answered. Mend the trigger’s settings, or add another node.',
+    },
     chain_first: {
       title: 'The first chain stays',
       cause: 'Committees are drawn from the blocks of the chain that the installation was started with.',
       remedy: 'Leave it. Nothing is written there unless a workflow does so.',
     },
     chain_in_use: {
-      title: 'Workflows write to this chain',
-      cause: 'Deployments that are not closed have it as a target, and would fail without it.',
-      remedy: 'Close them, or deploy them anew with another target, and remove the chain then.',
+      title: 'Workflows use this chain',
+      cause: 'Deployments that are not closed write to it or are woken by it, and would fail without it.',
+      remedy: 'Close them, or deploy them anew with another chain, and remove the chain then.',
     },
     chain_without_node: {
       title: 'The last RPC address',

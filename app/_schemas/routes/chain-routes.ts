@@ -38,4 +38,13 @@ export const chainRoutes = {
     reply: activity.transactionSchema,
     problems: ['chain_unknown', 'chain_not_local', 'chain_unreachable', 'transaction_unknown'],
   }),
+  emitSampleEvent: defineRoute({
+    ...operations.emitSampleEvent,
+    tag: 'Installation',
+    summary: 'Has a sample contract of the local chain emit an event, and answers once that is in a block.',
+    params: activity.chainParams,
+    body: activity.sampleEventSchema,
+    reply: activity.emittedSchema,
+    problems: ['chain_unknown', 'chain_unreachable', 'samples_missing', 'sample_not_emitted'],
+  }),
 } as const

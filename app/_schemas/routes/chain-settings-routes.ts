@@ -47,7 +47,7 @@ export const chainSettingsRoutes = {
   removeChain: defineRoute({
     ...operations.removeChain,
     tag: 'Chains',
-    summary: 'Removes a chain that no deployment writes to. Its contracts stay, and are found again when it is added again.',
+    summary: 'Removes a chain that no deployment writes to or is woken by. Its contracts stay, and are found again when it is added again.',
     params: settings.chainSettingsParams,
     reply: settings.addedChainSchema,
     problems: ['chain_unknown', 'chain_first', 'chain_in_use'],

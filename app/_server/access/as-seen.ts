@@ -1,4 +1,4 @@
-import type { RouteReply, routes } from '@/app/_schemas'
+import type { Deployment, RouteReply, routes } from '@/app/_schemas'
 import { callerOf } from './caller'
 import { hiddenDeployments } from './hidden'
 import { type Asking, roleOn, workflowRoles } from './roles'
@@ -20,6 +20,12 @@ async function namesFor(request: Asking) {
   return { named, within }
 }
 
+/** What a node answered may name it. */
+function withoutNodes({ watch, notices, ...deployment }: Deployment): Deployment {
+  const problem = watch?.problem ? { ...watch.problem, message: 'Its node does not answer what is asked.', remedy: '' } : null
+  return { ...deployment, watch: watch && { ...watch, problem }, notices: notices.filter(({ code }) => code !== 'chain_not_followed') }
+}
+
 const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[Name]>> } = {
   async listWorkflows(reply, request) {
     const roles = await workflowRoles(await callerOf(request), reply.workflows.map(idOf))
@@ -34,7 +40,8 @@ const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[N
     return { ...reply, deployments: reply.deployments.map((one) => (withheld.has(one.id) ? withholdDeployment(one) : one)) }
   },
   async getDeployment(reply, request) {
-    const seen = { ...reply, ...(await yours(request, `deployment:${reply.id}`)) }
+    const isGuest = (await callerOf(request)).role === null
+    const seen = { ...(isGuest ? withoutNodes(reply) : reply), ...(await yours(request, `deployment:${reply.id}`)) }
     if ((await withheldAmong(request, [reply.id])).size === 0) return seen
     return { ...withholdDeployment(seen), notices: [] }
   },

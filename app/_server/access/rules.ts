@@ -122,6 +122,7 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   listBlocks: viewers,
   listTransactions: viewers,
   getTransaction: viewers,
+  emitSampleEvent: { needs: 'editor' },
   getBudgets: viewers,
   saveBudget: admins,
   deleteBudget: admins,

@@ -48,8 +48,13 @@ export async function requireReplies(request: Asking, subject: string): Promise<
   )
 }
 
-/** A run in a list, without its value and its reason. */
-export const withholdSummary = <Summary extends RunSummary>(run: Summary): Summary => ({ ...run, amount: undefined, reason: WITHHELD })
+/** A run in a list, without its value, its reason and what woke it. */
+export const withholdSummary = <Summary extends RunSummary>(run: Summary): Summary => ({
+  ...run,
+  amount: undefined,
+  sighting: undefined,
+  reason: WITHHELD,
+})
 
 /** A deployment without what its runs said. What it wrote to a chain is public. */
 export const withholdDeployment = <Summary extends DeploymentSummary>(deployment: Summary): Summary => ({

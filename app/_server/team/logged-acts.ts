@@ -85,6 +85,7 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   addChain: { title: 'Add chain', tell: ({ body }) => ({ name: body.name }) },
   changeChain: { title: 'Change chain', tell: ({ params, body }) => ({ name: params.chain, detail: Object.keys(body).join(', ') }) },
   removeChain: { title: 'Remove chain', tell: ({ params }) => ({ name: params.chain }) },
+  emitSampleEvent: { title: 'Emit sample event', isFrequent: true, tell: (call) => ({ ...settings(call), name: call.params.chain }) },
   pushTransaction: { title: 'Push transaction', tell: (call) => ({ ...settings(call), name: call.params.chain }) },
 
   openSession: { title: 'Sign in with the access token' },

@@ -10,7 +10,7 @@ export const TOKEN = 'sixteen-letters-or-more'
 export const places = { ...operations, ...streamed }
 
 /** An installation with an access token. */
-export async function serveTeam(how?: { isRunning: boolean }) {
+export async function serveTeam(how?: Parameters<typeof serveInstallation>[0]) {
   const installation = await serveInstallation(how)
   vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN)
   return { ...installation, close: () => installation.close().finally(vi.unstubAllEnvs) }

@@ -42,6 +42,8 @@ const watchedSchema = z.array(
 
 const stoppedSchema = z.array(z.object({ id: hex, owner: hex, name: z.string(), stop: operatorStopSchema.nullable() }))
 
+const passedSchema = z.array(z.object({ deployment: hex, code: z.string(), reason: z.string(), remedy: z.string(), atMs: time }))
+
 const toNotice = ({ deploymentId, state, mend, sinceMs, toldMs, nextMs, ...row }: Notice): NoticeRecord => ({
   ...row,
   deploymentId: toHex(deploymentId),
@@ -71,6 +73,20 @@ export function createNoticeStore(db: Database): NoticeStore {
           left join lateral (select r.id, r.reason from run r where r.deployment_id = d.id and r.ended_ms is not null
             order by r.created_ms desc limit 1) ended on true
           where d.status = 'running'`,
+      )
+    },
+    async passedOver(sinceMs) {
+      // A run of two events ended where it began: no brick of the workflow chose to skip it.
+      return passedSchema.parse(
+        await db.$queryRaw`select d.id as deployment, passed.* from chain_cursor c join deployment d on d.id = c.deployment_id
+          cross join lateral (
+            select distinct on (code) e.data->>'code' as code, r.reason, coalesce(e.data->>'remedy', '') as remedy, r.created_ms as "atMs"
+            from run r join event e on e.run_id = r.id and e.seq = r.last_seq
+            where r.deployment_id = d.id and r.status = 'skipped' and r.version = d.version and r.last_seq = 2
+              and r.created_ms >= least(${sinceMs}, (select max(created_ms) from run where deployment_id = d.id))
+              and e.data->>'code' not in ('own_write', 'run_overtaken', 'block_replaced')
+            order by code, r.created_ms desc) passed
+          where d.status = 'running' order by "atMs"`,
       )
     },
     async stopped(closedSinceMs) {

@@ -7,6 +7,7 @@ import feedWrite from '../../../bricks/feed-write'
 import httpFetch from '../../../bricks/http-fetch'
 import jsonSelect from '../../../bricks/json-select'
 import median from '../../../bricks/median'
+import newBlock from '../../../bricks/new-block'
 import notify from '../../../bricks/notify'
 import { type ClosableHttp, createHttp } from '../../adapters/http'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
@@ -18,15 +19,17 @@ import { makeBundle } from '../../bundle/make-bundle'
 import { compile } from '../../compile/compile'
 import { catalogueOf } from '../../compile/resolve'
 import { graphSchema } from '../../graph/graph'
-import type { Store } from '../../world'
+import type { CursorChange, Store } from '../../world'
 import { noticeCases } from '../cases/notices'
 import { secretCases } from '../cases/secrets'
+import { bundleOf, feedGraph } from '../installation.fixture'
+import { skippedRun } from '../trigger'
 import { createLook, type NoticingWorld } from './keep-noticing'
 
 const MINUTE = 60_000
 const owner = `0x${'a1'.repeat(32)}` as const
 const id = `0x${'d1'.repeat(32)}` as const
-const catalogue = catalogueOf([cron, httpFetch, jsonSelect, median, deviation, feedWrite, notify])
+const catalogue = catalogueOf([cron, httpFetch, jsonSelect, median, deviation, feedWrite, notify, newBlock])
 const node = (id: string, version = 1, config = {}) => ({ id, brick: id, version, config, position: { x: 0, y: 0 } })
 const wire = (from: string, out: string, to: string, into: string) => ({ from: { node: from, port: out }, to: { node: to, port: into } })
 /** Every minute; written when it moved, or once an hour. */
@@ -233,4 +236,55 @@ test('an owner is told once of each thing that the operator does', async () => {
   expect(await toldOf('closed', 'No answer.')).toEqual([expect.stringContaining('closed the deployment: “No answer.” Its stake is back')])
   await look(8 * 24 * 60)
   expect([told.length, await store.notices(id)]).toEqual([1, []])
+})
+
+/** The deployment follows a chain, and what an engine writes down of that. */
+async function followChain() {
+  await cases().putPlace(owner, null, { channel: 'webhook', url: hook.origin })
+  await client.query('delete from notice')
+  const bundle = bundleOf(feedGraph('https://api.example.com', { brick: 'new-block', config: {} }))
+  await client.query('insert into bundle (cid, text, created_ms) values ($1, $2, 0)', [bundle.id, bundle.text])
+  await client.query('update deployment_version set bundle_cid = $1', [bundle.id])
+  await client.query(`insert into chain_cursor (deployment_id, chain, brick, since_ms) values ($1, 'eip155:31337', 'new-block', 0)`, [id])
+  const own = { deployment: id, version: 1 }
+  const keep = (change: Partial<CursorChange>) => store.keepSighted([{ ...own, sinceMs: 0, sighted: [], ...change }])
+  const skip = (code: string) =>
+    keep({ gap: skippedRun({ ...own, triggerKey: code, input: null, dueMs: nowMs, atMs: nowMs }, { code, reason: `It is ${code}.` }) })
+  return { keep, skip }
+}
+const messages = () => told.map(({ message }) => message)
+
+test('a chain that is quiet for a week is no trouble; one that cannot be followed for minutes is', async () => {
+  const { keep, skip } = await followChain()
+  await skip('own_write')
+  await look()
+  await look(7 * 24 * 60)
+  await keep({ moved: { place: null, problem: { code: 'rpc_error', message: 'No answer.', remedy: 'Add a node.', sinceMs: nowMs } } })
+  await look(4)
+  expect(told).toEqual([])
+  await look()
+  await look()
+  await keep({ moved: { place: null, problem: null } })
+  await look()
+  expect(messages()).toEqual([expect.stringContaining('No answer. Add a node.'), expect.stringContaining('followed again')])
+})
+
+test.each(['blocks_left_out', 'sighting_too_old'])('%s is told once though runs follow, and is over after an hour', async (code) => {
+  await (await followChain()).skip(code)
+  await end('settled')
+  await look()
+  await look()
+  expect(messages()).toEqual([expect.stringContaining(`It is ${code}.`)])
+  await look(60)
+  expect(messages().slice(1)).toEqual([expect.stringContaining('not made up for')])
+})
+
+test('an event that cannot be read stays a trouble until another one can', async () => {
+  await (await followChain()).skip('abi_mismatch')
+  await look()
+  await look(600)
+  expect(messages()).toEqual([expect.stringContaining('could not be read')])
+  await end('settled')
+  await look()
+  expect(messages().slice(1)).toEqual([expect.stringContaining('No more events')])
 })

@@ -4,6 +4,7 @@ import { writeGapOf } from '../../schedule/write-gap'
 import { hashOf } from '../../witness/witness'
 import type { NoticeRecord, Stopped, Store, Trouble, Watched } from '../../world'
 import { createPause } from '../pause'
+import { chainTroubles, isOfChain } from './chain-troubles'
 import { troubleOf } from './find-troubles'
 import { follow, isDue, notTold, told } from './follow'
 import { type Addressee, findPlace, type Message, type MessengerWorld, messageOf, messageOfMany, send } from './messenger'
@@ -144,10 +145,11 @@ export function createLook(world: NoticingWorld) {
       const notices = all.filter((notice) => !isGreeting(notice))
       const troubles = await findTroubles(
         watched,
-        notices.filter((notice) => !isStop(notice)),
+        notices.filter((notice) => !isStop(notice) && !isOfChain(notice)),
         nowMs,
       )
-      for (const trouble of stopped.flatMap(troublesOfStop)) troubles.set(keyOf(trouble), trouble)
+      for (const trouble of [...stopped.flatMap(troublesOfStop), ...(await chainTroubles(store, nowMs))])
+        troubles.set(keyOf(trouble), trouble)
       const before = new Map(notices.map((notice) => [keyOf(notice), notice]))
       const due: Parameters<typeof tellAll>[0][number][] = []
       for (const key of new Set([...before.keys(), ...troubles.keys()])) {

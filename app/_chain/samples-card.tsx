@@ -1,0 +1,102 @@
+'use client'
+import { type FormEvent, useState } from 'react'
+import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { OnlyFor } from '../_client/only-for'
+import { refreshQueries } from '../_client/use-query'
+import type { ChainInfo, SampleEvent } from '../_schemas'
+import { Button } from '../_ui/button'
+import { Card } from '../_ui/card'
+import { ErrorState } from '../_ui/error-state'
+import { Field } from '../_ui/field'
+import { formatCount } from '../_ui/format'
+import { MonoId } from '../_ui/mono'
+import { TextInput } from '../_ui/text-input'
+import { sampleTexts as texts } from './sample-texts'
+import { TransactionLink } from './transaction-link'
+
+const FORMS = [
+  { event: 'Transfer', fields: ['amount', 'to'] },
+  { event: 'PriceSet', fields: ['price'] },
+] as const
+
+/** Buttons at which the sample contracts of a chain emit an event. */
+export function SamplesCard({ chain }: { chain: ChainInfo }) {
+  return (
+    <OnlyFor least="editor">
+      <Card title={texts.title} hint={texts.hint}>
+        <div className="flex flex-col gap-4">
+          {FORMS.map((form) => {
+            const sample = chain.samples.find(({ abi }) => abi.some((item) => item.startsWith(`event ${form.event}(`)))
+            return sample && <SampleForm key={form.event} chain={chain} sample={sample} {...form} />
+          })}
+        </div>
+      </Card>
+    </OnlyFor>
+  )
+}
+
+function SampleForm({ chain, sample, event, fields }: (typeof FORMS)[number] & { chain: ChainInfo; sample: ChainInfo['samples'][number] }) {
+  const [{ isBusy = false, emitted, problem }, setState] = useState<{
+    isBusy?: boolean
+    emitted?: { transaction: string; block: number }
+    problem?: Problem
+  }>({})
+
+  async function emit(submit: FormEvent<HTMLFormElement>) {
+    submit.preventDefault()
+    if (isBusy) return
+    const body = bodyOf(event, new FormData(submit.currentTarget))
+    setState({ isBusy: true })
+    try {
+      setState({ emitted: await callApi(routes.emitSampleEvent, { params: { chain: chain.id }, body }) })
+      for (const changed of ['chains', 'runs']) void refreshQueries(changed)
+    } catch (error) {
+      setState({ problem: toProblem(error) })
+    }
+  }
+
+  return (
+    <form aria-label={sample.name} className="flex flex-col gap-2" onSubmit={(submit) => void emit(submit)}>
+      <div className="flex flex-wrap items-center gap-x-2 gap-y-1 text-xs">
+        <span className="font-medium">{sample.name}</span>
+        <MonoId id={sample.address} className="mr-auto text-ink-3" />
+        <span aria-live="polite" className="text-ink-2">
+          {emitted && (
+            <>
+              {texts.emitted(formatCount(emitted.block))} <TransactionLink chainId={chain.id} chain={chain} hash={emitted.transaction} />
+            </>
+          )}
+        </span>
+      </div>
+      <div className="flex gap-2 max-sm:flex-col sm:items-end">
+        {fields.map((name) => {
+          const { label, first, optional } = texts.fields[name]
+          return (
+            <Field key={name} label={label} optional={optional} reserveError={false} className={name === 'to' ? 'sm:w-88' : 'sm:w-40'}>
+              <TextInput
+                mono
+                name={name}
+                defaultValue={first}
+                aria-invalid={problem?.errors?.some(({ path }) => path === name) || undefined}
+              />
+            </Field>
+          )
+        })}
+        <Button type="submit" busy={isBusy}>
+          {texts.emit(event)}
+        </Button>
+      </div>
+      {problem?.errors?.map(({ path, message }) => (
+        <p key={path} role="alert" className="text-bad text-xs">
+          {message}
+        </p>
+      ))}
+      {problem && !problem.errors && <ErrorState title={problem.title} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
+    </form>
+  )
+}
+
+function bodyOf(event: SampleEvent['event'], form: FormData): SampleEvent {
+  const typed = (name: string) => String(form.get(name)).trim()
+  return event === 'PriceSet' ? { event, price: typed('price') } : { event, amount: typed('amount'), to: typed('to') || undefined }
+}

@@ -1,0 +1,34 @@
+'use client'
+import { useState } from 'react'
+import { useWho } from '../_client/use-who'
+import type { ChainInfo } from '../_schemas'
+import { shortenId } from '../_ui/format'
+import { late } from '../_ui/late'
+import { MonoId } from '../_ui/mono'
+import { explorerOf } from './explorers'
+
+const TransactionSheet = late(() => import('./transaction-sheet').then(({ TransactionSheet }) => TransactionSheet), { rare: true })
+
+const LOOK = 'figures rounded-1 text-accent underline-offset-2 hover:underline'
+
+/** Leads to a transaction: in its chain’s explorer, or for the local chain right here. Else its hash can be copied. */
+export function TransactionLink({ chainId, chain, hash }: { chainId: string; chain: ChainInfo | undefined; hash: string }) {
+  const [isOpen, setOpen] = useState(false)
+  const isGuest = useWho()?.kind === 'guest'
+  if (chain?.local && !isGuest)
+    return (
+      <>
+        <button type="button" aria-haspopup="dialog" title={hash} className={LOOK} onClick={() => setOpen(true)}>
+          {shortenId(hash)}
+        </button>
+        {isOpen && <TransactionSheet chain={chain} hash={hash} onClose={() => setOpen(false)} />}
+      </>
+    )
+  const href = explorerOf(chainId, { kind: 'tx', id: hash })
+  if (href === undefined) return <MonoId id={hash} />
+  return (
+    <a href={href} target="_blank" rel="noreferrer" title={hash} className={LOOK}>
+      {shortenId(hash)}
+    </a>
+  )
+}

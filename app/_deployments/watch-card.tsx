@@ -1,0 +1,47 @@
+import { SamplesCard } from '../_chain/late-dialogs'
+import type { ChainInfo, Watch } from '../_schemas'
+import { Badge } from '../_ui/badge'
+import { Card } from '../_ui/card'
+import { formatCount } from '../_ui/format'
+import { type Fact, KeyValue } from '../_ui/key-value'
+import { MonoId } from '../_ui/mono'
+import { TimeAgo } from '../_ui/time-ago'
+import { watchTexts as texts } from './watch-texts'
+
+/** What a deployment waits for on its chain and how far it has looked; for a sample contract, the button that makes it happen. */
+export function WatchCard({ watch, isRunning, chains }: { watch: Watch; isRunning: boolean; chains: readonly ChainInfo[] }) {
+  const chain = chains.find(({ id }) => id === watch.chain)
+  const samples = chain?.samples.filter(({ address }) => address.toLowerCase() === watch.contract?.toLowerCase()) ?? []
+  const threshold = watch.threshold && texts.threshold[watch.threshold]
+  const facts: Fact[] = [
+    ...(watch.contract ? [{ id: 'contract', name: texts.contract, value: <MonoId id={watch.contract} /> }] : []),
+    { id: 'finality', name: texts.counts, value: texts.finality(watch.finality) },
+    ...(isRunning ? progressOf(watch) : []),
+  ]
+  return (
+    <>
+      <Card title={texts.title} end={threshold && <Badge tone={threshold.tone}>{threshold.title}</Badge>}>
+        <p className="mb-2 break-words text-sm first-letter:uppercase">
+          {watch.words.replace(watch.chain, () => chain?.name ?? watch.chain)}. <span className="text-ink-2">{threshold?.text}</span>
+        </p>
+        <KeyValue facts={facts} className="gap-x-10 xl:grid xl:grid-cols-2" />
+      </Card>
+      {isRunning && chain && samples.length > 0 && <SamplesCard chain={{ ...chain, samples }} />}
+    </>
+  )
+}
+
+const progressOf = ({ looked, waiting, perMinute }: Watch): Fact[] => [
+  {
+    id: 'looked',
+    name: texts.looked,
+    value: looked ? (
+      <>
+        {texts.block(formatCount(looked.block))} <TimeAgo atMs={looked.timeMs} />
+      </>
+    ) : (
+      texts.notYet
+    ),
+  },
+  { id: 'waiting', name: texts.waiting, value: waiting === 0 ? texts.none : texts.queue(formatCount(waiting), perMinute) },
+]

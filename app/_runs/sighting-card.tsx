@@ -1,0 +1,30 @@
+import { TransactionLink } from '../_chain/transaction-link'
+import type { ChainInfo, RunSighting } from '../_schemas'
+import { Card } from '../_ui/card'
+import { formatUtc } from '../_ui/format'
+import { type Fact, KeyValue } from '../_ui/key-value'
+import { MonoId } from '../_ui/mono'
+import { runTexts } from './texts'
+
+const texts = runTexts.sighting
+
+/** What on a chain woke a run, and where it stands there. */
+export function SightingCard({ sighting, chains }: { sighting: RunSighting; chains: readonly ChainInfo[] }) {
+  const { words, block, transaction, fields = [] } = sighting
+  const chain = chains.find(({ id }) => id === sighting.chain)
+  const link = transaction && <TransactionLink chainId={sighting.chain} chain={chain} hash={transaction} />
+  const place: Fact[] = [
+    { id: 'time', name: texts.time, value: formatUtc(block.timeMs), mono: true },
+    { id: 'hash', name: texts.hash, value: <MonoId id={block.hash} /> },
+    ...(link ? [{ id: 'transaction', name: texts.transaction, value: link }] : []),
+  ]
+  return (
+    <Card title={texts.title} hint={chain?.name ?? sighting.chain}>
+      <p className="mb-2 break-words text-sm">{words}</p>
+      <div className="grid grid-cols-1 gap-x-10 xl:grid-cols-2">
+        {fields.length > 0 && <KeyValue facts={fields.map((field) => ({ ...field, id: field.name, mono: true }))} />}
+        <KeyValue facts={place} />
+      </div>
+    </Card>
+  )
+}

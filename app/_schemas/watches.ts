@@ -1,0 +1,32 @@
+import * as z from 'zod'
+import { chainId, evmAddress, hex32, timeMs } from './ids'
+
+/** What on a chain wakes a deployment: an event, a threshold (`state`), or blocks. */
+export const wokenBySchema = z.object({ kind: z.enum(['event', 'state', 'block']), chain: chainId })
+
+/** What a deployment watches, and how far it has got. */
+export const watchSchema = wokenBySchema.extend({
+  words: z.string(),
+  contract: evmAddress.nullable(),
+  finality: z.union([z.enum(['finalized', 'safe']), z.int()]).meta({ description: 'A tag, or a number of confirmations.' }),
+  perMinute: z.int(),
+  /** The last block that was looked at, with its own time; up to ten seconds late. Null before the first look, and unless it runs. */
+  looked: z.object({ block: z.int(), timeMs }).nullable(),
+  /** How many were seen and wait for their run. */
+  waiting: z.int(),
+  /** `crossed`: no run starts until the value has been back. Null for other kinds, and while `looked` is. */
+  threshold: z.enum(['armed', 'crossed']).nullable(),
+  /** What has kept the chain from being followed for ten seconds or more. */
+  problem: z.object({ code: z.string(), message: z.string(), remedy: z.string(), sinceMs: timeMs }).nullable(),
+})
+export type Watch = z.output<typeof watchSchema>
+
+/** What on a chain woke a run. */
+export const runSightingSchema = wokenBySchema.extend({
+  words: z.string(),
+  block: z.object({ number: z.int(), hash: hex32, timeMs }),
+  transaction: hex32.nullable(),
+  /** The event’s fields or the value that was read, as the trigger’s ports give them. Lists leave them out. */
+  fields: z.array(z.object({ name: z.string(), value: z.string() })).optional(),
+})
+export type RunSighting = z.output<typeof runSightingSchema>

@@ -1,0 +1,39 @@
+import { randomBytes } from 'node:crypto'
+import { expect } from '@playwright/test'
+import { seriousOn } from '../serious-on'
+import { deployOnToken } from './sample-events.fixture'
+import { test } from './test.fixture'
+
+test('a button has the sample token emit an event, whose run says what woke it', async ({ page }) => {
+  // Other journeys use the token too.
+  const to = `0x${randomBytes(20).toString('hex')}`
+  const { id, act } = await deployOnToken(page, 'chain-event', { where: { to } })
+  await page.goto(`/deployments/${id}`)
+  await expect(page.getByText(/on Local chain emits Transfer/)).toBeVisible()
+  await expect(page.getByText(/Run now|Next run|by hand/)).toHaveCount(0)
+
+  const form = page.getByRole('form', { name: 'Sample token' })
+  await form.getByLabel('Recipient').fill(to)
+  await form.getByLabel('Tokens to mint').fill('much')
+  await form.getByRole('button', { name: 'Emit Transfer' }).click()
+  await expect(form.getByRole('alert')).toContainText('Write an amount')
+  expect(await seriousOn(page)).toEqual([])
+  await form.getByLabel('Tokens to mint').fill('0.125')
+  await form.getByRole('button', { name: 'Emit Transfer' }).click()
+
+  const row = page.getByRole('row').filter({ hasText: /Transfer .* in block/ })
+  await expect(row).toContainText('Settled', { timeout: 90_000 })
+  await row.getByRole('link').click()
+  const woke = page.locator('section', { has: page.getByRole('heading', { name: 'What woke it' }) })
+  await expect(woke).toContainText(`${to}value0.125`, { ignoreCase: true })
+  await expect(page.getByText(/signatures verified in this browser/)).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText('The reports, recomputed, are equal')).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText(/INVALID|saw nothing|Not agreed yet/)).toHaveCount(0)
+  await woke.getByRole('button', { name: /^0x/ }).click()
+  await expect(page.getByRole('dialog')).toContainText('mint')
+
+  await act('pause')
+  await page.goto(`/deployments/${id}`)
+  await expect(page.getByText('What happens on the chain meanwhile starts no run')).toBeVisible()
+  await act('close')
+})
