@@ -66,7 +66,7 @@ export function RunTable({ runs, named = false, owner }: RunTableProps) {
       cell: ({ reason, sighting }) => (
         <>
           {sighting && <span className="wrap-anywhere block">{sighting.words}</span>}
-          <span className="wrap-anywhere inline-block text-ink-2 first-letter:uppercase">{reason}</span>
+          <span className="wrap-anywhere block text-ink-2 first-letter:uppercase">{reason}</span>
         </>
       ),
     },

@@ -98,7 +98,8 @@ test('an editor changes workflows, and nothing of the installation', async () =>
   expect((await root.does('listAudit', { query: { member: ed.id } })).entries[0]).toMatchObject({ action: 'saveWorkflow', name: 'Renamed' })
   const settings = changing.filter((name) => /^(chain|members|invitations|retention|network)|roles$/.test(places[name].path))
   const forAdmins = [...settings, ...names.filter((name) => /^(audit|operator)/.test(places[name].path))]
-  expect(await passed(ed, forAdmins, open)).toEqual([])
+  // The samples take calls from anybody, and whoever draws a trigger has to try it.
+  expect(await passed(ed, forAdmins, open)).toEqual(['emitSampleEvent'])
 })
 
 test('the log says who signed, never a secret’s value, and comes in pages', async () => {
