@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { diagnosticSchema, dryRunResultSchema, FAULT_KINDS, SOURCE_FAULTS } from '@/engine/core'
+import { diagnosticSchema, dryRunResultSchema, FAULT_KINDS, pastSchema, SOURCE_FAULTS } from '@/engine/core'
 import { contentId, graphInput } from './ids'
 
 /** What a bundle may reach. */
@@ -62,7 +62,12 @@ export const dryRunRequestSchema = z.object({
   given: givenSchema.default({}),
   /** The brick to end after. */
   until: z.string().max(64).exactOptional(),
+  /** Where a chain wakes the graph: what it starts with, in place of a made-up sample. */
+  past: pastSchema.exactOptional(),
 })
+
+/** `POST dry-runs/past`: of the graph only the trigger has to compile. */
+export const pastRequestSchema = z.object({ graph: graphInput, past: pastSchema.default('newest') })
 
 /** How a dry run went: each worker’s values per brick, the agreement, the report. */
 export const dryRunResponseSchema = dryRunResultSchema

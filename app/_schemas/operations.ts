@@ -19,6 +19,7 @@ export const operations = {
 
   compile: { method: 'POST', path: 'compile' },
   dryRun: { method: 'POST', path: 'dry-runs' },
+  findPast: { method: 'POST', path: 'dry-runs/past' },
   simulate: { method: 'POST', path: 'dry-runs/simulations' },
 
   quote: { method: 'POST', path: 'quotes' },

@@ -81,6 +81,7 @@ export const statuses: Readonly<Record<string, number>> = {
   too_large: 413,
   not_json_type: 415,
   does_not_compile: 422,
+  past_missing: 422,
   bundle_differs: 422,
   bundle_altered: 422,
   target_missing: 422,

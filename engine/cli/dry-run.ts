@@ -8,10 +8,12 @@ import { dryCommittee } from '../dry-run/dry-committee'
 import { type DryOptions, SOURCE_FAULTS, type SourceFaults } from '../dry-run/dry-options'
 import { dryRun } from '../dry-run/dry-run'
 import { withPinsOf } from '../dry-run/given'
+import { type LookBack, withPast } from '../dry-run/look-back'
 import type { Graph } from '../graph/graph'
 import { FAULT_KINDS, type FaultKind, type FaultPlan } from '../network/faults'
 import { defaultRosterSize } from '../network/roster'
 import type { DryRunResult } from '../record/dry-run'
+import { pastSchema } from '../record/looked-back'
 import { allowedAddresses, letThrough } from '../start/allowed-addresses'
 import { replayExchanges } from '../witness/exchanges'
 import { exchangeSchema } from '../witness/observation'
@@ -33,7 +35,7 @@ const recordingSchema = z.union([
 /** `phat dry-run`: a committee runs a graph for real, and nothing is written anywhere. */
 export const command: Command = {
   help: `phat dry-run FILE [--committee N] [--seed S] [--fault lie=1,crash=1] [--source HOST=429] [--until NODE]
-             [--no-pins] [--http-replay FILE] [--json]
+             [--past newest|HASH] [--no-pins] [--http-replay FILE] [--json]
 
 Runs the graph in FILE with a committee of N (default 7) simulated workers, each making its own requests.
 Chains are read at CHAIN_RPC_URL (or the local chain of “phat start”), and at the nodes that chains.json and nodes.json in PHAT_DIR name.
@@ -41,6 +43,8 @@ Chains are read at CHAIN_RPC_URL (or the local chain of “phat start”), and a
 --source       a host, a chain (eip155:1) or a demo market (market.demo.invalid/kraken) answers with 429, 451, html, slow or stale;
                HOST=451:2 for two workers only. Give it once for each source.
 --until        end after this brick: only it and what it needs run
+--past         where a chain wakes the graph, start with what happened there and not with a made-up sample: “newest” for the newest event
+               that passes the filter, the value now or the newest block; a transaction’s hash for its event
 --no-pins      run bricks that are pinned in the graph as well
 PHAT_SECRET_NAME in the environment is what {secret:NAME} stands for.
 --http-replay  answer from recorded exchanges: a JSON array of {request, reply|fault}, or {nowMs, exchanges}
@@ -55,6 +59,7 @@ Exit 0: agreed, or ended where --until says. 1: the graph does not compile. 3: r
         fault: { type: 'string', multiple: true, default: [] },
         source: { type: 'string', multiple: true, default: [] },
         until: { type: 'string' },
+        past: { type: 'string' },
         'no-pins': { type: 'boolean' },
         'http-replay': { type: 'string' },
         json: { type: 'boolean' },
@@ -62,6 +67,7 @@ Exit 0: agreed, or ended where --until says. 1: the graph does not compile. 3: r
     })
     const n = wholeNumber(values.committee, '--committee', 1, 31)
     const faults = readFaults(values.fault, n)
+    const past = readPast(values.past)
     const parsed = await readGraph(onlyFile(positionals, 'graph file'))
     if (!parsed.ok) {
       if (values.json) console.log(JSON.stringify({ ok: false, diagnostics: parsed.diagnostics }))
@@ -72,7 +78,7 @@ Exit 0: agreed, or ended where --until says. 1: the graph does not compile. 3: r
     const given = values['no-pins'] ? {} : withPinsOf(graph)
     if (given.pins && !values.json) console.log(`pinned     ${Object.keys(given.pins).join(', ')} (--no-pins runs them)`)
     const options = { sources: readSources(values.source, n), given, ...(values.until === undefined ? {} : { until: values.until }) }
-    const ran = await runDry(graph, { n, seed: values.seed, faults, options, replayFile: values['http-replay'] })
+    const ran = await runDry(graph, { n, seed: values.seed, faults, options, past, replayFile: values['http-replay'] })
     const result = { ...ran, diagnostics: [...warnings, ...ran.diagnostics] }
     if (values.json) console.log(JSON.stringify(result))
     else printResult(result)
@@ -86,10 +92,11 @@ interface Asked {
   seed: string
   faults: FaultPlan
   options: DryOptions
+  past: LookBack['past'] | undefined
   replayFile: string | undefined
 }
 
-async function runDry(graph: Graph, { n, seed, faults, options, replayFile }: Asked): Promise<DryRunResult> {
+async function runDry(graph: Graph, { n, seed, faults, options, past, replayFile }: Asked): Promise<DryRunResult> {
   const recording = replayFile === undefined ? undefined : await readRecording(replayFile)
   const clock = { nowMs: () => recording?.nowMs ?? Date.now() }
   const live: Http | undefined = recording
@@ -97,6 +104,7 @@ async function runDry(graph: Graph, { n, seed, faults, options, replayFile }: As
     : withChainReads(createHttp({ clock, demoMarket: true, allow: letThrough(allowedAddresses()) }), { nodes: await chainNodes(), clock })
   const { compiled, catalogue } = await compileGraph(graph)
   const secrets = compiled ? secretsFromEnv(makeBundle(compiled).content, catalogue) : []
+  const httpOf = () => (live ? withSecrets(live, secrets, clock.nowMs) : replayExchanges(recording?.exchanges ?? []))
   return dryRun({
     graph,
     catalogue,
@@ -105,7 +113,8 @@ async function runDry(graph: Graph, { n, seed, faults, options, replayFile }: As
     seed,
     faults,
     ...options,
-    httpOf: () => (live ? withSecrets(live, secrets, clock.nowMs) : replayExchanges(recording?.exchanges ?? [])),
+    ...(past && compiled ? { given: await withPast(options.given ?? {}, { graph, catalogue, http: httpOf(), past }) } : {}),
+    httpOf,
     clock,
     tick: () => performance.now(),
   })
@@ -123,6 +132,12 @@ async function readRecording(file: string) {
   const { data, error } = recordingSchema.safeParse(value)
   if (data) return data
   throw new UsageError(`${file} holds no recording: ${error.message.slice(0, 200)}`)
+}
+
+function readPast(text: string | undefined): Asked['past'] {
+  const { success, data } = pastSchema.optional().safeParse(text)
+  if (success) return data
+  throw new UsageError(`--past takes “newest” or a transaction’s hash (0x and 64 hex digits), not “${text}”.`)
 }
 
 function readFaults(texts: readonly string[], n: number): FaultPlan {
@@ -152,6 +167,8 @@ function printResult(result: DryRunResult): void {
   const { n, f, q } = result.committee
   if (result.bundleId !== undefined) {
     console.log(`bundle     ${result.bundleId}`)
+    const { start } = result
+    if (start) console.log(`trigger    ${oneLine(start.message)}${start.kind === 'sample' ? ' --past newest takes a real one.' : ''}`)
     console.log(`committee  n ${n}, f ${f}, q ${q}; ${result.quorum.got} of ${result.quorum.needed} needed agree`)
     for (const { city, judged, values, offPercent, tookMs } of result.observations) {
       const seen = Object.values(values).flatMap((ports) => Object.values(ports).map((value) => JSON.stringify(value)))

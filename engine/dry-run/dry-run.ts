@@ -10,6 +10,7 @@ import type { Step } from '../compile/plan'
 import type { Catalogue } from '../compile/resolve'
 import { assignFaults, DEFAULT_LAG_MS, type FaultProfile } from '../network/faults'
 import type { DryRunResult } from '../record/dry-run'
+import { triggerOf } from '../schedule/due'
 import { missedSources } from '../witness/missed-sources'
 import { type Hex, hashOf, inputHash, runIdOf, stateHash } from '../witness/witness'
 import { targetsOf, triggerInput } from './dry-defaults'
@@ -17,6 +18,7 @@ import type { DryRunInput } from './dry-input'
 import { isEquivocating, isSigned, look } from './dry-look'
 import { doesNotCompile, firstFault, nowhereToStop, reasonOf, remedyFor, remedyForSkip, stoppedAfter } from './dry-reason'
 import { ancestorsOf, stageOf } from './dry-stage'
+import { startOf } from './dry-start'
 import { headView, presentAll, reportOf, tracesOf, viewOf } from './dry-view'
 import { checkGiven } from './given'
 import { faultTrace, markPinned, refusedTraces, withoutFrontier, withPins } from './pinned-agreement'
@@ -56,7 +58,11 @@ export async function dryRun(input: DryRunInput): Promise<DryRunResult> {
   const deployment = input.deployment ?? recording?.deployment ?? hashOf('phat.dry-run/1', seed)
   const startMs = recording?.nowMs ?? clock.nowMs()
   const run: Hex = recording?.runId ?? runIdOf(deployment, `dry:${startMs}`)
-  const trigger = given.trigger ?? recording?.triggerInput ?? triggerInput(bundle, catalogue, startMs)
+  const brought = given.trigger ?? recording?.triggerInput ?? undefined
+  const trigger = brought ?? triggerInput(bundle, catalogue, startMs)
+  const watch = triggerOf(bundle.content, catalogue)?.watch
+  // Pinned outputs stand in for whatever the trigger was given.
+  if (watch && !steps.some(({ id, part }) => part === 'trigger' && given.pins.has(id))) base.start = startOf(watch, brought)
   const addresses = members.map(({ card }) => card.address)
   const profiles = profilesOf(addresses, input, Math.max(1, deadlineMs / DEFAULT_DEADLINE_MS) * DEFAULT_LAG_MS)
   const sources = assignSourceFaults(addresses, input.sources ?? {}, seed)
@@ -86,7 +92,8 @@ export async function dryRun(input: DryRunInput): Promise<DryRunResult> {
   const judgedBundle = withoutFrontier(bundle, ({ id }) => given.pins.has(id) || (only !== undefined && !only.has(id)))
   const verdict = agreeOn({ bundle: judgedBundle, catalogue, run, observations: inTime, policy, basis })
   const judged = verdict.ok ? verdict.agreement : verdict.shortfall
-  const observations = looked.map((one) => viewOf(one, judged, deadlineMs))
+  const isVoted = steps.some(({ kind }) => kind === 'observe' || kind === 'agree')
+  const observations = looked.map((one) => viewOf(one, judged, deadlineMs, isVoted))
   const seen = { ...base, bundleId: bundle.id, observations, judgements: judged.judgements }
   const headSteps = headView(looked, observations)
   if (!verdict.ok) {

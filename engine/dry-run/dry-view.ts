@@ -13,15 +13,15 @@ export function viewOf(
   looked: Looked,
   { judgements }: Pick<Agreement | Shortfall, 'judgements'>,
   deadlineMs: number,
-  isWhole = true,
+  isVoted: boolean,
 ): ObservationView {
   const { member, observation, conflicting, tookMs, traces } = looked
   const { address: worker, city } = member.card
   const verdicts = Object.entries(judgements).flatMap(([node, all]) =>
     all.filter((one) => one.worker === worker).map((one) => ({ node, ...one })),
   )
-  // A head that was ended early brings nothing to vote with.
-  const abstained = isWhole && observation !== null && Object.keys(observation.body.values).length === 0
+  // A head that was ended early, or has only its trigger’s values, brings nothing to vote with.
+  const abstained = isVoted && observation !== null && Object.keys(observation.body.values).length === 0
   const judged = !observation
     ? 'crashed'
     : isEquivocating(looked)

@@ -91,6 +91,8 @@ export const dryRunResultSchema = z.object({
   steps: z.record(z.string(), traceViewSchema),
   /** How long members were waited for, ms. */
   deadlineMs: z.number(),
+  /** Where a chain wakes the workflow: whether it started with the made-up sample, with what `wakes` a deployment, or with what would not. */
+  start: z.object({ kind: z.enum(['sample', 'wakes', 'unwanted']), message: z.string() }).optional(),
   /** The brick after which the run was told to end; what comes behind it did not run. */
   stoppedAt: z.string().optional(),
   /** Why nothing would be written, or why the committee refused. */

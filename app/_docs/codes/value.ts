@@ -96,6 +96,11 @@ export const valueCodes: CodeGroup = {
       cause: 'A value that a dry run was given for a port is not of the type that the port has, or the brick has no such port.',
       remedy: 'Take the value away, or write one of the type that the message names.',
     },
+    past_missing: {
+      title: 'Nothing from the chain to try',
+      cause: 'A dry run was to start with what happened on a chain. Its trigger watches none, found nothing there, or could not read it.',
+      remedy: 'Check the trigger’s settings. An event that is older than the search reaches is found by its transaction’s hash.',
+    },
     bad_output: {
       title: 'A brick gave a wrong value',
       cause: 'What the brick gave is not of the type it promised, which is a defect of the brick.',

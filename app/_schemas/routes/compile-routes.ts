@@ -1,7 +1,10 @@
-import { compileRequestSchema, compileResponseSchema, dryRunRequestSchema, dryRunResponseSchema } from '../compile'
+import { lookedBackSchema } from '@/engine/core'
+import { compileRequestSchema, compileResponseSchema, dryRunRequestSchema, dryRunResponseSchema, pastRequestSchema } from '../compile'
 import { operations } from '../operations'
 import { defineRoute } from '../route'
 import { simulationRequestSchema, simulationResponseSchema } from '../simulations'
+
+const OF_THE_PAST = ['past_missing', 'does_not_compile', 'transaction_unknown', 'chain_unknown', 'chain_unreachable'] as const
 
 /** Compiling and dry-running a graph. */
 export const compileRoutes = {
@@ -18,7 +21,15 @@ export const compileRoutes = {
     summary: 'Runs a graph on a simulated committee with real requests; nothing is written to a chain.',
     body: dryRunRequestSchema,
     reply: dryRunResponseSchema,
-    problems: ['dry_runs_busy', 'time_exceeded'],
+    problems: ['dry_runs_busy', 'time_exceeded', ...OF_THE_PAST],
+  }),
+  findPast: defineRoute({
+    ...operations.findPast,
+    tag: 'Compile',
+    summary: 'Lists what a graph’s trigger finds on its chain to try a dry run with: past events, the value now, or the newest block.',
+    body: pastRequestSchema,
+    reply: lookedBackSchema,
+    problems: ['dry_runs_busy', 'time_exceeded', ...OF_THE_PAST],
   }),
   simulate: defineRoute({
     ...operations.simulate,

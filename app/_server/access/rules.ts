@@ -61,6 +61,7 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
 
   compile: viewers,
   dryRun: builders,
+  findPast: builders,
   dryRunRequests: builders,
   simulate: builders,
   tryBrick: builders,

@@ -50,6 +50,7 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   shareGraph: { title: 'Share a copy', tell: ({ body }, { cid }) => ({ name: body.graph.name, detail: cid }) },
   compile: null,
   dryRun: null,
+  findPast: null,
   simulate: null,
   tryBrick: null,
   quote: null,

@@ -1,0 +1,31 @@
+import { type ChainWatch, Fault, readSighting, type Sighting, type Value } from '../../bricks/kit'
+import type { DryRunResult } from '../record/dry-run'
+import { whyUnwanted } from '../sight/sighting'
+
+const NOUNS = { event: 'event', state: 'value', block: 'block' } as const
+
+/** What a dry run of a chain’s trigger starts with, in words; `input` is absent for the sample. */
+export function startOf(watch: ChainWatch, input: Value | undefined): NonNullable<DryRunResult['start']> {
+  if (input === undefined)
+    return { kind: 'sample', message: `Started with a made-up ${NOUNS[watch.kind]}, which was not read from the chain.` }
+  try {
+    const sighting = readSighting(watch.kind, input)
+    const { wakes, verdict } = judgeSighting(watch, sighting)
+    const what = { event: 'an event of ', state: 'the value at ', block: '' }[watch.kind]
+    return { kind: wakes ? 'wakes' : 'unwanted', message: `Started with ${what}block ${sighting.block.number}. ${verdict}` }
+  } catch (error) {
+    return { kind: 'unwanted', message: Fault.from(error).message }
+  }
+}
+
+const WANTED = {
+  event: 'The event passes the trigger’s filter.',
+  state: 'The value is beyond the trigger’s line.',
+  block: 'The trigger counts this block.',
+} as const
+
+/** Whether a sighting would start a deployment’s run, and why. @throws {Fault} when it does not fit the signature. */
+export function judgeSighting(watch: ChainWatch, sighting: Sighting): { wakes: boolean; verdict: string } {
+  const why = whyUnwanted(watch, sighting)
+  return why === undefined ? { wakes: true, verdict: WANTED[watch.kind] } : { wakes: false, verdict: `${why} A deployment would not run.` }
+}

@@ -1,0 +1,79 @@
+import { type ChainWatch, Fault, type Hex, type Sighting } from '../../bricks/kit'
+import { makeBundle } from '../bundle/make-bundle'
+import { compile } from '../compile/compile'
+import { type Catalogue, findBrick } from '../compile/resolve'
+import { evaluate, presentable } from '../evaluate/evaluate'
+import { prepare } from '../evaluate/program'
+import type { Graph } from '../graph/graph'
+import { type LookedBack, lookedBackSchema } from '../record/looked-back'
+import { triggerOf } from '../schedule/due'
+import { findInTransaction, findPast, type Past } from '../sight/past'
+import { readerOf } from '../sight/reader'
+import { chainOver } from '../witness/chain-reads'
+import type { Given } from './dry-options'
+import { judgeSighting } from './dry-start'
+
+/** Whose trigger looks back, by which way to its chain, and for what: the newest, or the events of a transaction. */
+export interface LookBack {
+  graph: Graph
+  catalogue: Catalogue
+  http: Parameters<typeof chainOver>[0]
+  past: 'newest' | Hex
+}
+
+/**
+ * What a graph’s trigger finds on its chain to try a dry run with; the other bricks need not compile.
+ * @throws {Fault} `past_missing`, `does_not_compile`, `transaction_unknown`, those of reading a chain.
+ */
+export async function lookBack({ graph, catalogue, http, past }: LookBack): Promise<LookedBack> {
+  const { node, watch, program } = triggerAlone(graph, catalogue)
+  const reader = readerOf(chainOver(http), watch.chain)
+  const find = () => {
+    if (past === 'newest') return findPast(reader, watch)
+    if (watch.kind === 'event') return findInTransaction(reader, watch, past)
+    throw missing('The trigger waits for no event, so a transaction says nothing to it.', 'Ask for “newest”.')
+  }
+  const describe = async (input: Sighting) => {
+    const trace = (await evaluate({ program, host: {}, nowMs: input.block.timeMs, trigger: input })).traces[node]
+    if (trace?.fault) throw new Fault(trace.fault.code, trace.fault.message, trace.fault)
+    return { input, values: presentable(trace?.outputs ?? {}), ...judgeSighting(watch, input) }
+  }
+  const found = await find()
+  return lookedBackSchema.parse({ node, found: await Promise.all(found.sightings.map(describe)), note: noteOf(watch, found) })
+}
+
+/** What is given, with the first that the trigger finds in place of its pins. @throws {Fault} as `lookBack`. */
+export async function withPast(given: Given, asked: LookBack): Promise<Given> {
+  const { node, found, note } = await lookBack(asked)
+  const [first] = found
+  if (!first) throw missing(note, 'Check the contract, the event and the filter, or name a transaction that has such an event.')
+  return { ...given, pins: { ...given.pins, [node]: { input: first.input } } }
+}
+
+function triggerAlone(graph: Graph, catalogue: Catalogue) {
+  const node = graph.nodes.find(({ brick, version, disabled }) => !disabled && findBrick(catalogue, brick, version)?.trigger?.watch)
+  if (!node) throw missing('No chain wakes this workflow.', 'Dry run it without a past, or give it a trigger that watches a chain.')
+  const { compiled, diagnostics } = compile({ ...graph, nodes: [node], wires: [] }, catalogue)
+  const content = compiled && makeBundle(compiled).content
+  const watch = content && triggerOf(content, catalogue)?.watch
+  if (content && watch) return { node: node.id, watch, program: prepare(content.plan.steps, content.types, catalogue) }
+  const errors = diagnostics.filter(({ severity }) => severity === 'error').map(({ message }) => message)
+  throw new Fault('does_not_compile', `The trigger “${node.id}” does not compile. ${errors.join(' ')}`, { remedy: 'Mend its settings.' })
+}
+
+function noteOf(watch: ChainWatch, { sightings, searched }: Past): string {
+  if (watch.kind !== 'event') return 'As the chain stands now, final or not.'
+  if (!searched) return sightings.length > 0 ? 'Of this transaction.' : `The transaction has no such event of ${watch.address}.`
+  const { from, to, leftOut, trouble } = searched
+  return [
+    sightings.length > 0
+      ? `The newest in blocks ${from} to ${to}, final or not.`
+      : `No event in blocks ${from} to ${to} passes the filter.`,
+    leftOut > 0 && `The filter left out at least ${leftOut}.`,
+    trouble && `Older blocks could not be searched: ${trouble}`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+const missing = (message: string, remedy: string): Fault => new Fault('past_missing', message, { remedy })
