@@ -15,6 +15,7 @@ import { useEditor, useEditorStore } from '../state/context'
 import type { Pause } from '../state/dry-run'
 import { editorTexts } from '../texts'
 import { Elapsed } from './elapsed'
+import { PastButton } from './past/past-button'
 import { marksOf } from './view'
 
 /** Above the canvas during a dry run: whose values are shown, how far it is, and what can be done with it. */
@@ -35,7 +36,25 @@ export function DryRunBar() {
         </p>
       )}
       {state !== 'none' && <Toolbar />}
+      {!recording && <Start />}
     </div>
+  )
+}
+
+/** What a workflow that a chain wakes was started with. */
+function Start() {
+  const start = useEditor(({ dry: { run } }) => (run.state === 'done' ? run.result.start : undefined))
+  if (!start) return null
+  return (
+    <p
+      className={cx(
+        'pointer-events-auto flex max-w-full items-center gap-2 rounded-3 border border-line py-1 pr-1 pl-3 text-xs',
+        start.kind === 'wakes' ? 'bg-raised' : 'bg-warn-soft',
+      )}
+    >
+      <span className="min-w-0">{start.message}</span>
+      <PastButton className="shrink-0" />
+    </p>
   )
 }
 

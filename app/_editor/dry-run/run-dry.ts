@@ -7,6 +7,7 @@ import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { type Course, type Leg, planCourse } from './course'
 import { joinResults, keptOf, stillHolds } from './kept'
+import { givenPast, watcherOf } from './past/chosen'
 import { endsOf, nextAfter, type PlanSteps, upstreamOf } from './plan-order'
 import { addAnswers, addNews } from './progress'
 import { runInThread, type StepNews } from './run-in-thread'
@@ -119,6 +120,7 @@ function runPart(
 ): Promise<DryRunResult> {
   const { n, seed, faults, sources, inputs, recording } = dry
   const given: Given = {
+    ...givenPast(watcherOf(graph, store.getState().catalogue), dry.past),
     ...(Object.keys(inputs).length > 0 ? { inputs } : {}),
     ...(before && kept.size > 0 ? { kept: keptOf(before, kept) } : {}),
   }

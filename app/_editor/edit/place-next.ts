@@ -28,9 +28,13 @@ export function placeBeside(graph: Graph, catalogue: Catalogue, id: string, next
   if (!node) return { x: 0, y: 0 }
   const brick = findBrick(catalogue, node.brick, node.version)
   const { x, y } = node.position
-  const { width } = faceOf(node, brick, undefined, NO_WIRES, false)
-  if (brick?.kind !== 'trigger') return { x: x + width + BESIDE, y }
-  return { x: x + (width - faceOf({ ...node, config: {} }, next, undefined, NO_WIRES, false).width) / 2, y: y + BELOW }
+  const { width, height } = faceOf(node, brick, undefined, NO_WIRES, false)
+  const handsOn = brick?.kind !== 'trigger' || (brick.trigger?.watch !== undefined && next.kind !== 'observe')
+  if (handsOn) return { x: x + width + BESIDE, y }
+  return {
+    x: x + (width - faceOf({ ...node, config: {} }, next, undefined, NO_WIRES, false).width) / 2,
+    y: y + Math.max(BELOW, height + 48),
+  }
 }
 
 /** Moves down until no brick lies at the place. */

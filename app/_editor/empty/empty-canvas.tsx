@@ -1,6 +1,6 @@
 'use client'
-import { ClipboardPaste, Command, FileUp, Link as LinkIcon } from 'lucide-react'
-import { type DragEvent, useEffect, useMemo, useRef } from 'react'
+import { ArrowLeft, ClipboardPaste, Command, FileUp, Link as LinkIcon } from 'lucide-react'
+import { type DragEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { BrickIcon, BrickTile } from '../../_marks/brick-icon'
 import { Ribbon } from '../../_marks/ribbon'
 import { type Zone, ZoneCaption } from '../../_marks/zone-mark'
@@ -16,7 +16,7 @@ import { useAddBrick } from '../palette/use-add-brick'
 import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
 import { TourOffer } from '../tour/tour-offer'
-import { guideChoices } from './guide'
+import { type GuideChoice, guideChoices, ON_CHAIN } from './guide'
 import { moveAmong } from './guide-card'
 import { TemplateRow } from './template-row'
 import { useGuide } from './use-guide'
@@ -98,12 +98,17 @@ function TriggerMenu() {
   const texts = editorTexts.empty
   const bricks = useEditor((state) => state.bricks)
   const catalogue = useEditor((state) => state.catalogue)
-  const choices = useMemo(() => guideChoices('when', bricks, catalogue), [bricks, catalogue])
+  const [onChain, setOnChain] = useState(false)
+  const [title, note] = onChain ? editorTexts.guide.otherTriggers : editorTexts.guide.onChain
+  const turn: GuideChoice = { id: title, title, note, icon: 'blocks', bricks: [] }
+  const all = useMemo(() => guideChoices('when', bricks, catalogue), [bricks, catalogue])
+  const choices = [...all.filter(({ id }) => ON_CHAIN.has(id) === onChain), turn]
   const answer = useGuide()
   const first = useRef<HTMLButtonElement>(null)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the entry that turns the menu goes, and with it the keyboard’s place
   useEffect(() => {
     if (document.activeElement === document.body) first.current?.focus({ preventScroll: true })
-  }, [])
+  }, [onChain])
   return (
     <div>
       <div data-tour="draw" className="flex items-center gap-2.5 rounded-3 border border-accent bg-raised px-2.5 py-2 shadow-selected">
@@ -121,11 +126,11 @@ function TriggerMenu() {
             key={choice.id}
             type="button"
             ref={index === 0 ? first : undefined}
-            onClick={() => answer(choice)}
+            onClick={() => (choice === turn ? setOnChain(!onChain) : answer(choice))}
             className="flex min-h-11 w-full items-center gap-2.5 rounded-2 px-2 py-1 text-left hover:bg-hover focus-visible:bg-accent-soft focus-visible:-outline-offset-2"
           >
             <span className="text-ink-3">
-              <BrickIcon name={choice.icon} />
+              {choice === turn && onChain ? <ArrowLeft size={15} aria-hidden="true" /> : <BrickIcon name={choice.icon} />}
             </span>
             <span className="min-w-0 flex-1">
               <span className="block font-medium text-xs leading-tight">{choice.title}</span>

@@ -10,7 +10,7 @@ import { dryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
-import { GUIDE_STEPS, type GuideChoice, guideChoices, guideStep } from './guide'
+import { chainTriggerOf, GUIDE_STEPS, type GuideChoice, guideAnswers, guideStep } from './guide'
 import { useGuide } from './use-guide'
 
 const texts = editorTexts.guide
@@ -39,7 +39,7 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
   }
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new question takes the keyboard to its first answer
   useEffect(() => first.current?.focus({ preventScroll: true }), [step])
-  const choices: readonly GuideChoice[] = step === undefined ? [] : guideChoices(step, bricks, catalogue)
+  const choices: readonly GuideChoice[] = step === undefined ? [] : guideAnswers(step, graph, bricks, catalogue)
   const at = step === undefined ? GUIDE_STEPS.length : GUIDE_STEPS.indexOf(step)
   return (
     <section
@@ -95,18 +95,17 @@ function Card({ skipped }: { skipped: ReadonlySet<string> }) {
       ) : (
         <fieldset className="min-w-0">
           <legend className="mb-1.5 font-strong text-sm">{texts.asks[step]}</legend>
-          <div className="grid auto-cols-fr grid-flow-col gap-2 max-sm:grid-flow-row">
+          <div className="grid gap-2 sm:grid-cols-[repeat(auto-fit,minmax(8.5rem,1fr))]">
             {choices.map((choice, index) => (
-              <Answer key={choice.id} choice={choice} ref={index === 0 ? first : undefined} onChoose={() => answer(choice)} />
-            ))}
-            {step === 'onlyIf' && (
               <Answer
-                choice={{ id: 'always', title: texts.always[0], note: texts.always[1], icon: 'blocks', bricks: [] }}
-                ref={undefined}
-                onChoose={() => store.getState().set({ guide: new Set([...skipped, 'onlyIf']) })}
+                key={choice.id}
+                choice={choice}
+                ref={index === 0 ? first : undefined}
+                onChoose={() => (choice.bricks.length > 0 ? answer(choice) : store.getState().set({ guide: new Set([...skipped, step]) }))}
               />
-            )}
+            ))}
           </div>
+          {step === 'look' && chainTriggerOf(graph, catalogue) && <p className="mt-2 text-ink-2 text-xs">{texts.setUp}</p>}
         </fieldset>
       )}
     </section>

@@ -1,18 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, emptyGraph, type Graph, newestBrick } from '@/engine/core'
+import { faceOf } from '../edit/face'
 import { addAfter } from '../edit/onward'
-import { answerGuide, GUIDE_STEPS, guideChoices, guideStep } from './guide'
+import { answerGuide, GUIDE_STEPS, guideAnswers, guideChoices, guideStep, ON_CHAIN } from './guide'
 
 const catalogue = catalogueOf(bricks)
+const ADDRESS = `0x${'1'.repeat(40)}`
+const WATCHED: Record<string, Record<string, string>> = { 'chain-event': { contract: ADDRESS }, 'chain-threshold': { account: ADDRESS } }
 
 /** Every road through the guide, with the words of its choices. */
 function* roads(graph: Graph, skipped: ReadonlySet<string> = new Set(), taken = ''): Generator<{ graph: Graph; taken: string }> {
   const step = guideStep(graph, catalogue, skipped)
   if (step === undefined) return yield { graph, taken }
-  for (const choice of guideChoices(step, bricks, catalogue))
-    yield* roads(answerGuide(graph, catalogue, choice).graph, skipped, `${taken} ${choice.id}`)
-  if (step === 'onlyIf') yield* roads(graph, new Set(['onlyIf']), `${taken} always`)
+  for (const choice of guideAnswers(step, graph, bricks, catalogue)) {
+    const passed = choice.bricks.length === 0 ? new Set([...skipped, step]) : skipped
+    yield* roads(answerGuide(graph, catalogue, choice).graph, passed, `${taken} ${choice.id}`)
+  }
 }
 
 describe('the guide', () => {
@@ -48,11 +52,27 @@ describe('the guide', () => {
     ])
   })
 
+  it('has every trigger that a chain wakes under one entry', () => {
+    expect(new Set(bricks.filter(({ trigger }) => trigger?.watch).map(({ id }) => id))).toEqual(ON_CHAIN)
+  })
+
+  it('puts no brick onto its trigger, however tall that is', () => {
+    for (const when of guideChoices('when', bricks, catalogue))
+      for (const then of [...guideChoices('look', bricks, catalogue), ...guideChoices('write', bricks, catalogue)]) {
+        const [trigger, next] = answerGuide(answerGuide(emptyGraph(), catalogue, when).graph, catalogue, then).graph.nodes
+        if (!trigger || !next) throw new Error(`${when.id} ${then.id}`)
+        const { width, height } = faceOf(trigger, newestBrick(catalogue, trigger.brick), undefined, { inputs: [], outputs: [] }, true)
+        expect(next.position.x > width || next.position.y > height, `${when.id} ${then.id}`).toBe(true)
+      }
+  })
+
   it('leads to a workflow that compiles and may be deployed, whatever is chosen', () => {
     const ends = [...roads(emptyGraph())]
     expect(ends.length).toBeGreaterThanOrEqual(5 * 3 * 3 * 3 * 2)
     for (const { graph, taken } of ends) {
-      const errors = compile(graph, catalogue, { deploying: true }).diagnostics.filter(({ severity }) => severity === 'error')
+      // Nobody can guess whose events or balance are meant.
+      const nodes = graph.nodes.map((node) => ({ ...node, config: { ...node.config, ...WATCHED[node.brick] } }))
+      const errors = compile({ ...graph, nodes }, catalogue, { deploying: true }).diagnostics.filter(({ severity }) => severity === 'error')
       expect(`${taken}: ${errors.map(({ code, node }) => `${code} at ${node}`).join()}`).toBe(`${taken}: `)
     }
   })

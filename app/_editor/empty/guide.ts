@@ -25,7 +25,12 @@ const RECIPES: Record<Exclude<GuideStep, 'when'>, Readonly<Record<string, GuideC
     feed: [{ brick: 'feed-read' }],
   },
   agree: { median: [{ brick: 'median' }], mean: [{ brick: 'mean-trimmed' }], identical: [{ brick: 'identical' }] },
-  onlyIf: { moved: [{ brick: 'deviation' }], crossed: [{ brick: 'hysteresis' }], fresh: [{ brick: 'dedupe' }] },
+  onlyIf: {
+    moved: [{ brick: 'deviation' }],
+    crossed: [{ brick: 'hysteresis' }],
+    fresh: [{ brick: 'dedupe' }],
+    rare: [{ brick: 'rate-limit' }],
+  },
   write: { feed: [{ brick: 'feed-write' }], contract: [{ brick: 'contract-write' }], message: [{ brick: 'notify' }] },
 }
 
@@ -33,13 +38,33 @@ const RECIPES: Record<Exclude<GuideStep, 'when'>, Readonly<Record<string, GuideC
 export function guideStep(graph: Graph, catalogue: Catalogue, skipped: ReadonlySet<string>): GuideStep | undefined {
   const kinds = new Set(graph.nodes.map(({ brick, version }) => findBrick(catalogue, brick, version)?.kind))
   if (!kinds.has('trigger')) return 'when'
-  if (!kinds.has('observe')) return 'look'
-  if (!kinds.has('agree')) return 'agree'
-  if (kinds.has('settle') || kinds.has('effect')) return undefined
+  const writes = kinds.has('settle') || kinds.has('effect')
+  const hasEnough = chainTriggerOf(graph, catalogue) !== undefined && (skipped.has('look') || writes)
+  if (!kinds.has('observe') && !hasEnough) return 'look'
+  if (kinds.has('observe') && !kinds.has('agree')) return 'agree'
+  if (writes) return undefined
   return kinds.has('state') || skipped.has('onlyIf') ? 'write' : 'onlyIf'
 }
 
-/** The answers to a question. */
+/** The answers to “When?” that the empty canvas has under one entry, before it has any brick’s definition. */
+export const ON_CHAIN: ReadonlySet<string> = new Set(['chain-event', 'chain-threshold', 'new-block'])
+
+/** The trigger that a chain wakes: its values need no agreement. */
+export const chainTriggerOf = ({ nodes }: Graph, catalogue: Catalogue): GraphNode | undefined =>
+  nodes.find(({ brick, version }) => findBrick(catalogue, brick, version)?.trigger?.watch)
+
+/** The answers to a question about a graph. One without bricks passes the question over, and after a chain’s trigger it is the likeliest. */
+export function guideAnswers(step: GuideStep, graph: Graph, bricks: readonly Brick[], catalogue: Catalogue): GuideChoice[] {
+  const choices = guideChoices(step, bricks, catalogue)
+  if (step !== 'look' && step !== 'onlyIf') return choices
+  const [title, note] = editorTexts.guide.skips[step]
+  const skip: GuideChoice = { id: 'skip', title, note, icon: 'blocks', bricks: [] }
+  // A chain has a trigger for crossings, and no schedule that bounds its runs.
+  if (chainTriggerOf(graph, catalogue)) return [skip, ...choices.filter(({ id }) => id !== 'crossed')]
+  return step === 'look' ? choices : [...choices.filter(({ id }) => id !== 'rare'), skip]
+}
+
+/** All answers to a question that add bricks. */
 export function guideChoices(step: GuideStep, bricks: readonly Brick[], catalogue: Catalogue): GuideChoice[] {
   const words: Readonly<Record<string, readonly [string, string] | undefined>> = editorTexts.guide.choices[step]
   if (step === 'when')

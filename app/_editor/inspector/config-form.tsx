@@ -5,6 +5,7 @@ import type { Brick } from '@/bricks/kit'
 import { type Diagnostic, fixesOf, type GraphNode } from '@/engine/core'
 import { Button } from '../../_ui/button'
 import { cx } from '../../_ui/cx'
+import { PastButton } from '../dry-run/past/past-button'
 import { type Json, setConfig } from '../edit/config'
 import { followPair } from '../edit/follow-pair'
 import { useEditorStore } from '../state/context'
@@ -12,6 +13,7 @@ import { editorTexts } from '../texts'
 import { ExampleCallView } from './example-call'
 import { FixButtons } from './fix-buttons'
 import { NextTimes } from './next-times'
+import { rowNames } from './row-names'
 import { type FormField, formFields, isMeant, isWide } from './schema-fields'
 import { WidgetField } from './widgets'
 import type { WidgetProps } from './widgets/widget'
@@ -42,7 +44,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   if (fields.length === 0) return <p className="text-ink-3 text-xs">{editorTexts.inspector.noSettings}</p>
   return (
     <form className="flex flex-col gap-1.5" onSubmit={(event) => event.preventDefault()} onBlur={() => store.getState().seal()}>
-      <Fields fields={plain} node={node} diagnostics={diagnostics} onChange={change} />
+      <Fields fields={plain} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />
       {advanced.length > 0 && !readOnly && (
         <Button
           variant="ghost"
@@ -55,7 +57,8 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
           {open ? editorTexts.inspector.fewerSettings : editorTexts.inspector.moreSettings}
         </Button>
       )}
-      {open && <Fields fields={advanced} node={node} diagnostics={diagnostics} onChange={change} />}
+      {open && <Fields fields={advanced} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />}
+      {brick.trigger?.watch && !node.disabled && <PastButton className="self-start" />}
       {brick.settle && <ExampleCallView node={node} brick={brick} />}
       {brick.trigger && !brick.trigger.wake && <NextTimes node={node} trigger={brick.trigger} config={brick.config} />}
     </form>
@@ -64,11 +67,13 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
 
 function Fields({
   fields,
+  brick,
   node,
   diagnostics,
   onChange,
 }: {
   fields: readonly FormField[]
+  brick: Brick
   node: GraphNode
   diagnostics: readonly Diagnostic[]
   onChange: (path: readonly (string | number)[], value: Json | undefined) => void
@@ -81,6 +86,7 @@ function Fields({
             field={field}
             node={node}
             value={node.config[field.name]}
+            names={rowNames(brick, node.config, field.name)}
             {...problemsOf(diagnostics, field.name)}
             onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
           />

@@ -31,6 +31,9 @@ describe('the list of bricks', () => {
 
   it.each([
     ['telegram', 'notify'],
+    ['event', 'chain-event'],
+    ['balance', 'chain-threshold'],
+    ['block', 'new-block'],
     ['webhook', 'notify'],
     ['erc20', 'evm-read'],
     ['erc20', 'contract-write'],

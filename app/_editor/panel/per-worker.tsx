@@ -128,6 +128,7 @@ function Answering({ answers }: { answers: ReadonlyMap<string, WorkerAnswer> }) 
 
 function Observed({ one }: { one: Observation }) {
   const value = observedOf(one)
+  if (value === undefined && one.judged === 'inlier') return '—'
   return value === undefined ? <span className="text-ink-3">{editorTexts.dry.nothingObserved}</span> : <Wide text={sayJudged(value)} />
 }
 

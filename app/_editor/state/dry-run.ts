@@ -1,4 +1,4 @@
-import type { PortValues } from '@/bricks/kit'
+import type { PortValues, Sighting } from '@/bricks/kit'
 import type { DryRunResult, FaultKind, Graph, Recording, SourceFaults } from '@/engine/core'
 import type { WorkerAnswer } from '../dry-run/run-here'
 
@@ -58,6 +58,12 @@ export interface PlayedRun extends Recording {
   copy: boolean
 }
 
+/** What happened on a chain and starts dry runs, with what the trigger looked at when it was chosen. */
+export interface ChosenPast {
+  subject: string
+  input: Sighting
+}
+
 /** How the next dry run is made, and what the last one said. */
 export interface DryRunState {
   n: number
@@ -70,6 +76,7 @@ export interface DryRunState {
   /** Bricks to pause at. */
   pauses: ReadonlySet<string>
   recording: PlayedRun | undefined
+  past: ChosenPast | undefined
   run: DryRun
   /** The worker whose values are shown; undefined for all. */
   seenBy: string | undefined
@@ -84,6 +91,7 @@ export const startDry = (): DryRunState => ({
   inputs: {},
   pauses: new Set(),
   recording: undefined,
+  past: undefined,
   run: { state: 'none' },
   seenBy: undefined,
 })

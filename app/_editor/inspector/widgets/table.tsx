@@ -23,7 +23,7 @@ const HEADERS = KNOWN_HEADERS.map(({ name, about }) => ({ value: name, note: abo
 
 /** Names with values: query fields, tables, inputs with types. Rows without a name wait here until they have one. */
 export function MapWidget(props: WidgetProps) {
-  return <NamedRows props={props} />
+  return <NamedRows props={props} names={props.names} />
 }
 
 /** Headers of a request: known names are suggested, and a secret can be named in place of a key. */
@@ -54,7 +54,7 @@ function NamedRows({
   below,
 }: {
   props: WidgetProps
-  names?: readonly { value: string; note: string }[]
+  names: WidgetProps['names']
   end?: (row: Row, write: (row: Row) => void) => ReactNode
   below?: (row: Row, write: (row: Row) => void) => ReactNode
 }) {

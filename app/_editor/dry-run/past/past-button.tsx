@@ -1,0 +1,53 @@
+'use client'
+import { History } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import type { Sighting } from '@/bricks/kit'
+import { Button } from '../../../_ui/button'
+import { Popover } from '../../../_ui/popover'
+import { dryRun, stopDryRun } from '../../commands/dry-run'
+import { useRun } from '../../commands/use-run'
+import { useEditor, useEditorStore } from '../../state/context'
+import { pastTexts as texts } from '../../texts/past'
+import { watcherOf } from './chosen'
+import { PastList } from './past-list'
+
+/** Offers what really happened on the trigger’s chain, and dry runs with what is chosen; nothing until the trigger is set up. */
+export function PastButton({ className = '' }: { className?: string }) {
+  const store = useEditorStore()
+  const graph = useEditor((state) => state.history.present)
+  const catalogue = useEditor((state) => state.catalogue)
+  const past = useEditor((state) => state.dry.past)
+  const watcher = useMemo(() => watcherOf(graph, catalogue), [graph, catalogue])
+  const perform = useRun()
+  const [open, setOpen] = useState(false)
+  if (!watcher) return null
+  const choose = (input: Sighting | undefined) => {
+    if (store.getState().dry.run.state === 'running') perform(stopDryRun)
+    const { dry, set } = store.getState()
+    // What ran before had another start, so nothing of it may be kept.
+    set({ dry: { ...dry, run: { state: 'none' }, recording: undefined, past: input && { subject: watcher.subject, input } } })
+    setOpen(false)
+    perform(dryRun)
+  }
+  return (
+    <Popover
+      label={texts.open[watcher.kind]}
+      align="end"
+      open={open}
+      onOpenChange={setOpen}
+      className="!w-96 flex max-h-(--radix-popover-content-available-height) flex-col gap-2"
+      trigger={
+        <Button size="sm" className={className} icon={<History size={12} aria-hidden="true" />}>
+          {texts.open[watcher.kind]}
+        </Button>
+      }
+    >
+      <PastList graph={graph} watcher={watcher} onChoose={choose} />
+      {past?.subject === watcher.subject && (
+        <Button size="sm" variant="ghost" className="-ml-2 shrink-0 self-start" onClick={() => choose(undefined)}>
+          {texts.sample}
+        </Button>
+      )}
+    </Popover>
+  )
+}

@@ -1,0 +1,98 @@
+'use client'
+import { useEffect, useState } from 'react'
+import type { Sighting } from '@/bricks/kit'
+import { formatValue } from '@/bricks/kit/type-facts/words'
+import type { Graph, LookedBack } from '@/engine/core'
+import { callApi, type Problem, routes, toProblem } from '../../../_client/api'
+import { Button } from '../../../_ui/button'
+import { Field } from '../../../_ui/field'
+import { TextInput } from '../../../_ui/text-input'
+import { TimeAgo } from '../../../_ui/time-ago'
+import { PLACE_PORTS } from '../../show/place-ports'
+import { pastTexts as texts } from '../../texts/past'
+import type { Watcher } from './chosen'
+
+interface Props {
+  graph: Graph
+  onChoose: (input: Sighting) => void
+}
+
+/** Also in an explorer’s link. */
+const HASH = /\b0x[0-9a-f]{64}\b/i
+
+/** What the trigger finds on its chain: the newest, or the events of a transaction. */
+export function PastList({ watcher, ...props }: Props & { watcher: Watcher }) {
+  const [text, setText] = useState('')
+  const [tries, setTries] = useState(0)
+  const past = text.trim() === '' ? 'newest' : HASH.exec(text)?.[0].toLowerCase()
+  return (
+    <>
+      {watcher.kind === 'event' && (
+        <Field label={texts.transaction} optional reserveError={false} error={past ? undefined : texts.noHash}>
+          <TextInput mono value={text} placeholder={texts.hashOrLink} onChange={(event) => setText(event.target.value)} />
+        </Field>
+      )}
+      {past && <Found key={`${past} ${tries}`} {...props} past={past} onAgain={() => setTries(tries + 1)} />}
+    </>
+  )
+}
+
+function Found({ graph, past, onChoose, onAgain }: Props & { past: string; onAgain: () => void }) {
+  const [{ reply, problem }, setAnswer] = useState<{ reply?: LookedBack; problem?: Problem }>({})
+  useEffect(() => {
+    const stop = new AbortController()
+    callApi(routes.findPast, { body: { graph, past } }, { signal: stop.signal }).then(
+      (found) => stop.signal.aborted || setAnswer({ reply: found }),
+      (error: unknown) => stop.signal.aborted || setAnswer({ problem: toProblem(error) }),
+    )
+    return () => stop.abort()
+  }, [graph, past])
+  return (
+    <>
+      <ul className="-mx-2 min-h-0 overflow-y-auto empty:hidden">
+        {reply?.found.map((one, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes, and two events may be alike
+          <li key={at}>
+            <Row {...one} onChoose={onChoose} />
+          </li>
+        ))}
+      </ul>
+      <div className="flex items-center gap-2">
+        <p role="status" className={`min-w-0 flex-1 break-words text-xs ${problem ? 'text-bad' : 'text-ink-3'}`}>
+          {problem ? `${problem.detail} ${problem.remedy}` : (reply?.note ?? texts.asking)}
+        </p>
+        {(reply || problem) && (
+          <Button size="sm" variant="ghost" className="-mr-2" onClick={onAgain}>
+            {texts.again}
+          </Button>
+        )}
+      </div>
+    </>
+  )
+}
+
+function Row({ input, values, wakes, verdict, onChoose }: LookedBack['found'][number] & Pick<Props, 'onChoose'>) {
+  return (
+    <button
+      type="button"
+      onClick={() => onChoose(input)}
+      className="flex w-full flex-col gap-0.5 rounded-2 px-2 py-1.5 text-left text-xs hover:bg-hover focus-visible:-outline-offset-2"
+    >
+      <span className="flex gap-2">
+        <span className="font-medium">{texts.block(input.block.number)}</span>
+        <TimeAgo atMs={input.block.timeMs} className="text-ink-3" />
+        <span className="ml-auto text-accent">{wakes ? texts.run : texts.runAnyway}</span>
+      </span>
+      <span className="flex flex-wrap gap-x-3 text-2xs text-ink-3">
+        {Object.entries(values)
+          .filter(([port]) => !PLACE_PORTS.includes(port))
+          .map(([port, value]) => (
+            <span key={port} className="max-w-full truncate">
+              {port} <span className="figures text-ink">{formatValue(undefined, value)}</span>
+            </span>
+          ))}
+      </span>
+      {(!wakes || input.kind === 'state') && <span className={`text-2xs ${wakes ? 'text-ink-2' : 'text-warn'}`}>{verdict}</span>}
+    </button>
+  )
+}
