@@ -31,7 +31,7 @@ export const bricksCalled = (page: Page, title: string): Locator => page.getByRo
 export async function savedGraph(page: Page): Promise<SavedGraph | undefined> {
   const id = /\/w\/([^/?#]+)/.exec(page.url())?.[1]
   if (id === undefined || id === 'new') return undefined
-  const reply = await page.request.get(`/api/v1/workflows/${id}`)
+  const reply = await page.request.get(new URL(`/api/v1/workflows/${id}`, page.url()).href)
   return reply.ok() ? (await reply.json()).graph : undefined
 }
 
