@@ -3,6 +3,7 @@ import bound from './bound'
 import byField from './by-field'
 import chainEvent from './chain-event'
 import chainThreshold from './chain-threshold'
+import change from './change'
 import collect from './collect'
 import condition from './condition'
 import constant from './constant'
@@ -13,6 +14,7 @@ import cron from './cron'
 import decode from './decode'
 import dedupe from './dedupe'
 import deviation from './deviation'
+import document from './document'
 import encode from './encode'
 import evmRead from './evm-read'
 import ewma from './ewma'
@@ -24,6 +26,7 @@ import formula from './formula'
 import graphql from './graphql'
 import hash from './hash'
 import httpFetch from './http-fetch'
+import httpSend from './http-send'
 import hysteresis from './hysteresis'
 import identical from './identical'
 import interval from './interval'
@@ -45,6 +48,7 @@ import priceMove from './price-move'
 import priceOracle from './price-oracle'
 import rateLimit from './rate-limit'
 import regexExtract from './regex-extract'
+import respond from './respond'
 import round from './round'
 import script from './script'
 import stop from './stop'
@@ -64,6 +68,7 @@ export const bricks = [
   byField,
   chainEvent,
   chainThreshold,
+  change,
   collect,
   condition,
   constant,
@@ -74,6 +79,7 @@ export const bricks = [
   decode,
   dedupe,
   deviation,
+  document,
   encode,
   evmRead,
   ewma,
@@ -85,6 +91,7 @@ export const bricks = [
   graphql,
   hash,
   httpFetch,
+  httpSend,
   hysteresis,
   identical,
   interval,
@@ -106,6 +113,7 @@ export const bricks = [
   priceOracle,
   rateLimit,
   regexExtract,
+  respond,
   round,
   script,
   stop,

@@ -3,7 +3,7 @@
 import type { Hex } from 'viem'
 import { generatePrivateKey } from 'viem/accounts'
 import { bricks } from '../bricks'
-import { Fault, type Greeting } from '../bricks/kit'
+import { type CallerAnswer, Fault, type Greeting } from '../bricks/kit'
 import { createEvmChain, withChainReads } from './adapters/evm'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
@@ -15,6 +15,7 @@ import type { OffenceFile } from './network/offences/offence-file'
 import type { RunEvent } from './record/events'
 import type { Evidence } from './record/evidence'
 import { type ActResult, act } from './runtime/cases/act'
+import { awaitAnswer } from './runtime/cases/await-answer'
 import { type BudgetCases, budgetCases } from './runtime/cases/budgets'
 import { cancelRun } from './runtime/cases/cancel'
 import { checkReach } from './runtime/cases/check-reach'
@@ -111,6 +112,8 @@ export interface Engine extends SecretCases, RetentionCases, NoticeCases, Budget
   countUsage(): Promise<boolean>
   /** Takes a message from outside for a deployment that messages start. */
   deliver(deployment: Hex, message: Incoming): Promise<Delivered | Greeting>
+  /** Waits for what a run answers the sender of its message; null when it gives none in time. */
+  awaitAnswer(run: Hex, withinMs: number): Promise<CallerAnswer | null>
   owner(owner: Hex): Promise<OwnerAccount>
   /** Ends a run of the owner that has not left for a chain. */
   cancelRun(owner: Hex, id: Hex): Promise<void>
@@ -215,6 +218,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     operate: (id, order) => operate({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
     deliver: (id, message) => deliver({ ...cases, gate, runs, known }, id, message),
+    awaitAnswer: (id, withinMs) => awaitAnswer(cases, bell, id, withinMs),
     owner: (owner) => store.owner(owner),
     cancelRun: (owner, id) => cancelRun(cases, owner, id),
     resendReports: (owner, id) => resendReports(cases, owner, id),

@@ -40,7 +40,12 @@ export async function receiveMessage({ method, url: { pathname, searchParams }, 
     const { status, headers, body } = outcome
     return new Response(body === '' ? null : body, { status, headers: { ...stored, ...headers } })
   }
-  const { repeated, receipt } = outcome
+  const { run, repeated, receipt } = outcome
+  const answer = receipt.answerMs && (await installation().awaitAnswer(run, receipt.answerMs))
+  if (answer) {
+    const own = { ...stored, 'content-type': answer.contentType, 'x-content-type-options': 'nosniff', 'x-phat-run': run }
+    return new Response(answer.body || null, { status: answer.status, headers: own })
+  }
   const status = repeated ? 200 : receipt.status
   return receipt.empty ? new Response(null, { status, headers: stored }) : Response.json(replyOf(id, outcome), { status, headers: stored })
 }

@@ -1,5 +1,5 @@
-import { type AgreeRule, absolute, compareDecimals, formatType, type PortValues, readDecimal, type Value } from '../kit'
-import type { Stated } from '../kit/agree'
+import { type AgreeRule, formatType, type PortValues, type Value } from '../kit'
+import { furthest, type Stated } from '../kit/agree'
 import type { ByFieldConfig } from './config'
 import { type FieldPlan, planFields } from './fields'
 
@@ -56,16 +56,6 @@ export const agreeByField =
     }
     return { ok: true, outputs, judgements }
   }
-
-/** The largest of the distances, whatever its sign; null when one cannot be said. */
-function furthest(offs: readonly (string | null)[]): string | null {
-  let most: string | null = null
-  for (const off of offs) {
-    if (off === null) return null
-    if (most === null || compareDecimals(absolute(readDecimal(off)), absolute(readDecimal(most))) > 0) most = off
-  }
-  return most
-}
 
 /** The types of the outputs: the whole record as `value`, and each field for itself. */
 export function outputsOf(plans: readonly FieldPlan[]): Record<string, string> {

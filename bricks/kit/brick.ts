@@ -236,6 +236,15 @@ export interface EffectContext<Config, Needs extends Need> {
 export interface EffectSpec<Config, Needs extends Need> {
   /** Resolves with one line for people, such as “sent to hooks.example.com”. */
   perform(context: EffectContext<Config, Needs>): Promise<string>
+  /** There when it answers the sender of the run’s message, who is kept waiting so long for that. */
+  answer?: { withinMs(config: Config): number; of(config: Config, inputs: PortValues): CallerAnswer }
+}
+
+/** What the sender of a message is told. */
+export interface CallerAnswer {
+  status: number
+  contentType: string
+  body: string
 }
 
 /** What a code that a brick’s Faults or diagnostics carry means, for the page of errors. */
@@ -317,6 +326,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   heartbeat?(config: z.output<Schema>): { everyMs: number; path: string }
   /** How far back one run looks for events, ms; undefined where it looks for none. Runs that are further apart miss some. */
   looksBack?(config: z.output<Schema>): { forMs: number; path: string } | undefined
+  /** Within which time it compares the values of runs, and the setting that says so. */
+  compares?(config: z.output<Schema>): { withinMs: number; path: string }
   /** By how many percent a value must differ from the one written last to pass: a decimal. */
   band?(config: z.output<Schema>): string
   /** The setting by which it draws lots, where these settings do: the draw follows from the trigger’s input alone. */

@@ -7,6 +7,7 @@ import { checkHeartbeats } from './check-heartbeats'
 import { checkHosts } from './check-hosts'
 import { checkLooksBack } from './check-looks-back'
 import { checkScale } from './check-scale'
+import { checkTriggerFit } from './check-trigger-fit'
 import { checkUnused, isConstant } from './check-unused'
 import { checkWake } from './check-wake'
 import { checkWakesItself } from './check-wakes-itself'
@@ -100,6 +101,7 @@ export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false 
   diagnostics.push(
     ...checkHeartbeats(sound),
     ...checkLooksBack(sound),
+    ...checkTriggerFit(sound),
     ...checkChance(sound),
     ...checkScale(sound),
     ...checkHosts(sound),

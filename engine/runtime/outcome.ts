@@ -4,7 +4,6 @@ import { evaluateSigned } from '../attest/evaluate-signed'
 import type { TailResult } from '../attest/evaluate-tail'
 import { quorumOf } from '../committee/committee'
 import type { PreparedRun } from './load'
-import { stateProof } from './member-task'
 import { createMemories } from './memory'
 import type { RuntimeWorld } from './world'
 
@@ -12,7 +11,7 @@ const outcomes = createMemories<Promise<TailResult>>(1_000)
 const agreements = createMemories<Promise<Agreement>>(1_000)
 
 /** A run’s agreement, which is written once. */
-export const agreementOf = (world: RuntimeWorld, run: Hex): Promise<Agreement> =>
+export const agreementOf = (world: Pick<RuntimeWorld, 'store'>, run: Hex): Promise<Agreement> =>
   agreements(world).once(run, async () => {
     const agreement = await world.store.agreement(run)
     if (agreement) return agreement
@@ -24,11 +23,11 @@ export const rememberAgreement = (world: RuntimeWorld, run: Hex, agreement: Agre
   agreements(world).set(run, Promise.resolve(agreement))
 
 /** What follows from a run’s agreement, computed once by each process; the coordinator’s copy is only ever compared with what members signed. */
-export const outcomeOf = (world: RuntimeWorld, loaded: PreparedRun): Promise<TailResult> =>
+export const outcomeOf = (world: Pick<RuntimeWorld, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> =>
   outcomes(world).once(loaded.run.id, async () => {
     const { run, deployment, bundle, terms } = loaded
     const agreement = await agreementOf(world, run.id)
-    const { version, values } = await stateProof(world, deployment.id, run.prepared.stateVersion)
+    const { version, values } = await world.store.state(deployment.id, run.prepared.stateVersion)
     const input = {
       bundle,
       catalogue: world.catalogue,

@@ -74,3 +74,13 @@ export function numberValue(agreed: Exact, near: readonly Candidate[], f: number
   const sources = [...named].filter(([, count]) => count > f).map(([source]) => source)
   return { amount, base: first.base, quote: first.quote, timeMs, sources: sources.sort() }
 }
+
+/** The largest of the distances, whatever its sign; null when one cannot be said. */
+export function furthest(offs: readonly (string | null)[]): string | null {
+  let most: string | null = null
+  for (const off of offs) {
+    if (off === null) return null
+    if (most === null || compareDecimals(absolute(readDecimal(off)), absolute(readDecimal(most))) > 0) most = off
+  }
+  return most
+}

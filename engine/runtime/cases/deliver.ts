@@ -21,7 +21,8 @@ export interface Delivered {
   repeated: boolean
   /** Its run ended where it began, as another was under way. */
   skipped: boolean
-  receipt: Receipt
+  /** `answerMs`: how long to wait for the run’s own answer first, where it may give one. */
+  receipt: Receipt & { answerMs?: number }
 }
 
 /** What a gateway reaches. */
@@ -36,7 +37,7 @@ export type GatewayWorld = Pick<CaseWorld, 'store' | 'clock'> & { gate: MessageG
  */
 export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming): Promise<Delivered | Greeting> {
   const { store, clock, gate, runs, known } = world
-  const { deployment, brick, delivery, exclusive, secret } = openHook(await known.find(id), id)
+  const { deployment, brick, delivery, exclusive, answerMs, secret } = openHook(await known.find(id), id)
   const sender = { deployment: id, owner: deployment.owner, messagesPerMinute: delivery.perMinute }
   gate.look(sender, clock.nowMs())
   checkType(incoming, delivery)
@@ -59,7 +60,7 @@ export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming):
     known.forget(id)
     return deliver(world, id, message)
   }
-  const receipt = delivery.receipt(message)
+  const receipt = { ...delivery.receipt(message), ...(answerMs > 0 ? { answerMs } : {}) }
   if (outcome !== 'exists') return { run, repeated: false, skipped: outcome === 'skipped', receipt }
   const before = await store.run(run)
   if (!before) throw full ?? new Error(`Run ${run} exists and is not found.`)

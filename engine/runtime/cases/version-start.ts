@@ -1,14 +1,13 @@
 import type { Hex } from 'viem'
 import type { Trigger } from '../../schedule/due'
-import { readStart, requireTrigger } from '../bundle-start'
+import { type BundleStart, readStart, requireTrigger } from '../bundle-start'
 import { createMemories } from '../memory'
 import type { CaseWorld } from './world'
 
 /** What starts the runs of a version, and whether they follow one another. */
-export interface VersionStart {
+export interface VersionStart extends Omit<BundleStart, 'triggerFor'> {
   /** Null when this installation lacks its brick. */
   trigger: Trigger | null
-  exclusive: boolean
 }
 
 const starts = createMemories<Promise<VersionStart>>(10_000)
@@ -18,8 +17,8 @@ export const versionStart = ({ store, catalogue }: Pick<CaseWorld, 'store' | 'ca
   starts(store).once(`${id}/${n}`, async () => {
     const found = await store.version(id, n)
     if (!found) throw new Error(`Deployment ${id} has no version ${n}.`)
-    const { exclusive, triggerFor } = readStart(found.version.bundleText, found.version.bundleId, catalogue)
-    return { trigger: triggerFor(id), exclusive }
+    const { triggerFor, ...start } = readStart(found.version.bundleText, found.version.bundleId, catalogue)
+    return { ...start, trigger: triggerFor(id) }
   })
 
 /** When a version is due next if it runs from now on, Unix ms; null without a schedule. */

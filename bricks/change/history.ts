@@ -1,0 +1,29 @@
+import * as z from 'zod'
+import { compareDecimals, isDecimal, readDecimal } from '../kit'
+
+/** Values with their times, the oldest first. */
+export const historySchema = z.array(z.object({ atMs: z.int(), amount: z.string().refine(isDecimal) }))
+
+export type Sample = z.output<typeof historySchema>[number]
+
+/** Of each such part of the window the lowest, the highest and the last value are kept. */
+const PARTS = 60
+
+/** Those within the window. The last may be a tenth older: runs that are one window apart never start quite on time. */
+export const within = (history: readonly Sample[], nowMs: number, windowMs: number): Sample[] =>
+  history.filter(({ atMs }, at) => nowMs - atMs <= (at === history.length - 1 ? 1.1 : 1) * windowMs)
+
+/** The lowest (−1) or highest (1) of some, and of equal ones the newest. */
+export const utmost = (samples: readonly Sample[], sign: -1 | 1): Sample | undefined =>
+  samples.reduce<Sample | undefined>(
+    (best, one) => (!best || sign * compareDecimals(readDecimal(one.amount), readDecimal(best.amount)) >= 0 ? one : best),
+    undefined,
+  )
+
+/** With one more, and of bounded size however often runs come. */
+export function extend(history: readonly Sample[], sample: Sample, windowMs: number): Sample[] {
+  const partOf = ({ atMs }: Sample) => Math.floor((atMs * PARTS) / windowMs)
+  const newest = [...history.filter((one) => partOf(one) === partOf(sample)), sample]
+  const kept = [utmost(newest, -1), utmost(newest, 1)]
+  return [...history.filter((one) => !newest.includes(one) || kept.includes(one)), sample]
+}

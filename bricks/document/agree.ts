@@ -1,0 +1,71 @@
+import { type AgreeRule, canonicalJson, plainValue, type QuorumPolicy, readNumber, type Value } from '../kit'
+import { furthest, identical, median, type Stated } from '../kit/agree'
+import type { DocumentConfig } from './config'
+import { mapParts, type Part, partsOf } from './parts'
+
+interface Said {
+  worker: string
+  document: Value
+  parts: Map<string, Part>
+}
+
+/** What must be the same of a part. */
+const formOf = (part: Part | undefined): string => (part ? (part.amount === undefined ? canonicalJson(part.value) : 'number') : 'none')
+
+const amountsAt = (path: string, all: readonly Said[]): Stated[] =>
+  all.map(({ worker, parts }) => ({ worker, value: parts.get(path)?.amount ?? null }))
+
+/** A worker counts if all but its numbers is what most state, and each of its numbers is near the median of those. */
+export const agreeOnDocument: AgreeRule<DocumentConfig> = (votes, { without, ...tolerance }, policy) => {
+  const numbers = median({ ...tolerance, convention: 'lower' })
+  const all = votes.flatMap(({ worker, inputs: { value } }): Said[] =>
+    value === undefined ? [] : [{ worker, document: plainValue(value), parts: partsOf(value, without) }],
+  )
+  const forms = all.map(({ worker, parts }) => ({ worker, value: [...parts].map(([path, part]) => [path, formOf(part)]) }))
+  const { near: inForm } = identical.assess(forms, policy)
+  const alike = all.filter(({ worker }) => inForm.has(worker))
+  const places = [...(alike[0]?.parts ?? [])]
+    .filter(([, { amount }]) => amount !== undefined)
+    .map(([path]) => ({ path, ...numbers.assess(amountsAt(path, alike), policy) }))
+  const counted = alike.filter(({ worker }) => places.every(({ near }) => near.has(worker)))
+  const judgements = votes.map(({ worker }) => ({
+    worker,
+    inlier: counted.some((one) => one.worker === worker),
+    offPercent: inForm.has(worker) ? furthest(places.map(({ off }) => off.get(worker) ?? '0').concat('0')) : null,
+  }))
+
+  const [first] = counted
+  if (first && counted.length >= policy.q) {
+    const value = mapParts(first.document, without, (path, same) => {
+      const amount = numbers.combine(amountsAt(path, counted), policy)
+      return typeof amount === 'string'
+        ? spell(
+            amount,
+            counted.flatMap(({ parts }) => parts.get(path) ?? []),
+            policy,
+          )
+        : same
+    })
+    return { ok: true, outputs: { value }, judgements }
+  }
+  const where = alike.length < policy.q ? firstDifference(all, policy) : places.toSorted((a, b) => a.near.size - b.near.size)[0]?.path
+  const message =
+    all.length < policy.q
+      ? `${all.length} of ${policy.n} workers had a value; ${policy.q} are needed.`
+      : `${counted.length} of ${votes.length} workers agree on the whole document; ${policy.q} are needed.${where ? ` They differ at ${where.slice(0, 200).toWellFormed()}: leave it out if it does not matter.` : ''}`
+  return { ok: false, message, got: counted.length, need: policy.q, judgements }
+}
+
+/** As most workers wrote it, so that no liar’s spelling is taken; else plainly, and as text where most have text. */
+function spell(amount: string, parts: readonly Part[], { f }: QuorumPolicy): Value {
+  const isMost = (count: number) => count > f && 2 * count > parts.length
+  const common = parts.find((part) => part.amount === amount && isMost(parts.filter(({ value }) => value === part.value).length))
+  if (common) return common.value
+  return isMost(parts.filter(({ value }) => typeof value === 'string').length) ? amount : plainValue(readNumber(amount))
+}
+
+function firstDifference(all: readonly Said[], policy: QuorumPolicy): string | undefined {
+  const paths = [...new Set(all.flatMap(({ parts }) => [...parts.keys()]))].sort()
+  const formsAt = (path: string) => all.map(({ worker, parts }) => ({ worker, value: formOf(parts.get(path)) }))
+  return paths.find((path) => identical.assess(formsAt(path), policy).near.size < policy.q)
+}

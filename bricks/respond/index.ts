@@ -1,0 +1,55 @@
+import * as z from 'zod'
+import { type CallerAnswer, defineBrick, durationSetting, type PortValues } from '../kit'
+import { bodyOf, isJson } from '../kit/body'
+
+const config = z.object({
+  status: z.int().min(200).max(599).default(200).meta({ title: 'Status', widget: 'number' }),
+  withinMs: durationSetting(1_000, 55_000).default(20_000).meta({
+    title: 'Caller waits at most',
+    widget: 'duration',
+    unit: 'ms',
+    description: 'After that it is told the run’s id, and the run goes on.',
+  }),
+})
+
+const WITHOUT_BODY = [204, 205, 304]
+const SHOWN = 300
+
+function answerOf({ status }: z.output<typeof config>, { body }: PortValues): CallerAnswer {
+  const contentType = typeof body === 'string' && !isJson(body) ? 'text/plain; charset=utf-8' : 'application/json'
+  return { status, contentType, body: body === undefined || WITHOUT_BODY.includes(status) ? '' : bodyOf(body, contentType) }
+}
+
+export default defineBrick({
+  id: 'respond',
+  version: 1,
+  kind: 'effect',
+  title: 'Respond',
+  summary: 'Answers whoever sent the message that started the run, with what was agreed.',
+  keywords: ['reply', 'response', 'caller', 'endpoint'],
+  icon: 'arrow-left-right',
+  needs: [],
+  config,
+  inputs: { body: { title: 'Body', accepts: ['any'], optional: true } },
+  outputs: {},
+  words: () => 'answer the caller',
+  subtitle: () => 'To the webhook’s caller',
+  rows: ({ status }) => [{ label: 'Status', value: String(status) }],
+  codes: {
+    nobody_to_answer: {
+      title: 'Nobody waits for an answer',
+      cause: 'Respond answers the sender of a message, and no message starts this workflow.',
+      remedy: 'Start it with a Webhook, or use HTTP send or Notify.',
+    },
+  },
+  execute({ config: settings, inputs, explain }) {
+    const { status, body } = answerOf(settings, inputs)
+    const shown = body.length > SHOWN ? `${body.slice(0, SHOWN).toWellFormed()}…` : body
+    explain(`${status} to the caller, once it is agreed${shown && `: ${shown}`}`)
+    return {}
+  },
+  effect: {
+    perform: async ({ config: { status } }) => `The answer ${status} is there for the caller.`,
+    answer: { withinMs: ({ withinMs }) => withinMs, of: answerOf },
+  },
+})
