@@ -5,6 +5,7 @@ import { generatePrivateKey } from 'viem/accounts'
 import { bricks } from '../bricks'
 import { type CallerAnswer, Fault, type Greeting } from '../bricks/kit'
 import { createEvmChain, withChainReads } from './adapters/evm'
+import { createHttp } from './adapters/http'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
 import { secretsOf } from './adapters/vault/secret-keys'
@@ -24,6 +25,7 @@ import { type DeployRequest, deploy } from './runtime/cases/deploy'
 import { buildEvidence } from './runtime/cases/evidence'
 import { createKnownDeployments } from './runtime/cases/known-deployments'
 import { createMessageGate } from './runtime/cases/message-gate'
+import { type ModelCases, modelCases } from './runtime/cases/model'
 import { type NoticeCases, noticeCases } from './runtime/cases/notices'
 import { type Operated, type OperatorOrder, operate } from './runtime/cases/operate'
 import { proveOffence } from './runtime/cases/prove-offence'
@@ -88,7 +90,15 @@ export { withSecrets } from './witness/secrets'
 export type { Chain, NoticeRecord, SecretRecord } from './world'
 
 /** An installation: its use-cases, and the engine when this process is to run it. */
-export interface Engine extends SecretCases, RetentionCases, NoticeCases, BudgetCases, WorkerFaultCases, ChainCases, SampleCases {
+export interface Engine
+  extends SecretCases,
+    RetentionCases,
+    NoticeCases,
+    BudgetCases,
+    WorkerFaultCases,
+    ModelCases,
+    ChainCases,
+    SampleCases {
   readonly settings: EngineSettings
   /** Target chains, for reading; they come and go with the settings. */
   readonly chains: ReadonlyMap<string, Chain>
@@ -245,6 +255,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     deleteSecret: (owner, name) => secrets.deleteSecret(owner, name).finally(known.forgetEverywhere),
     ...retentionCases(cases, settings.retention),
     ...noticeCases(cases, vault),
+    ...modelCases(cases, vault, () => createHttp({ clock, allow: mayReach })),
     ...budgetCases(cases),
     ...sampleCases(store),
     ...workerFaultCases(cases, vault, settings.workerFaults),

@@ -62,6 +62,7 @@ export const statuses: Readonly<Record<string, number>> = {
   nothing_missing: 409,
   settlement_expired: 409,
   run_needs_message: 409,
+  model_failed: 422,
   run_needs_chain: 409,
   no_hook: 404,
   webhook_payload: 400,

@@ -11,6 +11,7 @@ import { PageHeader } from '../_ui/page-header'
 import { SkeletonRows } from '../_ui/skeleton'
 import { uiTexts } from '../_ui/texts'
 import { useWallet } from '../_wallet'
+import { ModelCard } from './model-card'
 import { PlacesCard } from './places-card'
 import { SecretList } from './secret-list'
 import { SignInCard } from './sign-in-card'
@@ -62,6 +63,9 @@ export function SettingsPage() {
       )}
       {account && <WorkCard owner={account.owner} />}
       <StorageCard />
+      <OnlyFor least="admin">
+        <ModelCard />
+      </OnlyFor>
     </PageBody>
   )
 }

@@ -27,7 +27,8 @@ export const outcomeOf = (world: Pick<RuntimeWorld, 'store' | 'catalogue'>, load
   outcomes(world).once(loaded.run.id, async () => {
     const { run, deployment, bundle, terms } = loaded
     const agreement = await agreementOf(world, run.id)
-    const { version, values } = await world.store.state(deployment.id, run.prepared.stateVersion)
+    const { version, values } =
+      run.prepared.stateVersion === 0 ? { version: 0, values: {} } : await world.store.state(deployment.id, run.prepared.stateVersion)
     const input = {
       bundle,
       catalogue: world.catalogue,

@@ -6,6 +6,11 @@ export const installationCodes: CodeGroup = {
   title: 'The installation',
   text: 'Each answer of the API that is an error carries one of these codes, or one of the groups above.',
   codes: {
+    model_failed: {
+      title: 'The language model gave no answer',
+      cause: 'Its endpoint cannot be reached, refuses the key or the model’s name, or is not compatible with OpenAI’s.',
+      remedy: 'Check all three under Settings. One in your own network must be named in PHAT_ALLOW_HOSTS. The rules work without it.',
+    },
     offline: {
       title: 'No answer',
       cause: 'The browser could not reach the server.',

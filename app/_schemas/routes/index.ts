@@ -6,6 +6,7 @@ import { chainSettingsRoutes } from './chain-settings-routes'
 import { compileRoutes } from './compile-routes'
 import { deploymentRoutes } from './deployment-routes'
 import { drawingRoutes } from './drawing-routes'
+import { modelRoutes } from './model-routes'
 import { noticeRoutes } from './notice-routes'
 import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
@@ -24,6 +25,7 @@ export const routes = {
   ...drawingRoutes,
   ...secretRoutes,
   ...noticeRoutes,
+  ...modelRoutes,
   ...teamRoutes,
   ...placeRoutes,
   ...chainRoutes,

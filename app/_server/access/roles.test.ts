@@ -97,7 +97,7 @@ test('an editor changes workflows, and nothing of the installation', async () =>
   await ed.does('saveWorkflow', { params: { id }, body: { revision: 1, graph: { ...graph, name: 'Renamed' } } })
   expect((await root.does('listAudit', { query: { member: ed.id } })).entries[0]).toMatchObject({ action: 'saveWorkflow', name: 'Renamed' })
   const settings = changing.filter((name) => /^(chain|members|invitations|retention|network)|roles$/.test(places[name].path))
-  const forAdmins = [...settings, ...names.filter((name) => /^(audit|operator)/.test(places[name].path))]
+  const forAdmins = [...settings, ...names.filter((name) => /^(audit|operator|model)/.test(places[name].path))]
   // The samples take calls from anybody, and whoever draws a trigger has to try it.
   expect(await passed(ed, forAdmins, open)).toEqual(['emitSampleEvent'])
 })

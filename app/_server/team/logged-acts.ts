@@ -79,6 +79,8 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   closeOwnerSession: null,
 
   saveWorkerFaults: { title: 'Set faults of workers', tell: settings },
+  saveModel: { title: 'Set the language model', tell: ({ body }) => ({ name: body.model, detail: new URL(body.url).host }) },
+  deleteModel: { title: 'Forget the language model' },
   saveRetention: { title: 'Set how long details are kept', tell: settings },
   saveBudget: { title: 'Set budget', tell: (call) => ({ ...settings(call), name: call.params.chain }) },
   deleteBudget: { title: 'Remove budget', tell: ({ params, query }) => ({ name: params.chain, detail: JSON.stringify(query) }) },

@@ -1,0 +1,41 @@
+'use client'
+import { Trash2 } from 'lucide-react'
+import { useState } from 'react'
+import { callApi, routes, toProblem } from '../_client/api'
+import { Queried } from '../_client/queried'
+import { refreshQueries, useQuery } from '../_client/use-query'
+import { Button } from '../_ui/button'
+import { Card } from '../_ui/card'
+import { IconButton } from '../_ui/icon-button'
+import { late } from '../_ui/late'
+import { SkeletonRows } from '../_ui/skeleton'
+import { toast } from '../_ui/toast'
+import { modelTexts as texts } from './model-texts'
+
+const ModelDialog = late(() => import('./model-dialog').then(({ ModelDialog }) => ModelDialog), { rare: true })
+
+async function forget() {
+  await callApi(routes.deleteModel, {}).catch((error: unknown) => toast.bad(texts.forgetFailed, { text: toProblem(error).detail }))
+  await refreshQueries('model')
+}
+
+/** Which model helps with sentences. */
+export function ModelCard() {
+  const query = useQuery(routes.getModel, {})
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <Card title={texts.title}>
+      <p className="mb-3 text-ink-2 text-xs">{texts.lead}</p>
+      <Queried query={query} failed={texts.failed} loading={<SkeletonRows rows={1} />}>
+        {({ endpoint }) => (
+          <div className="flex flex-wrap items-center gap-2">
+            {endpoint && <p className="min-w-0 grow break-all font-mono text-xs">{`${endpoint.model} · ${endpoint.url}`}</p>}
+            <Button onClick={() => setOpen(true)}>{endpoint ? texts.change : texts.choose}</Button>
+            {endpoint && <IconButton label={texts.forget} icon={<Trash2 size={14} aria-hidden="true" />} onClick={() => void forget()} />}
+            {isOpen && <ModelDialog before={endpoint} onClose={() => setOpen(false)} />}
+          </div>
+        )}
+      </Queried>
+    </Card>
+  )
+}

@@ -1,0 +1,20 @@
+/** The words around the language model. */
+export const modelTexts = {
+  title: 'Language model',
+  lead: 'Sentences are read by rules, on this server. A model may fill in what they do not understand: it is sent that sentence, draws nothing, and what it filled is marked.',
+  failed: 'The model’s settings could not be loaded',
+  choose: 'Choose a model',
+  change: 'Change the model',
+  forget: 'Forget the model',
+  forgetFailed: 'The model was not forgotten',
+  text: 'Any endpoint that is compatible with OpenAI’s. It is asked one question before it is kept.',
+  url: 'Address',
+  urlExample: 'https://api.openai.com/v1',
+  model: 'Model',
+  key: 'Key',
+  keyHelp: 'Sealed like a secret. Empty for a server that asks for none.',
+  keyKept: 'Empty keeps the key, unless the address names another server.',
+  save: 'Try and keep',
+  saved: 'The model answers',
+  saveFailed: 'The model was not kept',
+} as const
