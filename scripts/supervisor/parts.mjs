@@ -83,7 +83,8 @@ export async function startLocalChain({ options, portFor, note, say, env }) {
 
 /** A chain that contracts stand on is waited for while it is away; one that never answered may be a wrong address. @param {string} url @param {string} home */
 export async function checkChain(url, home) {
-  if (await chainAnswers(url).catch(() => false)) return `yours, ${url}`
+  // On a busy machine, or while this process copies the database’s programs, one question’s time may pass unasked.
+  for (let tries = 0; tries < 5; tries++) if (await chainAnswers(url).catch(() => false)) return `yours, ${url}`
   if (existsSync(path.join(home, 'contracts.json'))) return `yours, ${url}, which does not answer yet`
   throw new Error(`No EVM chain answers at ${url}. Start it, correct CHAIN_RPC_URL, or unset it for the local chain.`)
 }
