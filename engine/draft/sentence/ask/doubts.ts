@@ -1,0 +1,42 @@
+import { Reading } from '../read/reading'
+import { subjectsIn } from '../read/subject'
+import { is, type Token } from '../tokens/token'
+import { STABLE_COINS } from '../words/names'
+import { type Interview, oneOf } from './interview'
+
+/** Settles how typos and numbers such as 1.500 are read, before any rule builds on them. */
+export function settleDoubts(tokens: readonly Token[], interview: Interview): Token[] {
+  // What stands near 1 has three decimals as readily as thousands.
+  const currency = tokens.find((token) => is(token, 'coin')) ?? tokens.find((token) => is(token, 'fiat'))
+  const isSmall = is(currency, 'fiat') || STABLE_COINS.includes(currency?.value ?? '')
+  return tokens.map((token, at) => {
+    const { doubt, mended, text, from } = token
+    if (mended) {
+      const topic = oneOf(`typo-${from}`, `Does “${text}” mean “${mended}”?`, {
+        yes: `“${text}” is “${mended}”`,
+        no: `“${text}” is something else`,
+      })
+      return interview.settle({ ...topic, about: 'words' }, 'yes') === 'yes' ? token : { ...token, kind: 'unknown' }
+    }
+    if (!doubt) return token
+    const { thousands, fraction, usual } = doubt
+    const topic = oneOf(`number-${from}`, `Is ${text} to be read as ${thousands} or as ${fraction}?`, {
+      [thousands]: `${text} is ${thousands}`,
+      [fraction]: `${text} is ${fraction}`,
+    })
+    const isFraction = is(tokens[at + 1], 'percent') || (isSmall && !usual)
+    return {
+      ...token,
+      value: interview.settle({ ...topic, about: 'number' }, isFraction ? fraction : usual && !isSmall ? thousands : undefined),
+    }
+  })
+}
+
+/** Which of several subjects this workflow is for. */
+export function chooseSubject(tokens: readonly Token[], interview: Interview): string | undefined {
+  const subjects = subjectsIn(new Reading(tokens))
+  if (subjects.length < 2) return undefined
+  const labels = Object.fromEntries(subjects.map(({ value }) => [value, `only ${value}`]))
+  const topic = oneOf('subject', 'A sentence makes a workflow for one value. Which comes first?', labels)
+  return interview.settle({ ...topic, about: subjects.every((token) => is(token, 'coin')) ? 'pair' : 'what' })
+}

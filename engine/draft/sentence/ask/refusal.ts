@@ -1,0 +1,25 @@
+import type { Catalogue } from '../../../compile/catalogue'
+import { compile } from '../../../compile/compile'
+import type { Graph } from '../../../graph/graph'
+import type { Chip } from '../../draft'
+import { Unanswered } from './interview'
+
+/** Brick → the topic whose value only that brick can judge in full. */
+const TOPICS: Record<string, RegExp> = {
+  cron: /^cron$/,
+  'http-fetch': /^source$/,
+  'json-select': /^path$/,
+  'contract-write': /^signature$/,
+  notify: /^hook|^server$/,
+}
+
+/** @throws {Unanswered} with the compiler’s words, at the topic that the graph fails on. */
+export function askWhatIsRefused(graph: Graph, catalogue: Catalogue, chips: readonly Chip[]): void {
+  const error = compile(graph, catalogue).diagnostics.find(({ severity }) => severity === 'error')
+  if (!error) return
+  const topic = TOPICS[graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''] ?? /^threshold$/
+  const chip = chips.find(({ id }) => topic.test(id))
+  if (!chip) throw new Error(`A drafted graph does not compile: ${error.message}`)
+  const { label: _label, by: _by, ...question } = chip
+  throw new Unanswered({ ...question, problem: error.message })
+}

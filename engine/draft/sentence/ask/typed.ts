@@ -1,0 +1,38 @@
+import { formatDuration } from '../../../../bricks/kit'
+import { readSlots } from '../read'
+import { spansIn } from '../read/durations'
+import { Reading, type Slot } from '../read/reading'
+import { tokenize } from '../tokens/tokenize'
+import type { Topic } from './interview'
+import { carriesMeaning } from './leftovers'
+
+/** A typed answer by the rules for sentences; nothing when it says more than this slot. */
+export function readTyped(slot: Slot, text: string): string | undefined {
+  const { tokens, slots, slotOf } = readSlots(tokenize(text))
+  return tokens.filter(carriesMeaning).every((token) => slotOf.get(token) === slot) ? slots.get(slot) : undefined
+}
+
+/** A text that is one length of time and nothing else, in ms. */
+export function readDuration(text: string): number | undefined {
+  if (/^\d+ ms$/.test(text)) return Number.parseInt(text, 10)
+  const tokens = tokenize(text)
+  const [span] = spansIn(new Reading(tokens))
+  return span && tokens.filter(carriesMeaning).every(({ from }) => from >= span.first.from && from <= span.last.from) ? span.ms : undefined
+}
+
+/** A topic that asks for a length of time; `lead` stands before it on the chip. */
+export const duration = (id: Slot, text: string, lead: string, offers: string[], [leastMs, mostMs]: [number, number]): Topic<number> => ({
+  id,
+  text,
+  offers,
+  example: '90 min',
+  rule: `Give a time from ${formatDuration(leastMs)} to ${formatDuration(mostMs)}.`,
+  read: (typed) => [readDuration(typed)].find((ms) => ms !== undefined && ms >= leastMs && ms <= mostMs),
+  say: (ms) => `${lead} ${formatDuration(ms)}`,
+})
+
+/** Reads a text that must have this look. */
+export const matching = (look: RegExp) => (text: string) => (look.test(text) ? text : undefined)
+
+/** Reads a web address. */
+export const readUrl = (text: string) => (/^https?:\/\/\S{1,1900}$/.test(text) && URL.canParse(text) ? text : undefined)

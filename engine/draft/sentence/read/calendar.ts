@@ -1,0 +1,68 @@
+import { is, type Token } from '../tokens/token'
+import { CITIES } from '../words/cities'
+import { DAY_MS, HOUR_MS } from './durations'
+import type { Reading } from './reading'
+
+/** Times of day, days of the week and the time zone. */
+export function readCalendar(reading: Reading): void {
+  for (const cron of reading.free('cron')) reading.fill('cron', cron.value.replace(/^cron /i, ''), [cron])
+  readTimes(reading)
+  readDays(reading)
+  reading.fillFrom('zone', 'zone')
+  const city = reading.all('city').at(-1)
+  if (city && (reading.slots.has('time') || reading.has('day', 'cron'))) {
+    const isPlace = reading.has('measure', 'weather', 'gauge', 'degrees') && !reading.beside(city, -1, 'clock', 'daytime', 'oclock')
+    if (!isPlace || reading.all('city').length === 1) reading.fill('zone', CITIES.get(city.value)?.zone ?? 'UTC', [city])
+  }
+}
+
+function readTimes(reading: Reading): void {
+  const times: { hour: number; minute: number; from: (Token | undefined)[] }[] = []
+  const isDaily = reading.has('day', 'daytime') || reading.all('unit', 'often').some(({ value }) => Number(value) === DAY_MS)
+  for (const token of reading.free('clock', 'number')) {
+    if (times.some(({ from }) => from.includes(token))) continue
+    const unit = reading.beside(token, 1, 'unit')
+    const hours = Number(unit?.value) === HOUR_MS ? unit : undefined
+    const minutes = [reading.beside(hours, 1, 'number')].find((next) => next && next.from === hours?.to)
+    const marks = reading.run(minutes ?? hours ?? token, 1, 'oclock', 'daytime')
+    if (is(token, 'number')) {
+      const isAnother = reading.beside(token, -1, 'and') && times.at(-1)?.from.includes(reading.tokens[reading.tokens.indexOf(token) - 2])
+      const isLed = isAnother || reading.beside(token, -1, 'at', 'by', 'day')
+      const isBare = !reading.beside(token, 1, 'unit', 'percent', 'fiat', 'gauge', 'degrees', 'markets', 'decimals', 'times')
+      if (!/^\d\d?$/.test(token.value) || !(marks.length > 0 || (isLed && (hours || (isDaily && isBare))))) continue
+    }
+    const [said = 0, minute = Number(minutes?.value ?? 0)] = token.value.split(/[:.]/).map(Number)
+    const daytime = marks.find((mark) => is(mark, 'daytime')) ?? reading.all('daytime').find(({ text }) => text.length > 3)
+    const isLate = daytime?.value === 'pm' || (daytime?.value === 'night' && said > 5 && said < 12)
+    const hour = daytime && said <= 12 ? (said % 12) + (isLate ? 12 : 0) : said
+    const endsRange = times.length > 0 && reading.beside(token, -1, 'to', 'through', 'dash')
+    // One cron expression has the same minute in all its hours.
+    if (hour < 24 && minute < 60 && !endsRange && (times[0]?.minute ?? minute) === minute)
+      times.push({ hour, minute, from: [token, hours, minutes, daytime, ...marks] })
+  }
+  const [daytime] = reading.free('daytime')
+  if (times.length > 0)
+    reading.fill(
+      'time',
+      times.map(({ hour, minute }) => `${hour}:${String(minute).padStart(2, '0')}`).join(', '),
+      times.flatMap(({ from }) => from),
+    )
+  else if (daytime && (!reading.has('when') || reading.beside(daytime, -1, 'every'))) {
+    reading.fill('time', { am: '8:00', pm: '18:00' }[daytime.value] ?? '0:00', [daytime])
+    reading.guessed.add('time')
+  }
+}
+
+function readDays(reading: Reading): void {
+  const days = reading.free('day').filter((day) => !reading.run(day, -1, 'on', 'day', 'and', 'not').some((token) => is(token, 'not')))
+  const monthly = days.find(({ value }) => value === 'monthly')
+  if (monthly) reading.fill('days', 'monthly', [monthly])
+  if (monthly || days.length === 0) return
+  const links = days.map((day) => (reading.beside(day, -2, 'day') ? reading.beside(day, -1, 'to', 'at', 'through', 'dash') : undefined))
+  const listed = days.flatMap((day, at) => {
+    const start = Number(days[at - 1]?.value)
+    const length = (Number(day.value) - start + 7) % 7
+    return links[at] && length > 0 ? Array.from({ length }, (_, step) => String((start + step + 1) % 7)) : [day.value]
+  })
+  reading.fill('days', [...new Set(listed)].join(',').replace('1,2,3,4,5', '1-5'), [...days, ...links])
+}

@@ -1,0 +1,137 @@
+import { times } from '../tokens/numbers'
+import { is, type Token } from '../tokens/token'
+import type { Reading } from './reading'
+
+/**
+ * Fills `threshold` with “above 3”, “below 2”, “above 3 or below 2”, or “moves”, “rises” or “falls 5%”. `clause` are the tokens that speak of
+ * the subject.
+ */
+export function readCondition(reading: Reading, clause: readonly Token[] = reading.tokens): void {
+  const free = reading.free('number').filter((number) => !reading.beside(number, 1, 'unit', 'times'))
+  const numbers = free.some((number) => clause.includes(number)) ? free.filter((number) => clause.includes(number)) : free
+  const countsPercent = reading.slots.get('measure') === 'humidity' || reading.slots.get('what') === 'json'
+  const lines = new Map<string, { value: string; from: Token[] }>()
+  for (const number of numbers) {
+    const { lead, trail } = wordsAround(reading, number)
+    const percent = reading.beside(number, 1, 'percent')
+    const side = sideOf(reading, number, lead, trail)
+    if (percent && !(countsPercent && side && !reading.has('deviation'))) {
+      if (lines.size === 0) readMove(reading, number, percent, [...lead, ...trail])
+    } else if (side && !lines.has(side))
+      lines.set(side, {
+        value: number.value,
+        from: [number, ...[...lead, ...trail].filter((token) => !is(token, 'fiat', 'gauge', 'degrees'))],
+      })
+  }
+  const [outside] = reading.free('outside')
+  const [low, high] = numbers.toSorted((a, b) => Number(a.value) - Number(b.value))
+  if (outside && low && high && numbers.length === 2)
+    reading.fill('threshold', `above ${high.value} or below ${low.value}`, [outside, low, high])
+  const said = [...lines].sort(([a], [b]) => a.localeCompare(b))
+  if (said.length > 0)
+    reading.fill(
+      'threshold',
+      said.map(([side, { value }]) => `${side} ${value}`).join(' or '),
+      said.flatMap(([, { from }]) => from),
+    )
+  if (numbers.length === 0) readUnnumbered(reading)
+}
+
+function wordsAround(reading: Reading, number: Token): { lead: Token[]; trail: Token[] } {
+  const isOpen = (token: Token) => is(token, 'fiat', 'gauge', 'degrees') || !reading.slotOf.has(token)
+  const before = reading.run(
+    number,
+    -1,
+    'above',
+    'below',
+    'least',
+    'most',
+    'reach',
+    'move',
+    'deviation',
+    'to',
+    'at',
+    'by',
+    'or',
+    'fiat',
+    'price',
+  )
+  const after = reading.run(
+    number,
+    1,
+    'percent',
+    'fiat',
+    'gauge',
+    'degrees',
+    'above',
+    'below',
+    'reach',
+    'move',
+    'deviation',
+    'or',
+    'to',
+    'by',
+  )
+  // Words between two numbers are the second’s, up to an “or”.
+  const upToOr = (words: Token[]) =>
+    words.slice(
+      0,
+      Math.max(
+        0,
+        words.findIndex((token) => is(token, 'or')),
+      ),
+    )
+  const follows = reading.beside(before.at(-1), -1, 'number', 'percent', 'gauge', 'degrees') && before.some((token) => is(token, 'or'))
+  const next = reading.beside(after.at(-1), 1, 'number')
+  return {
+    lead: (follows ? upToOr(before) : before).filter(isOpen),
+    trail: (next && isOpen(next) ? upToOr(after) : after).filter(isOpen),
+  }
+}
+
+/** Nothing for an amount by which something moves: “drops by 100”, “gains more than 100”. */
+function sideOf(reading: Reading, number: Token, lead: Token[], trail: Token[]): string | undefined {
+  const words = [...lead, ...trail]
+  if (lead.some((token) => is(token, 'by'))) return undefined
+  const isFall = ['rain', 'snow'].includes(reading.slots.get('measure') ?? '')
+  const move = isFall ? undefined : words.find((token) => is(token, 'move'))?.value
+  const signs = words.filter((token) => is(token, 'above', 'below', 'least', 'most'))
+  const [sign] = signs
+  if (signs.some((token) => is(token, 'above')) && signs.some((token) => is(token, 'below'))) return undefined
+  // “5 degrees below zero” is not “below zero”.
+  if (number.value === '0' && reading.beside(sign, -1, 'number', 'degrees', 'gauge')) return undefined
+  if (is(sign, 'below', 'most')) return 'below'
+  if (sign) return move === 'falls' || (move && (sign.value === 'more' || is(sign, 'least'))) ? undefined : 'above'
+  const reaches = words.some((token) => is(token, 'reach'))
+  if (!reaches && !lead.some((token) => is(token, 'to', 'at'))) return undefined
+  if (move === 'falls' || move === 'rises') return move === 'falls' ? 'below' : 'above'
+  if (!reaches) return undefined
+  reading.guessed.add('threshold')
+  return Number(number.value) > 0 ? 'above' : 'below'
+}
+
+function readMove(reading: Reading, number: Token, percent: Token, around: Token[]): void {
+  if (around.some((token) => is(token, 'below', 'most')) || reading.beside(number, -1, 'to') || reading.has('peg')) return
+  const words =
+    reading.all('percent').length === 1 && !around.some((token) => is(token, 'move')) ? [...around, ...reading.free('move')] : around
+  const ways = new Set(words.filter((token) => is(token, 'move') && token.value !== 'moves').map(({ value }) => value))
+  if (number.text.startsWith('+')) ways.add('rises')
+  if (number.value.startsWith('-')) ways.add('falls')
+  const size = times(number.value.replace('-', ''), percent.value || '1')
+  reading.fill('threshold', `${ways.size === 1 ? [...ways][0] : 'moves'} ${size}%`, [
+    number,
+    percent,
+    ...words.filter((token) => !is(token, 'fiat')),
+    ...reading.free('deviation'),
+  ])
+}
+
+/** Lines that words stand for: it freezes, it rains, a coin loses its peg. */
+function readUnnumbered(reading: Reading): void {
+  const measure = reading.slots.get('measure')
+  if (measure === 'temperature' && reading.all('measure').some(({ value }) => value === 'frost')) {
+    const side = reading.has('above') ? 'above' : 'below'
+    reading.fill('threshold', `${side} ${reading.slots.get('unit') === '°F' ? 32 : 0}`, reading.free(side, 'move'))
+  } else if ((measure === 'rain' || measure === 'snow') && reading.has('when') && !reading.has('vague', 'above', 'below'))
+    reading.fill('threshold', 'above 0', reading.free('move'))
+}

@@ -1,0 +1,54 @@
+import { is } from '../tokens/token'
+import type { Reading } from './reading'
+
+/** The one place where words become a write to a chain. In doubt it fills nothing, and the person is asked. Comes after all other rules. */
+export function readDestination(reading: Reading): void {
+  const { slots } = reading
+  const says = (value: string) => reading.all('write').find((token) => token.value === value)
+  const calls = reading.has('signature', 'contract') ? reading.all('call')[0] : undefined
+  const verb = calls ?? says('verb') ?? says('weak')
+  const onChain =
+    says('chain') !== undefined || calls !== undefined || reading.has('contract') || (verb !== undefined && reading.has('chain'))
+  const told = reading.tokens.filter(
+    (token) =>
+      is(token, 'channel', 'unsent', 'mailbox') ||
+      reading.slotOf.get(token) === 'hook' ||
+      (is(token, 'tell') && !(token.value === 'send' && onChain)),
+  )
+  const write = reading.has('signature', 'contract') ? 'contract' : 'feed'
+  const fill = (value: string) => reading.fill('destination', value, [])
+  reading.claim('destination', reading.free('write', 'tell', 'watch'))
+
+  const refusals = reading.free('not').filter((not) => reading.beside(not, 1, 'write'))
+  if (refusals.length > 0) {
+    reading.claim('destination', refusals)
+    if (told.length > 0) fill('notify')
+    return
+  }
+  const [first] = told
+  if (first) {
+    const joins = (from: number, to: number) => reading.all('and').some((and) => and.from > from && and.from < to)
+    const firm = onChain || says('feed') !== undefined
+    const writesFirst =
+      verb && joins(verb.from, first.from) && (firm || (verb.value === 'verb' && is(first, 'tell') && !reading.has('unknown')))
+    const writesToo = verb && firm && reading.beside(verb, -1, 'and') && told.every(({ from }) => from < verb.from)
+    if ((writesFirst || writesToo) && !reading.has('not')) fill(`${write} and notify`)
+    else if (!firm && !(says('verb') && told.some((token) => is(token, 'tell')))) fill('notify')
+    return
+  }
+  if (reading.has('not') || reading.has('beyond')) return
+  const isExplained = reading.free('unknown', 'number', 'city', 'chat').length === 0
+  const isWatched = reading.has('watch') || slots.get('what') === 'balance'
+  const isConditional = reading.has('when') || slots.has('threshold')
+  const isFeedLike = slots.has('heartbeat') || reading.has('deviation')
+  const hasLine = /above|below/.test(slots.get('threshold') ?? '')
+  if (onChain && (verb || reading.has('tell'))) fill(write)
+  else if (!isExplained) return
+  else if (says('verb') || ((onChain || says('feed')) && (verb || !(isWatched || hasLine)))) fill(write)
+  else if (!isWatched && !hasLine && write === 'feed') {
+    const hasCadence = slots.has('every') || slots.has('time') || slots.has('days') || slots.has('cron')
+    if (!(isFeedLike || (hasCadence && !isConditional) || (verb && slots.has('threshold')))) return
+    fill('feed')
+    reading.guessed.add('destination')
+  }
+}

@@ -1,0 +1,30 @@
+import type { Token } from '../tokens/token'
+import { readReceivers, readTarget } from './action'
+import { readCalendar } from './calendar'
+import { readCondition } from './condition'
+import { readDestination } from './destination'
+import { readDurations } from './durations'
+import { Reading } from './reading'
+import { readSubject, subjectsIn } from './subject'
+
+/** Runs the rules, the surest first: each sees what those before left free. `chosen` is one of several subjects. */
+export function readSlots(tokens: readonly Token[], chosen?: string): Reading {
+  const reading = new Reading(tokens)
+  const subjects = subjectsIn(reading)
+  const at = Math.max(
+    0,
+    subjects.findIndex(({ value }) => value === chosen),
+  )
+  const [start, end] = [at === 0 ? 0 : (subjects[at]?.from ?? 0), subjects[at + 1]?.from ?? Number.POSITIVE_INFINITY]
+  readCalendar(reading)
+  readDurations(reading)
+  readReceivers(reading)
+  readSubject(reading, subjects[at])
+  readTarget(reading)
+  readCondition(
+    reading,
+    tokens.filter(({ from }) => from >= start && from < end),
+  )
+  readDestination(reading)
+  return reading
+}

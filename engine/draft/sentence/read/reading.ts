@@ -1,0 +1,64 @@
+import { is, type Token } from '../tokens/token'
+import type { Kind } from '../words/meaning'
+
+type OfPrice = 'pair' | 'sources' | 'market'
+type OfOthers = 'measure' | 'place' | 'unit' | 'span' | 'source' | 'path' | 'account'
+type OfTime = 'every' | 'time' | 'days' | 'zone' | 'cron'
+type OfCondition = 'threshold' | 'window' | 'heartbeat' | 'average' | 'repeat' | 'limit'
+type OfAction = 'destination' | 'channel' | 'hook' | 'chat' | 'mailbox' | 'server' | 'signature' | 'contract' | 'chain' | 'decimals'
+
+/** What a sentence can say. Each is also the id of a question or chip. */
+export type Slot = 'what' | OfPrice | OfOthers | OfTime | OfCondition | OfAction
+
+type Tokens = readonly (Token | undefined)[]
+
+/** The slots that rules filled, and which tokens went into each. A token that went into none is asked about. */
+export class Reading {
+  readonly slots = new Map<Slot, string>()
+  /** Slots whose value the words suggest, and do not say. */
+  readonly guessed = new Set<Slot>()
+  readonly slotOf = new Map<Token, Slot>()
+
+  constructor(readonly tokens: readonly Token[]) {}
+
+  /** Fills a slot from tokens. When it holds something else already, they stay free. */
+  fill(slot: Slot, value: string, from: Tokens): void {
+    if ((this.slots.get(slot) ?? value) !== value) return
+    this.slots.set(slot, value)
+    this.claim(slot, from)
+  }
+
+  /** Fills a slot from the free tokens of a kind. */
+  fillFrom(slot: Slot, kind: Kind): void {
+    for (const token of this.free(kind)) this.fill(slot, token.value, [token])
+  }
+
+  /** Counts tokens as dealt with once the slot is settled. */
+  claim(slot: Slot, tokens: Tokens): void {
+    for (const token of tokens) if (token && !this.slotOf.has(token)) this.slotOf.set(token, slot)
+  }
+
+  all(...kinds: Kind[]): Token[] {
+    return this.tokens.filter((token) => is(token, ...kinds))
+  }
+
+  has(...kinds: Kind[]): boolean {
+    return this.all(...kinds).length > 0
+  }
+
+  free(...kinds: Kind[]): Token[] {
+    return this.all(...kinds).filter((token) => !this.slotOf.has(token))
+  }
+
+  /** The token so many places on, if it is of one of the kinds. */
+  beside(token: Token | undefined, places: number, ...kinds: Kind[]): Token | undefined {
+    const found = token && this.tokens[this.tokens.indexOf(token) + places]
+    return is(found, ...kinds) ? found : undefined
+  }
+
+  /** The tokens of these kinds that stand in a row before (-1) or after (1) one, the nearest first. */
+  run(token: Token, step: 1 | -1, ...kinds: Kind[]): Token[] {
+    const next = this.beside(token, step, ...kinds)
+    return next ? [next, ...this.run(next, step, ...kinds)] : []
+  }
+}

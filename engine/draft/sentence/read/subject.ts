@@ -1,0 +1,94 @@
+import { is, type Token } from '../tokens/token'
+import { STABLE_COINS } from '../words/names'
+import type { Reading } from './reading'
+
+/** The currency that directly follows another as its quote: ETH/BTC, “ether in euros”, ETHUSDT. */
+function quoteAfter(reading: Reading, base: Token): Token | undefined {
+  const links = reading.run(base, 1, 'slash', 'dash', 'in', 'to', 'price')
+  const next = reading.beside(links.at(-1) ?? base, 1, 'coin', 'fiat')
+  if (!next || next.value === base.value) return undefined
+  return links.length > 0 || is(next, 'fiat') || next.from === base.to || (STABLE_COINS.includes(next.value) && next.from === base.to + 1)
+    ? next
+    : undefined
+}
+
+const measureOf = ({ value }: Token) => (value === 'frost' ? 'temperature' : value)
+
+/** Where each thing to watch is named first. A workflow watches one. */
+export function subjectsIn(reading: Reading): Token[] {
+  const quotes = reading.all('coin', 'fiat').map((base) => quoteAfter(reading, base))
+  const named = reading.all('coin', 'measure').filter((token) => !quotes.includes(token))
+  const isUnit = (token: Token) =>
+    is(token, 'coin') &&
+    token !== named[0] &&
+    reading.beside(token, -1, 'number') &&
+    !reading.beside(token, 1, 'above', 'below', 'move', 'reach', 'slash')
+  return named.filter((token, at) => !isUnit(token) && named.findIndex((other) => measureOf(other) === measureOf(token)) === at)
+}
+
+/** What is watched, and from where. */
+export function readSubject(reading: Reading, subject: Token | undefined): void {
+  reading.fillFrom('path', 'path')
+  for (const demo of reading.free('demo')) reading.fill('market', 'demo', [demo])
+  if (reading.slots.has('source') || reading.has('other', 'path')) {
+    reading.fill('what', 'json', [])
+    // Beside an address they only say what its number is.
+    reading.claim('source', [...reading.free('other', 'fiat', 'gauge', 'degrees'), subject])
+  } else if (reading.has('balance') || (reading.has('address') && !reading.has('write', 'call', 'contract', 'signature', 'price'))) {
+    reading.fill('what', 'balance', reading.free('balance'))
+    reading.fillFrom('account', 'address')
+  } else if (is(subject, 'measure') || (!subject && reading.has('weather', 'degrees', 'gauge'))) readWeather(reading, subject)
+  else if (subject || reading.has('price', 'fiat', 'exchange', 'average')) readPrice(reading, subject)
+}
+
+function readWeather(reading: Reading, subject: Token | undefined): void {
+  reading.fill('what', 'weather', reading.free('weather'))
+  const hasDegrees = reading.has('degrees') || reading.all('gauge').some(({ value }) => value.startsWith('°'))
+  const measure = subject ? measureOf(subject) : hasDegrees ? 'temperature' : undefined
+  if (measure)
+    reading.fill(
+      'measure',
+      measure,
+      reading.free('measure').filter((token) => measureOf(token) === measure),
+    )
+  if (measure === 'temperature') reading.claim('measure', reading.free('degrees'))
+  reading.fillFrom('unit', 'gauge')
+  const city = reading.free('city')[0] ?? reading.all('city')[0]
+  if (city) reading.fill('place', city.value, [city])
+  for (const north of reading.free('number')) {
+    const east = reading.beside(north, 1, 'number')
+    if (east && [north, east].every(({ text }) => /\.\d/.test(text))) reading.fill('place', `${north.text}, ${east.text}`, [north, east])
+  }
+}
+
+function readPrice(reading: Reading, coin: Token | undefined): void {
+  reading.fill('what', 'price', [])
+  const isAmount = (token: Token) => reading.beside(token, -1, 'number') || /\p{Sc}/u.test(token.text)
+  const base = coin ?? reading.free('fiat').find((fiat) => quoteAfter(reading, fiat) || !(isAmount(fiat) || reading.beside(fiat, -1, 'in')))
+  if (base) {
+    const inverse = reading.beside(reading.beside(base, -1, 'slash'), -1, 'fiat')
+    const subjects = subjectsIn(reading)
+    const others = reading.free('coin', 'fiat').filter((token) => token.value !== base.value && !subjects.includes(token))
+    const said = quoteAfter(reading, base) ?? others.find((token) => is(token, 'fiat') || isAmount(token))
+    const quote = said?.value ?? 'USD'
+    const named = reading
+      .free('coin', 'fiat')
+      .filter(
+        (token) =>
+          token === base ||
+          token.value === quote ||
+          (token.value === base.value && !isAmount(token)) ||
+          (token.text === '$' && STABLE_COINS.includes(quote)),
+      )
+    const one = reading.beside(base, -1, 'number')
+    if (quote !== base.value && !inverse) reading.fill('pair', `${base.value}/${quote}`, [...named, one?.value === '1' ? one : undefined])
+    if (!said) reading.guessed.add('pair')
+  }
+  const markets = reading
+    .free('exchange')
+    .filter((market) => !reading.run(market, -1, 'exchange', 'and', 'or', 'on', 'not').some((token) => is(token, 'not')))
+  const ids = [...new Set(markets.map(({ value }) => value))]
+  const count = reading.free('number').find((number) => reading.beside(number, 1, 'markets'))
+  if (ids.length > 0) reading.fill('sources', ids.join(', '), [...markets, Number(count?.value) === ids.length ? count : undefined])
+  else if (count) reading.fill('sources', count.value, [count])
+}

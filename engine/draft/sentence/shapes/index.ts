@@ -1,0 +1,106 @@
+import type { Graph } from '../../../graph/graph'
+import { oneOf } from '../ask/interview'
+import { duration } from '../ask/typed'
+import { DAY_MS, MINUTE_MS } from '../read/durations'
+import { drawBalance } from './balance'
+import { numbersOf, sayCondition, settleCondition } from './condition'
+import type { Branch, Drafting } from './drafting'
+import { json } from './json'
+import { drawLines } from './lines'
+import { drawMove } from './move'
+import { drawNotify } from './notify'
+import { price } from './price'
+import { drawSchedule } from './schedule'
+import { weather } from './weather'
+import { drawWrite } from './write'
+
+const whatTopic = oneOf('what', 'What should be watched or written? For example a price or the weather.', {
+  price: 'a price',
+  weather: 'the weather',
+  json: 'a number from a web address',
+  balance: 'a balance on a chain',
+})
+
+const destinationTopic = oneOf('destination', 'What should happen with it? Writing to a chain costs gas.', {
+  notify: 'send a message',
+  feed: 'write a feed on a chain',
+  contract: 'call my contract',
+  'feed and notify': 'write a feed and send a message',
+  'contract and notify': 'call my contract and send a message',
+})
+
+const averageTopic = duration(
+  'average',
+  'The average over how long?',
+  'averaged over',
+  ['30 min', '1 h', '1 day'],
+  [MINUTE_MS, 30 * DAY_MS],
+)
+const limitTopic = duration('limit', 'How often at most?', 'at most once in', ['10 min', '1 h', '1 day'], [1000, 365 * DAY_MS])
+
+/** Draws schedule → value → condition → actions, asking for each part as it is needed. */
+export function drawShape(drafting: Drafting): { name: string; targets: Graph['meta']['targets'] } {
+  const { interview, reading, sketch } = drafting
+  const call = reading.slots.get('signature')
+  if (call?.endsWith('()') && reading.slots.get('destination') === 'contract' && !reading.slots.has('what') && !reading.has('when')) {
+    interview.settle(oneOf('destination', destinationTopic.text, { contract: 'call my contract' }), 'contract')
+    return { name: `Call ${call}`, targets: drawWrite(drafting, true, call, [drawSchedule(drafting, '1 h', false)]) }
+  }
+  const what = interview.settle(whatTopic)
+  if (what === 'balance') {
+    const { branch, ...balance } = drawBalance(drafting)
+    return { name: `${balance.name} ${branch.news}`, targets: drawActions(drafting, settleDestination(drafting), balance, [branch]) }
+  }
+  const subject = (what === 'price' ? price : what === 'weather' ? weather : json)(drafting)
+  const condition = settleCondition(drafting, subject.offers)
+  const destination = settleDestination(drafting)
+  const isConditional = numbersOf(condition).length > 0
+  const { run, apartMs } = drawSchedule(drafting, isConditional || reading.has('average') ? subject.every : '1 h', isConditional)
+  let value = subject.draw(run, condition)
+  // “The average of three exchanges” is none over time, and is asked about.
+  if (reading.slots.has('average') || (reading.has('average') && !reading.slots.has('sources'))) {
+    reading.claim('average', reading.free('average'))
+    value = sketch.add('twap', { windowMs: interview.settle(averageTopic) }, { value }).port('value')
+  }
+  const branches = condition.move
+    ? [drawMove(drafting, value, condition.move, { apartMs, writes: destination !== 'notify' })]
+    : isConditional
+      ? drawLines(drafting, subject, value, condition)
+      : [{ value }]
+  const purpose = destination.startsWith('feed')
+    ? 'feed'
+    : isConditional
+      ? sayCondition(condition)
+      : destination === 'notify'
+        ? 'report'
+        : 'to a contract'
+  return { name: `${subject.name} ${purpose}`, targets: drawActions(drafting, destination, subject, branches) }
+}
+
+/** What a model had a hand in is written to a chain only on the person’s answer. */
+function settleDestination({ interview, reading }: Drafting): string {
+  const said = reading.slots.get('destination')
+  if (said && (said === 'notify' || !interview.hasModel()))
+    interview.propose('destination', said, reading.guessed.has('destination') ? 'assumed' : 'text')
+  return interview.settle(destinationTopic)
+}
+
+function drawActions(
+  drafting: Drafting,
+  destination: string,
+  subject: { name: string; unit?: string },
+  all: Branch[],
+): Graph['meta']['targets'] {
+  const { interview, reading, sketch } = drafting
+  const windowMs = reading.slots.has('limit') ? interview.settle(limitTopic) : undefined
+  const branches = all.map(
+    ({ news, ...inputs }): Branch => ({
+      ...inputs,
+      ...(news && { news }),
+      ...(windowMs && { run: sketch.add('rate-limit', { most: 1, windowMs }, inputs).port('pass') }),
+    }),
+  )
+  const targets = destination === 'notify' ? {} : drawWrite(drafting, destination.startsWith('contract'), subject.name, branches)
+  if (destination.endsWith('notify')) drawNotify(drafting, subject, branches)
+  return targets
+}

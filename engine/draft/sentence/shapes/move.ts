@@ -1,0 +1,54 @@
+import { formatDuration } from '../../../../bricks/kit'
+import type { PortRef } from '../../../graph/graph'
+import { duration } from '../ask/typed'
+import { DAY_MS, MINUTE_MS } from '../read/durations'
+import type { Branch, Condition, Drafting } from './drafting'
+
+const YEAR_MS = 365 * DAY_MS
+const DIRECTIONS: Record<string, string> = { rises: 'up', falls: 'down' }
+const heartbeatTopic = duration(
+  'heartbeat',
+  'How often even without a move?',
+  'at least every',
+  ['1 h', '1 day', '7 days', '365 days'],
+  [1000, YEAR_MS],
+)
+
+/** The branch of a move in percent: since the last one that counted, or within a window. */
+export function drawMove(
+  { interview, sketch }: Drafting,
+  value: PortRef,
+  { way, percent }: NonNullable<Condition['move']>,
+  { apartMs, writes }: { apartMs: number; writes: boolean },
+): Branch {
+  const direction = DIRECTIONS[way] ?? 'either'
+  // A window shorter than the interval never holds two values.
+  const within = duration(
+    'window',
+    'Measured against what?',
+    'within',
+    ['last', '1 h', '1 day', '7 days'],
+    [Math.max(MINUTE_MS, apartMs), 30 * DAY_MS],
+  )
+  const sinceLast = `up or down since the last ${writes ? 'write' : 'message, and once at the start'}`
+  const windowMs = interview.settle<number>(
+    {
+      ...within,
+      read: (text) => (text === 'last' ? 0 : percent === '0' ? undefined : within.read(text)),
+      say: (ms) => (ms === 0 ? sinceLast : `${direction === 'either' ? '' : `only ${direction}, `}${within.say(ms)}`),
+    },
+    'last',
+  )
+  if (windowMs > 0) {
+    const run = sketch.add('change', { windowMs, percent, direction }, { value }).port('moved')
+    return {
+      value,
+      run,
+      news: `moved ${direction === 'either' ? '' : `${direction} `}${percent}\u00a0% within ${formatDuration(windowMs)}`,
+    }
+  }
+  const usualMs = writes ? [DAY_MS, 7 * DAY_MS, 30 * DAY_MS].find((ms) => ms > apartMs) : undefined
+  const heartbeatMs = interview.settle(heartbeatTopic, `${usualMs ?? YEAR_MS} ms`)
+  const deviation = sketch.add('deviation', { percent, heartbeatMs }, { value })
+  return { value: deviation.port('value'), run: deviation.port('pass') }
+}

@@ -1,0 +1,87 @@
+import { pairSetting, splitPair } from '../../../../bricks/kit'
+import { EXCHANGE_IDS, type ExchangeId, exchanges, marketOf } from '../../../../bricks/kit/exchanges'
+import { oneOf, type Topic } from '../ask/interview'
+import { readTyped } from '../ask/typed'
+import { times } from '../tokens/numbers'
+import { NAMES } from '../words/lexicon'
+import { STABLE_COINS } from '../words/names'
+import type { Drafting, Subject } from './drafting'
+
+const FOR_DOLLARS: ExchangeId[] = ['coinbase', 'kraken', 'bitstamp', 'gemini', 'bitfinex', 'cryptocom']
+const FOR_TETHER: ExchangeId[] = ['binance', 'okx', 'bybit', 'kucoin', 'gate', 'bitget', 'mexc', 'htx']
+
+/** A pair as it is typed: ETH/USD, or “bitcoin in euros”. */
+export function readPair(text: string): string | undefined {
+  const pair = readTyped('pair', text) ?? text.toUpperCase()
+  return pairSetting().safeParse(pair).success && new Set(pair.split('/')).size === 2 ? pair : undefined
+}
+
+/** A price from exchanges. */
+export function price({ interview, reading, sketch }: Drafting): Subject {
+  const currency = reading.all('fiat')[0]?.value ?? 'USD'
+  const named = [...reading.all('coin'), ...reading.all('unknown').filter(({ text }) => /^[A-Z]{2,6}$/.test(text))]
+  const offers = [...named.map(({ value }) => value.toUpperCase()), 'ETH', 'BTC'].flatMap((coin) => [`${coin}/${currency}`, `${coin}/EUR`])
+  const pair = interview.settle({
+    id: 'pair',
+    text: 'Which price? For example ETH/USD.',
+    offers: offers.slice(0, 6),
+    example: 'ETH/USD',
+    read: readPair,
+    say: String,
+  })
+  const { base, quote } = splitPair(pair)
+  reading.claim(
+    'pair',
+    reading
+      .free('coin', 'fiat', 'unknown')
+      .filter(
+        (token) => token.value.toUpperCase() === quote || (token.value.toUpperCase() === base && !reading.beside(token, -1, 'number')),
+      ),
+  )
+  const isFiat = NAMES.get(base.toLowerCase())?.kind === 'fiat'
+  const isStable = STABLE_COINS.includes(base)
+  return {
+    name: pair,
+    offers: isStable ? ['below 0.99', 'below 0.995', 'above 1.01 or below 0.99'] : [],
+    every: '1 min',
+    margin: (line) => times(line.replace('-', ''), isFiat || isStable ? '0.001' : '0.005'),
+    draw(run) {
+      const sources = interview.settle(marketsTopic(base, quote), '6')
+      const demo =
+        interview.settle(
+          oneOf('market', 'Real prices, or made-up ones that need no internet?', { live: 'live markets', demo: 'the demo market' }),
+          'live',
+        ) === 'demo'
+      // Fewer markets list a pair that is not a coin for dollars.
+      const minSources = Math.min(!isFiat && quote.startsWith('USD') ? 3 : 2, Math.floor(sources.length / 2) + 1)
+      const convertTether = quote === 'USD' && sources.some((id) => exchanges[id].dollars !== undefined)
+      const oracle = sketch.add(
+        'price-oracle',
+        { pair, sources, minSources, ...(convertTether && { convertTether }), ...(demo && { demo }) },
+        { run },
+      )
+      return sketch.add('median', {}, { value: oracle.port('price') }).port('value')
+    },
+  }
+}
+
+function marketsTopic(base: string, quote: string): Topic<ExchangeId[]> {
+  const ordered = new Set([...(quote === 'USDT' ? FOR_TETHER : []), ...FOR_DOLLARS, ...FOR_TETHER, ...EXCHANGE_IDS])
+  const listing = [...ordered].filter((id) => marketOf(exchanges[id], base, quote, 'last'))
+  const titles = (ids: ExchangeId[]) => ids.map((id) => exchanges[id].title).join(', ')
+  return {
+    id: 'sources',
+    about: 'source',
+    text: 'From how many markets, or from which?',
+    offers: ['3', '6', '10'],
+    example: 'Coinbase, Kraken',
+    rule: `Give a number up to ${listing.length}, or some of ${titles(listing)}.`,
+    read(text) {
+      const said = readTyped('sources', text) ?? text
+      if (/^[1-9]\d*$/.test(said)) return Number(said) <= listing.length ? listing.slice(0, Number(said)) : undefined
+      const chosen = said.split(', ').map((name) => listing.find((id) => id === name))
+      return chosen.every((id) => id !== undefined) ? chosen : undefined
+    },
+    say: (ids) => `from ${ids.length > 3 ? `${ids.length} markets` : titles(ids)}`,
+  }
+}

@@ -1,0 +1,88 @@
+import { oneOf, type Topic } from '../ask/interview'
+import { DAY_MS } from '../read/durations'
+import { times } from '../tokens/numbers'
+import { CITIES } from '../words/cities'
+import { fold, NAMES } from '../words/lexicon'
+import { DEMO_MARKET, type Drafting, type Subject } from './drafting'
+
+interface Measure {
+  /** Open-Meteo’s name for it. */
+  field: string
+  /** Unit → what asks Open-Meteo for it; the first is its own. */
+  units: Record<string, string>
+  offers: string[]
+  addsUp?: true
+}
+
+const SPEEDS = { 'km/h': '', mph: '&wind_speed_unit=mph', 'm/s': '&wind_speed_unit=ms', kn: '&wind_speed_unit=kn' }
+const inch = '&precipitation_unit=inch'
+const temperature: Measure = {
+  field: 'temperature_2m',
+  units: { '°C': '', '°F': '&temperature_unit=fahrenheit' },
+  offers: ['below 0', 'above 30'],
+}
+
+/** What of the weather can be watched. */
+export const MEASURES: Readonly<Record<string, Measure>> = {
+  temperature,
+  rain: { field: 'precipitation', units: { mm: '', inch }, offers: ['above 0', 'above 20'], addsUp: true },
+  snow: { field: 'snowfall', units: { cm: '', inch }, offers: ['above 0', 'above 10'], addsUp: true },
+  wind: { field: 'wind_speed_10m', units: SPEEDS, offers: ['above 40', 'above 75'] },
+  gusts: { field: 'wind_gusts_10m', units: SPEEDS, offers: ['above 60', 'above 100'] },
+  humidity: { field: 'relative_humidity_2m', units: { '%': '' }, offers: ['above 80', 'below 30'] },
+}
+
+const placeTopic: Topic<{ name: string; latitude: number; longitude: number }> = {
+  id: 'place',
+  text: 'Where? Name a large city, or give latitude and longitude.',
+  offers: ['London', 'Berlin', 'New York', 'Singapore'],
+  example: '59.91, 10.75',
+  read(text) {
+    const name = NAMES.get(fold(text))?.value ?? text
+    const city = CITIES.get(name)
+    if (city) return { name, ...city }
+    const found = /^(-?\d\d?(?:\.\d{1,15})?)[,; ] ?(-?\d{1,3}(?:\.\d{1,15})?)$/.exec(text)
+    const [latitude, longitude] = [Number(found?.[1]), Number(found?.[2])]
+    return Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180 ? { name, latitude, longitude } : undefined
+  },
+  say: ({ name }) => `in ${name}`,
+}
+
+const TODAY = `${DAY_MS} ms`
+const asLabels = (record: object) => Object.fromEntries(Object.keys(record).map((key) => [key, key]))
+
+/** The weather at a place, from Open-Meteo. */
+export function weather({ interview, sketch }: Drafting): Subject {
+  const place = interview.settle(placeTopic)
+  const measure = interview.settle({ ...oneOf('measure', 'What of the weather?', asLabels(MEASURES)), about: 'what' })
+  const { field, units, offers, addsUp } = MEASURES[measure] ?? temperature
+  const unit = interview.settle(oneOf('unit', 'In which unit? The numbers stay as you gave them.', asLabels(units)), Object.keys(units)[0])
+  return {
+    name: `The ${measure} in ${place.name}`,
+    unit,
+    offers,
+    every: '15 min',
+    margin: (line) => (measure === 'temperature' ? '1' : times(line.replace('-', ''), measure === 'humidity' ? '0.03' : '0.1')),
+    ...(measure !== 'temperature' && { step: '0.001' }),
+    draw(run, { above }) {
+      const spans = oneOf('span', `The ${measure} of which time?`, {
+        [TODAY]: 'today’s total, with what is forecast',
+        now: 'of the last 15 min',
+      })
+      const isDaily = addsUp && interview.settle(spans, above === '0' ? 'now' : TODAY) === TODAY
+      const market = interview.settle(
+        oneOf('market', 'Real weather, or made-up that needs no internet?', { live: 'live from Open-Meteo', demo: 'the demo market' }),
+        'live',
+      )
+      const service = market === 'demo' ? `${DEMO_MARKET}/open-meteo` : 'https://api.open-meteo.com'
+      const asked = isDaily ? `daily=${field}_sum&forecast_days=1&timezone=auto` : `current=${field}`
+      const url = `${service}/v1/forecast?latitude=${place.latitude}&longitude=${place.longitude}&${asked}${units[unit]}`
+      const json = sketch.add('http-fetch', { url }, { run }).port('body')
+      const value = sketch
+        .add('json-select', { path: isDaily ? `$.daily.${field}_sum[0]` : `$.current.${field}`, as: 'decimal' }, { json })
+        .port('value')
+      // Near zero, a tenth of a degree is many percent.
+      return sketch.add('median', { maxDispersionAbs: unit === 'inch' ? '0.02' : '0.5' }, { value }).port('value')
+    },
+  }
+}

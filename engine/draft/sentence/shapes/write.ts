@@ -1,0 +1,68 @@
+import type { Graph } from '../../../graph/graph'
+import { anAddress, chainTopic } from '../ask/chain'
+import type { Topic } from '../ask/interview'
+import { CHAINS } from '../words/names'
+import type { Branch, Drafting } from './drafting'
+
+/** Eight decimals would leave too few digits of these prices. */
+const TINY = /^(?:SHIB|PEPE|BONK)\/|\/(?:BTC|ETH)$/
+
+const decimalsTopic: Topic<number> = {
+  id: 'decimals',
+  text: 'With how many decimals is it written?',
+  offers: ['6', '8', '18'],
+  example: '8',
+  rule: 'Give a whole number from 0 to 36.',
+  read: (text) => (/^\d+$/.test(text) && Number(text) <= 36 ? Number(text) : undefined),
+  say: (count) => `${count} decimals`,
+}
+
+const signatureTopic: Topic<{ signature: string; port?: string }> = {
+  id: 'signature',
+  text: 'Which function of your contract?',
+  offers: ['setPrice(uint256 price)', 'setValue(int256 value)'],
+  example: 'setPrice(uint256 price)',
+  rule: 'A sentence fills one integer, as in setPrice(uint256 price), or none. Add other parameters on the canvas.',
+  read(text) {
+    const [, name, type, port = 'value'] = /^([a-z_]\w*)\(\s*(?:(u?int\d*)(?:\s+([a-z_]\w*))?)?\s*\)$/i.exec(text) ?? []
+    if (!name) return undefined
+    return type ? { signature: `${name}(${type} ${port})`, port } : { signature: `${name}()` }
+  },
+  say: ({ signature }) => `call ${signature}`,
+}
+
+/** One write for all branches, and where it goes if the sentence says. */
+export function drawWrite(
+  { interview, sketch }: Drafting,
+  toContract: boolean,
+  name: string,
+  [first, second]: Partial<Branch>[],
+): Graph['meta']['targets'] {
+  const run =
+    first?.run && second?.run
+      ? sketch.add('merge', { give: 'signal' }, { value1: first.run, value2: second.run }).port('value')
+      : first?.run
+  const inputs = (port?: string) => ({ ...(run && { run }), ...(port && first?.value && { [port]: first.value }) })
+  const decimals = () => interview.settle(decimalsTopic, TINY.test(name) ? '18' : '8')
+  if (!toContract) {
+    const { id } = sketch.add('feed-write', { decimals: decimals(), description: name.replace('/', ' / ').slice(0, 64) }, inputs('value'))
+    return interview.peek('chain') ? { [id]: [{ chain: interview.settle(chainTopic), contract: 'feed' }] } : {}
+  }
+  const { signature, port } = interview.settle({
+    ...signatureTopic,
+    read: (text) => [signatureTopic.read(text)].find((call) => (call?.port ? first?.value : run)),
+  })
+  const { id } = sketch.add('contract-write', { signature, ...(port && { decimalsOf: { [port]: decimals() } }) }, inputs(port))
+  const contract = interview.settle<string>(
+    {
+      ...anAddress,
+      id: 'contract',
+      text: 'At which address is the contract?',
+      offers: ['later'],
+      read: (text) => (text === 'later' ? text : anAddress.read(text)),
+      say: (address) => (address === 'later' ? 'name the contract when deploying' : `at ${address.slice(0, 6)}…${address.slice(-4)}`),
+    },
+    interview.peek('chain') ? undefined : 'later',
+  )
+  return contract === 'later' ? {} : { [id]: [{ chain: interview.settle(chainTopic, CHAINS[0].id), contract }] }
+}

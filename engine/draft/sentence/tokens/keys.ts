@@ -1,0 +1,50 @@
+import { keyIn } from '../../../../bricks/kit'
+import type { Draft } from '../../draft'
+
+/** An address in running text, without the sign that ends its clause. */
+export const URL_IN_TEXT = /https?:\/\/[^\s<>"“”]*[^\s<>"“”'.,;:!?)]/giu
+
+const HOOK = /((?:hooks\.(slack)\.com\/[a-z]+|discord(?:app)?\.com\/api\/(?:v\d+\/)?webhooks)\/)[\w/-]+/gi
+const BOT_TOKEN = /\d{6,}:[\w-]{20,}/g
+const NAMED = /\b((?:password|passwort|bearer|api[ _-]?key|key|secret)(?:\s*[:=]\s*|\s+is\s+|\s+))([^\s{]\S{3,})/gi
+
+const looksRandom = (text: string) => !/^0x[\da-f]{40}$/i.test(text) && /[a-z]\d+[a-z]|\d[a-z]+\d|[a-z]\d{6}|[a-z\d]{32}/i.test(text)
+
+/** The text with `{secret:NAME}` for each key in it. Nothing else of drafting sees the text as it was. */
+export function takeOutKeys(typed: string): { text: string; removed: Draft['removed'] } {
+  const removed: Draft['removed'] = []
+  const hide = (what: string, name: string) => {
+    const before = removed.filter(({ secret }) => secret?.startsWith(name)).length
+    const secret = before === 0 ? name : `${name}_${before + 1}`
+    removed.push({ what, secret })
+    return `{secret:${secret}}`
+  }
+  const inAddress = (url: string) =>
+    url
+      .replace(/(?<=:\/\/)[^/]*@/, () => {
+        removed.push({ what: 'The user and password in an address' })
+        return ''
+      })
+      .replace(/(?<=[?&])([^=&]+)=([^&#]+)/g, (field, name: string, value: string) =>
+        keyIn(name, value) || (/^(?:key|appid|auth)$/i.test(name) && !value.startsWith('{'))
+          ? `${name}=${hide('The key in an address', 'API_KEY')}`
+          : field,
+      )
+      .replace(/(?<=[^/]\/|=)[\w-]{20,}(?=[/?#&]|$)/g, (part) =>
+        looksRandom(part) && !part.startsWith('0x') ? hide('The key in an address', 'API_KEY') : part,
+      )
+  const inWords = (words: string) =>
+    words
+      .replace(NAMED, (_, name: string) => `${name}${hide('A key', 'KEY')}`)
+      .replace(/(?<![\w.])[\w+=-]{20,}(?:\.[\w-]{8,})*(?![\w(@])/g, (word) =>
+        looksRandom(word) || keyIn('', word) ? hide('A key', 'KEY') : word,
+      )
+  const text = typed
+    .replace(/(?<!\S)(?=hooks\.slack\.com\/|discord(?:app)?\.com\/api\/)/gi, 'https://')
+    .replace(HOOK, (_, open: string, slack?: string) => `${open}${hide('The key of a hook', slack ? 'SLACK_HOOK' : 'DISCORD_HOOK')}`)
+    .replace(BOT_TOKEN, () => hide('The token of a Telegram bot', 'TELEGRAM_TOKEN'))
+    .split(new RegExp(`(${URL_IN_TEXT.source}|\\{secret:\\w+\\})`, 'iu'))
+    .map((part, at) => (at % 2 === 1 ? inAddress(part) : inWords(part)))
+    .join('')
+  return { text, removed }
+}

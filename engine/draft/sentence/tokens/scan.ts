@@ -1,0 +1,41 @@
+import { fold } from '../words/lexicon'
+import type { Kind } from '../words/meaning'
+import { URL_IN_TEXT } from './keys'
+import type { Token } from './token'
+
+/** What is known by its look, the first that fits. Words and signs stay `unknown` until the language is known. */
+const LOOKS: [Kind, RegExp, value?: string][] = [
+  ['url', URL_IN_TEXT],
+  ['channel', /\{secret:TELEGRAM_TOKEN\}/, 'telegram'],
+  ['beyond', /\{secret:\w+\}|\d{4}-\d\d-\d\d|(?:utc|gmt) ?[+-]\d+(?::\d\d)?/],
+  ['mailbox', /[\w.+-]+@[\w-]+(?:\.[\w-]+)+/],
+  ['chat', /@[a-z]\w{3,}|-\d{9,}|(?<=chat |chat id )\d{6,}/],
+  ['address', /0x[\da-f]{40}\b/],
+  ['beyond', /0x[\w.…]+|\w+\.eth\b/],
+  ['signature', /[a-z_]\w*\((?:(?:u?int|address|bool|string|bytes)[^()]*)?\)/],
+  ['path', /\$(?:\.[a-z_][\w-]*|\[[^\]]+\])+|(?<=\b(?:path|field|pfad|feld|champ|campo|veld) )(?!is )[a-z_]\w*(?:\.\w+|\[\d+\])*/],
+  ['zone', /(?:Europe|America|Asia|Africa|Australia|Pacific|Atlantic)(?:\/[a-z_]+)+/],
+  ['cron', /(?:cron )?(?=[\d ,/-]*\*)(?:[\d*][\d*,/-]* ){4}[\d*](?:[\d*,/-]*\d)?/],
+  ['coin', /1inch\b|1 inch(?= token| coin| price|\/)/, '1INCH'],
+  ['clock', /\d\d?(?::\d\d(?!\d)|\.\d\d(?= ?(?:uhr|uur|am|pm)\b))/],
+  ['move', /\+\/?-/, 'moves'],
+  [
+    'number',
+    /(?:(?<![\p{L}\d%])[-+−–])?(?:[1-9]\d{0,2}(?:[ '’_]\d{3}(?!\d))+(?:[.,]\d+)?|\d+(?:[.,]\d+)*|(?<![\p{L}\d.])\.\d+)(?:e-?\d\d?\b)?/u,
+  ],
+  [
+    'unknown',
+    /[\p{L}\p{M}]+|(?<![\p{L}\d])-|-(?!\p{L})|(?<=\b(?:mon|tue|wed|thu|fri|mo)|day|tag|di|dag)-|-(?=btc|eth\b)|[%/&@*]|[\p{Sc}\p{Sm}\p{So}\p{N}]/u,
+  ],
+]
+
+const ANY = new RegExp(LOOKS.map(([, look]) => `(${look.source})`).join('|'), 'giu')
+
+/** Cuts a sentence into its pieces. Only spaces and punctuation are passed over. */
+export function scan(sentence: string): Token[] {
+  return [...sentence.replaceAll('º', '°').matchAll(ANY)].map((found) => {
+    const [text, ...groups] = found
+    const [kind = 'unknown', , value] = LOOKS[groups.findIndex((group) => group !== undefined)] ?? []
+    return { kind, value: value ?? (kind === 'unknown' ? fold(text) : text), text, from: found.index, to: found.index + text.length }
+  })
+}

@@ -1,0 +1,16 @@
+import type { Kind, Meaning } from '../words/meaning'
+
+/** A word, phrase, number or address of a sentence. */
+export interface Token extends Meaning {
+  text: string
+  /** Where it begins and ends in the sentence. */
+  from: number
+  to: number
+  /** The word that a typo was taken for. */
+  mended?: string
+  /** Both readings of a number such as 1.500, and whether the sentence’s language speaks for thousands. */
+  doubt?: { thousands: string; fraction: string; usual: boolean }
+}
+
+/** Whether there is a token, and of one of these kinds. */
+export const is = (token: Token | undefined, ...kinds: Kind[]): boolean => token !== undefined && kinds.includes(token.kind)

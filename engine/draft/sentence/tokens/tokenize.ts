@@ -1,0 +1,68 @@
+import { type Lexicon, languageOf, NAMES } from '../words/lexicon'
+import { CHAINS } from '../words/names'
+import { joinNumbers, readDigits } from './numbers'
+import { scan } from './scan'
+import { is, type Token } from './token'
+import { mendTypo, splitCompound } from './unknown-words'
+
+const LONGEST_PHRASE = 4
+
+/** A sentence as meanings, without the words that carry none. */
+export function tokenize(sentence: string): Token[] {
+  const pieces = scan(sentence)
+  const { lexicon, thousands } = languageOf(pieces.map(({ value }) => value))
+  const tokens: Token[] = []
+  for (const [at, piece] of pieces.entries()) {
+    if (piece.from < (tokens.at(-1)?.to ?? 0)) continue
+    if (is(piece, 'number')) tokens.push(readDigits(piece, thousands))
+    else if (!is(piece, 'unknown')) tokens.push(piece)
+    else {
+      const known = lookUp(pieces.slice(at, at + LONGEST_PHRASE), lexicon, sentence)
+      tokens.push(...(known ? [known] : (splitCompound(piece, lexicon) ?? [mendTypo(piece, lexicon)])))
+    }
+  }
+  return joinNumbers(
+    tokens.map(byNeighbours).filter((token) => !is(token, 'filler')),
+    sentence,
+  )
+}
+
+/** The longest known phrase that the pieces begin with. */
+function lookUp(pieces: readonly Token[], lexicon: Lexicon, sentence: string): Token | undefined {
+  const [first, last] = [pieces[0], pieces.at(-1)]
+  if (!first || !last) return undefined
+  const phrase = pieces.map(({ value }) => value).join(' ')
+  const text = sentence.slice(first.from, last.to)
+  const meaning = (/^[A-Z]+$/.test(text) ? NAMES.get(phrase) : undefined) ?? lexicon.get(phrase)
+  return meaning ? { ...meaning, text, from: first.from, to: last.to } : lookUp(pieces.slice(0, -1), lexicon, sentence)
+}
+
+/** Words whose meaning hangs on those beside them. */
+function byNeighbours(token: Token, at: number, all: readonly Token[]): Token {
+  const [before, after] = [all[at - 1], all[at + 1]]
+  const word = token.text.toLowerCase()
+  if (word === 'm' && is(before, 'number')) {
+    const isAmount = is(all[at - 2], 'above', 'below', 'reach', 'to') || /\p{Sc}/u.test(all[at - 2]?.text ?? '') || is(after, 'fiat')
+    const isSpan = is(all[at - 2], 'every') || is(all[at - 3], 'percent', 'average')
+    return isAmount && !isSpan ? { ...token, kind: 'scale', value: '1000000' } : { ...token, kind: 'unit', value: '60000' }
+  }
+  if (word === 's' && is(before, 'number')) return { ...token, kind: 'unit', value: '1000' }
+  if (['s', 'd', 'w', 'am'].includes(word) && !is(before, 'number', 'clock')) return { ...token, kind: 'filler' }
+  if (word === 'once' && is(after, 'often')) return { ...token, kind: 'filler' }
+  if (word === '$' && is(after, 'coin', 'unknown') && after?.from === token.to) return { ...token, kind: 'filler' }
+  if (word === 'outside' && all.some((other) => is(other, 'measure')) && !is(after, 'number')) return { ...token, kind: 'filler' }
+  // “über Telegram”, “over Slack”.
+  if (is(token, 'above', 'through') && is(after, 'channel', 'unsent')) return { ...token, kind: 'filler' }
+  if (is(token, 'unknown') && /^[a-z]{2,8}$/.test(word)) {
+    const inPair = (is(after, 'slash') && is(all[at + 2], 'coin', 'fiat')) || (is(before, 'slash') && is(all[at - 2], 'coin', 'fiat'))
+    if (inPair || (before?.text === '$' && before.to === token.from)) return { ...token, kind: 'coin', value: word.toUpperCase() }
+  }
+  const chain = CHAINS.find(({ name }) => name.toLowerCase() === word)
+  if (
+    chain &&
+    is(before, 'on', 'to') &&
+    all.some((other) => other !== token && is(other, 'coin', 'slash', 'balance', 'measure', 'signature', 'path'))
+  )
+    return { ...token, kind: 'chain', value: chain.id }
+  return token
+}

@@ -1,0 +1,65 @@
+import type { Lexicon } from '../words/lexicon'
+import type { Kind } from '../words/meaning'
+import type { Token } from './token'
+
+const JOINED: Kind[] = ['coin', 'fiat', 'price', 'other', 'measure', 'tell', 'channel', 'write']
+/** Never a word that would write: “white” is no consent. */
+const MENDED: Kind[] = [
+  'coin',
+  'fiat',
+  'price',
+  'exchange',
+  'markets',
+  'channel',
+  'city',
+  'measure',
+  'every',
+  'unit',
+  'often',
+  'day',
+  'above',
+  'below',
+  'move',
+  'percent',
+  'tell',
+  'when',
+  'heartbeat',
+  'deviation',
+]
+/** Most words of four letters are one slip from another, so only these are mended there. */
+const SHORT: Kind[] = ['every', 'unit', 'price', 'above', 'below', 'when', 'tell', 'channel']
+
+/** The two words in “bitcoinprijs” or “ETHUSDT”. */
+export function splitCompound(token: Token, lexicon: Lexicon): Token[] | undefined {
+  for (let at = 2; at <= token.value.length - 3; at++) {
+    const [head, tail] = [lexicon.get(token.value.slice(0, at)), lexicon.get(token.value.slice(at))]
+    if (head && tail && head.kind !== 'write' && JOINED.includes(head.kind) && JOINED.includes(tail.kind))
+      return [
+        { ...token, ...head, text: token.text.slice(0, at), to: token.from + at },
+        { ...token, ...tail, text: token.text.slice(at), from: token.from + at },
+      ]
+  }
+  return undefined
+}
+
+/** The token as the known word that is one slip away, where there is only one such meaning. */
+export function mendTypo(token: Token, lexicon: Lexicon): Token {
+  const typed = token.value
+  if (typed.length < 4 || /^[A-Z]{4,5}$/.test(token.text)) return token
+  const kinds = typed.length === 4 ? SHORT : MENDED
+  const near = [...lexicon].filter(
+    ([word, { kind }]) => word[0] === typed[0] && word.length > 3 && kinds.includes(kind) && isOneSlip(typed, word),
+  )
+  const [word, meaning] = near.at(-1) ?? []
+  return word && meaning && near.every(([, { kind, value }]) => kind === meaning.kind && value === meaning.value)
+    ? { ...token, ...meaning, mended: word }
+    : token
+}
+
+/** A letter too many, too few, or two swapped; in a long word also a wrong one. */
+function isOneSlip(a: string, b: string): boolean {
+  let at = 0
+  while (at < a.length && a[at] === b[at]) at++
+  const goesOn = (inA: number, inB: number) => a.slice(at + inA) === b.slice(at + inB)
+  return goesOn(1, 0) || goesOn(0, 1) || (a.length > 5 && goesOn(1, 1)) || (a[at] === b[at + 1] && a[at + 1] === b[at] && goesOn(2, 2))
+}

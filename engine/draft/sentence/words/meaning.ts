@@ -1,0 +1,26 @@
+type Joining = 'filler' | 'one' | 'and' | 'or' | 'when' | 'in' | 'on' | 'at' | 'to' | 'by' | 'for' | 'per' | 'through' | 'slash' | 'dash'
+type Counting = 'number' | 'scale' | 'minus' | 'percent' | 'degrees' | 'gauge' | 'decimals'
+type Timing = 'every' | 'times' | 'unit' | 'often' | 'day' | 'clock' | 'oclock' | 'daytime' | 'zone' | 'cron' | 'heartbeat' | 'average'
+type Comparing = 'above' | 'below' | 'least' | 'most' | 'reach' | 'outside' | 'move' | 'vague' | 'deviation' | 'peg'
+type Pricing = 'price' | 'coin' | 'fiat' | 'markets' | 'exchange' | 'demo'
+type Watching = 'weather' | 'measure' | 'city' | 'balance' | 'address' | 'url' | 'path'
+type Acting = 'write' | 'chain' | 'contract' | 'call' | 'signature' | 'tell' | 'watch' | 'channel' | 'mailbox' | 'chat'
+/** `other` is a subject without a known source, `unsent` a channel that Notify lacks, `beyond` a word that no shape can honour. */
+type Doubtful = 'not' | 'other' | 'unsent' | 'beyond' | 'unknown'
+
+/** What a word does in a sentence, in whatever language. */
+export type Kind = Joining | Counting | Timing | Comparing | Pricing | Watching | Acting | Doubtful
+
+/** A kind, and which of that kind: `coin` and `BTC`. */
+export interface Meaning {
+  kind: Kind
+  value: string
+}
+
+/** `kind` or `kind:value` → its words, with `_` inside a phrase. Of two meanings of a word the later holds. */
+export type Words = Partial<Record<Kind | `${Kind}:${string}`, string>>
+
+const COUNTED = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 15, 20, 30, 40, 50, 60, 70, 80, 90]
+
+/** A language’s words for 0 to 12, 15 and the tens, in this order. */
+export const counting = (words: string): Words => Object.fromEntries(words.split(/\s+/).map((word, at) => [`number:${COUNTED[at]}`, word]))
