@@ -1,5 +1,5 @@
 import { DRESSES } from './more-exchanges'
-import { demoPrice, isListed } from './price'
+import { demoPrice, digitsFor, isListed } from './price'
 import { hashText, smoothNoise } from './random'
 import type { Ask } from './ticker'
 import type { RawReply } from './weather'
@@ -33,9 +33,6 @@ function dressed(ask: Ask, exchange: string): RawReply | undefined {
 /** Moves the point of a price with two digits after it or more. */
 const hundredTimes = (price: string): string =>
   price.replace(/^(\d+)\.(\d\d)(\d*)$/, (_, whole, moved, rest) => `${whole}${moved}${rest && `.${rest}`}`)
-
-/** Digits after the point by what the price is about: enough to see a small coin move. */
-const digitsFor = (base: string): number => (['PHA', 'EUR', 'GBP', 'CHF', 'AUD', 'USDT', 'USDC', 'DOT'].includes(base) ? 5 : 2)
 
 const known = (base: string | undefined, quote: string | undefined): { base: string; quote: string } | undefined =>
   base !== undefined && quote !== undefined && base !== quote && isListed(base) && isListed(quote) ? { base, quote } : undefined

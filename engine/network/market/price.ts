@@ -8,20 +8,48 @@ interface Asset {
 }
 
 const ASSETS: Readonly<Record<string, Asset>> = {
+  '1INCH': { dollarsE6: 340_000n, swing: 70_000 },
+  AAVE: { dollarsE6: 260_000_000n, swing: 70_000 },
+  ADA: { dollarsE6: 740_000n, swing: 70_000 },
+  APT: { dollarsE6: 6_100_000n, swing: 70_000 },
+  ARB: { dollarsE6: 520_000n, swing: 70_000 },
+  ATOM: { dollarsE6: 5_800_000n, swing: 70_000 },
   AUD: { dollarsE6: 660_000n, swing: 6000 },
+  AVAX: { dollarsE6: 31_000_000n, swing: 70_000 },
+  BCH: { dollarsE6: 470_000_000n, swing: 70_000 },
+  BNB: { dollarsE6: 680_000_000n, swing: 70_000 },
+  BRL: { dollarsE6: 180_000n, swing: 9000 },
   BTC: { dollarsE6: 104_250_000_000n, swing: 40_000 },
+  CAD: { dollarsE6: 720_000n, swing: 4000 },
   CHF: { dollarsE6: 1_150_000n, swing: 4000 },
+  DAI: { dollarsE6: 1_000_000n, swing: 200 },
+  DOGE: { dollarsE6: 210_000n, swing: 70_000 },
   DOT: { dollarsE6: 6_420_000n, swing: 70_000 },
   ETH: { dollarsE6: 3_480_000_000n, swing: 50_000 },
   EUR: { dollarsE6: 1_086_000n, swing: 4000 },
   GBP: { dollarsE6: 1_272_000n, swing: 5000 },
+  JPY: { dollarsE6: 6_600n, swing: 6000 },
   KSM: { dollarsE6: 28_400_000n, swing: 70_000 },
   LINK: { dollarsE6: 17_300_000n, swing: 60_000 },
+  LTC: { dollarsE6: 98_000_000n, swing: 70_000 },
+  NEAR: { dollarsE6: 3_400_000n, swing: 70_000 },
+  OP: { dollarsE6: 1_100_000n, swing: 70_000 },
+  PAXG: { dollarsE6: 3_350_000_000n, swing: 9000 },
+  PEPE: { dollarsE6: 12n, swing: 70_000 },
   PHA: { dollarsE6: 214_000n, swing: 90_000 },
+  POL: { dollarsE6: 310_000n, swing: 70_000 },
+  SHIB: { dollarsE6: 16n, swing: 70_000 },
   SOL: { dollarsE6: 186_500_000n, swing: 60_000 },
+  SUI: { dollarsE6: 3_200_000n, swing: 70_000 },
+  TON: { dollarsE6: 3_600_000n, swing: 70_000 },
+  TRX: { dollarsE6: 270_000n, swing: 70_000 },
+  UNI: { dollarsE6: 9_400_000n, swing: 70_000 },
   USD: { dollarsE6: 1_000_000n, swing: 0 },
   USDC: { dollarsE6: 1_000_000n, swing: 60 },
   USDT: { dollarsE6: 999_800n, swing: 300 },
+  XLM: { dollarsE6: 330_000n, swing: 70_000 },
+  XMR: { dollarsE6: 290_000_000n, swing: 70_000 },
+  XRP: { dollarsE6: 2_300_000n, swing: 70_000 },
 }
 
 /**
@@ -38,6 +66,13 @@ const WAVES = [
 
 /** True when the market knows the currency. */
 export const isListed = (symbol: string): boolean => Object.hasOwn(ASSETS, symbol)
+
+/** Digits after the point by what the price is about: enough to see a small coin move. */
+export function digitsFor(base: string): number {
+  const dollarsE6 = base === 'USD' ? undefined : ASSETS[base]?.dollarsE6
+  if (dollarsE6 === undefined || dollarsE6 >= 10_000_000n) return 2
+  return dollarsE6 >= 100_000n ? 5 : 10
+}
 
 /** The price of an asset in millionths of a dollar times 10^6, at a time; pure in all three arguments. */
 function dollarsE12(seed: string, symbol: string, atMs: number): bigint {

@@ -1,4 +1,5 @@
 import { exchangeReply } from './exchanges'
+import { forecastReply } from './forecast'
 import { gatewayReply, objectReply } from './objects'
 import { poolsReply } from './pools'
 import { weatherReply } from './weather'
@@ -17,7 +18,8 @@ export interface DemoReply {
 export function demoReply(seed: string, timeMs: number, url: string, sent?: string): DemoReply {
   const { pathname, searchParams } = new URL(url)
   const [, place = '', ...path] = pathname.split('/')
-  const reply = placeReply(place, path[0] ?? '', { seed, timeMs, sent }) ?? exchangeReply(seed, timeMs, place, path, searchParams)
+  const reply =
+    placeReply(place, path[0] ?? '', searchParams, { seed, timeMs, sent }) ?? exchangeReply(seed, timeMs, place, path, searchParams)
   return {
     status: reply?.status ?? 404,
     headers: { 'content-type': 'application/json', 'x-demo': 'made-up data' },
@@ -26,10 +28,17 @@ export function demoReply(seed: string, timeMs: number, url: string, sent?: stri
 }
 
 /** What is not an exchange. */
-function placeReply(place: string, name: string, { seed, timeMs, sent }: { seed: string; timeMs: number; sent: string | undefined }) {
+function placeReply(
+  place: string,
+  name: string,
+  query: URLSearchParams,
+  { seed, timeMs, sent }: { seed: string; timeMs: number; sent: string | undefined },
+) {
   switch (place) {
     case 'weather':
       return weatherReply(seed, timeMs, name)
+    case 'open-meteo':
+      return forecastReply(seed, timeMs, query)
     case 'objects':
       return objectReply(name)
     case 'ipfs':

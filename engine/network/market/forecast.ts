@@ -1,0 +1,63 @@
+import { hashText, smoothNoise } from './random'
+import type { RawReply } from './weather'
+
+const DAY_MS = 86_400_000
+const STEP_MS = 900_000
+
+/** Of each measure: its usual value and its swing in tenths, and the field of the query that chooses its unit. */
+const MEASURES = new Map([
+  ['temperature_2m', { usual: 120, swing: 160, unitBy: 'temperature_unit' }],
+  ['relative_humidity_2m', { usual: 600, swing: 350, unitBy: '' }],
+  ['wind_speed_10m', { usual: 200, swing: 200, unitBy: 'wind_speed_unit' }],
+  ['wind_gusts_10m', { usual: 550, swing: 150, unitBy: 'wind_speed_unit' }],
+  ['precipitation', { usual: 0, swing: 60, unitBy: 'precipitation_unit' }],
+  ['precipitation_sum', { usual: 20, swing: 200, unitBy: 'precipitation_unit' }],
+  ['snowfall', { usual: 0, swing: 10, unitBy: 'precipitation_unit' }],
+  ['snowfall_sum', { usual: 0, swing: 60, unitBy: 'precipitation_unit' }],
+])
+
+/** From °C, km/h, mm of rain and cm of snow. */
+function inUnit(value: number, unit: string | null, measure: string): number {
+  if (unit === 'fahrenheit') return value * 1.8 + 32
+  if (unit === 'ms') return value / 3.6
+  if (unit === 'mph') return value / 1.609344
+  if (unit === 'kn') return value / 1.852
+  if (unit === 'inch') return value / (measure.startsWith('snow') ? 2.54 : 25.4)
+  return value
+}
+
+const refusal = (reason: string): RawReply => ({ status: 400, body: { error: true, reason } })
+
+/** Made-up weather of any place, asked and answered as Open-Meteo’s forecast is. Days are those of UTC. */
+export function forecastReply(seed: string, timeMs: number, query: URLSearchParams): RawReply {
+  const latitude = Number(query.get('latitude') || Number.NaN)
+  const longitude = Number(query.get('longitude') || Number.NaN)
+  if (!(Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180)) return refusal('Give a latitude within ±90 and a longitude within ±180.')
+  const [past, ahead] = [Number(query.get('past_days') ?? 0), Number(query.get('forecast_days') ?? 7)]
+  if (![past, ahead].every((days) => Number.isInteger(days) && days >= 0 && days <= 92)) return refusal('Ask for 0 to 92 days.')
+  const [current = [], daily = []] = ['current', 'daily'].map((part) => query.get(part)?.split(','))
+  const unknown = [...current, ...daily].find((name) => !MEASURES.has(name))
+  if (unknown !== undefined) return refusal(`The demo market has no “${unknown}”. It has ${[...MEASURES.keys()].join(', ')}.`)
+
+  const read = (name: string, atMs: number) => {
+    const { usual = 0, swing = 0, unitBy = '' } = MEASURES.get(name) ?? {}
+    const tenths = usual + smoothNoise(hashText(`${seed}/${latitude}/${longitude}/${name}`), atMs, 10_800_000, swing)
+    const value = (name === 'temperature_2m' ? tenths : Math.max(0, tenths)) / 10
+    return Math.round(inUnit(value, query.get(unitBy), name) * 100) / 100
+  }
+  const nowMs = timeMs - (timeMs % STEP_MS)
+  const days = Array.from({ length: past + ahead }, (_, at) => timeMs - (timeMs % DAY_MS) + (at - past) * DAY_MS)
+  const iso = (atMs: number, length: number) => new Date(atMs).toISOString().slice(0, length)
+  const part = (names: string[], time: unknown, of: (name: string) => unknown) =>
+    names.length === 0 ? undefined : { time, ...Object.fromEntries(names.map((name) => [name, of(name)])) }
+  const dates = days.map((day) => iso(day, 10))
+  return {
+    status: 200,
+    body: {
+      latitude,
+      longitude,
+      current: part(current, iso(nowMs, 16), (name) => read(name, nowMs)),
+      daily: part(daily, dates, (name) => days.map((day) => read(name, day))),
+    },
+  }
+}
