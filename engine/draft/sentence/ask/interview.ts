@@ -1,4 +1,4 @@
-import type { Answers, Chip, Draft, Question } from '../../draft'
+import { type Answers, type Chip, type Draft, type Question, questionSchema } from '../../draft'
 import { takeOutKeys } from '../tokens/keys'
 
 /** Something to decide: how it is asked, how an answer is read, and how the result is said. */
@@ -44,14 +44,18 @@ export class Interview {
 
   constructor(private readonly answers: Answers) {}
 
-  /** Proposes a value. The first for an id stays. */
+  private answerTo(id: string) {
+    return takeOutKeys(this.answers[id]?.trim().slice(0, 2001) ?? '')
+  }
+
+  /** Proposes a value. The first for an id stays, unless the person said another. */
   propose(id: string, value: string, by: Chip['by']): void {
-    if (!this.known.has(id)) this.known.set(id, { value, by })
+    if (by === 'answer' || !this.known.has(id)) this.known.set(id, { value, by })
   }
 
   /** What was answered or proposed, unchecked. */
   peek(id: string): string | undefined {
-    return this.answers[id]?.trim() || this.known.get(id)?.value
+    return this.answerTo(id).text || this.known.get(id)?.value
   }
 
   /** Whether a model proposed anything. */
@@ -75,7 +79,7 @@ export class Interview {
       if (!this.by(topic.id)) this.chips.push({ ...question, label: topic.say(value), by })
       return value
     }
-    const answer = takeOutKeys(this.answers[topic.id]?.trim().slice(0, 2001) ?? '')
+    const answer = this.answerTo(topic.id)
     const answered = answer.text === '' ? undefined : topic.read(answer.text)
     if (answered !== undefined) {
       this.removed.push(...answer.removed)
@@ -91,6 +95,12 @@ export class Interview {
       return keep(value, given.by)
     }
     throw new Unanswered(refused ?? question)
+  }
+
+  /** Asks beside the graph about an assumption that may well not be what was meant. */
+  confirm(id: string, text: string): void {
+    const chip = this.chips.find((one) => one.id === id && one.by === 'assumed')
+    if (chip && !this.later.some((open) => open.id === id)) this.later.push({ ...questionSchema.parse(chip), text })
   }
 
   /** Settles a topic that may stay open: then it is asked beside the graph. */

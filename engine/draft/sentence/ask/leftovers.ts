@@ -41,17 +41,16 @@ export function askAboutRest(asked: readonly Token[], interview: Interview, read
   const rest = reading.tokens.filter(
     (token) => carriesMeaning(token) && !asked.includes(token) && !interview.by(reading.slotOf.get(token) ?? ''),
   )
+  // Behind a number, an unknown word is most likely its unit: “5 million pesos”.
+  const mayWait = (token: Token) =>
+    is(token, 'unknown') && reading.beside(token, -1, 'number')?.to !== token.from - (sentence[token.from - 1] === ' ' ? 1 : 0)
   const left = askToLeave(
-    rest.filter((token) => !is(token, 'unknown')),
+    rest.filter((token) => !mayWait(token)),
     interview,
     reading,
     sentence,
   )
-  const unknown = passages(
-    rest.filter((token) => is(token, 'unknown')),
-    reading,
-    sentence,
-  ).map(({ original }) => original)
+  const unknown = passages(rest.filter(mayWait), reading, sentence).map(({ original }) => original)
   if (unknown.length === 0) return left
   const what = unknown.map((words) => `“${words}”`).join(', ')
   interview.settleLater(

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../../../compile/catalogue'
 import { compile } from '../../../compile/compile'
 import type { Graph } from '../../../graph/graph'
-import type { Chip } from '../../draft'
+import { type Chip, questionSchema } from '../../draft'
 import { Unanswered } from './interview'
 
 /** Brick → the topic whose value only that brick can judge in full. */
@@ -20,6 +20,5 @@ export function askWhatIsRefused(graph: Graph, catalogue: Catalogue, chips: read
   const topic = TOPICS[graph.nodes.find(({ id }) => id === error.node)?.brick ?? ''] ?? /^threshold$/
   const chip = chips.find(({ id }) => topic.test(id))
   if (!chip) throw new Error(`A drafted graph does not compile: ${error.message}`)
-  const { label: _label, by: _by, ...question } = chip
-  throw new Unanswered({ ...question, problem: error.message })
+  throw new Unanswered({ ...questionSchema.parse(chip), problem: error.message })
 }

@@ -6,11 +6,14 @@ import { tokenize } from '../tokens/tokenize'
 import type { Topic } from './interview'
 import { carriesMeaning } from './leftovers'
 
-/** A typed answer by the rules for sentences; nothing when it says more than this slot. */
-export function readTyped(slot: Slot, text: string): string | undefined {
+/** A typed answer by the rules for sentences; nothing when it says more than these slots. */
+export function readTypedSlots(wanted: readonly Slot[], text: string): ReadonlyMap<Slot, string> | undefined {
   const { tokens, slots, slotOf } = readSlots(tokenize(text))
-  return tokens.filter(carriesMeaning).every((token) => slotOf.get(token) === slot) ? slots.get(slot) : undefined
+  return tokens.filter(carriesMeaning).every((token) => wanted.some((slot) => slot === slotOf.get(token))) ? slots : undefined
 }
+
+/** The same for one slot. */
+export const readTyped = (slot: Slot, text: string): string | undefined => readTypedSlots([slot], text)?.get(slot)
 
 /** A text that is one length of time and nothing else, in ms. */
 export function readDuration(text: string): number | undefined {

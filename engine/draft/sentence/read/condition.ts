@@ -7,7 +7,13 @@ import type { Reading } from './reading'
  * the subject.
  */
 export function readCondition(reading: Reading, clause: readonly Token[] = reading.tokens): void {
-  const free = reading.free('number').filter((number) => !reading.beside(number, 1, 'unit', 'times'))
+  // Counts are no lines: “10 minutes”, “at least 3 of 5 markets”.
+  const free = reading
+    .free('number')
+    .filter(
+      (number) =>
+        !reading.beside(number, 1, 'unit', 'times') && !(reading.beside(number, -1, 'least') && reading.beside(number, 2, 'markets')),
+    )
   const numbers = free.some((number) => clause.includes(number)) ? free.filter((number) => clause.includes(number)) : free
   const countsPercent = reading.slots.get('measure') === 'humidity' || reading.slots.get('what') === 'json'
   const lines = new Map<string, { value: string; from: Token[] }>()

@@ -65,5 +65,6 @@ function partOf({ first, last }: Span, own: Token[], reading: Reading, count: nu
   if (is(link, 'for') || before('least') || after('for')) return undefined
   if (moves && (link || !reading.has('write', 'deviation'))) return ['window', link]
   if (reading.all('measure').some(({ value }) => value === 'rain' || value === 'snow')) return ['span', link]
-  return is(link, 'in', 'above') || reading.has('when') ? undefined : ['every']
+  // A bare “24h” is how tickers say the day’s change.
+  return is(link, 'in', 'above') || (!link && first.value === '24') || reading.has('when') ? undefined : ['every']
 }

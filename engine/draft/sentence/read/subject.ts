@@ -34,17 +34,26 @@ export function readSubject(reading: Reading, subject: Token | undefined): void 
     reading.fill('what', 'json', [])
     // Beside an address they only say what its number is.
     reading.claim('source', [...reading.free('other', 'fiat', 'gauge', 'degrees'), subject])
-  } else if (reading.has('balance') || (reading.has('address') && !reading.has('write', 'call', 'contract', 'signature', 'price'))) {
+  } else if (
+    reading.has('balance') ||
+    (reading.all('address').some((address) => !reading.beside(address, -1, 'to')) &&
+      !reading.has('write', 'call', 'contract', 'signature', 'price'))
+  ) {
     reading.fill('what', 'balance', reading.free('balance'))
     reading.fillFrom('account', 'address')
-  } else if (is(subject, 'measure') || (!subject && reading.has('weather', 'degrees', 'gauge'))) readWeather(reading, subject)
+  } else if (
+    is(subject, 'measure') ||
+    (!subject && (reading.has('weather', 'degrees', 'gauge') || (reading.free('city').length > 0 && !reading.has('price', 'fiat'))))
+  )
+    readWeather(reading, subject)
   else if (subject || reading.has('price', 'fiat', 'exchange', 'average')) readPrice(reading, subject)
 }
 
 function readWeather(reading: Reading, subject: Token | undefined): void {
   reading.fill('what', 'weather', reading.free('weather'))
   const hasDegrees = reading.has('degrees') || reading.all('gauge').some(({ value }) => value.startsWith('°'))
-  const measure = subject ? measureOf(subject) : hasDegrees ? 'temperature' : undefined
+  const hasSpeed = reading.all('gauge').some(({ value }) => ['km/h', 'mph', 'm/s', 'kn'].includes(value))
+  const measure = subject ? measureOf(subject) : hasDegrees ? 'temperature' : hasSpeed ? 'wind' : undefined
   if (measure)
     reading.fill(
       'measure',

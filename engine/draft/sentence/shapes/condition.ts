@@ -40,7 +40,7 @@ export function settleCondition(
     limit ||
     hints.length > 0 ||
     reading.has('when', 'heartbeat') ||
-    (!hasCadence && (loose.length > 0 || reading.slots.get('destination') === 'notify'))
+    (!hasCadence && (interview.peek('destination') === 'notify' || loose.length > 0 || reading.slots.get('destination') === 'notify'))
   const said = numbersOf(parseCondition(reading.slots.get('threshold') ?? '') ?? {}).filter(() => !reading.has('percent'))
   const lines = [...said, ...loose.filter((number) => !reading.beside(number, 1, 'percent')).map(({ value }) => value)].slice(0, 2)
   const condition = interview.settle<Condition>(

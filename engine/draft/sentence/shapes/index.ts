@@ -1,7 +1,8 @@
 import type { Graph } from '../../../graph/graph'
 import { oneOf } from '../ask/interview'
-import { duration } from '../ask/typed'
+import { duration, readTypedSlots } from '../ask/typed'
 import { DAY_MS, MINUTE_MS } from '../read/durations'
+import type { Slot } from '../read/reading'
 import { drawBalance } from './balance'
 import { numbersOf, sayCondition, settleCondition } from './condition'
 import type { Branch, Drafting } from './drafting'
@@ -13,6 +14,8 @@ import { price } from './price'
 import { drawSchedule } from './schedule'
 import { weather } from './weather'
 import { drawWrite } from './write'
+
+const SUBJECT: Slot[] = ['what', 'pair', 'measure', 'place', 'unit', 'source', 'path', 'account']
 
 const whatTopic = oneOf('what', 'What should be watched or written? For example a price or the weather.', {
   price: 'a price',
@@ -28,6 +31,14 @@ const destinationTopic = oneOf('destination', 'What should happen with it? Writi
   'feed and notify': 'write a feed and send a message',
   'contract and notify': 'call my contract and send a message',
 })
+
+const scopeTopic = {
+  ...oneOf('scope', 'Does the condition hold for the write too?', {
+    both: 'write and tell only then',
+    message: 'write at every run, tell only then',
+  }),
+  about: 'destination',
+}
 
 const averageTopic = duration(
   'average',
@@ -46,7 +57,7 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
     interview.settle(oneOf('destination', destinationTopic.text, { contract: 'call my contract' }), 'contract')
     return { name: `Call ${call}`, targets: drawWrite(drafting, true, call, [drawSchedule(drafting, '1 h', false)]) }
   }
-  const what = interview.settle(whatTopic)
+  const what = settleWhat(drafting)
   if (what === 'balance') {
     const { branch, ...balance } = drawBalance(drafting)
     return { name: `${balance.name} ${branch.news}`, targets: drawActions(drafting, settleDestination(drafting), balance, [branch]) }
@@ -77,6 +88,15 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
   return { name: `${subject.name} ${purpose}`, targets: drawActions(drafting, destination, subject, branches) }
 }
 
+/** The kind of subject. A typed answer such as “wind in Oslo” also says which. */
+function settleWhat({ interview }: Drafting): string {
+  const read = (text: string) => whatTopic.read(text) ?? readTypedSlots(SUBJECT, text)?.get('what')
+  const what = interview.settle({ ...whatTopic, example: 'ETH/USD', read })
+  for (const [slot, value] of readTypedSlots(SUBJECT, interview.peek('what') ?? '') ?? [])
+    if (SUBJECT.includes(slot)) interview.propose(slot, value, 'answer')
+  return what
+}
+
 /** What a model had a hand in is written to a chain only on the person’s answer. */
 function settleDestination({ interview, reading }: Drafting): string {
   const said = reading.slots.get('destination')
@@ -100,7 +120,12 @@ function drawActions(
       ...(windowMs && { run: sketch.add('rate-limit', { most: 1, windowMs }, inputs).port('pass') }),
     }),
   )
-  const targets = destination === 'notify' ? {} : drawWrite(drafting, destination.startsWith('contract'), subject.name, branches)
+  const scope = destination.includes(' and ') && all[0]?.run ? interview.settle(scopeTopic) : 'both'
+  const everyRun = all.slice(0, 1).map(({ value }) => ({ value }))
+  const targets =
+    destination === 'notify'
+      ? {}
+      : drawWrite(drafting, destination.startsWith('contract'), subject.name, scope === 'message' ? everyRun : branches)
   if (destination.endsWith('notify')) drawNotify(drafting, subject, branches)
   return targets
 }

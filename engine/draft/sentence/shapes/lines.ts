@@ -15,6 +15,7 @@ export function drawLines({ interview, sketch }: Drafting, subject: Subject, val
     return line === undefined ? [] : [{ side, line, news: `is ${side} ${line}` }]
   })
   if (interview.settle(repeatTopic, lines.length === 2 ? 'always' : 'once') === 'always') {
+    interview.confirm('repeat', repeatTopic.text)
     const cases = lines.map(({ side, line }) => ({ name: side, when: `value ${side === 'above' ? '>' : '<'} ${line}` }))
     const choice = sketch.add('switch', { by: 'formula', cases }, { value })
     return lines.map(({ side, news }) => ({ value, run: choice.port(side), news }))

@@ -47,6 +47,7 @@ export function drawMove(
       news: `moved ${direction === 'either' ? '' : `${direction} `}${percent}\u00a0% within ${formatDuration(windowMs)}`,
     }
   }
+  if (direction !== 'either') interview.confirm('window', 'Within what time? Without one, a move the other way counts too.')
   const usualMs = writes ? [DAY_MS, 7 * DAY_MS, 30 * DAY_MS].find((ms) => ms > apartMs) : undefined
   const heartbeatMs = interview.settle(heartbeatTopic, `${usualMs ?? YEAR_MS} ms`)
   const deviation = sketch.add('deviation', { percent, heartbeatMs }, { value })

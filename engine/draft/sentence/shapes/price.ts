@@ -39,6 +39,8 @@ export function price({ interview, reading, sketch }: Drafting): Subject {
       ),
   )
   const isFiat = NAMES.get(base.toLowerCase())?.kind === 'fiat'
+  // Markets list a coin in a currency, never the other way round.
+  const inverse = isFiat && NAMES.get(quote.toLowerCase())?.kind === 'coin' && !STABLE_COINS.includes(quote)
   const isStable = STABLE_COINS.includes(base)
   return {
     name: pair,
@@ -46,7 +48,7 @@ export function price({ interview, reading, sketch }: Drafting): Subject {
     every: '1 min',
     margin: (line) => times(line.replace('-', ''), isFiat || isStable ? '0.001' : '0.005'),
     draw(run) {
-      const sources = interview.settle(marketsTopic(base, quote), '6')
+      const sources = interview.settle(inverse ? marketsTopic(quote, base) : marketsTopic(base, quote), '6')
       const demo =
         interview.settle(
           oneOf('market', 'Real prices, or made-up ones that need no internet?', { live: 'live markets', demo: 'the demo market' }),
@@ -57,7 +59,7 @@ export function price({ interview, reading, sketch }: Drafting): Subject {
       const convertTether = quote === 'USD' && sources.some((id) => exchanges[id].dollars !== undefined)
       const oracle = sketch.add(
         'price-oracle',
-        { pair, sources, minSources, ...(convertTether && { convertTether }), ...(demo && { demo }) },
+        { pair, sources, minSources, ...(convertTether && { convertTether }), ...(inverse && { inverse }), ...(demo && { demo }) },
         { run },
       )
       return sketch.add('median', {}, { value: oracle.port('price') }).port('value')

@@ -48,6 +48,7 @@ function byNeighbours(token: Token, at: number, all: readonly Token[]): Token {
   }
   if (word === 's' && is(before, 'number')) return { ...token, kind: 'unit', value: '1000' }
   if (['s', 'd', 'w', 'am'].includes(word) && !is(before, 'number', 'clock')) return { ...token, kind: 'filler' }
+  if (word === 'other' && is(before, 'every') && is(after, 'unit')) return { ...token, kind: 'number', value: '2' }
   if (word === 'once' && is(after, 'often')) return { ...token, kind: 'filler' }
   if (word === '$' && is(after, 'coin', 'unknown') && after?.from === token.to) return { ...token, kind: 'filler' }
   if (word === 'outside' && all.some((other) => is(other, 'measure')) && !is(after, 'number')) return { ...token, kind: 'filler' }

@@ -65,7 +65,7 @@ export const dutch: Words = {
   'write:weak': 'bijwerken zet',
   'write:feed': 'orakel',
   call: 'roep',
-  tell: 'waarschuw meld melding bericht laat_me_weten schrijf_me schrijf_mij',
+  tell: 'waarschuw meld melding bericht laat_me_weten schrijf_me schrijf_mij geef_me',
   'tell:send': 'stuur',
   watch: 'controleer volg toon',
   'channel:email': 'mailtje',

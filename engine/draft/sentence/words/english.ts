@@ -8,9 +8,9 @@ export const english: Words = {
     thank hi hey hello want wants need would like could can should will do does that this there of from with using use via
     into as get gets getting got go goes going went gone make create build set set_up setup just also then so some simple
     new current currently latest live spot token coin crypto time local_time median channel chat group server bot app way
-    looking how_to how_do_i how_can_i receive give run automatically immediately right_now now level mark threshold
-    trading trades either either_way either_direction any starts start speed itself value field path json api address
-    function take fetch read pull only ever becomes workflow interval across out`,
+    looking how_to how_do_i how_can_i run automatically immediately right_now now level mark threshold trading trades
+    either either_way either_direction any starts start speed itself value field path json api address function take fetch
+    read pull only ever becomes workflow interval across keep fresh up_to_date range out`,
   one: 'a an',
   and: 'and',
   or: 'or',
@@ -37,7 +37,7 @@ export const english: Words = {
   'often:3600000': 'hourly',
   'often:86400000': 'daily everyday',
   'often:604800000': 'weekly',
-  'day:monthly': 'monthly every_month each_month once_a_month',
+  'day:monthly': 'monthly every_month first_of_every_month first_of_each_month each_month once_a_month',
   'day:1': 'monday mondays mon',
   'day:2': 'tuesday tuesdays tue',
   'day:3': 'wednesday wednesdays wed',
@@ -82,11 +82,11 @@ export const english: Words = {
   call: 'call calls calling invoke',
   tell: `tell alert alerts alerted alarm warn warning notify notified notifies notification notifications ping message dm
     remind let_me_know know inform write_me write_to_me write_us update_me update_us keep_me_updated keep_me_posted
-    push_notification push_me feed_me`,
+    push_notification push_me feed_me give give_me get_me for_me to_me receive`,
   'tell:send': 'send sends sent',
   watch: 'watch monitor track check checks checked checking poll show display report log',
   'channel:email': 'email emails e_mail mail gmail inbox',
-  'measure:temperature': 'temperature temp hot cold',
+  'measure:temperature': 'temperature temp hot warm cold',
   'measure:frost': 'freezes freeze freezing frost',
   'measure:rain': 'rain rains raining rainfall precipitation',
   'measure:snow': 'snow snows snowing snowfall',

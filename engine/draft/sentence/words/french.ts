@@ -65,7 +65,7 @@ export const french: Words = {
   'write:chain': 'chaine',
   contract: 'contrat',
   call: 'appelle appeler',
-  tell: 'previens prevenez prevenir alerte avertis notifie dis ecris_moi',
+  tell: 'previens prevenez prevenir alerte avertis notifie dis ecris_moi donne_moi',
   'tell:send': 'envoie envoyer envoyez',
   watch: 'surveille verifie montre',
   'channel:email': 'courriel',

@@ -74,11 +74,11 @@ export const german: Words = {
   contract: 'vertrag kontrakt',
   call: 'ruf rufe aufrufen',
   tell: `warn warne warnen warnung benachrichtige benachrichtigen benachrichtigung nachricht sag bescheid gib_mir_bescheid
-    melde informiere schreib_mir schreibe_mir schreib_uns`,
+    melde informiere schreib_mir schreibe_mir schreib_uns gib_mir`,
   'tell:send': 'schick schicke sende senden',
   watch: 'beobachte uberwache prufe prufen zeig zeige',
   'channel:email': 'maile',
-  'measure:temperature': 'temperatur heiss kalt',
+  'measure:temperature': 'temperatur heiss warm kalt',
   'measure:frost': 'friert frost',
   'measure:rain': 'regen regnet niederschlag',
   'measure:snow': 'schnee schneit',

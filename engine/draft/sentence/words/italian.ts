@@ -64,7 +64,7 @@ export const italian: Words = {
   'write:chain': 'catena',
   contract: 'contratto',
   call: 'chiama',
-  tell: 'avvisami avvisa avvertimi notifica dimmi messaggio scrivimi',
+  tell: 'avvisami avvisa avvertimi notifica dimmi messaggio scrivimi dammi',
   'tell:send': 'invia inviami manda mandami',
   watch: 'controlla monitora mostra',
   'channel:email': 'posta',

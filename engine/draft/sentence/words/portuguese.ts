@@ -63,7 +63,7 @@ export const portuguese: Words = {
   'write:feed': 'oraculo',
   contract: 'contrato',
   call: 'chame chamar',
-  tell: 'avise avisa alerta alerte notifique mensagem me_escreva escreva_me',
+  tell: 'avise avisa alerta alerte notifique mensagem me_escreva escreva_me me_de me_da',
   'tell:send': 'envie envia mande manda',
   watch: 'monitore verifique mostre',
   'measure:temperature': 'temperatura',

@@ -64,7 +64,7 @@ export const spanish: Words = {
   'write:chain': 'cadena',
   contract: 'contrato',
   call: 'llama llamar',
-  tell: 'avisame avisa avisar aviso alerta alertame notificame dime mensaje escribeme',
+  tell: 'avisame avisa avisar aviso alerta alertame notificame dime mensaje escribeme dame',
   'tell:send': 'envia enviame manda mandame',
   watch: 'vigila revisa muestra',
   'channel:email': 'correo correo_electronico',
