@@ -40,6 +40,7 @@ export const deployTexts = {
     title: 'When it runs',
     hint: 'each worker checks the chain',
     runs: (words: string) => `It runs ${words}.`,
+    stillBeyond: 'That is so now: a run starts at once, unless the running version has the very same trigger.',
     beyond: 'The value is there already, which starts a first run.',
     waits: 'Waits for',
     finality(finality: string | number) {

@@ -17,7 +17,7 @@ export function WatchSection({ quote: { watch, schedule, change } }: { quote: Pi
   return (
     <SheetSection title={texts.title} hint={texts.hint}>
       <p className="mb-2 break-words text-xs">
-        {texts.runs(schedule.words.replace(chain, () => chainName))} {isBeyond && !change && texts.beyond}
+        {texts.runs(schedule.words.replace(chain, () => chainName))} {isBeyond && (change ? texts.stillBeyond : texts.beyond)}
       </p>
       <KeyValue
         dense

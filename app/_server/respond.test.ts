@@ -4,7 +4,7 @@ import { bricks } from '@/bricks'
 import { startLoopback } from '@/engine/adapters/http/loopback.fixture'
 import { catalogueOf } from '@/engine/core'
 import { createSketch } from '@/engine/draft/sketch'
-import { deployGraph } from '@/engine/runtime/installation.fixture'
+import { deployGraph, untilEnded } from '@/engine/runtime/installation.fixture'
 import { openTestEngine } from '@/engine/runtime/test-engine.fixture'
 import { senderKey, signedMessage } from '@/engine/runtime/webhook.fixture'
 import { startEngine } from '@/engine/start/start-engine'
@@ -15,7 +15,7 @@ test('a caller gets the agreed document, which is also sent on, once; without an
   const got: string[] = []
   const receiver = await startLoopback(async (request, response) => {
     got.push(`${request.method} ${await text(request)}`)
-    response.end()
+    response.writeHead(got.length > 1 ? 301 : 200, { location: '/login' }).end()
   })
   const installation = await serveInstallation({ isRunning: false })
   const { settings, source } = installation
@@ -47,6 +47,10 @@ test('a caller gets the agreed document, which is also sent on, once; without an
   for (const reply of [await send(message), await send(message)])
     expect([reply.status, await reply.text(), reply.headers.get('x-phat-run')?.length]).toEqual([201, '{"price":"1999.25"}', 66])
   await expect.poll(() => got, { timeout: 30_000 }).toEqual(['PUT {"price":"1999.25"}'])
+
+  // A receiver that only points elsewhere has done nothing, and the answer does not make up for that.
+  const redirected = (await send(signedMessage('{"n":3}'))).headers.get('x-phat-run') as `0x${string}`
+  expect((await untilEnded(engine, redirected)).run).toMatchObject({ status: 'failed', reason: expect.stringContaining('301') })
 
   installation.setPrice('x'.repeat(100_000))
   const unanswered = await send(signedMessage('{"n":2}'))

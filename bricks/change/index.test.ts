@@ -31,3 +31,9 @@ test('frequent runs keep little, and lose no dip', async () => {
   expect((await play(values, 0.1)).state).toSatisfy((kept: unknown[]) => kept.length <= 3 * 61)
   expect((await play([...values, 104.5], 0.1)).moves).toEqual({ 900: '10' })
 })
+
+test('events that are made up for count by their blocks’ times', async () => {
+  const at = (timeMs: number) => ({ kind: 'block', block: { number: 1, hash: `0x${'0'.repeat(64)}`, timeMs } })
+  const { remembered: state = null } = await runBrick(brick, { inputs: { value: '100' }, trigger: at(0) })
+  expect((await runBrick(brick, { state, inputs: { value: '200' }, trigger: at(7_200_000) })).outputs).toEqual({})
+})

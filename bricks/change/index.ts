@@ -13,6 +13,7 @@ import {
   percentOff,
   readDecimal,
   rescale,
+  sightingSchema,
   subtract,
   writeDecimal,
 } from '../kit'
@@ -56,7 +57,9 @@ export default defineBrick({
       remedy: 'Run more often, or widen the window.',
     },
   },
-  execute({ config: { percent, windowMs, direction }, inputs: { value }, nowMs, state, remember, explain }) {
+  execute({ config: { percent, windowMs, direction }, inputs: { value }, nowMs: runMs, trigger, state, remember, explain }) {
+    // Hours of a chain are made up for within minutes.
+    const nowMs = sightingSchema.safeParse(trigger).data?.block.timeMs ?? runMs
     const amount = amountOf(value)
     if (value === undefined || amount === undefined)
       throw new Fault('input_missing', 'No number arrived at Change over time.', { remedy: 'Wire a decimal or a price to it.' })

@@ -18,9 +18,10 @@ const amountsAt = (path: string, all: readonly Said[]): Stated[] =>
 /** A worker counts if all but its numbers is what most state, and each of its numbers is near the median of those. */
 export const agreeOnDocument: AgreeRule<DocumentConfig> = (votes, { without, ...tolerance }, policy) => {
   const numbers = median({ ...tolerance, convention: 'lower' })
-  const all = votes.flatMap(({ worker, inputs: { value } }): Said[] =>
-    value === undefined ? [] : [{ worker, document: plainValue(value), parts: partsOf(value, without) }],
-  )
+  const all = votes.flatMap(({ worker, inputs: { value } }): Said[] => {
+    const parts = value === undefined ? undefined : partsOf(value, without)
+    return parts ? [{ worker, document: plainValue(value ?? null), parts }] : []
+  })
   const forms = all.map(({ worker, parts }) => ({ worker, value: [...parts].map(([path, part]) => [path, formOf(part)]) }))
   const { near: inForm } = identical.assess(forms, policy)
   const alike = all.filter(({ worker }) => inForm.has(worker))
@@ -51,7 +52,7 @@ export const agreeOnDocument: AgreeRule<DocumentConfig> = (votes, { without, ...
   const where = alike.length < policy.q ? firstDifference(all, policy) : places.toSorted((a, b) => a.near.size - b.near.size)[0]?.path
   const message =
     all.length < policy.q
-      ? `${all.length} of ${policy.n} workers had a value; ${policy.q} are needed.`
+      ? `${all.length} of ${policy.n} workers had a document with paths short enough; ${policy.q} are needed.`
       : `${counted.length} of ${votes.length} workers agree on the whole document; ${policy.q} are needed.${where ? ` They differ at ${where.slice(0, 200).toWellFormed()}: leave it out if it does not matter.` : ''}`
   return { ok: false, message, got: counted.length, need: policy.q, judgements }
 }

@@ -18,12 +18,13 @@ test('a refusal names the place, which can be left out', () => {
   expect(of4(replies)).toMatchObject({ ok: false, message: expect.stringContaining('$.meta["request id"]') })
   expect(of4(replies, { without: ['request id'] })).toMatchObject({ ok: false, message: expect.stringContaining('$.meta.took') })
   expect(of4(replies, { without: ['request id', 'took'] })).toHaveProperty('outputs.value', { meta: {}, value: 5 })
-  expect(of4([1, 1, undefined, undefined])).toMatchObject({ message: '2 of 4 workers had a value; 3 are needed.' })
+  expect(of4([1, 1, undefined, undefined])).toMatchObject({ message: expect.stringMatching(/^2 of 4 workers had a document/) })
 })
 
 test('no digit is lost, and no liar’s spelling or shape is taken', () => {
   expect(of4(Array(4).fill(parseLossless('[12345678901234567890123]')))).toHaveProperty('outputs.value', ['12345678901234567890123'])
   expect(of4(['100.000', 99, 101, 101])).toHaveProperty('outputs.value', 100)
+  expect(inliersOf(of4([{ ['k'.repeat(17_000)]: Array(20_000).fill(0) }, 1, 1, 1]))).toEqual(['w1', 'w2', 'w3'])
   expect(inliersOf(of4([{ 0: 1 }, [1], [1], [1]]))).toEqual(['w1', 'w2', 'w3'])
 })
 

@@ -28,12 +28,15 @@ export function mapParts(value: Value, without: readonly string[], change: (path
   return Object.fromEntries(fields.map(([key, field]) => [key, mapParts(field, without, change, pathTo(path, key))]))
 }
 
-/** Path → what stands there, in one order for equal documents. */
-export function partsOf(document: Value, without: readonly string[]): Map<string, Part> {
-  const parts = new Map<string, Part>()
+/** One long key before many places would make of a small document a huge list of paths. */
+const LONGEST_PATH = 256
+
+/** Path → what stands there, in one order for equal documents; undefined for one with a path that is too long. */
+export function partsOf(document: Value, without: readonly string[]): Map<string, Part> | undefined {
+  const parts: [string, Part][] = []
   mapParts(plainValue(document), without, (path, value) => {
-    parts.set(path, { value, amount: amountIn(value) })
+    parts.push([path, { value, amount: amountIn(value) }])
     return value
   })
-  return parts
+  return parts.some(([path]) => path.length > LONGEST_PATH) ? undefined : new Map(parts)
 }

@@ -59,6 +59,16 @@ export default defineBrick({
     ...checkUrl(settings.url, 'url'),
     ...checkHeaders(settings.headers),
     ...checkAuth(settings),
+    ...(settings.contentType === 'application/json' && ['address', 'bytes'].includes(inputs.body?.kind ?? '')
+      ? [
+          {
+            code: 'bad_input',
+            path: 'contentType',
+            message: 'Hex digits by themselves are no JSON.',
+            fix: { title: 'Send it as text', path: 'contentType', value: 'text/plain' },
+          },
+        ]
+      : []),
     ...(settings.method === 'GET' && inputs.body
       ? [{ code: 'bad_input', path: 'method', message: 'GET sends no body.', fix: { title: 'Use POST', path: 'method', value: 'POST' } }]
       : []),
@@ -80,7 +90,8 @@ export default defineBrick({
   effect: {
     async perform({ config: settings, inputs, host, idempotencyKey }) {
       const reply = await host.http.request(signIn(requestOf(settings, inputs, idempotencyKey), settings))
-      const fault = refuseStatus(settings.url, reply)
+      // “See other” says that it is done. After any other redirect it is not, and would lose its body on the way.
+      const fault = reply.status !== 303 && refuseStatus(settings.url, reply)
       if (fault) throw fault
       return `Sent to ${hostOf(settings.url)}, which answered ${reply.status}.`
     },
@@ -89,7 +100,15 @@ export default defineBrick({
 
 function requestOf({ method, url, headers: given, contentType, timeoutMs }: Config, { body }: PortValues, key: string): HttpRequest {
   const own = Object.fromEntries(Object.entries(given).map(([name, value]) => [name.toLowerCase(), value]))
-  const request = { method, url, headers: { 'idempotency-key': key, ...own }, rawBody: true, timeoutMs, maxBytes: MAX_REPLY_BYTES }
+  const request = {
+    method,
+    url,
+    headers: { 'idempotency-key': key, ...own },
+    rawBody: true,
+    statusOnly: true,
+    timeoutMs,
+    maxBytes: MAX_REPLY_BYTES,
+  }
   if (body === undefined) return request
   const type = own['content-type'] ?? contentType
   return { ...request, headers: { ...request.headers, 'content-type': type }, body: bodyOf(body, type) }

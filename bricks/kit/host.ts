@@ -26,6 +26,8 @@ export interface HttpRequest {
   maxAgeMs?: number
   /** Nothing is put into the body: it holds values from outside, which must not bring in a secret by its name. */
   rawBody?: boolean
+  /** It does something, and only its status counts: no redirect is followed, and a body that cannot be read is empty. */
+  statusOnly?: boolean
   /** Added where the request leaves the worker; no recording holds it. */
   sign?: HttpSignature
 }

@@ -63,7 +63,8 @@ function triggerAlone(graph: Graph, catalogue: Catalogue) {
 
 function noteOf(watch: ChainWatch, { sightings, searched }: Past): string {
   if (watch.kind !== 'event') return 'As the chain stands now, final or not.'
-  if (!searched) return sightings.length > 0 ? 'Of this transaction.' : `The transaction has no such event of ${watch.address}.`
+  if (!searched)
+    return sightings.length > 0 ? 'Of this transaction, five at the most.' : `The transaction has no such event of ${watch.address}.`
   const { from, to, leftOut, trouble } = searched
   return [
     sightings.length > 0

@@ -1,10 +1,11 @@
 import type { Hex } from 'viem'
 import type { Outcome } from '../attest/attestation'
+import { findBrick } from '../compile/resolve'
 import type { RunEnd } from '../record/statuses'
 import { anyJson } from '../witness/storable'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../world'
 import { advance } from './advance'
-import { isPrepared, loadRun } from './load'
+import { isPrepared, type LoadedRun, loadRun } from './load'
 import { outcomeOf } from './outcome'
 import type { RuntimeWorld } from './world'
 
@@ -61,7 +62,7 @@ export async function finish(world: RuntimeWorld, id: Hex): Promise<boolean> {
   if (!loaded || !isPrepared(loaded)) return true
   const { run } = loaded
   const outcome = await outcomeOf(world, loaded)
-  if (outcome.reports.length === 0) return finishEffects(world, run, outcome)
+  if (outcome.reports.length === 0) return finishEffects(world, loaded, outcome)
   const settlements = new Map((await world.store.settlements(id)).map((one) => [one.slot, one]))
   const nowMs = world.clock.nowMs()
   const over = (slot: number, validUntilMs: number) => {
@@ -96,12 +97,16 @@ export async function finishFinal(world: RuntimeWorld, settlement: SettlementRec
 }
 
 /** Ends a run that only has effects, once none of them is pending. */
-async function finishEffects(world: RuntimeWorld, run: RunRecord, outcome: Outcome): Promise<boolean> {
+async function finishEffects(world: RuntimeWorld, { run, bundle }: LoadedRun, outcome: Outcome): Promise<boolean> {
   const effects = await world.store.effects(run.id)
   if (effects.some(({ status }) => status === 'pending')) return false
   const failed = effects.filter(({ status }) => status === 'failed')
   const said = joinSentences(effects.map(({ detail }) => detail))
-  if (failed.length < effects.length) await endRun(world, run, 'settled', { reason: said || outcome.reason }, statesOf(outcome))
+  // An answer to the caller never fails, and says nothing of the others.
+  const answers = bundle.content.plan.steps.filter(({ brick, version }) => findBrick(world.catalogue, brick, version)?.effect?.answer)
+  const isAnyDone = effects.some(({ step, status }) => status !== 'failed' && !answers.some(({ id }) => id === step))
+  if (isAnyDone || (effects.length > 0 && failed.length === 0))
+    await endRun(world, run, 'settled', { reason: said || outcome.reason }, statesOf(outcome))
   else
     await endRun(world, run, 'failed', {
       reason: said,

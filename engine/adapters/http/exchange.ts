@@ -49,9 +49,10 @@ async function follow(request: HttpRequest, { agent, clock, maxRedirects }: Mean
       signal,
     })
     const headers = flatten(response.headers)
-    const next = redirectOf(response.statusCode, headers.location, url)
+    const next = !request.statusOnly && redirectOf(response.statusCode, headers.location, url)
     if (!next) {
       const text = await readBody(response.body, headers, request.maxBytes, method === 'HEAD').catch((error) => {
+        if (request.statusOnly) return ''
         throw error instanceof Fault || signal.aborted || isMalformed(error) ? error : truncated(url.host, error)
       })
       return { status: response.statusCode, headers, body: text, receivedAtMs: clock.nowMs() }
