@@ -8,6 +8,7 @@ export const manualPages = [
   { id: 'command-line', title: 'Command line', icon: 'code', text: 'Compile, dry run, verify and try bricks from a shell.' },
   { id: 'api', title: 'HTTP API', icon: 'plug', text: 'Routes, errors, signed acts, webhooks and events.' },
   { id: 'contracts', title: 'Contracts', icon: 'blocks', text: 'Read a feed or receive a report in a contract of yours.' },
+  { id: 'sentences', title: 'Sentences', icon: 'file-pen-line', text: 'What you can say, when it fires, and when it writes to a chain.' },
   { id: 'chain-triggers', title: 'Chain triggers', icon: 'link', text: 'Events, thresholds and blocks: finality, order, downtime, loops.' },
   { id: 'trust', title: 'Trust', icon: 'shield-check', text: 'What is simulated, who could cheat, and what then happens.' },
   { id: 'network', title: 'Network', icon: 'waypoints', text: 'How the simulated network works, and what of it is not real.' },
