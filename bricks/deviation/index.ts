@@ -1,8 +1,21 @@
 import * as z from 'zod'
-import { amountOf, decimalSetting, defineBrick, durationSetting, Fault, formatDuration, formatType, isDecimal } from '../kit'
+import {
+  amountOf,
+  compareDecimals,
+  decimalSetting,
+  defineBrick,
+  durationSetting,
+  Fault,
+  formatDuration,
+  formatType,
+  isDecimal,
+  readDecimal,
+} from '../kit'
 import { decide } from './decide'
 
 const memory = z.object({ amount: z.string().refine(isDecimal), timeMs: z.int() })
+
+const DIRECTIONS = { either: { verb: 'moved', sign: 0 }, up: { verb: 'rose', sign: 1 }, down: { verb: 'fell', sign: -1 } }
 
 export default defineBrick({
   id: 'deviation',
@@ -20,6 +33,21 @@ export default defineBrick({
     heartbeatMs: durationSetting(1000, 31_536_000_000)
       .default(3_600_000)
       .meta({ title: 'At least every', widget: 'duration', unit: 'ms', description: 'Passes after this long even without a move.' }),
+    // Absent in bundles that are older than these settings, so neither has a default.
+    direction: z
+      .enum(['either', 'up', 'down'])
+      .optional()
+      .meta({
+        title: 'Direction',
+        widget: 'select',
+        placeholder: 'either',
+        description: 'Up counts from the lowest value since the last that passed, down from the highest.',
+        advanced: true,
+      }),
+    quietStart: z
+      .boolean()
+      .optional()
+      .meta({ title: 'Quiet start', widget: 'toggle', description: 'For alerts: the first value is only remembered.', advanced: true }),
   }),
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'decimal', due: 'bool', pass: 'signal' }),
@@ -28,7 +56,8 @@ export default defineBrick({
   stateful: true,
   heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
   band: ({ percent }) => percent,
-  words: ({ percent, heartbeatMs }) => `if it moved by ${percent}\u00a0% or ${formatDuration(heartbeatMs)} passed`,
+  words: ({ percent, heartbeatMs, direction = 'either' }) =>
+    `if it ${DIRECTIONS[direction].verb} by ${percent}\u00a0% or ${formatDuration(heartbeatMs)} passed`,
   subtitle: ({ heartbeatMs }) => `Or every ${formatDuration(heartbeatMs)}`,
   rows: ({ percent, heartbeatMs }) => [
     { label: 'Moves by', value: `${percent}\u00a0%` },
@@ -39,9 +68,16 @@ export default defineBrick({
     const amount = amountOf(value)
     if (value === undefined || amount === undefined)
       throw new Fault('input_missing', 'No number arrived at Deviation.', { remedy: 'Wire a decimal or a price to it.' })
-    const last = memory.safeParse(state)
-    const remembered = last.success ? [{ amount: last.data.amount, updatedAtMs: last.data.timeMs }] : []
-    const verdict = decide(amount, nowMs, settled !== null && settled.length > 0 ? settled : remembered, config)
+    const { sign } = DIRECTIONS[config.direction ?? 'either']
+    let last = memory.safeParse(state).data
+    const isNewBase = last ? sign * compareDecimals(readDecimal(amount), readDecimal(last.amount)) < 0 : config.quietStart
+    if (isNewBase) {
+      last = { amount, timeMs: last?.timeMs ?? nowMs }
+      remember(last)
+      explain(`counts from ${amount} now`)
+    }
+    const remembered = last ? [{ amount: last.amount, updatedAtMs: last.timeMs }] : []
+    const verdict = decide(amount, nowMs, sign === 0 && settled !== null && settled.length > 0 ? settled : remembered, config)
     explain(verdict.reason)
     if (!verdict.due) return { value, due: false }
     remember({ amount, timeMs: nowMs })
