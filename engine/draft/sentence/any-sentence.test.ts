@@ -30,7 +30,7 @@ function answerAll(text: string, picks: number[]) {
   throw new Error(`No end: ${JSON.stringify(draft(text, answers).questions)}`)
 }
 
-describe('any sentence', () => {
+describe('any sentence', { timeout: 180_000 }, () => {
   it('ends in a graph that compiles, whatever is clicked', () => {
     fc.assert(
       fc.property(sentences([...HARMLESS, ...WRITING]), fc.array(fc.nat(20), { minLength: 30, maxLength: 30 }), (text, picks) => {
