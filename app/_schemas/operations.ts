@@ -17,6 +17,7 @@ export const operations = {
   shareGraph: { method: 'POST', path: 'shares' },
   getShare: { method: 'GET', path: 'shares/{cid}' },
 
+  makeDraft: { method: 'POST', path: 'drafts' },
   compile: { method: 'POST', path: 'compile' },
   dryRun: { method: 'POST', path: 'dry-runs' },
   findPast: { method: 'POST', path: 'dry-runs/past' },

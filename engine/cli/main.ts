@@ -7,6 +7,7 @@ import { withSafeConsole } from './safe-console'
 /** Every command by name; each is loaded only when it is called. */
 const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command: Command }> }> = {
   start: { summary: 'Run the whole product: web app, database, chain and engine', load: () => import('./start') },
+  draft: { summary: 'Draft a graph from a sentence or from another product’s job', load: () => import('./draft') },
   compile: { summary: 'Compile a graph file into a bundle and print its id', load: () => import('./compile') },
   'dry-run': { summary: 'Run a graph with a simulated committee, up to what would be attested', load: () => import('./dry-run') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./verify') },

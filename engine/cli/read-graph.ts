@@ -16,7 +16,7 @@ async function readBytes(file: string): Promise<Uint8Array> {
 }
 
 /** What `read` makes of a file’s text; its faults name the file. @throws {Fault} `no_file`, `not_text`, `not_json`, `too_deep`, `repeated_name`. */
-async function readFrom<T>(file: string, read: (text: string) => T): Promise<T> {
+export async function readFrom<T>(file: string, read: (text: string) => T): Promise<T> {
   const bytes = await readBytes(file)
   try {
     return read(textOfBytes(bytes))

@@ -1,5 +1,6 @@
 import { type Catalogue, newestBrick } from '../compile/catalogue'
 import { emptyGraph, type Graph, type GraphNode, type PortRef } from '../graph/graph'
+import { fitNotes, noteSize, noteTexts } from './notes'
 
 /** A graph in the making. */
 export interface Sketch {
@@ -18,7 +19,6 @@ export interface Placed {
 }
 
 const CELL = { width: 280, height: 280 }
-const NOTE = { width: 256, height: 240 }
 
 /** Begins a graph. Bricks come after those that they take from. */
 export function createSketch(catalogue: Catalogue): Sketch {
@@ -26,9 +26,9 @@ export function createSketch(catalogue: Catalogue): Sketch {
   const columns = new Map<string, number>()
   const notes: { text: string; near: string | undefined }[] = []
   const filled: number[] = []
-  const cellIn = (column: number, rows: number[]) => {
+  const cellIn = (column: number, rows: number[], height = 0) => {
     const row = rows[column] ?? 0
-    rows[column] = row + 1
+    rows[column] = row + 1 + Math.floor(height / CELL.height)
     return { x: column * CELL.width, y: row * CELL.height }
   }
   return {
@@ -49,21 +49,21 @@ export function createSketch(catalogue: Catalogue): Sketch {
       return { id, port: (port) => ({ node: id, port }) }
     },
     note(text, near) {
-      // A note holds 2,000 units, and a character may take two.
-      for (const part of text.match(/.{1,1000}/gsu) ?? []) notes.push({ text: part, near })
+      for (const part of noteTexts(text)) notes.push({ text: part, near })
     },
     finish(name, meta = {}) {
       const rows = [...filled]
       const stuck = notes.map(({ text, near }, at) => {
-        const position = cellIn(columns.get(near ?? '') ?? at % Math.max(filled.length, 3), rows)
-        return { id: `note_${at + 1}`, text, position, size: NOTE, colour: 'amber' as const }
+        const size = noteSize(text)
+        const position = cellIn(columns.get(near ?? '') ?? at % Math.max(filled.length, 3), rows, size.height)
+        return { id: `note_${at + 1}`, text, position, size, colour: 'amber' as const }
       })
       return {
         ...empty,
         name: name.slice(0, 120).toWellFormed(),
         nodes,
         wires,
-        meta: { ...empty.meta, ...meta, ...(stuck.length > 0 ? { notes: stuck } : {}) },
+        meta: { ...empty.meta, ...meta, ...(stuck.length > 0 ? { notes: fitNotes(stuck) } : {}) },
       }
     },
   }

@@ -1,12 +1,15 @@
 import { Fault, readPlainJson, TextFault, type TextPlace, textOfBytes } from '../../bricks/kit'
 import type { Diagnostic } from './diagnostic'
 import { GRAPH_FORMAT, type Graph, graphSchema, MAX_GRAPH_BYTES, MAX_NODES } from './graph'
+import { looksLikeJob } from './looks-like-job'
 
 /** A graph, or why the input is none. A graph’s `warnings` say what of its text was lost; `place` is where a text that is none stops being one. */
 export type ParsedGraph = { ok: true; graph: Graph; warnings?: Diagnostic[] } | { ok: false; diagnostics: Diagnostic[]; place?: TextPlace }
 
 const refuse = (code: string, message: string): ParsedGraph => ({ ok: false, diagnostics: [{ severity: 'error', code, message }] })
 
+const A_JOB =
+  'This looks like another product’s job, not a graph. To convert it, drop it on the list of workflows, or use “phat draft FILE” or POST drafts.'
 const TOO_DEEP = 'The settings of a brick are nested too deep to be read. Make them flatter.'
 
 /** Reads a graph file as it lies on a disk. Codes: `not_text`, and those of {@link parseGraphText}. */
@@ -21,6 +24,7 @@ export function parseGraphFile(bytes: Uint8Array): ParsedGraph {
 /** Reads a graph from JSON text as people save and paste it, also within a sentence. Codes: `too_large`, `not_json`, and those of {@link parseGraph}. */
 export function parseGraphText(text: string): ParsedGraph {
   const parsed = parseWhole(text)
+  if (!parsed.ok && parsed.diagnostics[0]?.code !== 'too_large' && looksLikeJob(text)) return refuse('not_a_graph', A_JOB)
   if (parsed.ok || parsed.diagnostics[0]?.code !== 'not_json' || !text.includes('phat.graph/')) return parsed
   const from = text.indexOf('{')
   // Blanks keep lines and columns as they are.
@@ -54,6 +58,7 @@ function refuseText(error: unknown): ParsedGraph {
 /** Reads a graph from unknown JSON. Codes: `newer_format`, `not_a_graph`, `too_many_nodes`, `bad_graph`, `duplicate_node`. */
 export function parseGraph(value: unknown): ParsedGraph {
   const format = typeof value === 'object' && value !== null && 'format' in value ? value.format : undefined
+  if (format === undefined && hasJobShape(value)) return refuse('not_a_graph', A_JOB)
   if (typeof format !== 'string' || !format.startsWith('phat.graph/'))
     return refuse('not_a_graph', `This is not a Phat Bricks graph: its “format” is not ${GRAPH_FORMAT}.`)
   if (format !== GRAPH_FORMAT)
@@ -79,6 +84,12 @@ export function parseGraph(value: unknown): ParsedGraph {
     seen.add(id)
   }
   return { ok: true, graph: parsed.data }
+}
+
+function hasJobShape(value: unknown): boolean {
+  if (typeof value === 'string') return looksLikeJob(value)
+  const has = (part: unknown, keys: string[]) => keys.some((key) => key in Object(part))
+  return Array.isArray(value) ? value.some((part) => has(part, ['z', 'tasks'])) : has(value, ['tasks', 'jobs', 'connections'])
 }
 
 /** Undefined when the value is nested so deep that reading it runs out of stack. */

@@ -13,8 +13,9 @@ export const graphCodes: CodeGroup = {
     },
     not_a_graph: {
       title: 'Not a Phat Bricks file',
-      cause: 'The file is JSON, but does not say that it is a graph.',
-      remedy: 'Import a file that was exported from Phat Bricks, or paste a share link.',
+      cause: 'The file does not say that it is a graph. It may be another product’s job.',
+      remedy:
+        'Import a file that was exported from Phat Bricks, or paste a share link. To convert a job, drop it on the list of workflows.',
     },
     too_many_nodes: {
       title: 'Too many bricks',

@@ -1,13 +1,21 @@
 import { lookedBackSchema } from '@/engine/core'
 import { compileRequestSchema, compileResponseSchema, dryRunRequestSchema, dryRunResponseSchema, pastRequestSchema } from '../compile'
+import { draftRequestSchema, draftResponseSchema } from '../drafts'
 import { operations } from '../operations'
 import { defineRoute } from '../route'
 import { simulationRequestSchema, simulationResponseSchema } from '../simulations'
 
 const OF_THE_PAST = ['past_missing', 'does_not_compile', 'transaction_unknown', 'chain_unknown', 'chain_unreachable'] as const
 
-/** Compiling and dry-running a graph. */
+/** Drafting, compiling and dry-running a graph. */
 export const compileRoutes = {
+  makeDraft: defineRoute({
+    ...operations.makeDraft,
+    tag: 'Compile',
+    summary: 'Drafts a graph from a sentence or from another product’s job, with what is open and what was left out; nothing is stored.',
+    body: draftRequestSchema,
+    reply: draftResponseSchema,
+  }),
   compile: defineRoute({
     ...operations.compile,
     tag: 'Compile',

@@ -59,6 +59,7 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   shareGraph: builders,
   getShare: viewers,
 
+  makeDraft: builders,
   compile: viewers,
   dryRun: builders,
   findPast: builders,

@@ -48,6 +48,7 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
     }),
   },
   shareGraph: { title: 'Share a copy', tell: ({ body }, { cid }) => ({ name: body.graph.name, detail: cid }) },
+  makeDraft: null,
   compile: null,
   dryRun: null,
   findPast: null,

@@ -1,0 +1,22 @@
+import { Fault } from '@/bricks/kit'
+import { draftText } from '@/engine/server'
+import { catalogue } from './catalogue'
+import { statuses } from './problem'
+import type { Call, Reply } from './use-case'
+
+/** Drafts a graph from a sentence or a job. Nothing of the text is stored or logged: it may hold keys. */
+export async function makeDraft({ body: { text, fileName, answers } }: Call<'makeDraft'>): Reply<'makeDraft'> {
+  try {
+    return draftText(text, { catalogue, answers, fileName })
+  } catch (error) {
+    throw unlogged(error)
+  }
+}
+
+/** What has no status is logged, and a message may quote the text: a fault gets a status, a defect keeps only where it happened. */
+function unlogged(error: unknown): Error {
+  if (error instanceof Fault) return statuses[error.code] ? error : new Fault('bad_request', error.message, { remedy: error.remedy })
+  const defect = new Error('Drafting failed.')
+  if (error instanceof Error) defect.stack = `${error.name}: ${defect.message}${error.stack?.slice(String(error).length) ?? ''}`
+  return defect
+}

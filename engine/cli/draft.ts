@@ -1,0 +1,87 @@
+import { existsSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import { Fault } from '../../bricks/kit'
+import { compile } from '../compile/compile'
+import { draftText } from '../draft'
+import type { Draft, Question } from '../draft/draft'
+import { withOpenQuestions } from '../draft/notes'
+import { loadWholeCatalogue } from '../start/load-catalogue'
+import { type Command, EXIT, UsageError } from './command'
+import { sayDiagnostic } from './compile'
+import { readFrom } from './read-graph'
+
+/** `phat draft`: a sentence or another product’s job in, a graph and what is open out. */
+export const command: Command = {
+  help: `phat draft "SENTENCE" | FILE [--answer ID=VALUE]… [-o OUT] [--json]
+
+Drafts a graph from a sentence, or from a Chainlink or Switchboard job, an n8n or Node-RED flow in FILE, and prints it.
+--answer answers a question or changes what was assumed. -o, --out writes the graph to OUT. --json prints the whole draft.
+Exit 0: it compiles and no question is open. 1: there is something to answer or mend.`,
+  async run(args) {
+    const { values, positionals } = parseArgs({
+      args,
+      allowPositionals: true,
+      options: { answer: { type: 'string', multiple: true }, out: { type: 'string', short: 'o' }, json: { type: 'boolean' } },
+    })
+    const given = positionals.join(' ')
+    if (given.trim() === '') throw new UsageError('Give a sentence, or name the file of a job.')
+    if (values.out !== undefined && path.resolve(values.out) === path.resolve(given))
+      throw new UsageError('--out would overwrite the job. Name another file.')
+    const answers = Object.fromEntries((values.answer ?? []).map(readAnswer))
+    const catalogue = await loadWholeCatalogue()
+    const draft = isFile(given)
+      ? await readFrom(given, (text) => draftText(text, { catalogue, answers, fileName: given === '-' ? undefined : path.basename(given) }))
+      : draftText(given, { catalogue, answers })
+    const compiled = draft.graph && compile(draft.graph, catalogue)
+    const diagnostics = compiled?.diagnostics ?? []
+    const ok = compiled?.ok === true && draft.questions.length === 0 && draft.chips.every(({ problem }) => problem === undefined)
+    const file = draft.graph && JSON.stringify(withOpenQuestions(draft.graph, draft.questions), null, 2)
+    if (file && values.out !== undefined) await write(values.out, file)
+    if (values.json) console.log(JSON.stringify({ ok, ...draft, diagnostics }))
+    else {
+      for (const line of [...sayDraft(draft), ...diagnostics.map(sayDiagnostic)]) console.error(line)
+      if (!file) console.error('There is no graph yet.')
+      else if (values.out === undefined) console.log(file)
+    }
+    return ok ? EXIT.ok : EXIT.different
+  },
+}
+
+/** A mistyped path is a missing file, not a sentence. */
+const isFile = (given: string): boolean =>
+  given === '-' || existsSync(given) || (!given.includes('://') && /^\.{0,2}\/|\.(toml|json[c5]?|txt|ya?ml)$/i.test(given))
+
+function readAnswer(text: string): [string, string] {
+  const at = text.indexOf('=')
+  if (at < 1) throw new UsageError(`--answer takes ID=VALUE, not “${text}”.`)
+  return [text.slice(0, at), text.slice(at + 1)]
+}
+
+const write = (file: string, text: string): Promise<void> =>
+  writeFile(file, `${text}\n`).catch((cause: Error) => {
+    throw new Fault('no_file', `${file} cannot be written: ${cause.message}`, { remedy: 'Check the path and its permissions.', cause })
+  })
+
+function sayDraft({ chips, converted, notConverted, removed, questions }: Draft): string[] {
+  const lists = {
+    Decided: chips.map(
+      ({ id, label, by, problem }) => `${id}: ${label}${by === 'assumed' ? ' (assumed)' : ''}${problem ? `. ${problem}` : ''}`,
+    ),
+    Converted: converted.map(({ what, became }) => `${what} → ${became}`),
+    'Not converted': notConverted.map(({ what, why }) => `${what}: ${why}`),
+    'Taken out': removed.map(({ what, secret }) => (secret === undefined ? what : `${what} → {secret:${secret}}`)),
+    Questions: questions.flatMap(sayQuestion),
+  }
+  return Object.entries(lists).flatMap(([title, lines]) => (lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)]))
+}
+
+const sayQuestion = ({ id, text, problem, choices, typed }: Question): string[] => [
+  problem === undefined ? text : `${text} ${problem}`,
+  ...choices.map(({ label, value }) => `  --answer ${quoted(`${id}=${value}`)}  ${label}`),
+  ...(typed ? [`  --answer ${quoted(`${id}=`)}…  ${typed.placeholder}`] : []),
+]
+
+/** As a shell takes it: these lines are copied, and a job’s own words stand in them. */
+const quoted = (word: string): string => (/^[\w=.:/,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)

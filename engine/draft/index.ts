@@ -1,0 +1,21 @@
+import { Fault } from '../../bricks/kit'
+import type { Catalogue } from '../compile/catalogue'
+import { looksLikeJob } from '../graph/looks-like-job'
+import type { Answers, Draft } from './draft'
+import { draftJob, isJob } from './job'
+import { draftSentence } from './sentence'
+
+/** Whether a text is read as a sentence. A file or a broken job never is: it may hold keys, and its words would give a graph by chance. */
+export const isSentence = (text: string, fileName?: string): boolean =>
+  fileName === undefined && !/^\s*(\{|\[\s*[{\]])/.test(text) && !looksLikeJob(text) && !isJob(text)
+
+/** Drafts a sentence or a job, whichever the text is. @throws {Fault} `bad_request` for a graph, and what {@link draftJob} throws. */
+export function draftText(
+  text: string,
+  { fileName, ...given }: { catalogue: Catalogue; answers: Answers; fileName?: string | undefined },
+): Draft {
+  if (/"format"\s*:\s*"phat\.graph\//.test(text))
+    throw new Fault('bad_request', 'This is a graph already.', { remedy: 'Import or compile it as it is.' })
+  if (isSentence(text, fileName)) return draftSentence(text, given)
+  return draftJob(text, { ...given, ...(fileName === undefined ? {} : { fileName }) })
+}
