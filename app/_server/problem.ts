@@ -11,6 +11,8 @@ export const statuses: Readonly<Record<string, number>> = {
   bad_graph: 400,
   bad_address: 400,
   not_a_graph: 400,
+  not_a_job: 400,
+  bad_job: 400,
   not_json: 400,
   newer_format: 400,
   too_many_nodes: 400,

@@ -1,6 +1,7 @@
 'use client'
 import { Link as LinkIcon, Upload } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
+import { IMPORT_FILES } from '../_draft/source'
 import { Button } from '../_ui/button'
 import { TextInput } from '../_ui/text-input'
 import { workflowTexts } from './texts'
@@ -66,7 +67,7 @@ export function ImportBox({
       <input
         ref={input}
         type="file"
-        accept=".json,.jsonc,.json5,.txt,application/json,text/plain"
+        accept={IMPORT_FILES}
         aria-label={texts.fileLabel}
         className="sr-only"
         tabIndex={-1}

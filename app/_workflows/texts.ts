@@ -106,7 +106,7 @@ export const workflowTexts = {
       share_unknown: 'The link was made on another installation: ask for the graph as a file.',
     },
     otherwise: 'Export the graph again where it came from, then import that file.',
-    drop: 'Drop a graph file to import it',
+    drop: 'Drop a graph or a job to import it',
   },
 } as const
 

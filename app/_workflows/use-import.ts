@@ -1,9 +1,10 @@
 'use client'
 import { useRouter } from 'next/navigation'
 import { useState } from 'react'
-import type { Graph } from '@/engine/core'
+import { type Graph, looksLikeJob } from '@/engine/core'
 import { callApi, localProblem, type Problem, ProblemError, routes, toProblem } from '../_client/api'
 import { bringCode } from '../_client/bring-code'
+import type { DraftSource } from '../_draft/source'
 import { toast } from '../_ui/toast'
 import { workflowTexts } from './texts'
 
@@ -17,6 +18,9 @@ export function useCreate(): {
   /** Where the text that was to be imported stops being a graph, in characters. */
   mistakeAt: number | undefined
   dismiss: () => void
+  /** The sentence or job whose window is open. */
+  drafted: DraftSource | undefined
+  draft: (source: DraftSource | undefined) => void
   /** Opens a template, or an empty canvas. The first change makes a workflow of it. */
   begin: (template?: string) => void
   importText: (text: string) => Promise<void>
@@ -25,12 +29,19 @@ export function useCreate(): {
   const router = useRouter()
   const [busy, setBusy] = useState(false)
   const [problem, setProblem] = useState<Problem>()
+  const [drafted, draft] = useState<DraftSource>()
 
-  async function attempt(work: () => Promise<Graph>) {
+  async function attempt(read: () => Promise<DraftSource>) {
     setBusy(true)
     setProblem(undefined)
     try {
-      const { id } = await callApi(routes.createWorkflow, { body: { graph: await work(), numbered: true } })
+      const source = await read()
+      if (looksLikeJob(source.text, source.fileName)) {
+        setBusy(false)
+        return draft(source)
+      }
+      const graph = await graphOf(source.text, source.fileName === undefined)
+      const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
       router.push(`/w/${id}`)
     } catch (error) {
       setProblem(toProblem(error))
@@ -43,12 +54,14 @@ export function useCreate(): {
     problem,
     mistakeAt: typeof problem?.at === 'number' ? problem.at : undefined,
     dismiss: () => setProblem(undefined),
+    drafted,
+    draft,
     begin(template) {
       setBusy(true)
       router.push(template === undefined ? '/w/new' : `/w/new?template=${template}`)
     },
-    importText: (text) => attempt(() => graphOf(text, true)),
-    importFile: (file) => attempt(async () => graphOf(await textOf(file))),
+    importText: (text) => attempt(async () => ({ text })),
+    importFile: (file) => attempt(async () => ({ text: await textOf(file), fileName: file.name })),
   }
 }
 
@@ -58,7 +71,7 @@ const reader = () => bringCode(() => import('./read-import'))
 const textOf = async (file: File): Promise<string> => (await reader()).readTextFile(file)
 
 /** The graph that text holds or names; `shown` when the text stands in the field. @throws {ProblemError} with the way out. */
-async function graphOf(text: string, shown = false): Promise<Graph> {
+async function graphOf(text: string, shown: boolean): Promise<Graph> {
   if (text.trim() === '') throw refuse('empty', texts.empty, texts.label)
   const { readImport } = await reader()
   const read = readImport(text)

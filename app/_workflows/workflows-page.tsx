@@ -6,6 +6,7 @@ import { MoreButton } from '../_client/more-button'
 import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { useMay } from '../_client/use-who'
+import { SentenceField } from '../_draft/sentence-field'
 import { GhostBricks } from '../_marks/ghost-bricks'
 import type { WorkflowSummary } from '../_schemas'
 import { Button } from '../_ui/button'
@@ -16,6 +17,7 @@ import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import { TextLink } from '../_ui/text-link'
 import { CardGrid } from './card-frame'
+import { CreateDraft } from './create-draft'
 import { CreateProblem } from './create-problem'
 import { DropZone } from './drop-zone'
 import { GallerySkeleton } from './gallery-skeleton'
@@ -67,6 +69,7 @@ export function WorkflowsPage() {
             </>
           }
         />
+        {mayMake && <SentenceField onDraft={making.draft} />}
         <CreateProblem problem={making.problem} onDismiss={making.dismiss} />
         <Queried
           query={query}
@@ -101,6 +104,7 @@ export function WorkflowsPage() {
           )}
         </Queried>
       </PageBody>
+      <CreateDraft making={making} />
       {edited && <EditWindow workflow={edited} onSave={(name, tags) => edit(edited, name, tags)} onClose={() => setEdited(undefined)} />}
     </DropZone>
   )

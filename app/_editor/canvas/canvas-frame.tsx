@@ -57,6 +57,7 @@ export function CanvasFrame({ still }: { still: ReactNode }) {
       Promise.all([import('../share/import-dialog'), import('../share/read-import')]),
     )
     const parsed = await readImportFile(file)
+    if ('job' in parsed) return store.getState().set({ overlay: { kind: 'draft', source: parsed.job } })
     if (!parsed.ok) return void toast.bad(editorTexts.import.failed, { text: parsed.diagnostics[0]?.message ?? '' })
     importGraph(store.getState(), parsed, empty ? 'replace' : 'add')
   }

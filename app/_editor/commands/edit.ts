@@ -1,3 +1,4 @@
+import { looksLikeJob } from '@/engine/core'
 import { copyNodes, duplicateNodes, pasteGraph, readPasted, toText } from '../edit/clipboard'
 import { moveParts, removeParts, shiftedBy } from '../edit/move-parts'
 import { keysIn, partsOf, sayParts } from '../edit/parts'
@@ -76,7 +77,8 @@ export const copy = defineCommand({
 /** Takes bricks from text, whoever wrote it. */
 export function pasteText({ graph, state, shell }: CommandContext, text: string): void {
   const parsed = readPasted(text)
-  if (!parsed) shell.refuse(...said.noPaste)
+  if (looksLikeJob(text)) state.set({ overlay: { kind: 'draft', source: { text } } })
+  else if (!parsed) shell.refuse(...said.noPaste)
   else if (!parsed.ok) shell.refuse(said.notPasted, parsed.diagnostics[0]?.message)
   else {
     // The browser may have asked first whether it may read, and drawing went on.

@@ -1,6 +1,7 @@
 'use client'
 import { ArrowLeft, ClipboardPaste, Command, FileUp, Link as LinkIcon } from 'lucide-react'
 import { type DragEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { SentenceField } from '../../_draft/sentence-field'
 import { BrickIcon, BrickTile } from '../../_marks/brick-icon'
 import { Ribbon } from '../../_marks/ribbon'
 import { type Zone, ZoneCaption } from '../../_marks/zone-mark'
@@ -28,6 +29,7 @@ export function EmptyCanvas() {
   const texts = editorTexts.empty
   const run = useRun()
   const bricks = useEditor((state) => state.bricks)
+  const set = useEditor((state) => state.set)
   const add = useAddBrick()
   function drop(event: DragEvent) {
     const brick = bricks.find(({ id }) => id === event.dataTransfer.getData(BRICK_MIME))
@@ -47,6 +49,7 @@ export function EmptyCanvas() {
           <h2 className="font-strong text-xl tracking-tight">{texts.title}</h2>
           <p className="mt-1 text-ink-2 text-sm">{texts.text}</p>
         </header>
+        <SentenceField className="mx-auto max-w-180" onDraft={(source) => set({ overlay: { kind: 'draft', source } })} />
         <div className="flex items-stretch justify-center gap-0 max-md:flex-col max-md:items-center max-md:gap-3">
           <ZoneBox zone="worker" note={texts.notes.worker} className="w-52">
             <TriggerMenu />

@@ -17,6 +17,7 @@ const ConflictDialog = late(() => import('../save/conflict-dialog').then(({ Conf
 const CompareWindow = late(() => import('../versions/compare/compare-window').then(({ CompareWindow }) => CompareWindow), { rare: true })
 const KeepSecret = late(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
 const Deploy = late(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
+const DraftOverlay = late(() => import('./draft').then(({ DraftOverlay }) => DraftOverlay), { rare: true })
 const Tour = late(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
 /** The window that is open over the editor, if any. */
@@ -29,6 +30,7 @@ export function Overlays() {
       {overlay?.kind === 'help' && <HelpSheet />}
       {overlay?.kind === 'share' && <ShareDialog />}
       {overlay?.kind === 'import' && <ImportDialog />}
+      {overlay?.kind === 'draft' && <DraftOverlay source={overlay.source} />}
       {overlay?.kind === 'rename' && <RenameDialog />}
       {overlay?.kind === 'versions' && <VersionsPanel at={overlay.at} />}
       {overlay?.kind === 'compare' && <CompareWindow overlay={overlay} />}

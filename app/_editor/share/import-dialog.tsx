@@ -2,9 +2,10 @@
 import { FileUp } from 'lucide-react'
 import { useRef, useState } from 'react'
 import type { TextPlace } from '@/bricks/kit'
-import type { ParsedGraph } from '@/engine/core'
+import { looksLikeJob, type ParsedGraph } from '@/engine/core'
 import { toProblem } from '../../_client/api'
 import { readTextFile } from '../../_client/read-text-file'
+import { type DraftSource, IMPORT_FILES } from '../../_draft/source'
 import { Button } from '../../_ui/button'
 import { Field } from '../../_ui/field'
 import { TextArea } from '../../_ui/text-input'
@@ -26,6 +27,8 @@ export function ImportDialog() {
   const file = useRef<HTMLInputElement>(null)
   const area = useRef<HTMLTextAreaElement>(null)
   const close = () => store.getState().set({ overlay: undefined })
+  const convert = (source: DraftSource) => store.getState().set({ overlay: { kind: 'draft', source } })
+  const isJob = looksLikeJob(text)
 
   async function take(source: string, how: 'replace' | 'add') {
     setBusy(true)
@@ -42,8 +45,10 @@ export function ImportDialog() {
 
   async function choose(chosen: File) {
     try {
+      const read = await readTextFile(chosen)
+      if (looksLikeJob(read, chosen.name)) return convert({ text: read, fileName: chosen.name })
       // The field has one kind of line end, and places are counted in it.
-      setText((await readTextFile(chosen)).replace(/\r\n?/g, '\n'))
+      setText(read.replace(/\r\n?/g, '\n'))
       setError(undefined)
     } catch (thrown) {
       const { detail, remedy } = toProblem(thrown)
@@ -70,7 +75,7 @@ export function ImportDialog() {
         <input
           ref={file}
           type="file"
-          accept=".json,.jsonc,.json5,.txt,application/json,text/plain"
+          accept={IMPORT_FILES}
           className="sr-only"
           tabIndex={-1}
           aria-label={texts.file}
@@ -85,7 +90,7 @@ export function ImportDialog() {
           {texts.file}
         </Button>
         <span className="ml-auto flex gap-2">
-          {!empty && (
+          {!empty && !isJob && (
             <Button busy={busy} disabledReason={text.trim() === '' ? texts.nothing : undefined} onClick={() => void take(text, 'add')}>
               {texts.add}
             </Button>
@@ -94,9 +99,9 @@ export function ImportDialog() {
             variant="primary"
             busy={busy}
             disabledReason={text.trim() === '' ? texts.nothing : undefined}
-            onClick={() => void take(text, 'replace')}
+            onClick={() => (isJob ? convert({ text }) : void take(text, 'replace'))}
           >
-            {texts.replace}
+            {isJob ? texts.convert : texts.replace}
           </Button>
         </span>
       </div>

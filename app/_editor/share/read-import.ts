@@ -1,6 +1,7 @@
-import type { ParsedGraph } from '@/engine/core'
+import { looksLikeJob, type ParsedGraph } from '@/engine/core'
 import { callApi, routes, toProblem } from '../../_client/api'
 import { readTextFile } from '../../_client/read-text-file'
+import type { DraftSource } from '../../_draft/source'
 import { readImport as readText } from '../../_workflows/read-import'
 
 /** Reads what someone pasted or chose: a graph, a share link of any origin, or the id of a graph kept here. */
@@ -10,9 +11,10 @@ export async function readImport(text: string): Promise<ParsedGraph> {
 }
 
 /** Reads a file that someone chose or dropped, whatever program saved it. */
-export async function readImportFile(file: File): Promise<ParsedGraph> {
+export async function readImportFile(file: File): Promise<ParsedGraph | { job: DraftSource }> {
   try {
-    return await readImport(await readTextFile(file))
+    const text = await readTextFile(file)
+    return looksLikeJob(text, file.name) ? { job: { text, fileName: file.name } } : await readImport(text)
   } catch (error) {
     return refuse(error)
   }

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Brick } from '@/bricks/kit'
 import { bricksNeeded, type Catalogue, catalogueOf, emptyGraph, findBrick, type Graph, newestBrick, type Wire } from '@/engine/core'
+import type { DraftSource } from '../../_draft/source'
 import { isSketched } from '../catalogue/sketch'
 import type { Box, Point } from '../edit/geometry'
 import type { KeepSecretFix } from '../edit/keep-secret'
@@ -43,6 +44,7 @@ export type Overlay =
   | { kind: 'help' }
   | { kind: 'share' }
   | { kind: 'import' }
+  | { kind: 'draft'; source: DraftSource }
   | { kind: 'rename' }
   | { kind: 'versions'; at?: number }
   | { kind: 'name-version'; version?: { n: number; label: string | null } }

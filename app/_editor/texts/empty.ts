@@ -2,7 +2,7 @@
 export const emptyTexts = {
   empty: {
     title: 'What should the chain know?',
-    text: 'Start with when to look. The rest follows from left to right.',
+    text: 'Say it in a sentence, or draw it from left to right.',
     when: 'When?',
     pick: 'Pick a trigger',
     look: ['Look it up', 'markets, any URL'] as const,
@@ -12,7 +12,7 @@ export const emptyTexts = {
     notes: { worker: 'each looks alone', agreed: 'one value from many', chain: 'written once' },
     templates: 'Or start from one that works',
     allTemplates: 'All templates',
-    paste: 'Paste a graph',
+    paste: 'Paste a graph or job',
     link: 'Open a share link',
     drop: 'Drop a file anywhere',
     commands: 'Every command',

@@ -15,11 +15,12 @@ export const shareTexts = {
   },
   import: {
     title: 'Import a workflow',
-    text: 'Paste a graph or a share link, or choose a file. It opens as a copy; yours stays until you replace it.',
+    text: 'Paste a graph or a share link, or choose a file. It opens as a copy; yours stays until you replace it. Jobs of Chainlink, Switchboard, n8n and Node-RED are converted.',
     paste: 'Graph or link',
     placeholder: 'https://…/s#v1.…  or  {"format":"phat.graph/1",…}',
     file: 'Choose a file',
     replace: 'Replace this workflow',
+    convert: 'Convert this job',
     add: 'Add to this workflow',
     nothing: 'This is neither a graph nor a share link.',
     done: 'Imported',

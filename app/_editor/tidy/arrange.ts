@@ -10,7 +10,10 @@ import { takeNotesAlong } from './notes-along'
 let elk: InstanceType<typeof ELK> | undefined
 
 /** Places for every brick and for the notes beside them. The layout runs in a worker. */
-export async function arrange(graph: Graph, { catalogue, compiled, dry }: EditorState): Promise<Map<string, Point>> {
+export async function arrange(
+  graph: Graph,
+  { catalogue, compiled, dry }: Pick<EditorState, 'catalogue' | 'compiled' | 'dry'>,
+): Promise<Map<string, Point>> {
   elk ??= new ELK({ workerFactory: () => new Worker(new URL('./elk.worker.ts', import.meta.url), { type: 'module' }) })
   const used = usedPorts(graph.wires)
   const ran = dry.run.state === 'done'

@@ -15,6 +15,7 @@ export const compileRoutes = {
     summary: 'Drafts a graph from a sentence or from another product’s job, with what is open and what was left out; nothing is stored.',
     body: draftRequestSchema,
     reply: draftResponseSchema,
+    problems: ['not_a_job', 'bad_job'],
   }),
   compile: defineRoute({
     ...operations.compile,

@@ -1,0 +1,119 @@
+'use client'
+import { useEffect, useState } from 'react'
+import type { DryRunResult } from '@/engine/core'
+import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { agreedValue, marksOf, outcomeSentence } from '../_editor/dry-run/view'
+import { sayJudged } from '../_editor/show/values'
+import { WorkerSquares } from '../_marks/worker-squares'
+import { Button } from '../_ui/button'
+import { Skeleton } from '../_ui/skeleton'
+import { ToneText } from '../_ui/tone-text'
+import type { Drawn } from './draw-draft'
+import { draftTexts } from './texts'
+
+const texts = draftTexts.dry
+/** Who answers quickly starts no dry run for each answer. */
+const SETTLE_MS = 400
+const BUSY_MS = 2000
+
+/** The dry run beside a draft. `onDemo` is there where the draft can change to the demo market. */
+export function DraftDryRun({ drawn, onDemo }: { drawn: Drawn | undefined; onDemo: (() => void) | undefined }) {
+  return (
+    <section aria-label={texts.title} className="wrap-anywhere flex flex-col gap-3 text-xs">
+      <h3 className="font-strong">{texts.title}</h3>
+      {drawn?.compiles ? (
+        // A result, and leave to send, hold for one graph.
+        <Run key={JSON.stringify([drawn.graph.nodes, drawn.graph.wires])} drawn={drawn} onDemo={onDemo} />
+      ) : (
+        <p className="text-ink-3">{texts.waits}</p>
+      )}
+    </section>
+  )
+}
+
+function Run({ drawn: { graph, held }, onDemo }: { drawn: Drawn; onDemo: (() => void) | undefined }) {
+  const [body, setBody] = useState(held.length === 0 ? { graph } : undefined)
+  const [outcome, setOutcome] = useState<{ result?: DryRunResult; problem?: Problem }>()
+  useEffect(() => {
+    if (!body) return
+    const leave = new AbortController()
+    const run = () =>
+      callApi(routes.dryRun, { body }, { signal: leave.signal }).then(
+        (result) => setOutcome({ result }),
+        (error: unknown) => {
+          if (leave.signal.aborted) return
+          const problem = toProblem(error)
+          if (problem.code === 'dry_runs_busy') timer = window.setTimeout(run, BUSY_MS)
+          else setOutcome({ problem })
+        },
+      )
+    let timer: number = window.setTimeout(run, SETTLE_MS)
+    return () => {
+      clearTimeout(timer)
+      leave.abort()
+    }
+  }, [body])
+  const running = body !== undefined && !outcome
+  const { result, problem } = outcome ?? {}
+  return (
+    <>
+      <div role="status" className="flex flex-col gap-2">
+        {!body && (
+          <>
+            <p className="text-ink-2">{texts.held}</p>
+            <p className="figures whitespace-pre-line text-2xs">{held.join('\n')}</p>
+          </>
+        )}
+        {running && (
+          <>
+            <p className="text-ink-3">{texts.running}</p>
+            <Skeleton className="h-8 w-3/4" />
+            <Skeleton className="h-5 w-full" />
+          </>
+        )}
+        {result && <Result result={result} />}
+        {problem && <ToneText tone="bad">{`${problem.detail} ${problem.remedy}`}</ToneText>}
+      </div>
+      <div className="flex flex-wrap gap-2">
+        {onDemo && outcome && !result?.ok && (
+          <Button size="sm" title={texts.demoNote} onClick={onDemo}>
+            {texts.demo}
+          </Button>
+        )}
+        <Button
+          size="sm"
+          busy={running}
+          onClick={() => {
+            setOutcome(undefined)
+            setBody({ graph })
+          }}
+        >
+          {running ? texts.title : body ? texts.again : texts.send}
+        </Button>
+      </div>
+    </>
+  )
+}
+
+function Result({ result }: { result: DryRunResult }) {
+  const { ok, report, reason, quorum, start } = result
+  const agreed = agreedValue(result)
+  const value = agreed && sayJudged(agreed.value)
+  return (
+    <>
+      {value !== undefined && (
+        <div>
+          <p className="text-ink-3">{texts.agreed}</p>
+          <p className={value.length <= 16 ? 'pixel text-2xl leading-tight' : 'figures line-clamp-6'}>{value}</p>
+        </div>
+      )}
+      <WorkerSquares workers={marksOf(result)} q={quorum.needed} label={outcomeSentence(result)} />
+      {agreed && <p className="text-ink-2">{outcomeSentence(result)}</p>}
+      <ToneText tone={ok ? 'ok' : 'bad'} className="font-medium">
+        {!ok ? texts.failed : report?.slots.length ? texts.writes : texts.passed}
+      </ToneText>
+      {reason && <p className="text-ink-2">{ok ? reason.message : `${reason.message} ${reason.remedy}`}</p>}
+      {start && <p className="text-ink-3">{start.message}</p>}
+    </>
+  )
+}

@@ -1,0 +1,54 @@
+import { catalogueOf, type Diagnostic, type Draft, findBrick, type Graph, withOpenQuestions } from '@/engine/core'
+import { bringCode } from '../_client/bring-code'
+import { type Face, faceOf } from '../_editor/edit/face'
+import { moveParts } from '../_editor/edit/move-parts'
+import { usedPorts } from '../_editor/edit/used-ports'
+import { wordsOf } from '../_editor/edit/words'
+import { compileGraph } from '../_editor/state/compiled'
+import { startDry } from '../_editor/state/dry-run'
+import { arrange } from '../_editor/tidy/arrange'
+import { outlineOf } from '../_previews/outline'
+import type { Outline } from '../_schemas'
+import { heldRequests } from './held-requests'
+
+/** A draft’s graph as the editor gets it, and what the window says of it. */
+export interface Drawn {
+  graph: Graph
+  outline: Outline
+  faces: ReadonlyMap<string, Face>
+  words: string[]
+  compiles: boolean
+  diagnostics: readonly Diagnostic[]
+  held: string[]
+}
+
+/** A worker whose code does not come never answers; the draft’s own columns do then. */
+const TIDY_WITHIN_MS = 15_000
+
+/** Tidies a draft’s graph and puts it in words. @throws {ProblemError} `offline`. */
+export async function drawDraft({ from, graph: drafted, questions }: Draft): Promise<Drawn | undefined> {
+  if (!drafted) return undefined
+  const catalogue = catalogueOf((await bringCode(() => import('@/bricks'))).bricks)
+  const compiled = compileGraph(drafted, catalogue)
+  const dry = startDry()
+  const places = await Promise.race([
+    arrange(drafted, { catalogue, compiled, dry }),
+    new Promise<undefined>((resolve) => setTimeout(resolve, TIDY_WITHIN_MS)),
+  ])
+  const graph = withOpenQuestions(places ? moveParts(drafted, places).graph : drafted, questions)
+  const used = usedPorts(graph.wires)
+  return {
+    graph,
+    outline: outlineOf(graph, catalogue),
+    faces: new Map(
+      graph.nodes.map((node) => [
+        node.id,
+        faceOf(node, findBrick(catalogue, node.brick, node.version), compiled.views[node.id], used(node.id), false),
+      ]),
+    ),
+    words: wordsOf(graph, catalogue, compiled, dry.n),
+    compiles: compiled.result.ok,
+    diagnostics: compiled.result.diagnostics,
+    held: from === 'sentence' ? [] : heldRequests(graph, catalogue),
+  }
+}

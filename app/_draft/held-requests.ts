@@ -1,0 +1,15 @@
+import { type Catalogue, findBrick, type Graph } from '@/engine/core'
+
+/** The requests of a dry run that may do more than read, or carry a secret: somebody else’s file makes them only when asked to. */
+export function heldRequests({ nodes }: Graph, catalogue: Catalogue): string[] {
+  const held = nodes.flatMap(({ brick: id, version, config }) => {
+    const brick = findBrick(catalogue, id, version)
+    // A dry run performs no effect.
+    if (!brick?.needs?.includes('http') || brick.kind === 'effect') return []
+    // A GraphQL query is posted.
+    const method = config.method ?? (typeof config.query === 'string' ? 'POST' : 'GET')
+    const isPlain = method === 'GET' && (config.auth ?? 'none') === 'none' && !JSON.stringify(config).includes('{secret:')
+    return isPlain ? [] : [`${method} ${config.url ?? brick.title}`]
+  })
+  return [...new Set(held)]
+}

@@ -1,0 +1,33 @@
+import type { Graph } from '@/engine/core'
+import { editorTexts } from '../texts'
+import { pasteGraph } from './clipboard'
+import type { Edit } from './nodes'
+import { notesOf } from './parts'
+
+/** More than the tallest brick with its zone’s caption, px. */
+const BRICK_ROOM = 360
+
+/** Puts a draft below all that is drawn. A workflow without bricks takes the draft’s name and summary where it has none. */
+export function addDraft(graph: Graph, draft: Graph): Edit {
+  const bottom = Math.max(
+    0,
+    ...graph.nodes.map(({ position }) => position.y + BRICK_ROOM),
+    ...notesOf(graph).map(({ position, size }) => position.y + size.height),
+  )
+  const top = Math.min(0, ...draft.nodes.map(({ position }) => position.y))
+  const lower = <Part extends { position: { x: number; y: number } }>(part: Part): Part => ({
+    ...part,
+    position: { x: part.position.x, y: part.position.y + bottom - top },
+  })
+  const added = pasteGraph(graph, { ...draft, nodes: draft.nodes.map(lower), meta: { ...draft.meta, notes: notesOf(draft).map(lower) } })
+  if (graph.nodes.length > 0) return added
+  const { name, meta } = added.graph
+  return {
+    graph: {
+      ...added.graph,
+      name: name === editorTexts.untitled ? draft.name : name,
+      meta: { ...meta, summary: meta.summary || draft.meta.summary, tags: meta.tags.length > 0 ? meta.tags : draft.meta.tags },
+    },
+    selection: [],
+  }
+}

@@ -1,0 +1,19 @@
+'use client'
+import type { Graph } from '@/engine/core'
+import { DraftWindow } from '../../_draft/draft-window'
+import type { DraftSource } from '../../_draft/source'
+import { addDraft } from '../edit/add-draft'
+import { useEditor, useEditorStore } from '../state/context'
+
+/** A draft over the editor. Taking it is one step of undo. */
+export function DraftOverlay({ source }: { source: DraftSource }) {
+  const store = useEditorStore()
+  const isEmpty = useEditor((state) => state.history.present.nodes.length === 0)
+  const close = () => store.getState().set({ overlay: undefined })
+  function take(draft: Graph) {
+    store.getState().commit((now) => addDraft(now, draft))
+    close()
+    requestAnimationFrame(() => store.getState().canvas?.fit())
+  }
+  return <DraftWindow source={source} canvas={{ isEmpty, take }} onClose={close} />
+}
