@@ -3,8 +3,9 @@
 import type { Hex } from 'viem'
 import { generatePrivateKey } from 'viem/accounts'
 import { bricks } from '../bricks'
-import { Fault, type Greeting } from '../bricks/kit'
+import { type CallerAnswer, Fault, type Greeting } from '../bricks/kit'
 import { createEvmChain, withChainReads } from './adapters/evm'
+import { createHttp } from './adapters/http'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
 import { secretsOf } from './adapters/vault/secret-keys'
@@ -15,6 +16,7 @@ import type { OffenceFile } from './network/offences/offence-file'
 import type { RunEvent } from './record/events'
 import type { Evidence } from './record/evidence'
 import { type ActResult, act } from './runtime/cases/act'
+import { awaitAnswer } from './runtime/cases/await-answer'
 import { type BudgetCases, budgetCases } from './runtime/cases/budgets'
 import { cancelRun } from './runtime/cases/cancel'
 import { checkReach } from './runtime/cases/check-reach'
@@ -23,6 +25,7 @@ import { type DeployRequest, deploy } from './runtime/cases/deploy'
 import { buildEvidence } from './runtime/cases/evidence'
 import { createKnownDeployments } from './runtime/cases/known-deployments'
 import { createMessageGate } from './runtime/cases/message-gate'
+import { type ModelCases, modelCases } from './runtime/cases/model'
 import { type NoticeCases, noticeCases } from './runtime/cases/notices'
 import { type Operated, type OperatorOrder, operate } from './runtime/cases/operate'
 import { proveOffence } from './runtime/cases/prove-offence'
@@ -88,7 +91,15 @@ export { withSecrets } from './witness/secrets'
 export type { Chain, NoticeRecord, SecretRecord } from './world'
 
 /** An installation: its use-cases, and the engine when this process is to run it. */
-export interface Engine extends SecretCases, RetentionCases, NoticeCases, BudgetCases, WorkerFaultCases, ChainCases, SampleCases {
+export interface Engine
+  extends SecretCases,
+    RetentionCases,
+    NoticeCases,
+    BudgetCases,
+    WorkerFaultCases,
+    ModelCases,
+    ChainCases,
+    SampleCases {
   readonly settings: EngineSettings
   /** Target chains, for reading; they come and go with the settings. */
   readonly chains: ReadonlyMap<string, Chain>
@@ -112,6 +123,8 @@ export interface Engine extends SecretCases, RetentionCases, NoticeCases, Budget
   countUsage(): Promise<boolean>
   /** Takes a message from outside for a deployment that messages start. */
   deliver(deployment: Hex, message: Incoming): Promise<Delivered | Greeting>
+  /** Waits for what a run answers the sender of its message; null when it gives none in time. */
+  awaitAnswer(run: Hex, withinMs: number): Promise<CallerAnswer | null>
   owner(owner: Hex): Promise<OwnerAccount>
   /** Ends a run of the owner that has not left for a chain. */
   cancelRun(owner: Hex, id: Hex): Promise<void>
@@ -216,6 +229,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     operate: (id, order) => operate({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
     deliver: (id, message) => deliver({ ...cases, gate, runs, known }, id, message),
+    awaitAnswer: (id, withinMs) => awaitAnswer(cases, bell, id, withinMs),
     owner: (owner) => store.owner(owner),
     cancelRun: (owner, id) => cancelRun(cases, owner, id),
     resendReports: (owner, id) => resendReports(cases, owner, id),
@@ -242,6 +256,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     deleteSecret: (owner, name) => secrets.deleteSecret(owner, name).finally(known.forgetEverywhere),
     ...retentionCases(cases, settings.retention),
     ...noticeCases(cases, vault),
+    ...modelCases(cases, vault, () => createHttp({ clock, allow: mayReach })),
     ...budgetCases(cases),
     ...sampleCases(store),
     ...workerFaultCases(cases, vault, settings.workerFaults),
