@@ -1,0 +1,39 @@
+import { Fault } from '../../../bricks/kit'
+import type { Catalogue } from '../../compile/catalogue'
+import type { Answers, Draft } from '../draft'
+import { createLedger } from './ledger'
+import { cleanText, isToml, readData } from './read-text'
+import type { Reader } from './reader'
+import { tooLarge } from './refuse'
+import { createScrubber } from './scrub'
+
+const READERS: readonly Reader[] = []
+
+const MAX_CHARACTERS = 1_000_000
+const GELATO = /@gelatonetwork\/|\bWeb3Function\.onRun|"web3FunctionVersion"/
+const WHAT_IS_READ =
+  'Give a Chainlink job (TOML, or JSON of version 1), a Switchboard feed or job, or a flow exported from n8n or Node-RED.'
+
+/** Whether a text is another product’s file, be it broken or one that is refused, rather than a sentence or a graph. */
+export function isJob(text: string): boolean {
+  const clean = cleanText(text.slice(0, MAX_CHARACTERS))
+  if (/format\W{1,6}phat\.graph\//.test(clean)) return false
+  return isToml(clean) || GELATO.test(clean) || READERS.some(({ sign }) => sign.test(clean))
+}
+
+/** Drafts another product’s job. No reader sees a key of it. @throws {Fault} `not_a_job`, `bad_job`, `too_large`, `too_deep`. */
+export function draftJob(text: string, options: { catalogue: Catalogue; answers: Answers; fileName?: string | undefined }): Draft {
+  if (text.length > MAX_CHARACTERS) throw tooLarge('The file is larger than 1 MB, the most a job may have.')
+  const clean = cleanText(text)
+  if (GELATO.test(clean))
+    throw new Fault('not_a_job', 'This is a part of a Gelato Web3 Function. Its logic is a program, which cannot be converted.', {
+      remedy: 'Say in a sentence what it does, or start from a template and put its computing into a Script brick.',
+    })
+  const data = isJob(clean) || /^\s*[[{]\s*["{]/.test(clean) ? readData(clean) : undefined
+  const reader = READERS.find(({ knows }) => knows(data))
+  if (!reader) throw new Fault('not_a_job', 'This is no job that can be imported.', { remedy: WHAT_IS_READ })
+  const scrubber = createScrubber()
+  const ledger = createLedger(reader.from, options.catalogue, options.answers, scrubber)
+  const name = scrubber.text((options.fileName ?? '').replace(/^.*[\\/]|\.\w+$/g, '')) || 'Imported job'
+  return reader.read(scrubber.data(reader.strip?.(data, ledger.dropped) ?? data), ledger, name)
+}

@@ -1,0 +1,8 @@
+import { Fault } from '../../../bricks/kit'
+
+/** A job of a known product that cannot be read. */
+export const badJob = (message: string, remedy: string): Fault => new Fault('bad_job', message, { remedy })
+
+/** A job with more in it than a graph holds. */
+export const tooLarge = (message: string): Fault =>
+  new Fault('too_large', message, { remedy: 'Import one job, or a part of it, at a time.' })

@@ -1,0 +1,101 @@
+import { keyIn, keysInUrl, secretReference } from '../../../bricks/kit'
+import type { Draft } from '../draft'
+import { cut, isFields } from './data'
+import { tooLarge } from './refuse'
+
+/** Takes keys and personal details out, and remembers of each only what it was and what stands for it. */
+export interface Scrubber {
+  readonly removed: Draft['removed']
+  /** The reference to a secret that stands for a value. One value gets one secret, named after `name`. */
+  secret(name: string, value: string, what: string): string
+  /** A text with references in place of its keys. */
+  text(text: string): string
+  /** Data with references in place of its keys, also where one of them stands again without its name. */
+  data(data: unknown): unknown
+}
+
+const MAX_SECRETS = 200
+const ADDRESS = /\b(?:https?|wss?):\/\/[^\s"'`<>\\]{1,4000}/g
+const LOGIN = /(:\/\/)([^\s/@:"']{1,200}:[^\s/"']{1,200})@/g
+/** Whoever knows the rest of such an address can post there. */
+const HOOK =
+  /^(https:\/\/(?:hooks\.slack\.com\/\w+|(?:\w+\.)?discord(?:app)?\.com\/api\/webhooks|hooks\.zapier\.com\/hooks|maker\.ifttt\.com\/.*\/key|[\w.-]+\.quiknode\.pro)\/)([\w/-]{8,})/
+/** `"name": "value"`, `name = 'value'` and `"name", "value"`, also with their quotes escaped. */
+const NAMED = /(?<=["'`])(?<=(?<![\w-])([\w-]{2,60})(?:\\{0,8}["']\s{0,40}[,:]|\s{0,40}[:=])\s{0,40}\\{0,8}.)[^"'`\\\n]{1,4000}/g
+const FORM_FIELD = /(?<=^|[?&"'])([\w-]{2,60})=([^&\s"'`\\<>]{1,4000})/g
+const BEARER = /\b((?:Bearer|Basic) )((?=[\w.+/~-]{0,200}[\d=])[\w.+/=~-]{12,})/g
+const PEM = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^-]*(?:-----END [A-Z ]{0,20}PRIVATE KEY-----)?/g
+const MAIL = /(?<![\w.+-])[\w.+-]{1,64}@(?:[a-z\d-]{1,63}\.){1,5}[a-z]{2,20}\b/gi
+/** What a job works out while it runs is no key. */
+const COMPUTED = /\{\{|\$[({]|\{secret:|^\s*(?:Bearer|Basic|Token)?\s*$/
+
+/** Begins to take keys out of one file. */
+export function createScrubber(): Scrubber {
+  const removed: Draft['removed'] = []
+  const references = new Map<string, string>()
+
+  function secret(name: string, value: string, what: string): string {
+    const known = references.get(value)
+    if (known) return known
+    if (references.size >= MAX_SECRETS) throw tooLarge(`The file holds more than ${MAX_SECRETS} keys and personal details.`)
+    const words = name.replace(/([a-z])([A-Z])/g, '$1_$2').toUpperCase()
+    const stem = (words.match(/[A-Z][A-Z\d]*/g)?.join('_') ?? 'KEY').slice(0, 56)
+    let free = stem
+    for (let count = 2; removed.some((entry) => entry.secret === free); count++) free = `${stem}_${count}`
+    removed.push({ what, secret: free })
+    references.set(value, secretReference(free))
+    return secretReference(free)
+  }
+
+  function named(name: string, value: string): string {
+    if (COMPUTED.test(value) || /pub(?:lic)?_?key$/i.test(name)) return value
+    const isKey = /^x-.*(?:key|token|auth)$|passphrase$|mnemonic$/i.test(name)
+    const place = keyIn(isKey ? 'secret' : name, value)
+    if (!place) return value
+    const reference = secret(name, value.slice(place.from, place.to), name ? `The key in “${cut(name, 60)}”` : 'A key')
+    return value.slice(0, place.from) + reference + value.slice(place.to)
+  }
+
+  function inPath(address: string): string {
+    if (HOOK.test(address)) return address.replace(HOOK, (_, start, rest) => start + secret('HOOK', rest, 'The private part of an address'))
+    const place = keysInUrl(address.split('?')[0] ?? '', 'url').flatMap(({ fix }) => (fix && 'secret' in fix ? [fix.secret] : []))[0]
+    if (!place) return address
+    return (
+      address.slice(0, place.from) +
+      secret('API_KEY', address.slice(place.from, place.to), 'The key in an address') +
+      address.slice(place.to)
+    )
+  }
+
+  const text = (given: string): string =>
+    given
+      .replace(PEM, (key) => secret('PRIVATE_KEY', key, 'A private key'))
+      .replace(LOGIN, (all, start, login) =>
+        COMPUTED.test(login) ? all : `${start}${secret('LOGIN', login, 'User and password in an address')}@`,
+      )
+      .replace(ADDRESS, inPath)
+      .replace(FORM_FIELD, (_, name, value) => `${name}=${named(name, value)}`)
+      .replace(NAMED, (value, name) => named(name, value))
+      .replace(BEARER, (_, scheme, key) => scheme + secret('AUTHORIZATION', key, 'The key in “Authorization”'))
+      .replace(/[\w.-]{16,4000}/g, (word) => named('', word))
+      .replace(MAIL, (address) => secret('EMAIL', address, 'An e-mail address'))
+
+  function data(given: unknown): unknown {
+    const once = mapTexts(given, '', (value, name) => text(named(name, value)))
+    // A short value, or one of letters alone, may as well be a word of the file.
+    const keys = [...references].filter(([key]) => key.length >= 8 && /\d/.test(key)).sort(([a], [b]) => b.length - a.length)
+    return mapTexts(once, '', (value) => keys.reduce((rest, [key, reference]) => rest.replaceAll(key, reference), value))
+  }
+
+  return { removed, secret, text, data }
+}
+
+/** Changes every text, given the name that it stands under: its own, or that beside it in `{ key, value }`. */
+function mapTexts(value: unknown, name: string, change: (text: string, name: string) => string): unknown {
+  if (typeof value === 'string') return change(value, name)
+  if (Array.isArray(value)) return value.map((item) => mapTexts(item, name, change))
+  if (!isFields(value)) return value
+  const label = [value.key, value.name, value.keyValue, value.keyType, value.p].find((found) => typeof found === 'string' && found !== '')
+  const nameOf = (key: string) => (label && ['value', 'valueValue', 'to', 'v'].includes(key) ? String(label) : key)
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [change(key, ''), mapTexts(item, nameOf(key), change)]))
+}
