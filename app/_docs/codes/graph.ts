@@ -11,6 +11,16 @@ export const graphCodes: CodeGroup = {
       cause: 'A field of the file is missing or has another type than the format says. The message names the field.',
       remedy: 'Import the file as it was exported, or mend the field named in the message.',
     },
+    not_a_job: {
+      title: 'No job that can be imported',
+      cause: 'The text is no file of Chainlink, Switchboard, n8n or Node-RED. A Gelato Web3 Function is a program, and is not converted.',
+      remedy: 'Give one job or flow as its product exports it, or say in a sentence what it does.',
+    },
+    bad_job: {
+      title: 'The job cannot be read',
+      cause: 'The file is cut off or has a mistake, or its tasks wait for one another in a circle.',
+      remedy: 'Mend the place that the message names, or export the job again.',
+    },
     not_a_graph: {
       title: 'Not a Phat Bricks file',
       cause: 'The file is JSON, but does not say that it is a graph.',

@@ -1,13 +1,15 @@
 import { Fault } from '../../../bricks/kit'
 import type { Catalogue } from '../../compile/catalogue'
 import type { Answers, Draft } from '../draft'
+import { chainlink } from './chainlink'
 import { createLedger } from './ledger'
 import { cleanText, isToml, readData } from './read-text'
 import type { Reader } from './reader'
 import { tooLarge } from './refuse'
 import { createScrubber } from './scrub'
+import { switchboard } from './switchboard'
 
-const READERS: readonly Reader[] = []
+const READERS: readonly Reader[] = [chainlink, switchboard]
 
 const MAX_CHARACTERS = 1_000_000
 const GELATO = /@gelatonetwork\/|\bWeb3Function\.onRun|"web3FunctionVersion"/

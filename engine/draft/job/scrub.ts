@@ -16,7 +16,7 @@ export interface Scrubber {
 
 const MAX_SECRETS = 200
 const ADDRESS = /\b(?:https?|wss?):\/\/[^\s"'`<>\\]{1,4000}/g
-const LOGIN = /(:\/\/)([^\s/@:"']{1,200}:[^\s/"']{1,200})@/g
+const LOGIN = /(:\/\/[^\s/@:"']{1,200}:)([^\s/"']{1,200})@/g
 /** Whoever knows the rest of such an address can post there. */
 const HOOK =
   /^(https:\/\/(?:hooks\.slack\.com\/\w+|(?:\w+\.)?discord(?:app)?\.com\/api\/webhooks|hooks\.zapier\.com\/hooks|maker\.ifttt\.com\/.*\/key|[\w.-]+\.quiknode\.pro)\/)([\w/-]{8,})/
@@ -71,7 +71,7 @@ export function createScrubber(): Scrubber {
     given
       .replace(PEM, (key) => secret('PRIVATE_KEY', key, 'A private key'))
       .replace(LOGIN, (all, start, login) =>
-        COMPUTED.test(login) ? all : `${start}${secret('LOGIN', login, 'User and password in an address')}@`,
+        COMPUTED.test(login) ? all : `${start}${secret('PASSWORD', login, 'The password in an address')}@`,
       )
       .replace(ADDRESS, inPath)
       .replace(FORM_FIELD, (_, name, value) => `${name}=${named(name, value)}`)

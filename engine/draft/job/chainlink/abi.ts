@@ -1,0 +1,138 @@
+import { parseAbiParameters } from 'viem'
+import type { PortRef } from '../../../graph/graph'
+import { entryOf } from '../data'
+import { unscaled } from '../plan/arithmetic'
+import { record, selectAll } from '../plan/json'
+import { Lack, needed } from '../plan/parts'
+import { type Drawing, owing, partsOf, type Term, through, type Want } from '../plan/term'
+import { inputOf, membersAt, textAt } from './attributes'
+import type { Argument, Result, Step } from './step'
+
+const INTEGER = /^u?int\d*$/
+
+const wantOf = (type: string): Want => (INTEGER.test(type) ? 'decimal' : type === 'string' ? 'text' : type === 'bool' ? 'bool' : 'bytes')
+
+/** Names of ports begin with a letter. A parameter’s name is no part of a call. */
+const portOf = (name: string): string =>
+  name
+    .replace(/^[^A-Za-z]+|\$/g, '')
+    .slice(0, 50)
+    .replace(/^(?:run|at|time|block|hash|)$/, '$&Value')
+
+/** Parameters as in Solidity. */
+export const listed = (values: readonly Pick<Argument, 'name' | 'type'>[]): string =>
+  values.map(({ name, type }) => `${type} ${name}`).join(', ')
+
+function parametersOf(text: string): { key: string; name: string; type: string }[] {
+  if (text.includes('(')) throw new Lack('Its abi has a tuple.')
+  const plain = text
+    .replace(/\s+/g, ' ')
+    .replace(/ (?:calldata|memory)\b/g, '')
+    .trim()
+  try {
+    return (plain ? parseAbiParameters(plain) : []).map(({ name = '', type }) => ({ key: name, name: portOf(name), type }))
+  } catch {
+    throw new Lack('Its abi is no list of Solidity’s types.')
+  }
+}
+
+function termFor({ type, value }: Argument): Term {
+  const term = needed(value)
+  if (term.encoded || term.type === 'bytes') return term
+  if (/^u?int\d*\[\]$/.test(type)) return selectAll(term, '$[*]')
+  if (type.includes('[') || type === 'address') throw new Lack(`A value of the run cannot be made a ${type} here.`)
+  const size = /^bytes(\d+)$/.exec(type)?.[1]
+  return size ? through(term, 'text', 'decode', { format: 'hex', size: Number(size) }, 'bytes') : term
+}
+
+/** A value that was encoded by itself, and is then passed as a word of the same 32 bytes, is passed as it is. */
+function unwrapped(argument: Argument): Argument {
+  const outer = needed(argument.value)
+  const [inner, ...more] = outer.encoded?.values ?? []
+  const isSame = inner && more.length === 0 && (inner.type === argument.type || (INTEGER.test(inner.type) && INTEGER.test(argument.type)))
+  if (isSame && !['bytes', 'string'].includes(inner.type)) return { ...argument, value: owing(needed(inner.value), outer.parts) }
+  if (!outer.encoded || argument.type !== 'bytes32') return argument
+  return { ...argument, value: through(outer, 'bytes', 'encode', { format: 'hex' }, 'text') }
+}
+
+/** Draws the values of a call: a wire for each, and the decimals that its power of ten has become. @throws {Lack} */
+export function wire(drawing: Drawing, values: readonly Argument[], agreed: boolean) {
+  const { ledger } = drawing
+  const ports: Record<string, PortRef> = {}
+  const decimalsOf: Record<string, number> = {}
+  for (const argument of values.map(unwrapped)) {
+    const { name, type } = argument
+    const term = needed(argument.value)
+    if (type === 'address' && term.literal !== undefined) {
+      ports[name] = ledger.add('constant', { value: term.literal.toLowerCase(), type: 'address(evm)' }).port('value')
+      continue
+    }
+    const { of, power } = INTEGER.test(type) ? unscaled(term) : { of: termFor(argument), power: 0 }
+    const isText = type === 'bytes' && of.type !== 'bytes' && !isHex(drawing, name, of)
+    const value = drawing.value(
+      isText ? through(of, 'text', 'encode', { format: 'utf8' }, 'bytes') : of,
+      type.includes('[') ? undefined : wantOf(type),
+    )
+    // A list of integers is agreed on as a whole, as bytes are.
+    ports[name] = (agreed ? drawing.agree(type.includes('[') ? { ...value, type: 'bytes' } : value) : value).port
+    if (/^u?int/.test(type)) decimalsOf[name] = power
+  }
+  return { ports, decimalsOf }
+}
+
+function isHex({ ledger }: Drawing, name: string, { literal }: Term): boolean {
+  const choices = [
+    { label: 'Hexadecimal, with 0x', value: 'hex' },
+    { label: 'Plain text', value: 'text' },
+  ]
+  return (
+    literal?.startsWith('0x') ??
+    ledger.ask({ id: `bytes:${name}`, about: 'source', text: `How does the source write “${name}”?`, choices }) !== 'text'
+  )
+}
+
+/** Reads the task `ethabiencode`. */
+export function encode(step: Step): Result {
+  const [, name, list] = /^([\w$]*)\s*\((.*)\)$/s.exec(textAt(step, 'abi').trim()) ?? []
+  if (name === undefined || list === undefined) throw new Lack('Its abi is no signature.')
+  const data = membersAt(step, 'data') ?? {}
+  const values = parametersOf(list).map(({ key, ...rest }) => ({
+    ...rest,
+    value: entryOf(data, key) ?? new Lack(`Its data has no “${key}”.`),
+  }))
+  return {
+    parts: partsOf(values.flatMap(({ value }) => (value instanceof Lack ? [] : [value]))),
+    type: 'bytes',
+    encoded: { name, values },
+    draw(drawing) {
+      if (name) throw new Lack(`The call of ${name} is used as a value. Only Contract write and EVM read make calls.`)
+      const { ports, decimalsOf } = wire(drawing, values, true)
+      const config = { types: listed(values), decimalsOf, rounding: 'down' }
+      return { port: drawing.ledger.add('encode', config, ports, step.id).port('value'), type: 'bytes', agreed: true }
+    },
+  }
+}
+
+/** Reads the task `ethabidecode`. */
+export function decode(step: Step): Result {
+  const from = inputOf(step, 'data')
+  const results = parametersOf(textAt(step, 'abi'))
+  const types = listed(results)
+  const whole = owing(from.returned?.(types) ?? through(from, 'bytes', 'decode', { format: 'abi', types }, 'bytes'), [
+    ...from.parts,
+    step.part,
+  ])
+  const field = (port: string, type: Want): Term => ({
+    parts: whole.parts,
+    type,
+    draw(drawing) {
+      const value = drawing.value(whole)
+      return { ...value, type, port: { ...value.port, port } }
+    },
+  })
+  return record(
+    Object.fromEntries(
+      results.map(({ key, name, type }) => [key, field(from.returned && results.length === 1 ? 'value' : name, wantOf(type))]),
+    ),
+  )
+}

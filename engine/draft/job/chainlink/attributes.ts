@@ -1,0 +1,68 @@
+import { Fault, isLosslessNumber, type Json, readJsonText } from '../../../../bricks/kit'
+import { isFields, textOf } from '../data'
+import { record } from '../plan/json'
+import { attempt, Lack, needed } from '../plan/parts'
+import { digitsOf, literal } from '../plan/term'
+import { VARIABLE } from './pipeline'
+import type { Result, Step } from './step'
+
+const WHOLE = new RegExp(`^\\s*${VARIABLE.source}\\s*$`)
+const OUTSIDE_QUOTES = new RegExp(`"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"?|${VARIABLE.source}`, 'g')
+
+function valueIn(step: Step, name: string, text: string): Result {
+  const path = WHOLE.exec(text)?.[1]
+  if (path) return step.variable(path, name)
+  return literal(text.replace(VARIABLE, (_, inner) => fixed(step.variable(inner, ''), name)))
+}
+
+function fixed(value: Result, name: string): string {
+  if (value.literal === undefined) throw new Lack(`Its ${name} is worked out in the run, and must be known beforehand here.`)
+  return value.literal
+}
+
+/** The value of a setting, or else what comes by the one arrow. */
+export function inputOf(step: Step, name: string): Result {
+  const given = step.take(name)
+  if (given !== undefined) return valueIn(step, name, textOf(given))
+  if (step.inputs.length !== 1) throw new Lack(`It has no “${name}”, and not just one arrow leads to it.`)
+  return needed(step.inputs[0])
+}
+
+/** The value of a setting that a task must have. */
+export function settingOf(step: Step, name: string): Result {
+  if (step.take(name) === undefined) throw new Lack(`It has no “${name}”.`)
+  return inputOf(step, name)
+}
+
+/** A setting that is the same in every run; empty where there is none. */
+export const textAt = (step: Step, name: string): string => fixed(valueIn(step, name, textOf(step.take(name))), name)
+
+function parsed(step: Step, name: string): Json | undefined {
+  const text = textOf(step.take(name)).trim()
+  try {
+    return text === '' ? undefined : readJsonText(text.replace(OUTSIDE_QUOTES, (all, path) => (path ? `"$(${path})"` : all)))
+  } catch (error) {
+    if (error instanceof Fault) throw new Lack(`Its ${name} is not JSON.`)
+    throw error
+  }
+}
+
+function termOf(step: Step, name: string, json: Json): Result {
+  if (typeof json === 'string') return valueIn(step, name, json)
+  if (typeof json === 'number' || isLosslessNumber(json)) return literal(digitsOf(String(json)), 'decimal')
+  if (json === null || typeof json === 'boolean') return literal(String(json), json === null ? 'json' : 'bool')
+  return record(Object.fromEntries(Object.entries(json).map(([key, item]) => [key, termOf(step, name, item)])), Array.isArray(json))
+}
+
+/** A setting that is JSON with variables in it. */
+export function jsonAt(step: Step, name: string): Result | undefined {
+  const json = parsed(step, name)
+  return json === undefined ? undefined : termOf(step, name, json)
+}
+
+/** The members of such a setting, each of which may be lacking; undefined where it is no object or list. */
+export function membersAt(step: Step, name: string): Record<string, Result | Lack> | undefined {
+  const json = parsed(step, name)
+  if (!Array.isArray(json) && !isFields(json)) return json === undefined ? undefined : termOf(step, name, json).fields
+  return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, attempt(() => termOf(step, name, item))]))
+}

@@ -1,0 +1,101 @@
+import type { Draft } from '../../draft'
+import { cut, entryOf, type Fields, fieldsOf, textOf } from '../data'
+import type { Ledger } from '../ledger'
+import { createDrawing, finishPlan } from '../plan/drawing'
+import { createParts, Lack, leaveOut, type Settings, settingsOf } from '../plan/parts'
+import type { Reader } from '../reader'
+import { badJob } from '../refuse'
+import { drawUpkeep } from './contracts'
+import { drawEnds } from './ends'
+import { readPipeline } from './pipeline'
+import { askChain } from './questions'
+import { PAYLOAD, type Read, readTasks } from './read-tasks'
+import type { Job } from './step'
+import { fromVersion1 } from './version-1'
+import { WHEN } from './when'
+
+/** What says whose node ran the job. */
+const OF_THE_NODE = /^(?:p2p|transmitter|fromAddress|monitoringEndpoint)|keyBundleID$/i
+
+/** Reads Chainlink’s jobs: TOML with a pipeline, and the JSON of version 1. */
+export const chainlink: Reader = {
+  from: 'chainlink',
+  sign: /\binitiators["'”]?\s*:\s*\[/,
+  knows(data) {
+    const { initiators, type, schemaVersion, observationSource } = fieldsOf(data)
+    return Array.isArray(initiators) || observationSource !== undefined || (typeof type === 'string' && schemaVersion !== undefined)
+  },
+  strip(data, dropped) {
+    const entries = Object.entries(fieldsOf(data))
+    const names = entries.map(([name]) => name).filter((name) => OF_THE_NODE.test(name))
+    if (names.length > 0) dropped(cut(`The node’s peers, keys and accounts: ${names.join(', ')}`, 300))
+    return Object.fromEntries(entries.filter(([name]) => !OF_THE_NODE.test(name)))
+  },
+  read,
+}
+
+function read(data: unknown, ledger: Ledger, fileName: string): Draft {
+  const file = fieldsOf(data)
+  const old = Array.isArray(file.initiators) ? fromVersion1(file, ledger) : undefined
+  const fields: Fields = old?.spec ?? file
+  const spec = settingsOf(fields)
+  const type = textOf(spec.take('type')).toLowerCase()
+  if (!type)
+    throw badJob(
+      'The job does not say what starts it.',
+      old ? 'Give it an initiator.' : 'Give the whole job, with its line such as type = "cron".',
+    )
+  const name = textOf(spec.take('name')) || fileName
+  const when = entryOf(WHEN, type)
+  const why = whyNot(type, spec)
+  if (why || !when) {
+    ledger.notConverted(`The ${cut(type, 40)} job`, why ?? 'No workflow does what a job of this type does.', file)
+    return ledger.finish(name)
+  }
+  const { start, deviation } = when(ledger, spec)
+  const job: Job = {
+    ledger,
+    type,
+    spec,
+    targets: {},
+    chain(own) {
+      const id = textOf(own || spec.take('evmChainID'))
+      return /^[1-9]\d{0,14}$/.test(id) ? `eip155:${id}` : askChain(ledger)
+    },
+  }
+  const parts = createParts()
+  const reads = type === 'keeper' ? [] : readTasks(old?.tasks ?? readPipeline(textOf(spec.take('observationSource'))), job, parts)
+  if (type !== 'keeper' && reads.length === 0)
+    throw badJob('The job has no tasks.', `Give the whole job, with its ${old ? 'tasks' : 'observationSource'}.`)
+  const drawing = createDrawing(ledger, type === 'webhook' ? { ...start, config: { ...start.config, sample: sampleFor(reads) } } : start)
+  if (type === 'keeper') drawUpkeep(drawing, job)
+  else drawEnds(drawing, job, reads, deviation)
+  spec.take('schemaVersion')
+  ledger.converted(spec.taken().join(', '), `The workflow, started by “${start.brick}”${deviation ? ', with a Deviation' : ''}`, [
+    drawing.trigger.run.node,
+  ])
+  leaveOut(ledger, spec, /^contract(?:address|id)$/, 'Chainlink’s contract is not written to. Point those who read it at the new one.')
+  leaveOut(ledger, spec, /^/, 'Nothing here stands for these settings of a Chainlink node.')
+  return finishPlan(ledger, parts, name, { targets: job.targets })
+}
+
+function whyNot(type: string, spec: Settings): string | undefined {
+  if (type === 'bootstrap' || spec.take('isBootstrapPeer') === true)
+    return 'It only helps nodes to find one another, which workers do by themselves. Import the job of an oracle of that feed.'
+  return textOf(spec.take('pluginType') ?? 'median') === 'median' ? undefined : 'Of the plugins, only “median” has a counterpart.'
+}
+
+/** A message for dry runs, with a number wherever the job reads a field. */
+function sampleFor(reads: readonly Read[]): string {
+  const paths = reads.flatMap(({ result }) =>
+    result instanceof Lack || typeof result === 'function' || result.selected?.of.draw !== PAYLOAD.draw
+      ? []
+      : [result.selected.path.match(/[\w-]+/g)?.slice(0, 20) ?? []],
+  )
+  const fill = (rest: string[][]): unknown => {
+    const names = [...new Set(rest.flatMap((path) => path.slice(0, 1)))]
+    const fields = names.map((name) => [name, fill(rest.filter(([first]) => first === name).map((path) => path.slice(1)))] as const)
+    return names.length === 0 ? 1 : names.join() === '0' ? fields.map(([, item]) => item) : Object.fromEntries(fields)
+  }
+  return JSON.stringify(fill(paths))
+}

@@ -1,0 +1,68 @@
+import { checkUrl } from '../../../../bricks/kit'
+import { cut } from '../data'
+import type { Ledger } from '../ledger'
+import { withLogin } from '../plan/json'
+import { attempt, Lack } from '../plan/parts'
+import { digitsOf, literal, type Term } from '../plan/term'
+
+/** An address on an EVM chain. */
+export const ADDRESS = /^0x[\da-fA-F]{40}$/
+/** Stands for a contract that is read until the reader names it: it answers nothing. */
+export const NO_CONTRACT = `0x${'0'.repeat(40)}`
+/** Stands for a web address until the reader names it: no such host can exist. */
+export const NO_HOST = 'https://unanswered.invalid'
+
+/** Why an answer is no web address. */
+export const checkAddress = (answer: string): string | undefined =>
+  /^https?:\/\/\S{1,1900}$/.test(answer) && URL.canParse(answer)
+    ? checkUrl(withLogin(answer).url ?? '', 'url').find(({ severity }) => severity !== 'warning')?.message
+    : 'Write a full address, such as https://example.com/price.'
+
+/** Asks for a contract’s address. */
+export const askContract = (ledger: Ledger, id: string, text: string): string | undefined =>
+  ledger.ask({
+    id: `contract:${cut(id, 60)}`,
+    about: 'destination',
+    text,
+    typed: { placeholder: '0x…' },
+    check: (answer) => (ADDRESS.test(answer) ? undefined : 'Write 0x and 40 hexadecimal digits.'),
+  })
+
+/** Asks for a chain, and gives its CAIP-2 id; the local chain stands meanwhile. */
+export function askChain(ledger: Ledger): string {
+  const answer = ledger.ask({
+    id: 'chain',
+    about: 'destination',
+    text: 'On which chain is the contract?',
+    choices: [
+      { label: 'The local chain', value: '31337' },
+      { label: 'Ethereum', value: '1' },
+      { label: 'Sepolia', value: '11155111' },
+    ],
+    typed: { placeholder: 'Its chain id, such as 8453' },
+    check: (id) => (/^(?:eip155:)?[1-9]\d{0,14}$/.test(id) ? undefined : 'Write a chain id, such as 8453.'),
+  })
+  return `eip155:${answer?.replace('eip155:', '') ?? 31337}`
+}
+
+/** Asks for what a request on chain brought in a field, which the setting `use` takes. */
+export function askField(ledger: Ledger, field: string, use: string): Term {
+  const asking = (about: string, what: string, placeholder: string) => ({
+    id: `field:${cut(field, 60)}`,
+    about,
+    text: `Each request brought its own “${field}”. ${what}`,
+    typed: { placeholder },
+  })
+  if (use === 'url')
+    return literal(
+      ledger.ask({ ...asking('source', 'Which address should be read?', 'https://…'), check: checkAddress }) ?? `${NO_HOST}/${field}`,
+    )
+  if (use === 'path') return literal(ledger.ask(asking('source', 'Where in the reply is the value?', 'data,price')) ?? field)
+  if (use === 'times' || use === 'divisor') {
+    const choices = ['1', '100', '100000000', '1000000000000000000'].map((value) => ({ label: value, value }))
+    const check = (answer: string) => (attempt(() => digitsOf(answer)) instanceof Lack ? 'Write a number, such as 100.' : undefined)
+    return literal(ledger.ask({ ...asking('number', 'Which number should it be?', '1000'), choices, check }) ?? '1')
+  }
+  const answer = ledger.ask(asking('source', 'What should it be?', field)) ?? ''
+  return literal(answer, /^-?(?:0|[1-9]\d{0,77})(?:\.\d{1,36})?$/.test(answer) ? 'decimal' : 'text')
+}

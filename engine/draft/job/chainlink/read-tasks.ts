@@ -1,0 +1,89 @@
+import { cut, entryOf, textOf } from '../data'
+import { descend, record } from '../plan/json'
+import { attempt, Lack, needed, type Part, type Parts, restOf, settingsOf } from '../plan/parts'
+import { literal, owing, type Term } from '../plan/term'
+import { OfRequest } from './contracts'
+import { inOrder, needsOf, type Task } from './pipeline'
+import { askField } from './questions'
+import type { End, Job, Result, Step } from './step'
+import { TASKS } from './tasks'
+
+/** A task once it is read. */
+export interface Read {
+  type: string
+  part: Part
+  result: Result | End | Lack
+  isLast: boolean
+  /** What must be true for it to run. */
+  gates: Term[]
+  /** What it waits for. */
+  needs: Read[]
+}
+
+/** The message of a webhook. */
+export const PAYLOAD: Term = {
+  parts: new Set(),
+  type: 'json',
+  draw: ({ trigger }) => ({ port: { ...trigger.run, port: 'payload' }, type: 'json', agreed: false }),
+}
+
+/** These go on when an input fails. */
+const TOLERANT = ['median', 'mean', 'sum', 'mode', 'any']
+
+const resultOf = (read: Read | undefined): Result | Lack => (read && typeof read.result !== 'function' ? read.result : new Lack())
+
+function variable(job: Job, done: ReadonlyMap<string, Read>, path: string, use: string): Result {
+  const [name = '', ...steps] = path.split('.')
+  if (name === 'jobRun' && steps[0] === 'requestBody' && job.type === 'webhook') return descend(PAYLOAD, steps.slice(1))
+  if (path === 'jobRun.meta') return record({})
+  // Adapters give the id back and do nothing else with it.
+  const setting =
+    name === 'jobSpec' ? (job.spec.take(steps.join()) ?? (/^(?:externalJob|database)ID$/.test(steps.join()) ? '1' : undefined)) : undefined
+  if (setting !== undefined) return literal(textOf(setting))
+  if (!done.has(name)) throw new Lack(`Nothing here gives $(${path}).`)
+  const from = needed(resultOf(done.get(name)))
+  if (from.request === 'event') throw new OfRequest(`Only a request on chain has $(${path}).`)
+  return from.request && steps.length > 0 ? askField(job.ledger, steps.join('.'), use) : descend(from, steps)
+}
+
+function run(step: Step, { type, needs, gates }: Omit<Read, 'result'>): Result | End {
+  const read = entryOf(TASKS, type)
+  if (!read) throw new Lack(type ? 'No brick does this.' : 'An arrow names it, and the job does not say what it is.')
+  if (TOLERANT.includes(type) && needs.some((need) => need.gates.length < gates.length))
+    throw new Lack('It joins branches of which a condition chooses. Draw them with Condition and Merge.')
+  if (needs.some(({ result }) => typeof result === 'function'))
+    throw new Lack('It waits for a transaction, and a run ends with its writes.')
+  // What is not converted may have been a guard, also where nothing takes its value.
+  if (!TOLERANT.includes(type)) for (const need of needs) if (need.type !== 'estimategaslimit') needed(resultOf(need))
+  const result = read(step)
+  step.take('index')
+  const rest = restOf(step)
+  if (rest)
+    step.job.ledger.notConverted(
+      `${Object.keys(rest).join(', ')} of ${step.id}`,
+      'The settings of the brick and of the installation hold instead.',
+      rest,
+    )
+  return typeof result === 'function' ? result : owing(result, [step.part])
+}
+
+/** Reads all tasks, each after those that it waits for. @throws {Fault} `bad_job`. */
+export function readTasks(tasks: readonly Task[], job: Job, parts: Parts): Read[] {
+  const done = new Map<string, Read>()
+  const taken = new Set(tasks.flatMap(needsOf))
+  for (const task of inOrder(tasks)) {
+    const { id } = task
+    const settings = settingsOf(task.attributes)
+    const type = textOf(settings.take('type')).toLowerCase()
+    const part = parts.add(`${cut(id, 28)} (${cut(type, 17) || 'no type'})`, task.original || id)
+    const needs = needsOf(task).flatMap((name) => done.get(name) ?? [])
+    const read = { type, part, needs, isLast: !taken.has(id), gates: [...new Set(needs.flatMap(({ gates }) => gates))] }
+    const inputs = task.inputs.map((name) => resultOf(done.get(name)))
+    const step: Step = { ...settings, job, id, part, inputs, isLast: read.isLast, variable: (path, use) => variable(job, done, path, use) }
+    const result = attempt(() => run(step, read))
+    if (result instanceof Lack) part.lacks = result.message
+    else if (type === 'conditional' && typeof result !== 'function') read.gates.push(result)
+    done.set(id, { ...read, result })
+  }
+  return [...done.values()]
+}

@@ -1,0 +1,80 @@
+import { namesSecret, pairSetting } from '../../../../bricks/kit'
+import { EXCHANGE_IDS } from '../../../../bricks/kit/exchanges'
+import { cut } from '../data'
+import { type Request, record, reply, withLogin, written } from '../plan/json'
+import { Lack, needed } from '../plan/parts'
+import { livingPrice, marketPrice } from '../plan/prices'
+import { literal, owing, type Term } from '../plan/term'
+import { jsonAt, textAt } from './attributes'
+import { checkAddress, NO_HOST } from './questions'
+import type { End, Step } from './step'
+import { isFeed } from './when'
+
+/** Reads the task `http`. */
+export function http(step: Step): Term | End {
+  const body = jsonAt(step, 'requestData')
+  const given = textAt(step, 'method').toUpperCase() || 'GET'
+  const method = given === 'GET' && body ? 'POST' : given
+  if (method !== given) step.part.remark = 'by POST, as a GET has no body here'
+  return exchange(step, { method, url: textAt(step, 'url'), headers: headersOf(step), body })
+}
+
+/** Reads the task `bridge`, whose address only the node knew. */
+export function bridge(step: Step): Term | End {
+  if (textAt(step, 'async') === 'true') throw new Lack('The adapter answers later, by calling the node back. A run cannot wait for that.')
+  const name = cut(textAt(step, 'name'), 60)
+  const data = jsonAt(step, 'requestData') ?? record({})
+  const key = textAt(step, 'includeInputAtKey')
+  if (key && !data.fields) throw new Lack('Its input is put into an object that is only known in the run.')
+  const body = key ? record({ ...data.fields, [key]: needed(step.inputs[0]) }) : data
+  const pair = step.isLast ? undefined : pairIn(body)
+  const market = EXCHANGE_IDS.find((id) =>
+    name
+      .toLowerCase()
+      .split(/[^a-z]+/)
+      .includes(id),
+  )
+  const answer = step.job.ledger.ask({
+    id: `bridge:${name}`,
+    about: step.isLast ? 'destination' : 'source',
+    text: `At which address is the adapter “${name}”?`,
+    choices: pair ? [{ label: `Ask ${market ? 'that market' : 'exchanges'} without it`, value: 'markets' }] : [],
+    typed: { placeholder: 'https://…' },
+    check: checkAddress,
+  })
+  if (pair && (answer === 'markets' || (!answer && market))) {
+    const living = livingPrice(`${pair.base}/${pair.quote}`)
+    const result = market ? marketPrice({ exchange: market, ...pair, side: 'last' }, living) : living
+    step.part.remark = 'in the place of the adapter'
+    return owing(record({ result, data: record({ result }) }), body.parts)
+  }
+  return exchange(step, { method: 'POST', url: answer ?? `${NO_HOST}/${encodeURIComponent(name)}`, headers: headersOf(step), body })
+}
+
+/** The pair that a price adapter is asked for, where it is asked nothing else. */
+function pairIn(body: Term): { base: string; quote: string } | undefined {
+  const { endpoint = literal('price'), ...data } = body.fields?.data?.fields ?? {}
+  const base = (data.from ?? data.base ?? data.coin)?.literal?.toUpperCase() ?? ''
+  const quote = (data.to ?? data.quote ?? data.market)?.literal?.toUpperCase() ?? ''
+  const isPrice = Object.keys(data).length === 2 && ['price', 'crypto'].includes(endpoint.literal ?? '')
+  return isPrice && pairSetting().safeParse(`${base}/${quote}`).success ? { base, quote } : undefined
+}
+
+function headersOf(step: Step): Record<string, string> {
+  const given = jsonAt(step, 'headers')
+  const texts = Object.values(given?.fields ?? {}).map((field) => field.literal)
+  if (given && (!given.isList || texts.includes(undefined) || texts.length % 2 > 0))
+    throw new Lack('Its headers are no fixed list of names and values.')
+  return Object.fromEntries(texts.flatMap((name, at) => (at % 2 === 0 ? [[name, texts[at + 1]]] : [])))
+}
+
+/** A request whose reply nobody reads is made for its effect: once, and not by every worker. */
+function exchange(step: Step, { body, ...request }: Request): Term | End {
+  if (!step.isLast || request.method === 'GET' || isFeed(step.job.type)) return reply({ ...request, body: body && written(body) }, step.id)
+  const text = written(body ?? record({}), true)
+  if (namesSecret(text.literal ?? '')) throw new Lack('Its body holds a key, which is sent only in a header or the address here.')
+  return (drawing, run) => {
+    const inputs = { body: drawing.value(text).port, run: run ?? drawing.trigger.run }
+    return drawing.ledger.add('http-send', { ...request, ...withLogin(request.url) }, inputs, step.id).id
+  }
+}

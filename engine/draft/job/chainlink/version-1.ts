@@ -1,0 +1,127 @@
+import { entryOf, type Fields, fieldsOf, isFields, listOf, textOf } from '../data'
+import type { Ledger } from '../ledger'
+import { MAX_TASKS } from '../plan/parts'
+import { tooLarge } from '../refuse'
+import type { Task } from './pipeline'
+
+const TYPES = { cron: 'cron', fluxmonitor: 'fluxmonitor', web: 'webhook', external: 'webhook', runlog: 'directrequest' }
+const FORMATS = { ethuint256: 'uint256', ethint256: 'int256', ethbool: 'bool', ethbytes32: 'string' }
+/** The node’s own adapters that have no counterpart. Any other name is that of a bridge. */
+const OTHERS = ['compare', 'sleep', 'random', 'wasm', 'nooppend', 'nooppendoutgoing', 'resultcollect', 'ethtxabiencode']
+
+const typeOf = (item: unknown): string => textOf(fieldsOf(item).type).toLowerCase()
+
+function paramsOf(item: unknown): Fields {
+  const { type: _, params, ...beside } = fieldsOf(item)
+  return { ...beside, ...fieldsOf(params) }
+}
+
+/** A job of version 1 as the settings and tasks of version 2. */
+export function fromVersion1({ initiators, tasks: given, ...rest }: Fields, ledger: Ledger): { spec: Fields; tasks: Task[] } {
+  const all = listOf(initiators)
+  const initiator = Object.keys(TYPES).flatMap((type) => all.filter((item) => typeOf(item) === type))[0] ?? all[0]
+  for (const other of all)
+    if (other !== initiator) ledger.notConverted(`The initiator ${typeOf(other)}`, 'A workflow has one trigger.', other)
+  const type = entryOf(TYPES, typeOf(initiator)) ?? typeOf(initiator)
+  const { address, feeds, requestData, pollTimer, idleTimer, ...params } = paramsOf(initiator)
+  const tasks: Task[] = []
+  const add = (attributes: Fields, original: unknown, inputs = tasks.slice(-1).map(({ id }) => id)): string => {
+    const id = `${typeOf(original).replace(/\W/g, '_') || 'feed'}_${tasks.length + 1}`
+    if (tasks.push({ id, attributes, inputs, original: textOf(original) }) > MAX_TASKS)
+      throw tooLarge(`The job has more than ${MAX_TASKS} tasks.`)
+    return id
+  }
+  const request = type === 'directrequest' ? add({ type: 'cborparse' }, initiator) : undefined
+  const takesMessage = type === 'webhook' && /^(?:multiply|quotient|jsonparse|eth)/.test(typeOf(listOf(given)[0]))
+  let value = takesMessage ? `$(${add({ type: 'jsonparse', data: '$(jobRun.requestBody)', path: 'result' }, initiator)})` : undefined
+  if (type === 'fluxmonitor') {
+    const answers = listOf(feeds).map((feed) => {
+      add(
+        { requestData, ...(isFields(feed) ? { type: 'bridge', name: feed.bridge } : { type: 'http', method: 'POST', url: feed }) },
+        feed,
+        [],
+      )
+      return add({ type: 'jsonparse', path: 'data,result' }, feed)
+    })
+    value = `$(${add({ type: 'median', allowedFaults: Math.max(0, Math.ceil(answers.length / 2) - 1) }, feeds, answers)})`
+  }
+  let format = 'uint256'
+  let data = value
+  for (const [at, task] of listOf(given).entries()) {
+    format = entryOf(FORMATS, typeOf(task)) ?? format
+    if (typeOf(task) === 'ethbytes32') ledger.notConverted('ethbytes32', 'The text is passed as a string, and not cut to 32 bytes.', task)
+    if (typeOf(task) === 'ethtx' && type !== 'fluxmonitor') {
+      const { address: to, functionSelector, ...more } = paramsOf(task)
+      // A selector of four bytes does not say the function’s name, so the reader is asked as for the answer to a request.
+      const [, name, takes] = /^(\w+)\((\w+)\)$/.exec(textOf(functionSelector)) ?? []
+      add({ type: 'ethabiencode', abi: `${name ?? 'fulfillOracleRequest'}(${takes ?? format} value)`, data: { value } }, task)
+      add({ ...more, type: more.dataPrefix ? 'ethtx with a prefix' : 'ethtx', to }, task)
+      continue
+    }
+    const attributes = attributesOf(task, { value, data, request, isFirst: at === 0 })
+    const id = add(attributes, task)
+    value = attributes.type === 'bridge' ? `$(${id}.data.result)` : `$(${id})`
+    data = attributes.type === 'bridge' ? `$(${id}.data)` : value
+  }
+  const [poll, idle] = [fieldsOf(pollTimer), fieldsOf(idleTimer)]
+  const timers = {
+    pollTimerPeriod: poll.period,
+    pollTimerDisabled: poll.disabled,
+    idleTimerPeriod: idle.duration,
+    idleTimerDisabled: idle.disabled,
+  }
+  const spec = Object.entries({ ...params, ...rest, ...timers, type, contractAddress: address }).filter(
+    ([, setting]) => setting !== undefined,
+  )
+  return { spec: Object.fromEntries(spec), tasks }
+}
+
+/** Variables for what the task before gave, and the task that stands for a request, whose fields fill what a task leaves out. */
+type Before = Record<'value' | 'data' | 'request', string | undefined> & { isFirst: boolean }
+
+function attributesOf(task: unknown, { value, data, request, isFirst }: Before): Fields {
+  const type = typeOf(task)
+  const params = paramsOf(task)
+  const asked = (name: string) => request && `$(${request}.${name})`
+  if (/^http(?:get|post)(?:withunrestrictednetworkaccess)?$/.test(type))
+    return requestOf(params, type.startsWith('httpget') ? 'get' : 'post', asked, isFirst ? undefined : value)
+  if (type === 'jsonparse' || type === 'copy') {
+    const { copyPath, path = copyPath, ...more } = params
+    const place = Array.isArray(path)
+      ? { path: path.map(textOf).join('\n'), separator: '\n' }
+      : path
+        ? { path, separator: '.' }
+        : { path: asked(type === 'copy' ? 'copyPath' : 'path') }
+    return { ...more, ...place, type: 'jsonparse', data: type === 'copy' ? data : value }
+  }
+  if (type === 'multiply') return { times: asked('times') ?? 1, ...params, type, input: value }
+  if (type === 'quotient') {
+    const { dividend = asked('dividend'), ...more } = params
+    return { ...more, type: dividend ? 'divide' : type, input: dividend, divisor: value }
+  }
+  if (entryOf(FORMATS, type) || type === 'noop' || type === 'ethtx') return { ...params, type: 'memo', value }
+  if (type === '' || OTHERS.includes(type)) return { type }
+  return {
+    type: 'bridge',
+    name: type,
+    requestData: { id: '1', data: { ...fieldsOf(fieldsOf(task).params), ...(isFirst ? {} : { result: value }) } },
+  }
+}
+
+function requestOf(params: Fields, method: string, asked: (name: string) => unknown, result: string | undefined): Fields {
+  const { [method]: address, url = address ?? asked(method), headers, body, extPath, queryParams, ...more } = params
+  const path = (Array.isArray(extPath) ? extPath : [extPath]).map(textOf).join('/')
+  const query = Array.isArray(queryParams)
+    ? queryParams.map((item, at) => (at % 2 === 1 ? '=' : at > 0 ? '&' : '') + textOf(item)).join('')
+    : textOf(queryParams).replace(/^\?/, '')
+  const [start = '', own] = textOf(url).split('?')
+  const search = [own, query].filter(Boolean).join('&')
+  return {
+    ...more,
+    type: 'http',
+    method,
+    url: (path ? `${start.replace(/\/$/, '')}/${path}` : start) + (search && `?${search}`),
+    headers: Object.entries(fieldsOf(headers)).flatMap(([name, values]) => [name, [values].flat().map(textOf).join(', ')]),
+    requestData: method === 'post' ? (body ?? { result }) : undefined,
+  }
+}

@@ -1,0 +1,113 @@
+import { textOf } from '../data'
+import type { Ledger } from '../ledger'
+import type { Start } from '../plan/drawing'
+import { type Deviation, durationOf, HOW_OFTEN, howLong, USUAL_INTERVAL_MS, YEAR_MS } from '../plan/feed'
+import { leaveOut, type Settings } from '../plan/parts'
+import { badJob } from '../refuse'
+
+/** When a job runs, and when it writes. */
+export interface When {
+  start: Start
+  deviation?: Deviation
+}
+
+const PERCENT = /^(\d{1,6}(?:\.\d{1,18})?) ?%?$/
+
+/** Whether the result of a job of this type is the answer of a feed. */
+export const isFeed = (type: string): boolean => type === 'fluxmonitor' || type.startsWith('offchainreporting')
+
+const every = (everyMs: number): Start => ({ brick: 'interval', config: { everyMs } })
+const asked = (ledger: Ledger): Start => every(durationOf(ledger.ask(HOW_OFTEN) ?? '') ?? USUAL_INTERVAL_MS)
+
+function period(name: string, text: string): number {
+  const ms = durationOf(text)
+  if (!ms) throw badJob(`“${name}” is no time between a second and a year.`, 'Write one such as 30s, 5m or 1h30m.')
+  return ms
+}
+
+function scheduled(ledger: Ledger, spec: Settings, name: string): Start {
+  const given = textOf(spec.take(name)).trim()
+  const [, timeZone = 'UTC', rest = ''] = /^(?:(?:CRON_)?TZ=(\S+)\s+)?(.*)$/s.exec(given) ?? []
+  if (rest === '') return asked(ledger)
+  const fields = rest.replaceAll('?', '*').split(/\s+/)
+
+  if (fields[0] === '@every') return every(period(name, fields.slice(1).join('')))
+  if (fields.length === 6 && fields[0] === '*')
+    ledger.notConverted(`The seconds of ${name}`, '“*” started the job 60 times in each of its minutes. Here it starts once.', given)
+  if (fields.length === 6 && ['*', '0'].includes(fields[0] ?? '')) fields.shift()
+  // “5/10” is from 5 to the field’s end there, which is written out here.
+  const ends = [59, 59, 23, 31, 12, 6].slice(-fields.length)
+  const expression = fields.map((field, at) => field.replace(/(?<=^|,)(\d+)\//g, `$1-${ends[at]}/`)).join(' ')
+  return { brick: 'cron', config: { expression, timeZone } }
+}
+
+function flux(ledger: Ledger, spec: Settings): When {
+  const timer = (name: string) => {
+    const given = textOf(spec.take(`${name}Period`))
+    return textOf(spec.take(`${name}Disabled`)) === 'true' || /^(?:0s?)?$/.test(given) ? undefined : period(`${name}Period`, given)
+  }
+  const [poll, idle] = [timer('pollTimer'), timer('idleTimer')]
+  if (!poll) {
+    leaveOut(ledger, spec, /threshold$/, 'Without a poll timer every run writes, as it did.')
+    if (textOf(spec.take('drumbeatEnabled')) !== 'true') return { start: idle ? every(idle) : asked(ledger) }
+    if (idle) ledger.notConverted('idleTimerPeriod', 'A workflow has one trigger: the drumbeat.', spec.take('idleTimerPeriod'))
+    return { start: scheduled(ledger, spec, 'drumbeatSchedule') }
+  }
+  leaveOut(ledger, spec, /^drumbeat/, 'A workflow has one trigger: the poll timer.')
+  const absolute = spec.take('absoluteThreshold')
+  if (Number(textOf(absolute)) !== 0)
+    ledger.notConverted('absoluteThreshold', 'Deviation compares in percent only, so smaller moves may be written.', absolute)
+  const percent = PERCENT.exec(textOf(spec.take('threshold') ?? 0))?.[1]
+  if (!percent) throw badJob('“threshold” is no percentage.', 'Write a number such as 0.5.')
+  return { start: every(poll), deviation: { percent, heartbeatMs: idle ?? YEAR_MS } }
+}
+
+function reporting(ledger: Ledger): When {
+  const start = asked(ledger)
+  const move = ledger.ask({
+    id: 'threshold',
+    about: 'threshold',
+    text: 'At which move should it write? That stood in the contract, not in the job.',
+    choices: ['0.5', '0.1', '1'].map((value) => ({ label: `${value} %`, value })),
+    typed: { placeholder: '0.25' },
+    check: (answer) => (PERCENT.test(answer) ? undefined : 'Write a percentage, such as 0.25.'),
+  })
+  const heartbeat = ledger.ask(howLong('heartbeat', 'How often should it write without a move?', 'at least every', ['1 h', '24 h']))
+  return { start, deviation: { percent: PERCENT.exec(move ?? '')?.[1] ?? '0.5', heartbeatMs: durationOf(heartbeat ?? '') ?? 3_600_000 } }
+}
+
+function webhook(ledger: Ledger, spec: Settings): When {
+  leaveOut(ledger, spec, /^externalinitiators$/, 'Whoever signs a message as the Webhook brick asks can start a run.')
+  const answer = ledger.ask({
+    id: 'webhook',
+    about: 'source',
+    text: 'How should callers prove who they are? Workers check a public key themselves; a secret, only this installation checks.',
+    choices: [{ label: 'By a shared secret', value: 'secret' }],
+    typed: { placeholder: 'An Ed25519 public key, 0x…' },
+    check: (key) => (/^(?:0x)?[\da-f]{64}$/i.test(key) ? undefined : 'Write the public key as 64 hexadecimal digits.'),
+  })
+  return {
+    start: {
+      brick: 'webhook',
+      config: answer && answer !== 'secret' ? { auth: 'ed25519', publicKey: answer } : { auth: 'hmac', trustGateway: true },
+    },
+  }
+}
+
+function direct(ledger: Ledger, spec: Settings): When {
+  const found = spec.takeAll(/^(?:contractaddress|requesters|min(?:contract)?payment.*|minincomingconfirmations)$/)
+  const what = ['Requests on chain', ...Object.keys(found)].join(', ')
+  ledger.notConverted(what, 'No request on chain starts a run, and nobody pays LINK. It runs when you press “Run now”.', found)
+  return { start: { brick: 'manual', config: {} } }
+}
+
+/** Reads when a job runs, for each type of job that has a counterpart. @throws {Fault} `bad_job`. */
+export const WHEN: Readonly<Record<string, (ledger: Ledger, spec: Settings) => When>> = {
+  cron: (ledger, spec) => ({ start: scheduled(ledger, spec, 'schedule') }),
+  fluxmonitor: flux,
+  offchainreporting: reporting,
+  offchainreporting2: reporting,
+  webhook,
+  directrequest: direct,
+  keeper: (ledger) => ({ start: asked(ledger) }),
+}

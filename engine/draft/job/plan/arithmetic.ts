@@ -1,0 +1,61 @@
+import type { Value } from '../values'
+import { marketPrice } from './prices'
+import { digitsOf, owing, partsOf, type Term, through, type Want } from './term'
+
+/** A formula over terms, in which numbers of the file stand as they are. @throws {Lack} */
+export function formula(
+  write: (...names: string[]) => string,
+  terms: readonly Term[],
+  type: Want = 'decimal',
+  takes: Want = 'decimal',
+): Term {
+  const wired = terms.filter((term) => term.literal === undefined || takes !== 'decimal')
+  const nameOf = (term: Term) => (wired.length === 1 ? 'value' : `value${wired.indexOf(term) + 1}`)
+  const expression = write(...terms.map((term) => (wired.includes(term) ? nameOf(term) : digitsOf(term.literal).replace(/^-.*/, '($&)'))))
+  return {
+    parts: partsOf(terms),
+    type,
+    draw(drawing): Value {
+      if (wired.length > 0)
+        return drawing.formula(expression, Object.fromEntries(wired.map((term) => [nameOf(term), drawing.value(term, takes)])), type)
+      return {
+        port: drawing.ledger.add('formula', { expression, inputs: {} }, { run: drawing.trigger.run }).port('result'),
+        type,
+        agreed: false,
+      }
+    },
+  }
+}
+
+/** A number apart from the power of ten that it was multiplied by. */
+export const unscaled = (term: Term): { of: Term; power: number } => term.scaled ?? { of: term, power: 0 }
+
+/** A number times a power of ten, which a write takes as its decimals and anything else as a formula. */
+export function scale(of: Term, power: number): Term {
+  if (power === 0) return of
+  const product = formula((value) => `${value} ${power > 0 ? '*' : '/'} 1${'0'.repeat(Math.abs(power))}`, [of])
+  return power > 0 && power <= 36 ? { ...product, scaled: { of, power } } : product
+}
+
+/** A product or a quotient, with powers of ten moved to its end. @throws {Lack} */
+export function product(left: Term, sign: '*' | '/', right: Term): Term {
+  const [a, b] = [unscaled(left), unscaled(right)]
+  const way = sign === '*' ? 1 : -1
+  const parts = partsOf([left, right])
+  const zeros = right.literal === undefined ? undefined : /^1(0*)$/.exec(digitsOf(right.literal))?.[1]
+  if (zeros !== undefined) return owing(scale(a.of, a.power + way * zeros.length), parts)
+  const plain = owing(
+    scale(
+      formula((x, y) => `${x} ${sign} ${y}`, [a.of, b.of]),
+      a.power + way * b.power,
+    ),
+    parts,
+  )
+  return sign === '*' && left.ticker && left.ticker.quote === right.peg ? marketPrice({ ...left.ticker, quote: 'USD' }, plain) : plain
+}
+
+/** A number with so many digits after the point. */
+export function rounded(term: Term, digits: number, rounding: string): Term {
+  const { of, power } = term.scaled && term.scaled.power + digits <= 36 ? term.scaled : { of: term, power: 0 }
+  return owing(scale(through(of, 'decimal', 'round', { digits: digits + power, rounding }, 'decimal'), power), term.parts)
+}

@@ -1,0 +1,129 @@
+import type { Ledger } from '../ledger'
+import { isClosed } from '../tickers'
+import type { Value } from '../values'
+import { formula, scale, unscaled } from './arithmetic'
+import { Lack } from './parts'
+import { manyMarkets, oneMarket, strikeClosed } from './prices'
+import { type Drawing, literal, owing, partsOf, type Term, type Want } from './term'
+
+/** How several numbers become one. */
+export type Gathering = 'median' | 'mean' | 'sum' | 'min' | 'max' | 'mode'
+
+/** The most inputs of Merge and Fallback. */
+const PORTS = 8
+
+/** One number of several, of which `least` must arrive. Only a median does without a source that is not converted. @throws {Lack} */
+export function gather(ledger: Ledger, how: Gathering, given: readonly (Term | Lack)[], least: number): Term {
+  const terms = given.filter((term): term is Term => !(term instanceof Lack))
+  const [first] = terms
+  if (given.length === 0) throw new Lack('It has no inputs.')
+  const mayShrink = how === 'median' && terms.every((term) => term.literal === undefined)
+  if (!first || (terms.length < given.length && !(mayShrink && doesWithout(ledger))))
+    throw new Lack('It needs a step that is not converted.')
+  const { power } = unscaled(first)
+  if (power !== 0 && terms.every((term) => unscaled(term).power === power)) {
+    const inner = gather(
+      ledger,
+      how,
+      terms.map((term) => unscaled(term).of),
+      least,
+    )
+    const kept = terms.filter((term) => [...unscaled(term).of.parts].every((part) => inner.parts.has(part)))
+    return owing(scale(inner, power), partsOf(kept))
+  }
+  const all = listed(how, terms, least)
+  const market = how === 'median' || (how === 'mean' && terms.length === 2) ? oneMarket(terms, all) : undefined
+  if (market || !mayShrink) return market ?? all
+  const living = terms.filter(({ ticker }) => !ticker || !isClosed(ticker.exchange))
+  for (const term of terms) strikeClosed(term)
+  if (living.length === 0) return terms.every(({ ticker }) => ticker?.base === first.ticker?.base) ? first : all
+  return (living.length > 1 ? manyMarkets(living, least) : undefined) ?? listed(how, living, least)
+}
+
+const doesWithout = (ledger: Ledger): boolean =>
+  ledger.ask({
+    id: 'fewer-sources',
+    about: 'source',
+    text: 'Not all sources of a median could be converted. Should it be taken of the others?',
+    choices: [
+      { label: 'Yes, of the others', value: 'yes' },
+      { label: 'No, write nothing', value: 'no' },
+    ],
+  }) !== 'no'
+
+function listed(how: Gathering, terms: readonly Term[], least: number): Term {
+  if (terms.length === 1 && terms[0]) return terms[0]
+  if (least >= terms.length && terms.length <= PORTS && ['sum', 'mean', 'median'].includes(how))
+    return formula((...names) => (how === 'sum' ? names.join(' + ') : `${how}([${names.join(', ')}])`), terms)
+  return {
+    parts: partsOf(terms),
+    type: how === 'mode' ? undefined : 'decimal',
+    draw(drawing, want) {
+      const { add } = drawing.ledger
+      const items = want === 'text' || want === 'bool' ? want : 'decimal'
+      const values = alike(drawing, terms, items)
+      const list = { value: listOf(drawing, values) }
+      const port = add(
+        'list',
+        { operation: how, items, ...(how === 'median' ? { convention: 'mean-of-two' } : {}) },
+        list,
+        `${how}-of-sources`,
+      ).port('value')
+      const value: Value = { port, type: items, agreed: values.some(({ agreed }) => agreed) }
+      if (least <= 1) return value
+      // Merge takes whatever arrives. Bound fails where that is too little, and with it the formula that waits for it.
+      const count = add('list', { operation: 'count', items }, list, 'count-sources').port('value')
+      const enough = add('bound', { min: String(Math.min(least, terms.length)) }, { value: count }, 'enough-sources').port('value')
+      return drawing.formula('value', { value, enough: { ...value, port: enough, type: 'decimal' } }, items, 'when-enough')
+    },
+  }
+}
+
+/** Values of one type, and on one side of the agreement. */
+function alike(drawing: Drawing, terms: readonly Term[], want: Want): Value[] {
+  const values = terms
+    .map((term) => drawing.value(term, want))
+    .map((value) => (value.type === 'price' ? drawing.formula('value', { value }, 'decimal', 'amount') : value))
+  return values.some(({ agreed }) => agreed) ? values.map(drawing.agree) : values
+}
+
+const portsOf = (values: readonly Pick<Value, 'port'>[]) => Object.fromEntries(values.map(({ port }, at) => [`value${at + 1}`, port]))
+
+function listOf(drawing: Drawing, values: readonly Value[]): Value['port'] {
+  const { add } = drawing.ledger
+  if (values.length <= PORTS) return add('merge', { give: 'list', count: values.length }, portsOf(values)).port('value')
+  const halves = [0, 1].map((half) => ({
+    port: listOf(
+      drawing,
+      values.filter((_, at) => at % 2 === half),
+    ),
+  }))
+  const inputs = { value1: 'list<decimal>', value2: 'list<decimal>' }
+  return add('formula', { expression: 'value1 + value2', inputs }, portsOf(halves), 'all-sources').port('result')
+}
+
+/** The first of several values that arrives. */
+export function firstOf(terms: readonly Term[]): Term {
+  const [first, second] = terms
+  if (!first) throw new Lack('It has no inputs.')
+  if (!second) return first
+  if (terms.length > PORTS) return firstOf([firstOf(terms.slice(0, PORTS)), ...terms.slice(PORTS)])
+  const { power } = unscaled(first)
+  if (power !== 0 && terms.every((term) => unscaled(term).power === power))
+    return owing(scale(firstOf(terms.map((term) => unscaled(term).of)), power), partsOf(terms))
+  return {
+    parts: partsOf(terms),
+    type: first.type,
+    draw(drawing, type) {
+      const values = alike(drawing, terms, type)
+      const port = drawing.ledger.add('fallback', { count: values.length }, portsOf(values)).port('value')
+      return { port, type, agreed: values.some(({ agreed }) => agreed) }
+    },
+  }
+}
+
+/** A value that is null where it is missing. Only JSON can be: a missing number fails, as it does in the job. */
+export const orNull = (term: Term): Term =>
+  term.type
+    ? term
+    : { ...term, draw: (drawing, want) => drawing.value(want === 'json' ? firstOf([term, literal('null', 'json')]) : term, want) }

@@ -1,0 +1,143 @@
+import { compilePath, Fault, namesSecret } from '../../../../bricks/kit'
+import { cut, entryOf } from '../data'
+import { closedAt, tickerAt } from '../tickers'
+import { pathOf, type Value } from '../values'
+import { Lack } from './parts'
+import { marketPrice } from './prices'
+import { type Drawing, literal, owing, partsOf, type Term, through } from './term'
+
+const MAX_TEMPLATE = 10_000
+
+/** An object or a list of values. */
+export function record(fields: Readonly<Record<string, Term>>, isList = false): Term {
+  const term: Term = {
+    parts: partsOf(Object.values(fields)),
+    type: 'json',
+    fields,
+    isList,
+    draw: (drawing) => drawing.value(through(written(term), 'text', 'decode', { format: 'json' }, 'json')),
+  }
+  return term
+}
+
+/** A value as JSON text; with `agreed`, of values that the workers have agreed on one by one. @throws {Lack} */
+export function written(term: Term, agreed = false): Term {
+  const holes: Term[] = []
+  let template = ''
+  const write = (value: Term): void => {
+    if (template.length > MAX_TEMPLATE) throw new Lack(`Its body is longer than ${MAX_TEMPLATE} characters.`)
+    if (value.literal !== undefined)
+      template += value.type === 'text' ? JSON.stringify(value.literal).replace(/\{(?=\{)/g, '\\u007b') : value.literal
+    else if (value.fields) {
+      template += value.isList ? '[' : '{'
+      for (const [at, [name, field]] of Object.entries(value.fields).entries()) {
+        template += `${at > 0 ? ',' : ''}${value.isList ? '' : `${JSON.stringify(name)}:`}`
+        write(field)
+      }
+      template += value.isList ? ']' : '}'
+    } else template += `{{value${holes.push(value)}${value.type === 'decimal' ? '' : ':json'}}}`
+  }
+  write(term)
+  if (holes.length === 0) return owing(literal(template), term.parts)
+  const draw = (drawing: Drawing): Value => {
+    const values = holes.map((hole) => (agreed ? drawing.agree(drawing.value(hole)) : drawing.value(hole)))
+    const named = <T>(pick: (value: Value) => T) => Object.fromEntries(values.map((value, at) => [`value${at + 1}`, pick(value)]))
+    const text = drawing.ledger.add(
+      'text-template',
+      { template, inputs: named(({ type }) => type) },
+      named(({ port }) => port),
+    )
+    return { port: text.port('value'), type: 'text', agreed }
+  }
+  if (namesSecret(template)) throw new Lack('Its body holds both a key and values of the run. Send the key in a header.')
+  return { parts: term.parts, type: 'text', draw }
+}
+
+/** The part of JSON at a JSONPath; a market’s price where it is one. @throws {Lack} */
+export function select(from: Term, given: string): Term {
+  if (given === '$') return from
+  const { of, path } = from.selected ? { of: from.selected.of, path: from.selected.path + given.slice(1) } : { of: from, path: given }
+  try {
+    compilePath(path)
+  } catch (error) {
+    if (error instanceof Fault) throw new Lack(`Its path is no standard JSONPath. ${error.message}`)
+    throw error
+  }
+  const plain: Term = {
+    parts: from.parts,
+    selected: { of, path },
+    draw: (drawing, want) => drawing.select(drawing.value(of, 'json'), path, want === 'bytes' ? 'text' : want),
+  }
+  const ticker = of.url && tickerAt(of.url, path)
+  if (ticker) return marketPrice(ticker, plain)
+  refuseUnasked(of.url ?? '')
+  return plain
+}
+
+/** The part of a value under names and positions. @throws {Lack} */
+export function descend(from: Term, steps: readonly string[]): Term {
+  const [step, ...rest] = steps
+  if (step === undefined) return from
+  if (!from.fields) return select(from, `$${steps.map(stepOf).join('')}`)
+  const field = entryOf(from.fields, step)
+  if (!field) throw new Lack(`There is no field “${cut(step, 60)}” here.`)
+  const others = partsOf(Object.values(from.fields))
+  return descend(
+    owing(
+      field,
+      [...from.parts].filter((part) => !others.has(part)),
+    ),
+    rest,
+  )
+}
+
+/** Digits may be a position or a name, as in CoinMarketCap’s `data,1,quote`; nobody names a field 0. */
+const stepOf = (step: string): string =>
+  step === '0' ? '[0]' : /^-?[1-9]\d{0,14}$/.test(step) ? `[${step},'${step}']` : pathOf([step]).slice(1)
+
+/** All numbers that a JSONPath finds, as a list. */
+export const selectAll = (of: Term, path: string): Term => ({
+  parts: of.parts,
+  type: 'json',
+  draw(drawing) {
+    const json = drawing.value(of, 'json')
+    return { ...json, port: drawing.ledger.add('json-select', { path, as: 'decimal', take: 'all' }, { json: json.port }).port('value') }
+  },
+})
+
+/** What a job asks of an address. */
+export interface Request {
+  method: string
+  url: string
+  headers: Record<string, string>
+  body?: Term | undefined
+}
+
+/** The reply to a request whose body is text. */
+export function reply({ method, url, headers, body }: Request, name?: string): Term {
+  const isPlain = method === 'GET' && !body && Object.keys(headers).length === 0
+  return {
+    parts: partsOf(body ? [body] : []),
+    ...(isPlain ? { url } : {}),
+    draw(drawing, want) {
+      refuseUnasked(url)
+      const expect = want === 'text' ? 'text' : 'json'
+      const config = { method, ...withLogin(url), headers, expect, ...(body?.literal ? { body: body.literal } : {}) }
+      const inputs = body && body.literal === undefined ? { body: drawing.value(body, 'text').port } : {}
+      const fetch = drawing.ledger.add('http-fetch', config, { run: drawing.trigger.run, ...inputs }, name)
+      return { port: fetch.port(expect === 'text' ? 'text' : 'body'), type: expect, agreed: false }
+    },
+  }
+}
+
+/** The settings for an address, which may have a user and a password in it. */
+export function withLogin(url: string): Record<string, string> {
+  const [, scheme, authName = '', authValue = '', rest] = /^(\w+:\/\/)([^/@:]+):(\{secret:\w+\})@(.*)$/.exec(url) ?? []
+  return scheme ? { url: scheme + rest, auth: 'basic', authName, authValue } : { url }
+}
+
+function refuseUnasked(url: string): void {
+  const closed = closedAt(url)
+  if (closed) throw new Lack(`${closed} has closed.`)
+  if (url.startsWith('ws')) throw new Lack('Workers keep no WebSocket open. Ask this source with an HTTP fetch.')
+}

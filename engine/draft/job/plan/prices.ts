@@ -1,0 +1,121 @@
+import { splitPair } from '../../../../bricks/kit'
+import { type ExchangeId, exchanges, marketOf } from '../../../../bricks/kit/exchanges'
+import { CLOSED, isClosed, type Ticker } from '../tickers'
+import { Lack } from './parts'
+import { partsOf, type Term } from './term'
+
+type Quoted = Term & { ticker: Ticker }
+
+const DOLLARS = ['USD', 'USDT', 'USDC']
+const FOR_DOLLARS: readonly ExchangeId[] = ['coinbase', 'kraken', 'bitstamp', 'bitfinex']
+const FOR_TETHER: readonly ExchangeId[] = ['binance', 'kucoin', 'gate', 'mexc']
+
+const titlesOf = (ids: readonly ExchangeId[]): string => ids.map((id) => exchanges[id].title).join(', ')
+const marketAt = (id: ExchangeId, pair: string) => marketOf(exchanges[id], splitPair(pair).base, splitPair(pair).quote, 'last')
+const isPrice = ({ side }: Ticker): boolean => side === 'last' || side === 'mid'
+const isQuoted = (term: Term): term is Quoted => term.ticker !== undefined
+
+/** One Price oracle in the place of the terms `of`. */
+function oracle(pair: string, sources: readonly ExchangeId[], least: number, of: readonly Term[] = [], isMid = false): Term {
+  const parts = partsOf(of)
+  const converted = sources.filter((id) => marketAt(id, pair)?.quote !== splitPair(pair).quote)
+  const config = { pair, sources: [...sources], minSources: Math.min(least, sources.length), convertTether: converted.length > 0 }
+  const says = [
+    `Price oracle, by ${isMid ? 'the middle of bid and ask' : 'the last trade'} at ${titlesOf(sources)}.`,
+    converted.length > 0 && `Prices in USDT or USDC (${titlesOf(converted)}) are converted by Kraken’s rate.`,
+    of.length > sources.length && 'Each exchange counts once.',
+    least > sources.length && `The job needed ${least} answers; all that are left must answer.`,
+  ]
+  return {
+    parts,
+    type: 'decimal',
+    draw({ ledger, trigger }) {
+      const placed = ledger.add(
+        'price-oracle',
+        { ...config, ...(isMid ? { measure: 'mid' } : {}) },
+        { run: trigger.run },
+        pair.toLowerCase(),
+      )
+      ledger.converted(`The price of ${pair}`, says.filter(Boolean).join(' '), [placed.id])
+      return { port: placed.port('price'), type: 'price', agreed: false }
+    },
+  }
+}
+
+/** A pair from exchanges that the job does not name; with `why`, the reader is asked which. */
+export const livingPrice = (pair: string, why?: string): Term => ({
+  parts: new Set(),
+  type: 'decimal',
+  draw(drawing) {
+    const groups = (pair.endsWith('/USDT') ? [FOR_TETHER, FOR_DOLLARS] : [FOR_DOLLARS, FOR_TETHER])
+      .map((ids) => ids.filter((id) => marketAt(id, pair)))
+      .filter((ids) => ids.length > 0)
+    const [first] = groups
+    if (!first) throw new Lack(`No exchange lists ${pair}.`)
+    const choices = groups.map((ids) => ({ label: titlesOf(ids), value: ids.join() }))
+    const question = { id: `markets:${pair}`, about: 'source', text: `${why ?? ''} Which exchanges should give ${pair}?`.trim(), choices }
+    const answer = why ? drawing.ledger.ask(question) : drawing.ledger.assume(question, first.join())
+    return drawing.value(oracle(pair, groups.find((ids) => ids.join() === answer) ?? first, 2))
+  },
+})
+
+/** Says of the tasks of a closed exchange that they are not converted; undefined for any other term. */
+export function strikeClosed({ ticker, parts }: Term): string | undefined {
+  if (!ticker || !isClosed(ticker.exchange)) return undefined
+  const why = `${CLOSED[ticker.exchange]} has closed.`
+  for (const part of parts) part.lacks ??= why
+  return why
+}
+
+/** What one market says: by Price oracle where that can ask for it, or else as the job does it, which is `plain`. */
+export function marketPrice(ticker: Ticker, plain: Term): Term {
+  const { exchange, base, quote, side } = ticker
+  const pair = `${base}/${quote}`
+  const term: Term = {
+    parts: plain.parts,
+    type: 'decimal',
+    ticker,
+    draw(drawing) {
+      if (!isPrice(ticker)) return drawing.value(plain, 'decimal')
+      if (isClosed(exchange)) return drawing.value(livingPrice(pair, strikeClosed(term)))
+      return drawing.value(marketAt(exchange, pair) ? oracle(pair, [exchange], 1, [], side === 'mid') : plain, 'decimal')
+    },
+  }
+  return term
+}
+
+/** The middle of one market’s bid and ask, with or without its last trade, as that market’s price; undefined for other terms. */
+export function oneMarket(terms: readonly Term[], plain: Term): Term | undefined {
+  if (!terms.every(isQuoted) || !terms[0]) return undefined
+  const markets = new Set(terms.map(({ ticker }) => [ticker.exchange, ticker.base, ticker.quote].join()))
+  const sides = terms
+    .map(({ ticker }) => ticker.side)
+    .sort()
+    .join()
+  if (markets.size > 1 || !['ask,bid', 'ask,bid,last'].includes(sides)) return undefined
+  return marketPrice({ ...terms[0].ticker, side: terms.length === 2 ? 'mid' : 'last' }, plain)
+}
+
+/** The median of living markets as one Price oracle; undefined unless it can ask them all. */
+export function manyMarkets(terms: readonly Term[], least: number): Term | undefined {
+  if (!terms.every(isQuoted) || !terms.every(({ ticker }) => isPrice(ticker))) return undefined
+  const ofCoin = (coin: string) => terms.filter(({ ticker }) => ticker.base === coin)
+  // One source in many that reads another coin is a slip of copying, which the job’s median hid.
+  const base = terms.map(({ ticker }) => ticker.base).find((coin) => ofCoin(coin).length >= terms.length * 0.75)
+  if (!base) return undefined
+  const kept = ofCoin(base)
+  const quotes = [...new Set(kept.map(({ ticker }) => ticker.quote))]
+  if (quotes.length > 1 && !quotes.every((quote) => DOLLARS.includes(quote) && !DOLLARS.includes(base))) return undefined
+  const pair = `${base}/${quotes.length > 1 ? 'USD' : quotes[0]}`
+  const sources = [...new Set(kept.map(({ ticker }) => ticker.exchange))]
+  if (!sources.every((id): id is ExchangeId => !isClosed(id) && marketAt(id, pair) !== undefined)) return undefined
+  for (const { parts, ticker } of terms.filter((term) => !kept.includes(term)))
+    for (const part of parts) part.unused = `It reads ${ticker.base}/${ticker.quote}, and the other sources ${pair}. It is left out.`
+  return oracle(
+    pair,
+    sources,
+    least,
+    kept,
+    kept.every(({ ticker }) => ticker.side === 'mid'),
+  )
+}

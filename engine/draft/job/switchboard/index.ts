@@ -1,0 +1,92 @@
+import type { Draft } from '../../draft'
+import { cut, type Fields, fieldsOf, listOf, textOf } from '../data'
+import type { Ledger } from '../ledger'
+import { createDrawing, finishPlan } from '../plan/drawing'
+import { type Deviation, durationOf, HOW_OFTEN, howManyDecimals, USUAL_INTERVAL_MS, writeFeed, YEAR_MS } from '../plan/feed'
+import { gather } from '../plan/gather'
+import { attempt, createParts, Lack, leaveOut, type Settings, settingsOf } from '../plan/parts'
+import { digitsOf, type Term } from '../plan/term'
+import type { Reader } from '../reader'
+import { badJob } from '../refuse'
+import { readJob } from './read-job'
+
+const isTask = (task: unknown): boolean => Object.keys(fieldsOf(task)).some((name) => /.(?:T|_t)ask$/.test(name))
+const hasTasks = (job: unknown): boolean => listOf(fieldsOf(job).tasks).some(isTask)
+
+/** A feed, a job, a list of jobs or of tasks, or one task, as a feed. */
+function asFeed(data: unknown): Fields {
+  if (Array.isArray(data)) return { jobs: data.some(isTask) ? [{ tasks: data }] : data }
+  if (isTask(data)) return asFeed([data])
+  const { tasks, ...rest } = fieldsOf(data)
+  return hasTasks(data) && !rest.jobs ? { ...rest, jobs: [{ tasks }] } : fieldsOf(data)
+}
+
+/** Reads Switchboard’s feeds and jobs. */
+export const switchboard: Reader = {
+  from: 'switchboard',
+  sign: /\b[a-z]\w{1,40}(?:T|_t)ask["'”]?\s*:\s*\{/,
+  knows: (data) => listOf(asFeed(data).jobs).some(hasTasks),
+  read,
+}
+
+function read(data: unknown, ledger: Ledger, fileName: string): Draft {
+  const feed = settingsOf(asFeed(data))
+  const jobs = listOf(feed.take('jobs'))
+  const title = textOf(feed.take('name') ?? (jobs.length === 1 ? fieldsOf(jobs[0]).name : ''))
+  const summary = textOf(feed.take('metadata', 'description'))
+  if (title || summary) ledger.converted(summary ? 'name, metadata' : 'name', 'The workflow’s name and summary')
+  const parts = createParts()
+  const stranded: Term[] = []
+  const terms = jobs.map((job, at) => {
+    const name = jobs.length > 1 ? `job ${at + 1}` : cut(title, 30) || 'the job'
+    return readJob(job, { ledger, parts, name, variables: new Map(), stranded }, true)
+  })
+  const seconds = amount(ledger, feed, ['minUpdateDelaySeconds'], 'Interval')
+  const everyMs = durationOf(`${seconds} s`) ?? durationOf(ledger.ask(HOW_OFTEN) ?? '') ?? USUAL_INTERVAL_MS
+  const drawing = createDrawing(ledger, { brick: 'interval', config: { everyMs } })
+  const written = attempt(() => {
+    const least = amount(
+      ledger,
+      feed,
+      ['minJobResponses', 'minRequiredJobResults', 'minJobResults', 'minResponses'],
+      'How many sources must answer',
+    )
+    const term = gather(ledger, 'median', terms, Math.ceil(least) || 1)
+    drawing.value(term, 'decimal')
+    const decimals = Number(ledger.assume(howManyDecimals('How many decimals should the feed keep?'), '8'))
+    const write = writeFeed(drawing, term, decimals, deviationOf(ledger, feed))
+    ledger.converted(jobs.length > 1 ? 'The median of the jobs' : 'The job’s result', 'Median and Feed write', [write])
+  })
+  if (written instanceof Lack) {
+    for (const term of [...stranded, ...terms]) if (!(term instanceof Lack)) attempt(() => drawing.value(term))
+    ledger.notConverted('The write to a feed', `${written.message} Nothing is written.`, '')
+  }
+  leaveOut(ledger, feed, /batchsize|oracle(?:responses|results)$|^minsamplesize$/, 'How many workers answer is chosen when you deploy.')
+  leaveOut(ledger, feed, /^/, 'Nothing here stands for it.')
+  return finishPlan(ledger, parts, title || fileName, { summary })
+}
+
+/** A setting’s number, listed as converted; 0 where it is empty. */
+function amount(ledger: Ledger, feed: Settings, names: readonly string[], became: string): number {
+  for (const name of names) {
+    const [given] = Object.values(feed.takeAll(new RegExp(`^${name}$`, 'i')))
+    if (given === undefined) continue
+    const number = Number(textOf(given))
+    if (!(number >= 0 && number < 1e12))
+      throw badJob(`“${name}” is no number that a feed can have.`, 'Write a number of 0 or more there, or leave it empty.')
+    ledger.converted(name, number > 0 ? `${became}: ${number}` : 'Nothing: it is not set')
+    return number
+  }
+  return 0
+}
+
+function deviationOf(ledger: Ledger, feed: Settings): Deviation | undefined {
+  const percent = amount(ledger, feed, ['varianceThreshold'], 'Deviation, in percent')
+  const seconds = amount(
+    ledger,
+    feed,
+    ['forceReportPeriod'],
+    percent > 0 ? 'Deviation’s heartbeat, in seconds' : 'Nothing, as every run writes',
+  )
+  return percent > 0 ? { percent: digitsOf(percent), heartbeatMs: durationOf(`${seconds} s`) ?? YEAR_MS } : undefined
+}

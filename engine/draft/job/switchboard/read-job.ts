@@ -1,0 +1,66 @@
+import { cut, entryOf, fieldsOf, listOf, textOf } from '../data'
+import type { Ledger } from '../ledger'
+import { attempt, Lack, leaveOut, needed, type Parts, restOf, settingsOf } from '../plan/parts'
+import { owing, type Term } from '../plan/term'
+import type { Step } from './step'
+import { TASKS } from './tasks'
+
+/** Where a job is read. */
+export interface Scope {
+  ledger: Ledger
+  parts: Parts
+  name: string
+  variables: Step['variables']
+  /** What was worked out before a step that is not converted. */
+  stranded: Term[]
+}
+
+/** What a job gives, or why it gives nothing here. */
+export function readJob(job: unknown, outer: Scope, isWhole = false): Term | Lack {
+  const settings = settingsOf(fieldsOf(job))
+  const name = cut(textOf(settings.take('name')), 30) || outer.name
+  const tasks = listOf(settings.take('tasks'))
+  if (tasks.length === 0) {
+    outer.parts.add(name, job).lacks = 'The file does not hold its tasks.'
+    return new Lack()
+  }
+  if (Number(fieldsOf(job).weight) === 1) settings.take('weight')
+  leaveOut(outer.ledger, settings, /^weight$/, `Every source counts once here, also ${name}.`)
+  leaveOut(outer.ledger, settings, /^/, `Nothing here stands for this setting of ${name}.`)
+  return readTasks(tasks, undefined, { ...outer, name, variables: new Map(outer.variables) }, isWhole && tasks.length === 1)
+}
+
+function readTasks(tasks: readonly unknown[], input: Term | Lack | undefined, scope: Scope, isSole = false): Term | Lack {
+  return tasks.reduce<Term | Lack | undefined>((before, task) => readTask(task, before, scope, isSole), input) ?? new Lack()
+}
+
+function readTask(task: unknown, before: Term | Lack | undefined, scope: Scope, isSole: boolean): Term | Lack | undefined {
+  const [[kind, fields] = ['task', undefined], ...more] = Object.entries(fieldsOf(task))
+  const part = scope.parts.add(`${cut(kind, 40)} of ${scope.name}`, task)
+  const step: Step = {
+    ...settingsOf(fieldsOf(fields)),
+    ledger: scope.ledger,
+    part,
+    variables: scope.variables,
+    soleOf: isSole ? scope.name : undefined,
+    input: () => needed(before),
+    tasks: (tasks) => readTasks(listOf(tasks), before, scope),
+    job: (job) => readJob(job, scope),
+  }
+  const result = attempt(() => {
+    // What is not converted may have been a guard, also where nothing takes its value.
+    if (before) needed(before)
+    if (more.length > 0) throw new Lack('It is several tasks in one, and their order is not known.')
+    const read = entryOf(TASKS, kind.toLowerCase().replace(/_|task$/g, ''))
+    if (!read) throw new Lack('No brick does this. Workers read web addresses and EVM chains, not the state of Solana programs.')
+    const term = read(step)
+    const rest = restOf(step)
+    if (rest) throw new Lack(`Nothing here stands for ${cut(Object.keys(rest).join(', '), 100)}, which may change its result.`)
+    return term ? owing(term, [part]) : before
+  })
+  if (result instanceof Lack) {
+    part.lacks = result.message
+    if (before && !(before instanceof Lack)) scope.stranded.push(before)
+  }
+  return result
+}

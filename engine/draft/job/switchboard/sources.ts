@@ -1,0 +1,68 @@
+import { pairSetting } from '../../../../bricks/kit'
+import { cut, entryOf, fieldsOf, isFields, listOf, textOf } from '../data'
+import { reply } from '../plan/json'
+import { Lack } from '../plan/parts'
+import { livingPrice } from '../plan/prices'
+import { literal, type Term } from '../plan/term'
+import type { Step } from './step'
+
+/** Switchboard’s own feeds of two coins in dollars. */
+const PEGS = { ETAaeeuQBwsh9mC2gCov9WdhJENZuffRMXY2HgjCcSL9: 'USDT', BjUgj6YCnFBZ49wF54ddBVA9qu8TeqkFtkbqmZcee8uW: 'USDC' }
+const METHODS = { '': 'GET', 0: 'GET', 1: 'GET', 2: 'POST', UNKOWN: 'GET', GET: 'GET', POST: 'POST' }
+
+/** A text with its variables filled in: a key by a secret, any other by a question. @throws {Lack} */
+export const filled = ({ ledger, variables }: Step, given: unknown): string =>
+  textOf(given).replace(/\$\{(\w{1,60})\}/g, (all, name: string) => {
+    if (variables.has(name)) throw new Lack(`${all} is worked out in the run, and cannot stand within a text here.`)
+    if (/key|secret|auth|pass|(?:api|access|bearer)_?token/i.test(name)) return ledger.secret(name, all, `The variable ${name}`)
+    const answer = ledger.ask({
+      id: `variable:${name}`,
+      about: 'source',
+      text: `What does ${all} stand for?`,
+      typed: { placeholder: name },
+    })
+    if (answer === undefined) throw new Lack(`The file does not say what ${all} is.`)
+    return answer
+  })
+
+/** Reads `httpTask`. */
+export function http(step: Step): Term {
+  const method = entryOf(METHODS, textOf(step.take('method')).toUpperCase().replace('METHOD_', ''))
+  if (!method) throw new Lack('Its method is neither GET nor POST.')
+  const given = step.take('headers')
+  const pairs = isFields(given) ? Object.entries(given) : listOf(given).map((header) => [fieldsOf(header).key, fieldsOf(header).value])
+  const headers = Object.fromEntries(pairs.map(([name, value]) => [textOf(name), filled(step, value)]))
+  const body = filled(step, step.take('body'))
+  return reply({ method, url: filled(step, step.take('url')), headers, body: body ? literal(body) : undefined })
+}
+
+/** Reads `websocketTask`, which counts only as the ticker of one market. */
+export function websocket(step: Step): Term {
+  const asked = `${textOf(step.take('subscription'))} ${textOf(step.take('filter'))}`
+  const markets = new Set(asked.match(/(?<=["'])[A-Z\d]{2,10}[-/][A-Z-]{3,20}(?=["'])/g))
+  if (markets.size !== 1 || !/["']tickers?["']/.test(asked))
+    throw new Lack('Workers keep no WebSocket open. Ask this source with an HTTP fetch.')
+  step.take('maxDataAgeSeconds')
+  step.part.remark = 'asks over HTTP in each run, with its own limit on a price’s age'
+  return reply({ method: 'GET', url: `${textOf(step.take('url'))} ${[...markets].join()}`, headers: {} })
+}
+
+/** Exchanges in the place of another oracle’s feed, once its pair is known. @throws {Lack} */
+export function feedAt({ ledger, part, soleOf }: Step, given: unknown): Term {
+  const address = cut(textOf(given), 70)
+  const peg = entryOf(PEGS, address)
+  if (peg) return { ...livingPrice(`${peg}/USD`), peg }
+  const named = /\b[A-Z\d]{2,10} ?[/_] ?(?:USD[TC]?|EUR|BTC|ETH)\b/.exec(soleOf ?? '')?.[0].replace(/[ /_]+/, '/')
+  const pair =
+    ledger.ask({
+      id: `feed:${address}`,
+      about: 'pair',
+      text: `The feed ${address} cannot be read from here. Which pair should exchanges give in its place?`,
+      choices: [...(named ? [{ label: named, value: named }] : []), { label: 'None', value: 'none' }],
+      typed: { placeholder: 'SOL/USD' },
+      check: (answer) => pairSetting().safeParse(answer.toUpperCase()).error?.issues[0]?.message,
+    }) ?? named
+  if (!pair || pair === 'none') throw new Lack('It reads a feed of another oracle.')
+  part.lacks = `It reads a feed of another oracle. ${pair.toUpperCase()} from exchanges stands in its place.`
+  return livingPrice(pair.toUpperCase())
+}
