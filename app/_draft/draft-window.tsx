@@ -78,7 +78,7 @@ export function DraftWindow({
           {drawn && <DraftPicture drawn={drawn} />}
           {!drawn && !problem && (
             <p className="dotted flex h-56 items-center justify-center rounded-3 border border-line text-ink-2 text-xs">
-              {draft ? texts.noGraph : texts.drafting}
+              {!draft ? texts.drafting : questions.length > 0 ? texts.noGraph : texts.nothing}
             </p>
           )}
         </div>

@@ -27,6 +27,7 @@ export const draftTexts = {
   },
   picture: 'The graph',
   noGraph: 'The graph appears here once enough is known.',
+  nothing: 'Nothing of this could be converted. The list says why.',
   words: 'In words',
   lists: {
     questions: 'Questions',

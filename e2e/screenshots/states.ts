@@ -4,6 +4,7 @@ import { chainStates } from './states/chain'
 import { deployStates } from './states/deploy'
 import { deployedStates } from './states/deployed'
 import { docsStates } from './states/docs'
+import { draftStates } from './states/draft'
 import { editorStates } from './states/editor'
 import { listStates } from './states/lists'
 import { networkStates } from './states/network'
@@ -14,6 +15,7 @@ import { wokenStates } from './states/woken'
 /** Every state that is pictured. A new one is an entry of its area’s list. */
 export const states: readonly State[] = [
   ...listStates,
+  ...draftStates,
   ...editorStates,
   ...deployStates,
   ...deployedStates,

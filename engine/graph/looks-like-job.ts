@@ -1,6 +1,7 @@
 const MARKS = [
   /\b(observationSource|schemaVersion)["']?\s*[=:]/,
-  /\[\s*type\s*=/,
+  /\[\s*type\s*=|^[ \t]*type *= *["']/m,
+  /\binitiators\W?:|@gelatonetwork\/|web3FunctionVersion/,
   /[a-z](Task|_task)["'”]?\s*:|["“]tasks["”]\s*:/,
   /n8n-nodes-|["“]connections["”]\s*:/,
   /["“]wires["”]\s*:\s*\[\s*\[|["“]z["”]\s*:\s*["“]/,

@@ -1,14 +1,21 @@
 'use client'
+import { useEffect } from 'react'
 import type { Graph } from '@/engine/core'
 import { DraftWindow } from '../../_draft/draft-window'
 import type { DraftSource } from '../../_draft/source'
 import { addDraft } from '../edit/add-draft'
+import { useSaver } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
 
 /** A draft over the editor. Taking it is one step of undo. */
 export function DraftOverlay({ source }: { source: DraftSource }) {
   const store = useEditorStore()
   const isEmpty = useEditor((state) => state.history.present.nodes.length === 0)
+  const saver = useSaver()
+  // The window may lead to another workflow.
+  useEffect(() => {
+    if (saver?.unsaved) saver.saveNow()
+  }, [saver])
   const close = () => store.getState().set({ overlay: undefined })
   function take(draft: Graph) {
     store.getState().commit((now) => addDraft(now, draft))
