@@ -8,7 +8,7 @@ import type { Drawn } from './draw-draft'
 import { draftTexts as texts } from './texts'
 
 /** How much larger than a preview it is: names stay readable, and what does not fit then scrolls. */
-const GROWN = { least: 2.6, most: 3.8 }
+const GROWN = { least: 2, most: 3.5 }
 
 /** The graph, its words, and what the compiler says of it. */
 export function DraftPicture({ drawn }: { drawn: Drawn }) {
@@ -20,7 +20,7 @@ export function DraftPicture({ drawn }: { drawn: Drawn }) {
           aria-label={texts.picture}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls is reached by keyboard
           tabIndex={0}
-          className="dotted max-h-80 shrink-0 overflow-auto rounded-3 border border-line p-2"
+          className="dotted shrink-0 overflow-auto rounded-3 border border-line px-3 py-5"
         >
           <Bricks drawn={drawn} />
           <div className="flex justify-center md:hidden">
@@ -57,13 +57,15 @@ function Bricks({ drawn: { outline, faces } }: { drawn: Drawn }) {
             key={id}
             title={`${face?.title} ${face?.subtitle}`}
             style={{ left: across(x), top: down(y), width: across(PREVIEW_BRICK.width), height: down(PREVIEW_BRICK.height) }}
-            className="@container absolute flex flex-col justify-center rounded-3 border border-line-strong bg-raised px-2 shadow-1"
+            className="@container absolute flex flex-col justify-center rounded-3 border border-line-strong bg-raised shadow-1"
           >
-            <span className="flex items-center gap-1.5 font-strong @max-[5.5rem]:text-2xs text-xs">
-              <BrickIcon name={face?.icon} size={13} className="@max-[5.5rem]:hidden shrink-0 text-ink-2" />
-              <span className="truncate">{face?.title}</span>
+            <span className="flex items-center gap-1 px-[7cqw] leading-tight font-strong @max-[5.5rem]:text-2xs text-xs">
+              <BrickIcon name={face?.icon} size={13} className="@max-[6.25rem]:hidden shrink-0 text-ink-2" />
+              <span className="line-clamp-2">{face?.title}</span>
             </span>
-            <span className="@max-[5.5rem]:line-clamp-1 line-clamp-2 break-words text-2xs text-ink-3 leading-tight">{face?.subtitle}</span>
+            <span className="@max-[5.5rem]:hidden mt-0.5 px-[7cqw] line-clamp-2 break-words text-2xs text-ink-3 leading-tight">
+              {face?.subtitle}
+            </span>
           </div>
         )
       })}

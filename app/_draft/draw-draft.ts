@@ -39,7 +39,8 @@ export async function drawDraft({ from, graph: drafted, questions }: Draft): Pro
   const used = usedPorts(graph.wires)
   return {
     graph,
-    outline: outlineOf(graph, catalogue),
+    // Bricks without places of their own are drawn in columns, which take less room.
+    outline: outlineOf({ ...graph, nodes: graph.nodes.map((node) => ({ ...node, position: { x: 0, y: 0 } })) }, catalogue),
     faces: new Map(
       graph.nodes.map((node) => [
         node.id,

@@ -50,7 +50,7 @@ export const draftTexts = {
     writes: 'It would write to the chain',
     failed: 'It did not get through',
     demo: 'Use the demo market',
-    demoNote: 'Made-up prices that need no internet.',
+    demoNote: 'Made-up values that need no internet.',
   },
   unsaved: 'Nothing is saved until you open it.',
   asNotes: (count: number) => (count === 1 ? 'One open question goes along as a note.' : `${count} open questions go along as notes.`),

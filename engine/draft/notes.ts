@@ -4,8 +4,6 @@ import type { Question } from './draft'
 const MOST_NOTES = 200
 const WIDTH = 256
 const GAP = 24
-/** From the top of the lowest brick to below its zone’s caption, px. */
-const BELOW = 320
 
 /** A text in parts that each fit a note, which holds 2,000 units: a character may take two. */
 export const noteTexts = (text: string): string[] => (text.length <= 2000 ? [text] : (text.match(/.{1,1000}/gsu) ?? []))
@@ -24,7 +22,7 @@ export function fitNotes(notes: readonly Note[]): Note[] {
   return [...notes.slice(0, MOST_NOTES - 1), { ...last, text, size: noteSize(text) }]
 }
 
-/** A draft’s graph as it is handed over: each open question is a note, and all notes stand in columns below the bricks. */
+/** A draft’s graph as it is handed over: each open question is a note, and all notes stand in columns left of the bricks: above and below, the editor has its own cards. */
 export function withOpenQuestions(graph: Graph, questions: readonly Question[]): Graph {
   const asked = questions
     .flatMap(({ text, choices }) => noteTexts([`**Open question:** ${text}`, ...choices.map(({ label }) => `- ${label}`)].join('\n')))
@@ -32,14 +30,15 @@ export function withOpenQuestions(graph: Graph, questions: readonly Question[]):
   const notes = [...asked, ...(graph.meta.notes ?? [])]
   if (notes.length === 0) return graph
   const places = graph.nodes.map(({ position }) => position)
-  const top = Math.max(0, ...places.map(({ y }) => y)) + BELOW
-  const columns = Math.max(4, Math.ceil(Math.max(0, ...places.map(({ x }) => x)) / (WIDTH + GAP)))
+  const top = Math.min(0, ...places.map(({ y }) => y))
+  const left = Math.min(0, ...places.map(({ x }) => x)) - 2 * GAP
+  const columns = Math.ceil(Math.sqrt(notes.length / 4))
   const ends = Array.from({ length: columns }, () => top)
   const placed = notes.map((note) => {
     const y = Math.min(...ends)
     const column = ends.indexOf(y)
     ends[column] = y + note.size.height + GAP
-    return { ...note, position: { x: column * (WIDTH + GAP), y } }
+    return { ...note, position: { x: left - (columns - column) * (WIDTH + GAP), y } }
   })
   return { ...graph, meta: { ...graph.meta, notes: fitNotes(placed) } }
 }

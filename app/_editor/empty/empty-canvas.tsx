@@ -44,7 +44,7 @@ export function EmptyCanvas() {
       onDragOver={(event) => event.dataTransfer.types.includes(BRICK_MIME) && event.preventDefault()}
       onDrop={drop}
     >
-      <div className="mx-auto flex min-h-full w-full max-w-250 flex-col justify-center gap-6 px-4 py-8">
+      <div className="mx-auto flex min-h-full w-full max-w-250 flex-col justify-center gap-4 px-4 py-4">
         <header className="text-center">
           <h2 className="font-strong text-xl tracking-tight">{texts.title}</h2>
           <p className="mt-1 text-ink-2 text-sm">{texts.text}</p>

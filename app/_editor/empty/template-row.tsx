@@ -63,7 +63,7 @@ export function TemplateRow() {
             <BrickTile name={second?.icon} />
             <span className="min-w-0 flex-1">
               <span className="block truncate font-strong text-sm">{name}</span>
-              <span className="text-ink-3 text-xs">{summary}</span>
+              <span className="line-clamp-3 text-ink-3 text-xs">{summary}</span>
             </span>
             <ArrowRight size={15} aria-hidden="true" className="shrink-0 text-ink-3" />
           </button>

@@ -1,0 +1,112 @@
+import { expect, type Locator, type Page } from '@playwright/test'
+import { dropFile, FEED_JOB, FEED_SENTENCE, withoutLiveSources } from '../drafts'
+import { seriousOn } from '../serious-on'
+import { installTestWallet } from '../wallet/install-test-wallet'
+import { brick, bricksCalled, openEmpty, pasteText, savedGraph, templateText } from './editor.fixture'
+import { test } from './test.fixture'
+
+const windowOf = (page: Page) => page.getByRole('dialog', { name: /^Draft from/ })
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true })
+const SLOW = { timeout: 60_000 }
+
+async function tabTo(target: Locator, key = 'Tab') {
+  await expect(target).toBeEnabled(SLOW)
+  for (let presses = 0; presses < 200 && !(await target.evaluate((element) => element === document.activeElement)); presses++)
+    await target.page().keyboard.press(key)
+  await expect(target).toBeFocused()
+}
+
+async function press(target: Locator, key?: string) {
+  await tabTo(target, key)
+  await target.page().keyboard.press('Enter')
+}
+
+/** From a draft whose live sources refuse, to a run that has settled. */
+async function deployDraft(page: Page) {
+  const draft = windowOf(page)
+  await press(button(draft, 'Use the demo market'), 'Shift+Tab')
+  await expect(draft.getByRole('region', { name: 'Dry run' })).toContainText('It would write to the chain', SLOW)
+  await expect(button(draft, 'Open in the editor')).toBeInViewport({ ratio: 1 })
+  await press(button(draft, 'Open in the editor'))
+  await expect(page).toHaveURL(/\/w\/(?!new)/, SLOW)
+  await press(button(page, /^Dry run/))
+  await press(button(page, 'Deploy').last())
+  const sheet = page.getByRole('dialog')
+  await press(button(sheet, 'Connect wallet'))
+  await expect(sheet.getByRole('region', { name: 'Text to sign' })).toContainText('a feed of its own', SLOW)
+  await press(button(sheet, 'Sign and deploy'))
+  await press(sheet.getByRole('link', { name: 'Open the deployment' }))
+  await page.waitForURL(/\/deployments\/0x/)
+  await expect(page.getByText('Settled', { exact: true }).filter({ visible: true }).first()).toBeVisible({ timeout: 120_000 })
+}
+
+test.beforeEach(({ page }) => withoutLiveSources(page))
+
+test.describe('by keyboard, at 390 px', () => {
+  test.use({ viewport: { width: 390, height: 844 } })
+  test.describe.configure({ timeout: 300_000 })
+
+  test('a typed sentence becomes a deployed feed', async ({ page, context }) => {
+    await installTestWallet(context, { uris: ['//Sentence'], policy: 'approve' })
+    await openEmpty(page)
+    await tabTo(page.getByRole('textbox', { name: 'Say what you want' }), 'Shift+Tab')
+    await page.keyboard.type(`${FEED_SENTENCE}\n`)
+    const draft = windowOf(page)
+    await expect(draft.getByRole('region', { name: 'In words' })).toContainText(/ETH\/USD.*0\.5/, SLOW)
+    await press(button(draft, '8 decimals assumed'))
+    await tabTo(draft.getByRole('textbox', { name: 'Your answer' }))
+    await page.keyboard.type('many\n')
+    await expect(draft.getByRole('alert')).toBeVisible()
+    expect(await seriousOn(page)).toEqual([])
+    await page.keyboard.press('ControlOrMeta+A')
+    await page.keyboard.type('6\n')
+    await expect(button(draft, '6 decimals')).toBeVisible()
+    await deployDraft(page)
+  })
+
+  test('a dropped job becomes one, with its question answered on the way', async ({ page, context }) => {
+    await installTestWallet(context, { uris: ['//Job'], policy: 'approve' })
+    await Promise.all([page.waitForResponse(/\/api\/v1\/workflows/), page.goto('/workflows')])
+    await dropFile(page, 'btc-usd.toml', FEED_JOB)
+    const draft = windowOf(page)
+    await expect(button(draft, 'Ask exchanges without it')).toBeFocused(SLOW)
+    await expect(draft.getByRole('group', { name: 'Not converted' })).toContainText('contractAddress')
+    expect(await seriousOn(page)).toEqual([])
+    await page.keyboard.press('1')
+    await expect(draft.getByTestId('question')).toHaveCount(0)
+    await deployDraft(page)
+  })
+})
+
+test('a job that is pasted on a drawing is added to it, with what is open as notes', async ({ page }) => {
+  await openEmpty(page)
+  await pasteText(page, await templateText('eth-usd-demo'))
+  await expect(brick(page, 'Feed write')).toBeVisible()
+  await expect.poll(() => savedGraph(page)).toBeDefined()
+  const drawn = (await savedGraph(page))?.nodes ?? []
+  await pasteText(page, FEED_JOB)
+  await expect(windowOf(page)).toContainText('One open question goes along as a note.', SLOW)
+  expect(await seriousOn(page)).toEqual([])
+  await button(page, 'Add to this one').click()
+  await expect(bricksCalled(page, 'Feed write')).toHaveCount(2)
+  await expect.poll(async () => JSON.stringify(await savedGraph(page))).toMatch(/Open question.*house-prices.*contractAddress/)
+  expect((await savedGraph(page))?.nodes.slice(0, drawn.length)).toEqual(drawn)
+})
+
+test('a broken job says where, and a chosen file’s POST waits until it is asked for', async ({ page }) => {
+  const dryRuns: string[] = []
+  page.on('request', (request) => request.url().endsWith('/dry-runs') && dryRuns.push(request.url()))
+  await openEmpty(page)
+  await dropFile(page, 'cut.toml', FEED_JOB.slice(0, 300))
+  await expect(windowOf(page).getByRole('alert')).toContainText(/line \d+/i, SLOW)
+  await button(windowOf(page), 'Close').click()
+  await button(page, 'Open a share link').click()
+  const tasks = [{ httpTask: { url: 'https://api.example/p', method: 'METHOD_POST', body: '{}' } }, { jsonParseTask: { path: '$.p' } }]
+  const buffer = Buffer.from(`// A price\n${JSON.stringify({ tasks })}`)
+  await page.getByLabel('Choose a file').setInputFiles({ name: 'price.jsonc', mimeType: 'text/plain', buffer })
+  const dry = windowOf(page).getByRole('region', { name: 'Dry run' })
+  await expect(dry).toContainText('POST https://api.example/p', SLOW)
+  expect(dryRuns).toEqual([])
+  await button(dry, 'Send them and dry run').click()
+  await expect(dry).toContainText('It did not get through', SLOW)
+})
