@@ -24,7 +24,7 @@ export const isToml = (text: string): boolean =>
 /** TOML or JSON as plain data, in which a number too long for a double is a text. @throws {Fault} `bad_job`, `too_deep`. */
 export function readData(text: string): unknown {
   try {
-    return plain(isToml(text) ? parse(text, { integersAsBigInt: 'asNeeded' }) : readJsonText(text), 0)
+    return plain(isToml(text) ? readToml(text) : readJsonText(text), 0)
   } catch (error) {
     // Parsers quote the text, and a key may stand there.
     const unquoted = (words: string) => words.replace(/“[^”]{4,}”|[\w+/=-]*\d[\w+/=-]{5,}|[\w+/=-]{16,}/g, '“…”')
@@ -36,6 +36,12 @@ export function readData(text: string): unknown {
     const what = error.message.split('\n')[0]?.replace('Invalid TOML document: ', '')
     throw badJob(`Line ${error.line}, column ${error.column} is not TOML: ${what}.`, 'Mend that line, or copy the job’s definition again.')
   }
+}
+
+function readToml(text: string): unknown {
+  if ((text.match(/^[ \t]*schemaVersion[ \t]*=/gm)?.length ?? 0) > 1) throw badJob('The text holds several jobs.', 'Import one at a time.')
+  // Where no straight quote is left, a program has curled them all.
+  return parse(text.includes('"') ? text : text.replace(/[“”]/g, '"'), { integersAsBigInt: 'asNeeded' })
 }
 
 function plain(value: unknown, level: number): unknown {

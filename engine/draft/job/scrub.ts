@@ -22,7 +22,9 @@ const HOOK =
   /^(https:\/\/(?:hooks\.slack\.com\/\w+|(?:\w+\.)?discord(?:app)?\.com\/api\/webhooks|hooks\.zapier\.com\/hooks|maker\.ifttt\.com\/.*\/key|[\w.-]+\.quiknode\.pro)\/)([\w/-]{8,})/
 /** `"name": "value"`, `name = 'value'` and `"name", "value"`, also with their quotes escaped. */
 const NAMED = /(?<=["'`])(?<=(?<![\w-])([\w-]{2,60})(?:\\{0,8}["']\s{0,40}[,:]|\s{0,40}[:=])\s{0,40}\\{0,8}.)[^"'`\\\n]{1,4000}/g
-const FORM_FIELD = /(?<=^|[?&"'])([\w-]{2,60})=([^&\s"'`\\<>]{1,4000})/g
+const FORM_FIELD = /(?<=^|[?&"'])([\w-]{2,60})=([^&\s"'`\\<>\]]{1,4000})/g
+/** `name=value` without quotes, as in a pipeline; a digit tells it from a variable of a program. */
+const BARE_FIELD = /(?<=[\s[])([\w-]{2,60})=((?=[\w-]{0,200}\d)[\w-]{8,4000})(?=[\s\],])/g
 const BEARER = /\b((?:Bearer|Basic) )((?=[\w.+/~-]{0,200}[\d=])[\w.+/=~-]{12,})/g
 const PEM = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^-]*(?:-----END [A-Z ]{0,20}PRIVATE KEY-----)?/g
 const MAIL = /(?<![\w.+-])[\w.+-]{1,64}@(?:[a-z\d-]{1,63}\.){1,5}[a-z]{2,20}\b/gi
@@ -75,6 +77,7 @@ export function createScrubber(): Scrubber {
       )
       .replace(ADDRESS, inPath)
       .replace(FORM_FIELD, (_, name, value) => `${name}=${named(name, value)}`)
+      .replace(BARE_FIELD, (_, name, value) => `${name}=${named(name, value)}`)
       .replace(NAMED, (value, name) => named(name, value))
       .replace(BEARER, (_, scheme, key) => scheme + secret('AUTHORIZATION', key, 'The key in “Authorization”'))
       .replace(/[\w.-]{16,4000}/g, (word) => named('', word))

@@ -60,7 +60,10 @@ export function closedAt(url: string): string | undefined {
  * address is followed by a blank and the market that is subscribed to.
  */
 export function tickerAt(url: string, path: string): Ticker | undefined {
-  const steps = path.split(/[$.[\]'"]+/).filter(Boolean)
+  const steps = path
+    .replace(/\[(\d+),'\1'\]/g, '[$1]')
+    .split(/[$.[\]'"]+/)
+    .filter(Boolean)
   if (GECKO.test(url)) {
     const quote = steps.slice(1).join().toUpperCase()
     const base = steps[0] && GECKO_COINS.find((coin) => exchanges.coingecko.market(coin, quote, 'last')?.symbol === steps[0])

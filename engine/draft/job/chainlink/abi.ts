@@ -13,11 +13,16 @@ const INTEGER = /^u?int\d*$/
 const wantOf = (type: string): Want => (INTEGER.test(type) ? 'decimal' : type === 'string' ? 'text' : type === 'bool' ? 'bool' : 'bytes')
 
 /** Names of ports begin with a letter. A parameter’s name is no part of a call. */
-const portOf = (name: string): string =>
-  name
-    .replace(/^[^A-Za-z]+|\$/g, '')
-    .slice(0, 50)
-    .replace(/^(?:run|at|time|block|hash|)$/, '$&Value')
+function portOf(name: string): string {
+  const plain = name.replace(/^[^A-Za-z]+|\$/g, '').slice(0, 50)
+  try {
+    // Without its underscore, `_bytes` is a word of Solidity.
+    const [read] = parseAbiParameters(`bool ${plain}` as string)
+    return read?.name && !['run', 'at', 'time', 'block', 'hash'].includes(plain) ? plain : `${plain}Value`
+  } catch {
+    return `${plain}Value`
+  }
+}
 
 /** Parameters as in Solidity. */
 export const listed = (values: readonly Pick<Argument, 'name' | 'type'>[]): string =>

@@ -32,6 +32,12 @@ export function drawEnds(drawing: Drawing, job: Job, reads: readonly Read[], dev
     part.lacks = `${drawn.message} Nothing is written or sent.`
     drawBefore(drawing, end, new Set())
   }
+  if (deviation && ends.some(({ result }) => typeof result === 'function'))
+    job.ledger.notConverted(
+      'The threshold and heartbeat',
+      'The job ends in a request or a call, which is made in every run. Put a Deviation before it.',
+      deviation,
+    )
   if (ends.length > 1 && !ends.some(({ result }) => typeof result === 'function'))
     job.ledger.notConverted(
       'The job’s result',

@@ -71,9 +71,7 @@ function read(data: unknown, ledger: Ledger, fileName: string): Draft {
   if (type === 'keeper') drawUpkeep(drawing, job)
   else drawEnds(drawing, job, reads, deviation)
   spec.take('schemaVersion')
-  ledger.converted(spec.taken().join(', '), `The workflow, started by “${start.brick}”${deviation ? ', with a Deviation' : ''}`, [
-    drawing.trigger.run.node,
-  ])
+  ledger.converted(spec.taken().join(', '), `The workflow, started by “${start.brick}”`, [drawing.trigger.run.node])
   leaveOut(ledger, spec, /^contract(?:address|id)$/, 'Chainlink’s contract is not written to. Point those who read it at the new one.')
   leaveOut(ledger, spec, /^/, 'Nothing here stands for these settings of a Chainlink node.')
   return finishPlan(ledger, parts, name, { targets: job.targets })

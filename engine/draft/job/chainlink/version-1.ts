@@ -9,11 +9,15 @@ const FORMATS = { ethuint256: 'uint256', ethint256: 'int256', ethbool: 'bool', e
 /** The node’s own adapters that have no counterpart. Any other name is that of a bridge. */
 const OTHERS = ['compare', 'sleep', 'random', 'wasm', 'nooppend', 'nooppendoutgoing', 'resultcollect', 'ethtxabiencode']
 
+/** A node read names whatever their case; all others are read in small letters here. */
+const NAMES = ['requestData', 'pollTimer', 'idleTimer', 'functionSelector', 'dataPrefix', 'copyPath', 'extPath', 'queryParams']
+
 const typeOf = (item: unknown): string => textOf(fieldsOf(item).type).toLowerCase()
 
 function paramsOf(item: unknown): Fields {
   const { type: _, params, ...beside } = fieldsOf(item)
-  return { ...beside, ...fieldsOf(params) }
+  const spelled = (name: string) => NAMES.find((known) => known.toLowerCase() === name.toLowerCase()) ?? name.toLowerCase()
+  return Object.fromEntries(Object.entries({ ...beside, ...fieldsOf(params) }).map(([name, value]) => [spelled(name), value]))
 }
 
 /** A job of version 1 as the settings and tasks of version 2. */
@@ -58,7 +62,13 @@ export function fromVersion1({ initiators, tasks: given, ...rest }: Fields, ledg
       add({ ...more, type: more.dataPrefix ? 'ethtx with a prefix' : 'ethtx', to }, task)
       continue
     }
-    const attributes = attributesOf(task, { value, data, request, isFirst: at === 0 })
+    const attributes = attributesOf(task, { value, data, request, isFirst: at === 0 && type !== 'fluxmonitor' })
+    if (attributes.type === 'bridge' && (request || type === 'webhook'))
+      ledger.notConverted(
+        `What callers told ${typeOf(task)}`,
+        'The node added a request’s own fields to the adapter’s data. Add those that it needs to the body.',
+        task,
+      )
     const id = add(attributes, task)
     value = attributes.type === 'bridge' ? `$(${id}.data.result)` : `$(${id})`
     data = attributes.type === 'bridge' ? `$(${id}.data)` : value

@@ -34,6 +34,7 @@ export function gather(ledger: Ledger, how: Gathering, given: readonly (Term | L
   const all = listed(how, terms, least)
   const market = how === 'median' || (how === 'mean' && terms.length === 2) ? oneMarket(terms, all) : undefined
   if (market || !mayShrink) return market ?? all
+  if (first.standIn && terms.every(({ standIn }) => standIn === first.standIn)) return owing(first, all.parts)
   const living = terms.filter(({ ticker }) => !ticker || !isClosed(ticker.exchange))
   for (const term of terms) strikeClosed(term)
   if (living.length === 0) return terms.every(({ ticker }) => ticker?.base === first.ticker?.base) ? first : all

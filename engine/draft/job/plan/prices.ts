@@ -45,6 +45,7 @@ function oracle(pair: string, sources: readonly ExchangeId[], least: number, of:
 /** A pair from exchanges that the job does not name; with `why`, the reader is asked which. */
 export const livingPrice = (pair: string, why?: string): Term => ({
   parts: new Set(),
+  standIn: pair,
   type: 'decimal',
   draw(drawing) {
     const groups = (pair.endsWith('/USDT') ? [FOR_TETHER, FOR_DOLLARS] : [FOR_DOLLARS, FOR_TETHER])

@@ -37,6 +37,8 @@ export interface Term {
   selected?: { of: Term; path: string }
   /** It is what one market says. */
   ticker?: Ticker
+  /** It is the price of this pair at exchanges that the job does not name. */
+  standIn?: string
   /** It is the dollar price of this coin. */
   peg?: string
   /** It is another number times a power of ten. */
