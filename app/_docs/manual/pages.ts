@@ -9,6 +9,7 @@ export const manualPages = [
   { id: 'api', title: 'HTTP API', icon: 'plug', text: 'Routes, errors, signed acts, webhooks and events.' },
   { id: 'contracts', title: 'Contracts', icon: 'blocks', text: 'Read a feed or receive a report in a contract of yours.' },
   { id: 'chain-triggers', title: 'Chain triggers', icon: 'link', text: 'Events, thresholds and blocks: finality, order, downtime, loops.' },
+  { id: 'importing', title: 'Importing', icon: 'plug', text: 'Jobs of Chainlink and Switchboard, flows of n8n and Node-RED.' },
   { id: 'trust', title: 'Trust', icon: 'shield-check', text: 'What is simulated, who could cheat, and what then happens.' },
   { id: 'network', title: 'Network', icon: 'waypoints', text: 'How the simulated network works, and what of it is not real.' },
   { id: 'figures', title: 'Figures', icon: 'sigma', text: 'What was measured, with the command that measures it.' },

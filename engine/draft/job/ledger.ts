@@ -9,6 +9,8 @@ import type { Scrubber } from './scrub'
 /** A question, and how its answer is read. */
 export interface Asking extends Omit<Question, 'problem' | 'choices'> {
   choices?: Question['choices']
+  /** The answer is a personal detail that is given on purpose, such as who gets a mail, and stays as it is. */
+  asTyped?: boolean
   /** Why a typed answer does not do; undefined when it does. */
   check?(answer: string): string | undefined
 }
@@ -17,6 +19,8 @@ export interface Asking extends Omit<Question, 'problem' | 'choices'> {
 export interface Ledger {
   catalogue: Catalogue
   add: Sketch['add']
+  /** For a file’s own notes: there is room for 30 of 1,000 characters. */
+  note: Sketch['note']
   converted(what: string, became: string, nodes?: readonly string[]): void
   /** Also sticks a note with the original on the canvas, below the brick `near`. */
   notConverted(what: string, why: string, original: unknown, near?: string): void
@@ -31,7 +35,7 @@ export interface Ledger {
   finish(name: string, meta?: Parameters<Sketch['finish']>[1]): Draft
 }
 
-const MAX_NOTES = 60
+const MAX_NOTES = 45
 const MAX_ENTRIES = 5000
 
 /** Begins the draft of one file. */
@@ -48,11 +52,11 @@ export function createLedger(from: Draft['from'], catalogue: Catalogue, answers:
     if (entries.push(entry) > MAX_ENTRIES) throw tooLarge(`The file has more than ${MAX_ENTRIES} steps and settings.`)
   }
 
-  function decide({ check, choices = [], ...rest }: Asking, assumed?: string): string | undefined {
+  function decide({ check, asTyped, choices = [], ...rest }: Asking, assumed?: string): string | undefined {
     const question = { ...rest, choices }
     const given = Object.hasOwn(answers, question.id) ? answers[question.id]?.trim() : undefined
     const choiceOf = (value: string) => choices.find((choice) => choice.value === value)
-    const answer = given && !choiceOf(given) ? scrubber.text(given) : given
+    const answer = given && !asTyped && !choiceOf(given) ? scrubber.text(given) : given
     const problem = !answer || choiceOf(answer) ? undefined : question.typed ? check?.(answer) : 'Choose one of the answers.'
     const value = answer && !problem ? answer : assumed
     if (problem || value === undefined) questions.set(question.id, { ...question, ...(problem ? { problem } : {}) })
@@ -76,6 +80,7 @@ export function createLedger(from: Draft['from'], catalogue: Catalogue, answers:
       if (!scrubber.removed.some((entry) => entry.what === what)) list(scrubber.removed, { what })
     },
     secret: scrubber.secret,
+    note: sketch.note,
     ask: (question) => decide(question),
     assume: (question, value) => decide(question, value) ?? value,
     finish(name, meta = {}) {

@@ -1,7 +1,7 @@
 import { parseAbiParameters } from 'viem'
 import type { PortRef } from '../../../graph/graph'
 import { entryOf } from '../data'
-import { unscaled } from '../plan/arithmetic'
+import { formula, unscaled } from '../plan/arithmetic'
 import { record, selectAll } from '../plan/json'
 import { Lack, needed } from '../plan/parts'
 import { type Drawing, owing, partsOf, type Term, through, type Want } from '../plan/term'
@@ -45,7 +45,12 @@ function termFor({ type, value }: Argument): Term {
   const term = needed(value)
   if (term.encoded || term.type === 'bytes') return term
   if (/^u?int\d*\[\]$/.test(type)) return selectAll(term, '$[*]')
-  if (type.includes('[') || type === 'address') throw new Lack(`A value of the run cannot be made a ${type} here.`)
+  if (type.includes('[')) throw new Lack(`Of lists only those of integers are converted, and this is ${type}.`)
+  if (type === 'address') {
+    // Only Decode makes an address, and it takes a word of 32 bytes.
+    const word = formula((text) => `"0x${'0'.repeat(24)}" + ${text}.substring(2)`, [term], 'text', 'text')
+    return through(word, 'bytes', 'decode', { format: 'abi', types: 'address value' }, 'bytes')
+  }
   const size = /^bytes(\d+)$/.exec(type)?.[1]
   return size ? through(term, 'text', 'decode', { format: 'hex', size: Number(size) }, 'bytes') : term
 }
@@ -68,7 +73,7 @@ export function wire(drawing: Drawing, values: readonly Argument[], agreed: bool
   for (const argument of values.map(unwrapped)) {
     const { name, type } = argument
     const term = needed(argument.value)
-    if (type === 'address' && term.literal !== undefined) {
+    if (type === 'address' && term.literal) {
       ports[name] = ledger.add('constant', { value: term.literal.toLowerCase(), type: 'address(evm)' }).port('value')
       continue
     }

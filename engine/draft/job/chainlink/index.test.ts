@@ -10,7 +10,17 @@ const PRICE = `${GET} p [type=jsonparse path=b] x [type=multiply times=100] get 
 const write = (type = 'int256', value = 'x') =>
   `call [type=ethabiencode abi="set(${type} _v)" data=<{"_v": $(${value})}>] tx [type=ethtx to="${TO}"] call -> tx`
 const replies = {
-  'https://own.example/': { a: 10, b: 2.5, c: 10, list: [4, 5], by: { 1: 7 }, word: 'Hé', yes: true, hex: `0x${'0'.repeat(62)}2a` },
+  'https://own.example/': {
+    a: 10,
+    b: 2.5,
+    c: 10,
+    list: [4, 5],
+    by: { 1: 7 },
+    word: 'Hé',
+    yes: true,
+    who: TO,
+    hex: `0x${'0'.repeat(62)}2a`,
+  },
 }
 const hexOf = (text: string) => BigInt(`0x${Buffer.from(text).toString('hex').padEnd(64, '0')}`)
 const ids = ({ questions }: ReturnType<typeof drafted>) => questions.map(({ id }) => id)
@@ -41,6 +51,7 @@ describe('Chainlink’s tasks', () => {
     ['x [type=mean values="$(get.list)" precision=0]', [5n]],
     ['x [type=mode values=<[$(get.a), $(get.b), $(get.c)]>]', [10n], 'int256', 'x.results.0'],
     ['a [type=jsonparse path=no] b [type=jsonparse path=a] x [type=any] get -> a -> x; get -> b -> x', [10n]],
+    ['x [type=memo value="$(get.who)"]', [BigInt(TO)], 'address'],
     ['x [type=length input="$(get.word)"]', [3n]],
     ['x [type=lessthan left="$(get.b)" right=3]', [1n], 'bool'],
     ['x [type=lowercase input="$(get.word)"]', [32n, 3n, hexOf('hé')], 'string'],

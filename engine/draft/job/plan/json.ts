@@ -7,6 +7,7 @@ import { marketPrice } from './prices'
 import { type Drawing, literal, owing, partsOf, type Term, through } from './term'
 
 const MAX_TEMPLATE = 10_000
+const MAX_SETTING = 2000
 
 /** An object or a list of values. */
 export function record(fields: Readonly<Record<string, Term>>, isList = false): Term {
@@ -57,6 +58,7 @@ export function written(term: Term, agreed = false): Term {
 export function select(from: Term, given: string): Term {
   if (given === '$') return from
   const { of, path } = from.selected ? { of: from.selected.of, path: from.selected.path + given.slice(1) } : { of: from, path: given }
+  if (path.length > MAX_SETTING) throw new Lack(`Its path is longer than ${MAX_SETTING} characters.`)
   try {
     compilePath(path)
   } catch (error) {
@@ -115,6 +117,7 @@ export interface Request {
 
 /** The reply to a request whose body is text. */
 export function reply({ method, url, headers, body }: Request, name?: string): Term {
+  if (url.length > MAX_SETTING) throw new Lack(`Its address is longer than ${MAX_SETTING} characters.`)
   const isPlain = method === 'GET' && !body && Object.keys(headers).length === 0
   return {
     parts: partsOf(body ? [body] : []),

@@ -26,6 +26,8 @@ export function needed<T>(value: T | Lack | undefined): T {
 export interface Part {
   what: string
   original: unknown
+  /** The job that it is in, where a file has several. */
+  within: string | undefined
   /** The brick that stands for it. */
   drawn?: { node: string; title: string }
   /** In what that brick differs. */
@@ -81,7 +83,7 @@ export function leaveOut(ledger: Ledger, settings: Settings, names: RegExp, why:
 /** The tasks of one file. */
 export interface Parts {
   /** @throws {Fault} `too_large`. */
-  add(what: string, original: unknown): Part
+  add(what: string, original: unknown, within?: string): Part
   /** Puts each into one of the lists. */
   list(ledger: Ledger): void
 }
@@ -93,8 +95,8 @@ export const MAX_TASKS = 500
 export function createParts(): Parts {
   const parts: Part[] = []
   return {
-    add(what, original) {
-      const part = { what, original }
+    add(what, original, within) {
+      const part = { what, original, within }
       if (parts.push(part) > MAX_TASKS) throw tooLarge(`The job has more than ${MAX_TASKS} tasks.`)
       return part
     },
@@ -107,11 +109,12 @@ export function createParts(): Parts {
           ? [drawn.title, part.remark].filter(Boolean).join(': ')
           : (part.lacks ?? part.unused ?? 'Nothing that was converted uses its result.')
         const last = groups.at(-1)
-        if (last?.lot === lot && last.node === drawn?.node && last.parts.length < 6) last.parts.push(part)
+        if (last?.lot === lot && last.node === drawn?.node && last.parts[0]?.within === part.within && last.parts.length < 6)
+          last.parts.push(part)
         else groups.push({ lot, node: drawn?.node, parts: [part] })
       }
       for (const { lot, node, parts: group } of groups) {
-        const what = [...new Set(group.map((part) => part.what))].join(', ')
+        const what = [group[0]?.within, [...new Set(group.map((part) => part.what))].join(', ')].filter(Boolean).join(': ')
         const originals = group.map(({ original }) => (typeof original === 'string' ? original : JSON.stringify(original)))
         if (node) ledger.converted(what, lot, [node])
         else ledger.notConverted(what, lot, originals.join('\n'))

@@ -38,7 +38,7 @@ function read(data: unknown, ledger: Ledger, fileName: string): Draft {
   const parts = createParts()
   const stranded: Term[] = []
   const terms = jobs.map((job, at) => {
-    const name = jobs.length > 1 ? `job ${at + 1}` : cut(title, 30) || 'the job'
+    const name = jobs.length > 1 ? `Job ${at + 1}` : cut(title, 30) || 'The job'
     return readJob(job, { ledger, parts, name, variables: new Map(), stranded }, true)
   })
   const seconds = amount(ledger, feed, ['minUpdateDelaySeconds'], 'Interval')

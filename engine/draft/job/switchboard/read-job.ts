@@ -36,7 +36,7 @@ function readTasks(tasks: readonly unknown[], input: Term | Lack | undefined, sc
 
 function readTask(task: unknown, before: Term | Lack | undefined, scope: Scope, isSole: boolean): Term | Lack | undefined {
   const [[kind, fields] = ['task', undefined], ...more] = Object.entries(fieldsOf(task))
-  const part = scope.parts.add(`${cut(kind, 40)} of ${scope.name}`, task)
+  const part = scope.parts.add(cut(kind, 40), task, scope.name)
   const step: Step = {
     ...settingsOf(fieldsOf(fields)),
     ledger: scope.ledger,
@@ -52,7 +52,8 @@ function readTask(task: unknown, before: Term | Lack | undefined, scope: Scope, 
     if (before) needed(before)
     if (more.length > 0) throw new Lack('It is several tasks in one, and their order is not known.')
     const read = entryOf(TASKS, kind.toLowerCase().replace(/_|task$/g, ''))
-    if (!read) throw new Lack('No brick does this. Workers read web addresses and EVM chains, not the state of Solana programs.')
+    if (!read)
+      throw new Lack('This task has no counterpart. Workers read web addresses and EVM chains, and nothing of Solana or Switchboard.')
     const term = read(step)
     const rest = restOf(step)
     if (rest) throw new Lack(`Nothing here stands for ${cut(Object.keys(rest).join(', '), 100)}, which may change its result.`)
