@@ -24,7 +24,7 @@ export const isToml = (text: string): boolean =>
 /** TOML or JSON as plain data, in which a number too long for a double is a text. @throws {Fault} `bad_job`, `too_deep`. */
 export function readData(text: string): unknown {
   try {
-    return plain(isToml(text) ? readToml(text) : readJsonText(text), 0)
+    return plain(isToml(text) ? readToml(text) : readJson(text), 0)
   } catch (error) {
     // Parsers quote the text, and a key may stand there.
     const unquoted = (words: string) => words.replace(/“[^”]{4,}”|[\w+/=-]*\d[\w+/=-]{5,}|[\w+/=-]{16,}/g, '“…”')
@@ -36,6 +36,19 @@ export function readData(text: string): unknown {
     const what = error.message.split('\n')[0]?.replace('Invalid TOML document: ', '')
     throw badJob(`Line ${error.line}, column ${error.column} is not TOML: ${what}.`, 'Mend that line, or copy the job’s definition again.')
   }
+}
+
+/** Manuals show tasks without the brackets of their list, and fields without their braces. */
+function readJson(text: string): unknown {
+  let mistake: unknown
+  for (const whole of [text, `[${text}\n]`, `{${text}\n}`]) {
+    try {
+      return readJsonText(whole)
+    } catch (error) {
+      mistake ??= error
+    }
+  }
+  throw mistake
 }
 
 function readToml(text: string): unknown {

@@ -32,6 +32,7 @@ describe('a Switchboard job', () => {
     ['arithmetic', own('$.a', { subtractTask: { scalar: -2 } }, { divideTask: { job: own('$.b') } }, { addTask: { big: '0.2' } }), 5],
     ['an inverse', own('$.b', { powTask: { scalar: -1 } }), 0.4],
     ['values alone', [{ valueTask: { value: 3 } }, { multiply_task: { scalar: 2 } }], 6],
+    ['tasks copied out of a program', '{ valueTask: { value: 3 } }, // three\n{ addTask: { scalar: 1 } },', 4],
     ['one value', { valueTask: { value: 3 } }, 3],
     ['a filter', own('$.rows[?(@.id === "x" && @.p > 1.5)].p'), 6],
     ['older paths', own('usd-coin', { addTask: { job: own('$.list.1') } }), 9],

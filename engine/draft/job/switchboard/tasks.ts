@@ -20,7 +20,10 @@ function operand(step: Step): Term {
   const job = step.take('job')
   if (job) return needed(step.job(job))
   const feed = step.take('aggregatorPubkey')
-  return feed ? feedAt(step, feed) : numberOf(step, step.take('scalar', 'big', 'value'))
+  if (feed) return feedAt(step, feed)
+  const number = step.take('scalar', 'big', 'value')
+  if (number === undefined) throw new Lack('It has none of scalar, big, value, job and aggregatorPubkey.')
+  return numberOf(step, number)
 }
 
 function jsonParse(step: Step): Term {
