@@ -71,7 +71,7 @@ function Run({ drawn: { graph, held }, onDemo }: { drawn: Drawn; onDemo: (() => 
             <Skeleton className="h-5 w-full" />
           </>
         )}
-        {result && <Result result={result} />}
+        {result && <Result result={result} hasDemo={onDemo !== undefined} />}
         {problem && <ToneText tone="bad">{`${problem.detail} ${problem.remedy}`}</ToneText>}
       </div>
       <div className="flex flex-wrap gap-2">
@@ -95,7 +95,7 @@ function Run({ drawn: { graph, held }, onDemo }: { drawn: Drawn; onDemo: (() => 
   )
 }
 
-function Result({ result }: { result: DryRunResult }) {
+function Result({ result, hasDemo }: { result: DryRunResult; hasDemo: boolean }) {
   const { ok, report, reason, quorum, start } = result
   const agreed = agreedValue(result)
   const value = agreed && sayJudged(agreed.value)
@@ -112,7 +112,8 @@ function Result({ result }: { result: DryRunResult }) {
       <ToneText tone={ok ? 'ok' : 'bad'} className="font-medium">
         {!ok ? texts.failed : report?.slots.length ? texts.writes : texts.passed}
       </ToneText>
-      {reason && <p className="text-ink-2">{ok ? reason.message : `${reason.message} ${reason.remedy}`}</p>}
+      {reason && <p className="text-ink-2">{reason.message}</p>}
+      {reason && !ok && !hasDemo && <p>{reason.remedy}</p>}
       {start && <p className="text-ink-3">{start.message}</p>}
     </>
   )

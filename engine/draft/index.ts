@@ -3,6 +3,7 @@ import type { Catalogue } from '../compile/catalogue'
 import { looksLikeJob } from '../graph/looks-like-job'
 import type { Answers, Draft } from './draft'
 import { draftJob, isJob } from './job'
+import { withMarketChip } from './market-chip'
 import { draftSentence } from './sentence'
 
 /** Whether a text is read as a sentence. A file or a broken job never is: it may hold keys, and its words would give a graph by chance. */
@@ -17,5 +18,5 @@ export function draftText(
   if (/"format"\s*:\s*"phat\.graph\//.test(text))
     throw new Fault('bad_request', 'This is a graph already.', { remedy: 'Import or compile it as it is.' })
   if (isSentence(text, fileName)) return draftSentence(text, given)
-  return draftJob(text, { ...given, ...(fileName === undefined ? {} : { fileName }) })
+  return withMarketChip(draftJob(text, { ...given, fileName }), given.answers)
 }
