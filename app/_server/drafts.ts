@@ -1,15 +1,27 @@
 import { Fault } from '@/bricks/kit'
-import { draftText } from '@/engine/server'
+import { draftText, isSentence, modelMessages, readModelReply, wantsModel } from '@/engine/server'
 import { catalogue } from './catalogue'
+import { installation } from './installation'
 import { statuses } from './problem'
 import type { Call, Reply } from './use-case'
 
 /** Drafts a graph from a sentence or a job. Nothing of the text is stored or logged: it may hold keys. */
 export async function makeDraft({ body: { text, fileName, answers } }: Call<'makeDraft'>): Reply<'makeDraft'> {
   try {
-    return draftText(text, { catalogue, answers, fileName })
+    const { filled, ...trouble } = isSentence(text, fileName) && wantsModel(text) ? await askModel(text) : {}
+    return { ...draftText(text, { catalogue, answers, fileName, filled }), ...trouble }
   } catch (error) {
     throw unlogged(error)
+  }
+}
+
+/** Whatever becomes of the model, the rules go on. */
+async function askModel(text: string): Promise<{ filled?: ReturnType<typeof readModelReply>; modelProblem?: string }> {
+  try {
+    return { filled: readModelReply((await installation().askModel(modelMessages(text))) ?? '') }
+  } catch (error) {
+    const { message, remedy } = Fault.from(error)
+    return { modelProblem: `${message} ${remedy}` }
   }
 }
 

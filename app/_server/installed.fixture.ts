@@ -14,7 +14,7 @@ import { closeInstallation } from './installation'
 const NAMES = ['DATABASE_URL', 'PHAT_DIR', 'CHAIN_RPC_URL', 'PHAT_ALLOW_HOSTS'] as const
 
 /** An installation that the routes of this process serve. Its engine runs, unless the test starts it itself. */
-export async function serveInstallation({ isRunning = true, hasSamples = false } = {}): Promise<Installation> {
+export async function serveInstallation({ isRunning = true, hasSamples = false, allow = [] as string[] } = {}): Promise<Installation> {
   const installation = await openInstallation()
   const { settings, anvil, source } = installation
   const [chain] = settings.chains
@@ -28,7 +28,7 @@ export async function serveInstallation({ isRunning = true, hasSamples = false }
     DATABASE_URL: settings.databaseUrl,
     PHAT_DIR: settings.phatDir,
     CHAIN_RPC_URL: anvil.url,
-    PHAT_ALLOW_HOSTS: source.host,
+    PHAT_ALLOW_HOSTS: [source.host, ...allow].join(','),
   })
   if (isRunning) await installation.engine.start()
   else await introduce(installation)

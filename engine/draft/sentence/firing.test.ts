@@ -52,6 +52,8 @@ describe('a drafted workflow', () => {
     ['slack if eth is above 40 or below 30', { repeat: 'once' }, [35, 41, 42, 35, 29, 28], [41, 29]],
     ['slack if sol drops 10% in 1h', {}, [100, 115, 110, 103, 102], [103]],
     ['slack if sol drops 10% in 20 min', {}, [100, 97, 94, 91, 88, 85], []],
+    ['slack if sol drops 10%', {}, [100, 120, 110, 108, 130], [108]],
+    ['slack when ltc goes up and reaches 90', {}, [80, 91], [91]],
     ['write eth when it moves 1%', {}, [100, 100.5, 101, 101.5, 99], [100, 101, 99]],
     ['slack if eth is over 40, at most once an hour', {}, [41, 30, 42, 30, 30, 30, 30, 43], [41, 43]],
   ])('%s %j', async (text, answers, amounts, expected) => {

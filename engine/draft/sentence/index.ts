@@ -11,7 +11,7 @@ import { drawShape } from './shapes'
 import { clean } from './tokens/clean'
 import { tokenize } from './tokens/tokenize'
 
-export { type Filled, filledSchema, modelMessages, readModelReply, wantsModel } from './model'
+export { type Filled, modelMessages, readModelReply, wantsModel } from './model'
 
 interface Options {
   catalogue: Catalogue

@@ -14,7 +14,7 @@ import { tokenize } from './tokens/tokenize'
 const slot = z.string().min(1).max(80).optional()
 
 /** The slots that a model may fill. None of them says that a chain is written to, and none holds an address. */
-export const filledSchema = z.object({ pair: slot, measure: slot, place: slot, threshold: slot, every: slot, channel: slot })
+const filledSchema = z.object({ pair: slot, measure: slot, place: slot, threshold: slot, every: slot, channel: slot })
 
 export type Filled = z.output<typeof filledSchema>
 

@@ -99,7 +99,6 @@ describe('a sentence that leaves doubt', () => {
   })
 
   it.each([
-    ['slack if sol falls 4%', 'window'],
     ['slack if sol is over 300 or under 100', 'repeat'],
     ['slack if wrapped sol is over 300', 'words'],
   ])('“%s” stands, with a question beside it', (text, id) => {

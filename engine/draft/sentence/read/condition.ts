@@ -62,6 +62,9 @@ function wordsAround(reading: Reading, number: Token): { lead: Token[]; trail: T
     'fiat',
     'price',
   )
+  // “Goes down and reaches 5” is one thought.
+  const way = is(before.at(-1), 'reach') && reading.beside(before.at(-1), -1, 'and') && reading.beside(before.at(-1), -2, 'move')
+  if (way) before.push(way)
   const after = reading.run(
     number,
     1,

@@ -1,5 +1,6 @@
 import { canonicalDecimal } from '../../../../bricks/kit'
 import { readTyped } from '../ask/typed'
+import { is, type Token } from '../tokens/token'
 import type { Condition, Drafting } from './drafting'
 
 const NUMBER = String.raw`(?:0|[1-9]\d{0,29})(?:\.\d{1,30})?`
@@ -31,10 +32,12 @@ export function settleCondition(
   limit?: { rule: string; holds(condition: Condition): boolean },
 ): Condition {
   const hints = reading.free('move', 'above', 'below', 'reach', 'vague', 'deviation', 'peg', 'outside')
-  const loose = reading.free('number').filter((number) => !reading.beside(number, 1, 'unit'))
+  // Neither the start of “15-20 seconds” nor the amount in “drops by 100” is a line.
+  const isAmount = (number: Token) => reading.run(number, -1, 'fiat', 'by').some((token) => is(token, 'by'))
+  const loose = reading.free('number').filter((number) => !reading.beside(number, 1, 'unit') && !reading.beside(number, -1, 'every'))
   const side = reading.free('above', 'below')[0]?.kind
   const way = reading.all('move')[0]?.value ?? 'moves'
-  const asksPercent = !side && loose.length === 0 && usual.length === 0 && reading.has('move', 'deviation', 'heartbeat')
+  const asksPercent = !side && loose.every(isAmount) && usual.length === 0 && reading.has('move', 'deviation', 'heartbeat')
   const hasCadence = ['every', 'time', 'days', 'cron'].some((slot) => interview.peek(slot))
   const isOpen =
     limit ||
@@ -42,7 +45,10 @@ export function settleCondition(
     reading.has('when', 'heartbeat') ||
     (!hasCadence && (interview.peek('destination') === 'notify' || loose.length > 0 || reading.slots.get('destination') === 'notify'))
   const said = numbersOf(parseCondition(reading.slots.get('threshold') ?? '') ?? {}).filter(() => !reading.has('percent'))
-  const lines = [...said, ...loose.filter((number) => !reading.beside(number, 1, 'percent')).map(({ value }) => value)].slice(0, 2)
+  const lines = [
+    ...said,
+    ...loose.filter((number) => !reading.beside(number, 1, 'percent') && !isAmount(number)).map(({ value }) => value),
+  ].slice(0, 2)
   const condition = interview.settle<Condition>(
     {
       id: 'threshold',

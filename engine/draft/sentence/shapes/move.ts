@@ -6,6 +6,7 @@ import type { Branch, Condition, Drafting } from './drafting'
 
 const YEAR_MS = 365 * DAY_MS
 const DIRECTIONS: Record<string, string> = { rises: 'up', falls: 'down' }
+const SINCE: Record<string, string> = { either: 'up or down', up: 'from the lowest', down: 'from the highest' }
 const heartbeatTopic = duration(
   'heartbeat',
   'How often even without a move?',
@@ -30,7 +31,7 @@ export function drawMove(
     ['last', '1 h', '1 day', '7 days'],
     [Math.max(MINUTE_MS, apartMs), 30 * DAY_MS],
   )
-  const sinceLast = `up or down since the last ${writes ? 'write' : 'message, and once at the start'}`
+  const sinceLast = `${SINCE[direction]} since the last ${writes ? 'write' : 'message'}`
   const windowMs = interview.settle<number>(
     {
       ...within,
@@ -47,9 +48,12 @@ export function drawMove(
       news: `moved ${direction === 'either' ? '' : `${direction} `}${percent}\u00a0% within ${formatDuration(windowMs)}`,
     }
   }
-  if (direction !== 'either') interview.confirm('window', 'Within what time? Without one, a move the other way counts too.')
   const usualMs = writes ? [DAY_MS, 7 * DAY_MS, 30 * DAY_MS].find((ms) => ms > apartMs) : undefined
   const heartbeatMs = interview.settle(heartbeatTopic, `${usualMs ?? YEAR_MS} ms`)
-  const deviation = sketch.add('deviation', { percent, heartbeatMs }, { value })
+  const deviation = sketch.add(
+    'deviation',
+    { percent, heartbeatMs, ...(direction !== 'either' && { direction }), ...(!writes && { quietStart: true }) },
+    { value },
+  )
   return { value: deviation.port('value'), run: deviation.port('pass') }
 }

@@ -34,7 +34,7 @@ export const MEASURES: Readonly<Record<string, Measure>> = {
 
 const placeTopic: Topic<{ name: string; latitude: number; longitude: number }> = {
   id: 'place',
-  text: 'Where? Name a large city, or give latitude and longitude.',
+  text: 'Where? Name a large city, or give latitude and longitude. For a sensor of your own, put its web address into the sentence.',
   offers: ['London', 'Berlin', 'New York', 'Singapore'],
   example: '59.91, 10.75',
   read(text) {
