@@ -31,6 +31,15 @@ export const accountStates: readonly State[] = [
       await expect(page.getByRole('dialog')).toBeVisible()
     },
   },
+  {
+    name: 'settings-model',
+    steps: async ({ page }) => {
+      await open(page, '/settings')
+      await page.getByRole('button', { name: 'Choose a model' }).click()
+      await page.getByRole('button', { name: 'Try and keep' }).click()
+      await expect(page.getByText('The model was not kept')).toBeVisible()
+    },
+  },
   { name: 'settings-loading', steps: withReply('/settings', 'secrets', 'waits') },
   { name: 'settings-failed', steps: withReply('/settings', 'secrets', 'fails') },
   { name: 'login', steps: withReply('/login', 'session', { kind: 'nobody', role: null, member: null }) },
