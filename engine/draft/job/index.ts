@@ -3,13 +3,15 @@ import type { Catalogue } from '../../compile/catalogue'
 import type { Answers, Draft } from '../draft'
 import { chainlink } from './chainlink'
 import { createLedger } from './ledger'
+import { n8n } from './n8n'
+import { nodeRed } from './node-red'
 import { cleanText, isToml, readData } from './read-text'
 import type { Reader } from './reader'
 import { tooLarge } from './refuse'
 import { createScrubber } from './scrub'
 import { switchboard } from './switchboard'
 
-const READERS: readonly Reader[] = [chainlink, switchboard]
+const READERS: readonly Reader[] = [chainlink, switchboard, n8n, nodeRed]
 
 const MAX_CHARACTERS = 1_000_000
 const GELATO = /@gelatonetwork\/|\bWeb3Function\.onRun|"web3FunctionVersion"/

@@ -1,0 +1,197 @@
+import type { Draft } from '../../draft'
+import { cut } from '../data'
+import type { Ledger } from '../ledger'
+import { badJob, tooLarge } from '../refuse'
+import { Board } from './board'
+import type { Flow, FlowNode, Message, Outcome } from './flow'
+import { inOrder } from './order'
+import { Refusal, refuse } from './refusal'
+import { unknown } from './term'
+import { chooseWay, joinWays, leadAlike, placeTrigger, TRIGGER_TITLES, type Way, wordsOf } from './trigger'
+import { Wiring } from './wiring'
+
+const MOST_NODES = 1000
+const MOST_WAYS = 16
+const MOST_NOTES = 30
+
+/** What is known of a node: without `became` it is not converted. */
+interface Fate {
+  became?: string | undefined
+  why?: string
+  /** The node before it that was not converted. */
+  behind?: string
+  differences: Set<string>
+  bricks: number[]
+  inputs: Message[][]
+}
+
+type FateOf = (node: FlowNode) => Fate
+
+/** Refuses a file with no nodes, or too many. */
+export function checkCount(count: number): void {
+  if (count > MOST_NODES) throw tooLarge(`The flow has more than ${MOST_NODES} nodes.`)
+  if (count === 0) throw badJob('The flow has no nodes.', 'Select its nodes and export it again.')
+}
+
+/** Drafts a flow. A node gets bricks only for messages that converted nodes hand to it, so nothing runs behind one that was left out. */
+export function draftFlow(flow: Flow, ledger: Ledger): Draft {
+  const byId = new Map(flow.nodes.map((node) => [node.id, node]))
+  const twice = flow.nodes.find((node) => byId.get(node.id) !== node)
+  if (twice)
+    throw badJob(
+      `Two nodes are called “${cut(twice.id, 80)}”, so their wires cannot be told apart.`,
+      'Rename one, and export the flow again.',
+    )
+  const fates = new Map<FlowNode, Fate>()
+  const fateOf: FateOf = (node) => {
+    const fate = fates.get(node) ?? { differences: new Set(), bricks: [], inputs: [] }
+    fates.set(node, fate)
+    return fate
+  }
+  const board = new Board(ledger.catalogue)
+  walk(flow, byId, findWay(flow, board, ledger, fateOf), board, ledger, fateOf)
+  const ids = board.draw(ledger)
+  let notes = 0
+  for (const node of flow.nodes) {
+    const { became, why, behind, differences, bricks } = fateOf(node)
+    const what = node.name === node.type ? node.type : `${node.name} (${node.type})`
+    const nodes = bricks.flatMap((at) => ids[at] ?? [])
+    if (node.note !== undefined) {
+      const fits = node.note.length <= 3000 && ++notes <= MOST_NOTES
+      if (fits) ledger.note(node.note)
+      if (fits) ledger.converted(what, 'A note')
+      else ledger.notConverted(what, 'The canvas has no room for all of this note.', node.note)
+    } else if (became ?? node.idle) {
+      ledger.converted(what, became ?? `Nothing: ${node.idle}`, nodes)
+      if (differences.size > 0) ledger.notConverted(`A part of ${what}`, [...differences].join(' '), node.original, nodes.at(-1))
+    } else ledger.notConverted(what, why ?? whyUnreached(node, behind), node.original)
+  }
+  return ledger.finish(flow.name)
+}
+
+function whyUnreached({ convert, advice }: FlowNode, behind: string | undefined): string {
+  if (!convert) return advice ?? 'No brick does this.'
+  return behind === undefined
+    ? 'Nothing leads here from the trigger.'
+    : `It stands behind “${behind}”, which was not converted, and must not run without that.`
+}
+
+/** Why something was refused; undefined when it was done. */
+function attempt(work: () => void): string | undefined {
+  try {
+    work()
+    return undefined
+  } catch (error) {
+    if (error instanceof Refusal) return error.message
+    // Reading and writing code recurse as deep as the file nests it.
+    if (error instanceof RangeError) return 'It is nested too deeply.'
+    throw error
+  }
+}
+
+function findWay({ nodes }: Flow, board: Board, ledger: Ledger, fateOf: FateOf): Way | undefined {
+  const found: Way[] = []
+  for (const node of nodes) {
+    const why = attempt(() => {
+      const start = node.start?.()
+      if (!start) return
+      if (start.timings.length === 0 || start.timings.length > 50) refuse('It names no time, or more than 50.')
+      const problem = start.timings.map(({ brick, ...config }) => board.problemOf(brick, config)).find(Boolean)
+      if (problem) refuse(problem)
+      found.push(...start.timings.map((timing) => ({ timing, start, nodes: [node] })))
+    })
+    if (why) fateOf(node).why = why
+  }
+  if (found.length > MOST_NODES) throw tooLarge(`The flow has more than ${MOST_NODES} schedules.`)
+  const ways = joinWays(found)
+  const chosen = chooseWay(ways, ledger)
+  for (const way of ways)
+    for (const fate of way.nodes.map(fateOf)) {
+      if (way === chosen) {
+        Object.assign(fate, { became: TRIGGER_TITLES[way.timing.brick], bricks: [0] })
+        for (const how of way.start.differences ?? []) fate.differences.add(how)
+      } else if (chosen && way.timing.brick === 'manual' && leadAlike(way, chosen)) fate.became = 'Nothing: “Run now” does it'
+      else {
+        fate.why = `A workflow has one trigger. Import the file again and choose this one (${wordsOf(way.timing)}).`
+        fate.differences.add(fate.why)
+      }
+    }
+  return chosen
+}
+
+function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefined, board: Board, ledger: Ledger, fateOf: FateOf): void {
+  const timing = way?.timing ?? { brick: 'manual' }
+  const trigger = placeTrigger(timing, flow, board, ledger)
+  let differences = new Set<string>()
+  const differs = (how: string) => void differences.add(how)
+  const wiring = new Wiring(board, trigger.port('run'), differs)
+  const roots = way?.nodes.slice(0, 1) ?? looseStarts(flow)
+  const first: Message = {
+    data: way?.start.data(trigger) ?? unknown('It takes a value from a node that is not in the file.'),
+    fetched: [],
+    earlier: new Map(),
+  }
+  if (!way) for (const node of roots) fateOf(node).inputs = [[first]]
+
+  /** Does a node’s work whole or not at all. */
+  const place = (fate: Fate, work: () => void) => {
+    const size = board.size
+    differences = fate.differences
+    const why = attempt(work)
+    if (why) {
+      wiring.keep(size)
+      Object.assign(fate, { why, became: undefined })
+    }
+    for (let at = size; at < board.size; at++) fate.bricks.push(at)
+  }
+
+  const done = new Set<FlowNode>()
+  const drawings = new Map<FlowNode, Outcome[]>()
+  for (const node of inOrder([...roots, ...flow.nodes], byId)) {
+    const fate = fateOf(node)
+    const { convert } = node
+    let outcomes: Outcome[] = way && node === roots[0] ? [{ became: '', out: [first] }] : []
+    if (convert && fate.inputs.length > 0 && !(node.joins && fate.behind !== undefined))
+      place(fate, () => {
+        if (fate.inputs.flat().length > MOST_WAYS) refuse(`More than ${MOST_WAYS} ways lead to it.`)
+        const made = convert({ node, ledger, board, wiring, trigger: timing.brick, differs }, fate.inputs)
+        // Drawn on trial, so that a fault is laid to this node rather than to one that needs it.
+        const size = board.size
+        differences = new Set()
+        for (const { draw } of made) draw?.()
+        wiring.keep(size)
+        outcomes = made
+        fate.became = made[0]?.became
+      })
+    done.add(node)
+    drawings.set(node, outcomes)
+    for (const { output, to, input } of node.wires) {
+      const next = byId.get(to)
+      const messages = outcomes.flatMap(({ out, failed }) => (output === 'failed' ? failed : out?.[output]) ?? [])
+      if (!next) fate.differences.add('One of its wires leads to a node that is not in the file.')
+      else if (!fate.became && !node.idle && (fate.why || fate.behind || !convert))
+        fateOf(next).behind ??= fate.why || !convert ? node.name : (fate.behind ?? node.name)
+      else if (!fate.became && fate.behind) fateOf(next).behind ??= fate.behind
+      else if (messages.length === 0) {
+        if (output === 'failed' && fate.bricks.length > 0) fate.differences.add(`Its failure does not lead to “${next.name}” here.`)
+      } else if (done.has(next)) fate.differences.add(`Its wire back to “${next.name}” is left out: a run passes each step once.`)
+      else {
+        const { inputs } = fateOf(next)
+        const named = messages.map((message) => ({ ...message, earlier: new Map(message.earlier).set(node.name, message.data) }))
+        inputs[input] = [...(inputs[input] ?? []), ...named].slice(0, MOST_WAYS + 1)
+      }
+    }
+  }
+  for (const [node, outcomes] of drawings) {
+    const own = board.named(node.name)
+    if (own.length === 0) for (const { draw } of outcomes) place(fateOf(node), () => draw?.())
+    else if (outcomes.some(({ draw }) => draw)) fateOf(node).bricks.push(...own)
+  }
+}
+
+/** Where nodes begin that were copied without any trigger. */
+function looseStarts({ nodes }: Flow): FlowNode[] {
+  const targets = new Set(nodes.flatMap(({ wires }) => wires.map(({ to }) => to)))
+  const firsts = nodes.filter(({ id, note, idle, wires }) => !targets.has(id) && note === undefined && (!idle || wires.length > 0))
+  return firsts.length === 1 && firsts.every(({ convert, idle }) => convert && !idle) ? firsts : []
+}

@@ -1,0 +1,15 @@
+import type { FlowNode } from './flow'
+
+/** The nodes that can be reached from these, each after all that lead to it. A wire to an earlier one closes a loop. */
+export function inOrder(from: readonly FlowNode[], byId: ReadonlyMap<string, FlowNode>): FlowNode[] {
+  const seen = new Set<FlowNode>()
+  const done: FlowNode[] = []
+  const visit = (node: FlowNode | undefined) => {
+    if (!node || seen.has(node)) return
+    seen.add(node)
+    for (const { to } of node.wires.toReversed()) visit(byId.get(to))
+    done.push(node)
+  }
+  for (const node of from) visit(node)
+  return done.reverse()
+}

@@ -1,0 +1,56 @@
+import { isFields } from '../data'
+import type { Ledger } from '../ledger'
+
+/** Stands where a personal detail stood. */
+export const REMOVED = '[removed]'
+
+const PERSONAL =
+  /chat[\W_]?ids?$|^(?:channel|guild|user|telegram|group)[\W_]?id$|phone(?:[\W_]?(?:number|no))?(?:[\W_]?id)?$|^mobile$|^user[\W_]?key$|^usernames$/i
+/** Also as code and addresses spell it: `chatId: 1`, `chat_id=1`, `chat.id == 1`. */
+const IN_TEXT =
+  /((?:(?:chat|from|channel|telegram)[_. -]?ids?|phone(?:_?number)?|mobile)[\\"'\]]{0,4}\s{0,9}[:=!]{1,3}\s{0,9}[\\"'`[]{0,4})((?:[-+]|%2B)?\d{5,}(?:["', -]{1,5}\d{5,})*|@\w{4,})/gi
+const BY_SHAPE =
+  /(?:(?<![\w)\]+])|(?<=\\n))\+[1-9](?:[ ()-]{0,2}\d){8,14}(?!\d|\.\d)|(?<![\w.])-100(?!0{6})\d{10}\b|\(\d{3}\) ?\d{3}-\d{4}\b|\b\d{3}-\d{3}-\d{4}\b|\b\w{1,80}@group\.calendar\.google\.com/g
+const OF_A_CHAT = /\b(?:chat|from)\W{0,4}id\b/i
+const VALUES = ['value', 'stringValue', 'numberValue', 'to', 'v']
+
+/** A flow without its chat ids and phone numbers, also where one stands again without its name. `known` are those that a reader found. */
+export function withoutPersonal(data: unknown, known: readonly unknown[], dropped: Ledger['dropped']): unknown {
+  const found = new Set<string>()
+  const remember = (value: string) => {
+    if (found.size < 500 && /\d{5}|^@\w{4}|^[A-Za-z\d]{16}$/.test(value.replace(/[ ()-]/g, ''))) found.add(value.replace(/^=/, ''))
+  }
+  const take = (value: string) => {
+    dropped('Chat ids and phone numbers')
+    remember(value)
+    return REMOVED
+  }
+  const isGiven = (value: string) => value !== '' && !/\{\{|^(?:msg|payload)\b/.test(value)
+  for (const value of known) if (typeof value === 'string' && isGiven(value)) remember(value)
+  const once = mapLeaves(data, false, (value, personal) => {
+    if (personal && isGiven(value)) return take(value)
+    const rest = personal ? value.replace(/-?\d{6,}/g, take) : value
+    return rest.replace(IN_TEXT, (_, name, id) => name + take(id)).replace(BY_SHAPE, take)
+  })
+  if (found.size === 0) return once
+  const again = new RegExp(
+    `(?<![\\d.])(?:${[...found].map((value) => value.slice(0, 200).replace(/[^\w\s]/g, '\\$&')).join('|')})(?!\\d)`,
+    'g',
+  )
+  return mapLeaves(once, false, (value) => value.replace(again, take))
+}
+
+function mapLeaves(value: unknown, personal: boolean, change: (text: string, personal: boolean) => string): unknown {
+  if (typeof value === 'string' || typeof value === 'number') {
+    const changed = change(String(value), personal)
+    return changed === String(value) ? value : changed
+  }
+  if (Array.isArray(value)) return value.map((item) => mapLeaves(item, personal, change))
+  if (!isFields(value)) return value
+  const says = (pattern: RegExp, ...labels: unknown[]) => labels.some((label) => typeof label === 'string' && pattern.test(label))
+  const named = says(PERSONAL, value.name, value.key, value.p)
+  const compared = says(OF_A_CHAT, value.leftValue, value.value1, value.property)
+  const isPersonal = (key: string) =>
+    personal || PERSONAL.test(key) || (named && VALUES.includes(key)) || (compared && ['rightValue', 'value2', 'rules'].includes(key))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [change(key, false), mapLeaves(item, isPersonal(key), change)]))
+}

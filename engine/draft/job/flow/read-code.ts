@@ -1,0 +1,149 @@
+import { type AnyNode, parse } from 'acorn'
+import { isFields } from '../data'
+import { refuse } from './refusal'
+import { PARSED } from './term'
+
+/** A place where code takes something from outside, followed as far as its path is written out. */
+export interface Use {
+  /** Begins with the name; a call that `steps` allows is a key such as `first()`. */
+  path: string[]
+  node: AnyNode
+  /** The method that is called on it. */
+  method?: string
+  /** It is assigned to, counted up or deleted. */
+  written: boolean
+}
+
+/** Somebody’s JavaScript, read and never run. */
+export interface Code {
+  nodes: AnyNode[]
+  parentOf(node: AnyNode): AnyNode | undefined
+  declares(name: string): boolean
+  /** Names that are assigned to without being declared. */
+  undeclared: string[]
+  uses: Use[]
+}
+
+const GLOBALS = new Set(
+  `Array BigInt Boolean Date Error Infinity JSON Map Math NaN Number Object RangeError RegExp Set String Symbol TypeError Uint8Array arguments
+  decodeURI decodeURIComponent encodeURI encodeURIComponent escape isFinite isNaN parseFloat parseInt undefined unescape`.split(/\s+/),
+)
+
+/** The field that `a.b` or `a['b']` names. */
+export function keyOf(node: AnyNode | undefined): string | undefined {
+  if (node?.type !== 'MemberExpression' && node?.type !== 'Property') return undefined
+  const key = node.type === 'Property' ? node.key : node.property
+  if (key.type === 'Literal') return String(key.value)
+  return key.type === 'Identifier' && !node.computed ? key.name : undefined
+}
+
+/** Whether `parent` changes this place. */
+export const writes = (parent: AnyNode | undefined, node: AnyNode): boolean =>
+  parent?.type === 'UpdateExpression' ||
+  (parent?.type === 'UnaryExpression' && parent.operator === 'delete') ||
+  ((parent?.type === 'AssignmentExpression' || parent?.type === 'ForInStatement' || parent?.type === 'ForOfStatement') &&
+    parent.left === node)
+
+function treeOf(source: string): Map<AnyNode, AnyNode | undefined> {
+  if (source.length > 20_000) refuse('Its code is longer than the 20 KB that a Script takes.')
+  const parents = new Map<AnyNode, AnyNode | undefined>()
+  try {
+    parents.set(parse(source, { ecmaVersion: 2023, allowReturnOutsideFunction: true, allowAwaitOutsideFunction: true }), undefined)
+  } catch (error) {
+    refuse(`Its JavaScript cannot be read: ${(error as Error).message}.`)
+  }
+  for (const node of parents.keys()) {
+    if (node.type === 'AwaitExpression' || node.type === 'ImportExpression' || ('async' in node && node.async))
+      refuse('Its code waits for something (await), and a Script reaches nothing outside. Bring the data in with HTTP fetch.')
+    if (node.type === 'ThisExpression') refuse('Its code uses “this”, which a Script does not have.')
+    for (const child of Object.values(node).flat())
+      if (isFields(child) && typeof child.type === 'string') parents.set(child as unknown as AnyNode, node)
+  }
+  return parents
+}
+
+function roleOf(node: AnyNode, parentOf: Code['parentOf']): 'label' | 'declared' | 'read' {
+  const parent = parentOf(node)
+  if (!parent || 'label' in parent) return 'label'
+  if (parent.type === 'MemberExpression') return parent.property === node && !parent.computed ? 'label' : 'read'
+  if ('computed' in parent && parent.key === node) return parent.computed ? 'read' : 'label'
+  const declared =
+    ('id' in parent && parent.id === node) ||
+    ('params' in parent && parent.params.some((param) => param === node)) ||
+    (parent.type === 'AssignmentPattern' && parent.left === node) ||
+    (parent.type === 'Property' && parentOf(parent)?.type === 'ObjectPattern') ||
+    ['ArrayPattern', 'RestElement', 'CatchClause'].includes(parent.type)
+  return declared ? 'declared' : 'read'
+}
+
+/**
+ * Finds what code takes from outside. `steps` says which calls are part of a path; with `aliases` a path goes on through
+ * `const a = b.c`. Where it cannot be followed it ends, so that too much is handed to the code rather than too little.
+ */
+export function readCode(source: string, { aliases, steps }: { aliases: boolean; steps?: (path: string[]) => boolean }): Code {
+  const parents = treeOf(source)
+  const parentOf = (node: AnyNode) => parents.get(node)
+  const nodes = [...parents.keys()]
+  const names = nodes.filter((node) => node.type === 'Identifier')
+  const declared = names.filter((node) => roleOf(node, parentOf) === 'declared').map(({ name }) => name)
+  const read = names.filter((node) => roleOf(node, parentOf) === 'read')
+  const assigned = new Set(read.filter((node) => writes(parentOf(node), node)).map(({ name }) => name))
+
+  const through = (target: AnyNode, path: string[]): Use[] => {
+    const all = [{ path, node: target, written: false }]
+    if (target.type === 'ObjectPattern')
+      return target.properties.flatMap((field) => {
+        const key = keyOf(field)
+        return field.type === 'Property' && key !== undefined ? through(field.value, [...path, key]) : all
+      })
+    if (target.type !== 'Identifier' || assigned.has(target.name) || declared.indexOf(target.name) !== declared.lastIndexOf(target.name))
+      return all
+    const uses = read.filter(({ name }) => name === target.name).flatMap((node) => follow(node, path))
+    return uses.length > 0 ? uses : all
+  }
+  const follow = (node: AnyNode, path: string[]): Use[] => {
+    const parent = parentOf(node)
+    const key = keyOf(parent)
+    if (parent?.type === 'ChainExpression') return follow(parent, path)
+    if (parent?.type === 'MemberExpression' && parent.object === node && key !== undefined) {
+      const call = parentOf(parent)
+      if (call?.type !== 'CallExpression' || call.callee !== parent) return follow(parent, [...path, key])
+      const called = [...path, `${key}()`]
+      return call.arguments.length === 0 && steps?.(called) ? follow(call, called) : [{ path, node, method: key, written: false }]
+    }
+    if (parent?.type === 'CallExpression' && parent.arguments.length === 1) {
+      const [argument] = parent.arguments
+      if (parent.callee === node && argument?.type === 'Literal' && steps?.(path)) return follow(parent, [...path, String(argument.value)])
+      if (source.slice(parent.callee.start, parent.callee.end) === 'JSON.parse') return follow(parent, [...path, PARSED])
+    }
+    if (aliases && parent?.type === 'VariableDeclarator') return through(parent.id, path)
+    return [{ path, node, written: writes(parent, node) }]
+  }
+
+  const declares = (name: string) => declared.includes(name) || assigned.has(name)
+  const uses = read.filter(({ name }) => !declares(name) && !GLOBALS.has(name)).flatMap((node) => follow(node, [node.name]))
+  return { nodes, parentOf, declares, uses, undeclared: [...assigned].filter((name) => !declared.includes(name)) }
+}
+
+/** Whether the preamble gives what is used here. */
+export const isProvided = ({ path: [name] }: Use): boolean => name === 'console' || name === 'removed'
+
+/** What goes before somebody’s code so that it runs as it did: its undeclared names but those `given`, and a console that says nothing. */
+export function preamble({ undeclared, uses }: Code, given: readonly string[]): string {
+  const names = undeclared.filter((name) => !given.includes(name))
+  const logs = uses.some(({ path }) => path[0] === 'console')
+  // A number that was taken out of the code reads as a list with this name in it.
+  if (uses.some(({ path }) => path[0] === 'removed')) names.push('removed')
+  return `${names.length > 0 ? `let ${names.join(', ')}\n  ` : ''}${logs ? 'const console = new Proxy({}, { get: () => () => {} })\n  ' : ''}`
+}
+
+/** Where code runs here, and gives something else than it did. */
+export function differencesOf({ nodes }: Code): string[] {
+  const calls = (name: RegExp) => nodes.some((node) => node.type === 'MemberExpression' && name.test(keyOf(node) ?? ''))
+  return [
+    ...(calls(/^toLocale(?:Date|Time)?String$/)
+      ? ['toLocaleString ignores its language and options here: 1,234.5 is written 1234.5.']
+      : []),
+    ...(calls(/^[gs]et(?:Hours|Day|Date)$|^to(?:Locale)?(?:Date|Time)String$/) ? ['Its code tells the time in UTC here.'] : []),
+  ]
+}

@@ -1,0 +1,190 @@
+import { namesSecret, replaceSecrets } from '../../../../bricks/kit'
+import { act, bodyInput, type Telling, tell } from './effects'
+import { type Context, fork, isCaught, type Message } from './flow'
+import { REMOVED } from './personal'
+import { refuse } from './refusal'
+import {
+  asJson,
+  FAILURE,
+  type Fetch,
+  fixed,
+  get,
+  isNothing,
+  js,
+  NOTHING,
+  object,
+  piecesOf,
+  reply,
+  spell,
+  type Term,
+  termsOf,
+  text,
+} from './term'
+
+export const FORM = 'application/x-www-form-urlencoded'
+
+type Pairs = Record<string, Term>
+
+/** A request as a flow makes it. */
+export interface Request {
+  method: string
+  url: Term
+  query?: Pairs
+  headers?: Pairs
+  body?: Term
+  contentType?: string
+  /** Settings that HTTP fetch and HTTP send both have. */
+  settings?: Record<string, unknown>
+  /** The flow goes on alike when it fails. */
+  tolerant?: boolean
+  /** It is known to change something. */
+  sends?: boolean
+}
+
+/** What a request became; `fetch` where its reply can be used. */
+export interface Requested {
+  became: string
+  next: Message
+  failed?: Message
+  fetch?: Fetch
+}
+
+/** Services where a GET tells somebody, so that it must be made once. */
+const TELLS =
+  /\/\/(?:maker\.ifttt\.com|api\.callmebot\.com|hc-ping\.com|hooks\.zapier\.com|api\.thingspeak\.com\/update|api\.telegram\.org\/[^/]+\/(?!get))/
+/** Marks the place of a term while an address is taken apart. */
+const MARK = '\uE000'
+
+export const NO_REPLY = 'It uses the reply to something that is sent once, after all else, so that nothing can use its reply.'
+
+/** What is known of a request’s failure; nothing when it worked. */
+export const failureOf = (fetch: Fetch): Term => get(reply(fetch, 'status'), FAILURE)
+export const statusOf = (fetch: Fetch): Term =>
+  fetch.caught ? js`(${get(failureOf(fetch), 'status')} ?? ${reply(fetch, 'status')})` : reply(fetch, 'status')
+
+function addressOf(url: Term): { origin: string; path: Term; query: Pairs } {
+  const parts = piecesOf(text(url))
+  for (const part of parts) if (part.kind === 'unknown') refuse(part.why)
+  const marked = parts.map((part, at) => (part.kind === 'fixed' ? spell(part.value).replaceAll(MARK, '') : `${MARK}${at}${MARK}`)).join('')
+  const [, origin, path = '', search] = /^(https?:\/\/[^/?#]+)([^?#]*)(?:\?([^#]*))?/i.exec(marked.trim()) ?? []
+  if ((origin ?? marked).includes(MARK)) refuse('It works its host out while it runs, and a workflow names every host that it may reach.')
+  if (!origin) refuse('It has no address that begins with https://.')
+  const termOf = (piece: string) => text(...piece.split(MARK).map((one, at) => (at % 2 ? (parts[Number(one)] ?? NOTHING) : fixed(one))))
+  const pairs = [...new URLSearchParams(search)]
+  if (pairs.some(([name]) => name.includes(MARK))) refuse('It works the names in its query out while it runs.')
+  const query = Object.fromEntries(pairs.map(([name, value]) => [name, termOf(value)]))
+  if (Object.keys(query).length === pairs.length) return { origin, path: termOf(path), query }
+  return marked.includes(MARK) ? refuse('Its query has one name twice.') : { origin, path: fixed(`${path}?${search}`), query: {} }
+}
+
+/** Pairs that are settings, and those that must come by wire. */
+function sorted(pairs: Pairs): [Record<string, string>, Term | undefined] {
+  const all = Object.entries(pairs).filter(([name, term]) => name !== '' && !isNothing(term))
+  const wired = all.filter(([, { kind }]) => kind !== 'fixed')
+  const settings = all.flatMap(([name, term]) => (term.kind === 'fixed' ? [[name, spell(term.value)]] : []))
+  return [Object.fromEntries(settings), wired.length > 0 ? object(Object.fromEntries(wired)) : undefined]
+}
+
+/** A value that is the same in every run, as that; any other as it is. */
+function settled(term: Term, budget = { left: 200 }): Term {
+  const fields = term.kind === 'object' && budget.left-- > 0 ? termsOf(term) : undefined
+  if (!fields) return term
+  const values = Object.entries(fields).flatMap(([name, field]) => {
+    const value = settled(field, budget)
+    return value.kind === 'fixed' ? [[name, value.value]] : []
+  })
+  return values.length === Object.keys(fields).length ? fixed(Object.fromEntries(values)) : term
+}
+
+/** A message to Telegram that the flow sends by hand. Its chat was taken out, and Notify asks for one. */
+function telegramAt(url: string, query: Pairs, body: Term): Telling | undefined {
+  const token = /^https:\/\/api\.telegram\.org\/(?:bot)?([^/]+)\/sendMessage$/i.exec(url)?.[1]
+  if (!token) return undefined
+  const quoted = (part: Term) =>
+    part.kind === 'fixed' && typeof part.value === 'string'
+      ? fixed(part.value.replace(/(:\s*)"?\[removed\]"?(?=\s*[,}])/g, '$1null'))
+      : part
+  const words = query.text ?? get(asJson(body.kind === 'text' ? text(...body.parts.map(quoted)) : quoted(body)), 'text')
+  return { channel: 'telegram', words, known: namesSecret(token) && url.includes('/bot') ? { token } : {} }
+}
+
+/** Every worker makes a request that reads, and one makes a request that changes something. */
+function onlyReads({ node, ledger }: Context, { method, sends }: Request, url: string, { guard }: Message): boolean {
+  const goesOn = node.wires.some(({ output }) => output !== 'failed')
+  if (sends || TELLS.test(url)) return false
+  if (method === 'HEAD' || (method === 'GET' && goesOn)) return true
+  const question = {
+    id: `request:${node.id}`,
+    about: 'request',
+    text: `Does the ${method} of “${node.name}” only read, or does it change something?`,
+    choices: [
+      { label: 'It only reads: every worker asks', value: 'reads' },
+      { label: 'It changes something: send it once', value: 'sends' },
+    ],
+  }
+  if (method === 'GET') return (ledger.ask(question) ?? (guard ? 'sends' : 'reads')) === 'reads'
+  return method === 'POST' && goesOn && ledger.ask(question) === 'reads'
+}
+
+/** An HTTP fetch, or an HTTP send. */
+export function request(context: Context, message: Message, given: Request): Requested {
+  const { node, wiring, differs } = context
+  const { method, settings } = given
+  const { origin, path, query: inUrl } = addressOf(given.url)
+  const pairs = { ...inUrl, ...given.query }
+  const address = origin + (path.kind === 'fixed' ? spell(path.value) : '/')
+  const body = settled(given.body ?? NOTHING)
+  const telling = telegramAt(address, pairs, body)
+  if (telling) {
+    if (/parse_mode|reply_markup/.test(JSON.stringify(node.original))) differs('Its text is sent plain, without formatting or buttons.')
+    return { became: tell(context, message, telling), next: message }
+  }
+  if (method === 'GET' && !isNothing(body)) refuse('It sends a body with GET, which workers do not.')
+  const [query, wiredQuery] = sorted(pairs)
+  const [{ 'content-type': named, ...headers }, wiredHeaders] = sorted(
+    Object.fromEntries(Object.entries(given.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])),
+  )
+  const contentType = named ?? given.contentType ?? 'application/json'
+  const search = replaceSecrets(new URLSearchParams(query).toString(), (name) => `{secret:${name}}`)
+    .replaceAll('%2C', ',')
+    .replaceAll('+', '%20')
+  const url = search ? `${address}${address.includes('?') ? '&' : '?'}${search}` : address
+  if (JSON.stringify([address, query, headers, body.kind === 'fixed' && body.value]).includes(REMOVED))
+    differs(`A chat id or phone number was taken out of the request: put yours where “${REMOVED}” stands.`)
+  const wired: Fetch['wired'] = {
+    ...(path.kind !== 'fixed' && { path }),
+    ...(wiredQuery && { query: wiredQuery }),
+    ...(wiredHeaders && { headers: wiredHeaders }),
+  }
+
+  if (!onlyReads(context, given, address, message)) {
+    const [computed] = Object.keys(wired)
+    if (computed) refuse(`It works its ${computed} out while it runs, and HTTP send takes only its body by wire.`)
+    act(context, message, 'http-send', { method, url, headers, contentType, ...settings }, bodyInput(context, message, body))
+    return { became: 'HTTP send', next: { ...message, sentBy: node.name } }
+  }
+
+  if (message.sentBy) refuse(`It reads after “${message.sentBy}” has sent, and here all sources are read before anything is sent.`)
+  const config: Record<string, unknown> = { method, url, headers, ...settings }
+  const fields = contentType.startsWith(FORM) ? termsOf(body) : undefined
+  if (fields && !isNothing(body)) {
+    const [form, more] = sorted(fields)
+    Object.assign(config, { bodyAs: 'form', form })
+    if (more) wired.body = more
+  } else if (!isNothing(body)) {
+    config.headers = { ...headers, 'content-type': contentType }
+    if (body.kind === 'fixed') config.body = spell(body.value)
+    else wired.body = body
+    if (contentType.startsWith(FORM) && body.kind !== 'fixed' && body.kind !== 'text') config.bodyAs = 'form'
+  }
+  const fetch: Fetch = { name: node.name, config, wired, guard: message.guard, caught: isCaught(context) || given.tolerant === true }
+  wiring.fetch(fetch)
+  if (!fetch.caught) return { became: 'HTTP fetch', fetch, next: { ...message, fetched: [...message.fetched, fetch] } }
+  differs(
+    'Of a failed request the flow learns the status and a code such as http_server, not the reply. Any status of 400 or more is a failure.',
+  )
+  const became = 'HTTP fetch with On failure'
+  if (!isCaught(context)) return { became, fetch, next: message }
+  const [failed, next] = fork(message, `${node.name} failed`, { holds: failureOf(fetch) })
+  return { became, fetch, next: given.tolerant ? message : next, failed }
+}

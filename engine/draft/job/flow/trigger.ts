@@ -1,0 +1,93 @@
+import type { Placed } from '../../sketch'
+import type { Ledger } from '../ledger'
+import type { Board } from './board'
+import type { Flow, FlowNode, Start, Timing } from './flow'
+import { refuse } from './refusal'
+
+/** A way to start a flow, and the triggers that it stands for. */
+export interface Way {
+  timing: Timing
+  start: Start
+  nodes: FlowNode[]
+}
+
+const RANK = { cron: 0, interval: 0, webhook: 1, manual: 2 }
+export const TRIGGER_TITLES = { cron: 'Cron', interval: 'Interval', webhook: 'Webhook', manual: 'Manual' }
+const ZONES = ['UTC', 'America/New_York', 'America/Los_Angeles', 'Europe/London', 'Europe/Berlin', 'Asia/Kolkata', 'Asia/Singapore']
+
+/** A cron expression, without a field for seconds that says nothing. */
+export function cron(written: string): Timing {
+  const fields = written.trim().split(/\s+/)
+  return { brick: 'cron', expression: (fields.length === 6 && fields[0] === '0' ? fields.slice(1) : fields).join(' ') }
+}
+
+export const every = (seconds: number): Timing =>
+  seconds >= 1 ? { brick: 'interval', everyMs: Math.round(seconds * 1000) } : refuse('Its interval is no number of a second or more.')
+
+/** Whether two triggers send the same to the same nodes. */
+export const leadAlike = (a: Way, b: Way): boolean =>
+  a.start.sends === b.start.sends && JSON.stringify(a.nodes[0]?.wires) === JSON.stringify(b.nodes[0]?.wires)
+
+/** One schedule for two that differ in one field of plain numbers. */
+function both(a: Timing, b: Timing): Timing | undefined {
+  if (a.brick !== 'cron' || b.brick !== 'cron') return undefined
+  const [first, second] = [a.expression.split(' '), b.expression.split(' ')]
+  const fields = first.map((field, at) => (field === second[at] ? field : `${field},${second[at]}`))
+  const [changed = '0', ...more] = fields.filter((field, at) => field !== first[at])
+  const expression = fields.join(' ')
+  return first.length === second.length && more.length === 0 && /^[\d,]+$/.test(changed) && expression.length <= 120
+    ? cron(expression)
+    : undefined
+}
+
+/** The ways with schedules joined that one cron can say; the likeliest first. */
+export function joinWays(ways: readonly Way[]): Way[] {
+  const kept: Way[] = []
+  for (const way of ways) {
+    const other = kept.find((one) => both(one.timing, way.timing) && leadAlike(one, way))
+    if (other) Object.assign(other, { timing: both(other.timing, way.timing), nodes: [...other.nodes, ...way.nodes] })
+    else kept.push({ ...way })
+  }
+  const rank = ({ timing, nodes }: Way) => RANK[timing.brick] + (nodes[0]?.wires.length ? 0 : 3)
+  return kept.sort((a, b) => rank(a) - rank(b))
+}
+
+export const wordsOf = (timing: Timing): string =>
+  timing.brick === 'cron' ? timing.expression : timing.brick === 'interval' ? `every ${timing.everyMs / 1000} s` : timing.brick
+
+/** The one way in which the workflow starts. */
+export function chooseWay(ways: readonly Way[], ledger: Ledger): Way | undefined {
+  const own = ways.filter((way, at) => way.timing.brick !== 'manual' || !ways.slice(0, at).some((other) => leadAlike(way, other)))
+  if (own.length < 2) return own[0]
+  const choices = own.map(({ nodes, timing }, at) => ({ label: `${nodes[0]?.name} (${wordsOf(timing)})`, value: String(at) }))
+  return own[Number(ledger.ask({ id: 'trigger', about: 'trigger', text: 'A workflow has one trigger. Which shall it be?', choices }) ?? 0)]
+}
+
+/** Places the trigger, and asks what the file does not say of it. */
+export function placeTrigger({ brick, ...config }: Timing, flow: Flow, board: Board, ledger: Ledger): Placed {
+  const place = (more: object) => board.add(brick, { ...config, ...more }, {}, brick)
+  if (brick === 'webhook') {
+    const publicKey = ledger.ask({
+      id: 'webhook',
+      about: 'secret',
+      text: 'Messages to a webhook are signed here. With a shared secret, which only the gateway can check, or with the sender’s Ed25519 key?',
+      choices: [{ label: 'A shared secret: I trust the gateway', value: 'secret' }],
+      typed: { placeholder: 'The sender’s public key' },
+      asTyped: true,
+      check: (publicKey) => board.problemOf(brick, { auth: 'ed25519', publicKey }),
+    })
+    return place(publicKey && publicKey !== 'secret' ? { auth: 'ed25519', publicKey } : { trustGateway: true })
+  }
+  if (!('expression' in config) || /^\S+ \* \* \* \*$/.test(config.expression)) return place({})
+  const check = (timeZone: string) => board.problemOf(brick, { timeZone })
+  if (flow.timeZone && !check(flow.timeZone)) return place({ timeZone: flow.timeZone })
+  const timeZone = ledger.ask({
+    id: 'time-zone',
+    about: 'time-zone',
+    text: `In which time zone is the schedule “${config.expression}” meant?`,
+    choices: ZONES.map((value) => ({ label: value, value })),
+    typed: { placeholder: 'Europe/Zurich' },
+    check,
+  })
+  return place({ timeZone: timeZone ?? 'UTC' })
+}

@@ -1,0 +1,62 @@
+import { refuse } from './refusal'
+import { access, ITEM, type Part, type Path, type Term } from './term'
+
+/** Functions that written code may call; each stands below the code that does. */
+const HELPERS = {
+  $text: `function $text(value) {
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value ?? '')
+}`,
+  $one: `function $one(items) {
+  if (!Array.isArray(items)) return items
+  if (items.length !== 1) throw new Error(items.length + ' items came, and this workflow takes one. Pick one, or use For each.')
+  return items[0]
+}`,
+  $overlay: `function $overlay(under, over) {
+  if (![under, over].every((value) => value?.constructor === Object)) return over === undefined ? under : over
+  return Object.fromEntries(Object.keys({ ...under, ...over }).map((key) => [key, $overlay(under[key], over[key])]))
+}`,
+  $keep: `function $keep(value, paths) {
+  if (typeof value !== 'object' || value === null || paths.some((path) => path.length === 0)) return value
+  const below = (key) => paths.filter((path) => path[0] === String(key)).map((path) => path.slice(1))
+  const each = below('${ITEM}')
+  if (each.length > 0) return Array.isArray(value) ? value.map((item) => $keep(item, each)) : $keep(value, each)
+  if (Array.isArray(value)) return value.map((item, at) => (below(at).length > 0 ? $keep(item, below(at)) : null))
+  return Object.fromEntries(Object.keys(value).filter((key) => below(key).length > 0).map((key) => [key, $keep(value[key], below(key))]))
+}`,
+}
+
+const MOST_TERMS = 5000
+
+/** The code that reads a path of a value. */
+export const reading = (code: string, path: Path): string =>
+  path.reduce((at, key) => (key === ITEM ? `$one(${at})` : at + access(key)), code)
+
+/** The code of a Script with this body; `input` says by which code it reads what comes by wire. */
+export function writeScript(body: Term, input: (part: Part) => string): string {
+  let written = 0
+  const write = (term: Term | string): string => {
+    if (++written > MOST_TERMS) refuse('It is too long for a Script.')
+    if (typeof term === 'string') return term
+    switch (term.kind) {
+      case 'unknown':
+        return refuse(term.why)
+      case 'fixed':
+        return typeof term.value === 'number' ? `(${term.value})` : (JSON.stringify(term.value) ?? 'undefined')
+      case 'part':
+        return input(term)
+      case 'overlay':
+        return `$overlay(${write(term.under)}, ${write(term.over)})`
+      case 'code':
+        return term.parts.map(write).join('')
+      case 'text':
+        return `(${term.parts.map((part) => (part.kind === 'fixed' ? write(part) : `$text(${write(part)})`)).join(' + ')})`
+      case 'object': {
+        const fields = Object.entries(term.fields).map(([key, field]) => `${JSON.stringify(key)}: ${write(field)}`)
+        return `({ ${[...(term.base ? [`...${write(term.base)}`] : []), ...fields].join(', ')} })`
+      }
+    }
+  }
+  const main = `function main($in) {\n  ${write(body)}\n}`
+  const helpers = Object.entries(HELPERS).filter(([name]) => main.includes(`${name}(`))
+  return `${[main, ...helpers.map(([, code]) => code)].join('\n\n')}\n`
+}

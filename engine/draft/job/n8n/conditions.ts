@@ -1,0 +1,107 @@
+import { entryOf, fieldsOf, textOf } from '../data'
+import { route } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { dig, rowsAt } from '../flow/settings'
+import { type Comparison, combined, compared, fixed, get, js, spell, type Term, type Test, text } from '../flow/term'
+import { type Scope, type Step, termOf } from './expression'
+
+/** Names of version 1, as later versions have them. */
+const RENAMED = {
+  equal: 'equals',
+  notEqual: 'notEquals',
+  larger: 'gt',
+  largerEqual: 'gte',
+  smaller: 'lt',
+  smallerEqual: 'lte',
+  isEmpty: 'empty',
+  isNotEmpty: 'notEmpty',
+}
+const ORDER: Readonly<Record<string, Comparison>> = {
+  equals: 'eq',
+  notEquals: 'ne',
+  gt: 'gt',
+  gte: 'gte',
+  lt: 'lt',
+  lte: 'lte',
+  after: 'gt',
+  before: 'lt',
+  afterOrEquals: 'gte',
+  beforeOrEquals: 'lte',
+}
+
+const without = (prefix: string, name: string) => name.charAt(prefix.length).toLowerCase() + name.slice(prefix.length + 1)
+const truth = (term: Term) => js`!['', '0', 'false'].includes(${text(term)}.toLowerCase())`
+
+function testOf(type: string, operation: string, left: Term, right: Term, anyCase: boolean): Test {
+  const order = entryOf(ORDER, operation)
+  if (order && type === 'number') return compared(left, order, right)
+  if (order && type === 'dateTime') return compared(js`new Date(${left} ?? NaN)`, order, js`new Date(${right} ?? NaN)`)
+  if (operation.startsWith('length')) return testOf('number', without('length', operation), js`(${get(left, 'length')} ?? 0)`, right, false)
+  if (operation.startsWith('not')) return { holds: js`!(${testOf(type, without('not', operation), left, right, anyCase).holds})` }
+  if (operation === 'exists') return { holds: js`${left} != null` }
+  if (operation === 'empty')
+    return { holds: js`((value) => value === '' || (typeof value === 'object' && Object.keys(value).length === 0))(${left} ?? '')` }
+  if (type === 'boolean' && operation === 'equals') return { holds: js`${left} != null && ${truth(left)} === ${truth(right)}` }
+  if (operation === 'true' || operation === 'false') return { holds: js`${truth(left)} === ${operation}` }
+  if (type === 'array' && operation === 'contains') return { holds: js`(${left} ?? []).includes(${right})` }
+  const cased = (term: Term) => (anyCase ? js`${text(term)}.toLowerCase()` : text(term))
+  if (operation === 'equals') return { holds: js`${cased(left)} === ${cased(right)}` }
+  const method = entryOf({ contains: 'includes', startsWith: 'startsWith', endsWith: 'endsWith' }, operation)
+  if (method) return { holds: js`${cased(left)}.${method}(${cased(right)})` }
+  if (operation !== 'regex' || right.kind !== 'fixed') refuse(`Its comparison “${operation}” is not known.`)
+  const [, pattern = spell(right.value), flags = ''] = /^\/(.*)\/([gimusy]*)$/.exec(spell(right.value)) ?? []
+  return { holds: js`new RegExp(${fixed(pattern)}, ${fixed(flags)}).test(${cased(left)})` }
+}
+
+/** A comparison of If 1, Filter 1, or Switch 1 and 2. */
+function oldTest(scope: Scope, type: string, given: unknown, value1: unknown, value2: unknown): Test {
+  const operation = textOf(given ?? entryOf({ number: 'smaller', dateTime: 'after' }, type) ?? 'equal')
+  const otherwise = entryOf<unknown>({ number: 0, boolean: false }, type) ?? ''
+  const [left, right] = [termOf(scope, value1 ?? otherwise), termOf(scope, value2 ?? otherwise)]
+  // These versions convert nothing before they compare for equality.
+  if (operation === 'equal' || operation === 'notEqual') return { holds: js`${left} ${operation === 'equal' ? '===' : '!=='} ${right}` }
+  return testOf(type, entryOf(RENAMED, operation) ?? operation, left, right, false)
+}
+
+function filterTest(scope: Scope, filter: unknown): Test {
+  if (!Array.isArray(dig(filter, 'conditions'))) refuse('Its conditions are missing, or not in the form that its version has.')
+  const anyCase = dig(filter, 'options.caseSensitive') === false || dig(scope.parameters, 'options.ignoreCase') === true
+  const tests = rowsAt(filter, 'conditions').map(({ operator, leftValue, rightValue }) => {
+    const { type, operation, singleValue } = fieldsOf(operator)
+    return testOf(textOf(type), textOf(operation), termOf(scope, leftValue), termOf(scope, singleValue ? '' : rightValue), anyCase)
+  })
+  return combined(tests, dig(filter, 'combinator') === 'or')
+}
+
+/** If and Filter. */
+export const decide: Step = (scope) => {
+  const { conditions, combineOperation, combineConditions } = scope.parameters
+  const old = ['boolean', 'dateTime', 'number', 'string'].flatMap((type) =>
+    rowsAt(conditions, type).map(({ operation, value1, value2 }) => oldTest(scope, type, operation, value1, value2)),
+  )
+  const test = old.length > 0 ? combined(old, combineOperation === 'any' || combineConditions === 'OR') : filterTest(scope, conditions)
+  return route(scope, scope.message, [test], false)
+}
+
+/** Switch. Several rules may lead to one output, so each has an outcome of its own. */
+export function choose(scope: Scope): ReturnType<Step>[] {
+  const { parameters, version } = scope
+  const { mode, dataType = 'number', value1 } = parameters
+  if (mode === 'expression') {
+    const outputs = Math.min(Number(textOf(parameters.numberOutputs ?? parameters.outputsAmount ?? 4)) || 4, 50)
+    const tests = Array.from({ length: outputs }, (_, at) => compared(termOf(scope, parameters.output ?? 0), 'eq', fixed(at)))
+    return [route(scope, scope.message, tests, true)]
+  }
+  const rules = rowsAt(parameters, version < 3 ? 'rules.rules' : 'rules.values')
+  if (rules.length === 0) refuse('Its rules are missing, or not in the form that its version has.')
+  const tests = rules.map((rule) =>
+    version < 3 ? oldTest(scope, textOf(dataType), rule.operation, value1, rule.value2) : filterTest(scope, rule.conditions),
+  )
+  const fallback = parameters.fallbackOutput ?? dig(parameters, 'options.fallbackOutput')
+  const outputs = [...rules.map(({ output = 0 }, at) => (version < 2 ? output : at)), fallback === 'extra' ? rules.length : fallback]
+  const routed = route(scope, scope.message, tests, dig(parameters, 'options.allMatchingOutputs') === true)
+  return routed.out.map((message, at) => ({
+    ...routed,
+    out: Array.from({ length: rules.length + 4 }, (_, output) => (String(output) === textOf(outputs[at]) ? message : undefined)),
+  }))
+}

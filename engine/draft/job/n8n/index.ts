@@ -1,0 +1,133 @@
+import { cut, entryOf, type Fields, fieldsOf, isFields, listOf, textOf } from '../data'
+import { checkCount, draftFlow } from '../flow/draft-flow'
+import type { FlowNode, Outcome } from '../flow/flow'
+import { withoutPersonal } from '../flow/personal'
+import { dig, isSet, rowsAt } from '../flow/settings'
+import type { Reader } from '../reader'
+import { code, takesAll } from './code'
+import { choose, decide } from './conditions'
+import type { Scope } from './expression'
+import { merge, set } from './items'
+import { MESSAGES } from './messages'
+import { coinGecko, httpRequest, openWeatherMap } from './requests'
+import { TRIGGERS } from './triggers'
+
+const STEPS: Readonly<Record<string, (scope: Scope) => Outcome | Outcome[]>> = {
+  ...MESSAGES,
+  httpRequest,
+  openWeatherMap,
+  coinGecko,
+  set,
+  code,
+  function: code,
+  functionItem: code,
+  if: decide,
+  filter: decide,
+  switch: choose,
+}
+
+const ADVICE: readonly [RegExp, string][] = [
+  [/trigger$/i, 'No trigger listens to this. Use a schedule, or let the service call a Webhook.'],
+  [/langchain|openAi/, 'A model gives each worker another answer, so they could not agree.'],
+  [/^html/, 'No brick reads HTML by selectors. Use Regex extract on the text of the reply.'],
+  [/^(?:split|aggregate|itemLists|summarize|sort|limit)/, 'It works on many items. Use List, or For each with Collect.'],
+  [/^wait$/, 'A run does not wait. Put what follows into a workflow with its own schedule.'],
+  [/sheets|table|notion|postgres|sql|base|db/i, 'No brick reads or writes tables. Use the service’s API with HTTP fetch or HTTP send.'],
+]
+
+/** A workflow may come in a list, as the command line exports it, or inside a template. */
+const workflowsOf = (data: unknown): Fields[] =>
+  (Array.isArray(data) ? data : [dig(data, 'workflow.workflow') ?? dig(data, 'workflow') ?? data]).map(fieldsOf)
+
+function nodeOf(given: Fields, connections: Fields, at: number): FlowNode {
+  const type = cut(textOf(given.type).replace(/^n8n-nodes-base\./, ''), 100)
+  const name = textOf(given.name) || `Node ${at + 1}`
+  const parameters = fieldsOf(given.parameters)
+  const failsAt = given.onError === 'continueErrorOutput' && type !== 'switch' ? (type === 'if' ? 2 : 1) : -1
+  const wires = listOf(dig(entryOf(connections, name), 'main')).flatMap((targets, output) =>
+    listOf(targets)
+      .map(fieldsOf)
+      .map(({ node, index }) => ({
+        output: output === failsAt ? ('failed' as const) : output,
+        to: textOf(node),
+        input: /^\d$/.test(textOf(index)) ? Number(index) : 0,
+      })),
+  )
+  const node = { id: name, name, type, wires, original: { type: given.type, typeVersion: given.typeVersion, parameters } }
+  const passing =
+    (became: string): FlowNode['convert'] =>
+    (_, [first = []]) =>
+      first.map((message) => ({ became, out: [message] }))
+  if (type === 'stickyNote') return { ...node, note: textOf(parameters.content) }
+  if (given.disabled)
+    return { ...node, idle: 'it is switched off', convert: passing('Nothing: it is switched off, and hands on what it gets') }
+  if (type === 'noOp') return { ...node, idle: 'it does nothing', convert: passing('Nothing: it does nothing') }
+  if (type === 'merge') return { ...node, joins: true, convert: ({ differs }, inputs) => merge(parameters, inputs, differs) }
+  const trigger = entryOf(TRIGGERS, type)
+  if (trigger) return { ...node, start: () => trigger(parameters) }
+  const step = entryOf(STEPS, type)
+  if (!step) return { ...node, advice: ADVICE.find(([types]) => types.test(type))?.[1] }
+  const tolerant = given.continueOnFail === true || given.onError === 'continueRegularOutput'
+  return {
+    ...node,
+    convert(context, inputs) {
+      const scope = { ...context, parameters, tolerant, version: Number(textOf(given.typeVersion)) || 1 }
+      const decides = step === code || step === decide || step === choose
+      if (decides && (tolerant || given.alwaysOutputData)) context.differs('When it fails or has no item, nothing is handed on here.')
+      const messages = inputs.flat().flatMap((message) => {
+        const items = message.items?.slice(0, given.executeOnce ? 1 : undefined)
+        if (given.executeOnce && message.split) context.differs('It runs for each item here, not once.')
+        if (!items || takesAll(scope)) return [{ ...message, items }]
+        return items.map((data) => ({ ...message, data, items: undefined, split: items.length > 1 }))
+      })
+      return messages.flatMap((message) => step({ ...scope, message }))
+    },
+  }
+}
+
+/** Reads workflows that n8n exports, and nodes that were copied from its canvas. */
+export const n8n: Reader = {
+  from: 'n8n',
+  sign: /"type"\s*:\s*"(?:@[\w-]+\/)?n8n-nodes-/,
+  knows: (data) => workflowsOf(data).some((workflow) => rowsAt(workflow, 'nodes').some(({ type }) => textOf(type).includes('n8n-nodes-'))),
+  strip(data, dropped) {
+    const known: unknown[] = []
+    const workflows = workflowsOf(data).map(({ name, connections, settings, ...rest }) => {
+      if (isSet(rest.pinData) || isSet(rest.staticData)) dropped('Pinned and remembered data')
+      const nodes = rowsAt(rest, 'nodes').map(({ credentials, webhookId: _hook, id: _id, position: _position, ...node }) => {
+        if (isSet(credentials)) dropped('Names and ids of credentials')
+        known.push(
+          ...Object.values(fieldsOf(credentials))
+            .map((one) => textOf(dig(one, 'id')))
+            .filter((id) => id.length === 16),
+        )
+        const { path: _path, ...unlisted } = fieldsOf(node.parameters)
+        if (/twilio|sms|vonage|plivo|messageBird|mocean|msg91|whatsApp|slack/i.test(textOf(node.type)))
+          known.push(unlisted.to, unlisted.from, unlisted.recipients, dig(unlisted, 'user.value'))
+        // Whoever knows the path of a webhook can start the original.
+        return /\.webhook$|Trigger$/.test(textOf(node.type)) ? { ...node, parameters: unlisted } : node
+      })
+      return { name, nodes, connections, timeZone: dig(settings, 'timezone'), onError: isFields(settings) && isSet(settings.errorWorkflow) }
+    })
+    return withoutPersonal(workflows, known, dropped)
+  },
+  read(data, ledger, fileName) {
+    const workflows = workflowsOf(data)
+    const choices = workflows.map(({ name }, at) => ({ label: textOf(name) || `Workflow ${at + 1}`, value: String(at) }))
+    const question = { id: 'workflow', about: 'what', text: 'The file holds several workflows. Which shall it be?', choices }
+    const chosen = (choices.length > 1 && ledger.ask(question)) || '0'
+    for (const { label, value } of choices)
+      if (value !== chosen) ledger.notConverted(label, 'It is another workflow. Import the file again and choose it.', label)
+    const workflow = fieldsOf(workflows[Number(chosen)])
+    const given = rowsAt(workflow, 'nodes')
+    checkCount(given.length)
+    if (workflow.onError)
+      ledger.notConverted(
+        'Its error workflow',
+        'That is not in the file. Settings say where you are told of failed runs.',
+        'settings.errorWorkflow',
+      )
+    const nodes = given.map((node, at) => nodeOf(node, fieldsOf(workflow.connections), at))
+    return draftFlow({ name: textOf(workflow.name) || fileName, nodes, timeZone: textOf(workflow.timeZone) }, ledger)
+  },
+}

@@ -1,0 +1,112 @@
+import { namesSecret } from '../../../../bricks/kit'
+import { type Fields, textOf } from '../data'
+import type { Message, Outcome } from '../flow/flow'
+import { REMOVED } from '../flow/personal'
+import { refuse } from '../flow/refusal'
+import { dig, isSet, rowsAt } from '../flow/settings'
+import { asJson, fixed, type Guard, get, js, NOTHING, object, pathOf, put, spell, type Term, termsOf, text, unknown } from '../flow/term'
+import { type Step, settingOf, termOf } from './expression'
+
+function typed(term: Term, type: string): Term {
+  if (term.kind === 'fixed' && (term.value === REMOVED || namesSecret(spell(term.value))) && type === 'number') return term
+  if (type === 'string') return text(term)
+  if (type === 'number') return term.kind === 'fixed' ? fixed(Number(spell(term.value))) : js`Number(${term})`
+  if (type === 'boolean') return js`['true', '1'].includes(${text(term)}.toLowerCase())`
+  return type === 'array' || type === 'object' ? asJson(term) : term
+}
+
+/** The fields of two items, those of the second first. */
+function overlaid(under: Term, over: Term): Term {
+  const fields = termsOf(over)
+  if (fields) return object(fields, under)
+  return { kind: 'overlay', under, over }
+}
+
+const overlays = (term: Term | undefined): number =>
+  term?.kind === 'overlay' ? overlays(term.under) + overlays(term.over) : term?.kind === 'object' ? overlays(term.base) : 1
+
+/** Set, which gives names to values and needs no brick. */
+export const set: Step = (scope) => {
+  const { parameters, version, message } = scope
+  const keeps = version < 3 ? !parameters.keepOnlySet : version < 3.3 || parameters.includeOtherFields === true
+  const include = keeps ? textOf(parameters.include ?? 'all') : 'none'
+  const keysOf = (name: string) => (dig(parameters, 'options.dotNotation') === false ? undefined : pathOf(name)) ?? [name]
+  const listed = (names: unknown) =>
+    settingOf(scope, names)
+      .split(',')
+      .filter(Boolean)
+      .map((name) => keysOf(name.trim()))
+  if (parameters.duplicateItem) refuse('It makes several items of one.')
+  let data = include === 'all' || include === 'except' ? message.data : object({})
+  if (include === 'selected') for (const path of listed(parameters.includeFields)) data = put(data, path, get(message.data, ...path))
+  if (include === 'except') for (const path of listed(parameters.excludeFields)) data = put(data, path, NOTHING)
+  const rows: Fields[] = [
+    ...Object.entries({ boolean: false, number: 0, string: '' }).flatMap(([type, value]) =>
+      rowsAt(parameters, `values.${type}`).map((row) => ({
+        name: 'propertyName',
+        value,
+        ...row,
+        type: version >= 2 && type === 'number' ? type : '',
+      })),
+    ),
+    ...rowsAt(parameters, 'fields.values').map(({ name, type = 'stringValue', ...row }) => ({
+      name,
+      value: row[textOf(type)] ?? (type === 'booleanValue' ? 'true' : ''),
+      type: textOf(type).replace('Value', ''),
+    })),
+    ...rowsAt(parameters, 'assignments.assignments'),
+  ]
+  if (parameters.mode === 'raw') data = overlaid(data, asJson(termOf(scope, parameters.jsonOutput)))
+  else for (const { name, value, type } of rows) data = put(data, keysOf(settingOf(scope, name)), typed(termOf(scope, value), textOf(type)))
+  return { became: 'Names for the steps behind it, without a brick', out: [{ ...message, data }] }
+}
+
+const sidesOf = (guard: Guard | undefined): Extract<Guard, { side: boolean }>[] =>
+  guard && 'branch' in guard ? [guard, ...sidesOf(guard.branch.within)] : []
+
+const excludes = (a: Message, b: Message) =>
+  sidesOf(a.guard).some((one) => sidesOf(b.guard).some(({ branch, side }) => branch === one.branch && side !== one.side))
+
+/** The branch on which both are taken. */
+function bothOf(a: Guard | undefined, b: Guard | undefined): Guard | undefined {
+  if (!a) return b
+  const missing = sidesOf(b).filter((side) => !sidesOf(a).includes(side))
+  return missing.reduceRight<Guard>((within, { branch, side }) => ({ branch: { ...branch, within }, side }), a)
+}
+
+/** Merge. Its values meet in the Script or message that uses them. */
+export function merge(parameters: Fields, inputs: readonly (readonly Message[])[], differs: (how: string) => void): Outcome[] {
+  const became = 'Wires to the steps behind it, without a brick'
+  const messages = inputs.flat()
+  const mode = textOf(
+    parameters.mode === 'combine' ? (parameters.combineBy ?? parameters.combinationMode ?? 'by fields') : (parameters.mode ?? 'append'),
+  )
+  if (mode === 'append' && messages.every((a) => messages.every((b) => a === b || excludes(a, b))))
+    return messages.map((message) => ({ became, out: [message] }))
+  const [first, second] = messages
+  if (!first || !second || Array.from(inputs).some((input) => input?.length !== 1) || messages.some(({ split }) => split))
+    refuse('Not each of its inputs gets exactly one item.')
+  if (mode === 'append' && messages.some(({ guard }) => guard !== first.guard)) differs('It goes on only when all its inputs have an item.')
+  const together: Message = {
+    ...messages.find(({ sentBy }) => sentBy),
+    data: unknown('It takes one item where a Merge gives several.'),
+    items: undefined,
+    guard: messages.map(({ guard }) => guard).reduce(bothOf),
+    fetched: [...new Set(messages.flatMap(({ fetched }) => fetched))],
+    earlier: new Map(messages.flatMap(({ earlier }) => [...earlier])),
+  }
+  const giving = (more: Partial<Message>) => [{ became, out: [{ ...together, ...more }] }]
+  const items = messages.flatMap(({ items, data }) => items ?? [data])
+  if (mode === 'append') return items.length > 16 ? refuse('It joins more than 16 items.') : giving({ items })
+  if (mode === 'wait' || parameters.output === 'empty') return giving({ data: object({}) })
+  if (mode === 'chooseBranch' || mode === 'passThrough') {
+    const { data, items } =
+      messages[Number(textOf(parameters.useDataOfInput ?? (parameters.output === 'input2' ? 2 : 1))) - 1] ??
+      refuse('It chooses an input that it does not have.')
+    return giving({ data, items })
+  }
+  if (!/Position$|^mergeByIndex$|^multiplex$|^combineAll$/.test(mode) || isSet(parameters.options))
+    refuse(`Its way of joining lists (${mode}), or one of its options, has no counterpart. Join them in a Script.`)
+  if (messages.some(({ data }) => overlays(data) > 16)) refuse('It joins more than 16 items.')
+  return giving({ data: messages.map(({ data }) => data).reduce(overlaid) })
+}

@@ -1,0 +1,130 @@
+import { fieldsOf, textOf } from '../data'
+import { respond, type Telling, tell } from '../flow/effects'
+import type { Outcome } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { FORM, NO_REPLY } from '../flow/request'
+import { dig, isSet } from '../flow/settings'
+import { asJson, fixed, js, NOTHING, object, type Term, text, unknown } from '../flow/term'
+import { type Scope, type Step, termOf } from './expression'
+import { call, credential } from './requests'
+
+const RECIPIENTS = ['chatId', 'toEmail', 'sendTo', 'toList', 'to', 'channel', 'channelId', 'user']
+
+/** Refuses all that a node can do but to send a message, and says what it loses of that. */
+function onlySending(scope: Scope, operations: readonly string[], resource = 'message'): void {
+  const { parameters, differs } = scope
+  if (textOf(parameters.resource ?? resource) !== resource || !operations.includes(textOf(parameters.operation ?? operations[0])))
+    refuse(`Only sending a text is converted, not “${`${textOf(parameters.resource)} ${textOf(parameters.operation)}`.trim()}”.`)
+  const { attachments, blocksUi, embeds, files, replyMarkup } = parameters
+  const extras = {
+    attachments,
+    blocksUi,
+    embeds,
+    files,
+    replyMarkup,
+    ...fieldsOf(parameters.options),
+    ...fieldsOf(parameters.otherOptions),
+    ...fieldsOf(parameters.additionalFields),
+  }
+  const lost = Object.entries(extras).filter(([, value]) => isSet(value))
+  if (lost.length > 0) differs(`Its text is sent plain, without ${lost.map(([name]) => name).join(', ')}.`)
+  if (RECIPIENTS.some((name) => textOf(parameters[name]).includes('{{')))
+    differs('It worked out whom to tell; here that is the same in every run.')
+}
+
+const telling = (scope: Scope, words: unknown, more: Omit<Telling, 'words'>): Outcome => ({
+  became: tell(scope, scope.message, { ...more, words: termOf(scope, words) }),
+  out: [{ ...scope.message, data: unknown(NO_REPLY) }],
+})
+
+function mail(scope: Scope, words: unknown, known: Record<string, string>): Outcome {
+  onlySending(scope, ['send'])
+  if (/<\/\w+>|<br/i.test(textOf(words))) scope.differs('The mail is sent as plain text, so its HTML tags show.')
+  return telling(scope, words || scope.parameters.subject, { channel: 'email', subject: termOf(scope, scope.parameters.subject), known })
+}
+
+/** Nodes that tell somebody, by type. */
+export const MESSAGES: Readonly<Record<string, Step>> = {
+  telegram(scope) {
+    onlySending(scope, ['sendMessage'])
+    if (/\*\S|`|\]\(/.test(textOf(scope.parameters.text))) scope.differs('Signs of Markdown in its text show as they are.')
+    return telling(scope, scope.parameters.text, { channel: 'telegram' })
+  },
+  slack(scope) {
+    onlySending(scope, ['post'])
+    return telling(scope, scope.parameters.text, { channel: 'slack' })
+  },
+  discord(scope) {
+    onlySending(scope, ['send', 'sendLegacy'])
+    const { content, text: words, webhookUri } = scope.parameters
+    return telling(scope, content ?? words, { channel: 'discord', known: { url: textOf(webhookUri) } })
+  },
+  emailSend: (scope) => mail(scope, scope.parameters.text || scope.parameters.html, {}),
+  gmail(scope) {
+    if (scope.version < 2 && !scope.parameters.resource) refuse('It writes a draft, and sends nothing.')
+    return mail(scope, scope.parameters.message, { server: 'smtp.gmail.com:587' })
+  },
+  line(scope) {
+    onlySending(scope, ['send'], 'notification')
+    scope.differs('LINE Notify has closed, so its text goes where you choose.')
+    return telling(scope, scope.parameters.message, {})
+  },
+  pushover(scope) {
+    const { message, priority = -2, retry, expire, additionalFields } = scope.parameters
+    const { attachmentsUi, ...more } = fieldsOf(additionalFields)
+    if (isSet(attachmentsUi)) scope.differs('Its attachment is left out.')
+    const fields = Object.entries({ message, priority, ...(priority === 2 && { retry: retry ?? 30, expire: expire ?? 30 }), ...more })
+    return call(scope, {
+      method: 'POST',
+      url: fixed('https://api.pushover.net/1/messages.json'),
+      query: {
+        token: fixed(credential(scope, 'PUSHOVER_TOKEN', 'The token for Pushover')),
+        user: fixed(credential(scope, 'PUSHOVER_USER', 'The user key for Pushover')),
+      },
+      body: object(
+        Object.fromEntries(fields.map(([name, value]) => [name, text(termOf(scope, typeof value === 'boolean' ? Number(value) : value))])),
+      ),
+      contentType: FORM,
+      sends: true,
+    })
+  },
+  twilio(scope) {
+    onlySending(scope, ['send'], 'sms')
+    const { ledger, node, parameters } = scope
+    const Body = text(termOf(scope, parameters.message))
+    const number = (side: string) => {
+      const answer = ledger.ask({
+        id: `${side.toLowerCase()}:${node.id}`,
+        about: 'destination',
+        text: `${side} which number does “${node.name}” send?`,
+        typed: { placeholder: '+1…' },
+        asTyped: true,
+        check: (typed) => (/^\+\d{7,15}$/.test(typed) ? undefined : 'Write “+”, the country’s code and the number, without spaces.'),
+      })
+      return fixed(`${parameters.toWhatsapp ? 'whatsapp:' : ''}${answer ?? 'your-number'}`)
+    }
+    return call(scope, {
+      method: 'POST',
+      url: fixed(`https://api.twilio.com/2010-04-01/Accounts/${credential(scope, 'TWILIO_ACCOUNT', 'Twilio’s account SID')}/Messages.json`),
+      headers: { authorization: fixed(`Basic ${credential(scope, 'TWILIO_LOGIN', 'Twilio’s “SID:token” in base64')}`) },
+      body: object({ To: number('To'), From: number('From'), Body }),
+      contentType: FORM,
+      sends: true,
+    })
+  },
+  respondToWebhook(scope) {
+    const { parameters, message } = scope
+    const { respondWith = 'firstIncomingItem', responseBody } = parameters
+    if (message.split) refuse('It answers once for several items. Join them in a Code node first.')
+    if (isSet(dig(parameters, 'options.responseHeaders'))) scope.differs('Its headers are left out.')
+    const answer = (body: Term) => respond(scope, message, termOf(scope, dig(parameters, 'options.responseCode')), body)
+    if (respondWith === 'json') return answer(asJson(termOf(scope, responseBody ?? '{"myField":"value"}')))
+    if (respondWith === 'text') return answer(text(termOf(scope, responseBody)))
+    if (respondWith === 'noData') return answer(NOTHING)
+    if (respondWith !== 'firstIncomingItem' && respondWith !== 'allIncomingItems')
+      refuse(`Respond answers with JSON or text, not with “${textOf(respondWith)}”.`)
+    const body = respondWith === 'allIncomingItems' ? js`[${message.data}]` : message.data
+    const key = textOf(dig(parameters, 'options.responseKey'))
+    return answer(key ? object({ [key]: body }) : body)
+  },
+}

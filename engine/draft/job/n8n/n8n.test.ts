@@ -1,0 +1,251 @@
+import { describe, expect, it } from 'vitest'
+import { drafted, play } from '../flow/play.fixture'
+
+const node = (name: string, type: string, parameters: object = {}, typeVersion = 1, more: object = {}) => ({
+  name,
+  type: `n8n-nodes-base.${type}`,
+  typeVersion,
+  parameters,
+  ...more,
+})
+type Wire = [from: string, to: string, output?: number, input?: number]
+
+/** Nodes in a row, and others with wires of their own. */
+function flow(row: { name: string }[], others: object[] = [], wires: Wire[] = []) {
+  const connections: Record<string, { main: object[][] }> = {}
+  for (const [from, to, output = 0, index = 0] of [...row.slice(1).map(({ name }, at): Wire => [row[at]?.name ?? '', name]), ...wires]) {
+    connections[from] ??= { main: [[], [], []] }
+    connections[from].main[output]?.push({ node: to, type: 'main', index })
+  }
+  return { nodes: [...row, ...others], connections }
+}
+
+const start = node('Start', 'manualTrigger')
+const fetching = (name: string, url: string, more = {}) => node(name, 'httpRequest', { url }, 4.2, more)
+const price = fetching('Price', 'https://api.example.com/price')
+const say = (text: string, name = 'Say') => node(name, 'telegram', { text, chatId: '73519024' })
+const rule = (leftValue: string, type: string, operation: string, rightValue?: unknown) => ({
+  leftValue,
+  rightValue,
+  operator: { type, operation },
+})
+const when = (...conditions: object[]) => node('If', 'if', { conditions: { conditions, combinator: 'and' } }, 2)
+const above = when(rule('={{ $json.usd }}', 'number', 'gt', 100))
+const code = (jsCode: string, name = 'Code') => node(name, 'code', { jsCode }, 2)
+/** Every worker gets another request id, as from a live source. */
+const told = async (draft: ReturnType<typeof drafted>, reply: object) =>
+  (await play(draft, (_, id) => (Array.isArray(reply) ? reply : { ...reply, id }))).told
+
+describe('n8n triggers', () => {
+  const schedule = (...interval: object[]) => node('When', 'scheduleTrigger', { rule: { interval } })
+  it.each([
+    [schedule({}), { expression: '0 0 * * *' }],
+    [schedule({ field: 'minutes' }), { everyMs: 300_000 }],
+    [schedule({ field: 'hours' }), { everyMs: 3_600_000 }],
+    [schedule({ field: 'weeks', triggerAtDay: [1, 5], triggerAtHour: 9 }), { expression: '0 9 * * 1,5' }],
+    [schedule({ triggerAtHour: 8, triggerAtMinute: 30 }, { triggerAtHour: 20, triggerAtMinute: 30 }), { expression: '30 8,20 * * *' }],
+    [node('When', 'cron', { triggerTimes: { item: [{}] } }), { expression: '0 14 * * *' }],
+  ])('knows the defaults that a file leaves out: %#', (trigger, config) => {
+    const draft = drafted(flow([trigger, say('Hi')], [start], [['Start', 'Say']]))
+    expect(draft.graph.nodes[0]?.config).toMatchObject(config)
+    expect(draft.notConverted).toEqual([])
+  })
+  it('asks for time zone and chat, and takes the answers', () => {
+    const file = flow([schedule({}), say('Hi')])
+    expect(drafted(file, { 'time-zone': 'Mars' }).questions).toMatchObject([
+      { id: 'time-zone', problem: expect.any(String) },
+      { id: 'chat:Say' },
+    ])
+    const draft = drafted(file, { 'time-zone': 'Europe/Oslo', 'chat:Say': '@prices' })
+    expect([draft.questions, draft.configOf('cron')?.timeZone, draft.configOf('notify')?.chat]).toEqual([[], 'Europe/Oslo', '@prices'])
+  })
+  it('answers a webhook’s caller with what it fetched for it', async () => {
+    const draft = drafted(
+      flow([
+        node('Hook', 'webhook', { httpMethod: 'POST' }),
+        fetching('Price', '=https://api.example.com/{{ $json.body.coin }}?in={{ $json.body.fiat }}&v=1'),
+        node('Answer', 'respondToWebhook', {
+          respondWith: 'json',
+          responseBody: `={"{{ $('Hook').item.json.body.coin }}": {{ $json.usd }} }`,
+        }),
+      ]),
+    )
+    const { told, asked } = await play(draft, () => ({ usd: 5 }), '{"coin":"eth","fiat":"usd"}')
+    expect([told, asked[0]?.url]).toEqual([['{"eth":5}'], 'https://api.example.com/eth?v=1&in=usd'])
+  })
+})
+
+describe('n8n steps', () => {
+  it('decides by the median, and tells on each side', async () => {
+    const draft = drafted(
+      flow(
+        [start, price, above, say('=Up: {{ $json.usd }}')],
+        [say('=Down: {{ $json.usd.toFixed(1) }} {{ $json.why.text }}', 'Else')],
+        [['If', 'Else', 1]],
+      ),
+    )
+    expect(draft.bricks).toContain('median')
+    expect(await told(draft, { usd: 101.5 })).toEqual(['Up: 101.5'])
+    expect(await told(draft, [{ usd: 102 }])).toEqual(['Up: 102'])
+    expect(await told(draft, { usd: 100, why: { text: 'calm' } })).toEqual(['Down: 100.0 calm'])
+  })
+  it('fails aloud where several items come', async () => {
+    const { told, result } = await play(drafted(flow([start, price, above, say('Up')])), () => [{ usd: 101 }, { usd: 102 }])
+    expect(told).toEqual([])
+    expect(JSON.stringify(result)).toContain('2 items came')
+  })
+  it.each([
+    [node('If', 'if', { conditions: { number: [{ value1: '={{ $json["a"] }}' }] } }), { a: -1 }, { a: 0 }],
+    [node('If', 'if', { conditions: { boolean: [{ value1: '={{ $json.a }}' }] } }), { a: false }, { a: true }],
+    [when(rule('={{ $json.a }}', 'string', 'notExists')), {}, { a: 'x' }],
+    [when(rule('={{ $json.a }}', 'array', 'lengthGt', 1)), { a: [1, 2] }, { a: [1] }],
+    [
+      when(rule('={{ $json.a }}', 'string', 'contains', 'rain'), rule('={{ $json.b }}', 'boolean', 'true')),
+      { a: 'rainy', b: true },
+      { a: 'rainy', b: false },
+    ],
+    [code('return $json.a > 1 ? [{ json: {} }] : []'), { a: 2 }, { a: 1 }],
+  ])('passes only what the original passes: %#', async (gate, yes, no) => {
+    const draft = drafted(flow([start, price, gate, say('Yes')]))
+    expect([await told(draft, yes), await told(draft, no)]).toEqual([['Yes'], []])
+  })
+  it('takes the first rule of a switch that holds, or its fallback', async () => {
+    const values = [100, 10].map((least) => ({ conditions: { conditions: [rule('={{ $json.usd }}', 'number', 'gt', least)] } }))
+    const choose = node('Switch', 'switch', { rules: { values }, options: { fallbackOutput: 'extra' } }, 3)
+    const draft = drafted(
+      flow(
+        [start, price, choose, say('A')],
+        [say('B', 'B'), say('C', 'C')],
+        [
+          ['Switch', 'B', 1],
+          ['Switch', 'C', 2],
+        ],
+      ),
+    )
+    expect(await Promise.all([200, 20, 2].map((usd) => told(draft, { usd })))).toEqual([['A'], ['B'], ['C']])
+  })
+  it('runs code on agreed numbers, though each worker saw another', async () => {
+    const words = code("const { quote } = $input.first().json\nconsole.log('x')\nreturn [{ json: { text: 'At ' + quote.usd * 2 } }]")
+    const named = node('Set', 'set', { assignments: { assignments: [{ name: 'a.b', value: '={{ $json.text }}!', type: 'string' }] } }, 3.4)
+    const seen = [999, 1000, 1000, 1001]
+    const { told } = await play(drafted(flow([start, price, words, named, say('={{ $json.a.b }}')])), (_, id) => ({
+      quote: { usd: seen.pop(), id },
+    }))
+    expect(told).toEqual(['At 2000!'])
+  })
+  it.each([
+    [{}, 'return { gap: items[0].json.usd - items[1].json.eur }'],
+    [{ mode: 'combine', combineBy: 'combineByPosition' }, 'return { gap: $json.usd - $json.eur }'],
+  ])('merges two replies: %j', async (how, source) => {
+    const file = flow(
+      [start, price, node('Merge', 'merge', how, 3), code(source), say('={{ $json.gap }}')],
+      [fetching('Euro', 'https://eu.example.com/')],
+      [
+        ['Start', 'Euro'],
+        ['Euro', 'Merge', 0, 1],
+      ],
+    )
+    expect((await play(drafted(file), (url, id) => (url.includes('//eu') ? { eur: 4, id } : { usd: 7, id }))).told).toEqual(['3'])
+  })
+  it('asks a source behind a condition only when that holds', async () => {
+    const draft = drafted(
+      flow(
+        [start, price, above, fetching('News', 'https://news.example.com/'), say('={{ $json.title }}')],
+        [say('Calm', 'Else')],
+        [['If', 'Else', 1]],
+      ),
+    )
+    expect(await told(draft, { usd: 101, title: 'Why' })).toEqual(['Why'])
+    const calm = await play(draft, () => ({ usd: 1 }))
+    expect([calm.told, calm.asked.filter(({ url }) => url.includes('news'))]).toEqual([['Calm'], []])
+  })
+  it('goes on after a failed request only by its error output', async () => {
+    expect((await play(drafted(flow([start, price, say('Up')])), () => 404)).told).toEqual([])
+    const draft = drafted(
+      flow(
+        [start, fetching('Site', 'https://example.com/', { onError: 'continueErrorOutput' }), say('Up')],
+        [say('=Down: {{ $json.error.status }}', 'Else')],
+        [['Site', 'Else', 1]],
+      ),
+    )
+    expect([(await play(draft)).told, (await play(draft, () => 404)).told]).toEqual([['Up'], ['Down: 404']])
+  })
+  it('sends a POST once, unless it is said to read', async () => {
+    const post = node(
+      'Post',
+      'httpRequest',
+      {
+        method: 'POST',
+        url: 'https://out.example.com/',
+        sendBody: true,
+        bodyParameters: { parameters: [{ name: 'p', value: '={{ $json.usd }}' }] },
+      },
+      4,
+    )
+    const file = flow([start, price, post, say('={{ $json.usd }}')])
+    expect(await told(drafted(file), { usd: 3 })).toEqual(['{"p":3}'])
+    const { told: said, asked } = await play(drafted(file, { 'request:Post': 'reads' }), () => ({ usd: 3 }))
+    expect([said, asked.at(-1)?.body]).toEqual([['3'], '{"p":3}'])
+  })
+  it.each([
+    [node('Out', 'twilio', { message: 'Hi' }), 'Body=Hi&From=your-number&To=your-number'],
+    [node('Out', 'pushover', { message: 'Hi', priority: 0 }), 'message=Hi&priority=0'],
+    [node('Out', 'slack', { text: 'Hi {a}' }), 'Hi {a}'],
+    [say("=On {{ $now.format('dd.MM.yyyy') }}"), 'On 22.11.2026'],
+    [node('Out', 'discord', { content: 'Hi' }, 2), 'Hi'],
+    [node('Out', 'gmail', { message: 'Hi', subject: 'S' }, 2), 'Hi'],
+    [
+      fetching('Out', 'https://api.telegram.org/bot123456789:AAHdqTcvCH1vGWJxfSeofSAs0K5PALDsaw1/sendMessage?chat_id=73519024&text=Hi'),
+      'Hi',
+    ],
+  ])('tells through %#', async (out, said) => expect(await told(drafted(flow([start, out])), {})).toEqual([said]))
+  it('takes the recipient of a mail as it is typed', () => {
+    expect(
+      drafted(flow([start, node('Mail', 'emailSend', { text: 'Hi' })]), { 'to:Mail': 'ann@mail.test' }).configOf('notify')?.to,
+    ).toEqual(['ann@mail.test'])
+  })
+})
+
+describe('what n8n flows lose', () => {
+  it.each([
+    [node('Wait', 'wait'), 'does not wait'],
+    [when(rule('={{ $json.a.isEven() }}', 'boolean', 'true')), 'n8n’s own'],
+    [when(rule('={{ $json.chat.id }}', 'number', 'equals', 73519024)), 'taken out'],
+    [code("return $getWorkflowStaticData('global')"), 'Previous'],
+    [code('return await fetch(1)'), 'await'],
+    [fetching('Any', '=https://{{ $json.host }}/'), 'host'],
+  ])('runs nothing behind what was left out: %#', (gate, why) => {
+    const draft = drafted(flow([start, price, gate, node('Pass', 'noOp'), say('Hi')]))
+    expect(draft.whyNot(gate.name)).toContain(why)
+    expect(draft.whyNot('Say')).toContain(`behind “${gate.name}”`)
+    expect(draft.bricks).toEqual(['manual', 'http-fetch'])
+  })
+  it('passes a disabled node by, keeps sticky notes and names a loop', async () => {
+    const draft = drafted(
+      flow(
+        [start, node('Off', 'slack', { text: 'No' }, 1, { disabled: true }), say('Hi')],
+        [node('Note', 'stickyNote', { content: 'Read me' })],
+        [['Say', 'Off']],
+      ),
+    )
+    expect(await told(draft, {})).toEqual(['Hi'])
+    expect(draft.graph.meta.notes?.map(({ text }) => text)).toContain('Read me')
+    expect(draft.whyNot('A part of Say')).toContain('wire back')
+  })
+  it('keeps no key and no personal detail', () => {
+    const file = flow(
+      [
+        start,
+        fetching('Price', 'https://api.example.com/?apikey=q7Zk29xLm4Pw', { credentials: { a: { id: 'cred-7731' } } }),
+        say('Call +47 912 34 567 or ann@mail.test'),
+      ],
+      [
+        code("const apiKey = 'h3Jd82kLq0Zx77Tb'; return { chatId: 55512098, again: 73519024 }"),
+        node('Sms', 'twilio', { to: '07700900123' }),
+      ],
+    )
+    const draft = drafted({ ...file, pinData: { Price: [{ name: 'Pinned Person' }] } })
+    expect(JSON.stringify(draft)).not.toMatch(/q7Zk|cred-7731|912 34|ann@|h3Jd|55512098|73519024|07700900123|Pinned Person/)
+    expect(draft.configOf('http-fetch')?.url).toMatch(/apikey=\{secret:\w+\}$/)
+  })
+})

@@ -1,0 +1,157 @@
+import { entryOf, fieldsOf, listOf, textOf } from '../data'
+import type { Outcome } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { FORM, failureOf, NO_REPLY, type Request, request, statusOf } from '../flow/request'
+import { dig, isSet, rowsAt } from '../flow/settings'
+import { asJson, type Fetch, fixed, get, ITEM, js, NOTHING, object, reply, type Term, termsOf, text, unknown } from '../flow/term'
+import { type Scope, type Step, settingOf, termOf } from './expression'
+
+const KNOWN_OPTIONS = [
+  'timeout',
+  'response',
+  'fullResponse',
+  'bodyContentType',
+  'bodyContentCustomMimeType',
+  'splitIntoItems',
+  'ignoreResponseCode',
+]
+
+const itemOf = (fetch: Fetch): Term => get(reply(fetch, 'body'), ITEM)
+
+/** Makes a request; `read` says what item its reply is. */
+export function call(scope: Scope, given: Request, read = itemOf): Outcome {
+  const { became, next, failed, fetch } = request(scope, scope.message, { ...given, tolerant: given.tolerant || scope.tolerant })
+  if (!fetch) return { became, out: [{ ...next, data: unknown(NO_REPLY) }] }
+  const item = read(fetch)
+  const data = scope.tolerant ? object({ error: js`(${failureOf(fetch)} ?? ${get(item, 'error')})` }, item) : item
+  return {
+    became,
+    out: [{ ...next, data }],
+    ...(failed && { failed: { ...failed, data: object({ error: failureOf(fetch) }, scope.message.data) } }),
+  }
+}
+
+/** A secret for what n8n kept among its credentials. */
+export const credential = ({ ledger }: Scope, name: string, what: string): string => ledger.secret(name, `the credential ${what}`, what)
+
+function signIn(scope: Scope): Record<string, unknown> {
+  const { parameters, node, ledger } = scope
+  const { authentication = 'none', genericAuthType, nodeCredentialType } = parameters
+  if (authentication === 'none') return {}
+  const type = textOf(authentication === 'predefinedCredentialType' ? nodeCredentialType : (genericAuthType ?? authentication))
+  const auth = /^(?:http)?(basic|header|query|bearer)auth$/.exec(type.toLowerCase())?.[1]
+  if (!auth) refuse(`It signs in with ${type || 'a credential'}, which only n8n knows. Use HTTP fetch with a key.`)
+  const authValue = credential(scope, `${node.name} KEY`, `The key of “${node.name}”`)
+  if (auth === 'bearer') return { auth, authValue }
+  const [what, ...usual] =
+    auth === 'basic' ? ['user'] : auth === 'header' ? ['header', 'Authorization', 'X-API-Key'] : ['query field', 'apikey', 'api_key', 'key']
+  const authName = ledger.ask({
+    id: `auth:${node.id}`,
+    about: 'secret',
+    text: `“${node.name}” signs in with a credential that is not in the file. What is the name of its ${what}?`,
+    choices: usual.map((value) => ({ label: value, value })),
+    typed: { placeholder: usual[0] ?? 'user' },
+    check: (name) => scope.board.problemOf('http-fetch', { auth, authName: name, authValue }),
+  })
+  return { auth, authName: authName ?? usual[0] ?? 'user', authValue }
+}
+
+/** Query, headers or body, in the form that the node’s version keeps them in. */
+function partOf(scope: Scope, name: 'query' | 'header' | 'body', title: string): Term {
+  const { parameters, version } = scope
+  const isOld = version < 3
+  if (!isOld && !parameters[`send${title}`]) return NOTHING
+  if (isOld ? parameters.jsonParameters : parameters[`specify${title}`] === 'json')
+    return termOf(scope, parameters[isOld ? `${name}ParametersJson` : `json${title}`] || undefined)
+  if (name === 'body' && (parameters.contentType === 'raw' || parameters.specifyBody === 'string'))
+    return text(termOf(scope, parameters.body))
+  const rows = rowsAt(parameters, isOld ? `${name}ParametersUi.parameter` : `${name}Parameters.parameters`).filter((row) => row.name)
+  const fields = Object.fromEntries(rows.map((row) => [settingOf(scope, row.name), termOf(scope, row.value ?? '')]))
+  if (Object.keys(fields).length < rows.length) refuse(`Its ${name} has one name twice.`)
+  return rows.length > 0 ? object(fields) : NOTHING
+}
+
+/** HTTP Request. */
+export const httpRequest: Step = (scope) => {
+  const { parameters, version } = scope
+  const options = fieldsOf(parameters.options)
+  const response = version < 3 ? { ...parameters, ...options } : fieldsOf(dig(options, 'response.response'))
+  if (options.pagination) refuse('It reads page after page. Set “Pages” in an HTTP fetch.')
+  const types = {
+    json: 'application/json',
+    'form-urlencoded': FORM,
+    raw: textOf(parameters.rawContentType ?? options.bodyContentCustomMimeType ?? 'text/plain'),
+  }
+  const contentType = entryOf(types, textOf(parameters.contentType ?? options.bodyContentType ?? 'json'))
+  if (!contentType || parameters.sendBinaryData || response.responseFormat === 'file') refuse('It sends or takes a file.')
+  for (const [name, value] of Object.entries(options))
+    if (isSet(value) && !KNOWN_OPTIONS.includes(name)) scope.differs(`Its option ${name} is left out.`)
+  const pairs = (name: 'query' | 'header', title: string) =>
+    termsOf(asJson(partOf(scope, name, title))) ?? refuse(`It works out the names in its ${name} while it runs.`)
+  const given: Request = {
+    method: settingOf(scope, parameters.method ?? parameters.requestMethod, 'GET'),
+    url: termOf(scope, parameters.url),
+    query: pairs('query', 'Query'),
+    headers: pairs('header', 'Headers'),
+    body: partOf(scope, 'body', 'Body'),
+    contentType,
+    settings: { ...signIn(scope), ...(typeof options.timeout === 'number' && { timeoutMs: Math.min(options.timeout, 30_000) }) },
+    tolerant: Boolean(response.neverError ?? response.ignoreResponseCode),
+  }
+  return call(scope, given, (fetch) => {
+    const isText = response.responseFormat === 'text' || response.responseFormat === 'string'
+    const body = isText
+      ? { [textOf(response.outputPropertyName ?? response.dataPropertyName ?? 'data')]: reply(fetch, 'text') }
+      : { body: reply(fetch, 'body') }
+    const hidden = unknown('It uses the headers of a reply, which HTTP fetch does not hand on.')
+    if (response.fullResponse) return object({ ...body, statusCode: statusOf(fetch), headers: hidden, statusMessage: hidden })
+    if (isText) return object(body)
+    return version < 2 && !options.splitIntoItems ? reply(fetch, 'body') : itemOf(fetch)
+  })
+}
+
+/** OpenWeatherMap. */
+export const openWeatherMap: Step = (scope) => {
+  const { operation, format = 'metric', locationSelection = 'cityName', language, ...place } = scope.parameters
+  const places = {
+    cityName: { q: place.cityName },
+    cityId: { id: place.cityId },
+    coordinates: { lat: place.latitude, lon: place.longitude },
+    zipCode: { zip: place.zipCode },
+  }
+  const where = entryOf<object>(places, textOf(locationSelection))
+  if (!isSet(where)) refuse('It names no place.')
+  const query = { ...where, units: format, lang: language, appid: credential(scope, 'OPENWEATHERMAP_KEY', 'The key for OpenWeatherMap') }
+  const url = fixed(`https://api.openweathermap.org/data/2.5/${operation === '5DayForecast' ? 'forecast' : 'weather'}`)
+  const outcome = call(
+    scope,
+    { method: 'GET', url, query: Object.fromEntries(Object.entries(query).map(([name, value]) => [name, termOf(scope, value)])) },
+    (fetch) => reply(fetch, 'body'),
+  )
+  return { ...outcome, became: `${outcome.became} with a secret (Open-Meteo would need none)` }
+}
+
+/** CoinGecko: prices, and the facts of one coin. */
+export const coinGecko: Step = (scope) => {
+  const { operation, searchBy = 'coinId', coinId, baseCurrencies, baseCurrency, quoteCurrencies, options } = scope.parameters
+  if (searchBy !== 'coinId' || (operation !== 'price' && operation !== 'get'))
+    refuse('Only “price” and “get” by a coin’s id are converted. Use HTTP fetch or Price oracle.')
+  const list = (value: unknown) => (typeof value === 'string' ? value : listOf(value).map(textOf).join(','))
+  const off = Object.fromEntries(
+    ['community_data', 'developer_data', 'localization', 'market_data', 'sparkline', 'tickers'].map((name) => [name, false]),
+  )
+  const query = {
+    ...(operation === 'get' ? off : { ids: list(baseCurrencies ?? baseCurrency), vs_currencies: list(quoteCurrencies) }),
+    ...fieldsOf(options),
+  }
+  const url = text(
+    fixed('https://api.coingecko.com/api/v3/'),
+    operation === 'get' ? text(fixed('coins/'), termOf(scope, coinId)) : fixed('simple/price'),
+  )
+  const outcome = call(
+    scope,
+    { method: 'GET', url, query: Object.fromEntries(Object.entries(query).map(([name, value]) => [name, termOf(scope, value)])) },
+    (fetch) => reply(fetch, 'body'),
+  )
+  return { ...outcome, became: `${outcome.became} (a Price oracle would ask several markets)` }
+}

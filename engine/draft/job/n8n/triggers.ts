@@ -1,0 +1,83 @@
+import { entryOf, type Fields, listOf, textOf } from '../data'
+import type { Start, Timing } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { dig, rowsAt } from '../flow/settings'
+import { object, unknown, whole } from '../flow/term'
+import { cron, every } from '../flow/trigger'
+
+const SECONDS = { seconds: 1, minutes: 60, hours: 3600 }
+
+const empty = () => object({})
+const spaced = (count: unknown, unit: unknown) => every(Number(textOf(count)) * (entryOf(SECONDS, textOf(unit)) ?? Number.NaN))
+const fields = (...values: unknown[]) => cron(values.map(textOf).join(' '))
+
+function scheduleRule(rule: Fields): Timing {
+  const { field = 'days', triggerAtHour: hour = 0, triggerAtMinute: minute = 0 } = rule
+  const unit = textOf(field)
+  const count = Number(textOf(rule[`${unit}Interval`] ?? entryOf({ seconds: 30, minutes: 5 }, unit) ?? 1))
+  if (unit === 'cronExpression') return cron(textOf(rule.expression).replace(/^=/, ''))
+  if (unit === 'hours' && minute !== 0 && 24 % count === 0) return fields(minute, count === 1 ? '*' : `*/${count}`, '* * *')
+  if (unit === 'seconds' || unit === 'minutes' || (unit === 'hours' && minute === 0)) return spaced(count, unit)
+  if (unit === 'days' && count === 1) return fields(minute, hour, '* * *')
+  if (unit === 'weeks' && count === 1)
+    return fields(
+      minute,
+      hour,
+      '* *',
+      listOf(rule.triggerAtDay ?? [0])
+        .map(textOf)
+        .join(',') || '*',
+    )
+  if (unit === 'months') return fields(minute, hour, rule.triggerAtDayOfMonth ?? 1, count === 1 ? '*' : `*/${count}`, '*')
+  return every(count * (entryOf({ hours: 3600, days: 86_400, weeks: 604_800 }, unit) ?? Number.NaN))
+}
+
+function cronRule({ mode = 'everyDay', hour = 14, minute = 0, weekday = 1, dayOfMonth = 1, ...rule }: Fields): Timing {
+  if (mode === 'everyMinute') return every(60)
+  if (mode === 'everyX') return spaced(rule.value ?? 2, rule.unit ?? 'hours')
+  if (mode === 'custom') return fields(rule.cronExpression ?? '* * * * * *')
+  if (mode === 'everyHour') return fields(minute, '* * * *')
+  if (mode === 'everyDay') return fields(minute, hour, '* * *')
+  if (mode === 'everyWeek') return fields(minute, hour, '* *', weekday)
+  return mode === 'everyMonth' ? fields(minute, hour, dayOfMonth, '* *') : refuse('Its kind of schedule is not known.')
+}
+
+const manual = (): Start => ({ timings: [{ brick: 'manual' }], data: empty })
+
+/** n8n’s triggers, by type. */
+export const TRIGGERS: Readonly<Record<string, (parameters: Fields) => Start>> = {
+  manualTrigger: manual,
+  start: manual,
+  interval: ({ interval = 1, unit = 'seconds' }) => ({ timings: [spaced(interval, unit)], data: empty }),
+  cron: (parameters) => ({ timings: rowsAt(parameters, 'triggerTimes.item').map(cronRule), data: empty }),
+  scheduleTrigger(parameters) {
+    const rules = dig(parameters, 'rule.interval') ? rowsAt(parameters, 'rule.interval') : [{}]
+    const timings = rules.map(scheduleRule)
+    const drifts = rules.some(
+      ({ field = 'days', triggerAtMinute }, at) =>
+        timings[at]?.brick === 'interval' && (triggerAtMinute || field === 'days' || field === 'weeks'),
+    )
+    return {
+      timings,
+      differences: drifts ? ['Its distance is kept, but not its days and time of day: set “Counted from” in the Interval.'] : [],
+      data: () => CLOCK,
+    }
+  },
+  webhook: ({ httpMethod = 'GET', responseMode, options }) => ({
+    timings: [{ brick: 'webhook' }],
+    sends: 'request',
+    differences: [
+      ...(httpMethod === 'POST' ? [] : [`It took ${textOf(httpMethod)}; here callers POST JSON.`]),
+      ...(responseMode === 'lastNode' ? ['Its caller got what the last node gave: add a Respond for that.'] : []),
+      ...Object.keys(options ?? {}).map((name) => `Its option ${name} is left out.`),
+    ],
+    data: (trigger) =>
+      object(
+        { body: whole({ kind: 'port', from: trigger.port('payload'), type: 'json' }) },
+        unknown('It uses more of the request than its body, and a Webhook hands on the body alone.'),
+      ),
+  }),
+}
+
+/** What a schedule hands on. */
+const CLOCK = unknown('It uses the local time that the schedule hands on. Wire the trigger’s time to a Time brick.')

@@ -1,0 +1,54 @@
+import { textOf } from '../data'
+import type { Outcome } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { rowsAt } from '../flow/settings'
+import { asJson, fixed, get, js, NOTHING, PARSED, put, type Term, textReplyOf } from '../flow/term'
+import { mustache, propertyOf, REMEMBERS, type Scope, type Step, typedValue } from './values'
+
+const giving = ({ message }: Scope, data: Term): Outcome => ({
+  became: 'A value for the steps behind it, without a brick of its own',
+  out: [{ ...message, data }],
+})
+
+/** The change node. */
+export const change: Step = (scope) => {
+  if (!Array.isArray(scope.settings.rules)) refuse('It has no rules. Export it from a newer Node-RED.')
+  let { data } = scope.message
+  for (const { t, p, pt = 'msg', to, tot = 'str', from, fromt = 'str' } of rowsAt(scope.settings, 'rules')) {
+    if (pt !== 'msg' || tot === 'flow' || tot === 'global') refuse(REMEMBERS)
+    const path = propertyOf(p)
+    const old = get(data, ...path)
+    if (t === 'set') data = put(data, path, typedValue(data, to, tot))
+    else if (t === 'delete') data = put(data, path, NOTHING)
+    else if (t === 'move') data = put(put(data, path, NOTHING), propertyOf(to), old)
+    else if (t === 'change' && tot === 'str' && (fromt === 'str' || fromt === 're')) {
+      const sought = fromt === 're' ? js`new RegExp(${fixed(from)}, 'g')` : fixed(from)
+      data = put(data, path, js`((value) => (typeof value === 'string' ? value.replaceAll(${sought}, ${fixed(to)}) : value))(${old})`)
+    } else refuse('It replaces something else than text by text. Use a Lookup.')
+  }
+  return giving(scope, data)
+}
+
+/** The template node. */
+export const template: Step = (scope) => {
+  const { field, fieldType = 'msg', syntax, output, template: written } = scope.settings
+  const { data } = scope.message
+  if (fieldType !== 'msg') refuse(REMEMBERS)
+  if (output === 'yaml' || !written) refuse('Its template is YAML, or comes with the message.')
+  const words = syntax === 'plain' ? fixed(written) : mustache(data, textOf(written), output === 'json')
+  return giving(scope, put(data, propertyOf(field), output === 'json' ? get(words, PARSED) : words))
+}
+
+/** The json node, which turns text into a value and a value into text. */
+export const json: Step = (scope) => {
+  const { property, action, pretty } = scope.settings
+  const { data } = scope.message
+  const path = propertyOf(property)
+  const value = get(data, ...path)
+  if (scope.mentions('schema')) refuse('It may check messages against a schema, which no brick does.')
+  const isText = textReplyOf(value) || value.kind === 'text' || (value.kind === 'fixed' && typeof value.value === 'string')
+  const turned = js`((value) => (typeof value === 'string' ? ${action === 'str' ? 'value' : 'JSON.parse(value)'} : JSON.stringify(value, null, ${pretty ? '4' : '0'})))(${value})`
+  const isReply = value.kind === 'part' && value.source.kind === 'reply' && value.path.length === 0
+  if (action === 'obj' && isReply && !isText) return giving(scope, data)
+  return giving(scope, put(data, path, action === 'obj' || (isText && action !== 'str') ? asJson(value) : turned))
+}

@@ -1,0 +1,139 @@
+import type { AnyNode } from 'acorn'
+import { listOf, textOf } from '../data'
+import { fork, scripted } from '../flow/flow'
+import { type Code, differencesOf, isProvided, keyOf, preamble, readCode, type Use, writes } from '../flow/read-code'
+import { refuse } from '../flow/refusal'
+import { fixed, get, isNothing, js, NOTHING, narrow, object, type Path, put, type Term } from '../flow/term'
+import { REMEMBERS, type Step, visible } from './values'
+
+const QUIET = ['log', 'warn', 'debug', 'trace', 'status', 'done']
+const MUTATES = /^(?:push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin|assign|defineProperty)$/
+/** Properties that steer later nodes: it matters to know that code leaves them alone. */
+const STEERING = ['url', 'method', 'headers', 'cookies', 'statusCode', 'topic', 'reset']
+const NODE = `const node = { ${QUIET.map((name) => `${name}() {}`).join(', ')}, error(error, msg) { if (msg) throw error } }\n  `
+
+function ancestorsOf(code: Code, node: AnyNode): AnyNode[] {
+  const parent = code.parentOf(node)
+  return parent ? [node, ...ancestorsOf(code, parent)] : [node]
+}
+
+const isOuterReturn = (code: Code, node: AnyNode) =>
+  node.type === 'ReturnStatement' && !ancestorsOf(code, node).some((one) => 'params' in one)
+
+/** Whether a statement sets a property of the message, whichever way it goes. */
+function sets(statement: AnyNode | null | undefined, places: readonly AnyNode[]): boolean {
+  if (statement?.type === 'BlockStatement') return statement.body.some((inner) => sets(inner, places))
+  if (statement?.type === 'IfStatement') return sets(statement.consequent, places) && sets(statement.alternate, places)
+  if (statement?.type === 'ReturnStatement') return true
+  return (
+    statement?.type === 'ExpressionStatement' &&
+    statement.expression.type === 'AssignmentExpression' &&
+    places.includes(statement.expression.left)
+  )
+}
+
+/**
+ * What code needs of its message and, where it hands that same message on, which properties it may have changed. The others go past the
+ * Script, so that workers need not agree on a whole reply for `return msg`.
+ */
+function needsOf(code: Code): { paths: Path[]; changed?: string[] } {
+  if (code.declares('msg')) return { paths: [[]] }
+  const all = code.uses.filter(({ path }) => path[0] === 'msg')
+  const returned = code.nodes
+    .flatMap((node) => (node.type === 'ReturnStatement' && isOuterReturn(code, node) ? [node.argument] : []))
+    .flatMap((value) => (value?.type === 'ConditionalExpression' ? [value.consequent, value.alternate] : [value]))
+    .flatMap<AnyNode | null | undefined>((value) => (value?.type === 'ArrayExpression' ? value.elements : [value]))
+    .filter((value) => value && value.type !== 'Literal')
+  const handed = all.filter(({ path, node }) => path.length === 1 && returned.includes(node))
+  const uses = all.filter((use) => !handed.includes(use))
+  const replaces = ({ path, node, written }: Use) => {
+    const parent = code.parentOf(node)
+    return written && path.length === 2 && parent?.type === 'AssignmentExpression' && parent.operator === '='
+  }
+  const isReplacedAt = (key: string | undefined, node: AnyNode) => {
+    const places = uses.filter((use) => replaces(use) && use.path[1] === key).map((use) => use.node)
+    const around = ancestorsOf(code, node)
+    if (around.some(({ type }) => type === 'FunctionDeclaration')) return false
+    return around.some(
+      (block) =>
+        (block.type === 'Program' || block.type === 'BlockStatement') &&
+        block.body.some((one) => one.end <= node.start && sets(one, places)),
+    )
+  }
+  const paths = uses.filter((use) => !replaces(use)).map(({ path }) => path.slice(1))
+  if (handed.length === 0) return { paths }
+  if (handed.length < returned.length || paths.some((path) => path.length === 0)) return { paths: [[]] }
+  const mutates = code.nodes.some(
+    (node) =>
+      node.type === 'MemberExpression' &&
+      (MUTATES.test(keyOf(node) ?? '') || (writes(code.parentOf(node), node) && !uses.some((use) => use.node === node))),
+  )
+  const changed = [...new Set(uses.filter(({ written }) => written || mutates).map(({ path }) => path[1] ?? ''))]
+  const kept = changed.filter((key) => !handed.every(({ node }) => isReplacedAt(key, node)))
+  return { paths: [...paths, ...kept.map((key) => [key])], changed }
+}
+
+/** What the one assignment to a property gives, where that stands at the top of the code and is written out in full. */
+function constantOf(code: Code, key: string): Term | undefined {
+  const [use, ...others] = code.uses.filter(({ path }) => path[0] === 'msg' && path[1] === key)
+  const [, assignment, , program] = use ? ancestorsOf(code, use.node) : []
+  if (others.length > 0 || use?.path.length !== 2 || program?.type !== 'Program') return undefined
+  if (assignment?.type !== 'AssignmentExpression' || assignment.operator !== '=') return undefined
+  const leavesBefore = code.nodes.some(
+    (node) => node.type === 'ReturnStatement' && node.start < assignment.start && node.argument && node.argument.type !== 'Literal',
+  )
+  return leavesBefore ? undefined : literalOf(assignment.right)
+}
+
+function literalOf(node: AnyNode): Term | undefined {
+  if (node.type === 'Literal') return node.regex || node.bigint ? undefined : fixed(node.value)
+  if (node.type !== 'ObjectExpression') return undefined
+  const fields = node.properties.map((field) => [keyOf(field), field.type === 'Property' && literalOf(field.value)])
+  return fields.flat().every(Boolean) ? object(Object.fromEntries(fields)) : undefined
+}
+
+/** The function node. */
+export const functionNode: Step = (scope) => {
+  const { settings, message, node } = scope
+  let source = textOf(settings.func)
+  const code = readCode(source, { aliases: true })
+  for (const use of code.uses) {
+    const [name = ''] = use.path
+    if (['context', 'flow', 'global'].includes(name)) refuse(REMEMBERS)
+    if (name !== 'msg' && !isProvided(use) && !(name === 'node' && [...QUIET, 'error'].includes(use.method ?? '')))
+      refuse(`Its code uses ${name}${use.method ? `.${use.method}` : ''}, which a Script does not have.`)
+  }
+  if (readCode(`${textOf(settings.initialize)}\n${textOf(settings.finalize)}`, { aliases: false }).nodes.length > 1)
+    scope.differs('Its code for start and stop is left out.')
+  for (const how of differencesOf(code)) scope.differs(how)
+  const { paths, changed } = needsOf(code)
+  const named = new Set(source.match(/\w+/g))
+  const constants = new Map(changed?.map((key) => [key, constantOf(code, key)]))
+  // A key in such a constant goes into the settings of a later brick, and leaves the code.
+  for (const use of code.uses.toSorted((a, b) => b.node.start - a.node.start))
+    if (use.path[0] === 'msg' && constants.get(use.path[1] ?? ''))
+      source = `${source.slice(0, use.node.start)}void 0 /* now a setting */${source.slice(code.parentOf(use.node)?.end)}`
+  const several = node.wires.some(({ output }) => output !== 'failed' && output > 0)
+  const body = js`${named.has('node') ? NODE : ''}${preamble(code, ['msg'])}const $result = ((msg) => {\n${source}\n  })(${narrow(
+    visible(message.data, (name) => named.has(name)),
+    paths,
+  )})
+  const $sent = [$result].flat().map((sent) => (sent && $one(sent)) ?? false)
+  return JSON.parse(JSON.stringify(${several ? '$sent' : '$sent[0] ?? false'}))`
+  const { result, failure, failed, worked, passed, draw } = scripted(scope, message, body)
+  const dataOf = (sent: Term): Term => {
+    if (changed) return changed.reduce((data, key) => put(data, [key], constants.get(key) ?? get(sent, key)), message.data)
+    const isAbsent = (key: string) => paths.every((path) => path.length > 0) || isNothing(get(visible(message.data), key))
+    return object(Object.fromEntries(STEERING.filter((key) => !named.has(key) && isAbsent(key)).map((key) => [key, NOTHING])), sent)
+  }
+  const sideAt = (at: number) => {
+    const sent = get(result, String(at))
+    return { ...fork(worked, `${node.name} output ${at + 1}`, { holds: sent })[0], data: dataOf(sent) }
+  }
+  return {
+    became: 'Script',
+    out: several ? listOf(settings.wires).map((_, at) => sideAt(at)) : [{ ...passed, data: dataOf(result) }],
+    ...(failed && { failed: { ...failed, data: put(message.data, ['error'], failure) } }),
+    draw,
+  }
+}

@@ -1,0 +1,98 @@
+import { entryOf, type Fields, textOf } from '../data'
+import { act } from '../flow/effects'
+import { needOf, route } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { rowsAt } from '../flow/settings'
+import { type Comparison, combined, compared, fixed, get, isNothing, js, type Term, type Test } from '../flow/term'
+import { propertyOf, type Step, typedValue } from './values'
+
+const ORDER: Readonly<Record<string, [Comparison, string]>> = {
+  eq: ['eq', '=='],
+  neq: ['ne', '!='],
+  lt: ['lt', '<'],
+  lte: ['lte', '<='],
+  gt: ['gt', '>'],
+  gte: ['gte', '>='],
+}
+const SIZE = "((value) => (typeof value === 'string' || (value && typeof value === 'object') ? Object.keys(value).length : -1))"
+const YEAR_MS = 31_536_000_000
+
+function testOf(data: Term, left: Term, rule: Fields): Test {
+  const kind = textOf(rule.t)
+  const alone = entryOf({ true: '=== true', false: '=== false', null: '== null', nnull: '!= null' }, kind)
+  if (alone) return { holds: js`${left} ${alone}` }
+  if (kind === 'empty' || kind === 'nempty') return { holds: js`${SIZE}(${left}) ${kind === 'empty' ? '===' : '>'} 0` }
+  if (kind === 'istype' && rule.v !== 'json' && rule.v !== 'buffer')
+    return {
+      holds: js`((value) => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value))(${left}) === ${fixed(rule.v)}`,
+    }
+  const operand = (value: unknown, type: unknown) => typedValue(data, value, type ?? (Number.isNaN(Number(textOf(value))) ? 'str' : 'num'))
+  const right = operand(rule.v, rule.vt)
+  const order = entryOf(ORDER, kind)
+  if (order) {
+    const holds = js`${left} ${order[1]} ${right}`
+    return kind.endsWith('eq') || rule.vt === 'str' ? { holds } : compared(left, order[0], right, holds)
+  }
+  if (kind === 'btwn')
+    return {
+      holds: js`((value, a, b) => (value >= a && value <= b) || (value <= a && value >= b))(${left}, ${right}, ${operand(rule.v2, rule.v2t)})`,
+    }
+  if (kind === 'cont') return { holds: js`String(${left}).includes(${right})` }
+  if (kind === 'regex') return { holds: js`new RegExp(${right}, ${fixed(rule.case ? 'i' : '')}).test(${left})` }
+  if (kind === 'hask' && right.kind === 'fixed') return { holds: js`${get(left, textOf(right.value))} !== undefined` }
+  return refuse(`Its rule “${kind}” has no counterpart.`)
+}
+
+/** The switch node. */
+export const switchNode: Step = (scope) => {
+  const { settings, message } = scope
+  const left = typedValue(message.data, settings.property, settings.propertyType ?? 'msg')
+  const rules = rowsAt(settings, 'rules')
+  // A last “otherwise” is the output that is left over anyway.
+  if (rules.findIndex(({ t }) => t === 'else') === rules.length - 1) rules.pop()
+  if (rules.filter(({ t }) => t === 'else').length > 1) refuse('It has more than one “otherwise”.')
+  const tests: Test[] = []
+  for (const rule of rules)
+    tests.push(rule.t === 'else' ? { holds: js`!(${combined(tests, true).holds})` } : testOf(message.data, left, rule))
+  return route(scope, message, tests, textOf(settings.checkall) !== 'false')
+}
+
+/** The filter node, once called “report by exception”. */
+export const rbe: Step = (scope) => {
+  const { settings, message, wiring, node } = scope
+  const mode = textOf(settings.func) || 'rbe'
+  const term = get(message.data, ...propertyOf(settings.property))
+  if (!isNothing(get(message.data, 'reset'))) refuse('Messages reset it, which no brick does.')
+  if (settings.septopics !== false && get(message.data, ...propertyOf(settings.topi || 'topic')).kind !== 'fixed')
+    scope.differs('It remembers one value here, not one for each topic.')
+  const value = wiring.value(term, mode.startsWith('rbe') ? 'json' : 'decimal', needOf(scope, message))
+  const passing = (became: string, brick: string, config: Record<string, unknown>) => ({
+    became,
+    out: [{ ...message, guard: { signal: act(scope, message, brick, config, { value }).port('pass') } }],
+  })
+  if (mode === 'rbe') return passing('Dedupe', 'dedupe', { keep: 1 })
+  if (mode === 'rbei') {
+    const before = act(scope, message, 'previous', {}, { value }).port('value')
+    const signal = scope.board.add('condition', { operator: 'ne' }, { left: value, right: before }, `${node.name} changed`).port('true')
+    return { became: 'Previous and Condition', out: [{ ...message, guard: { signal } }] }
+  }
+  const percent = /^([\d.]+)%$/.exec(textOf(settings.gap))?.[1]
+  if (!mode.startsWith('deadband') || !percent || settings.inout === 'in')
+    refuse('Deviation passes a move in percent since the value that passed last. Build any other band of Previous, Formula and Condition.')
+  scope.differs(`Deviation also passes the first value, a move of exactly ${percent} %, and one value a year without any.`)
+  return passing('Deviation', 'deviation', { percent, heartbeatMs: YEAR_MS })
+}
+
+/** The delay node, where it limits a rate. */
+export const delay: Step = (scope) => {
+  const { settings, message } = scope
+  if (settings.pauseType !== 'rate') refuse('A run does not wait. Put what follows into a workflow with its own schedule.')
+  if (!settings.drop) scope.differs('What comes too soon is dropped here, not queued.')
+  if (settings.allowrate) scope.differs('Messages cannot change its rate here.')
+  const unitMs = entryOf({ minute: 60_000, hour: 3_600_000, day: 86_400_000 }, textOf(settings.rateUnits)) ?? 1000
+  // Node-RED spaces messages evenly: six a minute are one in ten seconds.
+  const gapMs = (unitMs * Number(textOf(settings.nbRateUnits) || 1)) / Number(textOf(settings.rate))
+  const config = gapMs < 1000 ? { most: Math.round(1000 / gapMs), windowMs: 1000 } : { most: 1, windowMs: Math.round(gapMs) }
+  const limit = act(scope, message, 'rate-limit', config, {})
+  return { became: 'Rate limit', out: ['pass', 'limited'].map((port) => ({ ...message, guard: { signal: limit.port(port) } })) }
+}

@@ -1,0 +1,146 @@
+import { cut, entryOf, type Fields, fieldsOf, listOf, textOf } from '../data'
+import { checkCount, draftFlow } from '../flow/draft-flow'
+import type { FlowNode, Start } from '../flow/flow'
+import { withoutPersonal } from '../flow/personal'
+import { refuse } from '../flow/refusal'
+import { isSet, rowsAt } from '../flow/settings'
+import { object, put, unknown, whole } from '../flow/term'
+import { cron, every } from '../flow/trigger'
+import type { Reader } from '../reader'
+import { change, json, template } from './changes'
+import { functionNode } from './function'
+import { delay, rbe, switchNode } from './gates'
+import { NETWORK } from './network'
+import { propertyOf, type Step, typedValue } from './values'
+
+const wire: Step = ({ message }) => ({ became: 'A wire', out: [message] })
+
+const STEPS: Readonly<Record<string, Step>> = {
+  ...NETWORK,
+  change,
+  template,
+  json,
+  function: functionNode,
+  switch: switchNode,
+  rbe,
+  delay,
+  junction: wire,
+  'link in': wire,
+  'link out': wire,
+  catch: ({ message }) => ({ became: 'The branch for failures', out: [message] }),
+}
+
+const ADVICE: readonly [RegExp, string][] = [
+  [/^(?:join|split|batch|sort)$/, 'It works on many messages. Use Merge, List, or For each with Collect.'],
+  [/^html$/, 'No brick reads HTML by selectors. Use Regex extract on the text of the reply.'],
+  [
+    /^(?:mqtt|websocket|tcp|udp|serial|rpi)/,
+    'Workers reach no devices and keep no connection open. Use HTTP, or let the device call a Webhook.',
+  ],
+  [/^subflow/, 'Subflows are not opened. Copy its nodes into the flow, and export that.'],
+]
+
+const nodesOf = (data: unknown): Fields[] =>
+  listOf(Array.isArray(data) ? data : (fieldsOf(data).flows ?? fieldsOf(data).nodes)).map(fieldsOf)
+
+function inject(settings: Fields): Start {
+  const { repeat, crontab, once, payload, payloadType = payload ? 'str' : 'date', topic } = settings
+  const rows: Fields[] = settings.props ? rowsAt(settings, 'props') : [{ p: 'payload' }, { p: 'topic' }]
+  const values = rows.map(({ p, v, vt }) =>
+    p === 'payload' ? [p, v ?? payload, vt ?? payloadType] : [p, v ?? (p === 'topic' ? topic : ''), vt],
+  )
+  const data = values.reduce((all, [name, value, type]) => put(all, propertyOf(name), typedValue(all, value, type)), object({}))
+  return {
+    timings: [repeat && repeat !== '0' ? every(Number(textOf(repeat))) : crontab ? cron(textOf(crontab)) : { brick: 'manual' }],
+    sends: JSON.stringify(values),
+    differences: once ? ['It also fired when Node-RED started. Press “Run now” for that.'] : [],
+    data: () => data,
+  }
+}
+
+function httpIn({ method = 'get', url }: Fields): Start {
+  const rest = unknown('It uses more of the request than its body, and a Webhook hands on the body alone.')
+  return {
+    timings: [{ brick: 'webhook' }],
+    sends: textOf(url),
+    differences: method === 'post' ? [] : [`It took ${textOf(method).toUpperCase()}; here callers POST its fields as JSON.`],
+    data(trigger) {
+      const payload = whole({ kind: 'port', from: trigger.port('payload'), type: 'json' })
+      return object({ payload, req: object({ [method === 'get' ? 'query' : 'body']: payload }, rest), res: rest })
+    },
+  }
+}
+
+/** The catch nodes that hear of a node’s failure. */
+function catchersOf({ id, z, g, type }: Fields, all: readonly Fields[]): Fields[] {
+  if (type !== 'function' && type !== 'http request') return []
+  const near = all.filter(
+    (one) =>
+      one.type === 'catch' &&
+      !one.d &&
+      one.z === z &&
+      (!one.scope || (one.scope === 'group' ? one.g === g : listOf(one.scope).includes(id))),
+  )
+  return near.some(({ uncaught }) => !uncaught) ? near.filter(({ uncaught }) => !uncaught) : near
+}
+
+function nodeOf(settings: Fields, all: readonly Fields[], mentions: (word: string) => boolean): FlowNode {
+  const { id, z, wires: outputs, ...original } = settings
+  const type = cut(textOf(settings.type), 100)
+  const wires = [
+    ...listOf(type === 'link out' ? [settings.links] : outputs).flatMap((targets, output) =>
+      listOf(targets).map((to) => ({ output, to: textOf(to), input: 0 })),
+    ),
+    ...catchersOf(settings, all).map((catcher) => ({ output: 'failed' as const, to: textOf(catcher.id), input: 0 })),
+  ]
+  const alike = all.filter((other) => other.type === settings.type)
+  const name = cut(textOf(settings.name || settings.label), 100) || (alike.length > 1 ? `${type} ${alike.indexOf(settings) + 1}` : type)
+  const node = { id: textOf(id), name, type, wires, original }
+  const parent = all.find((other) => other.id === z)
+  if (type === 'comment' || (type === 'tab' && settings.info)) return { ...node, note: `**${name}**\n${textOf(settings.info)}`.trim() }
+  if (type === 'tab' || type === 'group') return { ...node, idle: 'it only holds nodes' }
+  if (settings.d || parent?.disabled || (type === 'debug' && settings.active === false)) return { ...node, idle: 'it is switched off' }
+  if (parent?.type === 'subflow') return { ...node, advice: 'It is part of a subflow, and those are not opened.' }
+  if (type === 'inject' || type === 'http in') return { ...node, start: () => (type === 'inject' ? inject : httpIn)(settings) }
+  const step = entryOf(STEPS, type)
+  if (!step) return { ...node, advice: ADVICE.find(([types]) => types.test(type))?.[1] }
+  return {
+    ...node,
+    convert(context, inputs) {
+      const messages = inputs.flat()
+      if (messages.length > 1 && (step === rbe || step === delay))
+        refuse('Several ways lead to it and share what it remembers. Join them with a Merge before one brick.')
+      return messages.map((message) => step({ ...context, settings, message, mentions }))
+    },
+  }
+}
+
+/** Reads flows that Node-RED exports. */
+export const nodeRed: Reader = {
+  from: 'node-red',
+  sign: /"wires"\s*:\s*\[\s*\[|^\s*\[\s*\{\s*"id"\s*:\s*"[^"]*"\s*,\s*"type"/,
+  knows: (data) =>
+    nodesOf(data).some(
+      ({ id, type, wires }) => typeof id === 'string' && typeof type === 'string' && (Array.isArray(wires) || type === 'tab'),
+    ),
+  strip(data, dropped) {
+    const known: unknown[] = []
+    const nodes = nodesOf(data).map(({ credentials, x: _x, y: _y, ...node }) => {
+      if (isSet(credentials)) dropped('Credentials')
+      if (/twilio|sms|whatsapp|signal/i.test(textOf(node.type))) known.push(node.number, node.from, node.to)
+      // The mail node keeps its recipient as its name.
+      if (node.type === 'e-mail' && node.name) dropped('The recipients of mails')
+      return node.type === 'e-mail' ? { ...node, name: node.dname } : node
+    })
+    return withoutPersonal(nodes, known, dropped)
+  },
+  read(data, ledger, fileName) {
+    const all = nodesOf(data)
+    checkCount(all.length)
+    const working = all.filter(({ type }) => type !== 'comment' && type !== 'tab')
+    const words = new Set(working.flatMap((node) => Object.values(node).flatMap((value) => textOf(value).match(/\w+/g) ?? [])))
+    const [tab, another] = all.filter(({ type }) => type === 'tab')
+    const nodes = all.map((node) => nodeOf(node, all, (word) => words.has(word)))
+    return draftFlow({ name: (!another && textOf(tab?.label)) || fileName, nodes }, ledger)
+  },
+}

@@ -1,0 +1,112 @@
+import { textOf } from '../data'
+import { respond, type Telling, tell } from '../flow/effects'
+import type { Outcome } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { failureOf, NO_REPLY, request, statusOf } from '../flow/request'
+import { isSet, rowsAt } from '../flow/settings'
+import { fixed, get, isNothing, NOTHING, piecesOf, put, reply, spell, type Term, termsOf, text, unknown } from '../flow/term'
+import { mustache, propertyOf, type Scope, type Step, typedValue, visible } from './values'
+
+const HEADERS = unknown('It uses the headers of a reply, which HTTP fetch does not hand on.')
+
+function headersOf({ settings, message: { data } }: Scope): Record<string, Term> {
+  // Node-RED does not send the headers of an earlier reply on.
+  const given = get(data, 'headers')
+  const own = given === HEADERS ? NOTHING : given.kind === 'object' && given.base === HEADERS ? { ...given, base: undefined } : given
+  const listed = rowsAt(settings, 'headers').map(({ keyType, keyValue, valueType, valueValue }) => [
+    keyType === 'msg' ? refuse('It works the name of a header out while it runs.') : textOf(keyType === 'other' ? keyValue : keyType),
+    valueType === 'msg' ? typedValue(data, valueValue, 'msg') : typedValue(data, valueType === 'other' ? valueValue : valueType, 'str'),
+  ])
+  return { ...(termsOf(own) ?? refuse('Code works its headers out. Set them in the node itself.')), ...Object.fromEntries(listed) }
+}
+
+function signIn({ settings: { authType }, ledger, node, differs }: Scope): Record<string, unknown> {
+  if (!authType) return {}
+  if (authType !== 'basic' && authType !== 'bearer') refuse(`It signs in with ${textOf(authType)}, which workers do not.`)
+  if (authType === 'basic') differs('Its user is not in the file: set “Name” under “Sign in with”.')
+  const authValue = ledger.secret(`${node.name} KEY`, `the credential of ${node.id}`, `The key of “${node.name}”`)
+  return { auth: authType, authValue, ...(authType === 'basic' && { authName: 'user' }) }
+}
+
+const httpRequest: Step = (scope) => {
+  const { settings, message } = scope
+  const { data } = message
+  const verb = settings.method === 'use' ? get(data, 'method') : fixed(settings.method)
+  if (verb.kind !== 'fixed') refuse('It works its method out while it runs.')
+  if (settings.ret === 'bin') refuse('It takes a file.')
+  if (/\$[({]\w+[)}]/.test(textOf(settings.url))) refuse('Its address has a variable in it, which is not in the file.')
+  if (settings.tls || settings.proxy || !isNothing(get(data, 'cookies'))) scope.differs('Its certificates, proxy and cookies are left out.')
+  const method = spell(verb.value).toUpperCase() || 'GET'
+  const url = settings.url ? mustache(data, textOf(settings.url)) : get(data, 'url')
+  const [first] = piecesOf(url)
+  const payload = get(data, 'payload')
+  const inQuery = method === 'GET' && (settings.paytoqs === true || settings.paytoqs === 'query')
+  const { became, next, failed, fetch } = request(scope, message, {
+    method,
+    url: first?.kind === 'fixed' && !spell(first.value).includes('://') ? text(fixed('http://'), url) : url,
+    query: inQuery ? (termsOf(payload) ?? refuse('Code works its query out. Put the fields into its address.')) : {},
+    headers: headersOf(scope),
+    body: (method === 'GET' && settings.paytoqs !== 'body') || method === 'HEAD' ? NOTHING : payload,
+    contentType:
+      payload.kind === 'text' || (payload.kind === 'fixed' && typeof payload.value === 'string') ? 'text/plain' : 'application/json',
+    settings: signIn(scope),
+    // Node-RED hands a failed request on, for the flow to look at its status.
+    tolerant: scope.mentions('statusCode'),
+  })
+  const fields = {
+    payload: fetch ? reply(fetch, settings.ret === 'obj' ? 'body' : 'text') : unknown(NO_REPLY),
+    statusCode: scope.mentions('statusCode') ? (fetch ? statusOf(fetch) : unknown(NO_REPLY)) : NOTHING,
+    headers: HEADERS,
+    responseUrl: HEADERS,
+    responseCookies: HEADERS,
+  }
+  return {
+    became,
+    out: [{ ...next, data: Object.entries(fields).reduce((all, [name, value]) => put(all, [name], value), data) }],
+    ...(failed && fetch && { failed: { ...failed, data: put(data, ['error'], failureOf(fetch)) } }),
+  }
+}
+
+const telling = (scope: Scope, told: Telling): Outcome => ({
+  became: tell(scope, scope.message, told),
+  out: [{ ...scope.message, data: unknown(NO_REPLY) }],
+})
+
+/** Nodes that reach outside, by type. */
+export const NETWORK: Readonly<Record<string, Step>> = {
+  'http request': httpRequest,
+  'http response'(scope) {
+    const { settings, message } = scope
+    const headers = get(message.data, 'headers')
+    if (isSet(settings.headers) || (headers !== HEADERS && !isNothing(headers)) || !isNothing(get(message.data, 'cookies')))
+      scope.differs('Its headers and cookies are left out.')
+    if (scope.mentions('html')) scope.differs('It answers with JSON or plain text here, never with a page.')
+    return respond(
+      scope,
+      message,
+      settings.statusCode ? fixed(settings.statusCode) : get(message.data, 'statusCode'),
+      get(message.data, 'payload'),
+    )
+  },
+  debug(scope) {
+    const { data } = scope.message
+    const shown = textOf(scope.settings.complete)
+    if (scope.settings.targetType === 'jsonata') return telling(scope, { words: typedValue(data, shown, 'jsonata') })
+    return telling(scope, { words: shown === 'true' ? visible(data) : get(data, ...propertyOf(shown === 'false' ? '' : shown)) })
+  },
+  'e-mail'(scope) {
+    const { data } = scope.message
+    const server = `${textOf(scope.settings.server).toLowerCase()}:${textOf(scope.settings.port)}`
+    if (scope.mentions('attachments')) scope.differs('Attachments are left out.')
+    const known = scope.board.problemOf('notify', { server }) ? {} : { server }
+    return telling(scope, { channel: 'email', words: get(data, 'payload'), subject: get(data, 'topic'), known })
+  },
+  'telegram sender'(scope) {
+    const payload = get(scope.message.data, 'payload')
+    const type = get(payload, 'type')
+    if (type.kind === 'fixed' ? type.value !== 'message' : ['photo', 'document', 'video'].some(scope.mentions))
+      refuse('Only sending a text is converted.')
+    if (['parse_mode', 'reply_markup'].some(scope.mentions)) scope.differs('Its text is sent plain, without formatting or buttons.')
+    return telling(scope, { channel: 'telegram', words: get(payload, 'content') })
+  },
+}

@@ -1,0 +1,104 @@
+import { cut, type Fields, textOf } from '../data'
+import type { Context, Message, Outcome } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { fixed, get, ITEM, js, narrow, object, PARSED, type Path, pathOf, spell, type Term, text } from '../flow/term'
+
+/** A Node-RED node with one message. */
+export interface Scope extends Context {
+  settings: Fields
+  message: Message
+  /** Whether any node of the file has this word in it. */
+  mentions(word: string): boolean
+}
+
+export type Step = (scope: Scope) => Outcome
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  "'": '&#39;',
+  '/': '&#x2F;',
+  '`': '&#x60;',
+  '=': '&#x3D;',
+}
+const ESCAPED = /[&<>"'/`=]/g
+
+export const REMEMBERS = 'It keeps or reads values in the context. Use Previous, Counter or Constant.'
+
+/** The path of a property of the message; the payload where none is named. */
+export const propertyOf = (name: unknown): Path =>
+  pathOf(textOf(name).replace(/^msg\./, '') || 'payload') ?? refuse(`“${cut(textOf(name), 80)}” is no plain path.`)
+
+/** The value of one of Node-RED’s typed fields. */
+export function typedValue(data: Term, value: unknown, type: unknown): Term {
+  const written = textOf(value)
+  switch (type || 'str') {
+    case 'str':
+    case 'string':
+    case 'none':
+      return /^\$[({]\w+[)}]$/.test(written) ? refuse(`It reads the variable ${written}, which is not in the file.`) : fixed(written)
+    case 'num':
+      return fixed(written.includes('[') ? written : Number(written))
+    case 'bool':
+      return fixed(written === 'true')
+    case 'json':
+      return get(fixed(written.replace(/(:\s*)(\[removed\])/g, '$1"$2"')), PARSED)
+    case 'date':
+      return written === 'iso' || written === 'object' ? js`new Date().toISOString()` : js`Date.now()`
+    case 'msg':
+      return get(data, ...propertyOf(written))
+    case 'jsonata':
+      return jsonata(data, written.trim())
+    default:
+      return refuse(type === 'flow' || type === 'global' ? REMEMBERS : `Its kind of value (${cut(textOf(type), 40)}) has no counterpart.`)
+  }
+}
+
+function jsonata(data: Term, source: string): Term {
+  const averaged = /^\$average\((.*)\)$/.exec(source)?.[1]?.trim()
+  const written = (averaged ?? source).replace(/^\$\$?\./, '')
+  if (!/^[A-Za-z_]\w*(?:\.[A-Za-z_]\w*|\[\d+\])*$/.test(written) || /^(?:true|false|null)$/.test(written))
+    refuse('Of JSONata only plain paths and $average are converted. Say it in a Script.')
+  const [first = '', ...rest] = propertyOf(written)
+  if (averaged === undefined && (rest.length === 0 || written.includes('['))) return get(data, first, ...rest)
+  if (written.includes('[')) refuse('$average of a path with a place in a list is not converted. Use a List brick.')
+  // A step of JSONata goes into each item of a list.
+  const used = narrow(get(data, first), [rest.flatMap((key) => [ITEM, key])])
+  const found = js`${fixed(rest)}.reduce((all, key) => all.flatMap((item) => item?.[key] ?? []), [${used}].flat())`
+  return js`((all) => ${averaged === undefined ? '(all.length > 1 ? all : all[0])' : 'all.reduce((sum, item) => sum + item) / all.length'})(${found})`
+}
+
+/** A Mustache template of plain places. As there, `{{a}}` is escaped for HTML and `{{{a}}}` is not. */
+export function mustache(data: Term, template: string, inJson = false): Term {
+  const parts = template.split(/(\{\{\{[^{}]*\}\}\}|\{\{[^{}]*\}\})/)
+  if (parts.length > 500) refuse('Its text is too long.')
+  return text(
+    ...parts.map((part, at) => {
+      if (at % 2 === 0) return fixed(part)
+      const name = part.replace(/^\{+&?|\}+$/g, '').trim()
+      if (name.startsWith('!')) return fixed('')
+      if (/^(?:flow|global|env)[.[]/.test(name)) refuse(REMEMBERS)
+      if (/^[#^/>=]/.test(name)) refuse('Its template has sections. Write the text in a Script.')
+      const value = get(data, ...name.split('.'))
+      if (/^\{\{[{&]/.test(part) || value.kind === 'unknown') return value
+      if (inJson) return js`JSON.stringify(${text(value)}).slice(1, -1)`
+      if (value.kind === 'fixed') return fixed(spell(value.value).replace(ESCAPED, (sign) => ESCAPES[sign] ?? sign))
+      return js`String(${value} ?? '').replace(${String(ESCAPED)}, (sign) => (${fixed(ESCAPES)})[sign])`
+    }),
+  )
+}
+
+/** The whole message, without what is there only inside Node-RED, such as a reply’s headers. */
+export const visible = (data: Term, wanted: (name: string) => boolean = () => false): Term =>
+  data.kind === 'object'
+    ? object(
+        Object.fromEntries(
+          Object.entries(data.fields).filter(
+            ([name, { kind }]) => name === 'payload' || wanted(name) || (kind !== 'unknown' && name !== 'req'),
+          ),
+        ),
+        data.base,
+      )
+    : data
