@@ -199,6 +199,13 @@ describe('n8n steps', () => {
       'Hi',
     ],
   ])('tells through %#', async (out, said) => expect(await told(drafted(flow([start, out])), {})).toEqual([said]))
+  it.each([
+    [node('Ask', 'coinGecko', { operation: 'price', coinIds: ['bitcoin'], currencies: ['eur'] }), 'price?ids=bitcoin&vs_currencies=eur'],
+    [node('Ask', 'coinGecko', { operation: 'price', baseCurrencies: ['a', 'b'], quoteCurrencies: ['usd'] }), 'ids=a,b&vs_currencies=usd'],
+    [node('Ask', 'openWeatherMap', { cityName: 'Oslo' }), 'weather?q=Oslo&units=metric&appid={secret:OPENWEATHERMAP_KEY}'],
+  ])('knows the address behind a service’s node: %#', (ask, end) => {
+    expect(drafted(flow([start, ask, say('Hi')])).configOf('http-fetch')?.url).toContain(end)
+  })
   it('takes the recipient of a mail as it is typed', () => {
     expect(
       drafted(flow([start, node('Mail', 'emailSend', { text: 'Hi' })]), { 'to:Mail': 'ann@mail.test' }).configOf('notify')?.to,

@@ -133,15 +133,27 @@ export const openWeatherMap: Step = (scope) => {
 
 /** CoinGecko: prices, and the facts of one coin. */
 export const coinGecko: Step = (scope) => {
-  const { operation, searchBy = 'coinId', coinId, baseCurrencies, baseCurrency, quoteCurrencies, options } = scope.parameters
+  const {
+    operation,
+    searchBy = 'coinId',
+    coinId,
+    baseCurrencies,
+    baseCurrency,
+    coinIds,
+    quoteCurrencies,
+    currencies,
+    options,
+  } = scope.parameters
+  const [coins, quotes] = [baseCurrencies ?? baseCurrency ?? coinIds, quoteCurrencies ?? currencies]
   if (searchBy !== 'coinId' || (operation !== 'price' && operation !== 'get'))
     refuse('Only “price” and “get” by a coin’s id are converted. Use HTTP fetch or Price oracle.')
+  if (!(operation === 'get' ? [coinId] : [coins, quotes]).every(isSet)) refuse('It names no coin, or no currency.')
   const list = (value: unknown) => (typeof value === 'string' ? value : listOf(value).map(textOf).join(','))
   const off = Object.fromEntries(
     ['community_data', 'developer_data', 'localization', 'market_data', 'sparkline', 'tickers'].map((name) => [name, false]),
   )
   const query = {
-    ...(operation === 'get' ? off : { ids: list(baseCurrencies ?? baseCurrency), vs_currencies: list(quoteCurrencies) }),
+    ...(operation === 'get' ? off : { ids: list(coins), vs_currencies: list(quotes) }),
     ...fieldsOf(options),
   }
   const url = text(
