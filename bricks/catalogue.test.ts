@@ -105,20 +105,4 @@ describe('templates', () => {
     expect(graph.meta.summary.length).toBeGreaterThan(20)
     expect(graph.meta.tags.length).toBeGreaterThan(0)
   })
-  it.each([
-    ['liquidation-alert.json', 'health factor is down to 1.0395'],
-    ['large-transfer.json', 'went 1000000 USDC'],
-    ['peg-lost.json', 'USDC is at 0.9801 USD'],
-    ['governance-vote.json', 'with 1000000 UNI'],
-  ])('%s tells of its sample without a node of its chain', async (file, message) => {
-    const result = await runDry(readGraph(path.join(templates, file)))
-    expect(result).toMatchObject({ ok: true })
-    expect(JSON.stringify(result)).toContain(message)
-  })
-  it.each(files.filter((file) => readFileSync(path.join(templates, file), 'utf8').includes('"demo"')))(
-    '%s runs on the demo market',
-    async (file) => {
-      expect(await runDry(readGraph(path.join(templates, file)))).toMatchObject({ ok: true, committee: { q: 3 } })
-    },
-  )
 })

@@ -250,3 +250,5 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
 
 const notHere = () =>
   new Fault('engine_elsewhere', 'This process does not run the engine.', { remedy: 'Start it with npx phat start, or phat engine.' })
+
+export { DEMO_HOST } from './network/market'

@@ -129,6 +129,23 @@ const templateSummary = z.object({
   /** Number of bricks, and every brick that is among them, once. */
   bricks: z.int(),
   brickIds: z.array(z.string()),
+  topics: z.array(z.string()),
+  /** What else people call it. */
+  keywords: z.array(z.string()),
+  /** What it reads: real sources, the demo market, or the local chain alone. Null, as is `cost`, where it does not compile. */
+  data: z.enum(['internet', 'demo', 'local']).nullable(),
+  /** What its user must bring, in words. */
+  needs: z.array(z.string()),
+  /** Gas as a quote counts it, at the prices of `basis`. */
+  cost: z
+    .object({
+      basis: z.object({ workers: z.int(), gasPriceWei: z.string(), coinUsd: z.string() }),
+      writesPerRun: z.int(),
+      weiPerWrite: z.string().nullable(),
+      weiPerMonthAtLeast: z.string().nullable(),
+      weiPerMonthAtMost: z.string().nullable(),
+    })
+    .nullable(),
 })
 /** `GET templates`. */
 export const templateListSchema = z.object({ templates: z.array(templateSummary) })

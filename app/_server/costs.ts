@@ -9,7 +9,7 @@ const MONTH_DAYS = 30
 /** What is to be counted. */
 interface Writing {
   content: BundleContent
-  targets: readonly DeploymentTarget[]
+  targets: readonly Pick<DeploymentTarget, 'node' | 'chain' | 'feed'>[]
   /** Workers of the committee. */
   n: number
   /** Null without a schedule. */
@@ -42,7 +42,10 @@ const add = (works: readonly Work[]): Work =>
   works.reduce((a, b) => ({ gas: a.gas + b.gas, bytes: a.bytes + b.bytes }), { gas: 0, bytes: 0 })
 const times = (factor: number, { gas, bytes }: Work): Work => ({ gas: factor * gas, bytes: factor * bytes })
 
-function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: ChainInfo, writing: Writing): ChainCost {
+type PricedChain = Pick<ChainInfo, 'id' | 'name' | 'symbol' | 'local' | 'gasPriceWei' | 'coinUsd' | 'relayer'>
+
+/** What it pays on one chain, which all the targets are on. */
+export function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer }: PricedChain, writing: Writing): ChainCost {
   const { targets, n, runsPerDay, mostRunsPerDay = runsPerDay, dataPrices, gasRatios } = writing
   const gasOf = ({ gas }: Work) => Math.ceil(gas * (gasRatios?.get(id) ?? 1))
   const dataPriceWei = dataPrices.get(id) ?? null

@@ -9,6 +9,7 @@ const template = (name: string, summary: string, tags: string[], brickIds: strin
   name,
   summary,
   tags,
+  ...{ topics: tags, keywords: [], data: 'internet', needs: [], cost: null },
   bricks: brickIds.length,
   brickIds,
 })

@@ -1,5 +1,6 @@
 import type { TemplateSummary } from '../_schemas'
 import type { BrickRoles } from './brick-roles'
+import { templateTexts } from './texts'
 
 /** What templates are asked for; every part that is set must fit. `reads` and `writes` name bricks. */
 export interface TemplateFilter {
@@ -25,28 +26,54 @@ export interface FilterChoices {
 
 type BrickRole = 'reads' | 'writes'
 
+const isOffline = ({ data }: TemplateSummary): boolean => data === 'demo' || data === 'local'
+const topicsOf = (template: TemplateSummary): string[] => [...template.topics, ...(isOffline(template) ? [templateTexts.offline] : [])]
+
+/** Words that say nothing of a template. */
+const FILLERS = new Set('a an and by for from in me my of on or the to when with oracle template'.split(' '))
+const wordsOf = (...texts: string[]): string[] =>
+  texts
+    .join(' ')
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu) ?? []
+/** Whether a word begins as the typed one does, or is its singular. */
+const has = (words: readonly string[], typed: string): boolean => words.some((word) => word.startsWith(typed) || `${word}s` === typed)
+
 const holds: Record<'tag' | BrickRole, (template: TemplateSummary, wanted: string) => boolean> = {
-  tag: ({ tags }, wanted) => tags.includes(wanted),
+  tag: (template, wanted) => [...topicsOf(template), ...template.tags].includes(wanted),
   reads: ({ brickIds }, wanted) => brickIds.includes(wanted),
   writes: ({ brickIds }, wanted) => brickIds.includes(wanted),
 }
 
-/** Templates that fit every filter, with every word found in name, summary, tags or bricks. */
+/** Templates that fit every filter, with every word found in name, summary, topics, keywords or bricks. Those named so come first. */
 export function filterTemplates(
   templates: readonly TemplateSummary[],
   { words, ...wanted }: TemplateFilter,
   roles: BrickRoles,
 ): TemplateSummary[] {
-  const parts = words.toLowerCase().split(/\s+/).filter(Boolean)
-  return templates.filter((template) => {
+  const parts = wordsOf(words).filter((word) => !FILLERS.has(word))
+  const found = templates.filter((template) => {
     const { tag, reads, writes } = wanted
     if (tag !== undefined && !holds.tag(template, tag)) return false
     if (reads !== undefined && !holds.reads(template, reads)) return false
     if (writes !== undefined && !holds.writes(template, writes)) return false
     const titles = template.brickIds.map((id) => roles[id]?.title ?? '')
-    const text = [template.name, template.summary, ...template.tags, ...template.brickIds, ...titles].join(' ').toLowerCase()
-    return parts.every((word) => text.includes(word))
+    const { name, summary, tags, keywords, brickIds } = template
+    const known = wordsOf(
+      name,
+      summary,
+      ...tags,
+      ...topicsOf(template),
+      ...keywords,
+      ...brickIds,
+      ...titles,
+      isOffline(template) ? 'offline no' : '',
+    )
+    return parts.every((part) => has(known, part))
   })
+  const hits = (...texts: string[]) => parts.filter((part) => has(wordsOf(...texts), part)).length
+  const fitOf = ({ name, slug }: TemplateSummary) => hits(name) + hits(slug)
+  return found.sort((a, b) => fitOf(b) - fitOf(a))
 }
 
 /** What each filter offers: the most used first, then by name. Choices stay in place whatever else is chosen; only their counts follow. */
@@ -62,7 +89,8 @@ export function filterChoices(templates: readonly TemplateSummary[], filter: Tem
   return {
     tags: count(
       'tag',
-      ({ tags }) => tags,
+      // A link may ask for a tag that is no topic: it is offered too, so that it can be taken away.
+      (template) => [...topicsOf(template), ...template.tags.filter((tag) => tag === filter.tag)],
       (tag) => tag,
     ),
     reads: count('reads', bricksOf('reads'), titleOf),

@@ -11,7 +11,7 @@ import { templateTexts as texts } from './texts'
 /** No brick is called so. */
 const ANY = '*'
 
-/** Above the gallery: subjects, what is read, where it is written, and words. */
+/** Above the gallery: words, what is read, where it is written, and subjects. */
 export function TemplateFilters({
   filter,
   change,
@@ -28,15 +28,19 @@ export function TemplateFilters({
 }) {
   return (
     <search aria-label={texts.filters} className="flex flex-wrap items-center gap-x-4 gap-y-2">
-      <fieldset className="flex min-w-0 flex-wrap gap-2 max-md:-mx-4 max-md:flex-nowrap max-md:overflow-x-auto max-md:px-4 max-md:py-0.5">
-        <legend className="sr-only">{texts.tags}</legend>
-        <FilterChip label={texts.all} count={all} on={filter.tag === undefined} onPress={() => change({ tag: undefined })} />
-        {choices.tags.map(({ id, title, count }) => {
-          const on = filter.tag === id
-          return <FilterChip key={id} label={title} count={count} on={on} onPress={() => change({ tag: on ? undefined : id })} />
-        })}
-      </fieldset>
-      <div className="ml-auto flex min-w-0 flex-wrap gap-2 max-md:w-full">
+      <div className="flex w-full min-w-0 flex-wrap gap-2">
+        <div className="w-80 max-md:w-full">
+          <TextInput
+            ref={searchRef}
+            type="search"
+            icon={<Search size={14} aria-hidden="true" />}
+            aria-label={texts.search}
+            placeholder={texts.search}
+            unit={<Kbd keys="/" className="max-md:hidden" />}
+            value={filter.words}
+            onChange={(event) => change({ words: event.target.value })}
+          />
+        </div>
         <Choice
           label={texts.reads}
           any={texts.anyReads}
@@ -51,19 +55,15 @@ export function TemplateFilters({
           choices={choices.writes}
           onChoose={(writes) => change({ writes })}
         />
-        <div className="w-52 max-md:order-first max-md:w-full">
-          <TextInput
-            ref={searchRef}
-            type="search"
-            icon={<Search size={14} aria-hidden="true" />}
-            aria-label={texts.search}
-            placeholder={texts.search}
-            unit={<Kbd keys="/" className="max-md:hidden" />}
-            value={filter.words}
-            onChange={(event) => change({ words: event.target.value })}
-          />
-        </div>
       </div>
+      <fieldset className="flex min-w-0 flex-wrap gap-2 max-md:-mx-4 max-md:flex-nowrap max-md:overflow-x-auto max-md:px-4 max-md:py-0.5">
+        <legend className="sr-only">{texts.tags}</legend>
+        <FilterChip label={texts.all} count={all} on={filter.tag === undefined} onPress={() => change({ tag: undefined })} />
+        {choices.tags.map(({ id, title, count }) => {
+          const on = filter.tag === id
+          return <FilterChip key={id} label={title} count={count} on={on} onPress={() => change({ tag: on ? undefined : id })} />
+        })}
+      </fieldset>
     </search>
   )
 }

@@ -3,9 +3,11 @@ import { routes } from '../_client/api'
 import { useQuery } from '../_client/use-query'
 import { GraphPreview } from '../_previews/graph-preview'
 import type { TemplateSummary } from '../_schemas'
+import { SimulatedBadge } from '../_ui/badge'
 import { Button } from '../_ui/button'
 import { Skeleton } from '../_ui/skeleton'
 import { CardFrame, CardGrid } from './card-frame'
+import { basisWords, costWords } from './template-cost'
 import { templateTexts, workflowTexts } from './texts'
 import { useInView } from './use-in-view'
 
@@ -19,17 +21,21 @@ export function TemplateGallery({
   busy: boolean
   onUse: (slug: string) => void
 }) {
+  const basis = templates.find(({ cost }) => cost)?.cost?.basis
   return (
-    <CardGrid label={templateTexts.title}>
-      {templates.map((template) => (
-        <TemplateCard key={template.slug} template={template} busy={busy} onUse={() => onUse(template.slug)} />
-      ))}
-    </CardGrid>
+    <div className="flex flex-col gap-3">
+      {basis && <p className="text-ink-3 text-xs">{basisWords(basis)}</p>}
+      <CardGrid label={templateTexts.title}>
+        {templates.map((template) => (
+          <TemplateCard key={template.slug} template={template} busy={busy} onUse={() => onUse(template.slug)} />
+        ))}
+      </CardGrid>
+    </div>
   )
 }
 
 function TemplateCard({
-  template: { slug, name, summary, bricks, tags },
+  template: { slug, name, summary, bricks, data, needs, cost },
   busy,
   onUse,
 }: {
@@ -53,12 +59,12 @@ function TemplateCard({
       }
       title={name}
       text={summary}
+      live={needs.length > 0 && <p className="text-warn text-xs">{templateTexts.needs(needs)}</p>}
       foot={
         <>
+          {cost && <span className="w-full font-medium text-ink">{costWords(cost)}</span>}
           <span>{templateTexts.bricks(bricks)}</span>
-          {tags.slice(0, 2).map((tag) => (
-            <span key={tag}>{tag}</span>
-          ))}
+          {data === 'demo' ? <SimulatedBadge>{templateTexts.data.demo}</SimulatedBadge> : data && <span>{templateTexts.data[data]}</span>}
           <Button
             variant="primary"
             size="sm"

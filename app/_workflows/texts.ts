@@ -113,7 +113,7 @@ export const workflowTexts = {
 /** The texts of the templates page. */
 export const templateTexts = {
   title: 'Templates',
-  lead: 'Each one runs as it is. Open it, dry run it, change what you need.',
+  lead: 'Each one runs as it is, or says what it needs. Open it, dry run it, make it yours.',
   failed: 'The templates did not load',
   search: 'Search templates',
   all: 'All',
@@ -128,6 +128,17 @@ export const templateTexts = {
   use: 'Use',
   using: (name: string) => `Use ${name}`,
   bricks: (count: number) => `${count} ${count === 1 ? 'brick' : 'bricks'}`,
+  offline: 'Without internet',
+  data: { internet: 'Live data', demo: 'Demo data', local: 'Local chain' },
+  needs: (needs: readonly string[]) => `Needs ${new Intl.ListFormat('en-GB').format(needs)}.`,
+  cost: {
+    none: '$0 a month: no gas',
+    month: (dollars: string) => `${dollars} a month`,
+    upTo: (dollars: string) => `Up to ${dollars} a month`,
+    hundredRuns: (dollars: string) => `${dollars} for 100 runs a month`,
+    basis: (workers: number, gwei: number, coinUsd: string) =>
+      `Costs are gas on a rollup at ${gwei} gwei, with ETH at $${coinUsd} and ${workers} workers, before data fees; at 1 gwei, ${1 / gwei} times as much. A range goes from a value that never moves to a write in every run. The local chain is free.`,
+  },
   noneTitle: 'No template matches',
   noneText: 'Take a filter away or try fewer letters, or start from an empty canvas.',
   clear: 'Show all',

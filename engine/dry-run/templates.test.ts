@@ -1,0 +1,164 @@
+import { createHash } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { formatUnits, hexToBigInt } from 'viem'
+import { afterAll, expect, it } from 'vitest'
+import { bricks } from '../../bricks'
+import { createExampleChain } from '../../bricks/example-chain.fixture'
+import type { HttpRequest } from '../../bricks/kit'
+import { catalogueOf } from '../compile/resolve'
+import { graphSchema } from '../graph/graph'
+import { answerDemo, DEMO_HOST, demoReply, isDemoUrl } from '../network/market'
+import { dryCommittee } from './dry-committee'
+import { dryRun } from './dry-run'
+import { election, match, NOW_MS, rain, replies } from './template-sources.fixture'
+
+const catalogue = catalogueOf(bricks)
+const clock = { nowMs: () => NOW_MS }
+const chain = createExampleChain(clock)
+afterAll(() => chain.stop())
+
+function sorted(address: string): string {
+  const url = new URL(address)
+  url.searchParams.sort()
+  return url.href
+}
+const known = new Map(Object.entries(replies).map(([address, reply]) => [sorted(`https://${address}`), reply]))
+
+/** Part of an address → what is answered there instead; null for 404. */
+type Instead = Record<string, unknown>
+
+const graphOf = (slug: string) => graphSchema.parse(JSON.parse(readFileSync(`public/templates/${slug}.json`, 'utf8')))
+
+async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
+  const unknown: string[] = []
+  const sources = {
+    async request(request: HttpRequest) {
+      const other = Object.entries(instead).find(([part]) => request.url.includes(part))
+      if (!other && isDemoUrl(request.url)) return answerDemo(request, 'phat', NOW_MS)
+      const reply = other ? other[1] : known.get(sorted(request.url))
+      if (reply === undefined) unknown.push(request.url)
+      return { status: reply ? 200 : 404, headers: {}, body: JSON.stringify(reply ?? {}), receivedAtMs: NOW_MS }
+    },
+  }
+  const http = graph.nodes.some(({ brick }) => brick === 'evm-read') ? await chain.over(sources) : sources
+  const members = dryCommittee('templates', 4)
+  const result = await dryRun({ graph, catalogue, members, rosterSize: 1000, seed: 'templates', httpOf: () => http, clock, tick: () => 0 })
+  expect(unknown).toEqual([])
+  // The first argument of each call, as a contract reads it.
+  const written = (result.report?.slots ?? []).map(({ node, payload }) => {
+    const word = `0x${payload.slice(10, 74)}` as const
+    const { decimals = 0, signature } = graph.nodes.find(({ id }) => id === node)?.config ?? {}
+    return String(signature).includes('bytes32') ? word : Number(formatUnits(hexToBigInt(word, { signed: true }), Number(decimals)))
+  })
+  return { result, written }
+}
+
+const demo = (path: string, sent?: string) => JSON.parse(demoReply('phat', NOW_MS, `https://${DEMO_HOST}/${path}`, sent).body)
+const demoEther = Number(demo('coinbase/products/ETH-USD/ticker').price)
+const zurich = demo('weather/zurich').current
+const REPORT = '{"amount":1,"base":"EUR","date":"2026-11-20","rates":{"GBP":0.85,"JPY":170.2,"USD":1.083}}'
+
+const writes: Record<string, unknown[]> = {
+  'eth-usd-feed': [(3001 + 3002) / 2],
+  'twap-feed': [(3001 + 3002) / 2],
+  'btc-usd-feed': [(90_010 + 90_020) / 2],
+  'cross-rate': [150 / 3000],
+  'crypto-index': [450 + 300 + 150],
+  'stablecoin-peg': [0.9994],
+  'fx-rate': [1.0851],
+  'gold-price': [3961.5],
+  'stock-index': [6852.34],
+  'volatility-index': [47.31],
+  'interest-rate': [3.91],
+  'proof-of-reserve': [1_190_000 - 940_000.5],
+  // 35 mm fell: 25 of the 40 between both limits are missing.
+  'weather-insurance': [62.5],
+  'earthquake-insurance': [5.6],
+  'sports-result': [1],
+  'election-result': [15],
+  'dex-best-route': [3000.45, 2],
+  'page-views': [6967],
+  'protocol-tvl': [26_854_107_510.26],
+  'gas-price': [1_100_000_000],
+  'bitcoin-fees': [7],
+  'nft-floor': [42.5],
+  'stored-report': [`0x${createHash('sha256').update(REPORT).digest('hex')}`],
+  'treasury-balance': [10_000],
+  'ipfs-attestation': [Number((1_250_000_000 / 1_243_518_204.37).toFixed(8))],
+  // 6,481,795.63 among 50,000 shares.
+  'fund-nav': [129.635913],
+  'eth-usd-demo': [expect.closeTo(demoMedian(), 6)],
+  'http-json-feed': [demoEther],
+  'backup-source': [demoEther],
+  'subgraph-feed': [Number(demo('graphql', '{"query":"pool"}').data.pool.totalValueLockedUSD)],
+  'sensor-readings': [zurich.humidity, zurich.temperature],
+  'conditional-write': [Math.round(demo('weather/singapore').current.temperature * 100)],
+}
+
+function demoMedian(): number {
+  const [, , third = 0, fourth = 0] = [
+    demoEther,
+    demo('kraken/0/public/Ticker?pair=ETHUSD').result.XETHZUSD.c[0],
+    demo('bitstamp/api/v2/ticker/ethusd/').last,
+    demo('gemini/v1/pubticker/ethusd').last,
+    demo('bitfinex/v2/ticker/tETHUSD')[6],
+    demo('cryptocom/exchange/v1/public/get-tickers?instrument_name=ETH_USD').result.data[0].a,
+  ]
+    .map(Number)
+    .sort((a, b) => a - b)
+  return (third + fourth) / 2
+}
+
+const tells = {
+  'liquidation-alert': 'health factor is down to 1.0395',
+  'large-transfer': 'went 1000000 USDC',
+  'peg-lost': 'USDC is at 0.9801 USD',
+  'governance-vote': 'with 1000000 UNI',
+}
+
+it('leaves no template out', () => {
+  const tried = Object.keys({ ...writes, ...tells }).map((slug) => `${slug}.json`)
+  expect(tried.sort()).toEqual(readdirSync('public/templates').sort())
+})
+
+it.each(Object.entries(writes))('%s writes what its sources come to', async (slug, values) => {
+  const { result, written } = await run(slug)
+  expect(result.reason).toBeUndefined()
+  expect(written).toEqual(values)
+})
+
+it.each(Object.entries(tells))('%s tells of its sample without a node of its chain', async (slug, message) => {
+  const { result } = await run(slug)
+  expect(result.ok).toBe(true)
+  expect(JSON.stringify(result)).toContain(message)
+})
+
+it.each<[string, string, Instead, number[]]>([
+  ['weather-insurance', 'pays nothing after a wet month', { meteo: rain(80) }, [0]],
+  ['weather-insurance', 'pays all after a dry one', { meteo: rain() }, [100]],
+  ['weather-insurance', 'takes no missing day for a dry one', { meteo: rain(null) }, []],
+  ['earthquake-insurance', 'says 0 on a calm day', { usgs: { features: [] } }, [0]],
+  ['sports-result', 'knows a draw', { openliga: match(1, 1) }, [2]],
+  ['sports-result', 'knows an away win', { openliga: match(0, 3) }, [3]],
+  ['sports-result', 'names no winner during the match', { openliga: match(2, 1, false) }, [0]],
+  ['election-result', 'names no winner of a tie', { parliament: election({ 4: 10, 15: 10 }) }, []],
+  ['dex-best-route', 'follows the better quote', { paraswap: { priceRoute: { destAmount: '999000000' } } }, [2999.12, 1]],
+  ['fx-rate', 'goes on with two sources', { frankfurter: null }, [1.0854]],
+  ['gold-price', 'trusts no source alone', { swissquote: null, coinbase: null }, []],
+  ['proof-of-reserve', 'trusts no explorer alone', { blockstream: null }, []],
+  ['gas-price', 'goes on with two nodes', { drpc: null }, [1_300_000_000]],
+  ['gas-price', 'trusts no node alone', { drpc: null, '1rpc': { error: { code: -32005 } } }, []],
+  ['stock-index', 'writes no level of 0', { cboe: { data: { current_price: 0 } } }, []],
+  ['backup-source', 'turns to its backup', { coinbase: null }, [Number(demo('bitstamp/api/v2/ticker/ethusd/').last)]],
+])('%s %s', async (slug, _, instead, values) => {
+  expect((await run(slug, instead)).written).toEqual(values)
+})
+
+it.each(['btc-usd-feed', 'twap-feed', 'cross-rate', 'crypto-index', 'stablecoin-peg'])(
+  '%s runs on the demo market, as its note says',
+  async (slug) => {
+    const graph = graphOf(slug)
+    for (const { brick, config } of graph.nodes) if (brick === 'price-oracle') config.demo = true
+    expect((await run(slug, {}, graph)).written).toHaveLength(1)
+  },
+)
