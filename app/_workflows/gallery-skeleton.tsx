@@ -1,17 +1,20 @@
 import { Skeleton } from '../_ui/skeleton'
 import { uiTexts } from '../_ui/texts'
 
-/** A gallery still loading, its cards in their places; with `filters`, the line above them too. */
+/** A gallery still loading, its cards in their places; with `filters`, the lines above them too. */
 export function GallerySkeleton({ cards = 8, filters = false }: { cards?: number; filters?: boolean }) {
   return (
     <div role="status" aria-label={uiTexts.loading} className="flex flex-col gap-4">
       {filters && (
-        <div className="flex h-control items-center gap-2 max-md:h-auto max-md:flex-wrap">
+        <div className="flex flex-wrap items-center gap-2">
+          <div className="w-full">
+            <Skeleton className="h-control w-80 max-md:w-full" />
+          </div>
           {['w-14', 'w-20', 'w-20', 'w-24'].map((width, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the shapes never move
             <Skeleton key={index} className={`h-control-sm rounded-full ${width}`} />
           ))}
-          <Skeleton className="ml-auto h-control w-80 max-md:w-full" />
+          <Skeleton className="mt-2 h-3 w-full" />
         </div>
       )}
       <div className="grid gap-4 sm:grid-cols-2 lg:grid-cols-3 xl:grid-cols-4">

@@ -19,7 +19,7 @@ export const listStates: readonly State[] = [
   {
     name: 'templates-filtered',
     steps: async ({ page }) => {
-      await open(page, '/templates?reads=price-oracle&tag=feed')
+      await open(page, '/templates?reads=price-oracle&tag=Finance')
     },
   },
   {
