@@ -39,8 +39,11 @@ export async function drawDraft({ from, graph: drafted, questions }: Draft): Pro
   const used = usedPorts(graph.wires)
   return {
     graph,
-    // Bricks without places of their own are drawn in columns, which take less room.
-    outline: outlineOf({ ...graph, nodes: graph.nodes.map((node) => ({ ...node, position: { x: 0, y: 0 } })) }, catalogue),
+    // Bricks that lie on one another are drawn in columns, which take less room; their tidy order stays.
+    outline: outlineOf(
+      { ...graph, nodes: graph.nodes.map((node) => ({ ...node, position: { x: 0, y: node.position.y / 1000 } })) },
+      catalogue,
+    ),
     faces: new Map(
       graph.nodes.map((node) => [
         node.id,

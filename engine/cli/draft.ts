@@ -17,7 +17,7 @@ export const command: Command = {
   help: `phat draft "SENTENCE" | FILE [--answer ID=VALUE]… [-o OUT] [--json]
 
 Drafts a graph from a sentence, or from a Chainlink or Switchboard job, an n8n or Node-RED flow in FILE, and prints it.
---answer answers a question or changes what was assumed. -o, --out writes the graph to OUT. --json prints the whole draft.
+--answer answers a question or changes what was assumed. -o writes the graph to OUT. --json prints the whole draft.
 Exit 0: it compiles and no question is open. 1: there is something to answer or mend.`,
   async run(args) {
     const { values, positionals } = parseArgs({
