@@ -34,12 +34,22 @@ export function ZoneMark({ zone, size = 16 }: { zone: Zone; size?: number }) {
   )
 }
 
-/** The caption of a zone: its mark, its name and a few words. */
-export function ZoneCaption({ zone, note, className }: { zone: Zone; note?: ReactNode; className?: string }) {
+/** The caption of a zone: its mark, its name and a few words. Where nothing `writes`, the last zone names no chain. */
+export function ZoneCaption({
+  zone,
+  note,
+  writes = true,
+  className,
+}: {
+  zone: Zone
+  writes?: boolean
+  note?: ReactNode
+  className?: string
+}) {
   return (
     <span className={cx('inline-flex items-center gap-2 text-xs', className)}>
       <ZoneMark zone={zone} />
-      <span className="font-medium">{markTexts.zone[zone]}</span>
+      <span className="font-medium">{zone === 'chain' && !writes ? markTexts.sentOut : markTexts.zone[zone]}</span>
       {note !== undefined && <span className="text-ink-3">{note}</span>}
     </span>
   )

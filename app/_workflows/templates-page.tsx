@@ -9,6 +9,7 @@ import { EmptyState } from '../_ui/empty-state'
 import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import type { BrickRoles } from './brick-roles'
+import { CreateDraft } from './create-draft'
 import { CreateProblem } from './create-problem'
 import { DropZone } from './drop-zone'
 import { filterChoices, filterTemplates, type TemplateFilter } from './filter-templates'
@@ -39,6 +40,7 @@ export function TemplatesPage({ roles }: { roles: BrickRoles }) {
           actions={<ImportBox busy={making.busy} mistakeAt={making.mistakeAt} onText={making.importText} onFile={making.importFile} />}
         />
         <CreateProblem problem={making.problem} onDismiss={making.dismiss} />
+        <CreateDraft making={making} />
         <Queried
           query={query}
           failed={texts.failed}

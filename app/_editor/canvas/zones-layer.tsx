@@ -14,6 +14,9 @@ const LOOKS = { worker: 'head', agreed: 'agreed', chain: 'chain' } as const
 export function ZonesLayer() {
   const hulls = useHulls()
   const n = useEditor((state) => state.dry.n)
+  const writes = useEditor((state) =>
+    state.history.present.nodes.some(({ brick, version }) => state.catalogue.get(`${brick}@${version}`)?.kind === 'settle'),
+  )
   const { q } = quorumOf(n)
   return (
     <ViewportPortal>
@@ -34,6 +37,7 @@ export function ZonesLayer() {
           <span key={zone} className="absolute whitespace-nowrap" style={{ left: caption.x + 12, top: caption.y + 8 }}>
             <ZoneCaption
               zone={zone}
+              writes={writes}
               note={zone === 'chain' ? editorTexts.zoneNotes.chain() : editorTexts.zoneNotes[zone](zone === 'agreed' ? q : n)}
             />
           </span>

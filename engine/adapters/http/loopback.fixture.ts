@@ -18,6 +18,8 @@ export async function startLoopback(answer: (request: IncomingMessage, response:
     asked.push(request.url ?? '')
     answer(request, response)
   })
+  // It shares its process with a test: after a stall it would close idle connections on which a request has come meanwhile.
+  server.keepAliveTimeout = 0
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
   const { port } = server.address() as AddressInfo
   return {
