@@ -34,16 +34,13 @@ export default defineBrick({
       .default(3_600_000)
       .meta({ title: 'At least every', widget: 'duration', unit: 'ms', description: 'Passes after this long even without a move.' }),
     // Absent in bundles that are older than these settings, so neither has a default.
-    direction: z
-      .enum(['either', 'up', 'down'])
-      .optional()
-      .meta({
-        title: 'Direction',
-        widget: 'select',
-        placeholder: 'either',
-        description: 'Up counts from the lowest value since the last that passed, down from the highest.',
-        advanced: true,
-      }),
+    direction: z.enum(['either', 'up', 'down']).optional().meta({
+      title: 'Direction',
+      widget: 'select',
+      placeholder: 'either',
+      description: 'Up counts from the lowest value since the last that passed, down from the highest.',
+      advanced: true,
+    }),
     quietStart: z
       .boolean()
       .optional()

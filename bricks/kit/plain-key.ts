@@ -14,7 +14,7 @@ const PRIVATE =
 const DOUBTFUL = /key$|token$|^(?:auth|appid|signature|sig|pass|pwd)$/
 /** Keys that services give out so that they are known by their look. */
 const KNOWN =
-  /\b(?:[srp]k[-_](?:live|test|proj|ant)[-_][\w-]{8,}|gh[pousr]_\w{30,}|xox[abeprs]-[\w-]{10,}|AIza[\w-]{35}|AKIA[0-9A-Z]{16}|eyJ[\w-]{8,}\.eyJ[\w-]{8,}\.[\w-]+)/
+  /\b(?:[srp]k[-_](?:live|test|proj|ant)[-_][\w-]{8,}|gh[pousr]_\w{30,}|xox[abeprs]-[\w-]{10,}|AIza[\w-]{35}|AKIA[0-9A-Z]{16}|(?<!-)eyJ[\w-]{8,}\.eyJ[\w-]{8,}\.[\w-]+)/
 /** Nodes, indexers and bots have theirs as a part of the path. */
 const IN_PATH = /(?:\/(?:api|v\d+)\/|\/bot(?=\d+:))([\w:-]{24,})(?=[/?#]|$)/
 const SCHEME = /^\s*(?:(?:Bearer|Basic|Token|ApiKey)\s+)?/i
