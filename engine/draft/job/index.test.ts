@@ -52,6 +52,12 @@ describe('keys', () => {
     json({ url: 'https://own.example/', method: 2, body: `{"password":"${KEY}"}` }),
     json({ url: `https://own.example/?apikey=${KEY}`, unknown: `again ${KEY}, ask ${KEY}@mail.example` }),
     toml(String.raw`a [type=http url="https://own.example/" headers="[\\"X-Api-Key\\", \\"${KEY}\\"]"]`),
+    json({ url: `https://own.example/?a=1&amp;apikey=${KEY}` }),
+    JSON.stringify({
+      initiators: [{ type: 'web' }],
+      tasks: [{ type: 'httpget', params: { get: 'https://own.example/', queryParams: ['apikey', KEY] } }],
+    }),
+    toml(`a [type=novel url="https://${KEY}:@own.example/"]`),
     toml(`a [type=novel apiKey=${KEY}]`),
     toml(`a [type=novel requestData=<{"token": "${KEY}"}>]`),
   ])('become secrets in %s', (text) => {
@@ -59,6 +65,16 @@ describe('keys', () => {
     expect(JSON.stringify(draft)).not.toContain(KEY)
     expect(JSON.stringify(draft.graph)).toContain(`{secret:${draft.removed[0]?.secret}}`)
     expect(JSON.stringify(draft.notConverted)).not.toContain('The settings of “')
+  })
+
+  it.each([
+    toml(`a [type=novel /* ${KEY} */ url="https://own.example/#a"]\n// Ann's login: ${KEY}\nb [type=any]`),
+    toml(`# ${KEY}\na [type=vrf body=<"https://own.example/#a">]`).replace('cron', 'vrf'),
+    `${toml('a [type=novel url="https://own.example/#a"]')}[relayConfig]\nsendingKeys = ["${KEY}"]`,
+  ])('go with the comments and the node’s settings of %s', (text) => {
+    const draft = JSON.stringify(drafted(text))
+    expect(draft).not.toContain(KEY)
+    expect(draft).toContain('https://own.example/#a')
   })
 
   it.each([`type = "cron"\nkey = ${KEY}`, `{"tasks":[{"httpTask":{"key": ${KEY}}}]}`, toml(`a [type=http "${KEY}"]`)])(
@@ -80,9 +96,22 @@ describe('what is refused', () => {
     ['bad_job', 'several jobs', toml('').repeat(2)],
     ['too_large', '1 MB', toml(' '.repeat(1_000_000))],
     ['too_large', '500 tasks', many(501, (at) => `t${at} [type=any]`)],
+    ['too_large', '5000 variables', many(60, (at) => `t${at} [type=memo value=<"${'$(jobSpec.type)'.repeat(100)}">]`)],
     ['too_deep', 'levels', `${'{"tasks":[{"medianTask":'.repeat(5000)}{}${'}]}'.repeat(5000)}`],
   ])('%s: %s', (code, words, text) => {
     expect(faultOf(text)).toMatchObject({ code, message: expect.stringContaining(words) })
+  })
+
+  it.each([
+    ['longer than 20000', many(40, (at) => `t${at} [type=memo value=<"${at === 0 ? 'a' : `$(t${at - 1})$(t${at - 1})`}">]`)],
+    ['longer than 20000', toml(`a [type=median values=<[${'1,'.repeat(20_000)}1]>]`)],
+    ['more than 1000 values', toml(`a [type=memo value=<[${'1,'.repeat(1000)}1]>]`)],
+  ])('leaves out a value: %s', (words, text) => {
+    expect(drafted(text).notConverted.map(({ why }) => why)).toContainEqual(expect.stringContaining(words))
+  })
+
+  it.each([' '.repeat(900_000), 'eyJ-'.repeat(50_000)])('gets through long text %#', (text) => {
+    expect(bricksOf(drafted({ other: `${text}x`, tasks: [{ valueTask: { value: 1 } }] }))).toContain('feed-write')
   })
 
   it('keeps the notes of many steps within a graph', () => {

@@ -17,19 +17,21 @@ export interface Scrubber {
 const MAX_SECRETS = 200
 const ADDRESS = /\b(?:https?|wss?):\/\/[^\s"'`<>\\]{1,4000}/g
 const LOGIN = /(:\/\/[^\s/@:"']{1,200}:)([^\s/"']{1,200})@/g
+/** A user without a password is a key. */
+const SOLE_USER = /(?<=:\/\/)[\w.%+=~-]{8,200}(?=:?@)/g
 /** Whoever knows the rest of such an address can post there. */
 const HOOK =
   /^(https:\/\/(?:hooks\.slack\.com\/\w+|(?:\w+\.)?discord(?:app)?\.com\/api\/webhooks|hooks\.zapier\.com\/hooks|maker\.ifttt\.com\/.*\/key|[\w.-]+\.quiknode\.pro)\/)([\w/-]{8,})/
 /** `"name": "value"`, `name = 'value'` and `"name", "value"`, also with their quotes escaped. */
 const NAMED = /(?<=["'`])(?<=(?<![\w-])([\w-]{2,60})(?:\\{0,8}["']\s{0,40}[,:]|\s{0,40}[:=])\s{0,40}\\{0,8}.)[^"'`\\\n]{1,4000}/g
-const FORM_FIELD = /(?<=^|[?&"'])([\w-]{2,60})=([^&\s"'`\\<>\]]{1,4000})/g
+const FORM_FIELD = /(?<=^|[?&"']|&amp;)([\w-]{2,60})=([^&\s"'`\\<>\]]{1,4000})/g
 /** `name=value` without quotes, as in a pipeline; a digit tells it from a variable of a program. */
 const BARE_FIELD = /(?<=[\s[])([\w-]{2,60})=((?=[\w-]{0,200}\d)[\w-]{8,4000})(?=[\s\],])/g
 const BEARER = /\b((?:Bearer|Basic) )((?=[\w.+/~-]{0,200}[\d=])[\w.+/=~-]{12,})/g
 const PEM = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^-]*(?:-----END [A-Z ]{0,20}PRIVATE KEY-----)?/g
 const MAIL = /(?<![\w.+-])[\w.+-]{1,64}@(?:[a-z\d-]{1,63}\.){1,5}[a-z]{2,20}\b/gi
 /** What a job works out while it runs is no key. */
-const COMPUTED = /\{\{|\$[({]|\{secret:|^\s*(?:Bearer|Basic|Token)?\s*$/
+const COMPUTED = /\{\{|\$[({]|\{secret:|^\s*(?:(?:Bearer|Basic|Token)\s*)?$/
 
 /** Begins to take keys out of one file. */
 export function createScrubber(): Scrubber {
@@ -52,7 +54,11 @@ export function createScrubber(): Scrubber {
   function named(name: string, value: string): string {
     if (COMPUTED.test(value) || /pub(?:lic)?_?key$/i.test(name)) return value
     const isKey = /^x-.*(?:key|token|auth)$|passphrase$|mnemonic$/i.test(name)
-    const place = keyIn(isKey ? 'secret' : name, value)
+    // The search for a web token would begin anew after each of its hyphens, which takes minutes in a long text.
+    const place = keyIn(
+      isKey ? 'secret' : name,
+      value.replace(/\beyJ[\w-]+/g, (word) => word.replaceAll('-', '_')),
+    )
     if (!place) return value
     const reference = secret(name, value.slice(place.from, place.to), name ? `The key in “${cut(name, 60)}”` : 'A key')
     return value.slice(0, place.from) + reference + value.slice(place.to)
@@ -75,6 +81,7 @@ export function createScrubber(): Scrubber {
       .replace(LOGIN, (all, start, login) =>
         COMPUTED.test(login) ? all : `${start}${secret('PASSWORD', login, 'The password in an address')}@`,
       )
+      .replace(SOLE_USER, (key) => secret('API_KEY', key, 'The key in an address'))
       .replace(ADDRESS, inPath)
       .replace(FORM_FIELD, (_, name, value) => `${name}=${named(name, value)}`)
       .replace(BARE_FIELD, (_, name, value) => `${name}=${named(name, value)}`)
@@ -96,7 +103,12 @@ export function createScrubber(): Scrubber {
 /** Changes every text, given the name that it stands under: its own, or that beside it in `{ key, value }`. */
 function mapTexts(value: unknown, name: string, change: (text: string, name: string) => string): unknown {
   if (typeof value === 'string') return change(value, name)
-  if (Array.isArray(value)) return value.map((item) => mapTexts(item, name, change))
+  // Chainlink lists names and values by turns.
+  const byTurns = /^(?:queryparams|headers)$/i.test(name)
+  if (Array.isArray(value))
+    return value.map((item, at) =>
+      mapTexts(item, byTurns && at % 2 === 1 && typeof value[at - 1] === 'string' ? value[at - 1] : name, change),
+    )
   if (!isFields(value)) return value
   const label = [value.key, value.name, value.keyValue, value.keyType, value.p].find((found) => typeof found === 'string' && found !== '')
   const nameOf = (key: string) => (label && ['value', 'valueValue', 'to', 'v'].includes(key) ? String(label) : key)

@@ -85,6 +85,8 @@ function pairOf(exchange: Ticker['exchange'], symbol: string): Pick<Ticker, 'bas
   const [, base, quote] = PAIR.exec(plain) ?? []
   // BTCBUSD may be BTC for BUSD, or BTCB for dollars.
   if (!base || !quote || (base !== 'USDT' && /^[A-Z\d]{3,}(?:B|T|FD)USD$/.test(plain))) return undefined
+  // Where tether stands for dollars, no market is in dollars: Binance’s ARBUSD is AR for BUSD.
+  if (quote === 'USD' && /[A-Z\d]{2}[BT]USD$/.test(plain) && !isClosed(exchange) && exchanges[exchange].dollars) return undefined
   const names = Object.entries(isClosed(exchange) ? {} : (exchanges[exchange].names ?? {}))
   const common = (own: string) => names.find(([, name]) => name === own)?.[0] ?? own
   return { base: common(base), quote: common(quote) }

@@ -1,7 +1,7 @@
 import { parseAbiParameters } from 'viem'
 import type { PortRef } from '../../../graph/graph'
 import { entryOf } from '../data'
-import { formula, unscaled } from '../plan/arithmetic'
+import { formula, rounded, unscaled } from '../plan/arithmetic'
 import { record, selectAll } from '../plan/json'
 import { Lack, needed } from '../plan/parts'
 import { type Drawing, owing, partsOf, type Term, through, type Want } from '../plan/term'
@@ -65,6 +65,10 @@ function unwrapped(argument: Argument): Argument {
   return { ...argument, value: through(outer, 'bytes', 'encode', { format: 'hex' }, 'text') }
 }
 
+/** A node cut a number to its whole part, where a write without decimals refuses a fraction. */
+const integerOf = (term: Term) =>
+  term.scaled || /^-?\d+$/.test(term.literal ?? '') ? unscaled(term) : { of: rounded(term, 0, 'down'), power: 0 }
+
 /** Draws the values of a call: a wire for each, and the decimals that its power of ten has become. @throws {Lack} */
 export function wire(drawing: Drawing, values: readonly Argument[], agreed: boolean) {
   const { ledger } = drawing
@@ -77,7 +81,7 @@ export function wire(drawing: Drawing, values: readonly Argument[], agreed: bool
       ports[name] = ledger.add('constant', { value: term.literal.toLowerCase(), type: 'address(evm)' }).port('value')
       continue
     }
-    const { of, power } = INTEGER.test(type) ? unscaled(term) : { of: termFor(argument), power: 0 }
+    const { of, power } = INTEGER.test(type) ? integerOf(term) : { of: termFor(argument), power: 0 }
     const isText = type === 'bytes' && of.type !== 'bytes' && !isHex(drawing, name, of)
     const value = drawing.value(
       isText ? through(of, 'text', 'encode', { format: 'utf8' }, 'bytes') : of,

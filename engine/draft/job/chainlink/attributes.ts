@@ -6,13 +6,24 @@ import { digitsOf, literal } from '../plan/term'
 import { VARIABLE } from './pipeline'
 import type { Result, Step } from './step'
 
+const MAX_CHARACTERS = 20_000
+const tooLong = (name: string) => new Lack(`Its ${name} is longer than ${MAX_CHARACTERS} characters.`)
+
 const WHOLE = new RegExp(`^\\s*${VARIABLE.source}\\s*$`)
 const OUTSIDE_QUOTES = new RegExp(`"[^"\\\\]*(?:\\\\.[^"\\\\]*)*"?|${VARIABLE.source}`, 'g')
 
 function valueIn(step: Step, name: string, text: string): Result {
   const path = WHOLE.exec(text)?.[1]
   if (path) return step.variable(path, name)
-  return literal(text.replace(VARIABLE, (_, inner) => fixed(step.variable(inner, ''), name)))
+  // Texts that each take the one before twice would double with every task.
+  let length = text.length
+  const fill = (_: string, inner: string) => {
+    const value = fixed(step.variable(inner, ''), name)
+    length += value.length
+    if (length > MAX_CHARACTERS) throw tooLong(name)
+    return value
+  }
+  return literal(text.replace(VARIABLE, fill))
 }
 
 function fixed(value: Result, name: string): string {
@@ -39,6 +50,7 @@ export const textAt = (step: Step, name: string): string => fixed(valueIn(step, 
 
 function parsed(step: Step, name: string): Json | undefined {
   const text = textOf(step.take(name)).trim()
+  if (text.length > MAX_CHARACTERS) throw tooLong(name)
   try {
     return text === '' ? undefined : readJsonText(text.replace(OUTSIDE_QUOTES, (all, path) => (path ? `"$(${path})"` : all)))
   } catch (error) {

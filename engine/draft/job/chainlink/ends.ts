@@ -17,6 +17,7 @@ export function drawEnds(drawing: Drawing, job: Job, reads: readonly Read[], dev
   const ends = reads.filter(({ isLast, result }) => isLast || typeof result === 'function')
   // A condition at the end of a branch of its own can stop the whole run.
   const stops = ends.filter(({ type }) => type === 'conditional')
+  for (const { part } of stops) part.remark = 'nothing is written or sent while it is false, which in the job needed failEarly'
   const isStopLost = stops.some(({ result }) => result instanceof Lack)
   for (const end of ends) {
     const { result, part, gates } = end

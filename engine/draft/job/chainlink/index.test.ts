@@ -52,6 +52,8 @@ describe('Chainlink’s tasks', () => {
     ['x [type=mode values=<[$(get.a), $(get.b), $(get.c)]>]', [10n], 'int256', 'x.results.0'],
     ['a [type=jsonparse path=no] b [type=jsonparse path=a] x [type=any] get -> a -> x; get -> b -> x', [10n]],
     ['x [type=memo value="$(get.who)"]', [BigInt(TO)], 'address'],
+    ['x [type=multiply input="$(get.b)" times=1.5]', [3n]],
+    ['x [type=multiply input="$(get.b)" times=-1.5]', [-3n]],
     ['x [type=length input="$(get.word)"]', [3n]],
     ['x [type=lessthan left="$(get.b)" right=3]', [1n], 'bool'],
     ['x [type=lowercase input="$(get.word)"]', [32n, 3n, hexOf('hé')], 'string'],
@@ -66,6 +68,24 @@ describe('Chainlink’s tasks', () => {
   ])('%s', async (...[tasks, expected, type, value]) => {
     const { errors, words } = await tried(drafted(job(`${GET} ${tasks} ${write(type, value)}`)), replies)
     expect({ errors, words }).toEqual({ errors: [], words: expected })
+  })
+
+  const CONDITION = `${GET} c [type=conditional data="$(get.yes)"]`
+  const ALARM = `${CONDITION} s [type=http url="https://own.example/alarm"] c -> s`
+
+  it('does not ask in every run what the job asked under a condition', () => {
+    const draft = drafted(job(ALARM))
+    expect(JSON.stringify(draft.graph?.nodes)).not.toContain('/alarm')
+    expect(draft.notConverted).toContainEqual(expect.objectContaining({ what: 's (http)' }))
+  })
+
+  it.each([
+    ['made in every run', `${ALARM} x [type=jsonparse path=a] s -> x`],
+    ['every worker sends it', 's [type=http method=POST url="https://own.example/"] x [type=jsonparse path=a] s -> x'],
+    ['needed failEarly', `${CONDITION} x [type=memo value=3]`],
+  ])('says where it acts at other times: %s', (words, tasks) => {
+    const { converted, notConverted } = drafted(job(`${tasks} ${write()}`))
+    expect(JSON.stringify([converted, notConverted])).toContain(words)
   })
 
   it('makes decimals of a power of ten, and a target of the address', () => {

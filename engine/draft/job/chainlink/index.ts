@@ -1,5 +1,5 @@
 import type { Draft } from '../../draft'
-import { cut, entryOf, type Fields, fieldsOf, textOf } from '../data'
+import { cut, entryOf, type Fields, fieldsOf, isFields, textOf } from '../data'
 import type { Ledger } from '../ledger'
 import { createDrawing, finishPlan } from '../plan/drawing'
 import { createParts, Lack, leaveOut, type Settings, settingsOf } from '../plan/parts'
@@ -7,7 +7,7 @@ import type { Reader } from '../reader'
 import { badJob } from '../refuse'
 import { drawUpkeep } from './contracts'
 import { drawEnds } from './ends'
-import { readPipeline } from './pipeline'
+import { readPipeline, withoutComments } from './pipeline'
 import { askChain } from './questions'
 import { PAYLOAD, type Read, readTasks } from './read-tasks'
 import type { Job } from './step'
@@ -15,7 +15,7 @@ import { fromVersion1 } from './version-1'
 import { WHEN } from './when'
 
 /** What says whose node ran the job. */
-const OF_THE_NODE = /^(?:p2p|transmitter|fromAddress|monitoringEndpoint)|keyBundleID$/i
+const OF_THE_NODE = /^(?:p2p|transmitter|fromAddress|monitoringEndpoint|sendingKeys|onchainSigningStrategy)|keyBundleID$/i
 
 /** Reads Chainlink’s jobs: TOML with a pipeline, and the JSON of version 1. */
 export const chainlink: Reader = {
@@ -26,12 +26,29 @@ export const chainlink: Reader = {
     return Array.isArray(initiators) || observationSource !== undefined || (typeof type === 'string' && schemaVersion !== undefined)
   },
   strip(data, dropped) {
-    const entries = Object.entries(fieldsOf(data))
-    const names = entries.map(([name]) => name).filter((name) => OF_THE_NODE.test(name))
+    const names: string[] = []
+    const kept = withoutNode(fieldsOf(data), names)
     if (names.length > 0) dropped(cut(`The node’s peers, keys and accounts: ${names.join(', ')}`, 300))
-    return Object.fromEntries(entries.filter(([name]) => !OF_THE_NODE.test(name)))
+    return kept
   },
   read,
+}
+
+/** Settings and their tables without comments, and without what is the node’s, whose names are added to `names`. */
+function withoutNode(fields: Fields, names: string[]): Fields {
+  const kept: [string, unknown][] = []
+  for (const [name, value] of Object.entries(fields)) {
+    if (OF_THE_NODE.test(name)) names.push(name)
+    else if (isFields(value)) kept.push([name, withoutNode(value, names)])
+    else
+      kept.push([
+        name,
+        typeof value === 'string' && /^(?:observation|juelsPerFeeCoin|gasPriceSubunits)Source$/i.test(name)
+          ? withoutComments(value)
+          : value,
+      ])
+  }
+  return Object.fromEntries(kept)
 }
 
 function read(data: unknown, ledger: Ledger, fileName: string): Draft {

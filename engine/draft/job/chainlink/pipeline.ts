@@ -19,6 +19,12 @@ const WORD = /(?:[\p{L}\d_.+]|-(?!>)|\{secret:\w+\}){1,1000}/uy
 const QUOTED = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"/y
 const ANGLED = /<[^<>]*(?:<[^<>]*>[^<>]*)*>/y
 
+const VALUE_OR_COMMENT = new RegExp(String.raw`${QUOTED.source}?|${ANGLED.source}|((?:\/\/|#).*|\/\*[\s\S]*?\*\/)|\/\*[\s\S]*`, 'g')
+
+/** A pipeline without its comments, in which people keep names and old keys. Lines keep their numbers. */
+export const withoutComments = (source: string): string =>
+  source.replace(VALUE_OR_COMMENT, (all, comment) => (comment ? all.replace(/.+/g, ' ') : all))
+
 /** Reads the part of the DOT language that pipelines are written in. @throws {Fault} `bad_job`, `too_large`. */
 export function readPipeline(source: string): Task[] {
   const tasks = new Map<string, Task>()

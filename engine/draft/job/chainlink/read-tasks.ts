@@ -2,6 +2,7 @@ import { cut, entryOf, textOf } from '../data'
 import { descend, record } from '../plan/json'
 import { attempt, Lack, needed, type Part, type Parts, restOf, settingsOf } from '../plan/parts'
 import { literal, owing, type Term } from '../plan/term'
+import { tooLarge } from '../refuse'
 import { OfRequest } from './contracts'
 import { inOrder, needsOf, type Task } from './pipeline'
 import { askField } from './questions'
@@ -26,6 +27,8 @@ export const PAYLOAD: Term = {
   type: 'json',
   draw: ({ trigger }) => ({ port: { ...trigger.run, port: 'payload' }, type: 'json', agreed: false }),
 }
+
+const MAX_VARIABLES = 5000
 
 /** These go on when an input fails. */
 const TOLERANT = ['median', 'mean', 'sum', 'mode', 'any']
@@ -56,6 +59,16 @@ function run(step: Step, { type, needs, gates }: Omit<Read, 'result'>): Result |
   // What is not converted may have been a guard, also where nothing takes its value.
   if (!TOLERANT.includes(type)) for (const need of needs) if (need.type !== 'estimategaslimit') needed(resultOf(need))
   const result = read(step)
+  // Workers fetch before they agree, and a condition decides after that.
+  if (gates.length > 0 && ['http', 'bridge'].includes(type) && typeof result !== 'function') {
+    if (step.isLast)
+      throw new Lack('It asks an address only under a condition, and HTTP fetch would ask in every run. Use HTTP send or Notify.')
+    step.job.ledger.notConverted(
+      `The condition before ${step.id}`,
+      'The request is made in every run. Only writing and sending wait for the condition.',
+      step.part.original,
+    )
+  }
   step.take('index')
   const rest = restOf(step)
   if (rest)
@@ -71,6 +84,11 @@ function run(step: Step, { type, needs, gates }: Omit<Read, 'result'>): Result |
 export function readTasks(tasks: readonly Task[], job: Job, parts: Parts): Read[] {
   const done = new Map<string, Read>()
   const taken = new Set(tasks.flatMap(needsOf))
+  let variables = 0
+  const counted: Step['variable'] = (path, use) => {
+    if (++variables > MAX_VARIABLES) throw tooLarge(`The job has more than ${MAX_VARIABLES} variables.`)
+    return variable(job, done, path, use)
+  }
   for (const task of inOrder(tasks)) {
     const { id } = task
     const settings = settingsOf(task.attributes)
@@ -79,7 +97,7 @@ export function readTasks(tasks: readonly Task[], job: Job, parts: Parts): Read[
     const needs = needsOf(task).flatMap((name) => done.get(name) ?? [])
     const read = { type, part, needs, isLast: !taken.has(id), gates: [...new Set(needs.flatMap(({ gates }) => gates))] }
     const inputs = task.inputs.map((name) => resultOf(done.get(name)))
-    const step: Step = { ...settings, job, id, part, inputs, isLast: read.isLast, variable: (path, use) => variable(job, done, path, use) }
+    const step: Step = { ...settings, job, id, part, inputs, isLast: read.isLast, variable: counted }
     const result = attempt(() => run(step, read))
     if (result instanceof Lack) part.lacks = result.message
     else if (type === 'conditional' && typeof result !== 'function') read.gates.push(result)

@@ -70,8 +70,11 @@ function headersOf(step: Step): Record<string, string> {
 
 /** A request whose reply nobody reads is made for its effect: once, and not by every worker. */
 function exchange(step: Step, { body, ...request }: Request): Term | End {
-  if (!step.isLast || request.method === 'GET' || (isFeed(step.job.type) && step.inputs.length === 0))
+  if (!step.isLast || request.method === 'GET' || (isFeed(step.job.type) && step.inputs.length === 0)) {
+    if (step.isLast || request.method !== 'GET')
+      step.part.remark = [step.part.remark, 'every worker sends it, so it must do no harm when repeated'].filter(Boolean).join('; ')
     return reply({ ...request, body: body && written(body) }, step.id)
+  }
   const text = written(body ?? record({}), true)
   if (namesSecret(text.literal ?? '')) throw new Lack('Its body holds a key, which is sent only in a header or the address here.')
   return (drawing, run) => {

@@ -37,6 +37,8 @@ export function gather(ledger: Ledger, how: Gathering, given: readonly (Term | L
   if (first.standIn && terms.every(({ standIn }) => standIn === first.standIn)) return owing(first, all.parts)
   const living = terms.filter(({ ticker }) => !ticker || !isClosed(ticker.exchange))
   for (const term of terms) strikeClosed(term)
+  if (Math.max(1, living.length) < least)
+    ledger.notConverted(`The least of ${least} answers`, 'Fewer sources than that are left, and a value is written without the others.', '')
   if (living.length === 0) return terms.every(({ ticker }) => ticker?.base === first.ticker?.base) ? first : all
   return (living.length > 1 ? manyMarkets(living, least) : undefined) ?? listed(how, living, least)
 }

@@ -8,11 +8,18 @@ import { type Drawing, literal, owing, partsOf, type Term, through } from './ter
 
 const MAX_TEMPLATE = 10_000
 const MAX_SETTING = 2000
+const MAX_FIELDS = 1000
 
-/** An object or a list of values. */
+/** The tasks that the fields of a record come from, which each of a job’s variables may ask for. */
+const fieldParts = new WeakMap<object, Term['parts']>()
+
+/** An object or a list of values. @throws {Lack} */
 export function record(fields: Readonly<Record<string, Term>>, isList = false): Term {
+  if (Object.keys(fields).length > MAX_FIELDS) throw new Lack(`It has an object or a list of more than ${MAX_FIELDS} values.`)
+  const parts = partsOf(Object.values(fields))
+  fieldParts.set(fields, parts)
   const term: Term = {
-    parts: partsOf(Object.values(fields)),
+    parts,
     type: 'json',
     fields,
     isList,
@@ -83,7 +90,7 @@ export function descend(from: Term, steps: readonly string[]): Term {
   if (!from.fields) return select(from, `$${steps.map(stepOf).join('')}`)
   const field = entryOf(from.fields, step)
   if (!field) throw new Lack(`There is no field “${cut(step, 60)}” here.`)
-  const others = partsOf(Object.values(from.fields))
+  const others = fieldParts.get(from.fields) ?? partsOf(Object.values(from.fields))
   return descend(
     owing(
       field,

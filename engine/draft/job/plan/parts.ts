@@ -53,11 +53,17 @@ export function settingsOf(fields: Fields): Settings {
   const plain = (name: string) => name.toLowerCase().replaceAll('_', '')
   const entries = Object.entries(fields)
   const unread = new Set(entries)
+  const byName = new Map<string, typeof entries>()
+  for (const entry of entries) {
+    const same = byName.get(plain(entry[0])) ?? []
+    same.push(entry)
+    byName.set(plain(entry[0]), same)
+  }
   const taken: string[] = []
   return {
     taken: () => taken,
     take(...names) {
-      const found = names.flatMap((name) => entries.filter(([key]) => plain(key) === plain(name)))
+      const found = names.flatMap((name) => byName.get(plain(name)) ?? [])
       const given = found.find(([, value]) => value !== '' && value !== null)
       for (const entry of given ? [given] : found) if (unread.delete(entry)) taken.push(entry[0])
       return given?.[1]

@@ -84,6 +84,20 @@ describe('a Switchboard job', () => {
     expect(configOf(drafted(stamp('ethusd', path)), 'json-select')).toMatchObject({ path })
   })
 
+  it('does not take AR for BUSD as ARB for dollars', () => {
+    const url = 'https://api.binance.com/api/v3/ticker/price?symbol=ARBUSD'
+    expect(configOf(drafted(get(url, '$.price')), 'http-fetch')).toMatchObject({ url })
+  })
+
+  it('writes nothing when an attempt fails and there is no other', async () => {
+    const job = own('$.a', { conditionalTask: { attempt: [{ multiplyTask: { job: own('$.none') } }] } })
+    expect(await tried(drafted(job), replies)).toMatchObject({ errors: [], words: [] })
+  })
+
+  it('says when fewer sources are left than had to answer', () => {
+    expect(drafted({ minJobResponses: 2, jobs: [own('$.a'), ftx] }).notConverted[0]?.what).toBe('The least of 2 answers')
+  })
+
   it('offers living exchanges for one that has closed', async () => {
     const choices = drafted(ftx).questions.find(({ id }) => id === 'markets:ETH/USD')?.choices ?? []
     expect(choices).toHaveLength(2)

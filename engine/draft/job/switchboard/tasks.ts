@@ -110,7 +110,12 @@ export const TASKS: Readonly<Record<string, (step: Step) => Term | undefined>> =
       { pattern: filled(step, step.take('pattern')), group: textOf(step.take('groupNumber') ?? 0) },
       'text',
     ),
-  conditional: (step) => firstOf([step.tasks(step.take('attempt')), step.tasks(step.take('onFailure'))].map(needed)),
+  conditional: (step) =>
+    firstOf(
+      [step.take('attempt'), step.take('onFailure')]
+        .filter((tasks) => tasks !== undefined && textOf(tasks) !== '[]')
+        .map((tasks) => needed(step.tasks(tasks))),
+    ),
   cache,
   twap,
   oracle(step) {
