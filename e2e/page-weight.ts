@@ -31,6 +31,9 @@ export async function pageWeightKb(browser: Browser, url: string): Promise<numbe
     Object.assign(window, { setTimeout: (work: () => void, ms = 0, ...given: []) => (ms > lateMs ? 0 : wait(work, ms, ...given)) })
   }, LATE_MS)
   await page.goto(url, { waitUntil: 'networkidle' })
+  // On a busy machine a script may come while others are read, and could not be read once the page is closed.
+  for (let read = 0; read < sizes.length; read++) await sizes[read]
+  page.removeAllListeners('response')
   const total = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0)
   await page.close()
   return total / 1000
