@@ -12,7 +12,10 @@ import { Wiring } from './wiring'
 
 const MOST_NODES = 1000
 const MOST_WAYS = 16
+/** Characters of settings. Those of a node count once for each item that reaches it. */
+const MOST_READ = 300_000
 const MOST_NOTES = 30
+const MOST_WIRES = 4000
 
 /** What is known of a node: without `became` it is not converted. */
 interface Fate {
@@ -35,6 +38,8 @@ export function checkCount(count: number): void {
 
 /** Drafts a flow. A node gets bricks only for messages that converted nodes hand to it, so nothing runs behind one that was left out. */
 export function draftFlow(flow: Flow, ledger: Ledger): Draft {
+  if (flow.nodes.reduce((sum, { wires }) => sum + wires.length, 0) > MOST_WIRES)
+    throw tooLarge(`The flow has more than ${MOST_WIRES} wires.`)
   const byId = new Map(flow.nodes.map((node) => [node.id, node]))
   const twice = flow.nodes.find((node) => byId.get(node.id) !== node)
   if (twice)
@@ -145,6 +150,7 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
     for (let at = size; at < board.size; at++) fate.bricks.push(at)
   }
 
+  let read = 0
   const done = new Set<FlowNode>()
   const drawings = new Map<FlowNode, Outcome[]>()
   for (const node of inOrder([...roots, ...flow.nodes], byId)) {
@@ -154,6 +160,9 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
     if (convert && fate.inputs.length > 0 && !(node.joins && fate.behind !== undefined))
       place(fate, () => {
         if (fate.inputs.flat().length > MOST_WAYS) refuse(`More than ${MOST_WAYS} ways lead to it.`)
+        const cost = JSON.stringify(node.original).length * fate.inputs.flat().flatMap(({ items, data }) => items ?? data).length
+        if (read + cost > MOST_READ) refuse('The flow has too much code and text. Import it in parts.')
+        read += cost
         const made = convert({ node, ledger, board, wiring, trigger: timing.brick, differs }, fate.inputs)
         // Drawn on trial, so that a fault is laid to this node rather than to one that needs it.
         const size = board.size
@@ -177,8 +186,10 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
       } else if (done.has(next)) fate.differences.add(`Its wire back to “${next.name}” is left out: a run passes each step once.`)
       else {
         const { inputs } = fateOf(next)
-        const named = messages.map((message) => ({ ...message, earlier: new Map(message.earlier).set(node.name, message.data) }))
-        inputs[input] = [...(inputs[input] ?? []), ...named].slice(0, MOST_WAYS + 1)
+        const named = messages
+          .slice(0, MOST_WAYS + 1 - (inputs[input]?.length ?? 0))
+          .map((message) => ({ ...message, earlier: new Map(message.earlier).set(node.name, message.data) }))
+        inputs[input] = [...(inputs[input] ?? []), ...named]
       }
     }
   }

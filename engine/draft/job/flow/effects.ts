@@ -33,7 +33,11 @@ export function act(
   let due = message
   for (const fetch of message.fetched)
     if (!board.follows([wiring.signal(due.guard), ...Object.values(inputs)], wiring.fetch(fetch)))
-      [due] = fork(due, `${fetch.name} answered`, compared(reply(fetch, 'status'), 'gt', fixed(0)))
+      [due] = fork(
+        due,
+        `${fetch.name} answered`,
+        fetch.listed ? { holds: wiring.hasItems(fetch) } : compared(reply(fetch, 'status'), 'gt', fixed(0)),
+      )
   if (message.sentBy) context.differs(`It happens whether or not “${message.sentBy}” succeeds.`)
   const run = due.guard || Object.keys(inputs).length === 0 ? { run: wiring.signal(due.guard) } : {}
   return board.add(brick, config, { ...inputs, ...run }, node.name, true)

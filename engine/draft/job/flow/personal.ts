@@ -1,4 +1,4 @@
-import { isFields } from '../data'
+import { isFields, textOf } from '../data'
 import type { Ledger } from '../ledger'
 
 /** Stands where a personal detail stood. */
@@ -12,6 +12,7 @@ const IN_TEXT =
 const BY_SHAPE =
   /(?:(?<![\w)\]+])|(?<=\\n))\+[1-9](?:[ ()-]{0,2}\d){8,14}(?!\d|\.\d)|(?<![\w.])-100(?!0{6})\d{10}\b|\(\d{3}\) ?\d{3}-\d{4}\b|\b\d{3}-\d{3}-\d{4}\b|\b\w{1,80}@group\.calendar\.google\.com/g
 const OF_A_CHAT = /\b(?:chat|from)\W{0,4}id\b/i
+const OF_A_KEY = /authorization|secret|passw(?:or)?d|api[\W_]?key|(?:headers.{0,40}|(?:verify|access|auth)[\W_]?)token/i
 const VALUES = ['value', 'stringValue', 'numberValue', 'to', 'v']
 
 /** A flow without its chat ids and phone numbers, also where one stands again without its name. `known` are those that a reader found. */
@@ -27,7 +28,7 @@ export function withoutPersonal(data: unknown, known: readonly unknown[], droppe
   }
   const isGiven = (value: string) => value !== '' && !/\{\{|^(?:msg|payload)\b/.test(value)
   for (const value of known) if (typeof value === 'string' && isGiven(value)) remember(value)
-  const once = mapLeaves(data, false, (value, personal) => {
+  const once = mapLeaves(withoutPrivate(data, dropped), false, (value, personal) => {
     if (personal && isGiven(value)) return take(value)
     const rest = personal ? value.replace(/-?\d{6,}/g, take) : value
     return rest.replace(IN_TEXT, (_, name, id) => name + take(id)).replace(BY_SHAPE, take)
@@ -38,6 +39,21 @@ export function withoutPersonal(data: unknown, known: readonly unknown[], droppe
     'g',
   )
   return mapLeaves(once, false, (value) => value.replace(again, take))
+}
+
+/** Without the keys by which a flow checks its callers, and n8n’s names of and links to somebody’s documents. */
+function withoutPrivate(value: unknown, dropped: Ledger['dropped'], isKey = false): unknown {
+  if (Array.isArray(value)) return value.map((item) => withoutPrivate(item, dropped, isKey))
+  if (!isFields(value)) return value
+  const checks = isKey || [value.leftValue, value.value1, value.property].some((left) => typeof left === 'string' && OF_A_KEY.test(left))
+  const entries = Object.entries(value).map(([name, item]) => {
+    const isDocument = /^(?:cachedResult(?:Name|Url)|documentId|sheetId)$/.test(name)
+    const isCompared = checks && ['rightValue', 'value2', 'v'].includes(name) && textOf(item).length > 5
+    if (!isDocument && !isCompared) return [name, withoutPrivate(item, dropped, checks && name === 'rules')]
+    dropped(isDocument ? 'Names and ids of documents' : 'Keys that callers are checked by')
+    return [name, REMOVED]
+  })
+  return Object.fromEntries(entries)
 }
 
 function mapLeaves(value: unknown, personal: boolean, change: (text: string, personal: boolean) => string): unknown {

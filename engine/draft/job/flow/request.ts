@@ -1,6 +1,7 @@
 import { namesSecret, replaceSecrets } from '../../../../bricks/kit'
 import { act, bodyInput, type Telling, tell } from './effects'
 import { type Context, fork, isCaught, type Message } from './flow'
+import { jsonBody } from './json-body'
 import { REMOVED } from './personal'
 import { refuse } from './refusal'
 import {
@@ -39,6 +40,7 @@ export interface Request {
   tolerant?: boolean
   /** It is known to change something. */
   sends?: boolean
+  listed?: Fetch['listed']
 }
 
 /** What a request became; `fetch` where its reply can be used. */
@@ -72,6 +74,9 @@ function addressOf(url: Term): { origin: string; path: Term; query: Pairs } {
   const termOf = (piece: string) => text(...piece.split(MARK).map((one, at) => (at % 2 ? (parts[Number(one)] ?? NOTHING) : fixed(one))))
   const pairs = [...new URLSearchParams(search)]
   if (pairs.some(([name]) => name.includes(MARK))) refuse('It works the names in its query out while it runs.')
+  // Written anew, `?on` would be `?on=`.
+  if (!marked.includes(MARK) && /(?:^|&)[^=&]+(?:&|$)/.test(search ?? '') && !origin.endsWith('telegram.org'))
+    return { origin, path: fixed(`${path}?${search}`), query: {} }
   const query = Object.fromEntries(pairs.map(([name, value]) => [name, termOf(value)]))
   if (Object.keys(query).length === pairs.length) return { origin, path: termOf(path), query }
   return marked.includes(MARK) ? refuse('Its query has one name twice.') : { origin, path: fixed(`${path}?${search}`), query: {} }
@@ -80,7 +85,9 @@ function addressOf(url: Term): { origin: string; path: Term; query: Pairs } {
 /** Pairs that are settings, and those that must come by wire. */
 function sorted(pairs: Pairs): [Record<string, string>, Term | undefined] {
   const all = Object.entries(pairs).filter(([name, term]) => name !== '' && !isNothing(term))
-  const wired = all.filter(([, { kind }]) => kind !== 'fixed')
+  const wired = all
+    .filter(([, { kind }]) => kind !== 'fixed')
+    .map(([name, term]) => [name, js`((value) => (value === null ? '' : value))(${term})`])
   const settings = all.flatMap(([name, term]) => (term.kind === 'fixed' ? [[name, spell(term.value)]] : []))
   return [Object.fromEntries(settings), wired.length > 0 ? object(Object.fromEntries(wired)) : undefined]
 }
@@ -112,7 +119,7 @@ function telegramAt(url: string, query: Pairs, body: Term): Telling | undefined 
 function onlyReads({ node, ledger }: Context, { method, sends }: Request, url: string, { guard }: Message): boolean {
   const goesOn = node.wires.some(({ output }) => output !== 'failed')
   if (sends || TELLS.test(url)) return false
-  if (method === 'HEAD' || (method === 'GET' && goesOn)) return true
+  if (method === 'HEAD' || (method === 'GET' && goesOn && !guard)) return true
   const question = {
     id: `request:${node.id}`,
     about: 'request',
@@ -122,6 +129,7 @@ function onlyReads({ node, ledger }: Context, { method, sends }: Request, url: s
       { label: 'It changes something: send it once', value: 'sends' },
     ],
   }
+  if (method === 'GET' && goesOn) return ledger.assume(question, 'reads') === 'reads'
   if (method === 'GET') return (ledger.ask(question) ?? (guard ? 'sends' : 'reads')) === 'reads'
   return method === 'POST' && goesOn && ledger.ask(question) === 'reads'
 }
@@ -133,7 +141,7 @@ export function request(context: Context, message: Message, given: Request): Req
   const { origin, path, query: inUrl } = addressOf(given.url)
   const pairs = { ...inUrl, ...given.query }
   const address = origin + (path.kind === 'fixed' ? spell(path.value) : '/')
-  const body = settled(given.body ?? NOTHING)
+  let body = settled(given.body ?? NOTHING)
   const telling = telegramAt(address, pairs, body)
   if (telling) {
     if (/parse_mode|reply_markup/.test(JSON.stringify(node.original))) differs('Its text is sent plain, without formatting or buttons.')
@@ -145,6 +153,7 @@ export function request(context: Context, message: Message, given: Request): Req
     Object.fromEntries(Object.entries(given.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])),
   )
   const contentType = named ?? given.contentType ?? 'application/json'
+  if (/^[^;]*[/+]json\b/i.test(contentType)) body = jsonBody(body)
   const search = replaceSecrets(new URLSearchParams(query).toString(), (name) => `{secret:${name}}`)
     .replaceAll('%2C', ',')
     .replaceAll('+', '%20')
@@ -177,7 +186,14 @@ export function request(context: Context, message: Message, given: Request): Req
     else wired.body = body
     if (contentType.startsWith(FORM) && body.kind !== 'fixed' && body.kind !== 'text') config.bodyAs = 'form'
   }
-  const fetch: Fetch = { name: node.name, config, wired, guard: message.guard, caught: isCaught(context) || given.tolerant === true }
+  const fetch: Fetch = {
+    name: node.name,
+    config,
+    wired,
+    listed: given.listed,
+    guard: message.guard,
+    caught: isCaught(context) || given.tolerant === true,
+  }
   wiring.fetch(fetch)
   if (!fetch.caught) return { became: 'HTTP fetch', fetch, next: { ...message, fetched: [...message.fetched, fetch] } }
   differs(

@@ -19,6 +19,8 @@ export interface Fetch {
   guard: Guard | undefined
   /** Its failure is a branch of the flow. */
   caught: boolean
+  /** n8n: a reply that is an empty list has no item, so nothing behind it runs. */
+  listed?: boolean | undefined
 }
 
 /** Where a value comes from while a run goes on. */
@@ -142,6 +144,7 @@ export function asJson(term: Term): Term {
 export function put(term: Term, [key, ...rest]: Path, value: Term): Term {
   if (key === undefined) return value
   if (/^\d+$/.test(key)) refuse('It sets a place in a list. Use a Script.')
+  if (term.kind === 'object' && Object.keys(term.fields).length >= 200) refuse('It sets more than 200 fields.')
   const field = { [key]: put(get(term, key), rest, value) }
   return term.kind === 'object' ? object({ ...term.fields, ...field }, term.base) : object(field, isNothing(term) ? undefined : term)
 }
@@ -172,7 +175,7 @@ export function narrow(term: Term, paths: readonly Path[]): Term {
   return below(PARSED).length === paths.length ? js`JSON.stringify(${narrow(parsed(term), below(PARSED))})` : term
 }
 
-const SIGNS = { eq: '===', ne: '!==', gt: '>', gte: '>=', lt: '<', lte: '<=' }
+export const SIGNS = { eq: '===', ne: '!==', gt: '>', gte: '>=', lt: '<', lte: '<=' }
 
 /** Two numbers compared; `holds` where the other product spells that in its own way. */
 export function compared(

@@ -72,6 +72,13 @@ export class Wiring {
     }).node
   }
 
+  /** Whether a reply is anything but an empty list, agreed. It need not be JSON. */
+  hasItems(fetch: Fetch): Term {
+    const holds = js`!/^\\s*\\[\\s*\\]\\s*$/.test(${whole({ kind: 'reply', fetch, port: 'text' })})`
+    const value = this.value(holds, 'json', alone(`${fetch.name} has items`))
+    return at(this.board.add('document', {}, { value }, `agreed ${fetch.name} has items`).port('value'))
+  }
+
   private once(owner: object, key: string, make: () => PortRef): PortRef {
     const port = this.made.get(owner)?.get(key) ?? make()
     this.made.set(owner, (this.made.get(owner) ?? new Map()).set(key, port))
@@ -142,7 +149,7 @@ export class Wiring {
       )
     if (code.includes(REMOVED)) {
       if (output === 'bool' || /[=!]=\s*['"`]?\[removed\]/.test(code))
-        refuse('It decides by a chat id or phone number, and those were taken out.')
+        refuse('It decides by a key, chat id or phone number, and those were taken out.')
       this.differs(`A chat id or phone number was taken out: “${REMOVED}” stands for it in a Script.`)
     }
     if (need.guard || parts.length === 0) ports.run = need.phase === 'seen' ? this.gate(need, true) : this.signal(need.guard)

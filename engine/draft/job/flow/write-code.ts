@@ -6,6 +6,19 @@ const HELPERS = {
   $text: `function $text(value) {
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value ?? '')
 }`,
+  $inQuotes: `function $inQuotes(text) {
+  try {
+    JSON.parse('"' + text + '"')
+    return text
+  } catch {
+    return JSON.stringify(text).slice(1, -1)
+  }
+}`,
+  $number: `function $number(value) {
+  if (value == null || typeof value === 'number') return value
+  if (Number.isNaN(Number(value))) throw new Error(JSON.stringify(value) + ' is no number.')
+  return Number(value)
+}`,
   $one: `function $one(items) {
   if (!Array.isArray(items)) return items
   if (items.length !== 1) throw new Error(items.length + ' items came, and this workflow takes one. Pick one, or use For each.')
@@ -26,6 +39,7 @@ const HELPERS = {
 }
 
 const MOST_TERMS = 5000
+const MOST_CHARACTERS = 30_000
 
 /** The code that reads a path of a value. */
 export const reading = (code: string, path: Path): string =>
@@ -36,7 +50,10 @@ export function writeScript(body: Term, input: (part: Part) => string): string {
   let written = 0
   const write = (term: Term | string): string => {
     if (++written > MOST_TERMS) refuse('It is too long for a Script.')
-    if (typeof term === 'string') return term
+    const code = typeof term === 'string' ? term : codeOf(term)
+    return code.length > MOST_CHARACTERS ? refuse('It is too long for a Script.') : code
+  }
+  const codeOf = (term: Term): string => {
     switch (term.kind) {
       case 'unknown':
         return refuse(term.why)

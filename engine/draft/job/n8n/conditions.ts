@@ -2,7 +2,7 @@ import { entryOf, fieldsOf, textOf } from '../data'
 import { route } from '../flow/flow'
 import { refuse } from '../flow/refusal'
 import { dig, rowsAt } from '../flow/settings'
-import { type Comparison, combined, compared, fixed, get, js, spell, type Term, type Test, text } from '../flow/term'
+import { type Comparison, combined, compared, fixed, get, js, SIGNS, spell, type Term, type Test, text } from '../flow/term'
 import { type Scope, type Step, termOf } from './expression'
 
 /** Names of version 1, as later versions have them. */
@@ -29,28 +29,34 @@ const ORDER: Readonly<Record<string, Comparison>> = {
   beforeOrEquals: 'lte',
 }
 
+const LOWER = "((value) => (typeof value === 'string' ? value.toLowerCase() : value))"
+const IN_UTC = 'A time without a zone is read as UTC here.'
+
 const without = (prefix: string, name: string) => name.charAt(prefix.length).toLowerCase() + name.slice(prefix.length + 1)
 const truth = (term: Term) => js`!['', '0', 'false'].includes(${text(term)}.toLowerCase())`
 
 function testOf(type: string, operation: string, left: Term, right: Term, anyCase: boolean): Test {
   const order = entryOf(ORDER, operation)
-  if (order && type === 'number') return compared(left, order, right)
+  if (order && type === 'number') return compared(left, order, right, js`$number(${left}) ${SIGNS[order]} $number(${right})`)
   if (order && type === 'dateTime') return compared(js`new Date(${left} ?? NaN)`, order, js`new Date(${right} ?? NaN)`)
   if (operation.startsWith('length')) return testOf('number', without('length', operation), js`(${get(left, 'length')} ?? 0)`, right, false)
   if (operation.startsWith('not')) return { holds: js`!(${testOf(type, without('not', operation), left, right, anyCase).holds})` }
-  if (operation === 'exists') return { holds: js`${left} != null` }
+  if (operation === 'exists') return { holds: js`![undefined, null, NaN].includes(${left})` }
   if (operation === 'empty')
-    return { holds: js`((value) => value === '' || (typeof value === 'object' && Object.keys(value).length === 0))(${left} ?? '')` }
+    return {
+      holds: js`((value) => ['', NaN].includes(value) || (typeof value === 'object' && !(value instanceof Date) && Object.keys(value).length === 0))(${left} ?? '')`,
+    }
   if (type === 'boolean' && operation === 'equals') return { holds: js`${left} != null && ${truth(left)} === ${truth(right)}` }
   if (operation === 'true' || operation === 'false') return { holds: js`${truth(left)} === ${operation}` }
-  if (type === 'array' && operation === 'contains') return { holds: js`(${left} ?? []).includes(${right})` }
+  if (type === 'array' && operation === 'contains')
+    return { holds: anyCase ? js`(${left} ?? []).map(${LOWER}).includes(${LOWER}(${right}))` : js`(${left} ?? []).includes(${right})` }
   const cased = (term: Term) => (anyCase ? js`${text(term)}.toLowerCase()` : text(term))
   if (operation === 'equals') return { holds: js`${cased(left)} === ${cased(right)}` }
   const method = entryOf({ contains: 'includes', startsWith: 'startsWith', endsWith: 'endsWith' }, operation)
   if (method) return { holds: js`${cased(left)}.${method}(${cased(right)})` }
   if (operation !== 'regex' || right.kind !== 'fixed') refuse(`Its comparison “${operation}” is not known.`)
   const [, pattern = spell(right.value), flags = ''] = /^\/(.*)\/([gimusy]*)$/.exec(spell(right.value)) ?? []
-  return { holds: js`new RegExp(${fixed(pattern)}, ${fixed(flags)}).test(${cased(left)})` }
+  return { holds: js`new RegExp(${fixed(pattern)}, ${fixed(anyCase && !flags.includes('i') ? `${flags}i` : flags)}).test(${text(left)})` }
 }
 
 /** A comparison of If 1, Filter 1, or Switch 1 and 2. */
@@ -60,6 +66,9 @@ function oldTest(scope: Scope, type: string, given: unknown, value1: unknown, va
   const [left, right] = [termOf(scope, value1 ?? otherwise), termOf(scope, value2 ?? otherwise)]
   // These versions convert nothing before they compare for equality.
   if (operation === 'equal' || operation === 'notEqual') return { holds: js`${left} ${operation === 'equal' ? '===' : '!=='} ${right}` }
+  const order = entryOf(ORDER, entryOf(RENAMED, operation) ?? '')
+  if (order && type === 'number') return compared(left, order, right, js`((${left}) || 0) ${SIGNS[order]} ((${right}) || 0)`)
+  if (type === 'dateTime') scope.differs(IN_UTC)
   return testOf(type, entryOf(RENAMED, operation) ?? operation, left, right, false)
 }
 
@@ -68,6 +77,7 @@ function filterTest(scope: Scope, filter: unknown): Test {
   const anyCase = dig(filter, 'options.caseSensitive') === false || dig(scope.parameters, 'options.ignoreCase') === true
   const tests = rowsAt(filter, 'conditions').map(({ operator, leftValue, rightValue }) => {
     const { type, operation, singleValue } = fieldsOf(operator)
+    if (type === 'dateTime' && !singleValue) scope.differs(IN_UTC)
     return testOf(textOf(type), textOf(operation), termOf(scope, leftValue), termOf(scope, singleValue ? '' : rightValue), anyCase)
   })
   return combined(tests, dig(filter, 'combinator') === 'or')
@@ -89,11 +99,13 @@ export function choose(scope: Scope): ReturnType<Step>[] {
   const { mode, dataType = 'number', value1 } = parameters
   if (mode === 'expression') {
     const outputs = Math.min(Number(textOf(parameters.numberOutputs ?? parameters.outputsAmount ?? 4)) || 4, 50)
-    const tests = Array.from({ length: outputs }, (_, at) => compared(termOf(scope, parameters.output ?? 0), 'eq', fixed(at)))
+    const output = termOf(scope, parameters.output ?? 0)
+    const tests = Array.from({ length: outputs }, (_, at) => compared(output, 'eq', fixed(at)))
     return [route(scope, scope.message, tests, true)]
   }
   const rules = rowsAt(parameters, version < 3 ? 'rules.rules' : 'rules.values')
   if (rules.length === 0) refuse('Its rules are missing, or not in the form that its version has.')
+  if (rules.length > 50) refuse('It has more than 50 rules.')
   const tests = rules.map((rule) =>
     version < 3 ? oldTest(scope, textOf(dataType), rule.operation, value1, rule.value2) : filterTest(scope, rule.conditions),
   )

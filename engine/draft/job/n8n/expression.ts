@@ -11,6 +11,8 @@ export interface Scope extends Context {
   message: Message
   /** It goes on alike when it fails. */
   tolerant: boolean
+  /** It hands on an empty item where it has none. */
+  always: boolean
 }
 
 export type Step = (scope: Scope) => Outcome

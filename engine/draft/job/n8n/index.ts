@@ -71,9 +71,16 @@ function nodeOf(given: Fields, connections: Fields, at: number): FlowNode {
   return {
     ...node,
     convert(context, inputs) {
-      const scope = { ...context, parameters, tolerant, version: Number(textOf(given.typeVersion)) || 1 }
+      const scope = {
+        ...context,
+        parameters,
+        tolerant,
+        always: given.alwaysOutputData === true,
+        version: Number(textOf(given.typeVersion)) || 1,
+      }
       const decides = step === code || step === decide || step === choose
       if (decides && (tolerant || given.alwaysOutputData)) context.differs('When it fails or has no item, nothing is handed on here.')
+      if (given.retryOnFail) context.differs('Its own number of tries and their distance are left out.')
       const messages = inputs.flat().flatMap((message) => {
         const items = message.items?.slice(0, given.executeOnce ? 1 : undefined)
         if (given.executeOnce && message.split) context.differs('It runs for each item here, not once.')
@@ -104,6 +111,12 @@ export const n8n: Reader = {
         const { path: _path, ...unlisted } = fieldsOf(node.parameters)
         if (/twilio|sms|vonage|plivo|messageBird|mocean|msg91|whatsApp|slack/i.test(textOf(node.type)))
           known.push(unlisted.to, unlisted.from, unlisted.recipients, dig(unlisted, 'user.value'))
+        // A key is known by the name beside its `value`.
+        const values = rowsAt(unlisted, 'fields.values').map(({ stringValue, ...row }) => ({
+          ...row,
+          ...(stringValue !== undefined && { value: stringValue }),
+        }))
+        if (textOf(node.type).endsWith('.set') && values.length > 0) return { ...node, parameters: { ...unlisted, fields: { values } } }
         // Whoever knows the path of a webhook can start the original.
         return /\.webhook$|Trigger$/.test(textOf(node.type)) ? { ...node, parameters: unlisted } : node
       })

@@ -4,13 +4,29 @@ import type { Message, Outcome } from '../flow/flow'
 import { REMOVED } from '../flow/personal'
 import { refuse } from '../flow/refusal'
 import { dig, isSet, rowsAt } from '../flow/settings'
-import { asJson, fixed, type Guard, get, js, NOTHING, object, pathOf, put, spell, type Term, termsOf, text, unknown } from '../flow/term'
+import {
+  asJson,
+  fixed,
+  type Guard,
+  get,
+  isNothing,
+  js,
+  NOTHING,
+  object,
+  pathOf,
+  put,
+  spell,
+  type Term,
+  termsOf,
+  text,
+  unknown,
+} from '../flow/term'
 import { type Step, settingOf, termOf } from './expression'
 
 function typed(term: Term, type: string): Term {
   if (term.kind === 'fixed' && (term.value === REMOVED || namesSecret(spell(term.value))) && type === 'number') return term
   if (type === 'string') return text(term)
-  if (type === 'number') return term.kind === 'fixed' ? fixed(Number(spell(term.value))) : js`Number(${term})`
+  if (type === 'number') return term.kind === 'fixed' ? fixed(Number(spell(term.value))) : js`$number(${term})`
   if (type === 'boolean') return js`['true', '1'].includes(${text(term)}.toLowerCase())`
   return type === 'array' || type === 'object' ? asJson(term) : term
 }
@@ -20,6 +36,15 @@ function overlaid(under: Term, over: Term): Term {
   const fields = termsOf(over)
   if (fields) return object(fields, under)
   return { kind: 'overlay', under, over }
+}
+
+/** The same at any depth, as Merge combines. */
+function blended(under: Term, over: Term): Term {
+  const fields = termsOf(over)
+  if (!fields) return overlaid(under, over)
+  const blend = (below: Term, field: Term): Term =>
+    isNothing(below) || !termsOf(field) ? field : { kind: 'overlay', under: below, over: field }
+  return object(Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, blend(get(under, name), field)])), under)
 }
 
 const overlays = (term: Term | undefined): number =>
@@ -51,7 +76,7 @@ export const set: Step = (scope) => {
     ),
     ...rowsAt(parameters, 'fields.values').map(({ name, type = 'stringValue', ...row }) => ({
       name,
-      value: row[textOf(type)] ?? (type === 'booleanValue' ? 'true' : ''),
+      value: row[type === 'stringValue' ? 'value' : textOf(type)] ?? (type === 'booleanValue' ? 'true' : ''),
       type: textOf(type).replace('Value', ''),
     })),
     ...rowsAt(parameters, 'assignments.assignments'),
@@ -70,7 +95,9 @@ const excludes = (a: Message, b: Message) =>
 /** The branch on which both are taken. */
 function bothOf(a: Guard | undefined, b: Guard | undefined): Guard | undefined {
   if (!a) return b
-  const missing = sidesOf(b).filter((side) => !sidesOf(a).includes(side))
+  const taken = sidesOf(a)
+  const missing = sidesOf(b).filter((side) => !taken.includes(side))
+  if (taken.length + missing.length > 100) refuse('More than 100 conditions lead to it.')
   return missing.reduceRight<Guard>((within, { branch, side }) => ({ branch: { ...branch, within }, side }), a)
 }
 
@@ -108,5 +135,5 @@ export function merge(parameters: Fields, inputs: readonly (readonly Message[])[
   if (!/Position$|^mergeByIndex$|^multiplex$|^combineAll$/.test(mode) || isSet(parameters.options))
     refuse(`Its way of joining lists (${mode}), or one of its options, has no counterpart. Join them in a Script.`)
   if (messages.some(({ data }) => overlays(data) > 16)) refuse('It joins more than 16 items.')
-  return giving({ data: messages.map(({ data }) => data).reduce(overlaid) })
+  return giving({ data: messages.map(({ data }) => data).reduce(parameters.mode === 'combine' ? blended : overlaid) })
 }

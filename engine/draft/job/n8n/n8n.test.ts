@@ -30,6 +30,10 @@ const rule = (leftValue: string, type: string, operation: string, rightValue?: u
   operator: { type, operation },
 })
 const when = (...conditions: object[]) => node('If', 'if', { conditions: { conditions, combinator: 'and' } }, 2)
+const anyCase = (condition: object) => node('If', 'if', { conditions: { conditions: [condition] }, options: { ignoreCase: true } }, 2)
+const posting = (jsonBody: string) =>
+  node('Post', 'httpRequest', { method: 'POST', url: 'https://out.example.com/', sendBody: true, specifyBody: 'json', jsonBody }, 4)
+const setting = (...values: object[]) => node('Set', 'set', { fields: { values } }, 3)
 const above = when(rule('={{ $json.usd }}', 'number', 'gt', 100))
 const code = (jsCode: string, name = 'Code') => node(name, 'code', { jsCode }, 2)
 /** Every worker gets another request id, as from a live source. */
@@ -42,6 +46,9 @@ describe('n8n triggers', () => {
     [schedule({}), { expression: '0 0 * * *' }],
     [schedule({ field: 'minutes' }), { everyMs: 300_000 }],
     [schedule({ field: 'hours' }), { everyMs: 3_600_000 }],
+    [schedule({ field: 'hours', hoursInterval: 12 }), { expression: '0 */12 * * *' }],
+    [schedule({ field: 'minutes', minutesInterval: 45 }), { expression: '*/45 * * * *' }],
+    [node('When', 'cron', { triggerTimes: { item: [{ mode: 'everyX' }] } }), { expression: '0 */2 * * *' }],
     [schedule({ field: 'weeks', triggerAtDay: [1, 5], triggerAtHour: 9 }), { expression: '0 9 * * 1,5' }],
     [schedule({ triggerAtHour: 8, triggerAtMinute: 30 }, { triggerAtHour: 20, triggerAtMinute: 30 }), { expression: '30 8,20 * * *' }],
     [node('When', 'cron', { triggerTimes: { item: [{}] } }), { expression: '0 14 * * *' }],
@@ -104,6 +111,13 @@ describe('n8n steps', () => {
       { a: 'rainy', b: true },
       { a: 'rainy', b: false },
     ],
+    [anyCase(rule('={{ $json.a }}', 'string', 'regex', '^Rain')), { a: 'RAIN' }, { a: 'sun' }],
+    [anyCase(rule('={{ $json.a }}', 'array', 'contains', 'Rain')), { a: ['RAIN'] }, { a: ['sun'] }],
+    [when(rule('={{ $json.a ?? null }}', 'number', 'equals', 0)), { a: 0 }, {}],
+    [when(rule('={{ $json.a.trim() }}', 'number', 'notEquals', 0)), { a: '1' }, { a: 'n/a' }],
+    [when(rule('={{ parseFloat($json.a) }}', 'number', 'exists')), { a: '1' }, { a: 'n/a' }],
+    [node('If', 'if', { conditions: { number: [{ value1: '={{ $json.a * 2 }}', value2: 5 }] } }), {}, { a: 3 }],
+    [node('Pass', 'noOp'), [{ a: 1 }], []],
     [code('return $json.a > 1 ? [{ json: {} }] : []'), { a: 2 }, { a: 1 }],
   ])('passes only what the original passes: %#', async (gate, yes, no) => {
     const draft = drafted(flow([start, price, gate, say('Yes')]))
@@ -170,6 +184,40 @@ describe('n8n steps', () => {
     )
     expect([(await play(draft)).told, (await play(draft, () => 404)).told]).toEqual([['Up'], ['Down: 404']])
   })
+  it('writes a JSON body whatever its values hold', async () => {
+    const draft = drafted(flow([start, price, posting('={"a":"{{ $json.a }}","b":"{{ $json.b }}","n":{{ $json.n }},"chatId":73519024}')]))
+    const [body = ''] = await told(draft, { a: 'a "b"\n', b: 'c\\n', n: 1 })
+    expect(JSON.parse(body)).toEqual({ a: 'a "b"\n', b: 'c\n', n: 1, chatId: '[removed]' })
+  })
+  it('keeps a query field without a value, and sends null as an empty one', async () => {
+    const next = node(
+      'Next',
+      'httpRequest',
+      { url: 'https://b.example.com/', sendQuery: true, queryParameters: { parameters: [{ name: 'q', value: '={{ $json.a }}' }] } },
+      4,
+    )
+    const { asked } = await play(drafted(flow([start, fetching('First', 'https://a.example.com/?on'), next, say('Hi')])), () => ({
+      a: null,
+    }))
+    expect(new Set(asked.map(({ url }) => url))).toEqual(new Set(['https://a.example.com/?on', 'https://b.example.com/?q=']))
+  })
+  it('lets a GET behind a condition be sent once', () => {
+    const file = flow([start, price, above, fetching('Relay', 'https://home.example.com/on'), say('On')])
+    expect(drafted(file).chips).toMatchObject([{ id: 'request:Relay', by: 'assumed' }])
+    expect(drafted(file, { 'request:Relay': 'sends' }).bricks).toContain('http-send')
+  })
+  it('combines items at any depth', async () => {
+    const merge = node('Merge', 'merge', { mode: 'combine', combineBy: 'combineByPosition' }, 3)
+    const file = flow(
+      [start, price, merge, say('={{ $json.a.usd }} {{ $json.a.unit }}')],
+      [setting({ name: 'a.unit', stringValue: 'USD' })],
+      [
+        ['Start', 'Set'],
+        ['Set', 'Merge', 0, 1],
+      ],
+    )
+    expect(await told(drafted(file), { a: { usd: 7 } })).toEqual(['7 USD'])
+  })
   it('sends a POST once, unless it is said to read', async () => {
     const post = node(
       'Post',
@@ -219,6 +267,10 @@ describe('what n8n flows lose', () => {
     [when(rule('={{ $json.a.isEven() }}', 'boolean', 'true')), 'n8n’s own'],
     [when(rule('={{ $json.chat.id }}', 'number', 'equals', 73519024)), 'taken out'],
     [code("return $getWorkflowStaticData('global')"), 'Previous'],
+    [posting('{"a":}'), 'no JSON'],
+    [when(rule('={{ $json.secret }}', 'string', 'equals', 'open-sesame')), 'taken out'],
+    [setting(...Array.from({ length: 201 }, (_, at) => ({ name: `a${at}` }))), '200 fields'],
+    [code('1; '.repeat(100_001)), 'in parts'],
     [code('return await fetch(1)'), 'await'],
     [fetching('Any', '=https://{{ $json.host }}/'), 'host'],
   ])('runs nothing behind what was left out: %#', (gate, why) => {
@@ -238,6 +290,19 @@ describe('what n8n flows lose', () => {
     expect(await told(draft, {})).toEqual(['Hi'])
     expect(draft.graph.meta.notes?.map(({ text }) => text)).toContain('Read me')
     expect(draft.whyNot('A part of Say')).toContain('wire back')
+  })
+  it.each([
+    [fetching('Ask', 'https://api.example.com/', { retryOnFail: true }), 'tries'],
+    [when(rule('={{ $json.at }}', 'dateTime', 'after', '2026-01-01T09:00:00')), 'UTC'],
+  ])('says what differs: %#', (step, how) => {
+    expect(drafted(flow([start, price, step, say('Hi')])).whyNot('A part of')).toContain(how)
+  })
+  it.each([
+    setting({ name: 'apiKey', stringValue: 'h3Jd82kLq0Zx' }),
+    when(rule("={{ $json.headers['x-api-key'] }}", 'string', 'equals', 'h3Jd82kLq0Zx')),
+    node('Sheet', 'googleSheets', { documentId: { value: 'h3Jd' }, sheetName: { cachedResultUrl: 'https://example.com/d/h3Jd' } }),
+  ])('keeps nothing private of $name in a note', (step) => {
+    expect(JSON.stringify(drafted(flow([start], [step])))).not.toContain('h3Jd')
   })
   it('keeps no key and no personal detail', () => {
     const file = flow(

@@ -88,6 +88,7 @@ export const httpRequest: Step = (scope) => {
     if (isSet(value) && !KNOWN_OPTIONS.includes(name)) scope.differs(`Its option ${name} is left out.`)
   const pairs = (name: 'query' | 'header', title: string) =>
     termsOf(asJson(partOf(scope, name, title))) ?? refuse(`It works out the names in its ${name} while it runs.`)
+  const isText = response.responseFormat === 'text' || response.responseFormat === 'string'
   const given: Request = {
     method: settingOf(scope, parameters.method ?? parameters.requestMethod, 'GET'),
     url: termOf(scope, parameters.url),
@@ -96,10 +97,10 @@ export const httpRequest: Step = (scope) => {
     body: partOf(scope, 'body', 'Body'),
     contentType,
     settings: { ...signIn(scope), ...(typeof options.timeout === 'number' && { timeoutMs: Math.min(options.timeout, 30_000) }) },
+    listed: !isText && !response.fullResponse && !scope.always && (version >= 2 || options.splitIntoItems === true),
     tolerant: Boolean(response.neverError ?? response.ignoreResponseCode),
   }
   return call(scope, given, (fetch) => {
-    const isText = response.responseFormat === 'text' || response.responseFormat === 'string'
     const body = isText
       ? { [textOf(response.outputPropertyName ?? response.dataPropertyName ?? 'data')]: reply(fetch, 'text') }
       : { body: reply(fetch, 'body') }

@@ -11,13 +11,20 @@ const empty = () => object({})
 const spaced = (count: unknown, unit: unknown) => every(Number(textOf(count)) * (entryOf(SECONDS, textOf(unit)) ?? Number.NaN))
 const fields = (...values: unknown[]) => cron(values.map(textOf).join(' '))
 
+/** n8n counts by the clock: every 45 minutes is at :00 and :45, every 12 hours at local midnight and noon. */
+function byClock(count: number, unit: unknown): Timing {
+  if (unit === 'hours' && count > 1) return fields(0, count < 24 ? `*/${count}` : 0, '* * *')
+  if (!(60 % count > 0)) return spaced(count, unit)
+  return fields(count < 60 ? `*/${count}` : 0, unit === 'seconds' ? '* * * * *' : '* * * *')
+}
+
 function scheduleRule(rule: Fields): Timing {
   const { field = 'days', triggerAtHour: hour = 0, triggerAtMinute: minute = 0 } = rule
   const unit = textOf(field)
   const count = Number(textOf(rule[`${unit}Interval`] ?? entryOf({ seconds: 30, minutes: 5 }, unit) ?? 1))
   if (unit === 'cronExpression') return cron(textOf(rule.expression).replace(/^=/, ''))
   if (unit === 'hours' && minute !== 0 && 24 % count === 0) return fields(minute, count === 1 ? '*' : `*/${count}`, '* * *')
-  if (unit === 'seconds' || unit === 'minutes' || (unit === 'hours' && minute === 0)) return spaced(count, unit)
+  if (unit === 'seconds' || unit === 'minutes' || (unit === 'hours' && 24 % count === 0)) return byClock(count, unit)
   if (unit === 'days' && count === 1) return fields(minute, hour, '* * *')
   if (unit === 'weeks' && count === 1)
     return fields(
@@ -34,7 +41,7 @@ function scheduleRule(rule: Fields): Timing {
 
 function cronRule({ mode = 'everyDay', hour = 14, minute = 0, weekday = 1, dayOfMonth = 1, ...rule }: Fields): Timing {
   if (mode === 'everyMinute') return every(60)
-  if (mode === 'everyX') return spaced(rule.value ?? 2, rule.unit ?? 'hours')
+  if (mode === 'everyX') return byClock(Number(textOf(rule.value ?? 2)), rule.unit ?? 'hours')
   if (mode === 'custom') return fields(rule.cronExpression ?? '* * * * * *')
   if (mode === 'everyHour') return fields(minute, '* * * *')
   if (mode === 'everyDay') return fields(minute, hour, '* * *')
@@ -54,8 +61,9 @@ export const TRIGGERS: Readonly<Record<string, (parameters: Fields) => Start>> =
     const rules = dig(parameters, 'rule.interval') ? rowsAt(parameters, 'rule.interval') : [{}]
     const timings = rules.map(scheduleRule)
     const drifts = rules.some(
-      ({ field = 'days', triggerAtMinute }, at) =>
-        timings[at]?.brick === 'interval' && (triggerAtMinute || field === 'days' || field === 'weeks'),
+      ({ field = 'days', triggerAtMinute, hoursInterval = 1 }, at) =>
+        timings[at]?.brick === 'interval' &&
+        (triggerAtMinute || (field === 'hours' && hoursInterval !== 1) || field === 'days' || field === 'weeks'),
     )
     return {
       timings,

@@ -4,7 +4,7 @@ import type { Outcome } from '../flow/flow'
 import { refuse } from '../flow/refusal'
 import { failureOf, NO_REPLY, request, statusOf } from '../flow/request'
 import { isSet, rowsAt } from '../flow/settings'
-import { fixed, get, isNothing, NOTHING, piecesOf, put, reply, spell, type Term, termsOf, text, unknown } from '../flow/term'
+import { fixed, get, isNothing, NOTHING, piecesOf, put, reply, spell, type Term, termsOf, text, textReplyOf, unknown } from '../flow/term'
 import { mustache, propertyOf, type Scope, type Step, typedValue, visible } from './values'
 
 const HEADERS = unknown('It uses the headers of a reply, which HTTP fetch does not hand on.')
@@ -28,6 +28,20 @@ function signIn({ settings: { authType }, ledger, node, differs }: Scope): Recor
   return { auth: authType, authValue, ...(authType === 'basic' && { authName: 'user' }) }
 }
 
+/** Node-RED sends a text as it is and anything else as JSON, and the file may not say which of them comes. */
+function bodyTypeOf({ ledger, node }: Scope, body: Term): string {
+  if (body.kind === 'text' || textReplyOf(body) || (body.kind === 'fixed' && typeof body.value === 'string')) return 'text/plain'
+  if (body.kind === 'fixed' || body.kind === 'object') return 'application/json'
+  const choices = [
+    { label: 'JSON', value: 'application/json' },
+    { label: 'Plain text', value: 'text/plain' },
+  ]
+  return (
+    ledger.ask({ id: `body:${node.id}`, about: 'request', text: `Does “${node.name}” send JSON or plain text?`, choices }) ??
+    'application/json'
+  )
+}
+
 const httpRequest: Step = (scope) => {
   const { settings, message } = scope
   const { data } = message
@@ -41,14 +55,15 @@ const httpRequest: Step = (scope) => {
   const [first] = piecesOf(url)
   const payload = get(data, 'payload')
   const inQuery = method === 'GET' && (settings.paytoqs === true || settings.paytoqs === 'query')
+  const headers = headersOf(scope)
+  const body = (method === 'GET' && settings.paytoqs !== 'body') || method === 'HEAD' ? NOTHING : payload
   const { became, next, failed, fetch } = request(scope, message, {
     method,
     url: first?.kind === 'fixed' && !spell(first.value).includes('://') ? text(fixed('http://'), url) : url,
     query: inQuery ? (termsOf(payload) ?? refuse('Code works its query out. Put the fields into its address.')) : {},
-    headers: headersOf(scope),
-    body: (method === 'GET' && settings.paytoqs !== 'body') || method === 'HEAD' ? NOTHING : payload,
-    contentType:
-      payload.kind === 'text' || (payload.kind === 'fixed' && typeof payload.value === 'string') ? 'text/plain' : 'application/json',
+    headers,
+    body,
+    ...(!Object.keys(headers).some((name) => name.toLowerCase() === 'content-type') && { contentType: bodyTypeOf(scope, body) }),
     settings: signIn(scope),
     // Node-RED hands a failed request on, for the flow to look at its status.
     tolerant: scope.mentions('statusCode'),

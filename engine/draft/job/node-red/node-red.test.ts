@@ -87,6 +87,14 @@ describe('Node-RED', () => {
     )
     expect([(await play(draft)).told, (await play(draft, () => 404)).told]).toEqual([[], ['404']])
   })
+  it('asks whether what code gives is sent as JSON or as text', async () => {
+    const file = flow(inject, fn("msg.payload = 'T ' + 4; return msg"), { ...ask, method: 'POST' })
+    expect(drafted(file).questions).toMatchObject([{ id: 'body:2' }])
+    expect((await play(drafted(file, { 'body:2': 'text/plain' }))).told).toEqual(['T 4'])
+  })
+  it('refuses more wires than it can follow', () => {
+    expect(() => drafted(flow({ ...inject, wires: [Array(4001).fill('1')] }, debug))).toThrow('4000 wires')
+  })
   it('answers a caller', async () => {
     const draft = drafted(
       flow(
