@@ -140,6 +140,9 @@ export const n8n: Reader = {
         'That is not in the file. Settings say where you are told of failed runs.',
         'settings.errorWorkflow',
       )
+    for (const { name, notes } of given)
+      if (textOf(notes).trim())
+        ledger.notConverted(`The remark on ${cut(textOf(name), 100)}`, 'A brick has none of its own.', textOf(notes))
     const nodes = given.map((node, at) => nodeOf(node, fieldsOf(workflow.connections), at))
     return draftFlow({ name: textOf(workflow.name) || fileName, nodes, timeZone: textOf(workflow.timeZone) }, ledger)
   },
