@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { modelMessages } from './model'
 import { ADDRESS, draft, graphOf, writes } from './sentence.fixture'
 
 const settings = (text: string, answers = {}) => Object.assign({}, ...graphOf(text, answers).nodes.map(({ config }) => config))
@@ -25,6 +26,15 @@ describe('a sentence that says enough', () => {
     ['1h twap of btc every 1h30', { windowMs: 3_600_000, everyMs: 5_400_000 }],
     ['btc every other day', { everyMs: 172_800_000 }],
     ['slack if eth leaves the 3000-4000 range', { cases: [{ when: 'value > 4000' }, { when: 'value < 3000' }] }],
+    ['btc every second day', { everyMs: 172_800_000 }],
+    ['btc every hour and a half', { everyMs: 5_400_000 }],
+    ['btc daily at quarter past 8', { expression: '15 8 * * *' }],
+    ['Bitcoin jeden Tag um halb acht', { expression: '30 7 * * *' }],
+    ['bitcoin cada lunes a las 9 y media', { expression: '30 9 * * 1' }],
+    ['btc at 8 in the morning and 8 in the evening', { expression: '0 8,20 * * *' }],
+    ['slack if 3000 > eth', { lower: '3000' }],
+    ['slack alert on uniswap above 10', { pair: 'UNI/USD' }],
+    ['slack if it is colder than 5 in Graz', { path: '$.current.temperature_2m', lower: '5' }],
     ['USD/BTC hourly', { inverse: true }],
     [
       'write the wind in Boston in mph hourly',
@@ -51,6 +61,10 @@ describe('a sentence that says enough', () => {
 describe('a sentence that leaves doubt', () => {
   it.each([
     ['', 'what'],
+    ['ETH price from Uniswap every minute', 'source'],
+    ['slack if eth is 100 dollars higher', 'threshold'],
+    ['slack if eth is 5% above its average', 'threshold'],
+    ['slack if eth is near 3000', 'threshold'],
     ['buy eth when it drops below 2000', 'what'],
     ['slack if eth is not above 3000', 'what'],
     ['slack if it rains in Oslo tomorrow', 'what'],
@@ -75,6 +89,13 @@ describe('a sentence that leaves doubt', () => {
 
   it.each([
     'ETH price',
+    'btc 7d',
+    'read the ETH/USD oracle',
+    'eth price from the oracle',
+    'eth feed is down 5%',
+    'when btc is published above 5',
+    'post btc to the group daily',
+    'btc to my server hourly',
     'eth price 24h',
     'eth on chain, at least 3 of 5 exchanges, write hourly',
     'check btc every hour',
@@ -100,6 +121,7 @@ describe('a sentence that leaves doubt', () => {
 
   it.each([
     ['slack if sol is over 300 or under 100', 'repeat'],
+    ['slack if it is over 100 degrees in Phoenix', 'unit'],
     ['slack if wrapped sol is over 300', 'words'],
   ])('“%s” stands, with a question beside it', (text, id) => {
     expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/1' }, questions: [{ id }] })
@@ -125,6 +147,18 @@ describe('a sentence that leaves doubt', () => {
 })
 
 describe('keys', () => {
+  it.each([
+    'MY_API_KEY=hunter2',
+    '"key":"hunter2"',
+    'mot de passe hunter2',
+    'smtp://me:hunter2@example.com',
+    'https://example.com/x?pass=hunter2',
+    'https://example.com/x#token=hunter2',
+  ])('a short one in %s reaches neither draft nor model', (part) => {
+    const text = `btc daily to slack ${part}`
+    expect(JSON.stringify([draft(text), modelMessages(text)])).not.toContain('hunter')
+  })
+
   const key = 'a1B2c3D4e5F6g7H8i9J0k1L2'
   it.each([
     [`btc daily to https://discord.com/api/webhooks/123/${key}`, {}, 'DISCORD_HOOK'],

@@ -24,7 +24,9 @@ function readTimes(reading: Reading): void {
     const unit = reading.beside(token, 1, 'unit')
     const hours = Number(unit?.value) === HOUR_MS ? unit : undefined
     const minutes = [reading.beside(hours, 1, 'number')].find((next) => next && next.from === hours?.to)
-    const marks = reading.run(minutes ?? hours ?? token, 1, 'oclock', 'daytime')
+    const end = minutes ?? hours ?? token
+    const within = reading.beside(token, -1, 'at', 'and') && reading.beside(end, 1, 'in', 'at')
+    const marks = reading.run(within ?? end, 1, 'oclock', 'daytime')
     if (is(token, 'number')) {
       const isAnother = reading.beside(token, -1, 'and') && times.at(-1)?.from.includes(reading.tokens[reading.tokens.indexOf(token) - 2])
       const isLed = isAnother || reading.beside(token, -1, 'at', 'by', 'day')

@@ -109,6 +109,11 @@ function sideOf(reading: Reading, number: Token, lead: Token[], trail: Token[]):
   if (signs.some((token) => is(token, 'above')) && signs.some((token) => is(token, 'below'))) return undefined
   // “5 degrees below zero” is not “below zero”.
   if (number.value === '0' && reading.beside(sign, -1, 'number', 'degrees', 'gauge')) return undefined
+  if (sign && trail.includes(sign) && !trail.some((token) => is(token, 'or'))) {
+    // “3000 > ETH” is read from its end, and “100 dollars higher” is an amount.
+    if (/^[<>≤≥]/.test(sign.text)) return reading.beside(sign, 1, 'coin', 'measure', 'price') && (is(sign, 'above') ? 'below' : 'above')
+    if (sign.value === 'more' || /^(?:higher|lower|less|above|below|over|under)$| /i.test(sign.text)) return undefined
+  }
   if (is(sign, 'below', 'most')) return 'below'
   if (sign) return move === 'falls' || (move && (sign.value === 'more' || is(sign, 'least'))) ? undefined : 'above'
   const reaches = words.some((token) => is(token, 'reach'))
@@ -121,6 +126,8 @@ function sideOf(reading: Reading, number: Token, lead: Token[], trail: Token[]):
 
 function readMove(reading: Reading, number: Token, percent: Token, around: Token[]): void {
   if (around.some((token) => is(token, 'below', 'most')) || reading.beside(number, -1, 'to') || reading.has('peg')) return
+  // “5 % above the average” is a distance from something else.
+  if (reading.beside(percent, 1, 'above') && reading.beside(percent, 2, 'average', 'coin') && !reading.slots.has('window')) return
   const words =
     reading.all('percent').length === 1 && !around.some((token) => is(token, 'move')) ? [...around, ...reading.free('move')] : around
   const ways = new Set(words.filter((token) => is(token, 'move') && token.value !== 'moves').map(({ value }) => value))

@@ -41,7 +41,8 @@ export function readDestination(reading: Reading): void {
   const isWatched = reading.has('watch') || slots.get('what') === 'balance'
   const isConditional = reading.has('when') || slots.has('threshold')
   const isFeedLike = slots.has('heartbeat') || reading.has('deviation')
-  const hasLine = /above|below/.test(slots.get('threshold') ?? '')
+  // A move one way only is an alert’s, as a line is: “the ETH feed is down 5 %”.
+  const hasLine = (verb || isFeedLike ? /above|below/ : /above|below|rises|falls/).test(slots.get('threshold') ?? '')
   if (onChain && (verb || reading.has('tell'))) fill(write)
   else if (!isExplained) return
   else if (says('verb') || ((onChain || says('feed')) && (verb || !(isWatched || hasLine)))) fill(write)

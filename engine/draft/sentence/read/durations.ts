@@ -65,6 +65,8 @@ function partOf({ first, last }: Span, own: Token[], reading: Reading, count: nu
   if (is(link, 'for') || before('least') || after('for')) return undefined
   if (moves && (link || !reading.has('write', 'deviation'))) return ['window', link]
   if (reading.all('measure').some(({ value }) => value === 'rain' || value === 'snow')) return ['span', link]
-  // A bare “24h” is how tickers say the day’s change.
-  return is(link, 'in', 'above') || (!link && first.value === '24') || reading.has('when') ? undefined : ['every']
+  // A bare “24h” or “7d” is how tickers say the change in that time.
+  return is(link, 'in', 'above') || (!link && /^(?:24h|7d|30d)/i.test(first.text + last.text)) || reading.has('when')
+    ? undefined
+    : ['every']
 }

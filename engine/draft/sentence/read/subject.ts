@@ -7,7 +7,8 @@ function quoteAfter(reading: Reading, base: Token): Token | undefined {
   const links = reading.run(base, 1, 'slash', 'dash', 'in', 'to', 'price')
   const next = reading.beside(links.at(-1) ?? base, 1, 'coin', 'fiat')
   if (!next || next.value === base.value) return undefined
-  return links.length > 0 || is(next, 'fiat') || next.from === base.to || (STABLE_COINS.includes(next.value) && next.from === base.to + 1)
+  const isLinked = links.some((link) => !is(link, 'price') || STABLE_COINS.includes(next.value))
+  return isLinked || is(next, 'fiat') || next.from === base.to || (STABLE_COINS.includes(next.value) && next.from === base.to + 1)
     ? next
     : undefined
 }
@@ -51,9 +52,12 @@ export function readSubject(reading: Reading, subject: Token | undefined): void 
 
 function readWeather(reading: Reading, subject: Token | undefined): void {
   reading.fill('what', 'weather', reading.free('weather'))
-  const hasDegrees = reading.has('degrees') || reading.all('gauge').some(({ value }) => value.startsWith('°'))
+  const hasDegrees =
+    reading.has('degrees') || reading.all('gauge', 'above', 'below').some(({ value }) => value.startsWith('°') || value === 'temperature')
+  // Nothing else of the weather is ever below zero.
+  const isFrost = reading.all('number').some((number) => Number(number.value) <= 0 && reading.beside(number, -1, 'below'))
   const hasSpeed = reading.all('gauge').some(({ value }) => ['km/h', 'mph', 'm/s', 'kn'].includes(value))
-  const measure = subject ? measureOf(subject) : hasDegrees ? 'temperature' : hasSpeed ? 'wind' : undefined
+  const measure = subject ? measureOf(subject) : hasDegrees || isFrost ? 'temperature' : hasSpeed ? 'wind' : undefined
   if (measure)
     reading.fill(
       'measure',

@@ -64,7 +64,8 @@ export function weather({ interview, sketch }: Drafting): Subject {
     every: '15 min',
     margin: (line) => (measure === 'temperature' ? '1' : times(line.replace('-', ''), measure === 'humidity' ? '0.03' : '0.1')),
     ...(measure !== 'temperature' && { step: '0.001' }),
-    draw(run, { above }) {
+    draw(run, { above, below }) {
+      if (unit === '°C' && Number(above ?? below) >= 50) interview.confirm('unit', `${above ?? below} degrees Celsius, or Fahrenheit?`)
       const spans = oneOf('span', `The ${measure} of which time?`, {
         [TODAY]: 'today’s total, with what is forecast',
         now: 'of the last 15 min',

@@ -6,9 +6,16 @@ export const URL_IN_TEXT = /https?:\/\/[^\s<>"“”]*[^\s<>"“”'.,;:!?)]/giu
 
 const HOOK = /((?:hooks\.(slack)\.com\/[a-z]+|discord(?:app)?\.com\/api\/(?:v\d+\/)?webhooks)\/)[\w/-]+/gi
 const BOT_TOKEN = /\d{6,}:[\w-]{20,}/g
-const NAMED = /\b((?:password|passwort|bearer|api[ _-]?key|key|secret)(?:\s*[:=]\s*|\s+is\s+|\s+))([^\s{]\S{3,})/gi
+const NAMED =
+  /(?<![a-z])((?:passwor[dt]|kennwort|mot de passe|contraseña|wachtwoord|senha|bearer|api[ _-]?key|secret)(?:["']?\s*[:=]\s*|\s+is\s+|\s+))([^\s{]\S{3,})/gi
+/** Everyday words too (“key level”, “token price”): they name a key before a sign, or before letters with digits. */
+const MAYBE_NAMED =
+  /(?<![a-z])((?:key|pwd?|pass|auth)["']?\s*[:=]\s*|key\s+is\s+|token["']?\s*(?:=\s*|:\s*(?=[\w"'-]{12}))|(?:key|token|pwd?):?\s+(?=[\w-]*[a-z]{3}[_-]?\d|[\w-]*\d[a-z]+\d|\d{8}|[\w-]{12})(?!0x[\da-f]{40}\b))([^\s{]\S{3,})/gi
+const USER = /(?<=:\/\/)[^/\s]*@/g
 
-const looksRandom = (text: string) => !/^0x[\da-f]{40}$/i.test(text) && /[a-z]\d+[a-z]|\d[a-z]+\d|[a-z]\d{6}|[a-z\d]{32}/i.test(text)
+const looksRandom = (text: string) =>
+  !/^0x[\da-f]{40}$/i.test(text) &&
+  (/[a-z]\d+[a-z]|\d[a-z]+\d|[a-z]\d{6}|[a-z\d]{32}/i.test(text) || /(?:[A-Z]{1,4}[a-z]{1,2}){5}/.test(text))
 
 /** The text with `{secret:NAME}` for each key in it. Nothing else of drafting sees the text as it was. */
 export function takeOutKeys(typed: string): { text: string; removed: Draft['removed'] } {
@@ -21,12 +28,10 @@ export function takeOutKeys(typed: string): { text: string; removed: Draft['remo
   }
   const inAddress = (url: string) =>
     url
-      .replace(/(?<=:\/\/)[^/]*@/, () => {
-        removed.push({ what: 'The user and password in an address' })
-        return ''
-      })
-      .replace(/(?<=[?&])([^=&]+)=([^&#]+)/g, (field, name: string, value: string) =>
-        keyIn(name, value) || (/^(?:key|appid|auth)$/i.test(name) && !value.startsWith('{'))
+      .replace(/(?<=[?&#])([^=&#]+)=([^&#]+)/g, (field, name: string, value: string) =>
+        keyIn(name, value) ||
+        (/token$/i.test(name) && /^(?!0x)[\w-]{5,}\d/.test(value)) ||
+        (/^(?:key|app_?id|auth|pass|pwd?|sig)$/i.test(name) && !value.startsWith('{'))
           ? `${name}=${hide('The key in an address', 'API_KEY')}`
           : field,
       )
@@ -36,10 +41,15 @@ export function takeOutKeys(typed: string): { text: string; removed: Draft['remo
   const inWords = (words: string) =>
     words
       .replace(NAMED, (_, name: string) => `${name}${hide('A key', 'KEY')}`)
+      .replace(MAYBE_NAMED, (_, name: string) => `${name}${hide('A key', 'KEY')}`)
       .replace(/(?<![\w.])[\w+=-]{20,}(?:\.[\w-]{8,})*(?![\w(@])/g, (word) =>
         looksRandom(word) || keyIn('', word) ? hide('A key', 'KEY') : word,
       )
   const text = typed
+    .replace(USER, () => {
+      removed.push({ what: 'The user and password in an address' })
+      return ''
+    })
     .replace(/(?<!\S)(?=hooks\.slack\.com\/|discord(?:app)?\.com\/api\/)/gi, 'https://')
     .replace(HOOK, (_, open: string, slack?: string) => `${open}${hide('The key of a hook', slack ? 'SLACK_HOOK' : 'DISCORD_HOOK')}`)
     .replace(BOT_TOKEN, () => hide('The token of a Telegram bot', 'TELEGRAM_TOKEN'))

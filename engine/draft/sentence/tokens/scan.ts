@@ -18,7 +18,7 @@ const LOOKS: [Kind, RegExp, value?: string][] = [
   ['zone', /(?:Europe|America|Asia|Africa|Australia|Pacific|Atlantic)(?:\/[a-z_]+)+/],
   ['cron', /(?:cron )?(?=[\d ,/-]*\*)(?:[\d*][\d*,/-]* ){4}[\d*](?:[\d*,/-]*\d)?/],
   ['coin', /1inch\b|1 inch(?= token| coin| price|\/)/, '1INCH'],
-  ['clock', /\d\d?(?::\d\d(?!\d)|\.\d\d(?= ?(?:uhr|uur|am|pm)\b))/],
+  ['clock', /\d\d?(?::\d\d(?!\d)|\.\d\d(?= ?(?:uhr|uur|am|pm)\b))|(?<=\b(?:alle|ore|a las) )\d\d?\.[0-5]\d(?!\d| ?(?:%|s|min|h\b))/],
   ['move', /\+\/?-/, 'moves'],
   [
     'number',

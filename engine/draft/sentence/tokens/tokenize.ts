@@ -1,6 +1,8 @@
 import { type Lexicon, languageOf, NAMES } from '../words/lexicon'
 import { CHAINS } from '../words/names'
+import { joinHalves } from './halves'
 import { joinNumbers, readDigits } from './numbers'
+import { byRole } from './roles'
 import { scan } from './scan'
 import { is, type Token } from './token'
 import { mendTypo, splitCompound } from './unknown-words'
@@ -21,10 +23,11 @@ export function tokenize(sentence: string): Token[] {
       tokens.push(...(known ? [known] : (splitCompound(piece, lexicon) ?? [mendTypo(piece, lexicon)])))
     }
   }
-  return joinNumbers(
-    tokens.map(byNeighbours).filter((token) => !is(token, 'filler')),
-    sentence,
-  )
+  const meant = tokens
+    .map(byNeighbours)
+    .map(byRole)
+    .filter((token) => !is(token, 'filler'))
+  return joinHalves(joinNumbers(meant, sentence), sentence)
 }
 
 /** The longest known phrase that the pieces begin with. */
@@ -48,7 +51,9 @@ function byNeighbours(token: Token, at: number, all: readonly Token[]): Token {
   }
   if (word === 's' && is(before, 'number')) return { ...token, kind: 'unit', value: '1000' }
   if (['s', 'd', 'w', 'am'].includes(word) && !is(before, 'number', 'clock')) return { ...token, kind: 'filler' }
-  if (word === 'other' && is(before, 'every') && is(after, 'unit')) return { ...token, kind: 'number', value: '2' }
+  if (word === 'second' && is(before, 'every') && is(after, 'day')) return { ...token, kind: 'beyond' }
+  if (is(token, 'dash') && is(before, 'above', 'below') && is(after, 'number')) return { ...token, kind: 'minus' }
+  if (['other', 'second'].includes(word) && is(before, 'every') && is(after, 'unit')) return { ...token, kind: 'number', value: '2' }
   if (word === 'once' && is(after, 'often')) return { ...token, kind: 'filler' }
   if (word === '$' && is(after, 'coin', 'unknown') && after?.from === token.to) return { ...token, kind: 'filler' }
   if (word === 'outside' && all.some((other) => is(other, 'measure')) && !is(after, 'number')) return { ...token, kind: 'filler' }

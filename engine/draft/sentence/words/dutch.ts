@@ -4,7 +4,8 @@ import { counting, type Words } from './meaning'
 export const dutch: Words = {
   ...counting(`nul een twee drie vier vijf zes zeven acht negen tien elf twaalf vijftien twintig dertig veertig vijftig zestig
     zeventig tachtig negentig`),
-  filler: 'de het is wordt ik me mij mijn wil graag alsjeblieft van met weg komt gaat staat huidige tijd kanaal waarde er',
+  filler: `de het is wordt ik me mij mijn wil graag alsjeblieft van met weg komt gaat staat huidige tijd kanaal waarde er je u
+    kun kunt kan zou alstublieft aub bedankt hallo ons onze dan dat maak zijn`,
   one: 'een',
   and: 'en',
   or: 'of',
@@ -44,9 +45,9 @@ export const dutch: Words = {
   'daytime:pm': 'avond s_avonds',
   'daytime:night': 'nacht',
   percent: 'procent',
-  above: 'boven hoger_dan overschrijdt',
+  above: 'boven hoger_dan overschrijdt harder_dan harder_waait_dan',
   'above:more': 'meer meer_dan',
-  below: 'onder lager_dan minder_dan',
+  below: 'onder lager_dan minder_dan beneden',
   least: 'minstens minimaal',
   most: 'hoogstens maximaal',
   reach: 'bereikt',
@@ -62,11 +63,12 @@ export const dutch: Words = {
   markets: 'beurzen bronnen',
   decimals: 'decimalen',
   'write:verb': 'schrijf schrijven wegschrijven publiceer',
-  'write:weak': 'bijwerken zet',
+  'write:weak': 'bijwerken zet ververs bijgewerkt werk',
   'write:feed': 'orakel',
   call: 'roep',
-  tell: 'waarschuw meld melding bericht laat_me_weten schrijf_me schrijf_mij geef_me',
-  'tell:send': 'stuur',
+  tell: `waarschuw meld melding bericht laat_me_weten schrijf_me schrijf_mij geef_me laat weten waarschuwen waarschuwing
+    seintje verwittig`,
+  'tell:send': 'stuur sturen',
   watch: 'controleer volg toon',
   'channel:email': 'mailtje',
   'measure:temperature': 'temperatuur',
@@ -89,4 +91,7 @@ export const dutch: Words = {
   'scale:1000000': 'miljoen',
   'number:0.5': 'half halve',
   'number:0.25': 'kwart',
+  'above:temperature': 'warmer_dan',
+  'below:temperature': 'kouder_dan',
+  'number:1.5': 'anderhalf anderhalve',
 }

@@ -5,16 +5,17 @@ export const english: Words = {
   ...counting(`zero one two three four five six seven eight nine ten eleven twelve fifteen twenty thirty forty fifty sixty seventy
     eighty ninety`),
   filler: `the it its it's is are be been being was has have had i i'd i'm i'll my me our us we you your please pls plz thanks
-    thank hi hey hello want wants need would like could can should will do does that this there of from with using use via
-    into as get gets getting got go goes going went gone make create build set set_up setup just also then so some simple
-    new current currently latest live spot token coin crypto time local_time median channel chat group server bot app way
-    looking how_to how_do_i how_can_i run automatically immediately right_now now level mark threshold trading trades
-    either either_way either_direction any starts start speed itself value field path json api address function take fetch
-    read pull only ever becomes workflow interval across keep fresh up_to_date range out`,
+    thank hi hey hello want wants need would like could can should will do does that this there of from with using use
+    via into as get gets getting got go goes going went gone make create build set set_up setup just also then so some
+    simple new current currently latest live spot token coin crypto time local_time median channel chat group server bot
+    app way looking how_to how_do_i how_can_i run automatically immediately right_now now level mark threshold trading
+    trades either either_way either_direction any starts start speed itself value field path json api address function
+    take only ever becomes workflow interval across keep fresh up_to_date range out let let's kindly cheers thx ty
+    thanks_a_lot very_much possible which about quick sharp good_morning pair data based_on aggregated yo`,
   one: 'a an',
   and: 'and',
   or: 'or',
-  when: 'when whenever if once as_soon_as every_time each_time any_time anytime in_case',
+  when: 'when whenever if once as_soon_as every_time each_time any_time anytime in_case wen',
   in: `in within inside in_the_last in_the_past within_the_last over_the_last over_the_past in_under in_less_than vs versus
     against`,
   on: 'on onto',
@@ -43,8 +44,8 @@ export const english: Words = {
   'day:3': 'wednesday wednesdays wed',
   'day:4': 'thursday thursdays thu',
   'day:5': 'friday fridays fri',
-  'day:6': 'saturday saturdays',
-  'day:0': 'sunday sundays',
+  'day:6': 'saturday saturdays sat',
+  'day:0': 'sunday sundays sun',
   'day:1-5': 'weekday weekdays workday workdays business_day business_days working_day working_days',
   'day:6,0': 'weekend weekends',
   through: 'through thru till until',
@@ -55,42 +56,46 @@ export const english: Words = {
   'daytime:pm': 'pm p.m evening evenings afternoon',
   'daytime:night': 'night nightly',
   percent: 'percent per_cent pct',
-  above: `above over exceeds exceed exceeding surpasses tops beyond past higher higher_than greater_than hotter_than warmer_than
-    stronger_than`,
+  above: `above over exceeds exceed exceeding surpasses tops beyond past higher higher_than greater_than stronger_than
+    faster_than greater north_of bigger_than`,
   'above:more': 'more more_than',
-  below: 'below under beneath less less_than lower lower_than colder_than cheaper_than',
+  below: 'below under beneath less less_than lower lower_than cheaper_than south_of smaller_than sub',
   least: 'at_least minimum',
   most: 'at_most max maximum no_more_than not_more_than',
   reach: 'hit hits reach reaches reached cross crosses crossed touches breaks passes',
   outside: 'outside leaves out_of_range',
-  'move:moves': 'move moves moved movement change changes changed swings swing fluctuates deviates differs',
-  'move:rises': 'up rise rises rising rose climbs jumps gains increases increase pumps spikes surges moons',
+  'move:moves': 'move moves moved movement change changes changed swings swing fluctuates deviates differs shifts drifts varies',
+  'move:rises': `up rise rises rising rose climbs jumps gains increases increase pumps spikes surges moons soars rallies grows pump
+    spike jump`,
   'move:falls': `down drop drops dropped dropping fall falls falling fell dips dip sinks loses decreases decrease dumps crashes crash
-    tanks plunges`,
+    tanks plunges slips slides declines plummets`,
   vague: 'a_lot lots much big sharply significantly suddenly certain specific target low high cheap expensive too',
   deviation: 'deviation dev',
   heartbeat: 'heartbeat heart_beat',
-  average: 'twap time_weighted average avg averaged',
+  average: 'twap time_weighted average avg averaged moving_average rolling_average',
   price: 'price prices rate exchange_rate quote worth costs',
   markets: 'exchanges exchange sources source markets venues',
   decimals: 'decimals decimal_places digits',
   'write:verb': 'write writes written writing publish published publishes settle',
-  'write:weak': 'update updates updated updating refresh push post put store save record',
+  'write:weak': `update updates updated updating refresh push post put store save record refreshes refreshed pushes pushed posts
+    posted stores stored saved recorded submit`,
   'write:feed': 'feed oracle',
   'write:chain': 'onchain on_chain chain blockchain',
   contract: 'contract smart_contract',
   call: 'call calls calling invoke',
   tell: `tell alert alerts alerted alarm warn warning notify notified notifies notification notifications ping message dm
     remind let_me_know know inform write_me write_to_me write_us update_me update_us keep_me_updated keep_me_posted
-    push_notification push_me feed_me give give_me get_me for_me to_me receive`,
+    push_notification push_me feed_me give give_me get_me for_me to_me receive wake wake_me_up shoot_me drop_me
+    hit_me_up buzz nudge heads_up msg pinged warned told informed tells warns pings messages reminder`,
   'tell:send': 'send sends sent',
-  watch: 'watch monitor track check checks checked checking poll show display report log',
+  watch: `watch monitor track check checks checked checking poll show display report log fetch read pull keep_an_eye_on
+    look_at`,
   'channel:email': 'email emails e_mail mail gmail inbox',
-  'measure:temperature': 'temperature temp hot warm cold',
+  'measure:temperature': 'temperature temp hot warm cold heat heatwave',
   'measure:frost': 'freezes freeze freezing frost',
   'measure:rain': 'rain rains raining rainfall precipitation',
   'measure:snow': 'snow snows snowing snowfall',
-  'measure:wind': 'wind winds windspeed windy',
+  'measure:wind': 'wind winds windspeed windy storm',
   'measure:gusts': 'gust gusts wind_gusts',
   'measure:humidity': 'humidity',
   weather: 'weather',
@@ -102,12 +107,13 @@ export const english: Words = {
     next after before since between stays remains again ath all_time_high highest lowest spread difference arbitrage
     doubles halves month months year years block blocks other what why`,
   'other:gold': 'gold xau',
-  other: `silver xag oil brent wti copper gas gwei fee fees volume rsi macd ema sma market_cap marketcap mcap dominance funding
-    tvl apy apr yield volatility supply floor nft stock stocks shares nasdaq s&p dow tesla tsla apple aapl nvidia nvda
-    inflation hashrate health_factor liquidity open_interest uv air_quality score election`,
+  other: `silver xag oil brent wti copper gas gwei fee fees volume rsi macd ema sma market_cap marketcap mcap dominance
+    funding tvl apy apr yield volatility supply floor nft stock stocks shares nasdaq s&p dow tesla tsla apple aapl
+    nvidia nvda inflation hashrate health_factor liquidity open_interest uv air_quality score election platinum
+    palladium wheat corn coffee electricity`,
   'fiat:USD': 'dollar dollars us_dollar us_dollars bucks',
   'fiat:CHF': 'franc francs swiss_franc swiss_francs',
-  'fiat:GBP': 'pound pounds sterling',
+  'fiat:GBP': 'pound pounds sterling british_pound british_pounds',
   'scale:100': 'hundred',
   'scale:1000': 'k thousand grand',
   'scale:1000000': 'million millions',
@@ -123,4 +129,7 @@ export const english: Words = {
   'scale:1000000000': 'billion bn',
   'percent:0.01': 'bps bp basis_points',
   peg: 'depeg depegs depegged de_pegs loses_its_peg loses_peg off_peg off_its_peg',
+  'above:temperature': 'hotter_than warmer_than',
+  'below:temperature': 'colder_than cooler_than',
+  'fiat:JPY': 'japanese_yen',
 }

@@ -9,7 +9,7 @@ const COINS = `BTC,bitcoin,bitcoins,xbt ETH,ethereum,ether SOL,solana DOT,polkad
   STETH PAXG,pax_gold USDT,tether USDC,usd_coin DAI`
 
 const FIATS =
-  'USD,$ EUR,€,euro,euros GBP,£ CHF JPY,¥,yen AUD,australian_dollars CAD,canadian_dollars BRL,r_$ INR,₹,rupees MXN KRW CNY SEK NOK DKK PLN SGD NZD ZAR'
+  'USD,$ EUR,€,euro,euros GBP,£ CHF JPY,¥,yen AUD,australian_dollar,australian_dollars CAD,canadian_dollar,canadian_dollars BRL,r_$ INR,₹,rupees MXN KRW CNY SEK NOK DKK PLN SGD NZD ZAR'
 
 /** Coins that are meant to be worth a dollar. */
 export const STABLE_COINS = ['USDT', 'USDC', 'DAI']
@@ -72,4 +72,6 @@ export const names: Words = {
   below: '< <_= ≤',
   not: '≠',
   'move:moves': '±',
+  'move:rises': '↑ ▲ 📈',
+  'move:falls': '↓ ▼ 📉',
 }

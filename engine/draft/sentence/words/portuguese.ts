@@ -5,7 +5,7 @@ export const portuguese: Words = {
   ...counting(`zero um dois tres quatro cinco seis sete oito nove dez onze doze quinze vinte trinta quarenta cinquenta sessenta
     setenta oitenta noventa`),
   filler: `o os de do da dos das me meu minha eu quero por_favor com pelo pela que estiver ficar for atual hora_de horario_de
-    canal valor mediana`,
+    canal valor mediana voce pode poderia gostaria preciso obrigado obrigada ola fizer`,
   one: 'um uma',
   and: 'e',
   or: 'ou',
@@ -59,11 +59,11 @@ export const portuguese: Words = {
   markets: 'fontes corretoras',
   decimals: 'casas_decimais',
   'write:verb': 'escreva escreve escrever publique publicar',
-  'write:weak': 'atualize atualizar grave gravar',
+  'write:weak': 'atualize atualizar grave gravar atualizado',
   'write:feed': 'oraculo',
   contract: 'contrato',
   call: 'chame chamar',
-  tell: 'avise avisa alerta alerte notifique mensagem me_escreva escreva_me me_de me_da',
+  tell: 'avise avisa alerta alerte notifique mensagem me_escreva escreva_me me_de me_da avisar aviso receber',
   'tell:send': 'envie envia mande manda',
   watch: 'monitore verifique mostre',
   'measure:temperature': 'temperatura',

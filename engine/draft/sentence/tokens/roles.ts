@@ -1,0 +1,33 @@
+import { is, type Token } from './token'
+
+/** Coins whose name is also that of a place where others are traded or priced. */
+const VENUE = /^(?:uniswap|chainlink|aave|1inch)$/i
+const FROM = /^(?:from|via|using|von|vom|aus|depuis|desde|da|van)$/i
+const ROOM = /^(?:channel|chat|group|kanal|canal|canale|kanaal)$/i
+const PROGRAM = /^(?:server|bot|app|api|json)$/i
+
+/** Names that are a subject in one sentence, and a source, a receiver or a plain word in another. */
+export function byRole(token: Token, at: number, all: readonly Token[]): Token {
+  const [before, after] = [all[at - 1], all[at + 1]]
+  const earlier = all.slice(0, at)
+  const lead = earlier.findLast((other) => !is(other, 'filler', 'one') || FROM.test(other.text))
+  const isSource = FROM.test(lead?.text ?? '')
+  if (is(token, 'write') && token.value === 'feed' && isSource) return { ...token, kind: 'other', value: '' }
+  // “When it is published” tells of another’s write.
+  if (is(token, 'write') && is(all[0], 'when') && /^(?:is|was|gets)$/i.test(before?.text ?? '')) return { ...token, kind: 'beyond' }
+  if (is(token, 'filler') && !all.some((other) => is(other, 'channel', 'url')))
+    return ROOM.test(token.text) || (PROGRAM.test(token.text) && is(lead, 'to')) ? { ...token, kind: 'tell' } : token
+  if (!is(token, 'coin') || is(after, 'slash') || is(before, 'slash')) return token
+
+  const isAnother = (other: Token) => is(other, 'coin') && other.value !== token.value
+  const isPlace = is(lead, 'on', 'at')
+  if (VENUE.test(token.text)) {
+    const leadsPair = is(after, 'coin') && is(all[at + 2], 'slash')
+    if (leadsPair || ((isPlace || isSource) && earlier.some(isAnother))) return { ...token, kind: 'other', value: '' }
+    if (isPlace && earlier.some((other) => is(other, 'beyond', 'unknown'))) return { ...token, kind: 'beyond' }
+  }
+  // A chain that is none of ours.
+  if (is(before, 'on') && earlier.some(isAnother)) return { ...token, kind: 'beyond' }
+  if (token.text === 'near' && earlier.some(isAnother) && is(after, 'number', 'fiat')) return { ...token, kind: 'vague' }
+  return /^(?:link|ton|dot)$/.test(token.text) && is(before, 'one') && all.some(isAnother) ? { ...token, kind: 'unknown' } : token
+}
