@@ -2,13 +2,26 @@ import { hostOf, isInnerHost } from '../../bricks/kit'
 import type { Diagnostic } from '../graph/diagnostic'
 import type { Resolved } from './resolve'
 
+/** Stands in a drafted graph for an address that was asked for and not given. */
+export const OPEN_HOST = 'unanswered.invalid'
+
 /**
  * Workers ask from the network that they run in, and keep out of it: a source on the author’s own machine is refused in every run. A warning,
- * since an operator may let workers reach one. Code: `inner_host`.
+ * since an operator may let workers reach one. Codes: `inner_host`, `address_open`.
  */
 export const checkHosts = (nodes: readonly Resolved[]): Diagnostic[] =>
-  nodes.flatMap(({ node, brick, config }) => {
-    const host = config && brick.permissions?.(config).hosts?.find(isInnerHost)
+  nodes.flatMap(({ node, brick, config }): Diagnostic[] => {
+    const hosts = config && brick.permissions?.(config).hosts
+    if (hosts?.includes(OPEN_HOST))
+      return [
+        {
+          severity: 'warning',
+          code: 'address_open',
+          node: node.id,
+          message: 'The job did not say this address, and nobody has the one that stands in for it. Enter the real one.',
+        },
+      ]
+    const host = hosts?.find(isInnerHost)
     if (host === undefined) return []
     const path = Object.entries(config ?? {}).find(([, value]) => typeof value === 'string' && names(value, host))?.[0]
     return [

@@ -106,6 +106,11 @@ export const settingsCodes: CodeGroup = {
       cause: 'GET and HEAD requests carry no body.',
       remedy: 'Choose POST, or take the body out.',
     },
+    address_open: {
+      title: 'An address is still to be given',
+      cause: 'An imported job names an adapter, or takes its address from a request, and the question for it was left open.',
+      remedy: 'Enter the address in the brick’s settings.',
+    },
     inner_host: {
       title: 'An address that workers do not reach',
       cause:

@@ -1,4 +1,5 @@
 import { checkUrl } from '../../../../bricks/kit'
+import { OPEN_HOST } from '../../../compile/check-hosts'
 import { cut } from '../data'
 import type { Ledger } from '../ledger'
 import { withLogin } from '../plan/json'
@@ -10,7 +11,7 @@ export const ADDRESS = /^0x[\da-fA-F]{40}$/
 /** Stands for a contract that is read until the reader names it: it answers nothing. */
 export const NO_CONTRACT = `0x${'0'.repeat(40)}`
 /** Stands for a web address until the reader names it: no such host can exist. */
-export const NO_HOST = 'https://unanswered.invalid'
+export const NO_HOST = `https://${OPEN_HOST}`
 
 /** Why an answer is no web address. */
 export const checkAddress = (answer: string): string | undefined =>

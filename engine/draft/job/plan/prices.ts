@@ -98,7 +98,9 @@ export function oneMarket(terms: readonly Term[], plain: Term): Term | undefined
 }
 
 /** The median of living markets as one Price oracle; undefined unless it can ask them all. */
-export function manyMarkets(terms: readonly Term[], least: number): Term | undefined {
+export function manyMarkets(all: readonly Term[], least: number): Term | undefined {
+  const standIns = all.filter(({ standIn, ticker }) => standIn && !ticker)
+  const terms = all.filter((term) => !standIns.includes(term))
   if (!terms.every(isQuoted) || !terms.every(({ ticker }) => isPrice(ticker))) return undefined
   const ofCoin = (coin: string) => terms.filter(({ ticker }) => ticker.base === coin)
   // One source in many that reads another coin is a slip of copying, which the job’s median hid.
@@ -110,13 +112,16 @@ export function manyMarkets(terms: readonly Term[], least: number): Term | undef
   const pair = `${base}/${quotes.length > 1 ? 'USD' : quotes[0]}`
   const sources = [...new Set(kept.map(({ ticker }) => ticker.exchange))]
   if (!sources.every((id): id is ExchangeId => !isClosed(id) && marketAt(id, pair) !== undefined)) return undefined
+  if (standIns.some(({ standIn }) => standIn !== pair)) return undefined
+  // Each gets an exchange that the job does not ask already, so that none counts twice.
+  const others = [...FOR_DOLLARS, ...FOR_TETHER].filter((id) => !sources.includes(id) && marketAt(id, pair)).slice(0, standIns.length)
   for (const { parts, ticker } of terms.filter((term) => !kept.includes(term)))
     for (const part of parts) part.unused = `It reads ${ticker.base}/${ticker.quote}, and the other sources ${pair}. It is left out.`
   return oracle(
     pair,
-    sources,
+    [...sources, ...others],
     least,
-    kept,
+    [...kept, ...standIns],
     kept.every(({ ticker }) => ticker.side === 'mid'),
   )
 }
