@@ -35,6 +35,13 @@ describe('a sentence that says enough', () => {
     ['slack if 3000 > eth', { lower: '3000' }],
     ['slack alert on uniswap above 10', { pair: 'UNI/USD' }],
     ['slack if it is colder than 5 in Graz', { path: '$.current.temperature_2m', lower: '5' }],
+    ['btc in lira hourly', { pair: 'BTC/TRY' }],
+    ['eth/try hourly', { pair: 'ETH/TRY' }],
+    ['slack if eth has fallen 5%', { direction: 'down' }],
+    ['btc Freitagabend um 8 Uhr deutscher Zeit', { expression: '0 20 * * 5', timeZone: 'Europe/Berlin' }],
+    ['cotação do bitcoin de 20 em 20 minutos', { everyMs: 1_200_000 }],
+    ['execute poke() nightly at 2am', { signature: 'poke()', expression: '0 2 * * *' }],
+    ['snow alert for Oslo on slack', { path: holding('snow'), channel: 'slack' }],
     ['USD/BTC hourly', { inverse: true }],
     [
       'write the wind in Boston in mph hourly',
@@ -61,6 +68,13 @@ describe('a sentence that says enough', () => {
 describe('a sentence that leaves doubt', () => {
   it.each([
     ['', 'what'],
+    ['slack if eth is 100 dollars cheaper', 'threshold'],
+    ['btc in taka to slack daily', 'pair'],
+    ['btc in taiwan dollars to slack daily', 'pair'],
+    ['slack me when they execute poke()', 'what'],
+    ['dry run poke() daily', 'what'],
+    ['pubilsh btc hourly', 'destination'],
+    ['eth sender on chain daily', 'destination'],
     ['ETH price from Uniswap every minute', 'source'],
     ['slack if eth is 100 dollars higher', 'threshold'],
     ['slack if eth is 5% above its average', 'threshold'],
@@ -69,7 +83,7 @@ describe('a sentence that leaves doubt', () => {
     ['slack if eth is not above 3000', 'what'],
     ['slack if it rains in Oslo tomorrow', 'what'],
     ['slack if eth is above 3000 and falling', 'what'],
-    ['slack if btc is below 5 million pesos', 'what'],
+    ['slack if btc is below 5 million pesos', 'pair'],
     ['slack if ETH volume is above 5m', 'source'],
     ['discord if BTC above 100k and ETH below 2000', 'pair'],
     ['eth below 2.500 slack', 'number'],
@@ -133,6 +147,16 @@ describe('a sentence that leaves doubt', () => {
       lower: '1500',
     })
     expect(settings('slack if btc moves a lot', { threshold: '2,5' })).toMatchObject({ percent: '2.5' })
+  })
+
+  it('offers the currencies that share a name', () => {
+    const text = 'slack if btc is below 5 million pesos'
+    expect(draft(text).questions[0]?.choices).toContainEqual({ label: 'BTC/ARS', value: 'BTC/ARS' })
+    expect(settings(text, { pair: 'BTC/ARS' })).toMatchObject({ pair: 'BTC/ARS', lower: '5000000' })
+  })
+
+  it('does not take an everyday word for a currency', () => {
+    expect(settings('try sending btc to slack daily')).toMatchObject({ pair: 'BTC/USD' })
   })
 
   it('says why an answer does not do, and keeps the graph', () => {

@@ -41,7 +41,7 @@ export function askAboutRest(asked: readonly Token[], interview: Interview, read
   const rest = reading.tokens.filter(
     (token) => carriesMeaning(token) && !asked.includes(token) && !interview.by(reading.slotOf.get(token) ?? ''),
   )
-  // Behind a number, an unknown word is most likely its unit: “5 million pesos”.
+  // Behind a number, an unknown word is most likely its unit: “5 million taka”.
   const mayWait = (token: Token) =>
     is(token, 'unknown') && reading.beside(token, -1, 'number')?.to !== token.from - (sentence[token.from - 1] === ' ' ? 1 : 0)
   const left = askToLeave(

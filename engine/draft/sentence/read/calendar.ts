@@ -42,6 +42,10 @@ function readTimes(reading: Reading): void {
     if (hour < 24 && minute < 60 && !endsRange && (times[0]?.minute ?? minute) === minute)
       times.push({ hour, minute, from: [token, hours, minutes, daytime, ...marks] })
   }
+  // “Nightly at 2am” says the time of day twice.
+  const agrees = ({ value }: Token) =>
+    times.some(({ hour }) => (value === 'night' ? hour < 6 || hour > 17 : (value === 'am') === hour < 12))
+  reading.claim('time', reading.free('daytime').filter(agrees))
   const [daytime] = reading.free('daytime')
   if (times.length > 0)
     reading.fill(

@@ -112,7 +112,7 @@ function sideOf(reading: Reading, number: Token, lead: Token[], trail: Token[]):
   if (sign && trail.includes(sign) && !trail.some((token) => is(token, 'or'))) {
     // “3000 > ETH” is read from its end, and “100 dollars higher” is an amount.
     if (/^[<>≤≥]/.test(sign.text)) return reading.beside(sign, 1, 'coin', 'measure', 'price') && (is(sign, 'above') ? 'below' : 'above')
-    if (sign.value === 'more' || /^(?:higher|lower|less|above|below|over|under)$| /i.test(sign.text)) return undefined
+    if (sign.value === 'more' || /^(?:less|above|below)$|er$| /i.test(sign.text)) return undefined
   }
   if (is(sign, 'below', 'most')) return 'below'
   if (sign) return move === 'falls' || (move && (sign.value === 'more' || is(sign, 'least'))) ? undefined : 'above'
@@ -145,9 +145,14 @@ function readMove(reading: Reading, number: Token, percent: Token, around: Token
 /** Lines that words stand for: it freezes, it rains, a coin loses its peg. */
 function readUnnumbered(reading: Reading): void {
   const measure = reading.slots.get('measure')
+  // “Rain alert” needs no “when”; with a schedule it is a report.
+  const isScheduled = reading.has('unit', 'often', 'day', 'cron') || reading.slots.has('time')
+  const isAlert =
+    reading.has('when') ||
+    (!isScheduled && reading.all('tell').some(({ value, from }) => value !== 'send' && from > (reading.all('measure')[0]?.from ?? 0)))
   if (measure === 'temperature' && reading.all('measure').some(({ value }) => value === 'frost')) {
     const side = reading.has('above') ? 'above' : 'below'
     reading.fill('threshold', `${side} ${reading.slots.get('unit') === '°F' ? 32 : 0}`, reading.free(side, 'move'))
-  } else if ((measure === 'rain' || measure === 'snow') && reading.has('when') && !reading.has('vague', 'above', 'below'))
+  } else if ((measure === 'rain' || measure === 'snow') && isAlert && !reading.has('vague', 'above', 'below'))
     reading.fill('threshold', 'above 0', reading.free('move'))
 }

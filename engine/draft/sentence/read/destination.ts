@@ -13,7 +13,7 @@ export function readDestination(reading: Reading): void {
     (token) =>
       is(token, 'channel', 'unsent', 'mailbox') ||
       reading.slotOf.get(token) === 'hook' ||
-      (is(token, 'tell') && !(token.value === 'send' && onChain)),
+      (is(token, 'tell') && !(token.value === 'send' && onChain && !token.mended)),
   )
   const write = reading.has('signature', 'contract') ? 'contract' : 'feed'
   const fill = (value: string) => reading.fill('destination', value, [])

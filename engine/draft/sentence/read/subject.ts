@@ -74,6 +74,15 @@ function readWeather(reading: Reading, subject: Token | undefined): void {
   }
 }
 
+/** “In pesos”, “in taka”, “in Taiwan dollars”: whichever currency that is, the usual one may not be assumed. */
+function isQuoteInDoubt(reading: Reading, said: Token | undefined): boolean {
+  const unknown = reading
+    .all('unknown')
+    .filter((word) => reading.beside(reading.beside(word, -1, 'in'), -1, 'coin', 'fiat', 'price', 'number', 'unit', 'often'))
+  if (said) return said.text.toUpperCase() !== said.value && unknown.some((word) => reading.beside(word, 1, 'fiat') === said)
+  return reading.has('money') || unknown.length > 0
+}
+
 function readPrice(reading: Reading, coin: Token | undefined): void {
   reading.fill('what', 'price', [])
   const isAmount = (token: Token) => reading.beside(token, -1, 'number') || /\p{Sc}/u.test(token.text)
@@ -94,7 +103,8 @@ function readPrice(reading: Reading, coin: Token | undefined): void {
           (token.text === '$' && STABLE_COINS.includes(quote)),
       )
     const one = reading.beside(base, -1, 'number')
-    if (quote !== base.value && !inverse) reading.fill('pair', `${base.value}/${quote}`, [...named, one?.value === '1' ? one : undefined])
+    if (quote !== base.value && !inverse && !isQuoteInDoubt(reading, said))
+      reading.fill('pair', `${base.value}/${quote}`, [...named, one?.value === '1' ? one : undefined])
     if (!said) reading.guessed.add('pair')
   }
   const markets = reading

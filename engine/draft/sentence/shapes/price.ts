@@ -18,12 +18,21 @@ export function readPair(text: string): string | undefined {
 
 /** A price from exchanges. */
 export function price({ interview, reading, sketch }: Drafting): Subject {
-  const currency = reading.all('fiat')[0]?.value ?? 'USD'
-  const named = [...reading.all('coin'), ...reading.all('unknown').filter(({ text }) => /^[A-Z]{2,6}$/.test(text))]
-  const offers = [...named.map(({ value }) => value.toUpperCase()), 'ETH', 'BTC'].flatMap((coin) => [`${coin}/${currency}`, `${coin}/EUR`])
+  const currencies = reading.all('money')[0]?.value.split(',') ?? [reading.all('fiat')[0]?.value ?? 'USD', 'EUR']
+  const named = [
+    ...reading.all('coin'),
+    ...(reading.has('money') ? reading.all('fiat') : []),
+    ...reading.all('unknown').filter(({ text }) => /^[A-Z]{2,6}$/.test(text)),
+  ]
+  const offers = [...named.map(({ value }) => value.toUpperCase()), 'ETH', 'BTC'].flatMap((coin) =>
+    currencies.map((currency) => `${coin}/${currency}`),
+  )
   const pair = interview.settle({
     id: 'pair',
-    text: 'Which price? For example ETH/USD.',
+    text:
+      reading.has('coin') && !reading.slots.has('pair')
+        ? `In which currency? Give the pair, for example ${offers[0]}.`
+        : 'Which price? For example ETH/USD.',
     offers: offers.slice(0, 6),
     example: 'ETH/USD',
     read: readPair,
@@ -33,9 +42,11 @@ export function price({ interview, reading, sketch }: Drafting): Subject {
   reading.claim(
     'pair',
     reading
-      .free('coin', 'fiat', 'unknown')
+      .free('coin', 'fiat', 'money', 'unknown')
       .filter(
-        (token) => token.value.toUpperCase() === quote || (token.value.toUpperCase() === base && !reading.beside(token, -1, 'number')),
+        (token) =>
+          token.value.toUpperCase().split(',').includes(quote) ||
+          (token.value.toUpperCase() === base && !reading.beside(token, -1, 'number')),
       ),
   )
   const isFiat = NAMES.get(base.toLowerCase())?.kind === 'fiat'

@@ -1,10 +1,21 @@
+import type { Kind } from '../words/meaning'
 import { is, type Token } from './token'
 
 /** Coins whose name is also that of a place where others are traded or priced. */
 const VENUE = /^(?:uniswap|chainlink|aave|1inch)$/i
 const FROM = /^(?:from|via|using|von|vom|aus|depuis|desde|da|van)$/i
-const ROOM = /^(?:channel|chat|group|kanal|canal|canale|kanaal)$/i
+const ROOM = /^(?:channel|chat|group|team|kanal|canal|canale|kanaal)$/i
 const PROGRAM = /^(?:server|bot|app|api|json)$/i
+/** German and Dutch put the schedule between verb and function. */
+const BEFORE_FUNCTION: Kind[] = ['filler', 'every', 'often', 'unit', 'number', 'day', 'daytime', 'clock', 'oclock', 'at', 'by']
+/** Currencies that are also everyday words. */
+const HOMONYM = /^(?:try|won|rand|rub|cop|php|ils)$/i
+
+function isEveryday({ text, value, from }: Token, at: number, all: readonly Token[]): boolean {
+  const before = all[at - 1]
+  const isQuote = before?.to === from || (is(before, 'to') && is(all[at - 2], 'coin', 'fiat'))
+  return HOMONYM.test(text) && text !== value && !isQuote && !is(before, 'slash', 'in', 'number', 'scale') && !is(all[at + 1], 'slash')
+}
 
 /** Names that are a subject in one sentence, and a source, a receiver or a plain word in another. */
 export function byRole(token: Token, at: number, all: readonly Token[]): Token {
@@ -13,6 +24,15 @@ export function byRole(token: Token, at: number, all: readonly Token[]): Token {
   const lead = earlier.findLast((other) => !is(other, 'filler', 'one') || FROM.test(other.text))
   const isSource = FROM.test(lead?.text ?? '')
   if (is(token, 'write') && token.value === 'feed' && isSource) return { ...token, kind: 'other', value: '' }
+  if (is(token, 'fiat') && isEveryday(token, at, all)) return { ...token, kind: 'unknown', value: token.text }
+  // “Run” and “trigger” are a call only as an order with a function behind it.
+  if (is(token, 'filler') && token.value === 'run' && !earlier.some((other) => is(other, 'when', 'tell', 'channel', 'watch', 'unknown')))
+    return is(
+      all.slice(at).find((other) => !is(other, ...BEFORE_FUNCTION)),
+      'signature',
+    )
+      ? { ...token, kind: 'call' }
+      : token
   // “When it is published” tells of another’s write.
   if (is(token, 'write') && is(all[0], 'when') && /^(?:is|was|gets)$/i.test(before?.text ?? '')) return { ...token, kind: 'beyond' }
   if (is(token, 'filler') && !all.some((other) => is(other, 'channel', 'url')))

@@ -40,6 +40,12 @@ function lookUp(pieces: readonly Token[], lexicon: Lexicon, sentence: string): T
   return meaning ? { ...meaning, text, from: first.from, to: last.to } : lookUp(pieces.slice(0, -1), lexicon, sentence)
 }
 
+const saysTwice = (all: readonly Token[], at: number) =>
+  is(all[at], 'number') &&
+  /^de e[mn]$/i.test(`${all[at - 1]?.text} ${all[at + 1]?.text}`) &&
+  all[at]?.value === all[at + 2]?.value &&
+  is(all[at + 3], 'unit')
+
 /** Words whose meaning hangs on those beside them. */
 function byNeighbours(token: Token, at: number, all: readonly Token[]): Token {
   const [before, after] = [all[at - 1], all[at + 1]]
@@ -54,6 +60,9 @@ function byNeighbours(token: Token, at: number, all: readonly Token[]): Token {
   if (word === 'second' && is(before, 'every') && is(after, 'day')) return { ...token, kind: 'beyond' }
   if (is(token, 'dash') && is(before, 'above', 'below') && is(after, 'number')) return { ...token, kind: 'minus' }
   if (['other', 'second'].includes(word) && is(before, 'every') && is(after, 'unit')) return { ...token, kind: 'number', value: '2' }
+  // “De 15 em 15 minutos” says its number twice.
+  if (saysTwice(all, at)) return { ...token, kind: 'filler' }
+  if (saysTwice(all, at - 1)) return { ...token, kind: 'every' }
   if (word === 'once' && is(after, 'often')) return { ...token, kind: 'filler' }
   if (word === '$' && is(after, 'coin', 'unknown') && after?.from === token.to) return { ...token, kind: 'filler' }
   if (word === 'outside' && all.some((other) => is(other, 'measure')) && !is(after, 'number')) return { ...token, kind: 'filler' }

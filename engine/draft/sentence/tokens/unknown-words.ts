@@ -28,12 +28,19 @@ const MENDED: Kind[] = [
 ]
 /** Most words of four letters are one slip from another, so only these are mended there. */
 const SHORT: Kind[] = ['every', 'unit', 'price', 'above', 'below', 'when', 'tell', 'channel']
+/** Verbs are known in any of their forms, but for those that would write. */
+const INFLECTED: Kind[] = ['tell', 'watch', 'move', 'reach', 'above', 'below']
+const ENDING = /(?<=[a-z]{4})(?:ing|ed|e[nstz]|ent|[aei]r(?:e|m[ei]|nos|ci)?|[ai][dt][oa]|[ae](?:m[ei]|nos|ci)|a[ns]|[oi]u|[aeiost])$/
+const stem = (word: string) => word.replace(ENDING, '')
 
-/** The two words in “bitcoinprijs” or “ETHUSDT”. */
+const joins = (head: Kind, tail: Kind) =>
+  head === 'day' ? tail === 'daytime' : head !== 'write' && JOINED.includes(head) && JOINED.includes(tail)
+
+/** The two words in “bitcoinprijs”, “Freitagabend” or “ETHUSDT”. */
 export function splitCompound(token: Token, lexicon: Lexicon): Token[] | undefined {
   for (let at = 2; at <= token.value.length - 3; at++) {
     const [head, tail] = [lexicon.get(token.value.slice(0, at)), lexicon.get(token.value.slice(at))]
-    if (head && tail && head.kind !== 'write' && JOINED.includes(head.kind) && JOINED.includes(tail.kind))
+    if (head && tail && joins(head.kind, tail.kind))
       return [
         { ...token, ...head, text: token.text.slice(0, at), to: token.from + at },
         { ...token, ...tail, text: token.text.slice(at), from: token.from + at },
@@ -42,14 +49,21 @@ export function splitCompound(token: Token, lexicon: Lexicon): Token[] | undefin
   return undefined
 }
 
-/** The token as the known word that is one slip away, where there is only one such meaning. */
+/** The token as the known word that is one slip or else an ending away, where there is only one such meaning. */
 export function mendTypo(token: Token, lexicon: Lexicon): Token {
   const typed = token.value
   if (typed.length < 4 || /^[A-Z]{4,5}$/.test(token.text)) return token
   const kinds = typed.length === 4 ? SHORT : MENDED
-  const near = [...lexicon].filter(
+  const slips = [...lexicon].filter(
     ([word, { kind }]) => word[0] === typed[0] && word.length > 3 && kinds.includes(kind) && isOneSlip(typed, word),
   )
+  const root = stem(typed)
+  const near =
+    slips.length > 0
+      ? slips
+      : [...lexicon].filter(
+          ([word, { kind }]) => word.startsWith(root) && INFLECTED.includes(kind) && (word === root || stem(word) === root),
+        )
   const [word, meaning] = near.at(-1) ?? []
   return word && meaning && near.every(([, { kind, value }]) => kind === meaning.kind && value === meaning.value)
     ? { ...token, ...meaning, mended: word }

@@ -88,6 +88,7 @@ const rows: [name: string, latitude: number, longitude: number, zone: string, ot
   ['Austin', 30.27, -97.74, 'America/Chicago'],
   ['Bogotá', 4.71, -74.07, 'America/Bogota'],
   ['Boston', 42.36, -71.06, 'America/New_York'],
+  ['Brasília', -15.79, -47.88, 'America/Sao_Paulo'],
   ['Buenos Aires', -34.6, -58.38, 'America/Argentina/Buenos_Aires'],
   ['Chicago', 41.88, -87.63, 'America/Chicago'],
   ['Dallas', 32.78, -96.8, 'America/Chicago'],

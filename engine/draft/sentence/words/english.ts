@@ -8,10 +8,14 @@ export const english: Words = {
     thank hi hey hello want wants need would like could can should will do does that this there of from with using use
     via into as get gets getting got go goes going went gone make create build set set_up setup just also then so some
     simple new current currently latest live spot token coin crypto time local_time median channel chat group server bot
-    app way looking how_to how_do_i how_can_i run automatically immediately right_now now level mark threshold trading
+    app way looking how_to how_do_i how_can_i automatically immediately right_now now level mark threshold trading
     trades either either_way either_direction any starts start speed itself value field path json api address function
     take only ever becomes workflow interval across keep fresh up_to_date range out let let's kindly cheers thx ty
-    thanks_a_lot very_much possible which about quick sharp good_morning pair data based_on aggregated yo`,
+    thanks_a_lot very_much possible which about quick sharp good_morning pair data based_on aggregated yo needs runs
+    protocol lending_protocol dapp project defi different separate independent several worried concerned interested
+    wondering team really actually basically maybe ok okay dear great appreciate help able ahead straight_away
+    right_away asap instantly directly always real_time realtime their them we're we'd we've i've hoping hope trying
+    try_to building love nice happens_to`,
   one: 'a an',
   and: 'and',
   or: 'or',
@@ -53,22 +57,23 @@ export const english: Words = {
   'clock:0:00': 'midnight',
   oclock: "o'clock oclock",
   'daytime:am': 'am a.m morning mornings',
-  'daytime:pm': 'pm p.m evening evenings afternoon',
-  'daytime:night': 'night nightly',
+  'daytime:pm': 'pm p.m evening evenings afternoon afternoons',
+  'daytime:night': 'night nightly nights',
   percent: 'percent per_cent pct',
   above: `above over exceeds exceed exceeding surpasses tops beyond past higher higher_than greater_than stronger_than
-    faster_than greater north_of bigger_than`,
+    faster_than greater north_of bigger_than back_above back_over`,
   'above:more': 'more more_than',
-  below: 'below under beneath less less_than lower lower_than cheaper_than south_of smaller_than sub',
+  below: `below under beneath less less_than lower lower_than cheaper_than south_of smaller_than sub cheaper back_below
+    back_under`,
   least: 'at_least minimum',
   most: 'at_most max maximum no_more_than not_more_than',
   reach: 'hit hits reach reaches reached cross crosses crossed touches breaks passes',
   outside: 'outside leaves out_of_range',
   'move:moves': 'move moves moved movement change changes changed swings swing fluctuates deviates differs shifts drifts varies',
   'move:rises': `up rise rises rising rose climbs jumps gains increases increase pumps spikes surges moons soars rallies grows pump
-    spike jump`,
+    spike jump skyrockets`,
   'move:falls': `down drop drops dropped dropping fall falls falling fell dips dip sinks loses decreases decrease dumps crashes crash
-    tanks plunges slips slides declines plummets`,
+    tanks plunges slips slides declines plummets tumbles collapses slumps lost`,
   vague: 'a_lot lots much big sharply significantly suddenly certain specific target low high cheap expensive too',
   deviation: 'deviation dev',
   heartbeat: 'heartbeat heart_beat',
@@ -86,10 +91,11 @@ export const english: Words = {
   tell: `tell alert alerts alerted alarm warn warning notify notified notifies notification notifications ping message dm
     remind let_me_know know inform write_me write_to_me write_us update_me update_us keep_me_updated keep_me_posted
     push_notification push_me feed_me give give_me get_me for_me to_me receive wake wake_me_up shoot_me drop_me
-    hit_me_up buzz nudge heads_up msg pinged warned told informed tells warns pings messages reminder`,
+    hit_me_up buzz nudge heads_up msg pinged warned told informed tells warns pings messages reminder lmk drop_me_a_line
+    drop_us_a_line holler shout hear`,
   'tell:send': 'send sends sent',
   watch: `watch monitor track check checks checked checking poll show display report log fetch read pull keep_an_eye_on
-    look_at`,
+    look_at grab retrieve query extract summary digest recap overview`,
   'channel:email': 'email emails e_mail mail gmail inbox',
   'measure:temperature': 'temperature temp hot warm cold heat heatwave',
   'measure:frost': 'freezes freeze freezing frost',
@@ -129,7 +135,9 @@ export const english: Words = {
   'scale:1000000000': 'billion bn',
   'percent:0.01': 'bps bp basis_points',
   peg: 'depeg depegs depegged de_pegs loses_its_peg loses_peg off_peg off_its_peg',
-  'above:temperature': 'hotter_than warmer_than',
-  'below:temperature': 'colder_than cooler_than',
+  'above:temperature': 'hotter_than warmer_than hotter warmer',
+  'below:temperature': 'colder_than cooler_than colder cooler',
   'fiat:JPY': 'japanese_yen',
+  'filler:run': 'run trigger execute',
+  'fiat:AUD': 'aussie_dollar aussie_dollars',
 }

@@ -2,7 +2,8 @@ type Joining = 'filler' | 'one' | 'and' | 'or' | 'when' | 'in' | 'on' | 'at' | '
 type Counting = 'number' | 'scale' | 'minus' | 'percent' | 'degrees' | 'gauge' | 'decimals'
 type Timing = 'every' | 'times' | 'unit' | 'often' | 'day' | 'clock' | 'oclock' | 'daytime' | 'zone' | 'cron' | 'heartbeat' | 'average'
 type Comparing = 'above' | 'below' | 'least' | 'most' | 'reach' | 'outside' | 'move' | 'vague' | 'deviation' | 'peg'
-type Pricing = 'price' | 'coin' | 'fiat' | 'markets' | 'exchange' | 'demo'
+/** `money` is a name that several currencies share; its value lists them. */
+type Pricing = 'price' | 'coin' | 'fiat' | 'money' | 'markets' | 'exchange' | 'demo'
 type Watching = 'weather' | 'measure' | 'city' | 'balance' | 'address' | 'url' | 'path'
 type Acting = 'write' | 'chain' | 'contract' | 'call' | 'signature' | 'tell' | 'watch' | 'channel' | 'mailbox' | 'chat'
 /** `other` is a subject without a known source, `unsent` a channel that Notify lacks, `beyond` a word that no shape can honour. */

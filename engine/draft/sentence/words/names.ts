@@ -1,6 +1,7 @@
 import { EXCHANGE_IDS, exchanges } from '../../../../bricks/kit/exchanges'
 import { CITIES } from './cities'
 import type { Kind, Words } from './meaning'
+import { zones } from './zones'
 
 const COINS = `BTC,bitcoin,bitcoins,xbt ETH,ethereum,ether SOL,solana DOT,polkadot KSM,kusama PHA,phala LINK,chainlink DOGE,dogecoin
   AVAX,avalanche XRP,ripple ADA,cardano BNB,binance_coin LTC,litecoin 1INCH UNI,uniswap AAVE ATOM,cosmos ARB,arbitrum OP,optimism
@@ -8,8 +9,15 @@ const COINS = `BTC,bitcoin,bitcoins,xbt ETH,ethereum,ether SOL,solana DOT,polkad
   SUI APT,aptos ALGO,algorand FIL,filecoin XTZ,tezos HBAR,hedera ICP INJ TIA,celestia MKR CRV LDO SNX GRT ZEC,zcash CELO BONK WIF WBTC
   STETH PAXG,pax_gold USDT,tether USDC,usd_coin DAI`
 
-const FIATS =
-  'USD,$ EUR,€,euro,euros GBP,£ CHF JPY,¥,yen AUD,australian_dollar,australian_dollars CAD,canadian_dollar,canadian_dollars BRL,r_$ INR,₹,rupees MXN KRW CNY SEK NOK DKK PLN SGD NZD ZAR'
+const FIATS = `USD,$ EUR,€,euro,euros GBP,£ CHF JPY,¥,yen AUD,australian_dollar,australian_dollars CAD,canadian_dollar,canadian_dollars
+  BRL,r_$,reais,brazilian_real INR,₹,rupee,rupees,indian_rupees,rupien,roupies KRW,₩,won,korean_won CNY,yuan,renminbi,rmb
+  TRY,₺,lira,liras,turkish_lira,turkische_lira,turkischen_lira,turkse_lira,livres_turques,lira_turca,liras_turcas,lire_turche
+  MXN,mexican_peso,mexican_pesos,peso_mexicano,pesos_mexicanos ARS,argentine_peso,argentine_pesos,peso_argentino,pesos_argentinos
+  COP,colombian_pesos,peso_colombiano,pesos_colombianos CLP,chilean_pesos,peso_chileno,pesos_chilenos PHP,₱,philippine_pesos
+  SEK,kronor,swedish_krona,swedish_kronor NOK,norwegian_krone,norwegian_kroner DKK,danish_krone,danish_kroner CZK,koruna,czech_koruna
+  PLN,zloty,złoty,zlotys,zł,polish_zloty HUF,forint UAH,₴,hryvnia RUB,₽,ruble,rubles,roubles,rubel ILS,₪,shekel,shekels THB,baht IDR,rupiah
+  SGD,singapore_dollar,singapore_dollars HKD,hong_kong_dollar,hong_kong_dollars NZD,new_zealand_dollar,new_zealand_dollars
+  ZAR,rand,south_african_rand NGN,₦,naira AED`
 
 /** Coins that are meant to be worth a dollar. */
 export const STABLE_COINS = ['USDT', 'USDC', 'DAI']
@@ -38,14 +46,15 @@ export const names: Words = {
   'chain:eip155:1': 'mainnet ethereum_mainnet',
   ...symbols('coin', COINS),
   ...symbols('fiat', FIATS),
+  'money:MXN,ARS,COP,CLP,PHP': 'peso pesos',
+  'money:SEK,NOK,DKK,CZK': 'krona krone kroner kronen crowns couronnes coronas corone coroas',
+  'money:RSD,KWD,DZD,JOD': 'dinar dinars',
+  'money:KES,TZS,UGX': 'shilling shillings',
+  'money:AED,MAD': 'dirham dirhams',
   ...Object.fromEntries(EXCHANGE_IDS.map((id) => [`exchange:${id}`, `${id} ${phrase(exchanges[id].title)}`])),
   'exchange:gate': 'gate gate.io',
   ...Object.fromEntries([...CITIES].map(([name, { otherNames }]) => [`city:${name}`, `${phrase(name)} ${otherNames}`])),
-  'zone:UTC': 'utc gmt',
-  'zone:Europe/Berlin': 'cet cest mez mesz',
-  'zone:America/New_York': 'est edt et eastern',
-  'zone:America/Los_Angeles': 'pst pdt pt pacific',
-  'zone:Asia/Tokyo': 'jst',
+  ...zones,
   'channel:discord': 'discord discord_webhook',
   'channel:slack': 'slack slack_webhook',
   'channel:telegram': 'telegram tg',

@@ -1,0 +1,31 @@
+import type { Words } from './meaning'
+
+/** Time zones by their short names, and as people call their country’s time. Cities bring their own. */
+export const zones: Words = {
+  'zone:UTC': 'utc gmt zulu',
+  'zone:Europe/Amsterdam': 'dutch_time nederlandse_tijd',
+  'zone:Europe/Berlin': 'cet cest mez mesz central_european german_time deutsche_zeit deutscher_zeit berliner_zeit',
+  'zone:Europe/Brussels': 'belgian_time belgische_tijd heure_belge',
+  'zone:Europe/Lisbon': 'portuguese_time hora_portuguesa hora_de_portugal',
+  'zone:Europe/London': 'bst uk_time british_time',
+  'zone:Europe/Madrid': 'spanish_time hora_espanola hora_de_espana hora_peninsular',
+  'zone:Europe/Paris': 'french_time heure_francaise',
+  'zone:Europe/Rome': 'italian_time ora_italiana',
+  'zone:Europe/Vienna': 'austrian_time wiener_zeit',
+  'zone:Europe/Zurich': 'swiss_time schweizer_zeit heure_suisse ora_svizzera',
+  'zone:America/Argentina/Buenos_Aires': 'hora_argentina hora_de_argentina',
+  'zone:America/Bogota': 'hora_colombiana hora_de_colombia',
+  'zone:America/Chicago': 'cdt central_time',
+  'zone:America/Denver': 'mst mdt mountain_time',
+  'zone:America/Los_Angeles': 'pst pdt pt pacific',
+  'zone:America/Mexico_City': 'hora_de_mexico',
+  'zone:America/New_York': 'est edt et eastern',
+  'zone:America/Sao_Paulo': 'brt',
+  'zone:Asia/Hong_Kong': 'hkt',
+  'zone:Asia/Kolkata': 'india_time indian_time',
+  'zone:Asia/Seoul': 'kst korea_time korean_time',
+  'zone:Asia/Shanghai': 'china_time',
+  'zone:Asia/Singapore': 'sgt',
+  'zone:Asia/Tokyo': 'jst japan_time',
+  'zone:Australia/Sydney': 'aedt',
+}
