@@ -53,7 +53,14 @@ export function ModelDialog({ before, onClose }: { before: { url: string; model:
         <Field label={texts.key} help={before?.hasKey ? texts.keyKept : texts.keyHelp} reserveError={false}>
           <ConcealedInput mono value={key} onChange={(event) => setKey(event.target.value)} />
         </Field>
-        {problem && <ErrorState title={texts.saveFailed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
+        {problem && (
+          <ErrorState
+            title={texts.saveFailed}
+            what={problem.detail}
+            remedy={problem.code === 'bad_request' ? texts.mend : problem.remedy}
+            code={problem.code}
+          />
+        )}
         <div className="flex justify-end gap-2">
           <Button variant="ghost" onClick={onClose}>
             {uiTexts.cancel}

@@ -16,5 +16,6 @@ export const modelTexts = {
   keyKept: 'Empty keeps the key, unless the address names another server.',
   save: 'Try and keep',
   saved: 'The model answers',
+  mend: 'Correct that field, and try again.',
   saveFailed: 'The model was not kept',
 } as const
