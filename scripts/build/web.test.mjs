@@ -60,6 +60,8 @@ test('a build that failed is tried again', async () => {
 test('while another process builds the same, it waits, and does not build again', async () => {
   const other = idle()
   try {
+    // In its first moment a process has no command line.
+    await expect.poll(() => commandOf(other.pid), { timeout: 10_000 }).toContain('idle.mjs')
     lockOf(other)
     const waiting = buildIfChanged(folder, build('mine'))
     await sleep(300)
