@@ -15,10 +15,9 @@ import {
   secretNames,
   signIn,
 } from '../kit'
-import { bodyOf } from '../kit/body'
+import { bodyOf, startOf } from '../kit/body'
 
 const MAX_REPLY_BYTES = 262_144
-const SHOWN = 300
 
 const config = z.object({
   method: z.enum(['POST', 'PUT', 'PATCH', 'DELETE', 'GET']).default('POST').meta({ title: 'Method', widget: 'select' }),
@@ -83,8 +82,7 @@ export default defineBrick({
   rows: ({ method }) => [{ label: 'Method', value: method }],
   execute({ config: settings, inputs, explain }) {
     const { method, url, body = '' } = requestOf(settings, inputs, '')
-    const shown = body.length > SHOWN ? `${body.slice(0, SHOWN).toWellFormed()}…` : body
-    explain(`${method} to ${hostOf(url)}, once it is agreed${shown && `: ${shown}`}`)
+    explain(`${method} to ${hostOf(url)}, once it is agreed${body && `: ${startOf(body)}`}`)
     return {}
   },
   effect: {

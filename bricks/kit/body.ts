@@ -4,6 +4,7 @@ import { spellValue } from './plain'
 import type { Value } from './values'
 
 const MOST_BYTES = 1_000_000
+const SHOWN = 300
 
 /** A wired value as the body of a message: a text as it is, anything else as JSON, or as a form’s fields. @throws {Fault} `bad_input`. */
 export function bodyOf(value: Value, contentType: string): string {
@@ -13,6 +14,9 @@ export function bodyOf(value: Value, contentType: string): string {
     throw unfit('is no JSON, which its type says', 'Wire JSON or a record instead of a text, or choose another type.')
   return text
 }
+
+/** As much of a body as a dry run shows. */
+export const startOf = (body: string): string => (body.length > SHOWN ? `${body.slice(0, SHOWN).toWellFormed()}…` : body)
 
 /** Whether a text is JSON. */
 export function isJson(text: string): boolean {

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { type CallerAnswer, defineBrick, durationSetting, type PortValues } from '../kit'
-import { bodyOf, isJson } from '../kit/body'
+import { bodyOf, isJson, startOf } from '../kit/body'
 
 const config = z.object({
   status: z.int().min(200).max(599).default(200).meta({ title: 'Status', widget: 'number' }),
@@ -13,7 +13,6 @@ const config = z.object({
 })
 
 const WITHOUT_BODY = [204, 205, 304]
-const SHOWN = 300
 
 function answerOf({ status }: z.output<typeof config>, { body }: PortValues): CallerAnswer {
   const contentType = typeof body === 'string' && !isJson(body) ? 'text/plain; charset=utf-8' : 'application/json'
@@ -44,8 +43,7 @@ export default defineBrick({
   },
   execute({ config: settings, inputs, explain }) {
     const { status, body } = answerOf(settings, inputs)
-    const shown = body.length > SHOWN ? `${body.slice(0, SHOWN).toWellFormed()}…` : body
-    explain(`${status} to the caller, once it is agreed${shown && `: ${shown}`}`)
+    explain(`${status} to the caller, once it is agreed${body && `: ${startOf(body)}`}`)
     return {}
   },
   effect: {

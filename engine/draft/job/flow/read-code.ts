@@ -50,7 +50,7 @@ function treeOf(source: string): Map<AnyNode, AnyNode | undefined> {
   try {
     parents.set(parse(source, { ecmaVersion: 2023, allowReturnOutsideFunction: true, allowAwaitOutsideFunction: true }), undefined)
   } catch (error) {
-    refuse(`Its JavaScript cannot be read: ${(error as Error).message}.`)
+    refuse(`Its JavaScript cannot be read: ${error instanceof Error ? error.message : error}.`)
   }
   for (const node of parents.keys()) {
     if (node.type === 'AwaitExpression' || node.type === 'ImportExpression' || ('async' in node && node.async))
