@@ -3,7 +3,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { holdToQuota } from '../engine/bench/quota'
-import { bundleOf, createOwner, termsOf } from '../engine/runtime/installation.fixture'
+import { bundleOf, createOwner, termsOf } from '../engine/runtime/testing/installation.fixture'
 import { startInstance } from './instance'
 
 const MINUTES = 30

@@ -4,7 +4,7 @@ import { GET as blocks } from '@/app/api/v1/chains/[chain]/blocks/route'
 import { GET as content } from '@/app/api/v1/chains/[chain]/route'
 import { GET as transaction } from '@/app/api/v1/chains/[chain]/transactions/[hash]/route'
 import { GET as transactions } from '@/app/api/v1/chains/[chain]/transactions/route'
-import { deployGraph, feedGraph, type Installation, untilEnded } from '@/engine/runtime/installation.fixture'
+import { deployGraph, feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { serveInstallation } from './installed.fixture'
 import { ask } from './test-api'
 

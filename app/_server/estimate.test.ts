@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { compile, makeBundle } from '@/engine/core'
 import { graphSchema } from '@/engine/graph/graph'
-import { bundleOf, feedGraph } from '@/engine/runtime/installation.fixture'
+import { bundleOf, feedGraph } from '@/engine/runtime/testing/installation.fixture'
 import { catalogue } from './catalogue'
 import { loadOf, scheduleOf } from './estimate'
 

@@ -7,7 +7,7 @@ import { deploySamples } from '@/engine/adapters/evm'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { openVault } from '@/engine/adapters/vault'
 import { actBytes, type OwnerAct, type OwnerKey, ownerKeyOf, type SignedAct, textBytes } from '@/engine/core'
-import { type Installation, openInstallation } from '@/engine/runtime/installation.fixture'
+import { type Installation, openInstallation } from '@/engine/runtime/testing/installation.fixture'
 import { closeDatabase } from './database'
 import { closeInstallation } from './installation'
 

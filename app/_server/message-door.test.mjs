@@ -1,7 +1,7 @@
 import http from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { deployGraph } from '@/engine/runtime/installation.fixture'
-import { messageGraph, signedMessage } from '@/engine/runtime/webhook.fixture'
+import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
+import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import { serveInstallation } from './installed.fixture'
 import { openMessageDoor } from './message-door'
 

@@ -4,7 +4,7 @@ import type { DraftResponse } from '@/app/_schemas'
 import { POST } from '@/app/api/v1/drafts/route'
 import { DELETE, GET, PUT } from '@/app/api/v1/model/route'
 import { type Loopback, startLoopback } from '@/engine/adapters/http/loopback.fixture'
-import type { Installation } from '@/engine/runtime/installation.fixture'
+import type { Installation } from '@/engine/runtime/testing/installation.fixture'
 import { serveInstallation } from './installed.fixture'
 import { ask } from './test-api'
 

@@ -8,7 +8,7 @@ import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
 import { GET as listRuns } from '@/app/api/v1/runs/route'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { createStore } from '@/engine/adapters/prisma/store'
-import { deployGraph, guardedGraph, type Installation, pressRun, readerOf, untilEnded } from '@/engine/runtime/installation.fixture'
+import { deployGraph, guardedGraph, type Installation, pressRun, readerOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { serveInstallation } from './installed.fixture'
 import { ask } from './test-api'
 

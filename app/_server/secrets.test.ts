@@ -8,7 +8,7 @@ import { POST as quote } from '@/app/api/v1/quotes/route'
 import { PUT as put, DELETE as remove } from '@/app/api/v1/secrets/[name]/route'
 import { GET as list } from '@/app/api/v1/secrets/route'
 import { signInMessage } from '@/engine/core'
-import { feedGraph, type Installation } from '@/engine/runtime/installation.fixture'
+import { feedGraph, type Installation } from '@/engine/runtime/testing/installation.fixture'
 import { serveInstallation, type TestKey, testKey } from './installed.fixture'
 
 const VALUE = 'sk-4f9a7c21d8'

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { POST as openSession } from '@/app/api/v1/owner-session/route'
 import { type SignIn, signInMessage } from '@/engine/core'
-import type { Installation } from '@/engine/runtime/installation.fixture'
+import type { Installation } from '@/engine/runtime/testing/installation.fixture'
 
 interface Signer {
   key: `0x${string}`

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { ChainInfo } from '@/app/_schemas'
-import { deployGraph, feedGraph, type Installation, readerOf } from '@/engine/runtime/installation.fixture'
+import { deployGraph, feedGraph, type Installation, readerOf } from '@/engine/runtime/testing/installation.fixture'
 import { findChain } from './chain-reads'
 import { member, root, serveTeam, Visitor } from './team/team.fixture'
 

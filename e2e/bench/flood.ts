@@ -1,7 +1,7 @@
 // How quickly pages open while messages arrive, 50 a second for one webhook: with the limit that a webhook begins with, where nearly all are refused,
 // and with one under which ten a second start runs.
 import type { Page } from '@playwright/test'
-import { messageGraph, signedMessage } from '../../engine/runtime/webhook.fixture'
+import { messageGraph, signedMessage } from '../../engine/runtime/testing/webhook.fixture'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { withBrowser } from './launch'

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { expect, type Page } from '@playwright/test'
 import { graphSchema } from '../../engine/graph/graph'
-import { bundleOf, createOwner, termsOf } from '../../engine/runtime/installation.fixture'
+import { bundleOf, createOwner, termsOf } from '../../engine/runtime/testing/installation.fixture'
 
 /** Deploys by the API, as an owner of its own, a feed of what a trigger on the sample token sees. */
 export async function deployOnToken({ request }: Page, brick: string, config: object) {

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { KNOWN_SENDERS, messageOf, senderSecret } from '../../engine/runtime/sender-messages.fixture'
+import { KNOWN_SENDERS, messageOf, senderSecret } from '../../engine/runtime/testing/sender-messages.fixture'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { brick, byMouse, openEmpty, savedGraph } from './editor.fixture'

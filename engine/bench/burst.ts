@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Client } from 'pg'
-import { deployGraph, feedGraph, openInstallation } from '../runtime/installation.fixture'
+import { deployGraph, feedGraph, openInstallation } from '../runtime/testing/installation.fixture'
 import { print, quantile } from './print'
 
 // Many deployments whose schedules name the same second. The first time each also makes its feed and registers its committee.

@@ -13,7 +13,7 @@ import { GET as listRuns } from '../../app/api/v1/runs/route'
 import { GET as listTemplates } from '../../app/api/v1/templates/route'
 import { GET as listWorkflows } from '../../app/api/v1/workflows/route'
 import { addPast } from '../adapters/prisma/history.fixture'
-import { deployGraph, feedGraph, pressRun, untilEnded } from '../runtime/installation.fixture'
+import { deployGraph, feedGraph, pressRun, untilEnded } from '../runtime/testing/installation.fixture'
 import { print, quantile, secondsOf, whole } from './print'
 
 // An installation that has run for months, as its pages ask for it.

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { createStore } from '../adapters/prisma/store'
-import { deployGraph, openInstallation } from '../runtime/installation.fixture'
-import { messageGraph, signedMessage } from '../runtime/webhook.fixture'
+import { deployGraph, openInstallation } from '../runtime/testing/installation.fixture'
+import { messageGraph, signedMessage } from '../runtime/testing/webhook.fixture'
 import { print, quantile, secondsOf, whole } from './print'
 
 // What a process of the web app does about messages, without Next.js. No engine runs what they start.

@@ -34,12 +34,12 @@ export interface Idle {
   core: number
 }
 
-type Fixture = typeof import('../runtime/installation.fixture')
+type Fixture = typeof import('../runtime/testing/installation.fixture')
 
 const root = process.env.PHAT_BENCH_ROOT
 const fixture: Fixture = root
-  ? await import(pathToFileURL(path.join(root, 'engine/runtime/installation.fixture.ts')).href)
-  : await import('../runtime/installation.fixture')
+  ? await import(pathToFileURL(path.join(root, 'engine/runtime/testing/installation.fixture.ts')).href)
+  : await import('../runtime/testing/installation.fixture')
 const { defaultPatience }: typeof import('../runtime/world') = root
   ? await import(pathToFileURL(path.join(root, 'engine/runtime/world.ts')).href)
   : await import('../runtime/world')

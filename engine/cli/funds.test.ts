@@ -5,6 +5,7 @@ import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { fundLocal } from '../adapters/evm'
 import { createStore } from '../adapters/prisma/store'
+import { signWithdrawal } from '../runtime/relayer/withdraw'
 import {
   deployGraph,
   feedGraph,
@@ -13,8 +14,7 @@ import {
   pressRun,
   readerOf,
   untilEnded,
-} from '../runtime/installation.fixture'
-import { signWithdrawal } from '../runtime/withdraw'
+} from '../runtime/testing/installation.fixture'
 import { defaultPatience } from '../runtime/world'
 import { openPurses } from '../start/purses'
 import { EXIT } from './command'

@@ -4,7 +4,7 @@ import { formatEther, getAddress, isAddress, parseEther, zeroAddress } from 'vie
 import { Fault } from '../../bricks/kit'
 import { createStore } from '../adapters/prisma/store'
 import { databaseTrouble } from '../adapters/prisma/trouble'
-import { planWithdrawal, signWithdrawal, type Withdrawal, type Withdrawing } from '../runtime/withdraw'
+import { planWithdrawal, signWithdrawal, type Withdrawal, type Withdrawing } from '../runtime/relayer/withdraw'
 import { openPurses, type Purse } from '../start/purses'
 import { settingsFromEnv } from '../start/settings'
 import type { Chain, Store } from '../world'

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect, onTestFinished, test } from 'vitest'
 import { startLoopback } from '../adapters/http/loopback.fixture'
-import { feedGraph } from '../runtime/installation.fixture'
+import { feedGraph } from '../runtime/testing/installation.fixture'
 
 const SAID = 'a\u001b[2J\u0007\u009b31m\u202eb\u007f'
 const CODES = /(?!\n)[\p{Cc}\u202e]/u

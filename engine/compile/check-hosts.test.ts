@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { bricks } from '../../bricks'
 import { isInnerHost } from '../../bricks/kit'
 import { isPublicAddress } from '../adapters/http/address'
-import { feedGraph } from '../runtime/installation.fixture'
+import { feedGraph } from '../runtime/testing/installation.fixture'
 import { compile } from './compile'
 import { catalogueOf } from './resolve'
 

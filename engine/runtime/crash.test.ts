@@ -4,8 +4,8 @@ import { decodeEventLog } from 'viem'
 import { afterEach, expect, test, vi } from 'vitest'
 import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
-import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './installation.fixture'
-import { type EngineChild, spawnEngine } from './spawn-engine.fixture'
+import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
+import { type EngineChild, spawnEngine } from './testing/spawn-engine.fixture'
 import { defaultPatience } from './world'
 
 let installation: Installation | undefined

@@ -4,8 +4,8 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startPostgres } from '../../scripts/supervisor/postgres/start-postgres.mjs'
-import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './installation.fixture'
-import { spawnEngine } from './spawn-engine.fixture'
+import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
+import { spawnEngine } from './testing/spawn-engine.fixture'
 
 const shared = process.env.PHAT_TEST_DATABASE_URL
 let dir

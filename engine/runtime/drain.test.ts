@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest'
 import { createStore } from '../adapters/prisma/store'
 import { openEngine } from '../server'
 import { startEngine } from '../start/start-engine'
-import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from './installation.fixture'
-import { openTestEngine } from './test-engine.fixture'
+import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
+import { openTestEngine } from './testing/test-engine.fixture'
 
 let installation: Installation | undefined
 

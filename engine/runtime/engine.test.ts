@@ -13,7 +13,7 @@ import {
   readerOf,
   termsOf,
   untilEnded,
-} from './installation.fixture'
+} from './testing/installation.fixture'
 
 let installation: Installation | undefined
 

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { graphSchema } from '../graph/graph'
 import { DEMO_HOST } from '../network/market'
-import { bundleOf, deployGraph, openInstallation, pressRun, untilEnded } from './installation.fixture'
+import { bundleOf, deployGraph, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
 
 const folder = path.join(import.meta.dirname, '../../public/templates')
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { bricks } from '../../bricks'
 import { catalogueOf } from '../compile/resolve'
-import { bundleOf, feedGraph, guardedGraph } from '../runtime/installation.fixture'
+import { bundleOf, feedGraph, guardedGraph } from '../runtime/testing/installation.fixture'
 import { writeGapOf } from './write-gap'
 
 const catalogue = catalogueOf(bricks)

@@ -1,8 +1,8 @@
 import { Fault } from '../../bricks/kit'
 import { probeChain } from '../adapters/evm'
 import { sharesSessions } from '../adapters/prisma/shared-sessions'
-import type { CaseWorld } from '../runtime/cases/world'
-import { checkGenesis } from '../runtime/open-account'
+import { checkGenesis } from '../runtime/relayer/open-account'
+import type { CaseWorld } from '../runtime/use-cases/world'
 import type { Chain, Vault } from '../world'
 import type { EngineSettings } from './settings'
 

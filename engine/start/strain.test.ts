@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { startLoopback } from '../adapters/http/loopback.fixture'
-import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../runtime/installation.fixture'
+import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../runtime/testing/installation.fixture'
 import { watchStrain } from './strain'
 
 test('a process is strained while a thread has little rest, or requests wait long for their turn', () => {

@@ -4,7 +4,7 @@ import { providePrograms } from './programs.mjs'
 const PROGRAMS = {
   member: 'engine/runtime/chaos/member.fixture.ts',
   network: 'engine/start/play-network.ts',
-  'engine-child': 'engine/runtime/engine-child.fixture.ts',
+  'engine-child': 'engine/runtime/testing/engine-child.fixture.ts',
   'worker-thread': 'engine/adapters/worker-threads/worker-thread.fixture.ts',
 }
 

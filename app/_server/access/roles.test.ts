@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Graph } from '@/engine/core'
 import { signInMessage } from '@/engine/core'
-import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/installation.fixture'
+import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
 import { type TestKey, testKey } from '../installed.fixture'
 import { member, places, proofBy, root, serveTeam, TOKEN, Visitor } from '../team/team.fixture'

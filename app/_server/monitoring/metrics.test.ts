@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { GET as metrics } from '@/app/metrics/route'
 import { GET as readyz } from '@/app/readyz/route'
-import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/installation.fixture'
+import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { createEngineMetrics } from '@/engine/telemetry/engine-metrics'
 import { serveInstallation } from '../installed.fixture'
 

@@ -10,8 +10,16 @@ import type { Hex } from '@/bricks/kit'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { catalogueOf } from '@/engine/core'
 import { verifyEvidence } from '@/engine/dry-run/verify-evidence'
-import { bundleOf, deployGraph, feedGraph, type Installation, pressRun, termsOf, untilEnded } from '@/engine/runtime/installation.fixture'
-import { messageGraph, signedMessage } from '@/engine/runtime/webhook.fixture'
+import {
+  bundleOf,
+  deployGraph,
+  feedGraph,
+  type Installation,
+  pressRun,
+  termsOf,
+  untilEnded,
+} from '@/engine/runtime/testing/installation.fixture'
+import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import type { Store } from '@/engine/world'
 import { serveInstallation } from '../installed.fixture'
 import { ask } from '../test-api'

@@ -6,9 +6,17 @@ import { GET as getUsage } from '@/app/api/v1/operator/usage/route'
 import type { Hex } from '@/bricks/kit'
 import { createStore } from '@/engine/adapters/prisma/store'
 import type { RunEnd } from '@/engine/core'
-import { bundleOf, deployGraph, feedGraph, type Installation, pressRun, termsOf, untilEnded } from '@/engine/runtime/installation.fixture'
-import { keepCounting } from '@/engine/runtime/keep-counting'
-import { messageGraph } from '@/engine/runtime/webhook.fixture'
+import { keepCounting } from '@/engine/runtime/maintenance/usage'
+import {
+  bundleOf,
+  deployGraph,
+  feedGraph,
+  type Installation,
+  pressRun,
+  termsOf,
+  untilEnded,
+} from '@/engine/runtime/testing/installation.fixture'
+import { messageGraph } from '@/engine/runtime/testing/webhook.fixture'
 import type { Store } from '@/engine/world'
 import { database } from '../database'
 import { serveInstallation, type TestKey, testKey } from '../installed.fixture'

@@ -7,8 +7,8 @@ import { decodeEventLog, type Hex } from 'viem'
 import { startPostgres } from '../../../scripts/supervisor/postgres/start-postgres.mjs'
 import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import type { EngineSettings } from '../../start/settings'
-import { deployGraph, feedGraph, openInstallation, pressRun, readerOf } from '../installation.fixture'
-import { type EngineChild, spawnEngine } from '../spawn-engine.fixture'
+import { deployGraph, feedGraph, openInstallation, pressRun, readerOf } from '../testing/installation.fixture'
+import { type EngineChild, spawnEngine } from '../testing/spawn-engine.fixture'
 import { type Mood, startMoodyNode } from './moody-node.fixture'
 
 /** What is played. */

@@ -4,7 +4,7 @@ import { type Attestation, OUTCOME_SLOT, type Outcome } from '../../attest/attes
 import { contradict, type OutcomePlace, outcomeStatement } from '../../network/offences/outcome-statement'
 import type { Hex } from '../../witness/witness'
 import type { MemberAttestation, MemberTask } from '../../world'
-import { crashAfter } from '../crash-point'
+import { crashAfter } from '../runs/crash-point'
 import { bindSighting } from './check-sighting'
 import { followSet } from './follow-set'
 import { noAnswer } from './observe'

@@ -1,6 +1,6 @@
 import { gatekeepersNeeded, type SealedDraw, sealedBy } from '../../committee/epoch-seal'
 import { hashRoster } from '../../committee/roster-tree'
-import { createMemory } from '../memory'
+import { createMemory } from '../async/lru-cache'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 

@@ -9,7 +9,7 @@ import { catalogueOf } from '../../compile/resolve'
 import { loadBricksOf } from '../../start/load-catalogue'
 import { openChains } from '../../start/open-chains'
 import type { Journal, Workers } from '../../world'
-import { type Installation, openInstallation } from '../installation.fixture'
+import { type Installation, openInstallation } from '../testing/installation.fixture'
 import { defaultPatience, type RuntimeWorld } from '../world'
 import { createMembers } from './create-members'
 

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { MemberTask } from '../../world'
-import { deployGraph, feedGraph, pressRun } from '../installation.fixture'
+import { deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { tasksOf } from './drive.fixture'
 

@@ -3,7 +3,7 @@ import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import { epochMs } from '../../schedule/due'
 import { signersHash } from '../../settle/encode'
 import type { DrawnSet, RunRecord, SignSetTask } from '../../world'
-import { readerOf } from '../installation.fixture'
+import { readerOf } from '../testing/installation.fixture'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { deployMinutely, observeRun, prepareRun, settleRun, tasksOf } from './drive.fixture'
 

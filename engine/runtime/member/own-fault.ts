@@ -2,8 +2,8 @@ import { assignFaults, DEFAULT_LAG_MS, type FaultProfile, fractionOf } from '../
 import { faultAt, type WorkerFaults } from '../../network/worker-faults'
 import { hashOf } from '../../witness/witness'
 import type { MemberTask, Signer } from '../../world'
-import { createMemories } from '../memory'
-import { openWorkerFaults } from '../worker-faults-text'
+import { createMemories } from '../async/lru-cache'
+import { openWorkerFaults } from '../network/worker-faults-text'
 import type { MemberWorld } from './world'
 
 /** The fault of this member in this run; nobody but its own code asks. */

@@ -6,7 +6,7 @@ import { createStore } from '../../adapters/prisma/store'
 import { catalogueOf } from '../../compile/resolve'
 import { judgeEvidence } from '../../network/offences/judge-evidence'
 import type { JudgedRun, NetworkWork, RunToJudge, Store } from '../../world'
-import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../installation.fixture'
+import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { judgeRuns, type WorkOut } from './judge-runs'
 import { playNetwork } from './play'
 

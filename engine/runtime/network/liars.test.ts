@@ -9,9 +9,17 @@ import { verifyOffence } from '../../network/offences/verify-offence'
 import { type FaultParts, faultAt } from '../../network/worker-faults'
 import { epochOf } from '../../schedule/due'
 import type { OffenceRecord, Store } from '../../world'
-import { drawIn } from '../draw'
-import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from '../installation.fixture'
 import { drawFault } from '../member/own-fault'
+import { drawIn } from '../signer-sets/draw'
+import {
+  deployGraph,
+  feedGraph,
+  type Installation,
+  openInstallation,
+  pressRun,
+  readerOf,
+  untilEnded,
+} from '../testing/installation.fixture'
 import { defaultPatience } from '../world'
 
 const honest = 1999.25

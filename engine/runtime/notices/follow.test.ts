@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { NoticeRecord, Trouble, Watched } from '../../world'
-import { troubleOf } from './find-troubles'
+import { troubleOf } from './find-incidents'
 import { follow, isDue, notTold, REST_MS, told } from './follow'
 
 const MINUTE = 60_000

@@ -1,5 +1,5 @@
 import type { Stopped, Trouble } from '../../world'
-import { operatorStopped } from '../stop-words'
+import { operatorStopped } from '../runs/operator-stop'
 
 /** For so long an owner who could not be told that the operator closed a deployment still is. */
 export const CLOSED_NEWS_MS = 7 * 86_400_000

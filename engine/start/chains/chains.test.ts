@@ -4,7 +4,14 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { type Anvil, deployContracts, fundLocal, startAnvil } from '../../adapters/evm'
 import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
-import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../../runtime/installation.fixture'
+import {
+  deployGraph,
+  feedGraph,
+  type Installation,
+  openInstallation,
+  pressRun,
+  untilEnded,
+} from '../../runtime/testing/installation.fixture'
 import type { ChainSettings, Store } from '../../world'
 import { firstChain } from '../settings'
 import { joinChains, readStoredChains, type StoredChain, storeChain, takeOverFiles } from './stored-chains'

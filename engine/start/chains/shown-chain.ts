@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { createMemory } from '../../runtime/memory'
+import { createMemory } from '../../runtime/async/lru-cache'
 import type { Chain } from '../../world'
 
 const leastKeptMs = 5_000

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest'
+import { recoverSigner, signerOf } from '../../adapters/vault'
+import { epochDigest } from '../../committee/epoch-seal'
+import type { DeploymentTerms } from '../../deploy/act'
+import { drawnIndexes } from '../member/verify-terms'
+import type { MemberWorld } from '../member/world'
+import { createMemories, createMemory } from './lru-cache'
+
+test('the least recently used is forgotten first, and what fails is not held', async () => {
+  const memory = createMemory<string>(2)
+  const made: string[] = []
+  const make = (key: string) => {
+    made.push(key)
+    return key
+  }
+  for (const key of ['a', 'b', 'a', 'c', 'a', 'b']) expect(memory.once(key, () => make(key))).toBe(key)
+  expect(made).toEqual(['a', 'b', 'c', 'b'])
+
+  const answers = createMemory<Promise<string>>(2)
+  await expect(answers.once('a', () => Promise.reject(new Error('away')))).rejects.toThrow('away')
+  expect(await answers.once('a', async () => 'back')).toBe('back')
+})
+
+test('each world has a memory of its own', () => {
+  const memories = createMemories<number>(2)
+  const [one, other] = [{}, {}]
+  expect([memories(one).once('a', () => 1), memories(other).once('a', () => 2), memories(one).get('a')]).toEqual([1, 2, 1])
+})
+
+test('a member whose 1,000 deployments run in turn draws each committee once', () => {
+  const gatekeeper = signerOf(`0x${'3'.repeat(64)}`)
+  const vault = { rosterSeed: `0x${'1'.repeat(64)}`, rosterSize: 64, registrars: () => [gatekeeper] }
+  const world = { vault, recover: recoverSigner } as unknown as MemberWorld
+  const epoch = { epoch: 1, randomness: `0x${'2'.repeat(64)}` }
+  const signature = gatekeeper.sign(epochDigest({ network: vault.rosterSeed, roster: null, ...epoch }))
+  const shown = { ...epoch, draw: { gatekeepers: [{ address: gatekeeper.address, signature }], roster: null } }
+  const terms = { committee: { n: 4, minConfidence: 1 } } as DeploymentTerms
+  const drawAll = () => Array.from({ length: 1_000 }, (_, n) => drawnIndexes(world, terms, `0x${n}`, shown))
+  const first = drawAll()
+  expect(drawAll().every((drawn, n) => drawn === first[n])).toBe(true)
+})

@@ -1,0 +1,136 @@
+import { numberToHex } from 'viem'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { bricks } from '../../../bricks'
+import { withChainReads } from '../../adapters/evm'
+import { refuse } from '../../adapters/evm/public-node.fixture'
+import { catalogueOf } from '../../compile/resolve'
+import { readerOf } from '../../sight/reader'
+import { chainOver } from '../../witness/chain-reads'
+import type { Http } from '../../world'
+import { lower } from '../relayer/relay'
+import { FAR } from '../testing/far-chain.fixture'
+import { type Installation, openInstallation } from '../testing/installation.fixture'
+import { createLookout } from './poll-chain'
+import { createTrail } from './trail'
+import { openEmitter, openWatched, PRICE_SET, soon, wokenGraph } from './watched.fixture'
+
+vi.setConfig({ testTimeout: 180_000 })
+
+let installation: Installation
+
+beforeAll(async () => {
+  installation = await openInstallation()
+})
+afterAll(() => installation.close())
+
+const below = (contract: string, more = {}) =>
+  wokenGraph('chain-threshold', {
+    ...{ chain: FAR, mode: 'call', contract, function: 'price() returns (uint256)', decimals: 0 },
+    ...{ when: 'below', line: '10', rearm: '15', everyBlocks: 1, ...more },
+  })
+
+test('a threshold runs once for a crossing, with the value that crossed, and again only after it was back', async () => {
+  const chain = await openWatched(installation)
+  await chain.emit(5)
+  const engine = await chain.start()
+  const id = await chain.deploy(below(chain.receiver))
+  const moveTo = async (side: string, ...prices: number[]) => {
+    await chain.emit(...prices)
+    await expect.poll(async () => (await chain.cursor(id))?.place?.side, soon).toBe(side)
+  }
+  await chain.untilWritten(id, [5])
+  await moveTo('between', 4, 12)
+  await moveTo('beyond', 3)
+  await moveTo('back', 20)
+  await engine.close()
+  const before = await chain.miner.snapshot()
+  await chain.emit(19, 9, 8)
+  await chain.start()
+  await chain.untilWritten(id, [5, 9])
+
+  chain.node.freeze(true)
+  await chain.miner.revert({ id: before })
+  await chain.emit(18, 17, 9, 8)
+  chain.node.freeze(false)
+  await expect.poll(async () => (await chain.cursor(id))?.place?.fired?.block.hash, soon).toBe((await chain.miner.getBlock()).hash)
+  await moveTo('back', 30)
+  await chain.emit(2)
+  await chain.untilWritten(id, [5, 9, 2])
+})
+
+test('every n blocks runs once for each, whatever fails for another deployment', async () => {
+  const chain = await openWatched(installation)
+  await chain.start()
+  chain.answers.eth_getLogs = refuse('the method eth_getLogs does not exist/is not available', -32_601)
+  const others = [await chain.onEvent(), await chain.deploy(below(chain.receiver, { function: 'lacking() returns (uint256)' }))]
+  const id = await chain.deploy(wokenGraph('new-block', { chain: FAR, everyBlocks: 5 }))
+  await chain.untilFollowed(id)
+  const before = await chain.miner.snapshot()
+  await chain.miner.mine({ blocks: 9, interval: 0 })
+  await chain.untilWritten(id, [5, 10])
+  await chain.miner.revert({ id: before })
+  await chain.emit(1)
+  await chain.miner.mine({ blocks: 13, interval: 0 })
+  await chain.untilWritten(id, [5, 10, 15])
+  for (const other of others) expect((await chain.cursor(other))?.problem).toMatchObject({ code: 'rpc_error' })
+})
+
+test('blocks that become final all at once, after minutes, are no downtime', async () => {
+  const chain = await openWatched(installation)
+  const id = await chain.deploy(wokenGraph('new-block', { chain: FAR, finality: 'finalized', everyBlocks: 10 }))
+  let nowMs = Date.now()
+  const clock = { nowMs: () => nowMs }
+  const http = withChainReads({ request: () => Promise.reject() } as Http, { nodes: [{ id: FAR, rpcUrls: [chain.node.url] }], clock })
+  const trail = createTrail(readerOf(chainOver(http), FAR))
+  const lookout = createLookout({ store: chain.store, clock, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} }, trail)
+  for (let look = 1; look <= 32; look++, nowMs += 12_000) {
+    if (look === 32) await chain.miner.mine({ blocks: 32, interval: 12 })
+    trail.renew()
+    await lookout.look(new Set())
+  }
+  expect(await chain.runs(id)).toEqual([])
+  expect(await chain.store.nextSighted(FAR)).toMatchObject([{ sighting: { block: { number: 10 } } }])
+})
+
+test('a write that wakes its own deployment is stopped, also by way of another', async () => {
+  const chain = await openWatched(installation)
+  const { url } = installation.anvil
+  const [alone, here, there] = await Promise.all([openEmitter(url), openEmitter(url), openEmitter(url)])
+  await chain.start()
+  const passOn = (from: typeof alone, to: typeof alone) =>
+    chain.deploy(wokenGraph('chain-event', { contract: from.receiver, event: PRICE_SET }, 'contract'), lower(to.receiver))
+  const [circle, forth, back] = [await passOn(alone, alone), await passOn(here, there), await passOn(there, here)]
+  const home = installation.settings.homeChain
+  await expect.poll(async () => (await chain.store.chainCursors(home)).filter(({ place }) => place).length, soon).toBe(3)
+  await Promise.all([alone.emit(1), here.emit(2)])
+  const stopped = { status: 'skipped', reason: expect.stringContaining('own write') }
+  for (const id of [circle, forth]) await expect.poll(() => chain.runs(id), soon).toMatchObject([{ status: 'settled' }, stopped])
+  expect(await chain.runs(back)).toHaveLength(1)
+
+  const blocks = await chain.deploy(wokenGraph('new-block', { everyBlocks: 1 }))
+  await expect.poll(() => chain.runs(blocks), soon).toContainEqual(expect.objectContaining(stopped))
+})
+
+test('100 idle deployments cost one head a block, and one search', async () => {
+  const chain = await openWatched(installation)
+  await chain.emit(20)
+  await chain.start()
+  for (let i = 1; i <= 80; i++) await chain.onEvent({ contract: numberToHex(i, { size: 20 }) })
+  for (let i = 1; i <= 10; i++) await chain.deploy(below(chain.receiver, { line: String(i) }))
+  for (let i = 1; i <= 10; i++) await chain.deploy(wokenGraph('new-block', { chain: FAR, everyBlocks: 1_000 * i }))
+  await expect.poll(async () => (await chain.store.chainCursors(FAR)).filter(({ place }) => place).length, soon).toBe(100)
+
+  await chain.miner.setIntervalMining({ interval: 1 })
+  const from = await chain.miner.getBlockNumber()
+  const fromMs = Date.now()
+  chain.node.forget()
+  await expect.poll(() => chain.node.asked.get('eth_getLogs') ?? 0, soon).toBeGreaterThanOrEqual(6)
+  const { head = 0, eth_getBlockByNumber = 0, eth_getLogs, eth_call, ...others } = Object.fromEntries(chain.node.asked)
+  // A busy machine mines late.
+  const blocks = Math.max(Number((await chain.miner.getBlockNumber()) - from), Math.ceil((Date.now() - fromMs) / 1000))
+  console.log(`100 idle deployments, ${blocks} blocks: ${JSON.stringify(Object.fromEntries(chain.node.asked))}`)
+  for (const count of [head, eth_getLogs, eth_call]) expect(count).toBeLessThanOrEqual(blocks + 1)
+  // Only where two came between two looks.
+  expect(eth_getBlockByNumber).toBeLessThanOrEqual(blocks / 2 + 2)
+  expect(others).toEqual({})
+})

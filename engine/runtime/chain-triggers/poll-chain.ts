@@ -1,0 +1,132 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import { createLogSearch, FilterRefused } from '../../sight/search-logs'
+import type { ChainCursor, CursorChange } from '../../world'
+import { inBatches } from '../async/in-batches'
+import { fewAtOnce } from '../async/map-concurrent'
+import { beginStep } from './begin-step'
+import { ofKind, searchedTogether, stepBlocks, stepEvents, stepState } from './take-step'
+import type { Trail } from './trail'
+import type { FollowWorld, Step, Stepped } from './world'
+
+/** How often cursors are written that have only moved, ms. Who takes over searches so much again. */
+const WRITE_EVERY_MS = 10_000
+/** The longest that one rests whose own question is refused, ms. */
+const LONGEST_REST_MS = 60_000
+
+/** Looks at one chain for all its deployments. */
+export interface Lookout {
+  /** Deployments may have changed. */
+  reload(): void
+  /** Takes each a step further, but those whose queues are full. */
+  look(full: ReadonlySet<Hex>): Promise<{ hasFound: boolean; isBehind: boolean }>
+}
+
+type Change = CursorChange & Required<Pick<CursorChange, 'moved'>>
+
+/** Cursors are ahead of the database only by blocks in which nothing was found. */
+export function createLookout(world: FollowWorld, trail: Trail): Lookout {
+  const search = createLogSearch(trail)
+  const restsUntil = new WeakMap<ChainCursor, number>()
+  let cursors = new Map<Hex, ChainCursor>()
+  let isLoaded = false
+  let writtenMs = 0
+
+  async function load() {
+    isLoaded = true
+    const stored = await world.store.chainCursors(trail.chain).catch((error: unknown) => {
+      isLoaded = false
+      throw error
+    })
+    const ahead = (cursor: ChainCursor) => {
+      const known = cursors.get(cursor.deployment)
+      return known?.sinceMs === cursor.sinceMs ? { ...cursor, place: known.place } : cursor
+    }
+    cursors = new Map(stored.map((cursor) => [cursor.deployment, ahead(cursor)]))
+  }
+
+  function failed(cursor: ChainCursor, error: unknown, isOwn: boolean, nowMs: number): Change {
+    const { code, message, remedy } = Fault.from(error)
+    const sinceMs = cursor.problem?.sinceMs ?? nowMs
+    if (!cursor.problem) world.log(`Following ${trail.chain}: ${message}`, { chain: trail.chain, deployment: cursor.deployment })
+    if (isOwn) restsUntil.set(cursor, performance.now() + Math.min(nowMs - sinceMs, LONGEST_REST_MS))
+    return { ...following(cursor), sighted: [], moved: { place: cursor.place, problem: { code, message, remedy, sinceMs } } }
+  }
+
+  async function stepAll(due: readonly ChainCursor[], nowMs: number) {
+    const steps: Step[] = []
+    const stepped: Stepped[] = []
+    const failures: Change[] = []
+    await fewAtOnce(due, (cursor) =>
+      beginStep(world, trail, cursor).then(
+        (step) => void steps.push(step),
+        (error) => void failures.push(failed(cursor, error, false, nowMs)),
+      ),
+    )
+    const attempt = (some: readonly Step[], taking: Promise<Stepped | Stepped[]>) =>
+      taking.then(
+        (done) => void stepped.push(...[done].flat()),
+        (error) => {
+          const refused: readonly unknown[] = error instanceof FilterRefused ? error.watches : []
+          for (const { cursor, watch } of some)
+            failures.push(failed(cursor, error, watch.kind === 'state' || refused.includes(watch), nowMs))
+        },
+      )
+    const events = ofKind('event', steps)
+    for (const step of events) if (step.place.block.number >= step.final.number) stepped.push({ step, place: step.place, sighted: [] })
+    for (const some of searchedTogether(events, search)) await attempt(some, stepEvents(trail, search, some, nowMs))
+    await fewAtOnce(ofKind('block', steps), (step) => attempt([step], stepBlocks(trail, step, nowMs)))
+    await fewAtOnce(ofKind('state', steps), (step) => attempt([step], stepState(trail, step, nowMs)))
+    return { stepped, failures }
+  }
+
+  async function keep(changes: readonly Change[]) {
+    const isTime = performance.now() - writtenMs > WRITE_EVERY_MS
+    if (isTime) writtenMs = performance.now()
+    const move = ({ deployment, moved }: Change) => Object.assign(cursors.get(deployment) ?? {}, moved)
+    const written = new Set(changes.filter((change) => isTime || isNews(change, cursors.get(change.deployment))))
+    for (const change of changes) if (!written.has(change)) move(change)
+    for (const batch of inBatches([...written])) {
+      const kept = new Set(await world.store.keepSighted(batch))
+      for (const change of batch) if (kept.has(change.deployment)) move(change)
+      if (kept.size < batch.length) isLoaded = false
+    }
+  }
+
+  return {
+    reload() {
+      isLoaded = false
+    },
+    async look(full) {
+      if (!isLoaded) await load()
+      const nowMs = world.clock.nowMs()
+      const due = [...cursors.values()].filter(
+        (cursor) => !full.has(cursor.deployment) && (restsUntil.get(cursor) ?? 0) <= performance.now(),
+      )
+      const { stepped, failures } = await stepAll(due, nowMs)
+      await keep([...stepped.map((one) => changeOf(one, nowMs)), ...failures])
+      return { hasFound: stepped.some(({ sighted }) => sighted.length > 0), isBehind: stepped.some(isBehind) }
+    },
+  }
+}
+
+const following = ({ deployment, version, sinceMs }: ChainCursor) => ({ deployment, version, sinceMs })
+
+const isBehind = ({ step, place }: Stepped): boolean => step.watch.kind !== 'state' && place.block.number < step.final.number
+
+function changeOf(stepped: Stepped, nowMs: number): Change {
+  const { step, place, sighted } = stepped
+  return {
+    ...following(step.cursor),
+    sighted,
+    gap: step.gap,
+    moved: { place: isBehind(stepped) ? place : { ...place, lookedMs: nowMs }, problem: null },
+  }
+}
+
+const isNews = ({ sighted, gap, moved: { place, problem } }: Change, before: ChainCursor | undefined): boolean =>
+  sighted.length > 0 ||
+  gap !== undefined ||
+  problem?.code !== before?.problem?.code ||
+  place?.digest !== before?.place?.digest ||
+  place?.side !== before?.place?.side

@@ -1,0 +1,97 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { ChainReader } from '../../sight/reader'
+import { isKeyOf, type PlannedWatch, whyUnwanted } from '../../sight/sighting'
+import type { NextSighted } from '../../world'
+import { createMemory } from '../async/lru-cache'
+import { fewAtOnce } from '../async/map-concurrent'
+import { newRun, type Skip, skippedRun } from '../runs/new-run'
+import { createMinuteCounts } from '../use-cases/minute-counts'
+import { findOwnWrite } from './own-write'
+import { type FollowWorld, watchOf } from './world'
+
+/** After a failure, and ever longer. */
+const REST_MS = { least: 500, most: 15_000 }
+
+/** What became of the queues of a chain. */
+export interface Started {
+  hasMoved: boolean
+  isWaiting: boolean
+  full: ReadonlySet<Hex>
+}
+
+/**
+ * Gives a function that starts the next run of each deployment on a chain. It starts once the last has its nonces and has performed its effects, so
+ * that writes and messages come in the order of the chain without waiting for each other’s finality.
+ */
+export function createStarter(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): () => Promise<Started> {
+  const { store, clock } = world
+  const counts = createMinuteCounts()
+  const failed = createMemory<{ restMs: number; atMs: number }>(10_000)
+
+  async function start(next: NextSighted): Promise<boolean> {
+    const { deployment, version, key, sighting } = next
+    const { watch, exclusive } = await watchOf(world, next)
+    if (next.isDriven || (exclusive && next.isBusy)) return false
+    if (next.isRepeat) return store.runSighted(next, null)
+    if (counts.of(deployment, clock.nowMs()) >= watch.perMinute) return false
+    let why = whySkipped(watch, next, clock.nowMs())
+    const standing = why ? null : await readerOn(chain).header(sighting.block.number)
+    if (standing && standing.hash !== sighting.block.hash) {
+      await store.dropSighted(next)
+      return true
+    }
+    // The local chain lets old blocks go, which members then say; another node has only not got so far.
+    const isGone = !standing && world.chains.get(chain)?.settings.local
+    const own = why || isGone ? null : await findOwnWrite(world, readerOn, next)
+    if (own) why = ownWrite(own)
+    const atMs = clock.nowMs()
+    const run = { deployment, version, triggerKey: key, input: sighting, dueMs: atMs, atMs }
+    const isOut = await store.runSighted(next, why ? skippedRun(run, why) : newRun({ ...run, exclusive }))
+    if (isOut && !why) counts.add(deployment, atMs)
+    return isOut
+  }
+
+  return async () => {
+    const waiting = await store.nextSighted(chain)
+    let hasMoved = false
+    await fewAtOnce(waiting, async (next) => {
+      const { restMs = 0, atMs = 0 } = failed.get(next.deployment) ?? {}
+      if (performance.now() < atMs + restMs) return
+      try {
+        if (await start(next)) hasMoved = true
+        failed.delete(next.deployment)
+      } catch (error) {
+        failed.set(next.deployment, { restMs: Math.min(2 * restMs || REST_MS.least, REST_MS.most), atMs: performance.now() })
+        world.log(`Starting a run for ${chain}: ${Fault.from(error).message}`, { chain, deployment: next.deployment })
+      }
+    })
+    return {
+      hasMoved,
+      isWaiting: waiting.length > 0,
+      full: new Set(waiting.filter(({ isFull }) => isFull).map(({ deployment }) => deployment)),
+    }
+  }
+}
+
+function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSighted, nowMs: number): Skip | undefined {
+  if (nowMs > untilMs)
+    return {
+      code: 'sighting_too_old',
+      reason: `Block ${sighting.block.number} has waited for its run for longer than the trigger makes up for.`,
+      remedy: 'Narrow the filter, allow more runs a minute, or let the trigger make up for longer.',
+    }
+  try {
+    if (isKeyOf(watch, sighting, key) && !whyUnwanted(watch, sighting)) return undefined
+    return { code: 'run_overtaken', reason: 'The deployment got a newer version before this run began, which waits for something else.' }
+  } catch (error) {
+    const { code, message, remedy } = Fault.from(error)
+    return { code, reason: message, remedy }
+  }
+}
+
+const ownWrite = (run: Hex): Skip => ({
+  code: 'own_write',
+  reason: `This follows from the deployment’s own write in run ${run.slice(0, 10)}. A run for it would write again, without end.`,
+  remedy: 'Watch something that the workflow does not cause, or filter out what it does.',
+})

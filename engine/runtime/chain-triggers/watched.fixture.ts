@@ -1,0 +1,120 @@
+import { createTestClient, encodeFunctionData, type Hex, http, publicActions } from 'viem'
+import { generatePrivateKey, privateKeyToAccount, privateKeyToAddress } from 'viem/accounts'
+import { expect, onTestFinished } from 'vitest'
+import { type AnvilOptions, deploySamples, fundLocal } from '../../adapters/evm'
+import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fixture'
+import { createStore } from '../../adapters/prisma/store'
+import { phatFeedAbi, sampleReceiverAbi } from '../../contracts/abi.gen'
+import type { Graph } from '../../graph/graph'
+import { startEngine } from '../../start/start-engine'
+import { FAR } from '../testing/far-chain.fixture'
+import { deployGraph, type Installation, readerOf } from '../testing/installation.fixture'
+import { openTestEngine, type TestEngine } from '../testing/test-engine.fixture'
+
+type Config = Graph['nodes'][number]['config']
+
+export const soon = { timeout: 50_000, interval: 100 }
+export const PRICE_SET = 'PriceSet(address indexed caller, uint256 price)'
+
+const PORTS = { 'chain-event': 'price', 'chain-threshold': 'value', 'new-block': 'block' }
+
+/** A trigger whose number goes to a feed, or to `setPrice`. */
+export function wokenGraph(brick: keyof typeof PORTS, config: Config, to: 'feed' | 'contract' = 'feed'): Graph {
+  const position = { x: 0, y: 0 }
+  const write: Pick<Graph['nodes'][number], 'brick' | 'version' | 'config'> =
+    to === 'feed'
+      ? { brick: 'feed-write', version: 1, config: { decimals: 0, description: 'WOKEN' } }
+      : {
+          brick: 'contract-write',
+          version: 2,
+          config: { mode: 'function', signature: 'setPrice(uint256 value)', decimalsOf: { value: 0 } },
+        }
+  return {
+    format: 'phat.graph/1',
+    name: 'Woken',
+    nodes: [
+      { id: 'start', brick, version: 1, config: { finality: 'confirmations', confirmations: 0, ...config }, position },
+      { id: 'write', ...write, position },
+    ],
+    wires: [{ from: { node: 'start', port: PORTS[brick] }, to: { node: 'write', port: 'value' } }],
+    meta: { summary: '', tags: [], targets: {} },
+  }
+}
+
+/** A sample receiver of its own on a chain, and somebody who sets its price. */
+export async function openEmitter(url: string) {
+  const miner = createTestClient({ mode: 'anvil', transport: http(url), cacheTime: 0, pollingInterval: 20 }).extend(publicActions)
+  const deployerKey = generatePrivateKey()
+  const account = privateKeyToAccount(generatePrivateKey())
+  await Promise.all([fundLocal(url, privateKeyToAddress(deployerKey)), fundLocal(url, account.address)])
+  const { receiver } = await deploySamples({ rpcUrl: url, deployerKey })
+  const chainId = await miner.getChainId()
+  return {
+    miner,
+    receiver,
+    /** Each in a block of its own. The same price with the same nonce is the same transaction. */
+    async emit(...prices: number[]) {
+      for (const price of prices) {
+        const data = encodeFunctionData({ abi: sampleReceiverAbi, functionName: 'setPrice', args: [BigInt(price)] })
+        const nonce = await miner.getTransactionCount(account)
+        const raw = await account.signTransaction({ chainId, to: receiver, data, nonce, gas: 200_000n, gasPrice: 10n ** 10n })
+        const hash = await miner.sendRawTransaction({ serializedTransaction: raw })
+        await expect.poll(() => miner.getTransactionReceipt({ hash }), { ...soon, interval: 10 }).toMatchObject({ status: 'success' })
+      }
+    },
+  }
+}
+
+/** For one test: a chain behind a public node that an installation only reads, and engines that follow it. */
+export async function openWatched(installation: Installation, mining: AnvilOptions = {}) {
+  const answers: Record<string, Answer> = {}
+  const node = await startPublicNode(mining, answers)
+  const emitter = await openEmitter(node.anvil.url)
+  const settings = { ...installation.settings, readOnlyChains: [{ id: FAR, rpcUrls: [node.url] }] }
+  const store = createStore(settings.databaseUrl, { connections: 1 })
+  const engines: TestEngine[] = []
+  const deployments: Hex[] = []
+  const { engine, owner } = installation
+  onTestFinished(async () => {
+    node.freeze(false)
+    await Promise.all(engines.map((one) => one.close()))
+    for (const id of deployments) await engine.act(owner.act('close', id))
+    await Promise.all([node.close(), store.close()])
+  })
+  const runs = async (deployment: Hex) => (await engine.listRuns({ deployment, limit: 500 })).sort((a, b) => a.number - b.number)
+  const cursor = async (id: Hex) => (await store.chainCursors(FAR)).find(({ deployment }) => deployment === id)
+  async function deploy(graph: Graph, contract: 'feed' | Hex = 'feed') {
+    const targets = { write: [{ chain: settings.homeChain, contract }] }
+    const id = await deployGraph(installation, graph, 4, { targets, stakePha: 10 })
+    deployments.push(id)
+    return id
+  }
+  async function written(deployment: Hex) {
+    const address = (await engine.getDeployment(deployment)).targets.write?.[0]?.receiver ?? '0x'
+    const rounds = await readerOf(installation).getContractEvents({ address, abi: phatFeedAbi, eventName: 'AnswerUpdated', fromBlock: 0n })
+    return rounds.map(({ args }) => Number(args.current))
+  }
+  const eventGraph = (config: Config = {}) =>
+    wokenGraph('chain-event', { chain: FAR, contract: emitter.receiver, event: PRICE_SET, ...config })
+  return {
+    ...{ ...emitter, node, answers, store, runs, cursor, deploy, eventGraph },
+    onEvent: (config: Config = {}) => deploy(eventGraph(config)),
+    async start() {
+      const one = openTestEngine(settings, { run: startEngine, connections: 4 })
+      engines.push(one)
+      await one.start()
+      return one
+    },
+    /** Waits until its feed has got these values, in this order, and no others. */
+    untilWritten: (deployment: Hex, values: number[]) => expect.poll(() => written(deployment), soon).toEqual(values),
+    async untilFollowed(deployment: Hex) {
+      await expect.poll(async () => (await cursor(deployment))?.place, soon).toBeTruthy()
+    },
+    /** Changes a cursor as time, or another engine, would. */
+    async movePlace(deployment: Hex, change: object) {
+      const found = await cursor(deployment)
+      if (!found?.place) throw new Error('The chain was not looked at yet.')
+      await store.keepSighted([{ ...found, sighted: [], moved: { place: { ...found.place, ...change }, problem: null } }])
+    },
+  }
+}

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { type AnswerTimes, answerBy } from './deadline'
+
+const minute = 60_000
+const given: AnswerTimes = { askedMs: 0, nextMs: null, validityMs: 10 * minute, firstSeenMs: undefined }
+
+test.each([
+  ['as long as a report is good for, where nothing is due next', {}, 10 * minute],
+  ['until the next run is due', { nextMs: 8 * minute }, 8 * minute],
+  ['five minutes at least, where runs are due more often', { nextMs: 5_000 }, 5 * minute],
+  ['no longer than a report is good for', { nextMs: 60 * minute, validityMs: minute }, minute],
+  ['no longer than one set can span', { firstSeenMs: 7_000 }, 7_000 + minute],
+])('members may answer %s', (_, change, until) => {
+  expect(answerBy({ ...given, ...change })).toBe(until)
+})

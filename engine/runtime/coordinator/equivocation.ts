@@ -1,0 +1,50 @@
+import { Fault } from '../../../bricks/kit'
+import { OUTCOME_SLOT, type Outcome } from '../../attest/attestation'
+import type { WorkerCard } from '../../committee/committee'
+import { statementSchema } from '../../network/offences/equivocation'
+import { equivocationFile, type OffenceFile } from '../../network/offences/offence-file'
+import { type OutcomePlace, outcomeStatement } from '../../network/offences/outcome-statement'
+import type { MemberAttestation } from '../../world'
+import type { RuntimeWorld } from '../world'
+
+/** The proof that a member signed two answers in a run, and the write of which it did; undefined where it did not. */
+export function findSignedTwice(
+  signed: readonly MemberAttestation[],
+  outcome: Outcome,
+  place: OutcomePlace,
+  worker: string,
+): { node: string; proof: OffenceFile } | undefined {
+  for (const { slot, of } of signed) {
+    const said = statementSchema.safeParse(of).data
+    const own = signed.find((one) => one.slot === slot && one.of === undefined)
+    if (!said || !own) continue
+    const report = outcome.reports.find((one) => one.slot === slot)
+    if (own.digest !== (slot === OUTCOME_SLOT ? outcome.outcomeDigest : report?.digest)) continue
+    try {
+      const proof = equivocationFile({ ...outcomeStatement(outcome, slot, place), signature: own.signature }, said)
+      if (proof.worker === worker) return { node: report?.node ?? '', proof }
+    } catch {
+      // What convicts nobody is no proof.
+    }
+  }
+  return undefined
+}
+
+/** Keeps the proof against a member that signed two answers. The run goes on without it whatever becomes of that. */
+export async function accuse(
+  { store, clock, log }: Pick<RuntimeWorld, 'store' | 'clock' | 'log'>,
+  { index, address }: WorkerCard,
+  signed: readonly MemberAttestation[],
+  outcome: Outcome,
+  place: OutcomePlace,
+): Promise<void> {
+  const found = findSignedTwice(signed, outcome, place, address)
+  if (!found) return
+  const offence = { run: place.run, worker: index, address, node: found.node, atMs: clock.nowMs() }
+  await store.saveSignedTwice(offence, found.proof).catch((error: unknown) =>
+    log(`Worker ${index} signed twice in run ${place.run}, and that was not kept: ${Fault.from(error).message}`, {
+      run: place.run,
+      deployment: place.deployment,
+    }),
+  )
+}

@@ -1,0 +1,73 @@
+import { Fault } from '../../../bricks/kit'
+import { type Committee, quorumOf, type WorkerCard } from '../../committee/committee'
+import { findBrick } from '../../compile/resolve'
+import type { EpochSeal, Prepared } from '../../world'
+import { createMemories } from '../async/lru-cache'
+import { endRun } from '../runs/finish'
+import type { LoadedRun, LoadedVersion, PreparedRun } from '../runs/load'
+import { resolveTargets } from '../runs/targets'
+import { drawIn } from '../signer-sets/draw'
+import { sealEpoch } from '../signer-sets/epoch'
+import { findLostSet } from '../signer-sets/lost-sets'
+import type { RuntimeWorld } from '../world'
+
+/** Step 1: draws the committee and numbers its signer sets. Null when the run cannot have one, and ended. */
+export async function prepare(world: RuntimeWorld, loaded: LoadedRun): Promise<PreparedRun | null> {
+  const { run } = loaded
+  try {
+    return { ...loaded, run: { ...run, prepared: await fix(world, loaded) } }
+  } catch (error) {
+    const fault = Fault.from(error)
+    if (fault.retry || !(error instanceof Fault)) throw error
+    await endRun(world, run, 'failed', { reason: fault.message, code: fault.code, remedy: fault.remedy })
+    return null
+  }
+}
+
+async function fix(world: RuntimeWorld, { run, deployment, bundle, terms, version }: LoadedRun): Promise<Prepared> {
+  const seal = await sealEpoch(world, run.epoch)
+  const committee = await committeeOf(world, { deployment, terms }, seal)
+  const members = committee.members.map(({ index, address }) => ({ index, address }))
+  const places = Object.values(resolveTargets(bundle.content, terms, deployment.id, world.chains)).flat()
+  const anchors = [...new Map(places.map(({ chain, anchor }) => [chain, { chain, anchor }])).values()]
+  const set = { deploymentId: deployment.id, epoch: run.epoch, members }
+  const key = JSON.stringify([set, anchors])
+  const number = async () => {
+    const found = anchors.map(async (at) => ({
+      ...at,
+      lost: await findLostSet(world, { ...at, deploymentId: deployment.id }, version.signedAct.act.nonce),
+    }))
+    return world.store.ensureSignerSets(set, await Promise.all(found), world.clock.nowMs())
+  }
+  const versions = anchors.length === 0 ? {} : await sets(world).once(key, number)
+  const stateful = bundle.content.plan.steps.some(({ brick, version }) => findBrick(world.catalogue, brick, version)?.stateful)
+  return {
+    committee,
+    randomness: seal.randomness,
+    epochBlock: String(seal.blockNumber),
+    targets: resolveTargets(bundle.content, terms, deployment.id, world.chains, versions),
+    stateVersion: stateful ? (await world.store.state(deployment.id)).version : 0,
+    note: run.reason,
+  }
+}
+
+/** Versions of signer sets by chain; the number of one that is there never changes. */
+const sets = createMemories<Promise<Record<string, number>>>(5_000)
+const committees = createMemories<Promise<Committee>>(1_000)
+
+function committeeOf(
+  world: RuntimeWorld,
+  { deployment, terms }: Pick<LoadedVersion, 'deployment' | 'terms'>,
+  seal: EpochSeal,
+): Promise<Committee> {
+  const { randomness, n: epoch } = seal
+  return committees(world).once(`${deployment.id}/${epoch}/${randomness}/${JSON.stringify(terms.committee)}`, async () => {
+    const { drawn } = drawIn(world, seal, terms.committee, deployment.id)
+    const addresses = await world.workers.addresses(drawn.map(({ index }) => index))
+    const members: WorkerCard[] = drawn.flatMap((entry, i) => {
+      const address = addresses[i]
+      return address ? [{ ...entry, address }] : []
+    })
+    return { ...quorumOf(terms.committee.n), epoch, members: members.sort((a, b) => (a.address < b.address ? -1 : 1)) }
+  })
+}

@@ -1,0 +1,92 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterEach, describe, expect, test } from 'vitest'
+import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
+import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
+import { noAnswer } from '../member/observe'
+import { deployGraph, guardedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
+import { defaultPatience } from '../world'
+
+let installation: Installation | undefined
+afterEach(async () => {
+  await installation?.close()
+  installation = undefined
+})
+
+test('members that have not answered by the deadline are waited for while their answers count, each asked and signing once', {
+  timeout: 180_000,
+}, async () => {
+  installation = await openInstallation({
+    patience: { ...defaultPatience, observeMs: 1_000, attestMs: 1 },
+    faults: { lag: 4 },
+    lagMs: 4_000,
+  })
+  const { engine, source } = installation
+  await engine.start()
+  const { run, events } = await untilEnded(
+    engine,
+    await pressRun(installation, await deployGraph(installation, guardedGraph(source.origin), 4)),
+    120_000,
+  )
+  expect(run.status, run.reason).toBe('settled')
+  const heard = events.flatMap((event) => (event.type === 'observation.received' ? [event.data.worker] : []))
+  // A quorum is enough: the last may come after the moment that it gets.
+  expect(heard.length).toBeGreaterThanOrEqual(3)
+  expect(new Set(heard).size).toBe(heard.length)
+  expect(source.asked.length).toBeLessThanOrEqual(4)
+})
+
+describe('a run whose members do not answer', () => {
+  let coordinator: TestCoordinator | undefined
+  afterEach(() => coordinator?.close())
+
+  const endOf = async ({ world }: TestCoordinator, run: `0x${string}`) =>
+    (await world.store.events(run, 0)).find(({ type }) => type === 'run.ended')?.data
+  const never = () => new Promise<never>(() => {})
+
+  test('waits while their answers would count, and then says that the machine was slow', async () => {
+    coordinator = await openCoordinator()
+    const { world } = coordinator
+    const run = await prepareRun(coordinator, await deployMinutely(coordinator, 4))
+    world.workers.observe = never
+    const observed = observeRun(coordinator, run)
+    await coordinator.pass(20_000)
+    // Real time passes as well, so that who waits looks again.
+    await sleep(defaultPatience.observeMs + 500)
+    expect((await world.store.run(run))?.status).toBe('observing')
+    await coordinator.pass(120_000)
+    await observed
+    expect(await endOf(coordinator, run)).toMatchObject({
+      end: 'refused',
+      code: 'machine_slow',
+      reason: '0 of 4 workers answered; 3 must. This machine was too slow, not the sources. Of the others, 4 had not finished.',
+    })
+  }, 60_000)
+
+  test('says that the machine was slow when they were shown their set after its report had gone out of date', async () => {
+    coordinator = await openCoordinator()
+    const run = await prepareRun(coordinator, await deployMinutely(coordinator, 4))
+    expect((await observeRun(coordinator, run)).status).toBe('attesting')
+    await coordinator.pass(130_000)
+    await settleRun(coordinator, run)
+    expect(await endOf(coordinator, run)).toMatchObject({
+      end: 'failed',
+      code: 'machine_slow',
+      reason: '0 of 4 members attested the report; 3 must. It went out of date before more could.',
+    })
+  })
+
+  test('ends at once when all have refused or keep silent, and does not blame the machine', async () => {
+    coordinator = await openCoordinator()
+    const { world } = coordinator
+    const run = await prepareRun(coordinator, await deployMinutely(coordinator, 4))
+    world.workers.observe = async () => {
+      throw noAnswer()
+    }
+    await observeRun(coordinator, run)
+    expect(await endOf(coordinator, run)).toMatchObject({
+      end: 'refused',
+      code: 'agreement_shortfall',
+      reason: '0 of 4 workers answered; 3 must.',
+    })
+  })
+})

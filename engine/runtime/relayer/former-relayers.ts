@@ -1,0 +1,27 @@
+import { Fault } from '../../../bricks/kit'
+import type { Chain } from '../../world'
+import type { RuntimeWorld } from '../world'
+import { lower } from './relay'
+
+/**
+ * Notes that this account pays on a chain from now on. Gives the chain as each of those that did before: what they have signed is followed to its
+ * end, though nothing can be signed for them any more.
+ */
+export async function succeedRelayers({ store }: Pick<RuntimeWorld, 'store'>, chain: Chain): Promise<Chain[]> {
+  const { id, name } = chain.settings
+  await store.appointRelayer(id, lower(chain.relayer))
+  const accounts = (await store.accounts()).filter((account) => account.chain === id)
+  const present = accounts.find(({ isFormer }) => !isFormer)
+  // One with another first block paid on a chain that this one has replaced.
+  const former = accounts.filter(({ isFormer, genesis }) => isFormer && genesis === present?.genesis)
+  return former.map(({ address }) => ({
+    ...chain,
+    relayer: address,
+    async sign() {
+      throw new Fault('relayer_former', `${name} has not mined a transaction of ${address}, which is no longer the relayer.`, {
+        remedy: 'Wait until gas is cheaper, or start the engine with that account once more: only it can raise the fee.',
+        retry: true,
+      })
+    },
+  }))
+}

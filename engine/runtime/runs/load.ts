@@ -1,0 +1,49 @@
+import type { Hex } from 'viem'
+import type { Bundle } from '../../bundle/bundle'
+import { readBundle } from '../../bundle/make-bundle'
+import type { DeploymentTerms } from '../../deploy/act'
+import type { Prepared, RunRecord, VersionRecord } from '../../world'
+import { createMemories } from '../async/lru-cache'
+import type { RuntimeWorld } from '../world'
+
+/** One version of a deployment, parsed; it never changes. */
+export interface LoadedVersion {
+  deployment: { id: Hex; owner: Hex; nonce: number }
+  version: VersionRecord
+  bundle: Bundle
+  terms: DeploymentTerms
+}
+
+/** A run with the version it runs. */
+export type LoadedRun = LoadedVersion & { run: RunRecord }
+
+/** A run whose committee is drawn. */
+export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepared } }
+
+const versions = createMemories<Promise<LoadedVersion>>(1_000)
+
+/** A version of a deployment, read once. */
+export const loadVersion = ({ store }: Pick<RuntimeWorld, 'store'>, deployment: Hex, n: number): Promise<LoadedVersion> =>
+  versions(store).once(`${deployment}/${n}`, async () => {
+    const found = await store.version(deployment, n)
+    if (!found) throw new Error(`Deployment ${deployment} has no version ${n}.`)
+    const { act } = found.version.signedAct
+    if (!('terms' in act)) throw new Error(`Version ${n} of ${deployment} was made by an act without terms.`)
+    const { id, owner, nonce } = found.deployment
+    return {
+      deployment: { id, owner, nonce },
+      version: found.version,
+      bundle: readBundle(found.version.bundleText, found.version.bundleId),
+      terms: act.terms,
+    }
+  })
+
+/** A run with the version it runs; null when it is not in one of the states that a step works on. */
+export async function loadRun(world: RuntimeWorld, id: Hex, states: readonly RunRecord['status'][]): Promise<LoadedRun | null> {
+  const run = await world.store.run(id)
+  if (!run || !states.includes(run.status)) return null
+  return { run, ...(await loadVersion(world, run.deploymentId, run.version)) }
+}
+
+/** Whether a run’s committee is drawn. */
+export const isPrepared = (loaded: LoadedRun): loaded is PreparedRun => loaded.run.prepared !== null

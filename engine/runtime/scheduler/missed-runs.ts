@@ -1,0 +1,35 @@
+import { MOST_MISSED } from '../../schedule/due'
+import type { Turn } from '../../schedule/turn'
+import type { Skip } from '../runs/new-run'
+
+/** What a run says of due times before it that did not run. */
+export function missedNote({ missed, wasDown }: Pick<Turn, 'missed' | 'wasDown'>): string {
+  if (missed === 0) return ''
+  const times = missed === 1 ? 'One earlier due time' : `${missed}${missed === MOST_MISSED ? ' or more' : ''} earlier due times`
+  if (!wasDown) return `${times} passed before this one could start.`
+  return `${times} ${missed === 1 ? 'was' : 'were'} missed while the engine was down.`
+}
+
+const reasons: Record<NonNullable<Turn['lost']>, Skip> = {
+  missed: {
+    code: 'due_missed',
+    reason: 'No engine ran when this was due, and the deployment skips such times.',
+    remedy: 'Choose “last” or “all” under “After downtime” of the trigger to have them run.',
+  },
+  crowded: {
+    code: 'due_crowded',
+    reason: 'More was due than this installation can run at once, until the deployment was due again.',
+    remedy: 'Give it more stake for a larger share, let it run less often, or ask the operator for more engines.',
+  },
+  too_old: {
+    code: 'due_too_old',
+    reason: 'No engine ran when this was due, and workers take no due time as old as this.',
+    remedy: 'Nothing: the next due time runs.',
+  },
+}
+
+/** Why a due time does not run, with those before it. */
+export function whyLost(lost: NonNullable<Turn['lost']>, turn: Turn): Skip {
+  const why = reasons[lost]
+  return { ...why, reason: [why.reason, missedNote(turn)].filter(Boolean).join(' ') }
+}

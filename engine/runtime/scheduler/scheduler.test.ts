@@ -1,0 +1,87 @@
+import { expect, test, vi } from 'vitest'
+import { bricks } from '../../../bricks'
+import { catalogueOf } from '../../compile/resolve'
+import type { Http, Store } from '../../world'
+import { bundleOf, feedGraph } from '../testing/installation.fixture'
+import { keepTicking } from './scheduler'
+
+/** A schedule that is never due, with how often it was asked. */
+function idle() {
+  const due = vi.fn(async () => ({ cursors: [], nextMs: null, underWay: 0 }))
+  const movedAfter = vi.fn(async () => [])
+  const store: Pick<Store, 'due' | 'movedAfter'> = { due, movedAfter }
+  return { due, movedAfter, store: store as Store }
+}
+
+test('an idle schedule asks the database every few seconds, at once when told, and looks for what a clock that went back has left', async () => {
+  vi.useFakeTimers()
+  const { due, movedAfter, store } = idle()
+  let skewMs = 0
+  const clock = { nowMs: () => Date.now() + skewMs }
+  const ticking = keepTicking({ store, clock, catalogue: catalogueOf([]), log: () => {}, http: {} as Http })
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(due.mock.calls.length).toBeLessThanOrEqual(5)
+  expect(movedAfter).toHaveBeenCalledTimes(1)
+
+  due.mockClear()
+  ticking.wake()
+  await vi.advanceTimersByTimeAsync(1)
+  expect(due).toHaveBeenCalledTimes(1)
+
+  skewMs = -86_400_000
+  await vi.advanceTimersByTimeAsync(1_001)
+  expect(movedAfter).toHaveBeenCalledTimes(2)
+  await ticking.stop()
+  vi.useRealTimers()
+})
+
+test('what came due while the machine slept was missed, and what comes due while the engine looks was not', async () => {
+  const bundle = bundleOf(feedGraph('http://127.0.0.1:1', { brick: 'cron', config: { missed: 'skip' } }))
+  const noon = Date.UTC(2026, 5, 1, 12)
+  let nowMs = noon
+  const at = {
+    deployment: '0x01',
+    version: 1,
+    bundleId: bundle.id,
+    stakePha: 1,
+    startTag: 0,
+    isBusy: false,
+    lastMs: 0,
+    waitsMs: null,
+    wakeState: null,
+  } as const
+  const started: (string | undefined)[] = []
+  const due = vi.fn(async () => ({
+    cursors: [{ ...at, nextMs: noon + 60_000 }].filter(({ nextMs }) => nextMs <= nowMs),
+    nextMs: null,
+    underWay: 0,
+  }))
+  const store: Pick<Store, 'due' | 'movedAfter' | 'bundleText' | 'moveCursors'> = {
+    due,
+    movedAfter: async () => [],
+    bundleText: async () => bundle.text,
+    async moveCursors([move]) {
+      started.push(move?.runs[0]?.status)
+      return []
+    },
+  }
+  const ticking = keepTicking({
+    store: store as Store,
+    clock: { nowMs: () => nowMs },
+    catalogue: catalogueOf(bricks),
+    log: () => {},
+    http: {} as Http,
+  })
+  const lookAt = async (atMs: number) => {
+    const before = due.mock.calls.length
+    nowMs = atMs
+    ticking.wake()
+    await vi.waitFor(() => expect(due.mock.calls.length).toBeGreaterThan(before))
+  }
+  await vi.waitFor(() => expect(due).toHaveBeenCalled())
+  for (let atMs = noon + 20_000; atMs <= noon + 60_000; atMs += 20_000) await lookAt(atMs)
+  await vi.waitFor(() => expect(started[0]).toBe('due'))
+  await lookAt(noon + 3_600_000 + 40_000)
+  await vi.waitFor(() => expect(started.at(-1)).toBe('skipped'))
+  await ticking.stop()
+})

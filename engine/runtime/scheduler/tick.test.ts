@@ -1,0 +1,259 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks'
+import { beforeEach, expect, test } from 'vitest'
+import { bricks } from '../../../bricks'
+import { createStore } from '../../adapters/prisma/store'
+import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
+import { catalogueOf } from '../../compile/resolve'
+import type { Store } from '../../world'
+import { underWay } from '../runs/new-run'
+import { deployMany } from '../testing/deploy-many.fixture'
+import { feedGraph, guardedGraph } from '../testing/installation.fixture'
+import { mendCursors } from './repair-cursors'
+import { tick } from './tick'
+
+// No engine runs here: the tests are its clock, and look at what each tick writes.
+const minute = 60_000
+const noon = Date.UTC(2026, 5, 1, 12)
+const cron = { brick: 'cron', config: {} }
+
+let database: TestDatabase
+let store: Store
+let nowMs: number
+let said: string[]
+const world = (own = store) => ({
+  store: own,
+  clock: { nowMs: () => nowMs },
+  catalogue: catalogueOf(bricks),
+  log: (line: string) => said.push(line),
+})
+
+/** Runs under way, the oldest first. */
+const unendedRuns = async () => (await store.runs({ limit: 10_000 })).filter(({ endedMs }) => endedMs === null).reverse()
+
+beforeEach(async () => {
+  database = await createTestDatabase()
+  store = createStore(database.url)
+  nowMs = noon
+  said = []
+  return async () => {
+    await store.close()
+    await database.drop()
+  }
+})
+
+test('500 deployments due in one second are all started at once, in transactions that are short', async () => {
+  const ids = await deployMany(database.url, { name: 'burst', count: 500, trigger: cron, nextMs: noon })
+  const took: number[] = []
+  const timed: Store = {
+    ...store,
+    async moveCursors(moves, atMs) {
+      const from = performance.now()
+      const moved = await store.moveCursors(moves, atMs)
+      took.push(performance.now() - from)
+      return moved
+    },
+  }
+  const from = performance.now()
+  expect(await tick(world(timed))).toBe(noon + minute)
+  // A second or two on a quiet machine.
+  expect(performance.now() - from).toBeLessThan(30_000)
+  expect(took.length).toBeGreaterThan(9)
+  expect(Math.max(...took)).toBeLessThan(5_000)
+  const runs = await unendedRuns()
+  expect(new Set(runs.map(({ deploymentId }) => deploymentId))).toEqual(new Set(ids))
+  expect(runs.map(({ triggerKey }) => triggerKey)).toEqual(ids.map(() => `cron:${noon}`))
+})
+
+test('runs that are due together start a few seconds apart, but for an owner who does not want that, and for one that is alone', async () => {
+  const crowd = await deployMany(database.url, { name: 'crowd', count: 300, trigger: cron, nextMs: noon })
+  const onTheDot = { brick: 'cron', config: { punctual: true } }
+  const [punctual = '0x'] = await deployMany(database.url, { name: 'punctual', count: 1, trigger: onTheDot, nextMs: noon })
+  const [alone = '0x'] = await deployMany(database.url, { name: 'alone', count: 1, trigger: cron, nextMs: noon + 30_000 })
+  const begins = new Map<string, number | undefined>()
+  const watched: Store = {
+    ...store,
+    moveCursors(moves, atMs) {
+      for (const { deployment, runs } of moves) begins.set(deployment, runs[0]?.wakeMs)
+      return store.moveCursors(moves, atMs)
+    },
+  }
+  await tick(world(watched))
+  const delays = crowd.map((id) => (begins.get(id) ?? noon) - noon)
+  expect(Math.min(...delays)).toBeLessThan(500)
+  expect(Math.max(...delays)).toBeGreaterThan(10_000)
+  expect(Math.max(...delays)).toBeLessThan(21_500)
+  expect((await unendedRuns()).every(({ dueMs }) => dueMs === noon)).toBe(true)
+  nowMs += 30_000
+  await tick(world(watched))
+  expect([punctual, alone].map((id) => [begins.has(id), begins.get(id)])).toEqual([
+    [true, undefined],
+    [true, undefined],
+  ])
+})
+
+test('processes share what is due, and none of it is started twice', async () => {
+  await deployMany(database.url, { name: 'shared', count: 200, trigger: cron, nextMs: noon })
+  const others = [createStore(database.url), createStore(database.url)]
+  await Promise.all([store, ...others].map((own) => tick(world(own))))
+  await Promise.all(others.map((other) => other.close()))
+  expect(await unendedRuns()).toHaveLength(200)
+  await tick(world())
+  expect(await unendedRuns()).toHaveLength(200)
+})
+
+test('a process that dies in the middle leaves the rest to the next', async () => {
+  await deployMany(database.url, { name: 'cut', count: 100, trigger: cron, nextMs: noon })
+  let left = 2
+  const dying: Store = {
+    ...store,
+    async moveCursors(moves, atMs) {
+      if (left-- === 0) throw new Error('killed')
+      return store.moveCursors(moves, atMs)
+    },
+  }
+  await expect(tick(world(dying))).rejects.toThrow('killed')
+  expect(await unendedRuns()).toHaveLength(50)
+  await tick(world())
+  expect(await unendedRuns()).toHaveLength(100)
+})
+
+test('after downtime the owner’s choice holds, and what did not run says why', async () => {
+  const deploy = async (missed: string, graph: typeof feedGraph = feedGraph) => {
+    const trigger = { brick: 'cron', config: { missed } }
+    const [id = '0x'] = await deployMany(database.url, {
+      name: `${missed} ${graph.name}`,
+      count: 1,
+      trigger,
+      nextMs: noon - 3 * minute,
+      graph,
+    })
+    return id
+  }
+  const ids = [await deploy('skip'), await deploy('last'), await deploy('all'), await deploy('all', guardedGraph)]
+  nowMs = noon + 40_000
+  for (let look = 0; look < 5; look++) await tick(world())
+  const runs = await Promise.all(ids.map((deployment) => store.runs({ deployment, limit: 10 })))
+  const three = '3 earlier due times were missed while the engine was down.'
+  expect(runs.map((list) => list.map(({ dueMs, status, reason }) => [(dueMs - noon) / minute, status, reason]))).toEqual([
+    [[0, 'skipped', `No engine ran when this was due, and the deployment skips such times. ${three}`]],
+    [[0, 'due', three]],
+    [0, -1, -2, -3].map((at) => [at, 'due', '']),
+    // Its runs follow one another, so the others wait.
+    [[-3, 'due', '']],
+  ])
+  const [first] = runs[3] ?? []
+  if (!first) throw new Error('Nothing was started.')
+  await store.advance({ run: first.id, from: ['due'], to: 'failed', endedMs: nowMs, atMs: nowMs, events: [] })
+  await tick(world())
+  expect(await store.runs({ deployment: first.deploymentId, limit: 10 })).toMatchObject([{ dueMs: noon - 2 * minute }, { id: first.id }])
+})
+
+test('without downtime no backlog builds up where runs follow one another and take longer than the interval', async () => {
+  const trigger = { brick: 'cron', config: { missed: 'all' } }
+  const [id = '0x'] = await deployMany(database.url, { name: 'slow', count: 1, trigger, nextMs: noon, graph: guardedGraph })
+  for (const at of [0, 1, 2]) {
+    nowMs = noon + at * minute
+    expect(await tick(world(), undefined, noon - 1)).toBe(nowMs + minute)
+  }
+  const runs = await store.runs({ deployment: id, limit: 10 })
+  expect(runs.map(({ status, reason }) => [status, reason])).toEqual([
+    ['skipped', underWay.reason],
+    ['skipped', underWay.reason],
+    ['due', ''],
+  ])
+})
+
+test('thousands that are due and cannot start are looked at again after a second', async () => {
+  await deployMany(database.url, { name: 'many', count: 1, trigger: cron, nextMs: noon })
+  const due = await store.due(noon, 1)
+  const stuck: Store = { ...store, due: async () => ({ ...due, cursors: Array(5_000).fill(due.cursors[0]) }), moveCursors: async () => [] }
+  expect(await tick(world(stuck))).toBe(noon + 1_000)
+})
+
+test('500 schedules that stood still for 17 hours are worked out in slices that let others work', async () => {
+  const nextMs = noon - 17 * 60 * minute
+  await deployMany(database.url, { name: 'night', count: 500, trigger: cron, nextMs })
+  const { cursors } = await store.due(noon, 500)
+  const idle: Store = { ...store, due: async () => ({ cursors, nextMs: null, underWay: 0 }), moveCursors: async () => [] }
+  const delay = monitorEventLoopDelay({ resolution: 5 })
+  delay.enable()
+  const from = performance.now()
+  await tick({ ...world(idle), runsAtOnce: 0 })
+  delay.disable()
+  // Two or three seconds in slices of 20 ms on a quiet machine.
+  expect(performance.now() - from).toBeLessThan(30_000)
+  expect(delay.percentile(95) / 1e6).toBeLessThan(250)
+})
+
+test('a clock that was days ahead leaves no schedule there, and what it started is not started again', async () => {
+  const [id = '0x'] = await deployMany(database.url, { name: 'ahead', count: 1, trigger: cron, nextMs: noon })
+  const days = 3 * 86_400_000
+  nowMs = noon + days
+  await tick(world())
+  nowMs = noon + 10_000
+  expect(await tick(world())).toBe(noon + days + minute)
+  await mendCursors(world())
+  expect(await tick(world())).toBe(noon + minute)
+  expect(said).toEqual([expect.stringMatching(/clock was ahead\. One schedule stood still .* until 2026-06-04T12:01/)])
+  nowMs = noon + minute
+  await tick(world())
+  await mendCursors(world())
+  expect(said).toHaveLength(1)
+  nowMs = noon + days
+  await tick(world())
+  expect((await store.runs({ deployment: id, limit: 10 })).map(({ dueMs }) => dueMs - noon)).toEqual([minute, days])
+})
+
+test('where there is no room more stake comes first, a turn that was lost says so, and each gets its turns by its stake', async () => {
+  const deploy = async (name: string, stakePha: number) =>
+    (await deployMany(database.url, { name, count: 1, trigger: cron, nextMs: noon, stakePha }))[0] ?? '0x'
+  const [poor, rich] = [await deploy('poor', 10), await deploy('rich', 30)]
+  const narrow = { ...world(), runsAtOnce: 1 }
+  const claims = await store.join()
+  const started: string[] = []
+  for (let round = 0; round < 8; round++) {
+    await tick(narrow, undefined, noon - 1)
+    const [run] = await claims.take(10, nowMs)
+    if (!run) throw new Error('Nothing was started.')
+    started.push(run.deploymentId === rich ? 'rich' : 'poor')
+    // It takes until the next due time, and so leaves no room for the other.
+    nowMs = noon + (round + 1) * minute
+    await store.advance({ run: run.id, from: ['due'], to: 'failed', endedMs: nowMs, atMs: nowMs, events: [] })
+    claims.leave(run.id, { deployment: run.deploymentId, workerMs: minute })
+  }
+  await claims.close()
+  expect(started[0]).toBe('rich')
+  expect(started.filter((name) => name === 'poor')).toHaveLength(2)
+  const runs = (await store.runs({ deployment: poor, limit: 10 })).toReversed()
+  expect(runs.filter(({ status }) => status === 'failed')).toHaveLength(2)
+  expect(runs[0]?.reason).toMatch(/^More was due than this installation can run at once/)
+  expect((await store.events(runs[0]?.id ?? '0x', 0)).at(-1)?.data).toMatchObject({ code: 'due_crowded', remedy: expect.any(String) })
+  expect(said[0]).toMatch(/^Deployments that are due wait for room: PHAT_RUNS_AT_ONCE allows 1 /)
+})
+
+test('runs that wait for a chain that is away take no room from others', async () => {
+  const waits = await deployMany(database.url, { name: 'waits', count: 3, trigger: cron, nextMs: noon })
+  await tick(world())
+  for (const run of await unendedRuns())
+    await store.advance({ run: run.id, from: ['due'], to: 'settling', wakeMs: null, atMs: nowMs, events: [] })
+  const [other] = await deployMany(database.url, { name: 'other', count: 1, trigger: cron, nextMs: noon + 1 })
+  nowMs += 1
+  await tick({ ...world(), runsAtOnce: 1 })
+  expect((await unendedRuns()).map(({ deploymentId }) => deploymentId).sort()).toEqual([...waits, other].sort())
+})
+
+test('a schedule that cannot be followed is named and holds up no other', async () => {
+  const interval = { brick: 'interval', config: {} }
+  const [broken] = await deployMany(database.url, { name: 'broken', count: 1, trigger: interval, nextMs: noon - 1 })
+  await deployMany(database.url, { name: 'whole', count: 3, trigger: cron, nextMs: noon })
+  const failing = bricks.map((brick) => {
+    if (brick.id !== 'interval' || !brick.trigger) return brick
+    const next = () => {
+      throw new Error('no such time zone')
+    }
+    return { ...brick, trigger: { ...brick.trigger, next } }
+  })
+  await tick({ ...world(), catalogue: catalogueOf(failing) })
+  expect(await unendedRuns()).toHaveLength(3)
+  expect(said).toEqual([`The schedule of ${broken} cannot be followed: no such time zone`])
+})

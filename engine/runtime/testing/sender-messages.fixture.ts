@@ -1,0 +1,41 @@
+import { createHmac, randomUUID } from 'node:crypto'
+import type { Delivery } from '../../../bricks/kit'
+
+const mac = (key: string | Buffer, text: string) => createHmac('sha256', key).update(text)
+
+type Sign = (body: string, secret: string, seconds: number) => Record<string, string>
+
+/** How known senders sign a body, by their documentation: it stands beside each in `bricks/webhook/senders.ts`. */
+const SIGNED: Readonly<Record<string, Sign>> = {
+  github: (body, secret) => ({
+    'x-github-event': 'release',
+    'x-github-delivery': randomUUID(),
+    'x-hub-signature-256': `sha256=${mac(secret, body).digest('hex')}`,
+  }),
+  stripe: (body, secret, t) => ({ 'stripe-signature': `t=${t},v1=${mac(secret, `${t}.${body}`).digest('hex')}` }),
+  alchemy: (body, secret) => ({ 'x-alchemy-signature': mac(secret, body).digest('hex') }),
+  slack: (body, secret, t) => ({
+    'x-slack-request-timestamp': `${t}`,
+    'x-slack-signature': `v0=${mac(secret, `v0:${t}:${body}`).digest('hex')}`,
+  }),
+  shopify: (body, secret) => ({ 'x-shopify-webhook-id': randomUUID(), 'x-shopify-hmac-sha256': mac(secret, body).digest('base64') }),
+  standard(body, secret, t) {
+    const id = `msg_${randomUUID()}`
+    const key = Buffer.from(secret.replace('whsec_', ''), 'base64')
+    return { 'webhook-id': id, 'webhook-timestamp': `${t}`, 'webhook-signature': `v1,${mac(key, `${id}.${t}.${body}`).digest('base64')}` }
+  },
+  tradingview: () => ({}),
+}
+
+/** The senders that have a preset. */
+export const KNOWN_SENDERS = Object.keys(SIGNED)
+
+/** A secret that every known sender could have given out. */
+export const senderSecret = 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw'
+
+/** A message as a known sender sends it now. */
+export function messageOf(sender: string, body: string, secret = senderSecret): Delivery {
+  const headers = SIGNED[sender]?.(body, secret, Math.floor(Date.now() / 1000))
+  if (!headers) throw new Error(`Nobody knows how ${sender} signs.`)
+  return { headers: { 'content-type': 'application/json', ...headers }, ...(sender === 'tradingview' ? { query: { secret } } : {}), body }
+}

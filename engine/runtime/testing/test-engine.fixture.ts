@@ -1,0 +1,40 @@
+import type { Hex } from 'viem'
+import { createStore } from '../../adapters/prisma/store'
+import { readBundle } from '../../bundle/make-bundle'
+import type { RunEvent } from '../../record/events'
+import { type Engine, type EngineSettings, type OpenOptions, openEngine } from '../../server'
+import type { DeploymentRecord, RunRecord, SettlementRecord, Store, VersionRecord } from '../../world'
+import { resolveTargets } from '../runs/targets'
+
+/** An engine with a look at what its store has. */
+export interface TestEngine extends Engine {
+  getDeployment(id: Hex): Promise<DeploymentRecord & { versions: VersionRecord[]; targets: ReturnType<typeof resolveTargets> }>
+  listRuns: Store['runs']
+  getRun(id: Hex): Promise<{ run: RunRecord; events: RunEvent[]; settlements: SettlementRecord[] }>
+}
+
+/** Opens an engine as the product does. */
+export function openTestEngine(settings: EngineSettings, options?: OpenOptions): TestEngine {
+  const engine = openEngine(settings, options)
+  const store = createStore(settings.databaseUrl, { connections: 2 })
+  return {
+    ...engine,
+    async close() {
+      await engine.close()
+      await store.close()
+    },
+    async getDeployment(id) {
+      const [record, versions] = await Promise.all([store.deployment(id), store.versions(id)])
+      const newest = versions[0]
+      if (!record || !newest || !('terms' in newest.signedAct.act)) throw new Error(`There is no deployment ${id}.`)
+      const { content } = readBundle(newest.bundleText, newest.bundleId)
+      return { ...record, versions, targets: resolveTargets(content, newest.signedAct.act.terms, id, engine.chains) }
+    },
+    listRuns: store.runs,
+    async getRun(id) {
+      const [run, events, settlements] = await Promise.all([store.run(id), store.events(id, 0), store.settlements(id)])
+      if (!run) throw new Error(`There is no run ${id}.`)
+      return { run, events, settlements }
+    },
+  }
+}

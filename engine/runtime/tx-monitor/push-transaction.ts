@@ -1,0 +1,64 @@
+import * as z from 'zod'
+import { Fault } from '../../../bricks/kit'
+import { hexSchema } from '../../../bricks/kit/hex'
+import type { Store } from '../../world'
+import { raiseFee } from '../relayer/raise-fee'
+import { lower, send } from '../relayer/relay'
+import type { RuntimeWorld } from '../world'
+import { tellRun } from './chain-incidents'
+
+/** What an operator wants done about a transaction that waits. */
+export const pushSchema = z.object({
+  chain: z.string(),
+  nonce: z.int(),
+  /** The newest transaction of that nonce, as the operator saw it. */
+  hash: hexSchema(32),
+  /** `cancel` gives the nonce to an empty transfer, and the report up. */
+  act: z.enum(['send', 'raise', 'cancel']),
+})
+export type Push = z.output<typeof pushSchema>
+
+/** Asks for a push of whichever engine is first. @throws {Fault} `transaction_over`, `engine_down`. */
+export async function askForPush(store: Store, push: Push): Promise<void> {
+  const { chain, nonce, hash, act } = push
+  const accounts = (await store.accounts()).filter((account) => account.chain === chain && !account.isFormer)
+  const found = await Promise.all(
+    accounts.map(async ({ address }) => {
+      const record = (await store.openNonces(chain, address)).find((open) => open.nonce === nonce)
+      const newest = (await store.transactions(chain, address, [nonce])).at(-1)
+      return newest?.hash === hash ? record : undefined
+    }),
+  )
+  const record = found.find((one) => one !== undefined)
+  if (!record || (act === 'cancel' && record.purpose !== 'settlement'))
+    throw new Fault('transaction_over', record ? 'Only a settlement can be cancelled.' : 'This transaction waits no more.', {
+      remedy: 'Load the list again: it says what became of it.',
+    })
+  if ((await store.engines()) === 0)
+    throw new Fault('engine_down', 'No engine is running that could send it.', { remedy: 'Start one, and press again.', retry: true })
+  await store.notify('phat_pushes', JSON.stringify(push))
+}
+
+/** Does what was asked for, in one engine and once: after it the nonce’s newest transaction is another, or was sent again. */
+export async function pushTransaction(world: RuntimeWorld, text: string): Promise<void> {
+  const { chain: id, nonce, hash, act } = pushSchema.parse(JSON.parse(text))
+  const chain = world.chains.get(id)
+  const lease = chain && (await world.store.tryLead(`push:${id}/${nonce}`))
+  if (!chain || !lease) return
+  try {
+    const address = lower(chain.relayer)
+    const record = (await world.store.openNonces(id, address)).find((open) => open.nonce === nonce)
+    const newest = (await world.store.transactions(id, address, [nonce])).at(-1)
+    if (!record || newest?.hash !== hash) return
+    if (act === 'send') return await send(world, chain, newest)
+    if (act === 'cancel') await world.store.expireSettlement(id, address, nonce, world.clock.nowMs())
+    const settlement = record.purpose === 'settlement' ? await world.store.settlementByNonce(id, address, nonce) : null
+    await raiseFee(world, chain, { record, newest, settlement }, await chain.head()).catch(async (error: unknown) => {
+      if (settlement) await tellRun(world, settlement.run, Fault.from(error))
+      throw error
+    })
+  } finally {
+    await lease.release()
+    world.kick(id)
+  }
+}

@@ -1,0 +1,56 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { SignedAct } from '../../deploy/act'
+import { actMessage } from '../../deploy/message'
+import type { DeploymentRecord } from '../../world'
+import { operatorStopped } from '../runs/operator-stop'
+import { type ActWorld, admit, apply, checkName, notRunning, ownDeployment } from './admit'
+import { press, requireRoom } from './manual-run'
+import { nextDue } from './version-start'
+
+/** What an act did. `run` is there when it started one. */
+export interface ActResult {
+  deployment: Hex
+  run?: Hex
+}
+
+/**
+ * Pauses, resumes or closes a deployment, or starts a run of it, as its owner signed.
+ * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
+ * `too_many_runs`, `deployment_unknown`, `operator_stopped`.
+ */
+export async function act(world: ActWorld, signed: SignedAct): Promise<ActResult> {
+  // Asked before the signature is checked, which takes longer.
+  if (signed.act.action === 'run') requireRoom(world, signed.act, world.clock.nowMs())
+  const { act: wanted } = await admit(world, signed)
+  if ('terms' in wanted) throw new Fault('act_unfit', 'This act sets terms.', { remedy: 'Send it as a deployment, with its bundle.' })
+  const { action } = wanted
+  if (action === 'run') return press(world, signed, wanted)
+  const seen = await ownDeployment(world, wanted)
+  const { id, name, stakePha, version } = seen
+  checkName(wanted, name)
+  const next = stateAfter(action, seen)
+  const isApplied = await apply(world, {
+    signed,
+    message: actMessage(wanted),
+    atMs: world.clock.nowMs(),
+    balancePha: action === 'close' ? stakePha : 0,
+    seen,
+    deployment: { id, stakePha, ...next, nextMs: next.status === 'running' ? await nextDue(world, id, version) : null },
+  })
+  return isApplied ? { deployment: id } : act(world, signed)
+}
+
+type State = Pick<DeploymentRecord, 'status' | 'operatorStop'>
+
+/** What the operator has paused, its owner may pause too or close, but not resume. */
+function stateAfter(action: 'pause' | 'resume' | 'close', { status, operatorStop }: State): State {
+  if (action === 'close') return { status: 'closed', operatorStop: null }
+  if (action === 'pause') {
+    if (operatorStop?.ownerPaused ?? status === 'paused') throw notRunning('The deployment is paused already.')
+    return { status: 'paused', operatorStop: operatorStop && { ...operatorStop, ownerPaused: true } }
+  }
+  if (operatorStop) throw operatorStopped(operatorStop)
+  if (status !== 'paused') throw notRunning('The deployment runs already.')
+  return { status: 'running', operatorStop: null }
+}

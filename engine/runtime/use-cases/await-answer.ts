@@ -1,0 +1,28 @@
+import type { Hex } from 'viem'
+import type { CallerAnswer } from '../../../bricks/kit'
+import { findBrick } from '../../compile/resolve'
+import { isPrepared, loadVersion } from '../runs/load'
+import { outcomeOf } from '../runs/outcome'
+import { type EventBell, streamEvents } from './stream-events'
+import type { CaseWorld } from './world'
+
+/** Waits for what a run answers the sender of its message. Null when it ends without an answer, or takes too long. */
+export async function awaitAnswer(world: CaseWorld, bell: EventBell, run: Hex, withinMs: number): Promise<CallerAnswer | null> {
+  for await (const { type } of streamEvents(world.store, bell, { run, afterSeq: 0, signal: AbortSignal.timeout(withinMs) }))
+    if (type === 'effect.done' || type === 'run.ended') break
+  return answerOf(world, run)
+}
+
+/** A run’s effects are written down together, once a quorum has signed for them. */
+async function answerOf(world: CaseWorld, id: Hex): Promise<CallerAnswer | null> {
+  const due = new Set((await world.store.effects(id)).map(({ step }) => step))
+  const run = await world.store.run(id)
+  if (!run || run.clearedMs !== null) return null
+  const loaded = { run, ...(await loadVersion(world, run.deploymentId, run.version)) }
+  if (!isPrepared(loaded)) return null
+  for (const step of loaded.bundle.content.plan.steps) {
+    const answer = findBrick(world.catalogue, step.brick, step.version)?.effect?.answer
+    if (answer && due.has(step.id)) return answer.of(step.config, (await outcomeOf(world, loaded)).traces[step.id]?.inputs ?? {})
+  }
+  return null
+}

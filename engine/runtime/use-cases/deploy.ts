@@ -1,0 +1,110 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { Bundle } from '../../bundle/bundle'
+import { readBundle } from '../../bundle/make-bundle'
+import { drawCommittee } from '../../committee/draw'
+import { type Catalogue, findBrick } from '../../compile/resolve'
+import type { DeploymentTerms, SignedAct } from '../../deploy/act'
+import { deploymentIdOf } from '../../deploy/deployment-id'
+import { actMessage } from '../../deploy/message'
+import type { Graph } from '../../graph/graph'
+import { triggerOf } from '../../schedule/due'
+import type { ActChange } from '../../world'
+import { resolveTargets } from '../runs/targets'
+import { type ActWorld, admit, apply, checkName, ownDeployment } from './admit'
+import { checkReach, type MayReach } from './check-reach'
+import { checkSecrets } from './check-secrets'
+import { viewRoster } from './view-roster'
+import type { CaseWorld } from './world'
+
+/** A signed deployment with what the signature only names. */
+export interface DeployRequest {
+  signed: SignedAct
+  bundleText: string
+  name: string
+  workflowId?: string | null
+  /** The workflow’s revision that was compiled. */
+  revision?: number | null
+  /** What the bundle was compiled from; kept with the version. */
+  drawing?: Graph
+}
+
+/**
+ * Starts a deployment, or gives one a new version, as its owner signed.
+ * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `bad_signature`, `act_replayed`, `act_unfit`, `stake_short`, `bundle_altered`, `brick_unknown`,
+ * `no_settle`, `trigger_unsupported`, `target_missing`, `chain_unknown`, `target_no_feed`, `committee_too_small`, `not_running`,
+ * `secret_missing`, `secret_host`, `http_refused_address`.
+ */
+export async function deploy(
+  world: ActWorld & { mayReach: MayReach },
+  request: DeployRequest,
+): Promise<{ deployment: Hex; version: number }> {
+  const { act } = await admit(world, request.signed)
+  if (!('terms' in act)) throw new Fault('act_unfit', 'This act sets no terms to deploy.', { remedy: 'Sign from the deploy sheet.' })
+  checkName(act, request.name)
+  const bundle = readBundle(request.bundleText, act.terms.bundleId)
+  const before = act.action === 'upgrade' ? await ownDeployment(world, act) : null
+  const id = before?.id ?? deploymentIdOf(act.owner, act.nonce)
+  await checkTerms(world, bundle, act.terms, id)
+  checkReach(bundle, world.catalogue, world.mayReach)
+  await checkSecrets(world, bundle, act.owner)
+
+  const nowMs = world.clock.nowMs()
+  const version = (before?.version ?? 0) + 1
+  const status = before?.status ?? 'running'
+  const trigger = triggerOf(bundle.content, world.catalogue, id)
+  const deployment: ActChange['deployment'] = {
+    id,
+    name: request.name,
+    ...(request.workflowId === undefined ? {} : { workflowId: request.workflowId }),
+    status,
+    operatorStop: before?.operatorStop ?? null,
+    stakePha: act.terms.stakePha,
+    version: { n: version, bundleId: bundle.id, bundleText: bundle.text, revision: request.revision ?? null, drawing: request.drawing },
+    wokenBy: trigger?.watch ?? null,
+    nextMs: trigger?.next(nowMs) ?? null,
+  }
+  const change = {
+    signed: request.signed,
+    message: actMessage(act),
+    atMs: nowMs,
+    balancePha: (before?.stakePha ?? 0) - act.terms.stakePha,
+    seen: before,
+    deployment,
+  }
+  return (await apply(world, change)) ? { deployment: id, version } : deploy(world, request)
+}
+
+async function checkTerms(world: CaseWorld, bundle: Bundle, terms: DeploymentTerms, deployment: Hex) {
+  checkBricks(bundle, world.catalogue)
+  const nodes = new Set(bundle.content.settlements.map(({ node }) => node))
+  const stray = Object.keys(terms.targets).find((node) => !nodes.has(node))
+  if (stray !== undefined) {
+    throw new Fault('target_missing', `The targets name ${stray}, which writes nothing.`, {
+      remedy: 'Open the deploy sheet again and sign what it shows.',
+    })
+  }
+  resolveTargets(bundle.content, terms, deployment, world.chains)
+  // Whether enough workers are eligible does not depend on what is drawn.
+  drawCommittee({ roster: await viewRoster(world), policy: terms.committee, deployment, epoch: 0, randomness: '0x' })
+}
+
+function checkBricks({ content }: Bundle, catalogue: Catalogue) {
+  const unknown = content.plan.steps.find(({ brick, version }) => !findBrick(catalogue, brick, version))
+  if (unknown) {
+    throw new Fault('brick_unknown', `This installation has no brick ${unknown.brick}, version ${unknown.version}.`, {
+      remedy: 'Update Phat Bricks, or build the workflow from bricks that it has.',
+    })
+  }
+  if (content.settlements.length === 0 && !content.plan.steps.some(({ kind }) => kind === 'effect')) {
+    throw new Fault('no_settle', 'The workflow writes nothing to a chain and tells nobody.', {
+      remedy: 'Add a Feed write, a Contract write or a Notify.',
+    })
+  }
+  const trigger = triggerOf(content, catalogue)
+  if (!trigger || (trigger.witness === 'refetched' && !trigger.watch)) {
+    throw new Fault('trigger_unsupported', 'Workers of this installation cannot check this trigger.', {
+      remedy: 'Start the workflow by a schedule or by hand.',
+    })
+  }
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest'
+import { bricks } from '../../../bricks'
+import { catalogueOf } from '../../compile/resolve'
+import { feedGraph } from '../testing/installation.fixture'
+import type { ActWorld } from './admit'
+import { countedStore, idOf } from './counted-store.fixture'
+import { createKnownDeployments } from './known-deployments'
+import { press } from './manual-run'
+import { createRunGate, type RunLimits } from './run-gate'
+
+/** Starts runs of deployment 1 for its owner. */
+function openDeployment(limits?: RunLimits) {
+  const { store, ...kept } = countedStore(feedGraph('https://example.com'), 1)
+  const clock = { nowMs: () => 1_795_357_920_000 }
+  const catalogue = catalogueOf(bricks)
+  const known = createKnownDeployments({ store, clock, catalogue, openSecrets: async () => [] })
+  const world = { store, clock, catalogue, known, runs: createRunGate(limits) } as ActWorld
+  return {
+    ...kept,
+    run(nonce: number) {
+      const act = { action: 'run', instance: 'phat-test', owner: idOf(0), nonce, expiryMs: 0, deployment: idOf(1) } as const
+      return press(world, { act, signature: '0x' }, act)
+    },
+  }
+}
+
+test('a run by hand is one statement, once its deployment is known', async () => {
+  const { run, asked, pause } = openDeployment()
+  await run(0)
+  expect(asked()).toEqual(['deployments', 'version', 'pressRun'])
+  for (const nonce of [1, 2, 3]) await run(nonce)
+  expect(asked()).toEqual(['pressRun', 'pressRun', 'pressRun'])
+  await expect(run(3)).rejects.toMatchObject({ code: 'act_replayed' })
+  pause(idOf(1))
+  await expect(run(4)).rejects.toMatchObject({ code: 'not_running' })
+})
+
+test('runs by hand beyond the limit are refused without a query; an act that started none takes no place', async () => {
+  const { run, asked } = openDeployment({ perDeployment: 2, perOwner: 10 })
+  await run(0)
+  await expect(run(0)).rejects.toMatchObject({ code: 'act_replayed' })
+  await run(1)
+  asked()
+  await expect(run(2)).rejects.toMatchObject({ code: 'too_many_runs', retry: true, retryAfterMs: 60_000 })
+  expect(asked()).toEqual([])
+})

@@ -1,0 +1,68 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { SignedAct } from '../../deploy/act'
+import { actMessage } from '../../deploy/message'
+import { actKey } from '../../schedule/due'
+import { requireTrigger } from '../runs/bundle-start'
+import { newRun } from '../runs/new-run'
+import { operatorStopped } from '../runs/operator-stop'
+import { type ActWorld, checkName, type DeploymentAct, notRunning, replayed, requireOwn } from './admit'
+import type { KnownDeployment } from './known-deployments'
+
+/**
+ * Starts a run as its owner signed, in one statement.
+ * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`, `act_replayed`, `run_under_way`,
+ * `too_many_runs`, `operator_stopped`.
+ */
+export async function press(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
+  const found = await find(world, wanted.deployment)
+  const { id, name, status, operatorStop, version } = requireOwn(found?.deployment ?? null, wanted)
+  checkName(wanted, name)
+  if (operatorStop) throw operatorStopped(operatorStop)
+  if (!found || status !== 'running') throw notRunning('The deployment is paused.')
+  const trigger = requireTrigger(found.trigger)
+  if (trigger.delivery) {
+    throw new Fault('run_needs_message', 'This deployment runs when a signed message arrives, and none came with this act.', {
+      remedy: 'Send a message to its address; the deployment’s page shows how.',
+    })
+  }
+  if (trigger.watch) {
+    throw new Fault(
+      'run_needs_chain',
+      `This deployment runs when something happens on ${trigger.watch.chain}, and its workers look that up.`,
+      {
+        remedy: 'Make it happen on the chain, or try the workflow with a past event in a dry run.',
+      },
+    )
+  }
+  const atMs = world.clock.nowMs()
+  const triggerKey = actKey(signed.act.nonce)
+  const start = { deployment: id, version, triggerKey, input: trigger.input(atMs), dueMs: atMs, atMs }
+  const run = { ...newRun({ ...start, exclusive: found.exclusive }), act: signed }
+  requireRoom(world, wanted, atMs)
+  const outcome = await world.runs.count(wanted, atMs, () => world.store.pressRun(run, actMessage(wanted)))
+  if (outcome === 'created') return { deployment: id, run: run.run }
+  if (outcome === 'replayed') throw replayed(signed.act)
+  if (outcome === 'busy') {
+    throw new Fault('run_under_way', 'The last run has not settled yet, and runs of this deployment follow one another.', {
+      remedy: 'Wait for it to end.',
+      retry: true,
+    })
+  }
+  world.known.forget(id)
+  return press(world, signed, wanted)
+}
+
+/** @throws {Fault} `too_many_runs`. */
+export function requireRoom({ runs }: Pick<ActWorld, 'runs'>, { deployment, owner }: DeploymentAct, atMs: number): void {
+  const full = runs.refusal({ deployment, owner }, atMs)
+  if (full) throw full
+}
+
+/** What is remembered may be old: a deployment that does not run is looked up again before its owner is refused. */
+async function find({ known }: ActWorld, id: Hex): Promise<KnownDeployment | null> {
+  const found = await known.find(id)
+  if (found?.deployment.status === 'running') return found
+  known.forget(id)
+  return known.find(id)
+}

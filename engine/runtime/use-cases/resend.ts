@@ -1,0 +1,55 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import { missingReports } from '../../record/missing-reports'
+import type { RunStatus } from '../../world'
+import { operatorStopped } from '../runs/operator-stop'
+import { ownRun } from './own-run'
+import type { CaseWorld } from './world'
+
+const short: readonly RunStatus[] = ['partly_settled', 'failed']
+
+/**
+ * Takes a run up again that ended before all its reports had reached their chains, while those are good. The engine then sends what is missing,
+ * and nothing that has landed.
+ * @throws {Fault} `run_unknown`, `act_foreign`, `nothing_missing`, `settlement_expired`, `operator_stopped`.
+ */
+export async function resendReports(world: Pick<CaseWorld, 'store' | 'clock'>, owner: Hex, id: Hex): Promise<void> {
+  const { store, clock } = world
+  const run = await ownRun(world, owner, id)
+  const [events, version, settlements] = await Promise.all([
+    store.events(id, 0),
+    store.version(run.deploymentId, run.version),
+    store.settlements(id),
+  ])
+  if (version?.deployment.operatorStop) throw operatorStopped(version.deployment.operatorStop)
+  const act = version?.version.signedAct.act
+  const missing = act && 'terms' in act ? missingReports(events, act.terms.validityMs) : null
+  if (!missing) throw nothingMissing()
+  const atMs = clock.nowMs()
+  if (atMs > missing.untilMs)
+    throw new Fault(
+      'settlement_expired',
+      `The reports were good until ${new Date(missing.untilMs).toISOString()}, and no chain takes them now.`,
+      {
+        remedy: 'Run the deployment anew: that run carries fresh reports.',
+      },
+    )
+  // Given up as expired, by a clock that was ahead. Each then gets a nonce of its own again.
+  for (const { slot } of settlements.filter(({ slot, status }) => status === 'abandoned' && missing.slots.includes(slot)))
+    await store.advance({ run: id, from: short, atMs, settlement: { slot, from: ['abandoned'], status: 'reverted' } })
+  const done = await store.advance({
+    run: id,
+    from: short,
+    to: 'settling',
+    endedMs: null,
+    wakeMs: atMs,
+    atMs,
+    events: [{ type: 'run.reopened', data: { slots: missing.slots } }],
+  })
+  if (!done) throw nothingMissing()
+}
+
+const nothingMissing = () =>
+  new Fault('nothing_missing', 'No report of this run waits to be sent again.', {
+    remedy: 'Reload the page: it shows what reached its chain, and what is being sent.',
+  })

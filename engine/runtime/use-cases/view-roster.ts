@@ -1,0 +1,22 @@
+import { rosterOf } from '../../network/roster'
+import { epochOf } from '../../schedule/due'
+import { createMemories } from '../async/lru-cache'
+import { firstRoster, unpackRoster } from '../network/roster'
+import type { CaseWorld } from './world'
+
+type Roster = ReturnType<typeof rosterOf>
+
+const rosters = createMemories<Roster>(3)
+
+/** Who may be drawn into committees today; before the day’s first block, who would be. */
+export async function viewRoster({ store, clock, instance }: Pick<CaseWorld, 'store' | 'clock' | 'instance'>): Promise<Roster> {
+  const n = epochOf(clock.nowMs())
+  const [{ rosterSeed: seed, rosterSize: size }, seal] = await Promise.all([instance(), store.epoch(n)])
+  if (seal)
+    return rosters(store).once(`${n}/${seal.randomness}`, () => (seal.roster ? staked(unpackRoster(seal.roster)) : rosterOf(seed, size)))
+  const packed = await store.networkRoster()
+  return packed ? staked(unpackRoster(packed)) : rosters(store).once('first', () => staked(firstRoster({ seed, size })))
+}
+
+/** Nobody is drawn without a stake. */
+const staked = (roster: Roster): Roster => roster.filter(({ stakePha }) => stakePha > 0)

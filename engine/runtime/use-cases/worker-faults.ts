@@ -1,0 +1,42 @@
+import { Fault } from '../../../bricks/kit'
+import type { FaultParts, WorkerFaults } from '../../network/worker-faults'
+import type { SecretVault } from '../../world'
+import { openWorkerFaults, sealWorkerFaults } from '../network/worker-faults-text'
+import type { CaseWorld } from './world'
+
+/** Which workers misbehave, as use-cases. */
+export interface WorkerFaultCases {
+  /** The setting in force. `isFixed`: by the operator’s variable, so that it cannot be changed here. */
+  viewWorkerFaults(): Promise<WorkerFaults & { isFixed: boolean }>
+  /** Holds for runs that are due from now on. @throws {Fault} `setting_fixed`, `not_set_up`, `vault_missing`. */
+  saveWorkerFaults(faults: Omit<WorkerFaults, 'sinceMs'>): Promise<void>
+}
+
+/** What a variable says holds for all runs. */
+export const fixedFaults = (parts: FaultParts): WorkerFaults => ({ parts, seed: '1', owner: null, sinceMs: 0 })
+
+/** Faults of workers over a store; `fixed` is what the operator’s variable says. */
+export function workerFaultCases(
+  { store, clock, instance }: Pick<CaseWorld, 'store' | 'clock' | 'instance'>,
+  vault: Pick<SecretVault, 'authenticate'>,
+  fixed: FaultParts | undefined,
+): WorkerFaultCases {
+  return {
+    async viewWorkerFaults() {
+      if (fixed) return { ...fixedFaults(fixed), isFixed: true }
+      const stored = await store.workerFaults()
+      return { ...((stored && openWorkerFaults(stored, vault)) ?? fixedFaults({})), isFixed: false }
+    },
+    async saveWorkerFaults(faults) {
+      if (fixed)
+        throw new Fault('setting_fixed', 'Which workers misbehave is set by PHAT_WORKER_FAULTS.', {
+          remedy: 'Change the variable where Phat Bricks is started, or unset it to decide here.',
+        })
+      await instance()
+      const sealed = sealWorkerFaults({ ...faults, sinceMs: clock.nowMs() }, vault)
+      if (!sealed)
+        throw new Fault('vault_missing', 'There is no key to sign the setting with.', { remedy: 'Run npx phat start once: it makes one.' })
+      await store.saveWorkerFaults(sealed)
+    },
+  }
+}
