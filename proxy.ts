@@ -1,8 +1,8 @@
 import { type NextRequest, NextResponse } from 'next/server'
 import { accessToken } from '@/app/_server/access/access-token'
-import { letIn } from '@/app/_server/access/door'
-import { guard } from '@/app/_server/guard'
-import { problemResponse } from '@/app/_server/problem'
+import { letIn } from '@/app/_server/access/sign-in'
+import { problemResponse } from '@/app/_server/http/problem'
+import { guard } from '@/app/_server/routing/guard'
 import { atBase } from '@/app/_ui/base-path'
 
 /** Stands before every page and route but that of messages: Host, Origin, and that somebody has signed in. */

@@ -1,6 +1,6 @@
 import { createTestDatabase } from '@/engine/adapters/prisma/test-database'
 import { closeDatabase } from './database'
-import type { RouteContext } from './handle'
+import type { RouteContext } from './routing/handle'
 
 type Handler = (request: Request, context: RouteContext) => Promise<Response>
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { openApi } from '@/app/_server/openapi'
+import { openApi } from '@/app/_server/routing/openapi'
 import { bricks } from '@/bricks'
 import { main } from '@/engine/cli/main'
 import { type BrickDescription, catalogueOf, compile, describeBrick, findBrick, makeBundle, parseGraph } from '@/engine/core'

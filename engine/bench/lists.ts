@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { serveInstallation } from '../../app/_server/installed.fixture'
 import { ask } from '../../app/_server/test-api'
+import { serveInstallation } from '../../app/_server/testing/installed.fixture'
 import { GET as getChain } from '../../app/api/v1/chains/[chain]/route'
 import { GET as listTransactions } from '../../app/api/v1/chains/[chain]/transactions/route'
 import { GET as getDeployment } from '../../app/api/v1/deployments/[id]/route'

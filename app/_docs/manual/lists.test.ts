@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { openApi } from '@/app/_server/openapi'
+import { openApi } from '@/app/_server/routing/openapi'
 import { manualPages } from './pages'
 import { anchorOf } from './read-page'
 

@@ -1,6 +1,6 @@
 import { type Role, roleSchema, type Who } from '@/app/_schemas'
 import { database } from '../database'
-import { Refusal } from '../problem'
+import { Refusal } from '../http/problem'
 import { accessToken, isToken, underToken } from './access-token'
 import { readCookie } from './cookies'
 import { findPasses, hashOf, looksLike, type PassRow } from './pass-rows'

@@ -3,9 +3,9 @@ import type { Graph } from '@/engine/core'
 import { signInMessage } from '@/engine/core'
 import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
-import { type TestKey, testKey } from '../installed.fixture'
 import { member, places, proofBy, root, serveTeam, TOKEN, Visitor } from '../team/team.fixture'
-import { workflowToShow } from '../workflows'
+import { type TestKey, testKey } from '../testing/installed.fixture'
+import { workflowToShow } from '../workflows/workflows'
 import type { OperationName } from './rules'
 
 type Made = Record<'workflow' | 'deployment' | 'run', string>

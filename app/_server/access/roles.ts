@@ -1,8 +1,8 @@
 import { type Role, roleSchema } from '@/app/_schemas'
 import { database } from '../database'
-import { ownerSignedIn } from '../owner-session'
-import { Refusal } from '../problem'
+import { Refusal } from '../http/problem'
 import { asMember, type Caller, callerOf } from './caller'
+import { ownerSignedIn } from './owner-session'
 
 /** What roles are asked of: a request, or the headers of a page. */
 export type Asking = Pick<Request, 'headers'>

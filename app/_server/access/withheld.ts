@@ -1,8 +1,8 @@
 import type { DeploymentSummary, Run, RunSummary } from '@/app/_schemas'
 import type { RunEvent } from '@/engine/core'
-import { bundleFacts } from '../bundles'
+import { bundleFacts } from '../bundles/bundles'
 import { database } from '../database'
-import { Refusal } from '../problem'
+import { Refusal } from '../http/problem'
 import { callerOf } from './caller'
 import { type Asking, deploymentOf, ownersOf, workflowRoles } from './roles'
 

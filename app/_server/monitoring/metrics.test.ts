@@ -4,7 +4,7 @@ import { GET as metrics } from '@/app/metrics/route'
 import { GET as readyz } from '@/app/readyz/route'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { createEngineMetrics } from '@/engine/telemetry/engine-metrics'
-import { serveInstallation } from '../installed.fixture'
+import { serveInstallation } from '../testing/installed.fixture'
 
 const patient = { timeout: 30_000 }
 const CHAIN = '{chain="eip155:31337"}'

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Registry } from 'prom-client'
 import { log, shareAnswer } from '@/engine/telemetry'
-import { roomIn } from '../disk-room'
 import { installation, knowChains } from '../installation'
+import { roomIn } from './disk-space'
 import { writeMetrics } from './write-metrics'
 
 /** Prometheus gives a scrape ten seconds. */

@@ -3,8 +3,8 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { startLoopback } from '@/engine/adapters/http/loopback.fixture'
 import { log } from '@/engine/telemetry'
 import { startCollector } from '@/engine/telemetry/collector.fixture'
-import { problemResponse } from '../problem'
-import { noteOfRequest } from './request-facts'
+import { problemResponse } from '../http/problem'
+import { noteOfRequest } from '../http/request-facts'
 import { watchRequests } from './watch-requests'
 
 const [run, deployment, traceId] = [`0x${'1a'.repeat(32)}`, `0x${'2b'.repeat(32)}`, '3c'.repeat(16)]

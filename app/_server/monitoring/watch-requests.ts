@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { log, openTracing, spanIdOf, type Tracing, traceIdOf } from '@/engine/telemetry'
-import { type RequestFacts, requestFacts } from './request-facts'
+import { type RequestFacts, requestFacts } from '../http/request-facts'
 import { routeOf } from './route-of'
 
 const CHANNEL = 'http.server.request.start'

@@ -2,7 +2,7 @@ import { Counter, Gauge, Registry } from 'prom-client'
 import { deploymentStatusSchema, runEndSchema, runStatusSchema } from '@/engine/record/statuses'
 import type { Engine } from '@/engine/server'
 import packageJson from '@/package.json'
-import type { DiskRoom } from '../disk-room'
+import type { DiskRoom } from './disk-space'
 
 type Said<Case extends 'health' | 'tallies' | 'relayers'> = Awaited<ReturnType<Engine[Case]>>
 

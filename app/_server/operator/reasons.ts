@@ -1,6 +1,6 @@
 import { type RouteCall, type RouteReply, reasonListSchema, type routes } from '@/app/_schemas'
 import { database } from '../database'
-import { flushArrivals } from '../message-log'
+import { flushArrivals } from '../webhooks/message-log'
 import { catchUp, inDays, isChosen } from './scope'
 
 const MOST_REASONS = 200

@@ -21,8 +21,8 @@ import {
 } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import type { Store } from '@/engine/world'
-import { serveInstallation } from '../installed.fixture'
 import { ask } from '../test-api'
+import { serveInstallation } from '../testing/installed.fixture'
 
 // No engine runs until the last test.
 let installation: Installation

@@ -7,8 +7,8 @@ import { addPast, rowsRead } from '@/engine/adapters/prisma/history.fixture'
 import { deployGraph, feedGraph, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { closeDatabase } from '../database'
 import { closeInstallation, installation as served } from '../installation'
-import { serveInstallation } from '../installed.fixture'
 import { ask } from '../test-api'
+import { serveInstallation } from '../testing/installed.fixture'
 
 const DEPLOYMENTS = 10_000
 const RUNS = 30_000

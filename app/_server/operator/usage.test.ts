@@ -19,8 +19,8 @@ import {
 import { messageGraph } from '@/engine/runtime/testing/webhook.fixture'
 import type { Store } from '@/engine/world'
 import { database } from '../database'
-import { serveInstallation, type TestKey, testKey } from '../installed.fixture'
 import { ask } from '../test-api'
+import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
 
 const CHAIN = 'eip155:31337'
 const DAY_MS = 86_400_000

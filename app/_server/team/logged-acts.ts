@@ -1,7 +1,7 @@
 import type { operations, RouteReply, routes } from '@/app/_schemas'
 import type { OwnerAct } from '@/engine/core'
-import { ownerSignedIn } from '../owner-session'
-import type { Call } from '../use-case'
+import { ownerSignedIn } from '../access/owner-session'
+import type { Call } from '../http/use-case'
 
 /** What the log says beside who did what: never a secret, an RPC address or a graph. */
 export interface Told {

@@ -4,7 +4,7 @@ import { accessToken } from '../access/access-token'
 import { callerOf, whyNobody } from '../access/caller'
 import { good } from '../access/pass-rows'
 import { database, type Transaction } from '../database'
-import { Refusal } from '../problem'
+import { Refusal } from '../http/problem'
 import { NAMELESS } from './audit'
 
 /** A member as the API gives one. */

@@ -6,7 +6,7 @@ import { config } from '@/proxy'
 import { DAY_MS } from '../access/pass-rows'
 import { wrongTries } from '../access/wrong-tries'
 import { database } from '../database'
-import { testKey } from '../installed.fixture'
+import { testKey } from '../testing/installed.fixture'
 import { browserName } from './browser-name'
 import { member, proofBy, root, serveTeam, TOKEN, Visitor } from './team.fixture'
 

@@ -4,7 +4,7 @@ import { routePath } from '@/app/_client/api'
 import { operations, type Role, streamed } from '@/app/_schemas'
 import { proxy } from '@/proxy'
 import type { OperationName } from '../access/rules'
-import { serveInstallation, type TestKey } from '../installed.fixture'
+import { serveInstallation, type TestKey } from '../testing/installed.fixture'
 
 export const TOKEN = 'sixteen-letters-or-more'
 export const places = { ...operations, ...streamed }

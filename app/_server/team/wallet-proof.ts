@@ -4,10 +4,10 @@ import { type OwnerKey, ownerKeyOf, verifyText } from '@/engine/core'
 import { same } from '../access/access-token'
 import { hashOf } from '../access/pass-rows'
 import type { Transaction } from '../database'
+import { Refusal } from '../http/problem'
+import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 import { newId } from '../new-id'
-import { Refusal } from '../problem'
-import type { Call, Reply } from '../use-case'
 
 const GOOD_MS = 10 * 60_000
 

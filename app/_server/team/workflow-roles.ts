@@ -2,9 +2,9 @@ import { workflowRolesSchema } from '@/app/_schemas'
 import { callerOf } from '../access/caller'
 import { roleOn } from '../access/roles'
 import { database } from '../database'
-import { Refusal } from '../problem'
-import type { Call, Reply } from '../use-case'
-import { workflowUnknown } from '../workflow-rows'
+import { Refusal } from '../http/problem'
+import type { Call, Reply } from '../http/use-case'
+import { workflowUnknown } from '../queries/workflow-rows'
 import { changeTeam, findMember } from './member-rows'
 
 /** Says who may do what with a workflow. It answers for a deleted one too, whose deployments go on under its roles. */

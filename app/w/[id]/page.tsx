@@ -5,7 +5,7 @@ import { LARGE } from '../../_editor/canvas/draw'
 import { StillOverview } from '../../_editor/canvas/overview/still-overview'
 import { OpenEditor } from '../../_editor/open-editor'
 import { catalogue } from '../../_server/catalogue'
-import { workflowToShow } from '../../_server/workflows'
+import { workflowToShow } from '../../_server/workflows/workflows'
 import { sketches } from '../sketches'
 
 export const metadata: Metadata = { title: 'Workflow' }

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import { notFound } from 'next/navigation'
-import { readManual } from '@/app/_server/manual'
+import { readManual } from '@/app/_server/docs/manual'
 import { Contents } from '../../../_docs/manual/contents'
 import { manualPages } from '../../../_docs/manual/pages'
 import { TurnPage } from '../../../_docs/manual/turn-page'

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import { docsIndex } from '@/app/_server/docs-index'
+import { docsIndex } from '@/app/_server/docs/docs-index'
 
 /** Made once, with the app: what it holds changes only with the installation. */
 export const dynamic = 'force-static'

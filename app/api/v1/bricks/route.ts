@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { listBricks } from '@/app/_server/bricks'
-import { handle } from '@/app/_server/handle'
+import { listBricks } from '@/app/_server/docs/bricks'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listBricks, listBricks)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { listChains } from '@/app/_server/chains'
-import { handle } from '@/app/_server/handle'
+import { listChains } from '@/app/_server/chains/chains'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listChains, () => listChains())

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { listDeletedWorkflows } from '@/app/_server/deleted-workflows'
-import { handle } from '@/app/_server/handle'
+import { handle } from '@/app/_server/routing/handle'
+import { listDeletedWorkflows } from '@/app/_server/workflows/deleted-workflows'
 
 export const GET = handle(routes.listDeletedWorkflows, listDeletedWorkflows)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { makeDraft } from '@/app/_server/drafts'
-import { handle } from '@/app/_server/handle'
+import { handle } from '@/app/_server/routing/handle'
+import { makeDraft } from '@/app/_server/workflows/drafts'
 
 export const POST = handle(routes.makeDraft, makeDraft)

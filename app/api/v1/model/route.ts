@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { deleteModel, getModel, saveModel } from '@/app/_server/model'
+import { handle } from '@/app/_server/routing/handle'
+import { deleteModel, getModel, saveModel } from '@/app/_server/workflows/model'
 
 export const GET = handle(routes.getModel, getModel)
 export const PUT = handle(routes.saveModel, saveModel)

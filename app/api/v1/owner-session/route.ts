@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { closeOwnerSession, openOwnerSession } from '@/app/_server/owner-session'
+import { closeOwnerSession, openOwnerSession } from '@/app/_server/access/owner-session'
+import { handle } from '@/app/_server/routing/handle'
 
 export const POST = handle(routes.openOwnerSession, openOwnerSession)
 export const DELETE = handle(routes.closeOwnerSession, closeOwnerSession)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { quote } from '@/app/_server/quotes'
+import { quote } from '@/app/_server/estimates/quotes'
+import { handle } from '@/app/_server/routing/handle'
 
 export const POST = handle(routes.quote, quote)

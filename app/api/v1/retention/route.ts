@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { getRetention, saveRetention } from '@/app/_server/retention'
+import { handle } from '@/app/_server/routing/handle'
+import { getRetention, saveRetention } from '@/app/_server/runs/retention'
 
 export const GET = handle(routes.getRetention, getRetention)
 export const PUT = handle(routes.saveRetention, saveRetention)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { listSecrets } from '@/app/_server/secrets'
+import { listSecrets } from '@/app/_server/owners/secrets'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listSecrets, listSecrets)

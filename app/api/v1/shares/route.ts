@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { shareGraph } from '@/app/_server/shares'
+import { handle } from '@/app/_server/routing/handle'
+import { shareGraph } from '@/app/_server/workflows/shares'
 
 export const POST = handle(routes.shareGraph, shareGraph)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { listTemplates } from '@/app/_server/templates'
+import { handle } from '@/app/_server/routing/handle'
+import { listTemplates } from '@/app/_server/templates/templates'
 
 export const GET = handle(routes.listTemplates, listTemplates)

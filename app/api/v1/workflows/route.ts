@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { createWorkflow, listWorkflows } from '@/app/_server/workflows'
+import { handle } from '@/app/_server/routing/handle'
+import { createWorkflow, listWorkflows } from '@/app/_server/workflows/workflows'
 
 export const GET = handle(routes.listWorkflows, listWorkflows)
 export const POST = handle(routes.createWorkflow, createWorkflow)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { getChainContent } from '@/app/_server/chain-content'
-import { handle } from '@/app/_server/handle'
+import { getChainContent } from '@/app/_server/chains/chain-content'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getChainContent, getChainContent)

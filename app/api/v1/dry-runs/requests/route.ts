@@ -1,6 +1,6 @@
 import { streams } from '@/app/_schemas'
-import { serve } from '@/app/_server/handle'
-import { streamOutside } from '@/app/_server/outside-requests'
+import { streamOutside } from '@/app/_server/dry-runs/outside-requests'
+import { serve } from '@/app/_server/routing/handle'
 
 export const dynamic = 'force-dynamic'
 

@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { getWorkerFaults, saveWorkerFaults } from '@/app/_server/worker-faults'
+import { getWorkerFaults, saveWorkerFaults } from '@/app/_server/network/worker-faults'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getWorkerFaults, getWorkerFaults)
 export const PUT = handle(routes.saveWorkerFaults, saveWorkerFaults)

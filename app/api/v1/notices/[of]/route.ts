@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { deleteNoticePlace, putNoticePlace } from '@/app/_server/notices'
+import { deleteNoticePlace, putNoticePlace } from '@/app/_server/owners/notices'
+import { handle } from '@/app/_server/routing/handle'
 
 export const PUT = handle(routes.putNoticePlace, putNoticePlace)
 export const DELETE = handle(routes.deleteNoticePlace, deleteNoticePlace)

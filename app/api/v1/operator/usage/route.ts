@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
 import { getUsage } from '@/app/_server/operator/usage'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getUsage, getUsage)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { getOwner } from '@/app/_server/owners'
+import { getOwner } from '@/app/_server/owners/owners'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getOwner, getOwner)

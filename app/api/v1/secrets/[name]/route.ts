@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { deleteSecret, putSecret } from '@/app/_server/secrets'
+import { deleteSecret, putSecret } from '@/app/_server/owners/secrets'
+import { handle } from '@/app/_server/routing/handle'
 
 export const PUT = handle(routes.putSecret, putSecret)
 export const DELETE = handle(routes.deleteSecret, deleteSecret)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { getShare } from '@/app/_server/shares'
+import { handle } from '@/app/_server/routing/handle'
+import { getShare } from '@/app/_server/workflows/shares'
 
 export const GET = handle(routes.getShare, getShare)

@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { deleteWorkflow, getWorkflow, saveWorkflow } from '@/app/_server/workflows'
+import { handle } from '@/app/_server/routing/handle'
+import { deleteWorkflow, getWorkflow, saveWorkflow } from '@/app/_server/workflows/workflows'
 
 export const GET = handle(routes.getWorkflow, getWorkflow)
 export const PUT = handle(routes.saveWorkflow, saveWorkflow)

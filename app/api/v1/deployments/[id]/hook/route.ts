@@ -1,7 +1,7 @@
-import { chunksOf } from '@/app/_server/body'
-import { openMessageDoor } from '@/app/_server/message-door'
-import { receiveMessage } from '@/app/_server/messages'
-import { problemResponse } from '@/app/_server/problem'
+import { chunksOf } from '@/app/_server/http/body'
+import { problemResponse } from '@/app/_server/http/problem'
+import { openMessageDoor } from '@/app/_server/webhooks/fast-path'
+import { receiveMessage } from '@/app/_server/webhooks/messages'
 
 openMessageDoor()
 

@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { listMessages, sendTestMessage } from '@/app/_server/messages'
+import { handle } from '@/app/_server/routing/handle'
+import { listMessages, sendTestMessage } from '@/app/_server/webhooks/messages'
 
 export const GET = handle(routes.listMessages, listMessages)
 export const POST = handle(routes.sendTestMessage, sendTestMessage)

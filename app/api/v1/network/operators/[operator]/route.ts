@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { getOperator } from '@/app/_server/people'
+import { getOperator } from '@/app/_server/network/workers'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getOperator, getOperator)

@@ -1,6 +1,6 @@
 import { streams } from '@/app/_schemas'
-import { serve } from '@/app/_server/handle'
-import { streamRun } from '@/app/_server/run-events'
+import { serve } from '@/app/_server/routing/handle'
+import { streamRun } from '@/app/_server/runs/run-events'
 
 export const dynamic = 'force-dynamic'
 

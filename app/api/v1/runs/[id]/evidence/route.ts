@@ -1,5 +1,5 @@
 import { streams } from '@/app/_schemas'
-import { downloadEvidence } from '@/app/_server/evidence'
-import { serve } from '@/app/_server/handle'
+import { serve } from '@/app/_server/routing/handle'
+import { downloadEvidence } from '@/app/_server/runs/evidence'
 
 export const GET = serve(streams.runEvidence, downloadEvidence)

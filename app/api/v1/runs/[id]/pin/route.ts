@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { pinRun, unpinRun } from '@/app/_server/retention'
+import { handle } from '@/app/_server/routing/handle'
+import { pinRun, unpinRun } from '@/app/_server/runs/retention'
 
 export const PUT = handle(routes.pinRun, pinRun)
 export const DELETE = handle(routes.unpinRun, unpinRun)

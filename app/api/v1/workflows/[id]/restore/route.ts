@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { restoreWorkflow } from '@/app/_server/workflows'
+import { handle } from '@/app/_server/routing/handle'
+import { restoreWorkflow } from '@/app/_server/workflows/workflows'
 
 export const POST = handle(routes.restoreWorkflow, restoreWorkflow)

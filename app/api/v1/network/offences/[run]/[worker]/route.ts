@@ -1,5 +1,5 @@
 import { streams } from '@/app/_schemas'
-import { serve } from '@/app/_server/handle'
-import { downloadProof } from '@/app/_server/worker-faults'
+import { downloadProof } from '@/app/_server/network/worker-faults'
+import { serve } from '@/app/_server/routing/handle'
 
 export const GET = serve(streams.offenceProof, downloadProof)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
 import { pauseAsOperator } from '@/app/_server/operator/stops'
+import { handle } from '@/app/_server/routing/handle'
 
 export const POST = handle(routes.pauseAsOperator, pauseAsOperator)

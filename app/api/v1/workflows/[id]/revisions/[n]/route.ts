@@ -1,6 +1,6 @@
 import { routes } from '@/app/_schemas'
-import { handle } from '@/app/_server/handle'
-import { getRevision, labelRevision } from '@/app/_server/workflows'
+import { handle } from '@/app/_server/routing/handle'
+import { getRevision, labelRevision } from '@/app/_server/workflows/workflows'
 
 export const GET = handle(routes.getRevision, getRevision)
 export const PUT = handle(routes.labelRevision, labelRevision)

@@ -1,5 +1,5 @@
 import { routes } from '@/app/_schemas'
-import { getVersionDrawing } from '@/app/_server/drawings'
-import { handle } from '@/app/_server/handle'
+import { getVersionDrawing } from '@/app/_server/deployments/drawings'
+import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getVersionDrawing, getVersionDrawing)

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest'
+import notify from '@/bricks/notify/example.json'
+import { type Graph, parseGraph } from '@/engine/core'
+import { catalogue } from '../catalogue'
+import { compareBundles, type Permitted } from './compare-bundles'
+import { bundleToDeploy } from './compile'
+
+/** The example of Notify with some settings of its bricks changed, writing to its own feed unless said otherwise. */
+function version(
+  settings: Record<string, object> = {},
+  targets: Permitted['targets'] = { write: [{ chain: 'eip155:31337', contract: 'feed' }] },
+) {
+  const nodes = notify.nodes.map((node) => ({ ...node, config: { ...node.config, ...settings[node.id] } }))
+  const parsed = parseGraph({ ...notify, nodes })
+  if (!parsed.ok) throw new Error(parsed.diagnostics.map(({ message }) => message).join(' '))
+  const graph: Graph = parsed.graph
+  return { content: bundleToDeploy(graph).content, targets }
+}
+
+const differences = (before: Permitted, after: Permitted) =>
+  compareBundles(before, after, catalogue)
+    .filter(({ state }) => state !== 'kept')
+    .map(({ kind, what, state }) => `${state === 'added' ? '+' : '-'} ${kind} ${what}`)
+
+const told = { tell: { url: 'https://hooks.example.org/a' } }
+
+it('finds nothing between a version and itself, and lists what stays', () => {
+  expect(differences(version(told), version(told))).toEqual([])
+  expect(compareBundles(version(told), version(told), catalogue)).toContainEqual({ kind: 'host', what: 'hooks.example.org', state: 'kept' })
+})
+
+it('names hosts, effects and secrets that come and go', () => {
+  const next = version({ tell: { url: 'https://alerts.example.org/b' }, fetch: { auth: 'bearer', authValue: '{secret:MARKET_KEY}' } })
+  expect(differences(version(told), next)).toEqual([
+    '+ host alerts.example.org',
+    '+ secret MARKET_KEY → market.demo.invalid',
+    '+ effect tell a webhook at alerts.example.org',
+    '- host hooks.example.org',
+    '- effect tell a webhook at hooks.example.org',
+  ])
+})
+
+it('tells a known secret sent to another host from one that stays', () => {
+  const key = { auth: 'bearer', authValue: '{secret:MARKET_KEY}' }
+  const before = version({ ...told, fetch: { ...key, url: 'https://a.example.org/p' } })
+  const after = version({ ...told, fetch: { ...key, url: 'https://b.example.org/p' } })
+  expect(differences(before, after)).toContain('+ secret MARKET_KEY → b.example.org')
+})
+
+it('names the chains and contracts that are written to', () => {
+  const both = version(told, {
+    write: [
+      { chain: 'eip155:31337', contract: 'feed' },
+      { chain: 'eip155:1', contract: `0x${'ab'.repeat(20)}` },
+    ],
+  })
+  expect(differences(version(told), both)).toEqual([`+ target eip155:1 0x${'ab'.repeat(20)}`])
+  expect(differences(both, version(told))).toEqual([`- target eip155:1 0x${'ab'.repeat(20)}`])
+})
+
+it('gives each limit’s figures, more of it being new', () => {
+  const before = version(told)
+  const after = version({ ...told, fetch: { retries: 3 } })
+  const limit = compareBundles(before, after, catalogue).find(({ kind, what }) => kind === 'limit' && what === 'requests')
+  expect(limit).toMatchObject({ state: 'added', was: before.content.limits.requests, now: after.content.limits.requests })
+})

@@ -1,0 +1,63 @@
+import type { BudgetRequest, RouteCall, RouteResult, routes } from '@/app/_schemas'
+import { addressOf, ownerKeyOf } from '@/engine/core'
+import { database } from '../database'
+import { Refusal } from '../http/problem'
+import { installation } from '../installation'
+import { deploymentUnknown } from '../queries/deployment-rows'
+import { findChain } from './chain-reads'
+
+type Budgets = RouteResult<typeof routes.getBudgets>
+
+/** Gives the budgets of a chain with the names of deployments, and what was spent today. */
+async function viewBudgets(chain: string): Promise<Budgets> {
+  const { budgets, spentWei, spenders } = await installation().viewBudgets(chain)
+  const ids = budgets.flatMap(({ kind, subject }) => (kind === 'deployment' && subject ? [subject] : []))
+  const rows =
+    ids.length === 0 ? [] : await database().deployment.findMany({ where: { id: { in: ids } }, select: { id: true, name: true } })
+  return {
+    budgets: budgets.map(({ kind, subject, weiPerDay }) => ({
+      kind,
+      of: subject === '' ? null : kind === 'owner' ? addressOf(ownerKeyOf(subject)) : subject,
+      name: rows.find(({ id }) => id === subject)?.name ?? null,
+      weiPerDay: weiPerDay.toString(),
+    })),
+    spentWei: spentWei.toString(),
+    spenders: spenders.map(({ wei, owner, ...who }) => ({ ...who, owner: addressOf(ownerKeyOf(owner)), wei: wei.toString() })),
+  }
+}
+
+/** Lists what may be spent on gas on a chain. @throws {Fault} `chain_unknown`. */
+export async function getBudgets({ params: { chain } }: RouteCall<typeof routes.getBudgets>): Promise<Budgets> {
+  findChain(chain)
+  return viewBudgets(chain)
+}
+
+/** Sets a budget in place of the one there was. @throws {Fault} `chain_unknown`, `deployment_unknown`, `bad_address`. */
+export async function saveBudget({ params: { chain }, body }: RouteCall<typeof routes.saveBudget>): Promise<Budgets> {
+  findChain(chain)
+  const { kind, weiPerDay } = body
+  const subject = subjectOf(body)
+  if (
+    kind === 'deployment' &&
+    subject !== '' &&
+    !(await database().deployment.findUnique({ where: { id: subject }, select: { id: true } }))
+  )
+    throw deploymentUnknown(subject)
+  await installation().saveBudget({ chain, kind, subject, weiPerDay: BigInt(weiPerDay) })
+  return viewBudgets(chain)
+}
+
+/** Takes a budget away, where there is one. @throws {Fault} `chain_unknown`, `bad_address`. */
+export async function deleteBudget({ params: { chain }, query }: RouteCall<typeof routes.deleteBudget>): Promise<Budgets> {
+  findChain(chain)
+  const { kind, of = null } = query
+  await installation().deleteBudget({ chain, kind, subject: subjectOf({ kind, of }) })
+  return viewBudgets(chain)
+}
+
+/** Whom a budget holds, as it is kept: an owner by key, however the address is written. */
+function subjectOf({ kind, of }: Pick<BudgetRequest, 'kind' | 'of'>): string {
+  if (of === null || of === '') return ''
+  if (kind === 'all') throw new Refusal('bad_request', 'of: A budget for all together is nobody’s own.', 'Leave “of” out.')
+  return kind === 'owner' ? ownerKeyOf(of) : of.toLowerCase()
+}

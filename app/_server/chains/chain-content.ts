@@ -1,0 +1,189 @@
+import * as z from 'zod'
+import { hex32, type RouteCall, type RouteResult, type relayedSchema, type routes, type transactionPurposeSchema } from '@/app/_schemas'
+import { quorumOf, readBundle } from '@/engine/core'
+import type { Nonce } from '@/prisma/client/client'
+import { bundleTexts } from '../bundles/bundles'
+import { type Database, database } from '../database'
+import { viewTargetsOn } from '../deployments/target-views'
+import { newestVersions } from '../queries/deployment-rows'
+import { findChain } from './chain-reads'
+import { whyReverted } from './why-reverted'
+
+type ChainContent = RouteResult<typeof routes.getChainContent>
+
+/** Feeds are read one by one: the newest deployments’ are enough to look at. */
+const MOST_DEPLOYMENTS = 30
+
+/** The deployments whose signer sets are listed, newest first. */
+const MOST_SETS = 100
+
+/** Gives what this installation keeps on a chain. */
+export async function getChainContent({ params: { chain } }: RouteCall<typeof routes.getChainContent>): Promise<ChainContent> {
+  findChain(chain)
+  const db = database()
+  const [spent, feeds, signerSets] = await Promise.all([
+    db.spending.findUnique({ where: { chain } }),
+    feedsOn(db, chain),
+    signerSetsOn(db, chain),
+  ])
+  return {
+    spent: { settlements: spent?.settlements ?? 0, gas: spent?.gas.toFixed() ?? '0', wei: spent?.wei.toFixed() ?? '0' },
+    feeds,
+    signerSets,
+  }
+}
+
+async function feedsOn(db: Database, chain: string): Promise<ChainContent['feeds']> {
+  const rows = await db.deployment.findMany({
+    where: { status: { not: 'closed' } },
+    select: { id: true, name: true },
+    orderBy: [{ createdMs: 'desc' }, { id: 'desc' }],
+    take: MOST_DEPLOYMENTS,
+  })
+  const versions = await newestVersions(
+    db,
+    rows.map(({ id }) => id),
+  )
+  const texts = await bundleTexts(
+    db,
+    [...versions.values()].map(({ bundleId }) => bundleId),
+  )
+  const feeds = await Promise.all(
+    rows.map(async (row) => {
+      const version = versions.get(row.id)
+      const text = texts.get(version?.bundleId ?? '')
+      if (!version || text === undefined) return []
+      const { content } = readBundle(text, version.bundleId)
+      const views = await viewTargetsOn(content, version.act.terms, hex32.parse(row.id), new Map([[chain, findChain(chain)]]))
+      return views.flatMap(({ node, address, feed }) =>
+        feed ? [{ deployment: { id: row.id, name: row.name }, node, address, description: feed.description, now: feed.now }] : [],
+      )
+    }),
+  )
+  return feeds.flat()
+}
+
+const signerSetSchema = z.object({
+  id: z.string(),
+  name: z.string(),
+  version: z.int(),
+  epoch: z.int(),
+  members: z.int(),
+  status: z.string(),
+})
+
+/** The newest signer set of each deployment, that of the newest deployment first. */
+async function signerSetsOn(db: Database, chain: string): Promise<ChainContent['signerSets']> {
+  const rows = signerSetSchema.array().parse(
+    await db.$queryRaw`select d.id, d.name, newest.version, newest.epoch, jsonb_array_length(newest.members) as members, newest.status
+      from deployment d cross join lateral (
+        select version, epoch, members, status from signer_set
+        where deployment_id = d.id and chain = ${chain} order by epoch desc, version desc limit 1
+      ) as newest
+      order by d.created_ms desc, d.id desc limit ${MOST_SETS}`,
+  )
+  return rows
+    .filter(({ members }) => members > 0)
+    .map(({ id, name, members, ...set }) => ({ deployment: { id, name }, ...set, members, quorum: quorumOf(members).q }))
+}
+
+const namesOf = async (db: Database, ids: readonly string[]): Promise<Map<string, string>> =>
+  new Map(
+    (await db.deployment.findMany({ where: { id: { in: [...new Set(ids)] } }, select: { id: true, name: true } })).map(({ id, name }) => [
+      id,
+      name,
+    ]),
+  )
+
+/** Lists what the relayer sent to a chain, newest first. */
+export async function listTransactions({
+  params: { chain },
+  query: { account, before, limit },
+}: RouteCall<typeof routes.listTransactions>): Promise<RouteResult<typeof routes.listTransactions>> {
+  const at = findChain(chain)
+  const db = database()
+  const former = await db.account.findMany({ where: { chain, isFormer: true }, select: { address: true } })
+  const address = account?.toLowerCase() ?? { notIn: former.map((one) => one.address) }
+  const rows = await db.nonce.findMany({
+    where: { chain, address, ...(before === undefined ? {} : { nonce: { lt: before } }) },
+    orderBy: { nonce: 'desc' },
+    take: limit + 1,
+  })
+  const page = rows.slice(0, limit)
+  // By their runs: a settlement that reverted has moved on to another nonce.
+  const settlements = await db.settlement.findMany({
+    where: { chain, runId: { in: page.flatMap(({ purpose, ref }) => (purpose === 'settlement' ? ref.split('/', 1) : [])) } },
+    include: { run: { include: { deployment: { select: { id: true, name: true } } } } },
+  })
+  const names = await namesOf(
+    db,
+    page.flatMap(({ purpose, ref }) => (purpose === 'signer_set' ? [ref.split('/')[0] ?? ''] : [])),
+  )
+  const [newest, reasons] = await Promise.all([newestOf(db, page), whyReverted(at, page)])
+  return {
+    more: rows.length > limit,
+    transactions: page.flatMap((row): z.input<typeof relayedSchema>[] => {
+      const purpose = purposeOf(row, settlements, names)
+      if (!purpose) return []
+      return [
+        {
+          nonce: row.nonce,
+          status: statusSchema.parse(row.status),
+          hash: row.txHash,
+          block: row.blockNumber === null ? null : Number(row.blockNumber),
+          to: row.to,
+          createdMs: Number(row.createdMs),
+          newest: newest.get(row.nonce) ?? null,
+          reason: reasons.get(row.nonce) ?? null,
+          for: purpose,
+        },
+      ]
+    }),
+  }
+}
+
+/** The newest transaction signed for each nonce that waits. */
+async function newestOf(db: Database, rows: readonly Nonce[]): Promise<Map<number, string>> {
+  const open = rows.filter(({ status }) => status === 'open')
+  if (open.length === 0) return new Map()
+  const signed = await db.tx.findMany({
+    where: {
+      chain: open[0]?.chain ?? '',
+      address: { in: open.map(({ address }) => address) },
+      nonce: { in: open.map(({ nonce }) => nonce) },
+    },
+    select: { nonce: true, hash: true },
+    orderBy: { createdMs: 'asc' },
+  })
+  return new Map(signed.map(({ nonce, hash }) => [nonce, hash]))
+}
+
+const statusSchema = z.enum(['open', 'mined', 'reverted', 'abandoned'])
+
+interface Settled {
+  nonce: number
+  account: string
+  runId: string
+  slot: number
+  delivered: boolean | null
+  run: { number: number; deployment: { id: string; name: string } }
+}
+
+function purposeOf(
+  { purpose, ref, nonce, address, to }: Nonce,
+  settlements: readonly Settled[],
+  names: ReadonlyMap<string, string>,
+): z.input<typeof transactionPurposeSchema> | undefined {
+  if (purpose === 'feed') return { purpose, feed: ref }
+  if (purpose === 'withdrawal') return { purpose, to }
+  if (purpose === 'signer_set') {
+    const [id = '', version] = ref.split('/')
+    const name = names.get(id)
+    return { purpose, deployment: name === undefined ? null : { id, name }, version: version === undefined ? null : Number(version) }
+  }
+  const settled = settlements.find((one) => `${one.runId}/${one.slot}` === ref.split('#')[0])
+  if (purpose !== 'settlement' || !settled) return undefined
+  const { runId, slot, run } = settled
+  const delivered = settled.nonce === nonce && settled.account === address ? settled.delivered : null
+  return { purpose, run: { id: runId, number: run.number, slot }, deployment: run.deployment, delivered }
+}

@@ -1,0 +1,120 @@
+import {
+  BaseError,
+  createPublicClient,
+  http,
+  type PublicClient,
+  RpcRequestError,
+  TransactionNotFoundError,
+  TransactionReceiptNotFoundError,
+} from 'viem'
+import type { ChainBlock, ChainTransaction, RouteCall, RouteReply, routes } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import type { Chain } from '@/engine/server'
+import { installation } from '../installation'
+import { decodeCall, decodeEvent } from './decode-transaction'
+
+const TIMEOUT_MS = 5_000
+/** Pages ask every few seconds; what is asked within one is answered once. */
+const KEPT_MS = 900
+
+/** A chain of this installation. @throws {Fault} `chain_unknown`. */
+export function findChain(id: string): Chain {
+  const chain = installation().chains.get(id)
+  if (chain) return chain
+  throw new Fault('chain_unknown', `This installation has no chain ${id}.`, { remedy: 'Choose one of the list of chains.' })
+}
+
+/** Lists the newest blocks of the local chain, or those before one. */
+export async function listBlocks({
+  params: { chain: id },
+  query: { before, limit },
+}: RouteCall<typeof routes.listBlocks>): Promise<RouteReply<typeof routes.listBlocks>> {
+  const chain = localChain(id)
+  return kept(`${chain.settings.rpcUrls[0]} ${before} ${limit}`, () =>
+    reading(chain, async (client) => {
+      const newest = before === undefined ? await client.getBlockNumber() : BigInt(before) - 1n
+      const numbers = Array.from({ length: limit }, (_, back) => newest - BigInt(back)).filter((number) => number >= 0n)
+      return { blocks: await Promise.all(numbers.map((number) => readBlock(client, number))) }
+    }),
+  )
+}
+
+/** Gives a transaction of the local chain, decoded. @throws {Fault} `transaction_unknown`. */
+export async function getTransaction({ params: { chain: id, hash } }: RouteCall<typeof routes.getTransaction>): Promise<ChainTransaction> {
+  const chain = localChain(id)
+  return reading(chain, async (client) => {
+    const [transaction, receipt] = await Promise.all([client.getTransaction({ hash }), client.getTransactionReceipt({ hash })]).catch(
+      (error: unknown) => {
+        if (error instanceof TransactionNotFoundError || error instanceof TransactionReceiptNotFoundError)
+          throw new Fault('transaction_unknown', `${chain.settings.name} has no mined transaction ${hash}.`, {
+            remedy: 'Wait until it is in a block, or look for it in the list.',
+          })
+        throw error
+      },
+    )
+    const block = await client.getBlock({ blockNumber: receipt.blockNumber })
+    return {
+      hash,
+      block: Number(receipt.blockNumber),
+      timeMs: Number(block.timestamp) * 1000,
+      status: receipt.status,
+      from: transaction.from,
+      to: transaction.to,
+      valueWei: transaction.value.toString(),
+      gasUsed: Number(receipt.gasUsed),
+      gasPriceWei: receipt.effectiveGasPrice.toString(),
+      feeWei: (receipt.gasUsed * receipt.effectiveGasPrice).toString(),
+      call: decodeCall(transaction.input),
+      input: transaction.input,
+      events: receipt.logs.map(({ address, data, topics }) => ({ address, event: decodeEvent({ data, topics }) })),
+    }
+  })
+}
+
+function localChain(id: string): Chain {
+  const chain = findChain(id)
+  if (chain.settings.local) return chain
+  throw new Fault('chain_not_local', `${chain.settings.name} is not run by this installation.`, {
+    remedy: 'Look at its blocks in an explorer of that chain.',
+  })
+}
+
+async function reading<T>({ settings: { name, rpcUrls } }: Chain, read: (client: PublicClient) => Promise<T>): Promise<T> {
+  const client = createPublicClient({ transport: http(rpcUrls[0], { timeout: TIMEOUT_MS, retryCount: 0 }), cacheTime: 0 })
+  try {
+    return await read(client)
+  } catch (error) {
+    if (!(error instanceof BaseError) || error.walk((cause) => cause instanceof RpcRequestError) instanceof RpcRequestError) throw error
+    throw new Fault('chain_unreachable', `${name} cannot be reached.`, {
+      remedy: 'Look at the log of phat start: the chain is started again when it ends.',
+      retry: true,
+      cause: error,
+    })
+  }
+}
+
+/** Not kept by its number: after a reorganisation, that is another block’s. */
+async function readBlock(client: PublicClient, number: bigint): Promise<ChainBlock> {
+  const { hash, timestamp, gasUsed, gasLimit, transactions } = await client.getBlock({ blockNumber: number })
+  return {
+    number: Number(number),
+    hash,
+    timeMs: Number(timestamp) * 1000,
+    gasUsed: Number(gasUsed),
+    gasLimit: Number(gasLimit),
+    transactions: [...transactions],
+  }
+}
+
+const answers = new Map<string, { atMs: number; answer: Promise<unknown> }>()
+
+function kept<T>(key: string, load: () => Promise<T>): Promise<T> {
+  const nowMs = Date.now()
+  for (const [old, { atMs }] of answers) if (nowMs - atMs > KEPT_MS) answers.delete(old)
+  const known = answers.get(key)
+  // One key always holds the answer of one question.
+  if (known) return known.answer as Promise<T>
+  const answer = load()
+  answers.set(key, { atMs: nowMs, answer })
+  return answer
+}

@@ -1,0 +1,151 @@
+import { privateKeyToAddress } from 'viem/accounts'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { ChainNodes, ChainPreset, ChainSettings, ChainSurvey, Problem } from '@/app/_schemas'
+import { GET as presets } from '@/app/api/v1/chain-presets/route'
+import { PUT as change, DELETE as remove } from '@/app/api/v1/chain-settings/[chain]/route'
+import { POST as add, GET as list } from '@/app/api/v1/chain-settings/route'
+import { POST as survey } from '@/app/api/v1/chain-surveys/route'
+import { GET as nodes } from '@/app/api/v1/chains/[chain]/nodes/route'
+import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
+import { fundLocal, startAnvil } from '@/engine/adapters/evm'
+import { type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
+import { openVault } from '@/engine/adapters/vault'
+import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { ask } from '../test-api'
+import { serveInstallation } from '../testing/installed.fixture'
+import { gasRatios } from './chains'
+
+vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 })
+
+const chain = 'eip155:7331'
+let node: PublicNode
+let installation: Installation
+let deployment: `0x${string}`
+
+beforeAll(async () => {
+  node = await startPublicNode({ blockTimeSeconds: 1 }, { eth_getBlockByNumber: ([at]) => (at === 'safe' ? null : undefined) })
+  installation = await serveInstallation({ isRunning: false })
+  const { host } = new URL(node.url)
+  installation.settings.allow.push(host)
+  process.env.PHAT_ALLOW_HOSTS = `${process.env.PHAT_ALLOW_HOSTS},${host}`
+  await installation.engine.start()
+})
+afterAll(async () => {
+  await installation.close()
+  await node.close()
+})
+
+const settings = async () => (await ask<{ chains: ChainSettings[] }>(list)).body.chains
+const find = async (id = chain) => (await settings()).find((one) => one.id === id)
+
+test('chains that are known by name come with their coins and addresses', async () => {
+  const { body } = await ask<{ presets: ChainPreset[] }>(presets)
+  expect(body.presets).toHaveLength(18)
+  expect(body.presets.find(({ id }) => id === 'eip155:420420419')).toMatchObject({ name: 'Polkadot Hub', symbol: 'DOT', isTest: false })
+  expect(body.presets.every(({ rpcUrls }) => rpcUrls.every((url) => url.startsWith('https://')))).toBe(true)
+})
+
+test('a node in a private network is asked only where the operator allows it', async () => {
+  const other = await startAnvil({ chainId: 99 })
+  try {
+    const body = { rpcUrl: `${other.url}/v3/a-key` }
+    const refused = await ask<Problem>(survey, { method: 'POST', body })
+    expect(refused).toMatchObject({ status: 422, body: { code: 'http_refused_address' } })
+    expect(JSON.stringify(refused.body)).not.toContain('a-key')
+    const added = await ask<Problem>(add, { method: 'POST', body: { name: 'Private', rpcUrls: [body.rpcUrl] } })
+    expect(added.body.code).toBe('http_refused_address')
+  } finally {
+    await other.stop()
+  }
+})
+
+test('an address that is none of HTTP is refused by a sentence', async () => {
+  const { status, body } = await ask<Problem>(survey, { method: 'POST', body: { rpcUrl: 'wss://node.example' } })
+  expect(status).toBe(400)
+  expect(body.detail).toContain('Write the RPC address that begins with https://.')
+})
+
+test('a node says what its chain is like', async () => {
+  const { body } = await ask<ChainSurvey>(survey, { method: 'POST', body: { rpcUrl: node.url } })
+  expect(body).toMatchObject({ id: chain, feeKind: 'eip1559', tags: { safe: false, finalized: true }, logRange: 10_000, isAdded: false })
+})
+
+test('a chain that is added names whom to fund, goes on once they are, and a feed settles there', async () => {
+  const added = await ask(add, { method: 'POST', body: { name: 'Second chain', rpcUrls: [`${node.url}/?key=a-secret`] } })
+  expect(added).toMatchObject({ status: 202, body: { id: chain } })
+  const again = await ask<Problem>(add, { method: 'POST', body: { name: 'Second chain', rpcUrls: [node.url] } })
+  expect(again).toMatchObject({ status: 409, body: { code: 'chain_known' } })
+
+  const accounts = await vi.waitFor(async () => {
+    const found = (await find())?.setup?.accounts ?? []
+    expect(found).toHaveLength(2)
+    return found
+  }, 60_000)
+  const { keys } = openVault(installation.settings.phatDir)
+  expect(accounts.map(({ address }) => address)).toEqual([keys.deployer, keys.relayer].map((key) => privateKeyToAddress(key)))
+  expect(accounts.every(({ neededWei }) => BigInt(neededWei) > 0n)).toBe(true)
+  // Just what is named has to do.
+  for (const { address, neededWei } of accounts) await fundLocal(node.anvil.url, address, BigInt(neededWei))
+
+  const ready = await vi.waitFor(async () => {
+    const found = await find()
+    expect(found?.state, JSON.stringify(found?.setup)).toBe('ready')
+    return found
+  }, 90_000)
+  expect(ready?.setup).toMatchObject({ step: 'done', problem: null, trial: expect.stringMatching(/^0x[0-9a-f]{64}$/) })
+  expect(JSON.stringify(await settings())).not.toContain('a-secret')
+
+  expect(gasRatios().get(chain)).toBe(1)
+
+  const targets = { write: [{ chain, contract: 'feed' as const }] }
+  deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4, { targets })
+  const { run } = await untilEnded(installation.engine, await pressRun(installation, deployment), 120_000)
+  expect(run.status, run.reason).toBe('settled')
+
+  const inUse = await ask<Problem>(remove, { method: 'DELETE', params: { chain } })
+  expect(inUse).toMatchObject({ status: 409, body: { code: 'chain_in_use', detail: '“A feed” writes to this chain.' } })
+})
+
+test('a further node is held to the allowed addresses too, and each node says how it stands', async () => {
+  const fork = await startPublicNode({ blockTimeSeconds: 1 })
+  const { host } = new URL(fork.url)
+  process.env.PHAT_ALLOW_HOSTS = `${process.env.PHAT_ALLOW_HOSTS},${host}`
+  try {
+    const refused = await ask<Problem>(change, { method: 'PUT', params: { chain }, body: { addRpcUrls: [fork.url] } })
+    expect(refused.body.code).toBe('http_refused_address')
+  } finally {
+    await fork.close()
+  }
+  const { body } = await ask<ChainNodes>(nodes, { params: { chain } })
+  expect(body.nodes).toMatchObject([{ host: new URL(node.url).host, agrees: true, problem: null }])
+})
+
+test('settings that are changed count at once; the first chain stays', async () => {
+  const finality = { tag: 'latest', confirmations: 3, timeoutMs: 60_000 } as const
+  expect(await ask(change, { method: 'PUT', params: { chain }, body: { name: 'Renamed', finality } })).toMatchObject({ status: 200 })
+  await vi.waitFor(async () => expect(await find()).toMatchObject({ name: 'Renamed', settings: { finality } }), 20_000)
+  const first = await ask<Problem>(remove, { method: 'DELETE', params: { chain: 'eip155:31337' } })
+  expect(first).toMatchObject({ status: 409, body: { code: 'chain_first' } })
+})
+
+test('a finality tag that the chain does not know is not saved', async () => {
+  const body = { finality: { tag: 'safe', confirmations: 0, timeoutMs: 60_000 } }
+  expect(await ask(change, { method: 'PUT', params: { chain }, body })).toMatchObject({
+    status: 422,
+    body: { code: 'finality_tag_unsupported' },
+  })
+})
+
+test('a chain stays while it wakes a deployment; one that wrote to it can still be looked at once that is removed', async () => {
+  await installation.engine.act(installation.owner.act('close', deployment))
+  const woken = await deployGraph(installation, feedGraph(installation.source.origin, { brick: 'new-block', config: { chain } }), 4)
+  await installation.engine.act(installation.owner.act('pause', woken))
+  expect(await ask(remove, { method: 'DELETE', params: { chain } })).toMatchObject({
+    status: 409,
+    body: { detail: 'This chain wakes “A feed”.' },
+  })
+  await installation.engine.act(installation.owner.act('close', woken))
+  expect(await ask(remove, { method: 'DELETE', params: { chain } })).toMatchObject({ status: 200 })
+  await vi.waitFor(async () => expect(await find()).toBeUndefined(), 20_000)
+  expect(await ask(getDeployment, { params: { id: deployment } })).toMatchObject({ status: 200, body: { targets: [] } })
+})

@@ -1,0 +1,146 @@
+import * as z from 'zod'
+import type { RouteCall, RouteResult, routes } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import type { ChainSettingsView } from '@/engine/server'
+import { database } from '../database'
+import { installation } from '../installation'
+import { presets } from './chain-presets'
+import { findChain } from './chain-reads'
+import { symbolOf } from './chains'
+
+/** Lists chains that are known by name. */
+export async function listChainPresets(): Promise<RouteResult<typeof routes.listChainPresets>> {
+  const added = addedChains()
+  return { presets: presets.map((preset) => ({ ...preset, symbol: symbolOf(preset.id, false), isAdded: added.has(preset.id) })) }
+}
+
+const addedChains = (): Set<string> =>
+  new Set(
+    installation()
+      .listChainSettings()
+      .flatMap(({ id, state }) => (state === 'reading' ? [] : [id])),
+  )
+
+/** Asks a node about its chain. @throws {Fault} `chain_unreachable`, `chain_refused`, `http_refused_address`. */
+export async function surveyChain({
+  body: { rpcUrl },
+}: RouteCall<typeof routes.surveyChain>): Promise<RouteResult<typeof routes.surveyChain>> {
+  const { chainId, gasPriceWei, isOnDemand: _, ...found } = await installation().surveyNode(rpcUrl)
+  const id = `eip155:${chainId}`
+  const name = presets.find((preset) => preset.id === id)?.name ?? `Chain ${chainId}`
+  return { id, name, symbol: symbolOf(id, false), gasPriceWei: String(gasPriceWei), isAdded: addedChains().has(id), ...found }
+}
+
+/** Lists the chains’ settings, without their RPC addresses. */
+export async function listChainSettings(): Promise<RouteResult<typeof routes.listChainSettings>> {
+  return { chains: installation().listChainSettings().flatMap(present) }
+}
+
+function present({ id, state, settings, ...chain }: ChainSettingsView): RouteResult<typeof routes.listChainSettings>['chains'] {
+  if (state === 'removed') return []
+  const name = settings?.name ?? presets.find((preset) => preset.id === id)?.name ?? id
+  const fees = settings && { ...settings.fees, capWei: String(settings.fees.capWei) }
+  return [
+    { ...chain, id, state, name, symbol: symbolOf(id, settings?.local ?? false), settings: settings && fees && { ...settings, fees } },
+  ]
+}
+
+/** Adds a chain, which an engine then sets up. @throws {Fault} `chain_known`, and what its nodes say. */
+export async function addChain({ body }: RouteCall<typeof routes.addChain>): Promise<RouteResult<typeof routes.addChain>> {
+  return { id: await installation().addChain(body) }
+}
+
+/** Changes a chain’s settings. @throws {Fault} `chain_unknown`, `chain_without_node`, and what its nodes say. */
+export async function changeChain({
+  params: { chain },
+  body: { fees, ...change },
+}: RouteCall<typeof routes.changeChain>): Promise<RouteResult<typeof routes.changeChain>> {
+  await installation().changeChain(chain, { ...change, ...(fees ? { fees: { ...fees, capWei: BigInt(fees.capWei) } } : {}) })
+  return { id: chain }
+}
+
+const AWAITED_MS = 3_600_000
+const usersSchema = z.array(z.object({ name: z.string() }))
+
+function namesOf(users: z.output<typeof usersSchema>): string {
+  const names = users.slice(0, 3).map(({ name }) => `“${name}”`)
+  return `${names.join(', ')}${users.length > 3 ? ' and others' : ''}`
+}
+
+/** Removes a chain that nothing writes to or is woken by. @throws {Fault} `chain_in_use`, `chain_first`, `chain_unknown`. */
+export async function removeChain({
+  params: { chain },
+}: RouteCall<typeof routes.removeChain>): Promise<RouteResult<typeof routes.removeChain>> {
+  const users = usersSchema.parse(
+    await database().$queryRaw`select d.name from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
+      where d.status <> 'closed' and jsonb_path_exists(v.signed_act, '$.act.terms.targets.*[*].chain ? (@ == $chain)', jsonb_build_object('chain', ${chain}::text))
+      order by d.created_ms desc limit 4`,
+  )
+  if (users.length > 0)
+    throw new Fault('chain_in_use', `${namesOf(users)} ${users.length > 1 ? 'write' : 'writes'} to this chain.`, {
+      remedy: 'Close them, or deploy them anew with another target, and remove the chain then.',
+    })
+  const woken = usersSchema.parse(
+    await database().$queryRaw`select d.name from deployment d join chain_cursor c on c.deployment_id = d.id
+      where d.status <> 'closed' and c.chain = ${chain} order by d.created_ms desc limit 4`,
+  )
+  if (woken.length > 0)
+    throw new Fault('chain_in_use', `This chain wakes ${namesOf(woken)}.`, {
+      remedy: 'Close them, or deploy them anew with another trigger, and remove the chain then.',
+    })
+  // Older ones would keep a chain that is gone from ever being removed.
+  const waiting = { chain, status: { in: ['signed', 'broadcast', 'included'] }, createdMs: { gt: Date.now() - AWAITED_MS } }
+  if (await database().settlement.findFirst({ where: waiting, select: { slot: true } }))
+    throw new Fault('chain_in_use', 'A settlement on this chain is not final yet.', {
+      remedy: 'Remove the chain once it is, or in an hour.',
+    })
+  await installation().removeChain(chain)
+  return { id: chain }
+}
+
+const healthSchema = z.object({
+  nodes: z.array(z.object({ chain: z.string(), host: z.string(), asked: z.int(), failed: z.int() })),
+})
+
+/** Asks each node of a chain how it stands. @throws {Fault} `chain_unknown`. */
+export async function listChainNodes({
+  params: { chain },
+}: RouteCall<typeof routes.listChainNodes>): Promise<RouteResult<typeof routes.listChainNodes>> {
+  const [nodes, figures] = await Promise.all([installation().compareNodes(chain), askedFigures()])
+  return {
+    nodes: nodes.map(({ head, host, ...node }) => {
+      const own = figures?.filter((figure) => figure.chain === chain && figure.host === host)
+      const sum = (count: 'asked' | 'failed') => own?.reduce((total, figure) => total + figure[count], 0) ?? null
+      return {
+        ...node,
+        host,
+        head: head && { number: Number(head.number), timeMs: head.timeMs },
+        asked: sum('asked'),
+        failed: sum('failed'),
+      }
+    }),
+  }
+}
+
+/** What this web app and the engine beside it have asked; null where that runs elsewhere. */
+async function askedFigures() {
+  const url = process.env.ENGINE_URL
+  if (!url) return null
+  try {
+    const reply = await fetch(`${url}/health`, { signal: AbortSignal.timeout(2_000) })
+    return [...healthSchema.parse(await reply.json()).nodes, ...(await installation().nodeFigures())]
+  } catch {
+    // How often it asks is worth a figure, not an error.
+    return null
+  }
+}
+
+/** Has an engine push a waiting transaction. @throws {Fault} `chain_unknown`, `transaction_over`, `engine_down`. */
+export async function pushTransaction({
+  params: { chain },
+  body,
+}: RouteCall<typeof routes.pushTransaction>): Promise<RouteResult<typeof routes.pushTransaction>> {
+  findChain(chain)
+  await installation().pushTransaction({ chain, ...body })
+  return { nonce: body.nonce }
+}

@@ -1,0 +1,130 @@
+import { type Deployment, hex32, type RouteCall, type RouteResult, type routes } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
+import type { DeliverySpec } from '@/bricks/kit'
+import { type BundleContent, findBrick, readBundle, signedActSchema } from '@/engine/core'
+import { seenDeployments } from '../access/hidden'
+import { catalogue } from '../catalogue'
+import { type Database, database } from '../database'
+import { pageOf, readCursor } from '../http/pagination'
+import { installation } from '../installation'
+import { presentNotices } from '../owners/notices'
+import { deploymentUnknown, toSummaries, type VersionTerms, withTerms } from '../queries/deployment-rows'
+import { findFailing } from '../queries/failing'
+import { isAhead } from '../queries/workflow-rows'
+import { findDrawing } from './drawings'
+import { viewTargetsOn } from './target-views'
+import { viewWatch } from './watch-view'
+
+/** Lists deployments, newest first. */
+export async function listDeployments(
+  { query: { owner, workflow, status, failing, limit, before } }: RouteCall<typeof routes.listDeployments>,
+  request: Request,
+): Promise<RouteResult<typeof routes.listDeployments>> {
+  const db = database()
+  const rows = await db.deployment.findMany({
+    where: {
+      AND: await seenDeployments(request),
+      ...(owner ? { ownerKey: owner } : {}),
+      ...(workflow ? { workflowId: workflow } : {}),
+      ...(status ? { status } : {}),
+      ...(failing ? { id: { in: [...(await findFailing(db)).keys()] } } : {}),
+      ...(before === undefined ? {} : olderThan(before)),
+    },
+    include: { cursor: true },
+    orderBy: [{ createdMs: 'desc' }, { id: 'desc' }],
+    ...(limit === undefined ? {} : { take: limit + 1 }),
+  })
+  const { page, cursor } = pageOf(rows, limit, ({ createdMs }) => createdMs)
+  return { deployments: await toSummaries(db, page), cursor }
+}
+
+/** What comes after a cursor. The time stands alone in front, so that an index leads there. */
+function olderThan(cursor: string) {
+  const { atMs: createdMs, id } = readCursor(cursor, hex32)
+  return { createdMs: { lte: createdMs }, OR: [{ createdMs: { lt: createdMs } }, { id: { lt: id } }] }
+}
+
+/** Gives a deployment with its versions and what its feeds say. @throws {Fault} `deployment_unknown`. */
+export async function getDeployment({
+  params: { id },
+}: RouteCall<typeof routes.getDeployment>): Promise<RouteResult<typeof routes.getDeployment>> {
+  const db = database()
+  const row = await findDeployment(db, id)
+  const [summary] = await toSummaries(db, [row])
+  if (!summary) throw new Error(`Deployment ${id} has no summary.`)
+  const newest = newestOf(row)
+  const { terms, instance } = newest.act
+  const { content, text } = readBundle(newest.text, newest.bundleId)
+  const { workflow } = row
+  return {
+    ...summary,
+    instance,
+    targets: await viewTargetsOn(content, terms, id, installation().chains),
+    policy: terms.committee,
+    validityMs: terms.validityMs,
+    permissions: content.permissions,
+    versions: row.versions.map(({ n, bundleCid, revision, createdMs, signedAct }) => ({
+      n,
+      bundleId: bundleCid,
+      revision,
+      createdMs: Number(createdMs),
+      signed: signedActSchema.parse(signedAct),
+    })),
+    workflow: workflow && {
+      id: workflow.id,
+      name: workflow.name,
+      revision: workflow.revision,
+      ahead: workflow.deletedMs === null && (await isAhead(db, id)),
+      deleted: workflow.deletedMs !== null,
+    },
+    hook: hookOf(content, id),
+    watch: await viewWatch(db, summary),
+    notices: presentNotices(await installation().listNotices(id)).filter(({ code, sinceMs }) =>
+      code === 'operator_stopped' ? sinceMs === summary.operatorStop?.atMs : row.status === 'running',
+    ),
+    bundle: text,
+    graph: (await findDrawing(db, id, newest.n)).graph,
+  }
+}
+
+/** Where messages go, as the newest version’s trigger takes them; null for one that takes none. */
+function hookOf(content: BundleContent, id: string): Deployment['hook'] {
+  const found = deliveryOf(content)
+  if (!found) return null
+  const { delivery, config } = found
+  const path = atBase(`/api/v1/deployments/${id}/hook`)
+  return {
+    path,
+    example: delivery.example(config, path),
+    sender: delivery.sender?.(config) ?? null,
+    testable: delivery.signSample !== undefined && delivery.secret(config) !== undefined,
+  }
+}
+
+/** How a bundle’s trigger takes messages, with its settings; undefined for one that takes none. */
+export function deliveryOf({ plan }: BundleContent): { delivery: DeliverySpec<unknown>; config: unknown } | undefined {
+  const step = plan.steps.find(({ part }) => part === 'trigger')
+  const delivery = step && findBrick(catalogue, step.brick, step.version)?.trigger?.delivery
+  return delivery && { delivery, config: step.config }
+}
+
+/** A deployment with all its versions, and the text of the newest one’s bundle. @throws {Fault} `deployment_unknown`. */
+export async function findDeployment(db: Database, id: string) {
+  const row = await db.deployment.findUnique({
+    where: { id },
+    include: { cursor: true, workflow: true, versions: { orderBy: { n: 'desc' } } },
+  })
+  if (!row) throw deploymentUnknown(id)
+  const [newest] = row.versions
+  const bundle = newest && (await db.bundle.findUnique({ where: { cid: newest.bundleCid } }))
+  if (!bundle) throw new Error(`Deployment ${id} has no version with a bundle.`)
+  return { ...row, bundle }
+}
+
+/** The newest version of a deployment with its terms and bundle. */
+export function newestOf({ id, versions, bundle }: Awaited<ReturnType<typeof findDeployment>>): VersionTerms & { text: string } {
+  const [newest] = versions
+  if (!newest) throw new Error(`Deployment ${id} has no version.`)
+  const { act } = signedActSchema.parse(newest.signedAct)
+  return { n: newest.n, act: withTerms(act, id), bundleId: bundle.cid, text: bundle.text, revision: newest.revision }
+}

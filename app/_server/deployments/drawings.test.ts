@@ -1,0 +1,82 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Deployment, Drawing, Run, Workflow } from '@/app/_schemas'
+import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
+import { GET as versionDrawing } from '@/app/api/v1/deployments/[id]/versions/[n]/drawing/route'
+import { POST as upgrade } from '@/app/api/v1/deployments/[id]/versions/route'
+import { POST as deploy } from '@/app/api/v1/deployments/route'
+import { GET as runDrawing } from '@/app/api/v1/runs/[id]/drawing/route'
+import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
+import { POST as createWorkflow } from '@/app/api/v1/workflows/route'
+import type { Hex } from '@/bricks/kit'
+import type { Graph } from '@/engine/core'
+import { bundleOf, feedGraph, guardedGraph, type Installation, pressRun, termsOf } from '@/engine/runtime/testing/installation.fixture'
+import { database } from '../database'
+import { ask } from '../test-api'
+import { serveInstallation } from '../testing/installed.fixture'
+
+let installation: Installation
+let plain: Graph
+let guarded: Graph
+
+beforeAll(async () => {
+  installation = await serveInstallation({ isRunning: false })
+  plain = feedGraph(installation.source.origin)
+  guarded = guardedGraph(installation.source.origin)
+}, 60_000)
+afterAll(() => installation.close())
+
+const pinned = (graph: Graph): Graph => ({ ...graph, meta: { ...graph.meta, pins: { fetch: { body: { price: 'private' } } } } })
+const saved = async (graph: Graph) => (await ask<Workflow>(createWorkflow, { method: 'POST', body: { graph } })).body.id
+const drawing = async (id: Hex, n = 1) => (await ask<Drawing>(versionDrawing, { params: { id, n: String(n) } })).body
+const shown = async (id: Hex) => (await ask<Deployment>(getDeployment, { params: { id } })).body
+
+async function deployed(graph: Graph, more: object = {}): Promise<Hex> {
+  const signed = installation.owner.deploy(termsOf(bundleOf(graph), 4))
+  const { status, body } = await ask<{ id: Hex }>(deploy, { method: 'POST', body: { graph, signed, ...more } })
+  expect(status).toBe(201)
+  return body.id
+}
+
+test('each version keeps its drawing without a workflow, a run shows its own, and pinned replies stay behind', async () => {
+  const id = await deployed(pinned(plain))
+  const run = await pressRun(installation, id)
+  const signed = installation.owner.upgrade(id, termsOf(bundleOf(guarded), 4))
+  await ask(upgrade, { method: 'POST', params: { id }, body: { graph: guarded, signed } })
+  expect((await drawing(id, 1)).graph).toEqual(plain)
+  expect(await drawing(id, 2)).toMatchObject({ source: 'deployed', graph: guarded, titles: { agree: 'Median' } })
+  expect((await shown(id)).graph).toEqual(guarded)
+  expect((await ask(runDrawing, { params: { id: run } })).body).toEqual(await drawing(id, 1))
+  expect((await ask<Run>(getRun, { params: { id: run } })).body.graph).toEqual(plain)
+
+  expect(await drawing(id, 3)).toMatchObject({ status: 404, remedy: 'Its newest is version 2.' })
+  expect(await drawing(run)).toMatchObject({ code: 'deployment_unknown' })
+  expect((await ask(runDrawing, { params: { id } })).body).toMatchObject({ code: 'run_unknown' })
+})
+
+test('the drawing outlives every revision of its workflow', async () => {
+  const workflowId = await saved(plain)
+  const id = await deployed(plain, { workflowId, revision: 1 })
+  await database().workflow.update({ where: { id: workflowId }, data: { deletedMs: 1, revision: 2, revisions: { deleteMany: {} } } })
+  expect(await shown(id)).toMatchObject({ graph: plain, versions: [{ revision: 1 }], workflow: { deleted: true, ahead: false } })
+})
+
+test('a revision that is not what was signed is neither shown nor named', async () => {
+  const workflowId = await saved(guarded)
+  for (const revision of [1, 7])
+    expect(await shown(await deployed(plain, { workflowId, revision }))).toMatchObject({ graph: plain, versions: [{ revision: null }] })
+})
+
+test('a version without a drawing shows its revision if that gives its bundle, and otherwise the bundle', async () => {
+  const bundle = bundleOf(plain)
+  const earlier = async (workflowId: string | null, revision: number | null) => {
+    const signed = installation.owner.deploy(termsOf(bundle, 4))
+    return drawing((await installation.engine.deploy({ signed, bundleText: bundle.text, name: 'Old', workflowId, revision })).deployment)
+  }
+  const own = await earlier(await saved(pinned(plain)), 1)
+  expect(own).toMatchObject({ source: 'revision', graph: { nodes: plain.nodes } })
+  expect(own.graph.meta.pins).toBeUndefined()
+  for (const other of [await earlier(await saved(guarded), 1), await earlier(await saved(plain), 2), await earlier(null, null)]) {
+    expect(other).toMatchObject({ source: 'bundle', graph: { name: 'Old', meta: { targets: termsOf(bundle, 4).targets } } })
+    expect(bundleOf(other.graph).id).toBe(bundle.id)
+  }
+})

@@ -1,0 +1,75 @@
+import { outlineOf } from '@/app/_previews/outline'
+import type { Drawing, RouteCall, routes } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import {
+  compile,
+  drawBundle,
+  findBrick,
+  type Graph,
+  graphSchema,
+  makeBundle,
+  parseGraph,
+  readBundle,
+  signedActSchema,
+  withoutPins,
+} from '@/engine/core'
+import { catalogue } from '../catalogue'
+import { type Database, database } from '../database'
+import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
+
+type Found = Omit<Drawing, 'outline' | 'titles'>
+
+/** Gives the drawing of a version. @throws {Fault} `deployment_unknown`, `address_unknown`. */
+export async function getVersionDrawing({ params: { id, n } }: RouteCall<typeof routes.getVersionDrawing>): Promise<Drawing> {
+  const db = database()
+  const deployment = await db.deployment.findUnique({ where: { id }, select: { version: true } })
+  if (!deployment) throw deploymentUnknown(id)
+  if (n > deployment.version)
+    throw new Fault('address_unknown', `The deployment has no version ${n}.`, { remedy: `Its newest is version ${deployment.version}.` })
+  return present(await findDrawing(db, id, n))
+}
+
+/** Gives the drawing of a run’s version. @throws {Fault} `run_unknown`. */
+export async function getRunDrawing({ params: { id } }: RouteCall<typeof routes.getRunDrawing>): Promise<Drawing> {
+  const db = database()
+  const run = await db.run.findUnique({ where: { id }, select: { deploymentId: true, version: true } })
+  if (!run) throw new Fault('run_unknown', `There is no run ${id} here.`, { remedy: 'Look for it in the list of runs.' })
+  return present(await findDrawing(db, run.deploymentId, run.version))
+}
+
+const present = (found: Found): Drawing => ({
+  ...found,
+  outline: outlineOf(found.graph, catalogue),
+  titles: Object.fromEntries(found.graph.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)?.title ?? brick])),
+})
+
+/** The graph that the bundle of a version came from. */
+export async function findDrawing(db: Database, deploymentId: string, n: number): Promise<Found> {
+  const { drawing, deployment, bundleCid, revision, signedAct } = await db.deploymentVersion.findUniqueOrThrow({
+    where: { deploymentId_n: { deploymentId, n } },
+    include: { drawing: true, deployment: { select: { name: true, workflowId: true } } },
+  })
+  const of = { version: n, bundleId: bundleCid }
+  if (drawing) return { ...of, source: 'deployed', graph: graphSchema.parse(JSON.parse(drawing.text)) }
+  const revised = await revisionGiving(db, bundleCid, deployment.workflowId, revision)
+  if (revised) return { ...of, source: 'revision', graph: withoutPins(revised) }
+  const { text, terms } = withTerms(signedActSchema.parse(signedAct).act, deploymentId)
+  const bundle = await db.bundle.findUniqueOrThrow({ where: { cid: bundleCid } })
+  const graph = drawBundle(readBundle(bundle.text, bundleCid).content, text?.name ?? deployment.name)
+  return { ...of, source: 'bundle', graph: { ...graph, meta: { ...graph.meta, targets: terms.targets } } }
+}
+
+/** The graph of a revision, if it is there and compiles to a bundle: no signature covers which revision a request names. */
+export async function revisionGiving(
+  db: Database,
+  bundleId: string,
+  workflowId: string | null,
+  n: number | null,
+): Promise<Graph | undefined> {
+  if (workflowId === null || n === null) return undefined
+  const row = await db.revision.findUnique({ where: { workflowId_n: { workflowId, n } } })
+  const parsed = row && parseGraph(row.graph)
+  if (!parsed?.ok) return undefined
+  const { compiled } = compile(parsed.graph, catalogue)
+  return compiled && makeBundle(compiled).id === bundleId ? parsed.graph : undefined
+}

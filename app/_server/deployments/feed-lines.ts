@@ -1,0 +1,51 @@
+import type { RouteResult, routes } from '@/app/_schemas'
+import { type BundleContent, findBrick } from '@/engine/core'
+import { catalogue } from '../catalogue'
+
+type Feed = RouteResult<typeof routes.getFeedValues>['feeds'][number]
+
+/** One value that a run wrote to a feed, with what the feed of that version was. */
+export interface Written extends Omit<Feed['lines'][number], 'values'> {
+  node: string
+  chain: string
+  runId: string
+  atMs: number
+  amount: string
+}
+
+/** Sorts values into lines: a line ends where a version writes another feed, pair or unit, and never goes on after it. */
+export function linesOf(written: readonly Written[]): Feed[] {
+  const feeds = new Map<string, Feed>()
+  for (const { node, chain, runId, atMs, amount, ...line } of written.toSorted((a, b) => a.version - b.version || a.atMs - b.atMs)) {
+    const key = `${node} ${chain}`
+    const feed = feeds.get(key) ?? { node, chain, lines: [] }
+    feeds.set(key, feed)
+    const last = feed.lines.at(-1)
+    const value = { runId, atMs, amount }
+    if (last && last.address === line.address && last.unit === line.unit) {
+      last.values.push(value)
+      last.band = line.band
+    } else feed.lines.push({ ...line, values: [value] })
+  }
+  return [...feeds.values()]
+}
+
+/** What a step writes, by the type of what is wired into it: a pair, a unit, or null. */
+export function unitOf({ plan, types }: BundleContent, node: string): string | null {
+  const inputs = Object.values(plan.steps.find(({ id }) => id === node)?.inputs ?? {})
+  const units = inputs.flatMap(({ node: from, port }) => /\((.+)\)/.exec(types[`${from}.${port}`] ?? '')?.[1] ?? [])
+  return units.length === 0 ? null : units.join(', ')
+}
+
+/** By how many percent a value must move before a step writes it anew; null where every run writes. */
+export function bandOf({ plan }: Pick<BundleContent, 'plan'>, node: string): string | null {
+  const steps = new Map(plan.steps.map((step) => [step.id, step]))
+  const before = [node]
+  for (const id of before) {
+    const step = steps.get(id)
+    const band = step && findBrick(catalogue, step.brick, step.version)?.band?.(step.config)
+    if (band !== undefined) return band
+    for (const { node: from } of Object.values(step?.inputs ?? {})) if (!before.includes(from)) before.push(from)
+  }
+  return null
+}

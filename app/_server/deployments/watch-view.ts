@@ -1,0 +1,47 @@
+import * as z from 'zod'
+import { evmAddress, type Watch, watchSchema } from '@/app/_schemas'
+import type { ChainWatch } from '@/bricks/kit'
+import { type ChainPlace, chainPlaceSchema } from '@/engine/server'
+import { bundleFacts } from '../bundles/bundles'
+import type { Database } from '../database'
+
+/** Nodes miss an answer now and then, and the next look makes up for it. */
+const HICCUP_MS = 10_000
+
+const cursorsSchema = z.array(z.object({ place: chainPlaceSchema.nullable(), problem: watchSchema.shape.problem, waiting: z.int() }))
+const callSchema = z.object({ to: evmAddress })
+
+/** What a deployment watches and how far it has got; undefined for one that no chain wakes. */
+export async function viewWatch(db: Database, { id, bundleId }: { id: string; bundleId: string }): Promise<Watch | undefined> {
+  const trigger = (await bundleFacts(db, [bundleId])).get(bundleId)?.chainTrigger
+  if (!trigger) return undefined
+  const { brick, config, watch } = trigger
+  const { kind, chain, finality, perMinute } = watch
+  const [cursor] = cursorsSchema.parse(
+    await db.$queryRaw`select c.place, c.problem, (select count(*)::int from sighting where deployment_id = d.id and input is not null) as waiting
+      from chain_cursor c join deployment d on d.id = c.deployment_id where d.id = ${id} and d.status = 'running'`,
+  )
+  const place = cursor?.place?.digest === watch.digest ? cursor.place : null
+  return {
+    kind,
+    chain,
+    words: brick.words?.(config) ?? brick.title,
+    contract: contractOf(watch),
+    finality,
+    perMinute,
+    looked: place && { block: place.block.number, timeMs: place.block.timeMs },
+    waiting: cursor?.waiting ?? 0,
+    threshold: place && thresholdOf(place),
+    problem: cursor?.problem && Date.now() - cursor.problem.sinceMs >= HICCUP_MS ? cursor.problem : null,
+  }
+}
+
+function contractOf(watch: ChainWatch): Watch['contract'] {
+  if (watch.kind === 'block') return null
+  return watch.kind === 'event' ? watch.address : (callSchema.safeParse(watch.read.params[0]).data?.to ?? null)
+}
+
+function thresholdOf({ side, fired }: ChainPlace): Watch['threshold'] {
+  if (!side) return null
+  return side === 'beyond' || fired?.isOver === false ? 'crossed' : 'armed'
+}

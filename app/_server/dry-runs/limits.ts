@@ -1,0 +1,92 @@
+import { Fault } from '@/bricks/kit'
+import { allowedAddresses, createHttp, createTurns, letThrough } from '@/engine/server'
+import { isLocal, lendChains } from '../installation'
+
+type Http = ReturnType<typeof createHttp>
+
+/** Each dry run makes up to n × sources requests; more at once would only slow each other. */
+const MOST_AT_ONCE = 4
+/** Far more than any whole workflow needs; a room that one source holds for longer is kept from the others. */
+const MOST_MS = 120_000
+let running = 0
+/** All dry runs leave by one address, so that they take turns at a source. */
+const turns = createTurns()
+
+/** What a dry run is lent. */
+export interface Outside {
+  http: Http
+  clock: { nowMs(): number }
+}
+
+/** Lends the outside for one dry run: the internet, the demo market where it is on, the chains to read. @throws {Fault} `dry_runs_busy`, `time_exceeded`. */
+export async function withDryRunRoom<T>(work: (outside: Outside) => Promise<T>): Promise<T> {
+  const room = openRoom()
+  try {
+    return await inTime(work(room.outside))
+  } finally {
+    await room.close()
+  }
+}
+
+const shared = new Map<string, { room: ReturnType<typeof openRoom>; guests: number }>()
+/** A browser keeps fewer batches under way; more of one dry run is no dry run. */
+const MOST_GUESTS = 8
+
+/**
+ * Lends the outside for one batch of a dry run that runs elsewhere. All its batches share one room, until the last one leaves; a batch leaves
+ * by itself once its time is over. @throws {Fault} `dry_runs_busy`.
+ */
+export function joinDryRun(id: string): { outside: Outside; leave(): Promise<void> } {
+  const known = shared.get(id)
+  if (known && known.guests >= MOST_GUESTS) throw busy(`${MOST_GUESTS} batches of this dry run are under way.`)
+  const entry = known ?? { room: openRoom(), guests: 0 }
+  shared.set(id, entry)
+  entry.guests++
+  let left = false
+  return {
+    outside: entry.room.outside,
+    async leave() {
+      if (left) return
+      left = true
+      if (--entry.guests > 0) return
+      shared.delete(id)
+      await entry.room.close()
+    },
+  }
+}
+
+function openRoom() {
+  if (running >= MOST_AT_ONCE) throw busy(`${MOST_AT_ONCE} dry runs are under way.`)
+  running++
+  const clock = { nowMs: () => Date.now() }
+  const http = createHttp({ clock, turns, demoMarket: isLocal(), allow: letThrough(allowedAddresses()) })
+  const outside: Outside = { http: lendChains(http, clock), clock }
+  return {
+    outside,
+    async close() {
+      running--
+      await http.close()
+    },
+  }
+}
+
+const busy = (message: string): Fault =>
+  new Fault('dry_runs_busy', message, { remedy: 'Wait a few seconds and press Dry run again.', retry: true })
+
+/** Waits for work no longer than a room is lent. @throws {Fault} `time_exceeded`. */
+export async function inTime<T>(work: Promise<T>): Promise<T> {
+  let timer: NodeJS.Timeout | undefined
+  const over = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(tooLong()), MOST_MS)
+  })
+  try {
+    return await Promise.race([work, over])
+  } finally {
+    clearTimeout(timer)
+  }
+}
+
+const tooLong = (): Fault =>
+  new Fault('time_exceeded', `It took longer than ${MOST_MS / 1000} s, the most that is waited for here.`, {
+    remedy: 'Shorten “Wait at most”, repeat less often, or read fewer pages.',
+  })

@@ -1,0 +1,146 @@
+import { encodeFunctionData, parseAbi } from 'viem'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createEvmChain } from '@/engine/adapters/evm'
+import { idOf, type Lab, openLab } from '@/engine/contracts/lab.fixture'
+import { valueReceiverAbi, valueReceiverBytecode } from '@/engine/contracts/test/receivers.gen'
+import { compile, emptyGraph, type Graph, graphSchema, makeBundle } from '@/engine/core'
+import { feedKeyOf } from '@/engine/runtime/runs/targets'
+import { encodeCreateFeed, encodeFeedWrite } from '@/engine/settle/encode'
+import type { Chain, ChainSettings } from '@/engine/world'
+import { catalogue } from '../catalogue'
+import { type SimulationContext, simulateSlot } from './simulate-slot'
+
+let lab: Lab
+let chain: Chain
+let settings: ChainSettings
+let receiver: `0x${string}`
+
+beforeAll(async () => {
+  lab = await openLab()
+  settings = {
+    id: 'eip155:31337',
+    name: 'Local chain',
+    rpcUrls: [lab.anvil.url],
+    blockTimeMs: 1_000,
+    finality: { tag: 'latest', confirmations: 1, timeoutMs: 10_000 },
+    fees: { kind: 'eip1559', multiplier: 2, capWei: 500_000_000_000n },
+    gas: { estimateMultiplier: 1.2 },
+    anchor: lab.anchor,
+    feedFactory: lab.feedFactory,
+    local: true,
+  }
+  chain = createEvmChain({ settings, relayerKey: idOf('key of relayer') })
+  receiver = await lab.deploy(valueReceiverAbi, valueReceiverBytecode)
+})
+afterAll(() => lab?.anvil.stop())
+
+const node = (id: string, brick: string, config = {}) => ({ id, brick, version: 1, config, position: { x: 0, y: 0 } })
+const feed: Graph = graphSchema.parse({
+  ...emptyGraph(),
+  nodes: [
+    node('press', 'manual'),
+    node('fetch', 'http-fetch'),
+    node('pick', 'json-select', { path: '$.price', as: 'decimal' }),
+    node('agree', 'median'),
+    node('write', 'feed-write'),
+  ],
+  wires: [
+    { from: { node: 'press', port: 'run' }, to: { node: 'fetch', port: 'run' } },
+    { from: { node: 'fetch', port: 'body' }, to: { node: 'pick', port: 'json' } },
+    { from: { node: 'pick', port: 'value' }, to: { node: 'agree', port: 'value' } },
+    { from: { node: 'agree', port: 'value' }, to: { node: 'write', port: 'value' } },
+  ],
+})
+/** The same graph, writing to a contract’s function instead of a feed. */
+const calling = (contract: string): Graph => ({
+  ...feed,
+  meta: { ...feed.meta, targets: { write: [{ chain: 'eip155:31337', contract }] } },
+})
+
+function contextOf(graph: Graph, more: Partial<SimulationContext> = {}): SimulationContext {
+  const { compiled } = compile(graph, catalogue)
+  if (!compiled) throw new Error('The graph does not compile.')
+  const { content } = makeBundle(compiled)
+  return { graph, content, chains: new Map([[settings.id, chain]]), deployment: null, committee: 7, ...more }
+}
+
+const NOWHERE = '0x0000000000000000000000000000000000000001' as const
+const slotOf = (payload: `0x${string}`, more = {}) => ({
+  slot: 0,
+  node: 'write',
+  chain: 'eip155:31337',
+  receiver: NOWHERE,
+  payload,
+  deliveryGas: 150_000,
+  ...more,
+})
+const setValue = (label: string) => encodeFunctionData({ abi: valueReceiverAbi, functionName: 'setValue', args: [5n, label] })
+
+describe('a write as its chain would take it', () => {
+  it('is accepted by a feed that its first write creates', async () => {
+    const slot = await simulateSlot(slotOf(encodeFeedWrite(5n, 1_795_357_920_000n)), contextOf(feed))
+    expect(slot).toMatchObject({ state: 'accepted', created: true, nativeSymbol: 'test ETH', gas: 125_000 })
+    expect(slot.to).not.toBe(NOWHERE)
+    expect(slot.callGas).toBeGreaterThan(20_000)
+    expect(BigInt(slot.feeWei ?? 0)).toBe((await chain.gasPriceWei()) * 125_000n)
+  })
+  it('is accepted by the feed that a deployment has', async () => {
+    const deployment = idOf('deployment with a feed')
+    const context = contextOf(feed, { deployment })
+    const point = context.content.settlements[0]?.feed
+    if (!point) throw new Error('The graph writes no feed.')
+    await lab.send(lab.feedFactory, encodeCreateFeed(feedKeyOf(deployment, 'write', point)))
+    const slot = await simulateSlot(slotOf(encodeFeedWrite(5n, 1_795_357_920_000n)), context)
+    expect(slot).toMatchObject({ state: 'accepted' })
+    expect(slot.created).toBeUndefined()
+  })
+  it('is refused by a feed that cannot hold the number, in the feed’s own words', async () => {
+    const slot = await simulateSlot(slotOf(encodeFeedWrite(2n ** 200n, 1_795_357_920_000n)), contextOf(feed))
+    expect(slot).toMatchObject({
+      state: 'reverted',
+      reason: 'The receiver refuses: AnswerOutOfRange().',
+      revertData: expect.stringMatching(/^0x[0-9a-f]{8}$/),
+    })
+  })
+  it('is accepted by a contract, from the forwarder that would call it', async () => {
+    const slot = await simulateSlot(slotOf(setValue('x')), contextOf(calling(receiver)))
+    expect(slot).toMatchObject({ state: 'accepted', to: receiver.toLowerCase(), from: expect.stringMatching(/^0x[0-9a-f]{40}$/) })
+    expect(slot.from).not.toBe(lab.anchor)
+  })
+  it('is refused by a contract that gets too little gas, or has no such function, and says what to do', async () => {
+    const short = await simulateSlot(slotOf(setValue('x'), { deliveryGas: 500 }), contextOf(calling(receiver)))
+    expect(short).toMatchObject({ state: 'reverted', reason: 'The receiver needs more than the 500 gas that it is given.' })
+    const other = encodeFunctionData({ abi: parseAbi(['function other(uint256)']), args: [1n] })
+    expect(await simulateSlot(slotOf(other), contextOf(calling(receiver)))).toMatchObject({
+      state: 'reverted',
+      reason: 'The receiver refuses: reverted without a reason.',
+      remedy: expect.stringContaining('forwarder'),
+    })
+  })
+  it('reaches nothing where no contract stands', async () => {
+    const empty = '0x00000000000000000000000000000000000000cc'
+    expect(await simulateSlot(slotOf(setValue('x')), contextOf(calling(empty)))).toMatchObject({
+      state: 'not_deployed',
+      callGas: null,
+      to: empty,
+    })
+  })
+  it('has no contract yet where none was chosen, and blames no address', async () => {
+    const wires = feed.wires.map((wire) => (wire.to.node === 'write' ? { ...wire, to: { node: 'write', port: 'price' } } : wire))
+    const graph = { ...feed, nodes: [...feed.nodes.slice(0, -1), { ...node('write', 'contract-write'), version: 2 }], wires }
+    const slot = await simulateSlot(slotOf(setValue('x')), contextOf(graph))
+    expect(slot).toMatchObject({ state: 'not_deployed', reason: expect.stringMatching(/^You choose the contract when you deploy/) })
+  })
+  it('is unknown while the chain does not answer, or is none of this installation’s', async () => {
+    const down = createEvmChain({ settings: { ...settings, rpcUrls: ['http://127.0.0.1:9'] }, relayerKey: idOf('key of relayer') })
+    const chains = new Map([[settings.id, down]])
+    expect(await simulateSlot(slotOf('0x00'), contextOf(feed, { chains }))).toMatchObject({
+      state: 'unreachable',
+      reason: expect.stringContaining('cannot be reached'),
+    })
+    expect(await simulateSlot(slotOf('0x00', { chain: 'eip155:1' }), contextOf(feed))).toMatchObject({
+      state: 'unreachable',
+      nativeSymbol: 'ETH',
+    })
+  })
+})

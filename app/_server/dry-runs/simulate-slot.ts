@@ -1,0 +1,160 @@
+import type { z } from 'zod'
+import type { SimulatedSlot, simulationRequestSchema } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import type { BundleContent, Graph } from '@/engine/core'
+import {
+  type Chain,
+  dataPriceOf,
+  dataWei,
+  firstBytes,
+  forwarderAddress,
+  phatFeedDeployed,
+  resolveTargets,
+  settleGas,
+} from '@/engine/server'
+import { symbolOf } from '../chains/chains'
+
+type Hex = `0x${string}`
+type Slot = z.output<typeof simulationRequestSchema>['slots'][number]
+
+/** What a write is judged by. */
+export interface SimulationContext {
+  graph: Graph
+  content: BundleContent
+  chains: ReadonlyMap<string, Chain>
+  /** Null before there is one: the feeds and the forwarder are then those of none. */
+  deployment: Hex | null
+  committee: number
+}
+
+/** The forwarder that no constructor has set: the caller of a feed whose code stands there without having been created. */
+const UNSET: Hex = `0x${'00'.repeat(20)}`
+const NO_DEPLOYMENT: Hex = `0x${'00'.repeat(32)}`
+/** Gas that a feed’s own write uses of a settlement, as measured on the contracts. */
+const FEED_WRITE_GAS = 31_000
+
+/** Says what would become of one write, by a call that changes nothing from the account that would make it. Never throws. */
+export async function simulateSlot(slot: Slot, context: SimulationContext): Promise<SimulatedSlot> {
+  const chain = context.chains.get(slot.chain)
+  const nativeSymbol = symbolOf(slot.chain, chain?.settings.local ?? false)
+  const nothing = { slot: slot.slot, gas: null, callGas: null, feeWei: null, nativeSymbol, from: null, to: slot.receiver }
+  if (!chain)
+    return {
+      ...nothing,
+      state: 'unreachable',
+      reason: `This installation has no chain ${slot.chain}.`,
+      remedy: 'Choose another target, or add the chain in the settings.',
+    }
+  try {
+    return await judge(slot, chain, nativeSymbol, context)
+  } catch (error) {
+    const { message, remedy } = Fault.from(error)
+    return { ...nothing, state: 'unreachable', reason: message, remedy }
+  }
+}
+
+async function judge(slot: Slot, chain: Chain, nativeSymbol: string, context: SimulationContext): Promise<SimulatedSlot> {
+  const { deployment, committee } = context
+  const { to, isFeed } = receiverOf(slot, context)
+  const from = forwarderAddress({ anchor: chain.settings.anchor, deployment: deployment ?? NO_DEPLOYMENT })
+  const [priceWei, dataPriceWei] = await Promise.all([chain.gasPriceWei(), dataPriceOf(chain)])
+  const bytesWei = dataWei(dataPriceWei ?? 0n, firstBytes(committee).settlement)
+  const costing = (callGas: number | null) => {
+    const gas = isFeed || callGas === null ? settleGas(committee) : settleGas(committee) - FEED_WRITE_GAS + callGas
+    return { gas, callGas, feeWei: (priceWei * BigInt(gas) + bytesWei).toString() }
+  }
+  const known = { slot: slot.slot, nativeSymbol, from: lower(from), to: lower(to) }
+  const data = slot.payload
+  const baseGas = intrinsicGas(data)
+  const call = { to, data, gas: BigInt(slot.deliveryGas + baseGas) }
+  const stands = await hasCode(chain, to)
+  if (!stands && !isFeed && !Object.hasOwn(context.graph.meta.targets, slot.node))
+    return {
+      ...known,
+      ...costing(null),
+      state: 'not_deployed',
+      reason: 'You choose the contract when you deploy, so there is none yet that could take the call.',
+      remedy: 'Check the arguments: they are what your contract gets.',
+    }
+  if (!stands && !isFeed)
+    return {
+      ...known,
+      ...costing(null),
+      state: 'not_deployed',
+      reason: `There is no contract at ${to} on ${chain.settings.name}, so the report would be kept and not delivered.`,
+      remedy: 'Check the address and the chain, or deploy the contract first.',
+    }
+  const result = stands ? await chain.simulate(call, from) : await simulateUncreated(chain, call)
+  if (result === undefined)
+    return {
+      ...known,
+      ...costing(null),
+      state: 'not_deployed',
+      reason: `The feed does not exist yet, and ${chain.settings.name} cannot say how a contract to come would answer. The first write creates it.`,
+      remedy: 'Deploy the workflow: nothing has to be created by hand.',
+    }
+  if (result.ok) {
+    const callGas = Math.max(0, Number(result.gas) - baseGas)
+    return { ...known, ...costing(callGas), state: 'accepted', ...(stands ? {} : { created: true }) }
+  }
+  return {
+    ...known,
+    ...costing(null),
+    state: 'reverted',
+    reason: sayRefusal(result.reason, slot),
+    remedy: remedyOf(result.reason, deployment),
+    revertData: result.data,
+  }
+}
+
+/** Where a slot is written: a feed’s address follows from the deployment; any other is the graph’s own. */
+function receiverOf(
+  { slot, node, chain, receiver }: Slot,
+  { graph, content, chains, deployment }: SimulationContext,
+): { to: Hex; isFeed: boolean } {
+  const point = content.settlements.find((each) => each.node === node)
+  const targets = Object.hasOwn(graph.meta.targets, node) ? graph.meta.targets[node] : undefined
+  const contract = targets?.[slot % 256]?.contract ?? (point?.feed ? 'feed' : receiver)
+  if (!point?.feed || contract !== 'feed') return { to: lower(contract === 'feed' ? receiver : contract), isFeed: false }
+  const terms = { targets: { [node]: [{ chain, contract: 'feed' as const }] } }
+  const resolved = resolveTargets({ ...content, settlements: [point] }, terms, deployment ?? NO_DEPLOYMENT, chains)[node]
+  return { to: resolved?.[0]?.receiver ?? lower(receiver), isFeed: true }
+}
+
+/** A write of a feed that is not there yet; undefined where the chain’s node takes no code but what stands there. */
+async function simulateUncreated(chain: Chain, call: { to: Hex; data: Hex; gas: bigint }) {
+  try {
+    return await chain.simulate(call, UNSET, { [call.to]: phatFeedDeployed.code })
+  } catch (error) {
+    if (error instanceof Fault && error.code === 'chain_refused') return undefined
+    throw error
+  }
+}
+
+async function hasCode(chain: Chain, to: Hex): Promise<boolean> {
+  try {
+    return (await chain.call({ to, data: '0x' })) !== null
+  } catch (error) {
+    // Only code can refuse.
+    if (error instanceof Fault && error.code === 'call_reverted') return true
+    throw error
+  }
+}
+
+/** What any transaction with this data costs before its receiver runs. */
+function intrinsicGas(data: Hex): number {
+  const bytes = data.slice(2).match(/../g) ?? []
+  return bytes.reduce((sum, byte) => sum + (byte === '00' ? 4 : 16), 21_000)
+}
+
+const sayRefusal = (reason: string, { deliveryGas }: Slot): string =>
+  reason === 'out of gas' ? `The receiver needs more than the ${deliveryGas} gas that it is given.` : `The receiver refuses: ${reason}.`
+
+function remedyOf(reason: string, deployment: Hex | null): string {
+  if (reason === 'out of gas') return 'Raise the gas limit of the Contract write, or let the contract do less.'
+  if (deployment === null)
+    return 'If the contract takes calls from its deployment’s forwarder alone, it cannot accept one before the workflow is deployed. Otherwise check the function and its arguments.'
+  return 'Check the function, its arguments, and whether the contract lets the forwarder call it.'
+}
+
+const lower = (address: string): Hex => `0x${address.slice(2).toLowerCase()}`

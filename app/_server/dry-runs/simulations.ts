@@ -1,0 +1,19 @@
+import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
+import { compile, makeBundle } from '@/engine/core'
+import { catalogue } from '../catalogue'
+import { Refusal } from '../http/problem'
+import { installation } from '../installation'
+import { simulateSlot } from './simulate-slot'
+
+/** Says what would become of a dry run’s writes on their chains. @throws {Fault} `does_not_compile`, `engine_down`. */
+export async function simulate({
+  body: { graph, slots, deployment, committee },
+}: RouteCall<typeof routes.simulate>): Promise<RouteReply<typeof routes.simulate>> {
+  const { compiled, diagnostics } = compile(graph, catalogue)
+  if (!compiled)
+    throw new Refusal('does_not_compile', 'The graph does not compile.', 'Mend what the editor lists under Problems.', { diagnostics })
+  const { content } = makeBundle(compiled)
+  const { chains } = installation()
+  const context = { graph, content, chains, deployment: deployment ?? null, committee }
+  return { slots: await Promise.all(slots.map((slot) => simulateSlot(slot, context))) }
+}

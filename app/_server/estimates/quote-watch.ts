@@ -1,0 +1,58 @@
+import type { DeploymentTarget, Quote } from '@/app/_schemas'
+import type { ChainWatch } from '@/bricks/kit'
+import type { BundleContent } from '@/engine/core'
+import { chainOver, createHttp, isFinalAtOnce, surveyWatch, triggerOf, whyWakesItself } from '@/engine/server'
+import { catalogue } from '../catalogue'
+import { installation } from '../installation'
+
+const DAY_MS = 86_400_000
+const MINUTES_A_DAY = 1_440
+
+/** How often a chain would start a bundle’s runs, and what speaks against it; undefined where no chain does. */
+export async function quoteWatch(
+  content: BundleContent,
+  targets: readonly DeploymentTarget[],
+): Promise<{ runsPerDay: number | null; watch: NonNullable<Quote['watch']> } | undefined> {
+  const watch = triggerOf(content, catalogue)?.watch
+  if (!watch) return undefined
+  const { chain, finality, perMinute } = watch
+  const settings = installation().chains.get(chain)?.settings
+  const { problem, isBeyond = false, blockMs } = await survey(watch)
+  const writes = targets.map(({ chain, address, forwarder }) => ({ chain, contracts: [address, forwarder, settings?.anchor ?? ''] }))
+  const loop = whyWakesItself(watch, writes, settings !== undefined && (settings.local || isFinalAtOnce(settings)))
+  const offered = offeredPerDay(watch, settings?.blockTimeMs ?? blockMs)
+  const allowed = perMinute * MINUTES_A_DAY
+  const mostRunsPerDay = Math.min(offered ?? allowed, allowed)
+  const isSteady = watch.kind === 'block' && offered !== undefined
+  const warnings = [
+    ...(problem ? [{ code: problem.code, message: `${problem.message} No run starts while that is so.`, remedy: problem.remedy }] : []),
+    ...(loop ? [loop] : []),
+    ...(isSteady && offered > allowed ? [tooManyBlocks(offered, perMinute)] : []),
+  ]
+  return {
+    runsPerDay: isSteady ? mostRunsPerDay : null,
+    watch: { chain, chainName: settings?.name ?? chain, finality, mostRunsPerDay, isBeyond, warnings },
+  }
+}
+
+async function survey(watch: ChainWatch) {
+  const clock = { nowMs: () => Date.now() }
+  const http = createHttp({ clock })
+  try {
+    return await surveyWatch(chainOver(installation().withChainReads(http, clock)), watch)
+  } finally {
+    await http.close()
+  }
+}
+
+/** The most runs that a day’s blocks give reason for. A threshold takes two readings for one: beyond, and back. */
+function offeredPerDay(watch: ChainWatch, blockMs: number | undefined): number | undefined {
+  if (watch.kind === 'event' || blockMs === undefined) return undefined
+  return DAY_MS / (blockMs * watch.everyBlocks * (watch.kind === 'state' ? 2 : 1))
+}
+
+const tooManyBlocks = (perDay: number, perMinute: number) => ({
+  code: 'too_many_blocks',
+  message: `About ${Math.ceil(perDay / MINUTES_A_DAY)} blocks a minute would start a run, and the trigger allows ${perMinute}. Runs fall behind, and blocks are left out.`,
+  remedy: 'Put more blocks between two runs, or raise “Runs a minute”.',
+})

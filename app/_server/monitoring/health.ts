@@ -1,0 +1,56 @@
+import type { Health } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import packageJson from '@/package.json'
+import { problemOf } from '../http/problem'
+import { installation, isLocal } from '../installation'
+import { type DiskRoom, roomIn } from './disk-space'
+
+type Part = Health['database']
+
+const UP: Part = { state: 'up', problem: null, remedy: null }
+const down = (problem: string, remedy: string): Part => ({ state: 'down', problem, remedy })
+
+/** Says which parts work. It answers in every case, within seconds: that is what it is for. */
+export async function getHealth(): Promise<Health> {
+  const base = { version: packageJson.version, nowMs: Date.now(), local: isLocal() }
+  try {
+    const [seen, room] = await Promise.all([installation().health(), roomIn(installation().settings.phatDir)])
+    const { databaseTrouble: trouble, instance } = seen
+    const database = trouble
+      ? down(trouble.problem, trouble.remedy)
+      : seen.database
+        ? UP
+        : down('The database does not answer.', 'Look at the log of phat start, or at the server that DATABASE_URL names.')
+    const engine = engineOf(seen)
+    const disk = diskOf(room)
+    const chains = seen.chains.map(({ id, name, problem }) => ({
+      id,
+      name,
+      ...(problem === undefined ? UP : down(problem, 'Look at the log of phat start, or at the chain’s RPC URL.')),
+    }))
+    const parts = [database, engine, disk, ...chains]
+    const state = !seen.database ? 'down' : parts.every((part) => part.state === 'up') ? 'up' : 'degraded'
+    return { ...base, state, instance, database, engine: { ...engine, lastSeenMs: null }, chains, disk }
+  } catch (error) {
+    const { detail, remedy, code } =
+      error instanceof Fault ? { detail: error.message, remedy: error.remedy, code: error.code } : problemOf(error)
+    const part = down(detail, remedy)
+    const database = code === 'database_down' ? part : UP
+    const disk = diskOf({ freeBytes: null, problem: null })
+    return { ...base, state: 'down', instance: null, database, engine: { ...part, lastSeenMs: null }, chains: [], disk }
+  }
+}
+
+function engineOf({ database, engines }: { database: boolean; engines: number }): Part {
+  if (engines > 0) return UP
+  return database
+    ? down('No engine is running.', 'Start it with npx phat start; what is due meanwhile runs when it is back.')
+    : down('No engine works while the database does not answer.', 'Mend the database first; what is due meanwhile runs when it is back.')
+}
+
+const diskOf = ({ freeBytes, problem }: DiskRoom): Health['disk'] => ({
+  ...(problem === null
+    ? UP
+    : down(problem, 'Make room there. Without it the database stops; it starts again, and goes on, by itself once there is some.')),
+  freeBytes,
+})

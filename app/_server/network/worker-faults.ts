@@ -1,0 +1,32 @@
+import { offenceParams, offenceQuery, type RouteCall, type RouteReply, type routes } from '@/app/_schemas'
+import { ownerKeySchema } from '@/engine/core'
+import { installation } from '../installation'
+import { parse, type RouteContext } from '../routing/handle'
+
+type Reply = RouteReply<typeof routes.getWorkerFaults>
+
+/** Says which part of the workers misbehaves. */
+export async function getWorkerFaults(): Promise<Reply> {
+  const { isFixed, owner, ...faults } = await installation().viewWorkerFaults()
+  return { ...faults, owner: owner === null ? null : ownerKeySchema.parse(owner), fixed: isFixed }
+}
+
+/** Has a part of the workers misbehave from now on. @throws {Fault} `setting_fixed`. */
+export async function saveWorkerFaults({ body }: RouteCall<typeof routes.saveWorkerFaults>): Promise<Reply> {
+  await installation().saveWorkerFaults(body)
+  return getWorkerFaults()
+}
+
+/** Downloads the proof of an offence. @throws {Fault} `offence_unknown`, `run_unknown`, `details_cleared`. */
+export async function downloadProof(request: Request, context: RouteContext): Promise<Response> {
+  const { run, worker } = parse(offenceParams, await context.params, 'address')
+  const { level } = parse(offenceQuery, Object.fromEntries(new URL(request.url).searchParams), 'address')
+  const proof = await installation().offenceProof(run, worker, level === '4' ? 4 : 3)
+  return new Response(`${JSON.stringify(proof, null, 1)}\n`, {
+    headers: {
+      'content-type': 'application/json',
+      'content-disposition': `attachment; filename="${run.slice(2, 10)}-${worker}-${proof.kind}.offence.json"`,
+      'cache-control': 'no-store',
+    },
+  })
+}

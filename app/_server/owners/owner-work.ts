@@ -1,0 +1,51 @@
+import * as z from 'zod'
+import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
+import { ownerKeyOf } from '@/engine/core'
+import { database } from '../database'
+
+/** So many of a deployment’s newest runs say how long one takes. */
+const SAMPLED_RUNS = 20
+
+const runsSchema = z.array(z.object({ status: z.string(), runs: z.int(), workerMs: z.number() }))
+const writesSchema = z.array(z.object({ chain: z.string(), values: z.int(), gas: z.string(), wei: z.string() }))
+
+/** What came of an owner’s deployments, closed ones too. It reads sums that are kept for each deployment, and its newest runs. @throws {Fault} `bad_address`. */
+export async function getOwnerWork({
+  params: { key },
+}: RouteCall<typeof routes.getOwnerWork>): Promise<RouteReply<typeof routes.getOwnerWork>> {
+  const owner = ownerKeyOf(key)
+  const db = database()
+  const [deployments, ended, failed, writes] = await Promise.all([
+    db.deployment.findMany({ where: { ownerKey: owner }, select: { status: true, workflowId: true, createdMs: true } }),
+    // Workers are at a run from their draw to their last word. Of a run whose details are cleared, only the time to its agreement is known.
+    db.$queryRaw`select t.status, sum(runs)::int as runs, coalesce(sum(runs * usual.ms), 0)::float8 as "workerMs"
+      from deployment d join run_tally t on t.deployment_id = d.id cross join lateral (
+        select avg((v.signed_act#>>'{act,terms,committee,n}')::int * coalesce(
+          (select max(at_ms) - min(at_ms) from event
+            where run_id = r.id and type in ('committee.ready', 'agreement.refused', 'attestation.received')),
+          (select created_ms - r.created_ms from agreement where run_id = r.id))) as ms
+        from (select id, version, created_ms from run where deployment_id = d.id and status = t.status
+          order by created_ms desc limit ${SAMPLED_RUNS}) r
+        join deployment_version v on v.deployment_id = d.id and v.n = r.version) usual
+      where owner_key = ${owner} group by t.status`,
+    // The sums lack runs that failed before their workers agreed.
+    db.run.count({ where: { status: 'failed', deployment: { ownerKey: owner } } }),
+    db.$queryRaw`select chain, sum("values")::int as values, sum(gas)::text as gas, sum(wei)::text as wei
+      from deployment d join write_tally w on w.deployment_id = d.id where owner_key = ${owner} group by chain order by chain`,
+  ])
+  const runs = runsSchema.parse(ended)
+  const count = (...statuses: string[]) => runs.reduce((sum, row) => sum + (statuses.includes(row.status) ? row.runs : 0), 0)
+  const began = deployments.map(({ createdMs }) => Number(createdMs))
+  return {
+    sinceMs: began.length === 0 ? null : Math.min(...began),
+    workflows: new Set(deployments.flatMap(({ workflowId }) => workflowId ?? [])).size,
+    deployments: deployments.length,
+    running: deployments.filter(({ status }) => status === 'running').length,
+    settled: count('settled', 'partly_settled'),
+    skipped: count('skipped'),
+    refused: count('refused'),
+    failed,
+    workerMs: Math.round(runs.reduce((sum, row) => sum + row.workerMs, 0)),
+    writes: writesSchema.parse(writes),
+  }
+}

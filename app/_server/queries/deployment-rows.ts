@@ -1,0 +1,92 @@
+import * as z from 'zod'
+import { deploymentStatusSchema, type deploymentSummarySchema, operatorStopSchema } from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { type DeploymentTerms, quorumOf, type SignedAct, signedActSchema } from '@/engine/core'
+import type { Prisma } from '@/prisma/client/client'
+import { bundleFacts } from '../bundles/bundles'
+import type { Database } from '../database'
+import { findFailing } from './failing'
+import { heldValues } from './held-values'
+import { newestRuns } from './run-rows'
+
+/** Nothing has this id. */
+export const deploymentUnknown = (id: string): Fault =>
+  new Fault('deployment_unknown', `There is no deployment ${id} here.`, { remedy: 'Look for it in the list of deployments.' })
+
+/** A deployment with when it is due. */
+type DeploymentRow = Prisma.DeploymentGetPayload<{ include: { cursor: true } }>
+
+/** A version of a deployment with its terms. */
+export interface VersionTerms {
+  n: number
+  act: SignedAct['act'] & { terms: DeploymentTerms }
+  bundleId: string
+  revision: number | null
+}
+
+const versionSchema = z.object({
+  deployment_id: z.string(),
+  n: z.int(),
+  bundle_cid: z.string(),
+  revision: z.int().nullable(),
+  signed_act: signedActSchema,
+})
+
+/** The newest version of each deployment. Asked for by its number: Prisma would load every version to keep one. */
+export async function newestVersions(db: Database, ids: readonly string[]): Promise<Map<string, VersionTerms>> {
+  const rows = versionSchema.array().parse(
+    await db.$queryRaw`select v.deployment_id, v.n, v.bundle_cid, v.revision, v.signed_act
+      from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version where d.id = any(${ids})`,
+  )
+  return new Map(
+    rows.map(({ deployment_id: id, n, bundle_cid: bundleId, revision, signed_act: { act } }) => [
+      id,
+      { n, act: withTerms(act, id), bundleId, revision },
+    ]),
+  )
+}
+
+/** The act that made a version; every such act has terms. */
+export function withTerms(act: SignedAct['act'], deployment: string): VersionTerms['act'] {
+  if ('terms' in act) return act
+  throw new Error(`Deployment ${deployment} has a version without terms.`)
+}
+
+/** Deployments as lists show them, in the order given. What it costs grows with them alone, not with their runs and versions. */
+export async function toSummaries(db: Database, rows: readonly DeploymentRow[]): Promise<z.input<typeof deploymentSummarySchema>[]> {
+  if (rows.length === 0) return []
+  const ids = rows.map(({ id }) => id)
+  const [versions, runs, failing] = await Promise.all([newestVersions(db, ids), newestRuns(db, ids), findFailing(db, ids)])
+  const bundles = new Map([...versions].map(([id, { bundleId }]) => [id, bundleId]))
+  const [facts, held] = await Promise.all([bundleFacts(db, [...bundles.values()]), heldValues(db, bundles)])
+  const isDue = ({ status, cursor }: DeploymentRow) => status === 'running' && cursor !== null && cursor.nextMs !== null
+  return rows.map((row) => {
+    const version = versions.get(row.id)
+    if (!version) throw new Error(`Deployment ${row.id} has no version.`)
+    const { act, bundleId } = version
+    const watch = facts.get(bundleId)?.chainTrigger?.watch
+    const lastRun = runs.get(row.id) ?? null
+    return {
+      id: row.id,
+      name: row.name,
+      status: deploymentStatusSchema.parse(row.status),
+      operatorStop: operatorStopSchema.nullable().parse(row.operatorStop),
+      owner: row.ownerKey,
+      workflowId: row.workflowId,
+      version: row.version,
+      bundleId,
+      stakePha: Number(row.stakePha),
+      committee: quorumOf(act.terms.committee.n),
+      chains: [...new Set(Object.values(act.terms.targets).flatMap((targets) => targets.map(({ chain }) => chain)))].sort(),
+      createdMs: Number(row.createdMs),
+      updatedMs: Number(row.updatedMs),
+      // A look at a price is no run.
+      nextDueMs: isDue(row) && !facts.get(bundleId)?.onlyLooks ? Number(row.cursor?.nextMs) : null,
+      wokenBy: watch && { kind: watch.kind, chain: watch.chain },
+      runs: lastRun?.number ?? 0,
+      lastRun,
+      feedValue: held.get(row.id) ?? null,
+      failing: failing.get(row.id) ?? null,
+    }
+  })
+}

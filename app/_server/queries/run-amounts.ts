@@ -1,0 +1,32 @@
+import * as z from 'zod'
+import type { runSummarySchema } from '@/app/_schemas'
+import { isDecimal, isPrice } from '@/bricks/kit'
+import type { Database } from '../database'
+
+/** A run as lists show it, before its schema has parsed it. */
+export type RunSummaryRow = z.input<typeof runSummarySchema>
+
+const rowSchema = z.object({ run_id: z.string(), outputs: z.array(z.json()) })
+
+/** Puts the agreed number on each run that has one. The database picks it out, so that no set of observations travels. */
+export async function withAmounts(db: Database, runs: readonly RunSummaryRow[]): Promise<RunSummaryRow[]> {
+  if (runs.length === 0) return []
+  const rows = rowSchema.array().parse(
+    await db.$queryRaw`select run_id, jsonb_path_query_array(agreement, '$.values.*.*') as outputs
+      from agreement where run_id = any(${runs.map(({ id }) => id)})`,
+  )
+  const amounts = new Map(
+    rows.flatMap(({ run_id, outputs }) =>
+      outputs
+        .map(numberOf)
+        .flatMap((amount) => (amount === undefined ? [] : [[run_id, amount] as const]))
+        .slice(0, 1),
+    ),
+  )
+  return runs.map((run) => {
+    const amount = amounts.get(run.id)
+    return amount === undefined ? run : { ...run, amount }
+  })
+}
+
+const numberOf = (value: unknown): string | undefined => (isDecimal(value) ? value : isPrice(value) ? value.amount : undefined)

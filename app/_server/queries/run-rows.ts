@@ -1,0 +1,98 @@
+import * as z from 'zod'
+import { type RunStatus, runStatusSchema } from '@/app/_schemas'
+import { Prisma } from '@/prisma/client/client'
+import type { Database } from '../database'
+import { type RunSummaryRow, withAmounts } from './run-amounts'
+import { withSightings } from './run-sightings'
+
+/** What a list reads of a run; what was prepared for it, and its input, are long. */
+export const summaryColumns = {
+  id: true,
+  number: true,
+  deploymentId: true,
+  version: true,
+  status: true,
+  reason: true,
+  dueMs: true,
+  createdMs: true,
+  endedMs: true,
+  lastSeq: true,
+  deployment: { select: { name: true } },
+} as const satisfies Prisma.RunSelect
+
+type RunRow = Prisma.RunGetPayload<{ select: typeof summaryColumns }>
+
+/** A run as lists show it. */
+export function toRunSummary(row: RunRow): RunSummaryRow {
+  return {
+    id: row.id,
+    number: row.number,
+    deploymentId: row.deploymentId,
+    deploymentName: row.deployment.name,
+    version: row.version,
+    status: runStatusSchema.parse(row.status),
+    reason: row.reason,
+    dueMs: Number(row.dueMs),
+    createdMs: Number(row.createdMs),
+    endedMs: row.endedMs === null ? null : Number(row.endedMs),
+    lastSeq: row.lastSeq,
+  }
+}
+
+/** The same of many, with what each agreed on and what woke it. */
+export const toListed = async (db: Database, rows: readonly RunRow[]): Promise<RunSummaryRow[]> =>
+  withSightings(db, await withAmounts(db, rows.map(toRunSummary)))
+
+/** Later than any time there is. */
+const NEVER = 2n ** 63n - 1n
+
+/**
+ * Ids of runs, newest first. Rows are compared whole, filters included, which is how an index is ordered: with filters of their own, Postgres
+ * may walk through every newer run of others to reach those of one deployment or state. It may not sort either: it cannot tell how many runs such
+ * a comparison leaves, and where it expects few it would read all of a deployment’s.
+ */
+export async function findRuns(
+  db: Database,
+  { deployment, hidden = [], status, after = { atMs: NEVER, id: '' }, limit }: RunSearch,
+): Promise<string[]> {
+  const filters = [
+    ...(deployment === undefined ? [] : [{ column: Prisma.sql`deployment_id`, value: deployment }]),
+    ...(status === undefined ? [] : [{ column: Prisma.sql`status`, value: status }]),
+  ]
+  const columns = filters.map(({ column }) => column)
+  const values = filters.map(({ value }) => value)
+  const order = [...columns, Prisma.sql`created_ms`]
+  const from = filters.length === 0 ? Prisma.empty : Prisma.sql`and (${Prisma.join(columns)}) >= (${Prisma.join(values)})`
+  const seen = hidden.length === 0 ? Prisma.empty : Prisma.sql`and deployment_id <> all(${hidden}::text[])`
+  const [, rows] = await db.$transaction([
+    db.$queryRaw`select set_config('enable_sort', 'off', true), set_config('enable_incremental_sort', 'off', true)`,
+    // No index holds the ids, by which runs of one time are sorted afterwards.
+    db.$queryRaw`select id from (
+        select id, created_ms from run where (${Prisma.join(order)}, id) < (${Prisma.join([...values, after.atMs, after.id])}) ${from} ${seen}
+        order by ${Prisma.join(order.map((column) => Prisma.sql`${column} desc`))} fetch first ${limit} rows with ties
+      ) as newest order by created_ms desc, id desc limit ${limit}`,
+  ])
+  return idsSchema.parse(rows).map(({ id }) => id)
+}
+
+interface RunSearch {
+  deployment?: string | undefined
+  /** Deployments whose runs are left out. */
+  hidden?: readonly string[]
+  status?: RunStatus | undefined
+  /** The last run of the page before. */
+  after?: { atMs: bigint; id: string } | undefined
+  limit: number
+}
+
+const idsSchema = z.array(z.object({ id: z.string() }))
+
+/** The newest run of each deployment that has one. One look at an index for each: Prisma would load every run to keep one. */
+export async function newestRuns(db: Database, deployments: readonly string[]): Promise<Map<string, RunSummaryRow>> {
+  const found = idsSchema.parse(
+    await db.$queryRaw`select newest.id from unnest(${deployments}::text[]) as wanted(id)
+      cross join lateral (select id from run where deployment_id = wanted.id order by number desc limit 1) as newest`,
+  )
+  const rows = await db.run.findMany({ where: { id: { in: found.map(({ id }) => id) } }, select: summaryColumns })
+  return new Map((await toListed(db, rows)).map((run) => [run.deploymentId, run]))
+}

@@ -1,0 +1,36 @@
+import { checkOrigin } from '../http/origin'
+import { Refusal } from '../http/problem'
+
+/** What the guard looks at. */
+export interface GuardedRequest {
+  method: string
+  /** Path, without query. */
+  path: string
+  headers: Headers
+}
+
+const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]'])
+
+/**
+ * Refuses what another site or a rebound name sends. Without a token only loopback names are served; with one any name, since everybody then
+ * has to sign in.
+ * @throws {Refusal} `host_refused`, `origin_refused`.
+ */
+export function guard({ method, path, headers }: GuardedRequest, token: string | undefined): void {
+  const host = headers.get('host') ?? ''
+  if (!token && !LOOPBACK.has(nameOf(host)))
+    throw new Refusal(
+      'host_refused',
+      `This server answers to loopback names only, and was asked as “${host.slice(0, 80)}”.`,
+      'Open it as http://127.0.0.1, or set PHAT_ACCESS_TOKEN to serve other names.',
+    )
+  checkOrigin(headers, host, method, path)
+}
+
+function nameOf(host: string): string {
+  try {
+    return new URL(`http://${host}`).hostname
+  } catch {
+    return ''
+  }
+}

@@ -1,0 +1,87 @@
+import type { z } from 'zod'
+import type { Route, RouteCall, RouteResult } from '@/app/_schemas'
+import { atBase } from '@/app/_ui/base-path'
+import { Fault } from '@/bricks/kit'
+import { admit, admitBody, subjectOf } from '../access/authorize'
+import { asSeen } from '../access/redact'
+import { type Given, nameOf, type Place } from '../access/rules'
+import { readJson } from '../http/body'
+import { problemResponse, Refusal, statuses } from '../http/problem'
+import { knowChains } from '../installation'
+import { logAct } from '../team/audit'
+
+/** What Next hands to a route beside the request. */
+export interface RouteContext {
+  params: Promise<unknown>
+}
+
+type Handler = (request: Request, context?: RouteContext) => Promise<Response>
+
+/** Makes Next’s handler of an operation that answers in a way of its own. Only who may gets to it; who may not is noted. */
+export function serve(place: Place, answer: (request: Request, context: RouteContext, subject?: string) => Promise<Response>): Handler {
+  const name = nameOf(place)
+  return async (request, context = { params: Promise.resolve({}) }) => {
+    const subject = subjectOf(name, ((await context.params) ?? {}) as Given, queryOf(request))
+    try {
+      await admit(name, request, subject)
+      return await answer(request, context, subject)
+    } catch (error) {
+      // A missing owner’s session is how pages learn to ask for one.
+      if (error instanceof Fault && [401, 403].includes(statuses[error.code] ?? 0) && error.code !== 'owner_session_missing')
+        await logAct(name, request, subject, { refusal: error.code })
+      return problemResponse(error)
+    }
+  }
+}
+
+/** Makes Next’s handler of a route and a use-case: parses what comes in, calls, presents what the schemas name and the caller may see. */
+export function handle<R extends Route>(
+  route: R,
+  perform: (call: RouteCall<R>, request: Request, answer: Headers) => Promise<RouteResult<R>>,
+): Handler {
+  const name = nameOf(route)
+  return serve(route, async (request, context, subject) => {
+    const call = await readCall(route, request, context)
+    if (route.body) await admitBody(name, request, subject, call.body)
+    await knowChains()
+    const headers = new Headers({ 'cache-control': 'no-store' })
+    const reply = route.reply.parse(await perform(call, request, headers))
+    await logAct(name, request, subject, { call, reply })
+    return Response.json(await asSeen(name, reply, request, subject), { status: route.status ?? 200, headers })
+  })
+}
+
+const queryOf = (request: Request): Given => Object.fromEntries(new URL(request.url).searchParams)
+
+async function readCall<R extends Route>(route: R, request: Request, context: RouteContext): Promise<RouteCall<R>> {
+  return {
+    params: route.params ? parseAddress(route.params, await context.params, request.method) : undefined,
+    query: route.query ? parse(route.query, queryOf(request), 'query') : undefined,
+    body: route.body ? parse(route.body, await readJson(request), 'body') : undefined,
+  } as RouteCall<R>
+}
+
+/** Who looks at an address that can name nothing, such as a link cut short, learns that nothing is there. @throws `address_unknown`. */
+function parseAddress<Schema extends z.ZodType>(schema: Schema, params: unknown, method: string): z.output<Schema> {
+  if (method !== 'GET' || schema.safeParse(params).success) return parse(schema, params, 'address')
+  throw new Refusal('address_unknown', 'Nothing here has this address.', 'Check that the link is whole, or find it in its list.')
+}
+
+/** Parses one part of a request. @throws `bad_request`, or the code that a schema names for its own refusals. */
+export function parse<Schema extends z.ZodType>(schema: Schema, value: unknown, where: string): z.output<Schema> {
+  const parsed = schema.safeParse(value)
+  if (parsed.success) return parsed.data
+  const { issues } = parsed.error
+  const named = issues.find((issue) => issue.code === 'custom' && typeof issue.params?.code === 'string')
+  const errors = issues.slice(0, 20).map(({ path, message }) => ({ path: path.join('.'), message }))
+  const [first] = errors
+  const detail = first ? `${first.path || `The ${where}`}: ${first.message}` : `The ${where} is not as described.`
+  if (named?.code === 'custom' && named.params) {
+    const { code, diagnostics } = named.params
+    throw new Refusal(String(code), named.message, 'Open the file in the editor of the version that wrote it, or export it again.', {
+      errors,
+      diagnostics,
+    })
+  }
+  throw new Refusal('bad_request', detail, `See ${atBase('/api/v1/openapi.json')} for what this operation takes.`, { errors })
+}

@@ -1,0 +1,21 @@
+import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
+import { requireOwnerOfRuns } from '../access/owner-session'
+import { installation } from '../installation'
+
+/** Sends missing reports of a run of the signed-in owner again. */
+export async function resendReports(
+  { params: { id } }: RouteCall<typeof routes.resendReports>,
+  request: Request,
+): Promise<RouteReply<typeof routes.resendReports>> {
+  await installation().resendReports(requireOwnerOfRuns(request), id)
+  return { id, status: 'settling' }
+}
+
+/** Ends a run of the signed-in owner. */
+export async function cancelRun(
+  { params: { id } }: RouteCall<typeof routes.cancelRun>,
+  request: Request,
+): Promise<RouteReply<typeof routes.cancelRun>> {
+  await installation().cancelRun(requireOwnerOfRuns(request), id)
+  return { id, status: 'cancelled' }
+}

@@ -1,0 +1,116 @@
+import * as z from 'zod'
+import {
+  effectStatusSchema,
+  hex32,
+  type RouteCall,
+  type RouteResult,
+  reportJsonSchema,
+  type routes,
+  settlementStatusSchema,
+} from '@/app/_schemas'
+import { Fault } from '@/bricks/kit'
+import { missingReports, parseRunEvent, signedActSchema } from '@/engine/core'
+import { hiddenDeployments } from '../access/hidden'
+import { bundleFacts } from '../bundles/bundles'
+import { database } from '../database'
+import { findDrawing } from '../deployments/drawings'
+import { pageOf, readCursor } from '../http/pagination'
+import { withTerms } from '../queries/deployment-rows'
+import { findRuns, summaryColumns, toListed, toRunSummary } from '../queries/run-rows'
+import { viewSighting } from '../queries/run-sightings'
+
+const withName = { deployment: { select: { name: true, workflowId: true, ownerKey: true } } } as const
+
+/** Lists runs, newest first. */
+export async function listRuns(
+  { query: { deployment, status, limit, before } }: RouteCall<typeof routes.listRuns>,
+  request: Request,
+): Promise<RouteResult<typeof routes.listRuns>> {
+  const db = database()
+  const after = before === undefined ? undefined : readCursor(before, hex32)
+  const hidden = deployment === undefined ? await hiddenDeployments(request) : []
+  const ids = await findRuns(db, { deployment, hidden, status, after, limit: limit + 1 })
+  const rows = await db.run.findMany({
+    where: { id: { in: ids } },
+    select: summaryColumns,
+    orderBy: [{ createdMs: 'desc' }, { id: 'desc' }],
+  })
+  const { page, cursor } = pageOf(rows, limit, ({ createdMs }) => createdMs)
+  return { runs: await toListed(db, page), cursor }
+}
+
+/** Gives a run with everything that is needed to draw and to verify it. @throws {Fault} `run_unknown`. */
+export async function getRun({ params: { id } }: RouteCall<typeof routes.getRun>): Promise<RouteResult<typeof routes.getRun>> {
+  const db = database()
+  const run = await db.run.findUnique({
+    where: { id },
+    include: {
+      ...withName,
+      agreement: true,
+      events: { orderBy: { seq: 'asc' } },
+      observations: { omit: { exchanges: true }, orderBy: { worker: 'asc' } },
+      attestations: { orderBy: [{ slot: 'asc' }, { worker: 'asc' }] },
+      settlements: { orderBy: { slot: 'asc' } },
+      effects: { orderBy: { step: 'asc' } },
+    },
+  })
+  if (!run) throw new Fault('run_unknown', `There is no run ${id} here.`, { remedy: 'Look for it in the list of runs.' })
+  const version = await db.deploymentVersion.findUniqueOrThrow({
+    where: { deploymentId_n: { deploymentId: run.deploymentId, n: run.version } },
+    include: { bundle: true },
+  })
+  const { act } = signedActSchema.parse(version.signedAct)
+  const events = run.events.flatMap(({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [])
+  const trigger = (await bundleFacts(db, [version.bundleCid])).get(version.bundleCid)?.chainTrigger
+  return {
+    ...toRunSummary(run),
+    sighting: await viewSighting(trigger, run),
+    owner: run.deployment.ownerKey,
+    missing: missingReports(events, withTerms(act, run.deploymentId).terms.validityMs),
+    triggerKey: run.triggerKey,
+    input: z.json().parse(run.input),
+    epoch: run.epoch,
+    deadlineMs: run.deadlineMs === null ? null : Number(run.deadlineMs),
+    pinned: run.pinned,
+    clearedMs: run.clearedMs === null ? null : Number(run.clearedMs),
+    bundleId: version.bundleCid,
+    bundle: version.bundle.text,
+    signed: z.json().parse(version.signedAct),
+    graph: (await findDrawing(db, run.deploymentId, run.version)).graph,
+    events,
+    observations: run.observations.map(({ worker, body, signature, hash, receivedMs, trace }) => ({
+      worker,
+      body: z.json().parse(body),
+      signature,
+      hash,
+      receivedMs: Number(receivedMs),
+      trace: z.json().parse(trace),
+    })),
+    agreement: run.agreement ? z.json().parse(run.agreement.agreement) : null,
+    attestations: run.attestations.map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
+    settlements: run.settlements.map((row) => ({
+      slot: row.slot,
+      chain: row.chain,
+      anchor: row.anchor,
+      receiver: row.receiver,
+      payload: row.payload,
+      report: reportJsonSchema.parse(row.report),
+      status: settlementStatusSchema.parse(row.status),
+      txHash: row.txHash,
+      blockNumber: row.blockNumber === null ? null : Number(row.blockNumber),
+      blockHash: row.blockHash,
+      gasUsed: row.gasUsed === null ? null : Number(row.gasUsed),
+      gasPriceWei: row.gasPriceWei,
+      delivered: row.delivered,
+      validUntilMs: Number(row.validUntilMs),
+    })),
+    effects: run.effects.map(({ step, status, tries, worker, detail, updatedMs }) => ({
+      step,
+      status: effectStatusSchema.parse(status),
+      tries,
+      worker,
+      detail,
+      updatedMs: Number(updatedMs),
+    })),
+  }
+}

@@ -1,0 +1,25 @@
+import type { TemplateSummary } from '@/app/_schemas'
+import type { BundleContent } from '@/engine/core'
+import { catalogue } from '../catalogue'
+import { costOn } from '../estimates/costs'
+import { scheduleOf } from '../estimates/estimate'
+
+/** Round figures for a rollup. The local chain is free, and prices of the moment would need internet. */
+const COST_BASIS = { workers: 7, gasPriceWei: '10000000', coinUsd: '3000' } as const
+
+const { workers, ...prices } = COST_BASIS
+const chain = { id: 'assumed', name: 'A rollup', symbol: 'ETH', local: false, relayer: null, ...prices }
+
+/** What the deploy sheet would say of a bundle on one chain with the prices of `COST_BASIS`. */
+export function templateCost(content: BundleContent): NonNullable<TemplateSummary['cost']> {
+  const { writesPerRun, weiPerWrite, weiPerMonthAtLeast, weiPerMonthAtMost } = costOn(chain, {
+    content,
+    targets: content.settlements.map(({ node }) => ({ node, chain: chain.id, feed: null })),
+    n: workers,
+    runsPerDay: scheduleOf(content, catalogue, Date.now()).runsPerDay,
+    isUpgrade: false,
+    dataPrices: new Map([[chain.id, 0n]]),
+  })
+  const month = writesPerRun === 0 ? { weiPerMonthAtLeast: '0', weiPerMonthAtMost: '0' } : { weiPerMonthAtLeast, weiPerMonthAtMost }
+  return { basis: COST_BASIS, writesPerRun, weiPerWrite, ...month }
+}

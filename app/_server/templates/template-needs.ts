@@ -1,0 +1,27 @@
+import type { TemplateSummary } from '@/app/_schemas'
+import { type BundleContent, secretNeeds } from '@/engine/core'
+import { DEMO_HOST } from '@/engine/server'
+import { catalogue } from '../catalogue'
+
+const LOCAL_CHAIN = 'eip155:31337'
+const NOBODY = `"0x${'0'.repeat(40)}"`
+
+/** Where a bundle’s data comes from, and what its user must bring before it is of use deployed. */
+export function templateNeeds(content: BundleContent): Pick<TemplateSummary, 'data' | 'needs'> {
+  const { hosts, chainsRead } = content.permissions
+  const chains = chainsRead.filter((chain) => chain !== LOCAL_CHAIN)
+  const holding = (text: string) => content.plan.steps.filter(({ config }) => JSON.stringify(config).includes(text))
+  const unaddressed = hosts.filter((host) => host.endsWith('.example.com')).flatMap(holding)
+  const secrets = secretNeeds(content, catalogue).length
+  const isLive = chains.length > 0 || hosts.some((host) => host !== DEMO_HOST)
+  return {
+    data: isLive ? 'internet' : hosts.length > 0 ? 'demo' : 'local',
+    needs: [
+      ...chains.map((chain) => `a node of ${chain === 'eip155:1' ? 'Ethereum' : chain}`),
+      ...(holding(NOBODY).length > 0 ? ['an address to watch'] : []),
+      ...new Set(unaddressed.map(({ brick }) => (brick === 'storage-write' ? 'a bucket' : 'a place to send to'))),
+      ...(secrets > 0 ? [secrets === 1 ? 'a secret' : `${secrets} secrets`] : []),
+      ...(content.settlements.some(({ feed }) => !feed) ? ['your contract'] : []),
+    ],
+  }
+}

@@ -1,0 +1,73 @@
+import { beforeAll, expect, test } from 'vitest'
+import type { TemplateSummary } from '@/app/_schemas'
+import { brickRoles } from '@/app/_workflows/brick-roles'
+import { filterTemplates } from '@/app/_workflows/filter-templates'
+import { costWords } from '@/app/_workflows/template-cost'
+import { GET } from '@/app/api/v1/templates/route'
+import { ask } from '../test-api'
+import { shelf } from './template-shelf'
+
+let templates: TemplateSummary[]
+beforeAll(async () => {
+  templates = (await ask<{ templates: TemplateSummary[] }>(GET)).body.templates
+})
+
+test('every template has its place and a cost, and the list carries no graph', () => {
+  expect(templates.map(({ slug }) => slug)).toEqual(shelf.map(({ slug }) => slug))
+  expect(templates.filter((template) => !template.cost || 'graph' in template)).toEqual([])
+})
+
+test('few need anything, and they say what', () => {
+  const alert = ['a node of Ethereum', 'a place to send to']
+  expect(Object.fromEntries(templates.flatMap(({ slug, needs }) => (needs.length > 0 ? [[slug, needs]] : [])))).toEqual({
+    'liquidation-alert': ['a node of Ethereum', 'an address to watch', 'a place to send to'],
+    'peg-lost': alert,
+    'large-transfer': alert,
+    'governance-vote': alert,
+    'conditional-write': ['your contract'],
+    'stored-report': ['a bucket', '2 secrets', 'your contract'],
+  })
+  const ready = templates.filter(({ needs }) => needs.length === 0)
+  expect(ready.length).toBeGreaterThanOrEqual(24)
+  expect(filterTemplates(ready, { words: 'offline' }, brickRoles)).toHaveLength(8)
+})
+
+// A write takes 125,000 gas and a day’s committee 130,000; a million gas are 3 cents.
+test.each([
+  ['interest-rate', '$0.22 a month'], // 30 × 255,000
+  ['dex-best-route', '$5.51 a month'], // 30 × (48 × 125,000 + 130,000)
+  ['sports-result', 'Up to $2.81 a month'], // 24 writes a day
+  ['eth-usd-feed', '$2.77–$162 a month'], // every 61 minutes, and every minute
+  ['http-json-feed', '$0.37 for 100 runs a month'],
+  ['peg-lost', '$0 a month: no gas'],
+])('%s costs %s', (slug, words) => {
+  const cost = templates.find((template) => template.slug === slug)?.cost
+  expect(cost && costWords(cost)).toBe(words)
+})
+
+test.each(
+  Object.entries({
+    forex: 'fx-rate',
+    FX: 'fx-rate',
+    commodities: 'gold-price',
+    'S&P 500': 'stock-index',
+    volatility: 'volatility-index',
+    'proof of reserves': 'proof-of-reserve',
+    'weather insurance': 'weather-insurance',
+    'sports results': 'sports-result',
+    elections: 'election-result',
+    'liquidation alert': 'liquidation-alert',
+    'DEX route by best price': 'dex-best-route',
+    'decentralized analytics': 'page-views',
+    'gas price oracle': 'gas-price',
+    'stable-coin peg': 'stablecoin-peg',
+    'NFT floor': 'nft-floor',
+    TWAP: 'twap-feed',
+    'bitcoin price': 'btc-usd-feed',
+    S3: 'stored-report',
+    IPFS: 'ipfs-attestation',
+    'whale alert telegram': 'large-transfer',
+  }),
+)('“%s” finds %s first', (words, slug) => {
+  expect(filterTemplates(templates, { words }, brickRoles)[0]?.slug).toBe(slug)
+})

@@ -1,0 +1,61 @@
+import http from 'node:http'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
+import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
+import { serveInstallation } from '../testing/installed.fixture'
+import { openMessageDoor } from './fast-path'
+
+const { createServer } = http
+const agent = new http.Agent({ keepAlive: true, maxSockets: 1 })
+let installation
+let server
+let hook
+beforeAll(async () => {
+  installation = await serveInstallation()
+  await import('@/scripts/build/message-door.mjs')
+  // Stands for Next.js.
+  server = http.createServer((_, response) => response.end('a page'))
+  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
+  hook = `/api/v1/deployments/${await deployGraph(installation, messageGraph(), 4)}/hook`
+  openMessageDoor()
+})
+afterAll(async () => {
+  http.createServer = createServer
+  Reflect.deleteProperty(globalThis, 'phatTakeMessage')
+  agent.destroy()
+  server.close()
+  await installation.close()
+})
+
+/** Asks over one connection, as a proxy does. */
+function ask(method, path, { headers, body } = {}) {
+  const { port } = server.address()
+  return new Promise((resolve, reject) => {
+    const request = http.request({ agent, port, host: '127.0.0.1', method, path, headers: { ...headers } }, async (response) => {
+      let text = ''
+      for await (const part of response) text += part
+      resolve({ status: response.statusCode, text, socket: request.socket })
+    })
+    request.on('error', reject).end(body)
+  })
+}
+
+test('a message is taken past Next.js, and pages are not', async () => {
+  const taken = await ask('POST', hook, signedMessage('{"price":"31.5"}'))
+  expect(taken.status).toBe(202)
+  expect(JSON.parse(taken.text)).toMatchObject({ repeated: false, skipped: false })
+  expect(await ask('GET', '/runs')).toMatchObject({ status: 200, text: 'a page' })
+  expect(await ask('POST', `/elsewhere${hook}`)).toMatchObject({ text: 'a page' })
+  expect(await ask('GET', hook)).toMatchObject({ text: 'a page' })
+})
+
+test('a message that is refused half read or unread leaves its connection to the next one', async () => {
+  const long = signedMessage(`{"price":"1"}${' '.repeat(3_000_000)}`)
+  const first = await ask('POST', hook, long)
+  expect(first.status).toBe(413)
+  expect(await ask('POST', hook, { ...long, headers: { ...long.headers, 'content-type': 'text/plain' } })).toMatchObject({ status: 415 })
+  const last = await ask('POST', hook, signedMessage('{"price":"32.5"}'))
+  expect(last.status).toBe(202)
+  expect(last.socket.localPort).toBeGreaterThan(0)
+  expect(last.socket).toBe(first.socket)
+})

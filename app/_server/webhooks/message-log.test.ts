@@ -1,0 +1,45 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { database } from '../database'
+import { useTestDatabase } from '../test-api'
+import { type Arrival, flushArrivals, noteArrival } from './message-log'
+import { listMessages } from './messages'
+
+let drop: () => Promise<void>
+beforeAll(async () => {
+  drop = (await useTestDatabase()).drop
+})
+afterAll(() => drop())
+
+const atMs = 1_795_357_920_000
+const idOf = (n: number) => `0x${String(n).padStart(64, '0')}` as const
+const note = (more: Partial<Arrival>) =>
+  noteArrival({ deployment: idOf(1), outcome: 'refused', code: 'webhook_signature', isTest: false, atMs, ...more })
+const messagesOf = async (id = idOf(1)) => (await listMessages({ params: { id }, query: undefined, body: undefined })).messages
+
+test('a few are kept of each deployment, and a flood of wrong messages pushes out none that was taken', async () => {
+  for (let n = 0; n < 25; n++) note({ outcome: 'started', code: '', run: idOf(n), atMs: atMs + n })
+  await flushArrivals(database())
+  for (let minute = 0; minute < 30; minute++) {
+    for (let n = 0; n < 40; n++) note({ atMs: atMs + minute * 60_000 + n })
+    await flushArrivals(database())
+  }
+  note({ deployment: idOf(2), reason: 'x'.repeat(5_000) })
+  const messages = await messagesOf()
+  const started = messages.filter(({ outcome }) => outcome === 'started')
+  expect(started.map(({ runId }) => runId)).toEqual(Array.from({ length: 20 }, (_, at) => idOf(24 - at)))
+  const refused = messages.filter(({ outcome }) => outcome === 'refused')
+  expect(refused).toHaveLength(20)
+  expect(refused[0]).toMatchObject({ times: 40, atMs: atMs + 29 * 60_000 + 39 })
+  expect(await messagesOf(idOf(2))).toMatchObject([{ reason: 'x'.repeat(300) }])
+  expect(await messagesOf(idOf(3))).toEqual([])
+})
+
+test('what the database does not take waits, and is counted with what comes meanwhile', async () => {
+  const deployment = idOf(4)
+  note({ deployment })
+  note({ deployment })
+  const away = { $executeRaw: () => Promise.reject(new Error('Connection terminated')) }
+  await flushArrivals(away as never)
+  note({ deployment })
+  expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 3 }])
+})

@@ -1,0 +1,125 @@
+import { randomBytes } from 'node:crypto'
+import { deploymentParams, type RouteCall, type RouteReply, type RouteResult, routes } from '@/app/_schemas'
+import { Fault, type Greeting } from '@/bricks/kit'
+import { readBundle } from '@/engine/core'
+import { type Delivered, type Incoming, messageTooLarge } from '@/engine/server'
+import { requireOwnerOfRuns } from '../access/owner-session'
+import { database } from '../database'
+import { deliveryOf, findDeployment } from '../deployments/deployments'
+import { joinChunks } from '../http/body'
+import { Refusal } from '../http/problem'
+import { noteOfRequest } from '../http/request-facts'
+import { installation } from '../installation'
+import { guard } from '../routing/guard'
+import { parse } from '../routing/handle'
+import { flushArrivals, noteArrival } from './message-log'
+
+/** A request that brings a message. */
+export interface MessageRequest {
+  method: string
+  url: URL
+  headers: Headers
+  /** Its body, of which nothing is read before this is called. */
+  chunks(): AsyncIterable<Uint8Array>
+}
+
+/**
+ * Takes a message for a deployment as it was sent, byte for byte: a signature is over its bytes, not over what they mean. It comes past the proxy, so
+ * the guard stands here.
+ */
+export async function receiveMessage({ method, url: { pathname, searchParams }, headers, chunks }: MessageRequest): Promise<Response> {
+  guard({ method, path: pathname, headers }, process.env.PHAT_ACCESS_TOKEN || undefined)
+  const { id } = parse(deploymentParams, { id: pathname.split('/').at(-2) }, 'address')
+  const outcome = await takeMessage(id, {
+    headers: Object.fromEntries(headers),
+    query: Object.fromEntries(searchParams),
+    body: async (maxBytes) => textOf(await joinChunks(chunks(), maxBytes, () => messageTooLarge(maxBytes))),
+  })
+  const stored = { 'cache-control': 'no-store' }
+  if (!('run' in outcome)) {
+    const { status, headers, body } = outcome
+    return new Response(body === '' ? null : body, { status, headers: { ...stored, ...headers } })
+  }
+  const { run, repeated, receipt } = outcome
+  const answer = receipt.answerMs && (await installation().awaitAnswer(run, receipt.answerMs))
+  if (answer) {
+    const own = { ...stored, 'content-type': answer.contentType, 'x-content-type-options': 'nosniff', 'x-phat-run': run }
+    return new Response(answer.body || null, { status: answer.status, headers: own })
+  }
+  const status = repeated ? 200 : receipt.status
+  return receipt.empty ? new Response(null, { status, headers: stored }) : Response.json(replyOf(id, outcome), { status, headers: stored })
+}
+
+const replyOf = (id: string, { run, repeated, skipped }: Delivered): RouteReply<typeof routes.sendMessage> =>
+  routes.sendMessage.reply.parse({ id, runId: run, repeated, skipped })
+
+/** Refusals that are about no deployment’s messages. */
+const ELSEWHERE = new Set(['deployment_unknown', 'no_hook', 'internal', 'database_down'])
+
+/** The one door for messages. What becomes of each is written down for the deployment’s owner. @throws {Fault} */
+async function takeMessage(
+  id: RouteCall<typeof routes.sendMessage>['params']['id'],
+  incoming: Incoming,
+  isTest = false,
+): Promise<Delivered | Greeting> {
+  const note = { deployment: id, isTest, atMs: Date.now() }
+  try {
+    const outcome = await installation().deliver(id, incoming)
+    if ('run' in outcome) {
+      const { run, repeated, skipped } = outcome
+      noteOfRequest({ run })
+      noteArrival({ ...note, outcome: repeated ? 'repeated' : skipped ? 'skipped' : 'started', run })
+    } else noteArrival({ ...note, outcome: 'greeted', reason: outcome.what })
+    return outcome
+  } catch (error) {
+    const { code, message: reason, remedy } = Fault.from(error)
+    if (!ELSEWHERE.has(code)) noteArrival({ ...note, outcome: 'refused', code, reason, remedy })
+    throw error
+  }
+}
+
+/** Lists the newest messages of a deployment. */
+export async function listMessages({
+  params: { id },
+}: RouteCall<typeof routes.listMessages>): Promise<RouteResult<typeof routes.listMessages>> {
+  const db = database()
+  await flushArrivals(db)
+  const rows = await db.receivedMessage.findMany({ where: { deploymentId: id }, orderBy: [{ atMs: 'desc' }, { key: 'asc' }] })
+  return routes.listMessages.reply.parse({ messages: rows.map((row) => ({ ...row, atMs: Number(row.atMs) })) })
+}
+
+/** Sends the sample of a deployment’s trigger as its sender would. @throws {Fault} */
+export async function sendTestMessage(
+  { params: { id } }: RouteCall<typeof routes.sendTestMessage>,
+  request: Request,
+): Promise<RouteResult<typeof routes.sendTestMessage>> {
+  const owner = requireOwnerOfRuns(request)
+  const { ownerKey, bundle } = await findDeployment(database(), id)
+  if (ownerKey !== owner)
+    throw new Refusal('act_foreign', 'The deployment belongs to another owner.', 'Sign in with the account that deployed it.')
+  const found = deliveryOf(readBundle(bundle.text, bundle.cid).content)
+  if (!found) throw new Refusal('no_hook', 'This deployment is not started by messages.', 'Give its workflow a trigger such as Webhook.')
+  const { delivery, config } = found
+  const name = delivery.secret(config)
+  const [secret] = name === undefined ? [] : await installation().openSecrets(owner, [name])
+  if (name !== undefined && !secret)
+    throw new Refusal('secret_missing', `There is no secret ${name}.`, 'Add it under Settings, Secrets: messages are checked with it.')
+  const message = delivery.signSample?.(config, { atMs: Date.now(), id: `test_${randomBytes(8).toString('hex')}`, secret: secret?.value })
+  if (!message)
+    throw new Refusal(
+      'sender_signs',
+      'Only the sender has the key that signs these messages.',
+      'Send one with the command on the deployment’s page.',
+    )
+  const outcome = await takeMessage(id, message, true)
+  if ('run' in outcome) return replyOf(id, outcome)
+  throw new Error('A sample was greeted.')
+}
+
+function textOf(bytes: Uint8Array): string {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+  } catch {
+    throw new Refusal('not_json', 'The message is not UTF-8 text.', 'Send JSON in UTF-8.')
+  }
+}

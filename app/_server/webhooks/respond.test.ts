@@ -1,0 +1,58 @@
+import { text } from 'node:stream/consumers'
+import { expect, onTestFinished, test } from 'vitest'
+import { bricks } from '@/bricks'
+import { startLoopback } from '@/engine/adapters/http/loopback.fixture'
+import { catalogueOf } from '@/engine/core'
+import { createSketch } from '@/engine/draft/sketch'
+import { deployGraph, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { openTestEngine } from '@/engine/runtime/testing/test-engine.fixture'
+import { senderKey, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
+import { startEngine } from '@/engine/start/start-engine'
+import { serveInstallation } from '../testing/installed.fixture'
+import { receiveMessage } from './messages'
+
+test('a caller gets the agreed document, which is also sent on, once; without an answer it gets the run', async () => {
+  const got: string[] = []
+  const receiver = await startLoopback(async (request, response) => {
+    got.push(`${request.method} ${await text(request)}`)
+    response.writeHead(got.length > 1 ? 301 : 200, { location: '/login' }).end()
+  })
+  const installation = await serveInstallation({ isRunning: false })
+  const { settings, source } = installation
+  const engine = openTestEngine({ ...settings, allow: [source.host, receiver.host] }, { run: startEngine })
+  onTestFinished(async () => {
+    await engine.close()
+    await Promise.all([installation.close(), receiver.close()])
+  })
+  await engine.start()
+
+  const sketch = createSketch(catalogueOf(bricks))
+  const hook = sketch.add('webhook', { auth: 'ed25519', publicKey: senderKey })
+  const fetched = sketch.add('http-fetch', { url: `${source.origin}/price` }, { run: hook.port('run') })
+  const body = sketch.add('document', {}, { value: fetched.port('body') }).port('value')
+  sketch.add('respond', { status: 201, withinMs: 50_000 }, { body })
+  sketch.add('http-send', { method: 'PUT', url: receiver.origin }, { body })
+  const id = await deployGraph({ ...installation, engine }, sketch.finish('Answers'), 4)
+  const send = (message: ReturnType<typeof signedMessage>) =>
+    receiveMessage({
+      method: 'POST',
+      url: new URL(`http://127.0.0.1/api/v1/deployments/${id}/hook`),
+      headers: new Headers({ ...message.headers, host: '127.0.0.1' }),
+      async *chunks() {
+        yield Buffer.from(message.body)
+      },
+    })
+
+  const message = signedMessage('{"n":1}')
+  for (const reply of [await send(message), await send(message)])
+    expect([reply.status, await reply.text(), reply.headers.get('x-phat-run')?.length]).toEqual([201, '{"price":"1999.25"}', 66])
+  await expect.poll(() => got, { timeout: 30_000 }).toEqual(['PUT {"price":"1999.25"}'])
+
+  // A receiver that only points elsewhere has done nothing, and the answer does not make up for that.
+  const redirected = (await send(signedMessage('{"n":3}'))).headers.get('x-phat-run') as `0x${string}`
+  expect((await untilEnded(engine, redirected)).run).toMatchObject({ status: 'failed', reason: expect.stringContaining('301') })
+
+  installation.setPrice('x'.repeat(100_000))
+  const unanswered = await send(signedMessage('{"n":2}'))
+  expect([unanswered.status, await unanswered.json()]).toMatchObject([202, { id }])
+}, 180_000)

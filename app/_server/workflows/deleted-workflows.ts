@@ -1,0 +1,55 @@
+import { workflowId } from '@/app/_schemas'
+import { callerOf } from '../access/caller'
+import { hiddenWorkflows } from '../access/hidden'
+import { workflowRoles } from '../access/roles'
+import { database } from '../database'
+import { pageOf, readCursor } from '../http/pagination'
+import type { Call, Reply } from '../http/use-case'
+
+/** A deleted workflow can be restored for so long. */
+export const KEPT_MS = 30 * 86_400_000
+/** Stands in `kept_until_ms` of one that is erased, whose row holds the roles of its deployments. */
+const ERASED = 0
+const AT_ONCE = 50
+
+/** Workflows that are not deleted for good. Those that were deleted when nothing was ever erased have no such time. */
+export const stillKept = () => ({ OR: [{ keptUntilMs: null }, { keptUntilMs: { gt: Date.now() } }] })
+
+/** Lists the deleted workflows that can be restored, last deleted first. */
+export async function listDeletedWorkflows(
+  { query: { limit, before } }: Call<'listDeletedWorkflows'>,
+  request: Request,
+): Reply<'listDeletedWorkflows'> {
+  const after = before === undefined ? undefined : readCursor(before, workflowId)
+  const older = after ? { OR: [{ deletedMs: { lt: after.atMs } }, { deletedMs: after.atMs, id: { lt: after.id } }] } : {}
+  const rows = await database().workflow.findMany({
+    where: { deletedMs: { not: null }, id: { notIn: await hiddenWorkflows(request) }, AND: [stillKept(), older] },
+    orderBy: [{ deletedMs: 'desc' }, { id: 'desc' }],
+    ...(limit === undefined ? {} : { take: limit + 1 }),
+  })
+  const { page, cursor } = pageOf(rows, limit, ({ deletedMs }) => Number(deletedMs))
+  const ids = page.map(({ id }) => id)
+  const roles = await workflowRoles(await callerOf(request), ids)
+  const workflows = page.map(({ id, name, deletedMs, keptUntilMs }) => ({
+    id,
+    name,
+    deletedMs: Number(deletedMs),
+    keptUntilMs: keptUntilMs === null ? null : Number(keptUntilMs),
+    role: roles.get(id) ?? 'viewer',
+  }))
+  return { workflows, cursor }
+}
+
+/** Erases some of the workflows whose time is over, but for the revisions that were deployed. */
+export async function eraseExpired(): Promise<void> {
+  await database().$transaction(async (tx) => {
+    const rows = await tx.$queryRaw<{ id: string }[]>`select id from workflow
+      where kept_until_ms > ${ERASED} and kept_until_ms <= ${Date.now()} limit ${AT_ONCE} for update skip locked`
+    const ids = rows.map(({ id }) => id)
+    if (ids.length === 0) return
+    await tx.$executeRaw`delete from revision r where r.workflow_id = any(${ids}) and not exists (
+      select from deployment d join deployment_version v on v.deployment_id = d.id where d.workflow_id = r.workflow_id and v.revision = r.n)`
+    await tx.workflow.deleteMany({ where: { id: { in: ids }, deployments: { none: {} } } })
+    await tx.workflow.updateMany({ where: { id: { in: ids } }, data: { keptUntilMs: ERASED, summary: '', tags: [] } })
+  })
+}

@@ -1,0 +1,37 @@
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { DraftResponse } from '@/app/_schemas'
+import { POST } from '@/app/api/v1/drafts/route'
+import { emptyGraph } from '@/engine/core'
+import { ask, useTestDatabase } from '../test-api'
+
+let database: Awaited<ReturnType<typeof useTestDatabase>>
+beforeAll(async () => {
+  database = await useTestDatabase()
+})
+afterAll(() => database.drop())
+
+const draft = (body: unknown) => ask<DraftResponse>(POST, { method: 'POST', body })
+
+it('drafts a sentence with its answers', async () => {
+  const { body } = await draft({ text: 'ETH/USD every hour, write when it moves 0.5 %', answers: { market: 'demo' } })
+  expect(body.chips).toContainEqual(expect.objectContaining({ id: 'market', by: 'answer' }))
+  expect(body.graph?.nodes.map(({ brick }) => brick)).toContain('price-oracle')
+})
+
+it('gives a job back without its key', async () => {
+  const key = 'k3y9f8e7d6c5b4a39281'
+  const tasks = [{ httpTask: { url: `https://api.example/p?apikey=${key}` } }, { jsonParseTask: { path: '$.p' } }]
+  const { body } = await draft({ text: JSON.stringify({ tasks }) })
+  expect(body).toMatchObject({ from: 'switchboard', removed: [{ secret: expect.any(String) }] })
+  expect(JSON.stringify(body)).not.toContain(key)
+})
+
+it.each([
+  [{ text: ' ' }, 'bad_request'],
+  [{ text: JSON.stringify(emptyGraph()) }, 'bad_request'],
+  [{ text: '{"ETH/USD":"every hour"}' }, 'not_a_job'],
+  [{ text: 'ETH/USD every hour', fileName: 'Cargo.toml' }, 'not_a_job'],
+  [{ text: '{"tasks":[{"httpTask":' }, 'bad_job'],
+])('refuses %j', async (body, code) => {
+  expect(await draft(body)).toMatchObject({ status: 400, body: { code } })
+})

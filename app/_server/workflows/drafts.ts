@@ -1,0 +1,34 @@
+import { Fault } from '@/bricks/kit'
+import { draftText, isSentence, modelMessages, readModelReply, wantsModel } from '@/engine/server'
+import { catalogue } from '../catalogue'
+import { statuses } from '../http/problem'
+import type { Call, Reply } from '../http/use-case'
+import { installation } from '../installation'
+
+/** Drafts a graph from a sentence or a job. Nothing of the text is stored or logged: it may hold keys. */
+export async function makeDraft({ body: { text, fileName, answers } }: Call<'makeDraft'>): Reply<'makeDraft'> {
+  try {
+    const { filled, ...trouble } = isSentence(text, fileName) && wantsModel(text) ? await askModel(text) : {}
+    return { ...draftText(text, { catalogue, answers, fileName, filled }), ...trouble }
+  } catch (error) {
+    throw unlogged(error)
+  }
+}
+
+/** Whatever becomes of the model, the rules go on. */
+async function askModel(text: string): Promise<{ filled?: ReturnType<typeof readModelReply>; modelProblem?: string }> {
+  try {
+    return { filled: readModelReply((await installation().askModel(modelMessages(text))) ?? '') }
+  } catch (error) {
+    const { message, remedy } = Fault.from(error)
+    return { modelProblem: `${message} ${remedy}` }
+  }
+}
+
+/** What has no status is logged, and a message may quote the text: a fault gets a status, a defect keeps only where it happened. */
+function unlogged(error: unknown): Error {
+  if (error instanceof Fault) return statuses[error.code] ? error : new Fault('bad_request', error.message, { remedy: error.remedy })
+  const defect = new Error('Drafting failed.')
+  if (error instanceof Error) defect.stack = `${error.name}: ${defect.message}${error.stack?.slice(String(error).length) ?? ''}`
+  return defect
+}

@@ -1,0 +1,13 @@
+import { outlineOf } from '@/app/_previews/outline'
+import type { Outline, RouteCall, routes } from '@/app/_schemas'
+import { catalogue } from '../catalogue'
+import { readTemplate } from '../templates/templates'
+import { newestGraph } from './workflows'
+
+/** Outlines a workflow’s newest graph. */
+export const outlineWorkflow = async ({ params: { id } }: RouteCall<typeof routes.outlineWorkflow>): Promise<Outline> =>
+  outlineOf(await newestGraph(id), catalogue)
+
+/** Outlines a template’s graph. */
+export const outlineTemplate = async ({ params: { slug } }: RouteCall<typeof routes.outlineTemplate>): Promise<Outline> =>
+  outlineOf((await readTemplate(slug)).graph, catalogue)

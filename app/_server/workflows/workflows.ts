@@ -1,0 +1,175 @@
+import { workflowId } from '@/app/_schemas'
+import { canonicalJson, Fault } from '@/bricks/kit'
+import { emptyGraph, type Graph, graphSchema } from '@/engine/core'
+import { Prisma } from '@/prisma/client/client'
+import { admit } from '../access/authorize'
+import { callerOf } from '../access/caller'
+import { hiddenWorkflows } from '../access/hidden'
+import { asSeen } from '../access/redact'
+import type { Asking } from '../access/roles'
+import { type Database, database, type Transaction } from '../database'
+import { pageOf, readCursor } from '../http/pagination'
+import { Refusal } from '../http/problem'
+import type { Call, Reply } from '../http/use-case'
+import { newId } from '../new-id'
+import { readRevisions, readSummaries, workflowUnknown } from '../queries/workflow-rows'
+import { countWorkflows, matching, readTags, searchedBy } from '../queries/workflow-search'
+import { readTemplate } from '../templates/templates'
+import { eraseExpired, KEPT_MS, stillKept } from './deleted-workflows'
+import { freeName } from './free-name'
+
+/** Lists workflows that are not deleted. */
+export async function listWorkflows(
+  { query: { limit, before, ...wanted } }: Call<'listWorkflows'>,
+  request: Asking,
+): Reply<'listWorkflows'> {
+  const db = database()
+  const after = before === undefined ? undefined : readCursor(before, workflowId)
+  const seen = Prisma.sql`w.id <> all(${await hiddenWorkflows(request)}::text[])`
+  const found = Prisma.sql`${matching(wanted)} and ${seen}`
+  const older = after ? Prisma.sql`and (w.updated_ms, w.id) < (${after.atMs}, ${after.id})` : Prisma.empty
+  const [rows, total, tags] = await Promise.all([
+    readSummaries(db, Prisma.sql`${found} ${older}`, limit === undefined ? undefined : limit + 1),
+    countWorkflows(db, found),
+    readTags(db, seen),
+  ])
+  const { page, cursor } = pageOf(rows, limit, ({ updatedMs }) => updatedMs)
+  return { workflows: page, cursor, total, tags }
+}
+
+/** Makes a workflow: from a graph, else a template, else empty. Who makes it is its admin. */
+export async function createWorkflow(
+  { body: { name, graph, template, numbered } }: Call<'createWorkflow'>,
+  request: Asking,
+): Reply<'createWorkflow'> {
+  const source = graph ?? (template === undefined ? emptyGraph() : (await readTemplate(template)).graph)
+  const wanted = name ?? (source.name.trim() || 'Untitled')
+  const id = newId()
+  const { member } = await callerOf(request)
+  await eraseExpired()
+  const nowMs = Date.now()
+  await database().$transaction(async (tx) => {
+    const named: Graph = { ...source, name: numbered ? await freeName(tx, wanted) : wanted }
+    await tx.workflow.create({
+      data: {
+        id,
+        ...searchedBy(named),
+        revision: 1,
+        createdMs: nowMs,
+        updatedMs: nowMs,
+        roles: { create: member ? [{ memberId: member.id, role: 'admin' }] : [] },
+        revisions: { create: { n: 1, graph: named, createdMs: nowMs } },
+      },
+    })
+  })
+  return readWorkflow(database(), id)
+}
+
+/** Gives a workflow with its newest graph. */
+export async function getWorkflow({ params: { id } }: Call<'getWorkflow'>): Reply<'getWorkflow'> {
+  await refuseDeleted(database(), id)
+  return readWorkflow(database(), id)
+}
+
+/** Saves the next revision. The workflow’s row is locked, so that of two saves from one revision the second is stale. */
+export async function saveWorkflow({ params: { id }, body: { revision, graph, saveId } }: Call<'saveWorkflow'>): Reply<'saveWorkflow'> {
+  return database().$transaction(async (tx) => {
+    await tx.$queryRaw`select 1 from workflow where id = ${id} for update`
+    const workflow = await refuseDeleted(tx, id)
+    const saved = (n: number, updatedMs: number) => ({ id, name: workflow.name, revision: n, updatedMs })
+    const repeated =
+      saveId === undefined ? null : await tx.revision.findUnique({ where: { workflowId_saveId: { workflowId: id, saveId } } })
+    if (repeated) return saved(repeated.n, Number(repeated.createdMs))
+    const newest = await tx.revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: workflow.revision } } })
+    if (canonicalJson(newest.graph) === canonicalJson(graph)) return saved(workflow.revision, Number(workflow.updatedMs))
+    if (revision !== workflow.revision)
+      throw new Refusal(
+        'stale_revision',
+        `This was edited from revision ${revision}, and revision ${workflow.revision} has been saved since.`,
+        'Compare with the current graph, then save again from it, or save yours as a copy.',
+        { current: { revision: workflow.revision, updatedMs: Number(workflow.updatedMs), graph: newest.graph } },
+      )
+    const n = workflow.revision + 1
+    const nowMs = Date.now()
+    const { name, ...searched } = searchedBy(graph)
+    await tx.revision.create({ data: { workflowId: id, n, graph, saveId: saveId ?? null, createdMs: nowMs } })
+    await tx.workflow.update({ where: { id }, data: { revision: n, name, ...searched, updatedMs: nowMs } })
+    return { id, name, revision: n, updatedMs: nowMs }
+  })
+}
+
+/** Hides a workflow. Saying it twice is one deletion. */
+export async function deleteWorkflow({ params: { id } }: Call<'deleteWorkflow'>): Reply<'deleteWorkflow'> {
+  const workflow = await findWorkflow(database(), id)
+  const deletedMs = Number(workflow.deletedMs ?? Date.now())
+  await eraseExpired()
+  await database().workflow.updateMany({ where: { id, deletedMs: null }, data: { deletedMs, keptUntilMs: deletedMs + KEPT_MS } })
+  return { id, deletedMs }
+}
+
+/** Brings a deleted workflow back. */
+export async function restoreWorkflow({ params: { id } }: Call<'restoreWorkflow'>): Reply<'restoreWorkflow'> {
+  const { count } = await database().workflow.updateMany({ where: { id, ...stillKept() }, data: { deletedMs: null, keptUntilMs: null } })
+  if (count === 0) throw workflowUnknown(id)
+  return readWorkflow(database(), id)
+}
+
+/** Lists revisions, newest first, with the deployments that run them. */
+export async function listRevisions({ params: { id }, query }: Call<'listRevisions'>): Reply<'listRevisions'> {
+  await findWorkflow(database(), id)
+  return readRevisions(database(), id, query)
+}
+
+/** Gives one revision’s graph. */
+export async function getRevision({ params: { id, n } }: Call<'getRevision'>): Reply<'getRevision'> {
+  const row = await database().revision.findFirst({ where: { workflowId: id, n, workflow: stillKept() } })
+  if (!row) throw unknownRevision(n)
+  return { n, label: row.label, createdMs: Number(row.createdMs), graph: graphSchema.parse(row.graph) }
+}
+
+/** Names a revision, or takes its name away. */
+export async function labelRevision({ params: { id, n }, body: { label } }: Call<'labelRevision'>): Reply<'labelRevision'> {
+  const { count } = await database().revision.updateMany({ where: { workflowId: id, n }, data: { label } })
+  if (count === 0) throw unknownRevision(n)
+  return { n, label }
+}
+
+/** The newest graph of a workflow that is not deleted. */
+export async function newestGraph(id: string): Promise<Graph> {
+  const { revision } = await refuseDeleted(database(), id)
+  const { graph } = await database().revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: revision } } })
+  return graphSchema.parse(graph)
+}
+
+/** A workflow for its page to bring along; undefined when there is none, which the API gives the reason for. */
+export async function workflowToShow(id: string, request: Asking) {
+  try {
+    await admit('getWorkflow', request, `workflow:${workflowId.parse(id)}`)
+    await refuseDeleted(database(), id)
+    return await asSeen('getWorkflow', await readWorkflow(database(), id), request)
+  } catch {
+    return undefined
+  }
+}
+
+async function readWorkflow(db: Database, id: string) {
+  const [summary] = await readSummaries(db, Prisma.sql`w.id = ${id}`)
+  if (!summary) throw workflowUnknown(id)
+  const { graph } = await db.revision.findUniqueOrThrow({ where: { workflowId_n: { workflowId: id, n: summary.revision } } })
+  return { ...summary, graph: graphSchema.parse(graph) }
+}
+
+async function findWorkflow(db: Database | Transaction, id: string) {
+  const workflow = await db.workflow.findFirst({ where: { id, ...stillKept() } })
+  if (!workflow) throw workflowUnknown(id)
+  return workflow
+}
+
+async function refuseDeleted(db: Database | Transaction, id: string) {
+  const workflow = await findWorkflow(db, id)
+  if (workflow.deletedMs === null) return workflow
+  throw new Refusal('workflow_deleted', `“${workflow.name}” was deleted.`, 'Restore it under Workflows, Deleted.', { name: workflow.name })
+}
+
+const unknownRevision = (n: number): Fault =>
+  new Fault('revision_unknown', `The workflow has no revision ${n}.`, { remedy: 'Choose one of its list of revisions.' })
