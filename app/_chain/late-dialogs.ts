@@ -1,5 +1,5 @@
 'use client'
-import { late } from '../_ui/late'
+import { late } from '../_ui/lazy-component'
 
 /** What few open on the page of chains comes only then. */
 export const AddChainDialog = late(() => import('./add-chain-dialog').then(({ AddChainDialog }) => AddChainDialog), { rare: true })

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { useWho } from '../_client/use-who'
 import type { ChainInfo } from '../_schemas'
 import { shortenId } from '../_ui/format'
-import { late } from '../_ui/late'
+import { late } from '../_ui/lazy-component'
 import { MonoId } from '../_ui/mono'
 import { explorerOf } from './explorers'
 

@@ -5,7 +5,7 @@ import type { ChainInfo, Deployment, DeploymentNotice } from '../_schemas'
 import { ButtonLink } from '../_ui/button-link'
 import { formatCount } from '../_ui/format'
 import { TimeAgo } from '../_ui/time-ago'
-import { MendButton } from './mend-button'
+import { MendButton } from './fix-button'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices

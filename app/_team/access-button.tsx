@@ -3,7 +3,7 @@ import { Users } from 'lucide-react'
 import { useState } from 'react'
 import { useTeam } from '../_client/use-who'
 import { Button } from '../_ui/button'
-import { late } from '../_ui/late'
+import { late } from '../_ui/lazy-component'
 import type { Shared } from './access-window'
 
 /** Who has access to one thing; only teams meet it. */

@@ -2,7 +2,7 @@
 import { routes } from '../_client/api'
 import { useQuery } from '../_client/use-query'
 import { useTeam } from '../_client/use-who'
-import { late } from '../_ui/late'
+import { late } from '../_ui/lazy-component'
 import { AccountButton } from '../_wallet'
 
 // A person alone never meets it.

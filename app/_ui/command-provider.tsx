@@ -3,7 +3,7 @@ import { useRouter } from 'next/navigation'
 import { useTheme } from 'next-themes'
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react'
 import type { PaletteCommand } from './command-palette'
-import { late } from './late'
+import { late } from './lazy-component'
 import { navEntries } from './nav'
 import { uiTexts } from './texts'
 

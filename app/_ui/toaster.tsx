@@ -1,7 +1,7 @@
 'use client'
 import { useEffect, useSyncExternalStore } from 'react'
 import { atFirstTouch } from './first-touch'
-import { late } from './late'
+import { late } from './lazy-component'
 import { toastsWanted } from './toast'
 
 const Toasts = late(() => import('./toasts').then(({ Toasts }) => Toasts))

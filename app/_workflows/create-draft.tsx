@@ -1,5 +1,5 @@
 'use client'
-import { late } from '../_ui/late'
+import { late } from '../_ui/lazy-component'
 import type { useCreate } from './use-import'
 
 // It brings the compiler, which a list does without.

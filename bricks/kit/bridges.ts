@@ -1,4 +1,4 @@
-import { pathText } from './mend/json-paths'
+import { pathText } from './fixes/json-paths'
 import { formatType, type WireType } from './types'
 
 /** A brick that can stand in a wire whose ends do not fit, and the settings with which it makes them fit. */

@@ -1,9 +1,9 @@
 import { type FilterFunction, FunctionExpressionType, JSONPathEnvironment, JSONPathError, type JSONValue } from 'json-p3'
 import { RE2JS } from 're2js'
 import { Fault } from './fault'
+import { readingsOfPath } from './fixes/json-paths'
 import { isLosslessNumber, type Json } from './json'
 import { keysOf } from './key-order'
-import { readingsOfPath } from './mend/json-paths'
 
 /** A JSONPath query (RFC 9535), ready to run. */
 export interface CompiledPath {

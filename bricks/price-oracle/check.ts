@@ -1,7 +1,7 @@
 import { type ConfigIssue, checkUrl, compilePath, Fault, splitPair } from '../kit'
 import { exchanges } from '../kit/exchanges'
 import type { PriceOracleConfig } from './config'
-import { endedSymbol, sharedUpstreams } from './known-trouble'
+import { endedSymbol, sharedUpstreams } from './known-problems'
 import { type Asking, type Leg, legsOf, measureOf, offers, ratesOf, standsForDollars } from './sources'
 
 /** Mistakes in the settings: too few markets, pairs nobody lists, coins taken for dollars, sources that are one, dead symbols. */

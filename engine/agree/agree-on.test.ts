@@ -5,8 +5,8 @@ import { quorumOf } from '../committee/committee'
 import { compile } from '../compile/compile'
 import { catalogueOf } from '../compile/resolve'
 import { graphSchema } from '../graph/graph'
-import type { Observation, ObservationBody } from '../witness/observation'
-import { hashOf, inputHash, stateHash } from '../witness/witness'
+import type { Observation, ObservationBody } from '../observe/observation'
+import { hashOf, inputHash, stateHash } from '../observe/witness'
 import { agreeOn, MAX_SKEW_MS } from './agree-on'
 
 const catalogue = catalogueOf(bricks)

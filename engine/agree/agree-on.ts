@@ -4,9 +4,9 @@ import { canonicalJson } from '../../bricks/kit'
 import type { Bundle, BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
 import { missingBrick } from '../evaluate/evaluate'
-import { type Observation, observationBodySchema, type SettledRead } from '../witness/observation'
-import { refuseSize, refuseVote } from '../witness/vote'
-import { type Hex, hashOf, observationHash } from '../witness/witness'
+import { type Observation, observationBodySchema, type SettledRead } from '../observe/observation'
+import { refuseSize, refuseVote } from '../observe/vote'
+import { type Hex, hashOf, observationHash } from '../observe/witness'
 import type { Agreement, Shortfall } from './agreement'
 
 /** Observations further than this from the set’s median time are left out, ms. */

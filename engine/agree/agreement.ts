@@ -1,5 +1,5 @@
 import type { Judgement, PortValues } from '../../bricks/kit'
-import type { Observation, SettledRead } from '../witness/observation'
+import type { Observation, SettledRead } from '../observe/observation'
 
 /** The value computed from one set of observations, and how each member was judged. */
 export interface Agreement {

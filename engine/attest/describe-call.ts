@@ -1,5 +1,5 @@
 import { type Abi, type AbiParameter, decodeFunctionData, parseAbi } from 'viem'
-import type { Hex } from '../witness/witness'
+import type { Hex } from '../observe/witness'
 
 /** One argument of a call, its value as people read it: numbers in full, bytes in hex, lists and tuples part by part. */
 export interface CallArgument {

@@ -7,7 +7,7 @@ import { tailProgram } from '../evaluate/bundle-programs'
 import { evaluate, type StepTrace } from '../evaluate/evaluate'
 import type { Staging } from '../evaluate/staging'
 import { ofNode } from '../graph/of-node'
-import { type Hex, hashOf, stateHash } from '../witness/witness'
+import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { type ReportBody, reportDigest } from './report-digest'
 

@@ -16,7 +16,7 @@ import {
   untilEnded,
 } from '../runtime/testing/installation.fixture'
 import { defaultPatience } from '../runtime/world'
-import { openPurses } from '../start/purses'
+import { openPurses } from '../start/gas-accounts'
 import { EXIT } from './command'
 import { main } from './main'
 

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { supervise } from '../../scripts/supervisor/supervise.mjs'
+import { databaseTrouble } from '../adapters/prisma/health-check'
 import { hasMembers, occupantsOf } from '../adapters/prisma/occupants'
-import { databaseTrouble } from '../adapters/prisma/trouble'
 import { provideDatabase } from '../start/provide-database'
 import { checkLogSettings } from '../telemetry/log'
 import { type Command, EXIT, UsageError } from './command'

@@ -3,7 +3,7 @@ import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Json, valueAt, withValueAt } from '../graph/settings-path'
 import { type Catalogue, newestBrick } from './catalogue'
-import { mended } from './mend-setting'
+import { mended } from './fix-setting'
 import { upgradeFix } from './newer-version'
 
 /** A warning for each setting that the brick does not know, with the name it should have. Code: `unknown_setting`. */

@@ -2,8 +2,8 @@ import { hexToBytes } from '@noble/hashes/utils.js'
 import type { WorkerCard } from '../committee/committee'
 import { drawCommittee } from '../committee/draw'
 import { defaultRosterSize, rosterOf } from '../network/roster'
-import { addressOfKey, signDigest } from '../witness/signature'
-import { hashOf } from '../witness/witness'
+import { addressOfKey, signDigest } from '../observe/signature'
+import { hashOf } from '../observe/witness'
 import type { DryMember } from './dry-input'
 
 /** A committee for a dry run, drawn like a real one; the keys follow from the seed and guard nothing. */

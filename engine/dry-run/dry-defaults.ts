@@ -4,7 +4,7 @@ import type { Bundle } from '../bundle/bundle'
 import type { Catalogue } from '../compile/resolve'
 import type { Graph } from '../graph/graph'
 import { ofNode } from '../graph/of-node'
-import type { Hex } from '../witness/witness'
+import type { Hex } from '../observe/witness'
 
 const NOWHERE: Hex = '0x0000000000000000000000000000000000000001'
 

@@ -4,7 +4,7 @@ import type { WorkerCard } from '../committee/committee'
 import type { Catalogue } from '../compile/resolve'
 import type { Graph } from '../graph/graph'
 import type { FaultPlan } from '../network/faults'
-import type { Hex } from '../witness/witness'
+import type { Hex } from '../observe/witness'
 import type { Clock } from '../world/clock'
 import type { DryOptions } from './dry-options'
 

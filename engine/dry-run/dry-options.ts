@@ -1,6 +1,6 @@
 import type { PortValues } from '../../bricks/kit'
 import type { StepTrace } from '../evaluate/evaluate'
-import type { Exchange } from '../witness/observation'
+import type { Exchange } from '../observe/observation'
 import type { Recording } from './recording'
 
 /** How a source misbehaves in a dry run, whatever it really answers. */

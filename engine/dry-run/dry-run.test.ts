@@ -5,8 +5,8 @@ import loopExample from '../../bricks/loop/example.json' with { type: 'json' }
 import { catalogueOf } from '../compile/resolve'
 import { type Graph, graphSchema } from '../graph/graph'
 import type { FaultPlan } from '../network/faults'
-import { recordExchanges, replayExchanges } from '../witness/exchanges'
-import type { Exchange } from '../witness/observation'
+import { recordExchanges, replayExchanges } from '../observe/exchanges'
+import type { Exchange } from '../observe/observation'
 import { dryCommittee } from './dry-committee'
 import { dryRun } from './dry-run'
 

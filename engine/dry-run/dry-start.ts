@@ -1,6 +1,6 @@
 import { type ChainWatch, Fault, readSighting, type Sighting, type Value } from '../../bricks/kit'
+import { whyUnwanted } from '../chain-watch/sighting'
 import type { DryRunResult } from '../record/dry-run'
-import { whyUnwanted } from '../sight/sighting'
 
 const NOUNS = { event: 'event', state: 'value', block: 'block' } as const
 

@@ -17,12 +17,12 @@ import { actBytes } from '../deploy/verify-act'
 import { type Graph, graphSchema } from '../graph/graph'
 import { assignFaults, distortAll, type FaultPlan, shiftOf } from '../network/faults'
 import { rosterOf } from '../network/roster'
+import type { ObservationBody } from '../observe/observation'
+import { observe } from '../observe/observe'
+import { addressOfKey, signDigest } from '../observe/signature'
+import { type Hex, hashOf, runIdOf, signObservation } from '../observe/witness'
 import { type Evidence, sealEvidence } from '../record/evidence'
 import { epochOf } from '../schedule/due'
-import type { ObservationBody } from '../witness/observation'
-import { observe } from '../witness/observe'
-import { addressOfKey, signDigest } from '../witness/signature'
-import { type Hex, hashOf, runIdOf, signObservation } from '../witness/witness'
 
 const DUE_MS = 1_795_357_920_000
 const EPOCH = epochOf(DUE_MS)

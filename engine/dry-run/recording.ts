@@ -1,10 +1,10 @@
 import type { HttpReply, HttpRequest, Value } from '../../bricks/kit'
 import type { ResolvedTarget } from '../attest/attestation'
 import type { WorkerCard } from '../committee/committee'
+import { openRecording } from '../observe/exchanges'
+import type { Exchange, SettledRead } from '../observe/observation'
+import type { Hex } from '../observe/witness'
 import type { Evidence } from '../record/evidence'
-import { openRecording } from '../witness/exchanges'
-import type { Exchange, SettledRead } from '../witness/observation'
-import type { Hex } from '../witness/witness'
 
 /** A past run as a dry run plays it again: who looked when, from where, and what each was answered. Plain JSON. */
 export interface Recording {

@@ -1,8 +1,8 @@
 import { Fault, type HttpReply, type HttpRequest, hostOf } from '../../bricks/kit'
 import { fractionOf } from '../network/faults'
 import { DEMO_HOST, isDemoUrl } from '../network/market/demo-host'
-import { chainAsked } from '../witness/chain-reads'
-import { timedOut } from '../witness/timed-out'
+import { chainAsked } from '../observe/chain-reads'
+import { timedOut } from '../observe/timed-out'
 import type { SourceFault, SourceFaults } from './dry-options'
 import { staleBody } from './stale-body'
 

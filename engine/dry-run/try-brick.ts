@@ -16,17 +16,17 @@ import {
   type Value,
 } from '../../bricks/kit'
 import { quorumOf } from '../committee/committee'
-import { mended } from '../compile/mend-setting'
+import { mended } from '../compile/fix-setting'
 import { catalogueOf } from '../compile/resolve'
 import { sayIssue } from '../compile/say-issue'
 import { evaluate } from '../evaluate/evaluate'
 import { prepare } from '../evaluate/program'
 import { fixesOf } from '../graph/diagnostic'
 import { graphNodeSchema } from '../graph/graph'
-import { chainOver } from '../witness/chain-reads'
-import { permitOnly } from '../witness/permit'
-import { type OpenSecret, withSecrets } from '../witness/secrets'
-import { hashOf } from '../witness/witness'
+import { chainOver } from '../observe/chain-reads'
+import { permitOnly } from '../observe/permit'
+import { type OpenSecret, withSecrets } from '../observe/secrets'
+import { hashOf } from '../observe/witness'
 import { readInput } from './read-input'
 
 /** One brick to run by itself, and what it is given. */

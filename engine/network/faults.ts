@@ -1,5 +1,5 @@
 import { absolute, amountOf, canonicalDecimal, isPrice, multiply, readDecimal, type Value, writeDecimal } from '../../bricks/kit'
-import { hashOf } from '../witness/witness'
+import { hashOf } from '../observe/witness'
 import { FAULT_KINDS, type FaultKind, type FaultPlan } from './fault-kinds'
 
 export { FAULT_KINDS, type FaultKind, type FaultPlan }

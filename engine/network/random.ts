@@ -1,4 +1,4 @@
-import { hashOf } from '../witness/witness'
+import { hashOf } from '../observe/witness'
 
 const turn = (x: number, by: number) => (x << by) | (x >>> (32 - by))
 

@@ -3,8 +3,8 @@ import { hexSchema } from '../../bricks/kit/hex'
 import type { ReportBody } from '../attest/report-digest'
 import { sealedDrawSchema } from '../committee/epoch-seal'
 import { committeePolicySchema, deploymentIdSchema, ownerKeySchema, signedActSchema } from '../deploy/act'
-import { exchangeSchema, observationSchema, settledReadSchema } from '../witness/observation'
-import { hashOf } from '../witness/witness'
+import { exchangeSchema, observationSchema, settledReadSchema } from '../observe/observation'
+import { hashOf } from '../observe/witness'
 import { runEndSchema } from './statuses'
 
 /** Evidence formats. The second says which bundle each worker ran, and how the committee was drawn from a sealed roster; a run without either has the first. */

@@ -14,8 +14,8 @@ import {
   witnessOf,
 } from '../../bricks/kit'
 import type { BundleContent } from '../bundle/bundle'
+import { digestOf, isKeyOf, type PlannedWatch, SLACK_MS, whyUnwanted } from '../chain-watch/sighting'
 import { type Catalogue, findBrick } from '../compile/resolve'
-import { digestOf, isKeyOf, type PlannedWatch, SLACK_MS, whyUnwanted } from '../sight/sighting'
 
 /** An epoch: a committee serves a deployment for one. */
 export const epochMs = 24 * 3_600_000

@@ -23,11 +23,11 @@ import type { NodeFigures } from './chains/node-fetch'
 import { keepSettingUp } from './chains/set-up-chain'
 import { type KnownChains, takeOverFiles } from './chains/stored-chains'
 import { checkPlace, leaveOutWrong } from './check-place'
+import { sayOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
+import { watchStrain } from './overload'
 import { openRelayers } from './relayers'
-import { sayOnce } from './say-once'
 import type { EngineSettings } from './settings'
-import { watchStrain } from './strain'
 
 // Built beside this program; tests, which run the sources, have it from the last build.
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)

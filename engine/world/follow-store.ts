@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Sighting } from '../../bricks/kit'
-import type { Place } from '../sight/place'
+import type { Place } from '../chain-watch/place'
 import type { ChainId } from './chain'
 import type { NewRun } from './run-store'
 

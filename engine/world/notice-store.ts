@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
+import type { Exchange } from '../observe/observation'
 import type { OperatorStop } from '../record/statuses'
-import type { Exchange } from '../witness/observation'
 
 /** One click that mends a trouble: settings of a brick that change, `null` for one that goes. */
 export interface Mend {

@@ -5,9 +5,9 @@ import type { Attestation, ResolvedTarget } from '../attest/attestation'
 import type { Committee } from '../committee/committee'
 import type { SignedAct } from '../deploy/act'
 import type { StepTrace } from '../evaluate/evaluate'
+import type { Exchange, Observation } from '../observe/observation'
 import type { NewRunEvent, RunEvent } from '../record/events'
 import type { EffectStatus, RunStatus, SettlementStatus } from '../record/statuses'
-import type { Exchange, Observation } from '../witness/observation'
 
 export type { EffectStatus, RunStatus, SettlementStatus } from '../record/statuses'
 

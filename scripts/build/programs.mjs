@@ -13,9 +13,9 @@ import {
   writeFileSync,
 } from 'node:fs'
 import path from 'node:path'
+import { seeThroughDoors } from './bypass-barrels.mjs'
 import { cacheFolder } from './cache-folder.mjs'
 import { fastKeccak } from './fast-keccak.mjs'
-import { seeThroughDoors } from './see-through-doors.mjs'
 
 /** What runs outside the browser: the command line, with engine and supervisor, and what its threads run. */
 export const PROGRAMS = { phat: 'engine/cli/main.ts', member: 'engine/start/member.ts', network: 'engine/start/play-network.ts' }
@@ -27,7 +27,7 @@ const BUILT_BY = [
   'tsconfig.json',
   'scripts/build/programs.mjs',
   'scripts/build/fast-keccak.mjs',
-  'scripts/build/see-through-doors.mjs',
+  'scripts/build/bypass-barrels.mjs',
 ]
 
 // Packages that ask for these find them in a module, which has none of its own.

@@ -1,5 +1,5 @@
 import type { hasMembers, occupantsOf } from '../../engine/adapters/prisma/occupants'
-import type { databaseTrouble } from '../../engine/adapters/prisma/trouble'
+import type { databaseTrouble } from '../../engine/adapters/prisma/health-check'
 import type { provideDatabase } from '../../engine/start/provide-database'
 
 export interface Start {

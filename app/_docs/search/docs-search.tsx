@@ -2,7 +2,7 @@
 import { Search } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Kbd } from '../../_ui/kbd'
-import { late } from '../../_ui/late'
+import { late } from '../../_ui/lazy-component'
 import { docsTexts } from '../texts'
 
 const SearchDialog = late(() => import('./search-dialog').then(({ SearchDialog }) => SearchDialog), { typed: true, rare: true })

@@ -2,7 +2,7 @@
 import * as Radix from 'radix-ui/context-menu'
 import { type DragEvent, type MouseEvent, type ReactNode, useState } from 'react'
 import { Kbd } from '../../_ui/kbd'
-import { late } from '../../_ui/late'
+import { late } from '../../_ui/lazy-component'
 import { loadCode, tellMissingCode } from '../../_ui/load-code'
 import { toast } from '../../_ui/toast'
 import { useTouched } from '../../_ui/use-touched'

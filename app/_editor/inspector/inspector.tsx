@@ -2,7 +2,7 @@
 import type { RefObject } from 'react'
 import { Button } from '../../_ui/button'
 import { Fence } from '../../_ui/fence'
-import { late } from '../../_ui/late'
+import { late } from '../../_ui/lazy-component'
 import { groupKey, groupsOf, noteKey, notesOf } from '../edit/parts'
 import { useEditor, useEditorStore } from '../state/context'
 import { wireKey } from '../state/store'

@@ -1,5 +1,5 @@
 'use client'
-import { late } from '../../_ui/late'
+import { late } from '../../_ui/lazy-component'
 import { useSaveView } from '../save/save-context'
 import { useEditor } from '../state/context'
 

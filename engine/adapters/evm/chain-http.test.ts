@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fakeHttp } from '../../../bricks/kit/run-brick.fixture'
-import { chainOver } from '../../witness/chain-reads'
+import { chainOver } from '../../observe/chain-reads'
 import { type Anvil, startAnvil } from './anvil'
 import { withChainReads } from './chain-http'
 

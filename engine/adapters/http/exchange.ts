@@ -1,6 +1,6 @@
 import { type Dispatcher, errors, request as send } from 'undici'
 import { Fault } from '../../../bricks/kit'
-import { timedOut } from '../../witness/timed-out'
+import { timedOut } from '../../observe/timed-out'
 import type { Clock } from '../../world/clock'
 import type { HttpReply, HttpRequest } from '../../world/http'
 import { readableCodings, readBody } from './read-body'

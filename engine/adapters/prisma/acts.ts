@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import type { ActChange } from '../../world/deployment-store'
-import { isAsSeen } from './as-seen'
 import { type Database, Prisma, type Transaction } from './client'
 import { followAnew, followVersion } from './follow-store'
+import { isAsSeen } from './optimistic-check'
 
 /** What a new owner gets, in test PHA. */
 export const startingBalancePha = 10_000

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { Chain } from '../../../prisma/client/client'
-import { anyJson } from '../../witness/storable'
+import { anyJson } from '../../observe/storable'
 import type { ChainRecord, ChainStore } from '../../world/chain-store'
 import { type Database, Prisma, type Transaction } from './client'
 

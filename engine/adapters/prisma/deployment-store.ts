@@ -8,7 +8,7 @@ import type { DeploymentStore, SignerSetRecord } from '../../world/deployment-st
 import type { EpochSeal } from '../../world/run-store'
 import { applyAct, startingBalancePha } from './acts'
 import type { Database, Transaction } from './client'
-import { grouped } from './grouped'
+import { grouped } from './group-commit'
 import { toDeployment, toHex, toVersion } from './rows'
 import { hex } from './shapes'
 import type { Sql } from './sql'

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { Attestation } from '../../attest/attestation'
 import type { Journal, MemberObservation } from '../../world/workers'
-import { grouped } from './grouped'
+import { grouped } from './group-commit'
 import { toHex } from './rows'
 import { openSql } from './sql'
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Client } from 'pg'
 import { checkDatabase } from './check-database'
-import { enterOrCreate } from './enter'
+import { enterOrCreate } from './open-connection'
 
 // The lock of Prisma's own schema engine, so that its CLI and this wait for each other.
 export const MIGRATION_LOCK = 72_707_369

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { Notice } from '../../../prisma/client/client'
+import { exchangeSchema } from '../../observe/observation'
 import { operatorStopSchema } from '../../record/statuses'
-import { exchangeSchema } from '../../witness/observation'
 import type { NoticeRecord, NoticeStore } from '../../world/notice-store'
 import { type Database, Prisma } from './client'
 import { toHex } from './rows'

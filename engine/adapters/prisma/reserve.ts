@@ -1,4 +1,4 @@
-import { toStorableJson } from '../../witness/storable'
+import { toStorableJson } from '../../observe/storable'
 import type { SignedTransaction } from '../../world/chain'
 import type { Reservation, TxRecord } from '../../world/relay-store'
 import type { RunChange } from '../../world/run-store'

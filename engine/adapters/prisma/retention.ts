@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { RetentionRule, RetentionStore } from '../../world/retention-store'
 import { type Database, Prisma, type Transaction } from './client'
-import { letGo, surelyOverMs } from './let-go'
+import { letGo, surelyOverMs } from './prunable'
 import { storageFigures } from './storage-figures'
 import { resizeRuns } from './usage-store'
 

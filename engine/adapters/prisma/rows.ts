@@ -1,7 +1,7 @@
 import type { Deployment, DeploymentVersion, Run, Settlement, TriggerCursor, Tx } from '../../../prisma/client/client'
 import { signedActSchema } from '../../deploy/act'
+import { anyJson } from '../../observe/storable'
 import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../record/statuses'
-import { anyJson } from '../../witness/storable'
 import type { DeploymentRecord, VersionRecord } from '../../world/deployment-store'
 import type { SettlementRecord, TxRecord } from '../../world/relay-store'
 import type { RunRecord } from '../../world/run-store'

@@ -1,8 +1,8 @@
 import { to as copyTo } from 'pg-copy-streams'
 import { appliedNames, UnfitDatabase } from './check-database'
 import { createdNames } from './created-names'
-import { enter } from './enter'
 import { MIGRATION_LOCK, readMigrations } from './migrate'
+import { enter } from './open-connection'
 import { type Facts, readFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'
 

@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import { toStorableJson } from '../../witness/storable'
+import { toStorableJson } from '../../observe/storable'
 import type { DeploymentStore, NewRun } from '../../world'
-import { grouped } from './grouped'
+import { grouped } from './group-commit'
 import type { Sql } from './sql'
 
 /** A run that is to start: by an owner’s act with the message that was signed, or by another’s message with what is noted when it is skipped. */

@@ -1,11 +1,11 @@
 import * as z from 'zod'
+import { toStorableJson } from '../../observe/storable'
 import { CANCELLABLE } from '../../record/run-status'
-import { toStorableJson } from '../../witness/storable'
 import type { StopChange } from '../../world/deployment-store'
 import type { RunChange } from '../../world/run-store'
-import { isAsSeen } from './as-seen'
 import type { Database, Transaction } from './client'
 import { followAnew } from './follow-store'
+import { isAsSeen } from './optimistic-check'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])
 

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { RetentionRule, StorageFigures } from '../../world/retention-store'
 import { type Database, Prisma } from './client'
-import { letGo } from './let-go'
+import { letGo } from './prunable'
 
 const dayMs = 86_400_000
 const hourMs = 3_600_000

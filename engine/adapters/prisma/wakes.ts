@@ -1,4 +1,4 @@
-import { anyJson } from '../../witness/storable'
+import { anyJson } from '../../observe/storable'
 import type { WakeChange } from '../../world/schedule-store'
 import { type Database, Prisma } from './client'
 import { createRunIn } from './run-store'

@@ -1,10 +1,10 @@
 import * as z from 'zod'
 import type { RunToJudge, WorkerRecordStore } from '../../world/worker-record-store'
 import type { Database } from './client'
+import { createSignedTwiceStore } from './equivocation-store'
 import { toHex } from './rows'
 import { agreementSchema } from './run-store'
 import { hex } from './shapes'
-import { createSignedTwiceStore } from './signed-twice-store'
 import { tallyWork } from './work-tally'
 
 const runSchema = z.object({ id: hex, epoch: z.int(), members: z.array(z.object({ index: z.int(), address: hex })).nullable() })

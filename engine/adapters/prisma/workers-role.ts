@@ -1,6 +1,6 @@
 import { UnfitDatabase } from './check-database'
 import { connect } from './connect'
-import { enter } from './enter'
+import { enter } from './open-connection'
 
 const FORBIDDEN = '42501'
 

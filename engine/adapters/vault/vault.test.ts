@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { hexToBytes, keccak256, stringToHex } from 'viem'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { addressOfKey, recoverSigner as recoverNoble, signDigest } from '../../witness/signature'
+import { addressOfKey, recoverSigner as recoverNoble, signDigest } from '../../observe/signature'
 import { openVault, recoverSigner, rotateSecretsKey, signerOf } from '.'
 
 let dir: string

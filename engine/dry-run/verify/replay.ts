@@ -3,10 +3,10 @@ import type { Agreement } from '../../agree/agreement'
 import type { TailResult } from '../../attest/evaluate-tail'
 import type { Bundle } from '../../bundle/bundle'
 import type { Catalogue } from '../../compile/resolve'
+import type { ObservationBody } from '../../observe/observation'
+import { inputHash, stateHash } from '../../observe/witness'
 import type { Evidence } from '../../record/evidence'
 import type { RunEnd } from '../../record/statuses'
-import type { ObservationBody } from '../../witness/observation'
-import { inputHash, stateHash } from '../../witness/witness'
 
 /** Where evidence and what follows from it part. */
 export class Difference extends Error {}

@@ -3,9 +3,9 @@ import { agreeOn } from '../../agree/agree-on'
 import { evaluateSigned } from '../../attest/evaluate-signed'
 import type { TailResult } from '../../attest/evaluate-tail'
 import { quorumOf } from '../../committee/committee'
+import { replayExchanges } from '../../observe/exchanges'
+import { observe } from '../../observe/observe'
 import type { Evidence } from '../../record/evidence'
-import { replayExchanges } from '../../witness/exchanges'
-import { observe } from '../../witness/observe'
 import { basisOf, differ, KIND_OF_END, type Replay, same } from './replay'
 
 /** The observations come to the agreement that is shown. */

@@ -5,9 +5,9 @@ import { drawAgain, gatekeepersNeeded, type SealedDraw, sealedBy } from '../../c
 import { deploymentIdOf } from '../../deploy/deployment-id'
 import { MAX_ACT_LIFE_MS, verifyAct } from '../../deploy/verify-act'
 import { rosterOf } from '../../network/roster'
+import { recoverSigner } from '../../observe/signature'
+import { exchangesHash, runIdOf, verifyObservation } from '../../observe/witness'
 import { epochOf, refuseTrigger, scheduledKey, triggerOf } from '../../schedule/due'
-import { recoverSigner } from '../../witness/signature'
-import { exchangesHash, runIdOf, verifyObservation } from '../../witness/witness'
 import { basisOf, differ, KIND_OF_END, type Replay, same } from './replay'
 
 /** The owner’s act made this deployment of this bundle. */

@@ -1,6 +1,6 @@
 import { Fault } from '../../../bricks/kit/fault'
-import { recoverSigner } from '../../witness/signature'
-import type { Hex } from '../../witness/witness'
+import { recoverSigner } from '../../observe/signature'
+import type { Hex } from '../../observe/witness'
 import { factorOf } from '../machine/rules'
 import { type ConfidenceLevel, levelOf } from './levels'
 import { type Quote, quoteHash, quoteSchema } from './quote'

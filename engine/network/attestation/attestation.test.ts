@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Fault } from '../../../bricks/kit'
-import { hashOf } from '../../witness/witness'
+import { hashOf } from '../../observe/witness'
 import { type Attested, acceptQuote, standingAt } from './accept-quote'
 import { type ConfidenceLevel, levelOf } from './levels'
 import { type Quote, type QuoteBody, quoteNonce } from './quote'

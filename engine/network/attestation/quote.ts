@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { hexSchema } from '../../../bricks/kit/hex'
-import { type Hex, hashOf } from '../../witness/witness'
+import { type Hex, hashOf } from '../../observe/witness'
 import { QUOTE_STATUSES } from './levels'
 
 /** What a vendor vouches for: this key belongs to this program, which runs in an enclave of a processor in this state. Times are Unix ms. */

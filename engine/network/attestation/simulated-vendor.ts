@@ -1,6 +1,6 @@
 import { hexToBytes } from '@noble/hashes/utils.js'
-import { addressOfKey, signDigest } from '../../witness/signature'
-import { type Hex, hashOf } from '../../witness/witness'
+import { addressOfKey, signDigest } from '../../observe/signature'
+import { type Hex, hashOf } from '../../observe/witness'
 import type { AttestationPolicy } from './accept-quote'
 import type { ConfidenceLevel, QuoteStatus } from './levels'
 import { type Quote, type QuoteBody, quoteHash, quoteNonce } from './quote'

@@ -1,6 +1,6 @@
 import { Fault } from '../../../bricks/kit/fault'
 import type { BricksOf } from '../../dry-run/verify-evidence'
-import type { Hex } from '../../witness/witness'
+import type { Hex } from '../../observe/witness'
 import { type OffenceLevel, slashOf } from './amounts'
 import { questionOf } from './equivocation'
 import { type OffenceFile, offenceHash } from './offence-file'

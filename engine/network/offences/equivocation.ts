@@ -3,10 +3,10 @@ import { Fault } from '../../../bricks/kit/fault'
 import { hexSchema } from '../../../bricks/kit/hex'
 import { chainNumber, outcomeDigestOf } from '../../attest/evaluate-tail'
 import { reportDigest } from '../../attest/report-digest'
+import { observationSchema } from '../../observe/observation'
+import { recoverSigner } from '../../observe/signature'
+import { type Hex, observationHash } from '../../observe/witness'
 import { evidenceReportSchema } from '../../record/evidence'
-import { observationSchema } from '../../witness/observation'
-import { recoverSigner } from '../../witness/signature'
-import { type Hex, observationHash } from '../../witness/witness'
 import type { Strike } from './strike'
 
 const signature = hexSchema(65)

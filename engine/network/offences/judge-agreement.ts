@@ -1,6 +1,6 @@
 import type { Agreement } from '../../agree/agreement'
-import type { ObservationBody } from '../../witness/observation'
-import type { Hex } from '../../witness/witness'
+import type { ObservationBody } from '../../observe/observation'
+import type { Hex } from '../../observe/witness'
 import type { Strike, WrongWork } from './strike'
 
 /** What all members of a run work with, as they sign it. */

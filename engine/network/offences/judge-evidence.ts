@@ -3,7 +3,7 @@ import { quorumOf } from '../../committee/committee'
 import { basisOf, type Replay } from '../../dry-run/verify/replay'
 import { type BricksOf, replayEvidence } from '../../dry-run/verify-evidence'
 import { ofNode } from '../../graph/of-node'
-import type { Hex } from '../../witness/witness'
+import type { Hex } from '../../observe/witness'
 import { type Basis, isOnBasis, judgeAgreement, outsideAt } from './judge-agreement'
 import type { Strike, WrongWork } from './strike'
 

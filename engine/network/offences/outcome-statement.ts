@@ -1,7 +1,7 @@
 import type { Outcome } from '../../attest/attestation'
 import { effectsHash, outcomeDigestOf } from '../../attest/evaluate-tail'
+import { type Hex, hashOf } from '../../observe/witness'
 import { writeReport } from '../../record/evidence'
-import { type Hex, hashOf } from '../../witness/witness'
 import { digestOf, type Unsigned } from './equivocation'
 
 /** Where an outcome came about. */

@@ -1,5 +1,5 @@
 import { Fault, type FaultData } from '../../../bricks/kit/fault'
-import { type Hex, hashOf } from '../../witness/witness'
+import { type Hex, hashOf } from '../../observe/witness'
 import {
   type AttestationPolicy,
   type Attested,

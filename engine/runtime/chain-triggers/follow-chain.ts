@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { ChainReader } from '../../sight/reader'
+import type { ChainReader } from '../../chain-watch/reader'
 import { type Repeating, repeat } from '../async/poll-loop'
 import { createLookout } from './poll-chain'
 import { createSecondSearch } from './search-again'

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import { createLogSearch, FilterRefused } from '../../sight/search-logs'
+import { createLogSearch, FilterRefused } from '../../chain-watch/search-logs'
 import type { ChainCursor, CursorChange } from '../../world'
 import { inBatches } from '../async/in-batches'
 import { fewAtOnce } from '../async/map-concurrent'

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { BlockName, ChainReader, Header } from '../../sight/reader'
+import type { BlockName, ChainReader, Header } from '../../chain-watch/reader'
 import { createMemory } from '../async/lru-cache'
 
 /** A chain as all its deployments share it. */

@@ -1,6 +1,6 @@
 import type { ChainWatch, SightedBlock, Sighting } from '../../../bricks/kit'
-import type { Place } from '../../sight/place'
-import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../sight/sighting'
+import type { Place } from '../../chain-watch/place'
+import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../chain-watch/sighting'
 import type { ChainCursor, Following, NewRun, Sighted } from '../../world'
 import { requireTrigger } from '../runs/bundle-start'
 import { versionStart } from '../use-cases/version-start'

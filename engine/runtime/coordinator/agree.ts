@@ -1,6 +1,6 @@
 import type { Agreement, Shortfall } from '../../agree/agreement'
+import { type Looking, missedRemedy, missedSources } from '../../observe/missed-sources'
 import { eventDataSchemas, type NewRunEvent } from '../../record/events'
-import { type Looking, missedRemedy, missedSources } from '../../witness/missed-sources'
 import { joinSentences, type Why } from '../runs/finish'
 import { type Asked, commonReason, countLate, describeLate, slowRemedy } from './ask-members'
 

@@ -2,8 +2,8 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
 import type { Graph } from '../../graph/graph'
+import { hashOf } from '../../observe/witness'
 import { foldRun } from '../../record/run-view'
-import { hashOf } from '../../witness/witness'
 import {
   bundleOf,
   deployGraph,

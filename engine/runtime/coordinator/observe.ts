@@ -1,6 +1,6 @@
 import { agreeOn } from '../../agree/agree-on'
 import type { Agreement } from '../../agree/agreement'
-import type { Observation } from '../../witness/observation'
+import type { Observation } from '../../observe/observation'
 import type { MemberObservation, RunChange } from '../../world'
 import { steadyClock } from '../async/monotonic-clock'
 import { TIME_SLACK_MS } from '../member/time-limit'

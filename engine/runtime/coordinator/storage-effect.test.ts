@@ -4,7 +4,7 @@ import { Client } from 'pg'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
 import type { Graph } from '../../graph/graph'
-import { formsOf } from '../../witness/mask-secrets'
+import { formsOf } from '../../observe/mask-secrets'
 import {
   bundleOf,
   deployGraph,

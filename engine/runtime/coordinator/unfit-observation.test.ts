@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openVault } from '../../adapters/vault'
 import { agreeOn } from '../../agree/agree-on'
-import { hashOf, observationHash } from '../../witness/witness'
+import { hashOf, observationHash } from '../../observe/witness'
 import type { MemberObservation, MemberTask } from '../../world'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, drawnRun, observeRun, prepareRun, tasksOf } from '../member/drive.fixture'

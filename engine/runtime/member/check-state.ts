@@ -1,7 +1,7 @@
 import { OUTCOME_SLOT } from '../../attest/attestation'
 import { outcomeDigestOf } from '../../attest/evaluate-tail'
 import { quorumOf } from '../../committee/committee'
-import { stateHash } from '../../witness/witness'
+import { stateHash } from '../../observe/witness'
 import type { MemberTask } from '../../world'
 import { checkRandomness } from './check-randomness'
 import { refuse } from './refuse'

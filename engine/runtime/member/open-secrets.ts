@@ -1,5 +1,5 @@
 import type { Bundle } from '../../bundle/bundle'
-import type { OpenSecret } from '../../witness/secrets'
+import type { OpenSecret } from '../../observe/secrets'
 import type { MemberTask } from '../../world'
 import type { MemberWorld } from './world'
 

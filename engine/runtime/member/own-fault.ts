@@ -1,6 +1,6 @@
 import { assignFaults, DEFAULT_LAG_MS, type FaultProfile, fractionOf } from '../../network/faults'
 import { faultAt, type WorkerFaults } from '../../network/worker-faults'
-import { hashOf } from '../../witness/witness'
+import { hashOf } from '../../observe/witness'
 import type { MemberTask, Signer } from '../../world'
 import { createMemories } from '../async/lru-cache'
 import { openWorkerFaults } from '../network/worker-faults-text'

@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { type Basis, judgeAgreement } from '../../network/offences/judge-agreement'
 import type { Strike } from '../../network/offences/strike'
-import type { ObservationBody } from '../../witness/observation'
+import type { ObservationBody } from '../../observe/observation'
 import type { JudgedRun, NetworkWork, RunToJudge, WorkerRecordStore } from '../../world'
 
 /** Few at a time: reading agreements must not hold up the runs under way. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { addressOfKey, signDigest } from '../../witness/signature'
+import { addressOfKey, signDigest } from '../../observe/signature'
 import { vouchedNetwork } from './vouched'
 
 const signer = (byte) => {

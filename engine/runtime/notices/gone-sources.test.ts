@@ -7,7 +7,7 @@ import { makeBundle } from '../../bundle/make-bundle'
 import { compile } from '../../compile/compile'
 import { catalogueOf, findBrick } from '../../compile/resolve'
 import { graphSchema } from '../../graph/graph'
-import type { Exchange } from '../../witness/observation'
+import type { Exchange } from '../../observe/observation'
 import { goneSources } from './gone-sources'
 
 const catalogue = catalogueOf([manual, priceOracle, median, feedWrite])

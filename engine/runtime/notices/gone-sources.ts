@@ -1,7 +1,7 @@
 import { type Brick, Fault, hostOf, parseLossless, refuseStatus } from '../../../bricks/kit'
 import type { BundleContent, BundleStep } from '../../bundle/bundle'
 import { type Catalogue, findBrick } from '../../compile/resolve'
-import type { Exchange } from '../../witness/observation'
+import type { Exchange } from '../../observe/observation'
 import type { Mend, Trouble, Watched } from '../../world'
 
 /** What each member of one run was answered. */

@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import { readBundle } from '../../bundle/make-bundle'
+import { hashOf } from '../../observe/witness'
 import { writeGapOf } from '../../schedule/write-gap'
-import { hashOf } from '../../witness/witness'
 import type { NoticeRecord, Stopped, Store, Trouble, Watched } from '../../world'
 import { createPause } from '../async/pause'
 import { chainTroubles, isOfChain } from './chain-incidents'

@@ -1,4 +1,4 @@
-import { inputHash, stateHash } from '../../witness/witness'
+import { inputHash, stateHash } from '../../observe/witness'
 import type { MemberTask } from '../../world'
 
 /** Where a run’s members begin: hashes of its trigger’s input and of its state snapshot. */

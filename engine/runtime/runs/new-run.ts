@@ -1,8 +1,8 @@
 import type { Value } from '../../../bricks/kit'
 import type { SignedAct } from '../../deploy/act'
+import { anyJson } from '../../observe/storable'
+import { runIdOf } from '../../observe/witness'
 import { epochOf } from '../../schedule/due'
-import { anyJson } from '../../witness/storable'
-import { runIdOf } from '../../witness/witness'
 import type { NewRun } from '../../world'
 
 /** Why a run ends where it begins. */

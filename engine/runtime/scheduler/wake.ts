@@ -1,6 +1,6 @@
 import type { Fault } from '../../../bricks/kit'
+import { permitOnly } from '../../observe/permit'
 import { scheduledKey } from '../../schedule/due'
-import { permitOnly } from '../../witness/permit'
 import type { Http } from '../../world'
 import { newRun } from '../runs/new-run'
 import type { ScheduleWorld } from './schedule-of'

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { Bundle } from '../../bundle/bundle'
 import { secretNeeds } from '../../bundle/secret-needs'
-import { secretHost, secretMissing } from '../../witness/secrets'
+import { secretHost, secretMissing } from '../../observe/secrets'
 import type { CaseWorld } from './world'
 
 /** The owner has every secret that the bundle sends, bound to where it sends it. @throws {Fault} `secret_missing`, `secret_host`. */

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { type Delivery, Fault, type Greeting, type Receipt } from '../../../bricks/kit'
+import { runIdOf } from '../../observe/witness'
 import { type DeliveryGate, deliveryKey } from '../../schedule/due'
-import { runIdOf } from '../../witness/witness'
 import { newRun, skippedRun, underWay } from '../runs/new-run'
 import type { KnownDeployment, KnownDeployments } from './known-deployments'
 import type { MessageGate } from './message-gate'

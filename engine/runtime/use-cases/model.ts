@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import * as z from 'zod'
 import { Fault, hostOf, parseLossless, refuseStatus, secretReference } from '../../../bricks/kit'
-import { withSecrets } from '../../witness/secrets'
+import { withSecrets } from '../../observe/secrets'
 import type { Http, SecretVault } from '../../world'
 import { createMemory } from '../async/lru-cache'
 import type { CaseWorld } from './world'

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { OpenSecret } from '../../witness/secrets'
+import type { OpenSecret } from '../../observe/secrets'
 import type { SecretPlace, SecretRecord, SecretVault } from '../../world'
 import { isPlace } from '../notices/places'
 import type { CaseWorld } from './world'

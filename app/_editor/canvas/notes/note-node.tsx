@@ -2,7 +2,7 @@
 import { type NodeProps, NodeResizeControl } from '@xyflow/react'
 import { memo } from 'react'
 import { cx } from '../../../_ui/cx'
-import { late } from '../../../_ui/late'
+import { late } from '../../../_ui/lazy-component'
 import { editNote, NOTE_SIZE } from '../../edit/notes'
 import { useEditor, useEditorStore } from '../../state/context'
 import { editorTexts } from '../../texts'

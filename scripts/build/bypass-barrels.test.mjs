@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { build } from 'esbuild'
 import { afterAll, expect, test } from 'vitest'
-import { seeThroughDoors } from './see-through-doors.mjs'
+import { seeThroughDoors } from './bypass-barrels.mjs'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-doors-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -11,8 +11,8 @@ import { TextInput } from '../../_ui/text-input'
 import { teamTexts } from '../texts'
 import { useChange } from '../use-change'
 import { WalletSigns } from '../wallet-signs'
-import { DoorFrame } from './door-frame'
 import { FromLink } from './from-link'
+import { DoorFrame } from './sign-in-frame'
 
 const texts = teamTexts.door
 const read = (secret: string) => callApi(routes.readInvitation, { body: { secret } })

@@ -10,8 +10,8 @@ import { TextInput } from '../../_ui/text-input'
 import { teamTexts } from '../texts'
 import { useChange } from '../use-change'
 import { WalletSigns } from '../wallet-signs'
-import { DoorFrame } from './door-frame'
 import { safeNext } from './safe-next'
+import { DoorFrame } from './sign-in-frame'
 
 const texts = teamTexts.door
 

@@ -7,8 +7,8 @@ import { refreshQueries } from '../_client/use-query'
 import type { DeploymentNotice } from '../_schemas'
 import { Button } from '../_ui/button'
 import { toast } from '../_ui/toast'
+import { mended } from './fixed-terms'
 import { DeploySheet } from './late-deploy-sheet'
-import { mended } from './mended'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { type Problem, toProblem } from '../../_client/api'
 import { ButtonLink } from '../../_ui/button-link'
 import { teamTexts } from '../texts'
-import { DoorFrame } from './door-frame'
+import { DoorFrame } from './sign-in-frame'
 
 const texts = teamTexts.door
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { emptyGraph } from '@/engine/core'
 import type { Deployment, DeploymentNotice } from '../_schemas'
 import { TooltipProvider } from '../_ui/tooltip'
-import { mended } from './mended'
+import { mended } from './fixed-terms'
 import { Notices } from './notices'
 import { deploymentTexts } from './texts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sayOnce } from './say-once'
+import { sayOnce } from './log-once'
 
 test('what comes again and again is said once a minute, with how often it came', () => {
   const said: string[] = []
