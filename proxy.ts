@@ -1,6 +1,6 @@
 import { type NextRequest, NextResponse } from 'next/server'
 import { accessToken } from '@/app/_server/access/access-token'
-import { letIn } from '@/app/_server/access/sign-in'
+import { requireSignIn } from '@/app/_server/access/sign-in'
 import { problemResponse } from '@/app/_server/http/problem'
 import { guard } from '@/app/_server/routing/guard'
 import { atBase } from '@/app/_ui/base-path'
@@ -10,7 +10,7 @@ export async function proxy(request: NextRequest): Promise<Response> {
   const { pathname, search } = request.nextUrl
   try {
     guard({ method: request.method, path: pathname, headers: request.headers }, accessToken())
-    await letIn(pathname, request.headers)
+    await requireSignIn(pathname, request.headers)
   } catch (error) {
     const refusal = problemResponse(error)
     const isPage = !pathname.startsWith('/api/') && pathname !== '/metrics'

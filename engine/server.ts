@@ -15,7 +15,7 @@ import type { SignedAct } from './deploy/act'
 import type { OffenceFile } from './network/offences/offence-file'
 import type { RunEvent } from './record/events'
 import type { Evidence } from './record/evidence'
-import { LEAST_FAILING } from './runtime/notices/find-incidents'
+import { MIN_FAILING } from './runtime/notices/find-incidents'
 import type { RunningEngine } from './runtime/run-engine'
 import { askForPush, type Push } from './runtime/tx-monitor/push-transaction'
 import { type ActResult, act } from './runtime/use-cases/act'
@@ -62,8 +62,8 @@ import type { KnownChains } from './start/chains/stored-chains'
 import type { EngineSettings } from './start/settings'
 import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, Tallies, WorkRecord } from './world'
 
-export { createHttp, createTurns } from './adapters/http'
-export { type Place as ChainPlace, placeSchema as chainPlaceSchema } from './chain-watch/place'
+export { createHttp, createRateLimitBuffer } from './adapters/http'
+export { placeSchema as chainPlaceSchema, type WatchCursor as ChainPlace } from './chain-watch/place'
 export { isKeyOf, whyUnwanted } from './chain-watch/sighting'
 export { surveyWatch } from './chain-watch/survey-watch'
 export { whyWakesItself } from './compile/check-wakes-itself'
@@ -75,7 +75,7 @@ export { reachOf } from './network/latency'
 export { chainOver } from './observe/chain-reads'
 export { permitOnly } from './observe/permit'
 export { withSecrets } from './observe/secrets'
-export { LEAST_FAILING } from './runtime/notices/find-incidents'
+export { MIN_FAILING } from './runtime/notices/find-incidents'
 export { dataPriceOf } from './runtime/relayer/data-price'
 export { feedKeyOf, resolveTargets } from './runtime/runs/targets'
 export { isFinalAtOnce } from './runtime/tx-monitor/watch-pace'
@@ -241,7 +241,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     relayers: () => viewRelayers(cases),
     health: () => viewHealth(cases),
     databaseAnswers: store.answers,
-    tallies: () => store.tallies(clock.nowMs(), LEAST_FAILING),
+    tallies: () => store.tallies(clock.nowMs(), MIN_FAILING),
     network: () => viewNetwork(cases),
     governance: () => viewGovernance(cases),
     networkWorker: (worker) => viewWorker(cases, worker),

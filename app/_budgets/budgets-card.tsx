@@ -10,7 +10,7 @@ import type { Budget, Budgets, ChainInfo } from '../_schemas'
 import { Button } from '../_ui/button'
 import { Card } from '../_ui/card'
 import { IconButton } from '../_ui/icon-button'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { MonoId } from '../_ui/mono'
 import { SkeletonRows } from '../_ui/skeleton'
 import { type Column, Table } from '../_ui/table'
@@ -19,7 +19,7 @@ import { toast } from '../_ui/toast'
 import { type BudgetForm, whoseOf, writeCoins } from './read-budget'
 import { budgetTexts as texts } from './texts'
 
-const BudgetDialog = late(() => import('./budget-dialog').then(({ BudgetDialog }) => BudgetDialog), { typed: true })
+const BudgetDialog = lazyComponent(() => import('./budget-dialog').then(({ BudgetDialog }) => BudgetDialog), { typed: true })
 
 const FRESH_MS = 15_000
 const EMPTY: BudgetForm = { whose: 'all', of: '', amount: '' }

@@ -1,10 +1,10 @@
 'use client'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 
 /** What few open on the page of chains comes only then. */
-export const AddChainDialog = late(() => import('./add-chain-dialog').then(({ AddChainDialog }) => AddChainDialog), { rare: true })
-export const ChainSettingsDialog = late(() => import('./settings-dialog').then(({ ChainSettingsDialog }) => ChainSettingsDialog), {
+export const AddChainDialog = lazyComponent(() => import('./add-chain-dialog').then(({ AddChainDialog }) => AddChainDialog), { rare: true })
+export const ChainSettingsDialog = lazyComponent(() => import('./settings-dialog').then(({ ChainSettingsDialog }) => ChainSettingsDialog), {
   rare: true,
 })
-export const SetupCard = late(() => import('./setup-card').then(({ SetupCard }) => SetupCard), { rare: true })
-export const SamplesCard = late(() => import('./samples-card').then(({ SamplesCard }) => SamplesCard), { rare: true })
+export const SetupCard = lazyComponent(() => import('./setup-card').then(({ SetupCard }) => SetupCard), { rare: true })
+export const SamplesCard = lazyComponent(() => import('./samples-card').then(({ SamplesCard }) => SamplesCard), { rare: true })

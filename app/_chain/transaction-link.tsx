@@ -3,11 +3,11 @@ import { useState } from 'react'
 import { useWho } from '../_client/use-who'
 import type { ChainInfo } from '../_schemas'
 import { shortenId } from '../_ui/format'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { MonoId } from '../_ui/mono'
 import { explorerOf } from './explorers'
 
-const TransactionSheet = late(() => import('./transaction-sheet').then(({ TransactionSheet }) => TransactionSheet), { rare: true })
+const TransactionSheet = lazyComponent(() => import('./transaction-sheet').then(({ TransactionSheet }) => TransactionSheet), { rare: true })
 
 const LOOK = 'figures rounded-1 text-accent underline-offset-2 hover:underline'
 

@@ -12,7 +12,7 @@ import { quorumOf } from '@/engine/core'
 import { type DeployForm, readStake, shareOf } from './deploy-form'
 import { deployTexts } from './texts'
 
-const MOST_WORKERS = 31
+const MAX_WORKERS = 31
 const LEVELS = ['1', '2', '3', '4', '5'] as const
 const VALIDITIES = ['1', '5', '10', '30', '60', '360', '1440'] as const
 
@@ -34,7 +34,7 @@ export function CommitteeSection({ form, change, quote }: PolicyProps) {
             <span className="text-ink-3">{deployTexts.workers}</span>
             <Slider
               min={1}
-              max={MOST_WORKERS}
+              max={MAX_WORKERS}
               value={n}
               label={deployTexts.workers}
               valueText={markTexts.quorum.of(n, q, f)}

@@ -13,7 +13,7 @@ import { Badge } from '../_ui/badge'
 import { Button } from '../_ui/button'
 import { ButtonLink } from '../_ui/button-link'
 import { Card } from '../_ui/card'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import { PageSkeleton, SkeletonRows } from '../_ui/skeleton'
@@ -26,8 +26,8 @@ import { deploymentTexts as texts } from './texts'
 import { UseFeedCard } from './use-feed-card'
 
 // Few deployments are started by messages, or by a chain.
-const MessageCard = late(() => import('./message-card').then(({ MessageCard }) => MessageCard), { rare: true })
-const WatchCard = late(() => import('./watch-card').then(({ WatchCard }) => WatchCard), { rare: true })
+const MessageCard = lazyComponent(() => import('./message-card').then(({ MessageCard }) => MessageCard), { rare: true })
+const WatchCard = lazyComponent(() => import('./watch-card').then(({ WatchCard }) => WatchCard), { rare: true })
 
 const FRESH_MS = 4000
 const CHAIN_MS = 15_000

@@ -14,13 +14,17 @@ import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.failing
 const FRESH_MS = 15_000
-const MOST = 50
+const MAX_RUNS = 50
 
 type Failing = DeploymentSummary & { failing: NonNullable<DeploymentSummary['failing']> }
 
 /** Deployments that run and get nothing done, in front of all others. */
 export function FailingCard() {
-  const query = useQuery(routes.listDeployments, { query: { failing: 'true', status: 'running', limit: MOST } }, { refreshMs: FRESH_MS })
+  const query = useQuery(
+    routes.listDeployments,
+    { query: { failing: 'true', status: 'running', limit: MAX_RUNS } },
+    { refreshMs: FRESH_MS },
+  )
   return query.state === 'ready' ? <FailingTable deployments={query.data.deployments} /> : null
 }
 

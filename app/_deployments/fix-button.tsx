@@ -7,14 +7,14 @@ import { refreshQueries } from '../_client/use-query'
 import type { DeploymentNotice } from '../_schemas'
 import { Button } from '../_ui/button'
 import { toast } from '../_ui/toast'
-import { mended } from './fixed-terms'
+import { applyNoticeFix } from './fixed-terms'
 import { DeploySheet } from './late-deploy-sheet'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices
 
 /** Makes the change that mends a deployment in its workflow, and opens the sheet that deploys it. */
-export function MendButton({ workflowId, mend }: { workflowId: string; mend: NonNullable<DeploymentNotice['mend']> }) {
+export function FixButton({ workflowId, mend }: { workflowId: string; mend: NonNullable<DeploymentNotice['mend']> }) {
   const [busy, setBusy] = useState(false)
   const [saved, setSaved] = useState<{ graph: Graph; revision: number }>()
 
@@ -22,7 +22,7 @@ export function MendButton({ workflowId, mend }: { workflowId: string; mend: Non
     setBusy(true)
     try {
       const workflow = await callApi(routes.getWorkflow, { params: { id: workflowId } })
-      const graph = mended(workflow.graph, mend)
+      const graph = applyNoticeFix(workflow.graph, mend)
       if (!graph) return void toast.warn(texts.mendGone)
       const { revision } = await callApi(routes.saveWorkflow, { params: { id: workflowId }, body: { revision: workflow.revision, graph } })
       void refreshQueries('workflows')

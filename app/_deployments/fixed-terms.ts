@@ -2,7 +2,7 @@ import type { Graph } from '@/engine/core'
 import type { DeploymentNotice } from '../_schemas'
 
 /** A graph with what mends a trouble: other settings of one brick, without those that are `null`. Undefined where the brick is no longer there. */
-export function mended(graph: Graph, { node: id, settings }: NonNullable<DeploymentNotice['mend']>): Graph | undefined {
+export function applyNoticeFix(graph: Graph, { node: id, settings }: NonNullable<DeploymentNotice['mend']>): Graph | undefined {
   if (!graph.nodes.some((node) => node.id === id)) return undefined
   const change = (config: Graph['nodes'][number]['config']) =>
     Object.fromEntries(Object.entries({ ...config, ...settings }).filter(([, value]) => value !== null))

@@ -5,7 +5,7 @@ import type { ChainInfo, Deployment, DeploymentNotice } from '../_schemas'
 import { ButtonLink } from '../_ui/button-link'
 import { formatCount } from '../_ui/format'
 import { TimeAgo } from '../_ui/time-ago'
-import { MendButton } from './fix-button'
+import { FixButton } from './fix-button'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices
@@ -105,7 +105,7 @@ function Told({
         <Notice
           icon={<CircleAlert size={14} />}
           lead={code === 'source_gone' ? texts.sourceLead : subject === '' ? texts.stoppedLead : texts.missedLead}
-          action={mend && workflowId !== undefined ? <MendButton workflowId={workflowId} mend={mend} /> : null}
+          action={mend && workflowId !== undefined ? <FixButton workflowId={workflowId} mend={mend} /> : null}
         >
           {text} {remedy}
         </Notice>

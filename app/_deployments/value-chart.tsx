@@ -8,7 +8,7 @@ import { valueLine } from './value-scale'
 
 const texts = deploymentTexts.value
 /** Older ones are left to the list of runs. */
-const MOST_LINES = 4
+const MAX_LINES = 4
 const DAY_MS = 86_400_000
 /** The line grows by steps of so much, so that it is not drawn anew each second. */
 const GROWS_MS = 10_000
@@ -19,7 +19,7 @@ const GROWS_MS = 10_000
  */
 export function ValueCharts({ lines, skipped = [] }: { lines: readonly FeedLine[]; skipped?: readonly SeenValue[] }) {
   const nowMs = Math.floor((useNow() ?? 0) / GROWS_MS) * GROWS_MS
-  const shown = lines.slice(-MOST_LINES).toReversed()
+  const shown = lines.slice(-MAX_LINES).toReversed()
   if (shown.length === 0) return <p className="py-6 text-ink-3 text-xs">{texts.none}</p>
   return shown.map((line, back) => (
     <section key={`${line.version} ${line.address}`} aria-label={shown.length > 1 ? nameOf(line) : undefined}>

@@ -1,7 +1,7 @@
 import type { SeenValue } from '../_schemas'
 
 /** A place in a box of 100 × 100; y grows downwards. */
-export interface Place {
+export interface ChartPoint {
   x: number
   y: number
 }
@@ -14,10 +14,10 @@ export interface ValueLine {
   /** Where values that are not worth a write lie; empty without a band. */
   band: string
   /** Runs that were skipped, inside the band that made them skip. */
-  skipped: (Place & { value: SeenValue })[]
+  skipped: (ChartPoint & { value: SeenValue })[]
   /** The highest and the lowest value with their heights; the last alone where the two would touch. */
   marks: { y: number; amount: string }[]
-  last: Place
+  last: ChartPoint
   /** From the first write to the end: Unix ms. */
   times: { x: number; atMs: number }[]
 }

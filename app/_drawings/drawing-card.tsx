@@ -6,13 +6,13 @@ import type { QueryState } from '../_client/query-store'
 import { useQuery } from '../_client/use-query'
 import type { Deployment, Drawing, Run } from '../_schemas'
 import { Card } from '../_ui/card'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { Select } from '../_ui/select'
 import { SkeletonRows } from '../_ui/skeleton'
 import { drawingTexts as texts } from './texts'
 
 const waiting = <SkeletonRows rows={4} />
-const DrawingView = late(() => import('./drawing-view').then(({ DrawingView }) => DrawingView), { meanwhile: waiting })
+const DrawingView = lazyComponent(() => import('./drawing-view').then(({ DrawingView }) => DrawingView), { meanwhile: waiting })
 
 /** The drawing of a deployment’s newest version, or of the one that is chosen. */
 export function DeploymentDrawing({ deployment: { id, version, versions } }: { deployment: Deployment }) {

@@ -8,7 +8,7 @@ import type { Workflow } from '../_schemas'
 import { atBase } from '../_ui/base-path'
 import { ButtonLink } from '../_ui/button-link'
 import { ErrorState } from '../_ui/error-state'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { MAIN_ID } from '../_ui/skip-link'
 import { TopBar } from '../_ui/top-bar'
 import { bringCanvas } from './canvas/canvas-frame'
@@ -33,7 +33,7 @@ type Opened =
   | { state: 'viewed'; store: EditorStore }
 
 // Only viewers meet it.
-const Preview = late(() => import('./share/preview').then(({ Preview }) => Preview), { rare: true, meanwhile: <EditorSkeleton /> })
+const Preview = lazyComponent(() => import('./share/preview').then(({ Preview }) => Preview), { rare: true, meanwhile: <EditorSkeleton /> })
 
 const taken = new WeakSet<Promise<string | undefined>>()
 

@@ -7,7 +7,7 @@ import { KeyFigures } from '../_network/key-figures'
 import type { Usage, UsageQuery, UsageScope } from '../_schemas'
 import { Button } from '../_ui/button'
 import { Card } from '../_ui/card'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { Segmented } from '../_ui/segmented'
 import { SkeletonRows } from '../_ui/skeleton'
 import { type Figure, figuresOf } from './figures'
@@ -15,7 +15,7 @@ import type { Order } from './order-dialog'
 import { operatorTexts } from './texts'
 import { type Sorting, UsageTable } from './usage-table'
 
-const OrderDialog = late(() => import('./order-dialog').then(({ OrderDialog }) => OrderDialog), { typed: true })
+const OrderDialog = lazyComponent(() => import('./order-dialog').then(({ OrderDialog }) => OrderDialog), { typed: true })
 
 const texts = operatorTexts.usage
 const PAGE = 15

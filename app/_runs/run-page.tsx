@@ -14,7 +14,7 @@ import { Button } from '../_ui/button'
 import { buttonClass } from '../_ui/button-class'
 import { ButtonLink } from '../_ui/button-link'
 import { formatBytes, formatCount, formatUtc } from '../_ui/format'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import { StaleBanner } from '../_ui/stale-banner'
@@ -42,7 +42,7 @@ import { evidencePath, useChecks, useVerified, type Verified } from './use-verif
 import { VerifiedPanel } from './verified-panel'
 import { WaitNotice } from './wait-notice'
 
-const SightingCard = late(() => import('./sighting-card').then(({ SightingCard }) => SightingCard), { rare: true })
+const SightingCard = lazyComponent(() => import('./sighting-card').then(({ SightingCard }) => SightingCard), { rare: true })
 
 const CHAIN_MS = 2000
 

@@ -3,7 +3,7 @@ import type { RunSummary } from '../_schemas'
 import { AimedLink } from '../_ui/aimed-link'
 import { Badge } from '../_ui/badge'
 import { formatCount } from '../_ui/format'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { type Column, Table } from '../_ui/table'
 import { TimeAgo } from '../_ui/time-ago'
 import { padDecimals, showSeconds } from './figures'
@@ -12,7 +12,7 @@ import { runTexts, statusWords } from './texts'
 const texts = runTexts.list
 
 // Only an owner meets it, while a run is under way.
-const CancelInList = late(() => import('./cancel-button').then(({ CancelInList }) => CancelInList), { rare: true })
+const CancelInList = lazyComponent(() => import('./cancel-button').then(({ CancelInList }) => CancelInList), { rare: true })
 
 interface RunTableProps {
   runs: readonly RunSummary[]

@@ -1,8 +1,8 @@
 import * as z from 'zod'
-import { LEAST_DETAIL_DAYS } from '@/engine/core'
+import { MIN_DETAIL_DAYS } from '@/engine/core'
 import { hex32 } from './ids'
 
-const days = z.int().min(LEAST_DETAIL_DAYS, `Keep details for at least ${LEAST_DETAIL_DAYS} days.`).max(9_999)
+const days = z.int().min(MIN_DETAIL_DAYS, `Keep details for at least ${MIN_DETAIL_DAYS} days.`).max(9_999)
 const runs = z.int().min(1).max(999_999_999)
 
 /** How long runs keep their details: while they are within each limit; `null` sets none. */

@@ -46,13 +46,13 @@ export function lendChains(http: ReturnType<typeof createHttp>, clock: { nowMs()
   }
 }
 
-const patienceMs = 1_000
+const timeoutMs = 1_000
 
 /** Waits until it is known which chains are set up; for a moment only where the database does not say so. */
 export async function knowChains(): Promise<void> {
   let timer: NodeJS.Timeout | undefined
   const over = new Promise<void>((resolve) => {
-    timer = setTimeout(resolve, patienceMs)
+    timer = setTimeout(resolve, timeoutMs)
   })
   try {
     await Promise.race([installation().followChains(), over])

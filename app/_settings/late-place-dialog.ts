@@ -1,5 +1,5 @@
 'use client'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 
 /** The dialog that names a place for messages. Few open it, so its code comes only then. */
-export const PlaceDialog = late(() => import('./place-dialog').then(({ PlaceDialog }) => PlaceDialog), { rare: true })
+export const PlaceDialog = lazyComponent(() => import('./place-dialog').then(({ PlaceDialog }) => PlaceDialog), { rare: true })

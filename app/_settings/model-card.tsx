@@ -7,12 +7,12 @@ import { refreshQueries, useQuery } from '../_client/use-query'
 import { Button } from '../_ui/button'
 import { Card } from '../_ui/card'
 import { IconButton } from '../_ui/icon-button'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { SkeletonRows } from '../_ui/skeleton'
 import { toast } from '../_ui/toast'
 import { modelTexts as texts } from './model-texts'
 
-const ModelDialog = late(() => import('./model-dialog').then(({ ModelDialog }) => ModelDialog), { rare: true })
+const ModelDialog = lazyComponent(() => import('./model-dialog').then(({ ModelDialog }) => ModelDialog), { rare: true })
 
 async function forget() {
   await callApi(routes.deleteModel, {}).catch((error: unknown) => toast.bad(texts.forgetFailed, { text: toProblem(error).detail }))

@@ -1,6 +1,6 @@
 'use client'
 import { useState } from 'react'
-import { LEAST_DETAIL_DAYS } from '@/engine/core'
+import { MIN_DETAIL_DAYS } from '@/engine/core'
 import { callApi, routes, toProblem } from '../_client/api'
 import { useAdminsOnly } from '../_client/use-who'
 import type { Retention } from '../_schemas'
@@ -22,7 +22,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
   const [runs, setRuns] = useState(String(rule.runs ?? ''))
   const [busy, setBusy] = useState(false)
   const [asked, setAsked] = useState<{ rule: Rule; clears: Retention['storage']['clears'] }>()
-  const readDays = readLimit(days, { least: LEAST_DETAIL_DAYS, most: 9_999 })
+  const readDays = readLimit(days, { least: MIN_DETAIL_DAYS, most: 9_999 })
   const readRuns = readLimit(runs, { least: 1, most: 999_999_999 })
   const notYours = useAdminsOnly()
   const isSame = readDays === rule.days && readRuns === rule.runs

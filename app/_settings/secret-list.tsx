@@ -9,7 +9,7 @@ import { Card } from '../_ui/card'
 import { Dialog } from '../_ui/dialog'
 import { EmptyState } from '../_ui/empty-state'
 import { IconButton } from '../_ui/icon-button'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { Mono } from '../_ui/mono'
 import { type Column, Table } from '../_ui/table'
 import { TimeAgo } from '../_ui/time-ago'
@@ -17,7 +17,7 @@ import { toast } from '../_ui/toast'
 import { signOut } from './sign-out'
 import { settingsTexts as texts } from './texts'
 
-const SecretDialog = late(() => import('./secret-dialog').then(({ SecretDialog }) => SecretDialog), { typed: true })
+const SecretDialog = lazyComponent(() => import('./secret-dialog').then(({ SecretDialog }) => SecretDialog), { typed: true })
 
 /** The owner’s secrets: names, hosts and times. */
 export function SecretList({ secrets }: { secrets: readonly SecretInfo[] }) {

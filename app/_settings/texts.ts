@@ -1,4 +1,4 @@
-import { LEAST_DETAIL_DAYS } from '@/engine/core'
+import { MIN_DETAIL_DAYS } from '@/engine/core'
 import { formatCount } from '../_ui/format'
 
 /** What the settings page says. A no-break space stands before units. */
@@ -74,10 +74,10 @@ export const settingsTexts = {
     hint: 'of this installation, for all who use it',
     shared: 'This holds for the runs of every owner. PHAT_KEEP_DETAILS, where Phat Bricks is started, fixes it.',
     failed: 'The storage cannot be shown',
-    lead: `Runs keep what each worker was answered, saw and signed while they are within both limits, and for at least ${LEAST_DETAIL_DAYS} days. Result, reason and settlements stay for good.`,
+    lead: `Runs keep what each worker was answered, saw and signed while they are within both limits, and for at least ${MIN_DETAIL_DAYS} days. Result, reason and settlements stay for good.`,
     days: 'Keep details for',
     daysUnit: 'days',
-    daysWrong: `A whole number, ${LEAST_DETAIL_DAYS} or more.`,
+    daysWrong: `A whole number, ${MIN_DETAIL_DAYS} or more.`,
     newest: 'Of each deployment',
     runsUnit: 'newest runs',
     runsWrong: 'A whole number, 1 or more.',

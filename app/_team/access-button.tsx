@@ -3,11 +3,11 @@ import { Users } from 'lucide-react'
 import { useState } from 'react'
 import { useTeam } from '../_client/use-who'
 import { Button } from '../_ui/button'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import type { Shared } from './access-window'
 
 /** Who has access to one thing; only teams meet it. */
-export const LateAccessWindow = late(() => import('./access-window').then(({ AccessWindow }) => AccessWindow), { rare: true })
+export const LateAccessWindow = lazyComponent(() => import('./access-window').then(({ AccessWindow }) => AccessWindow), { rare: true })
 
 /** Opens who has access to a workflow, a deployment or a run. Nothing for a person alone. */
 export function AccessButton({ label = 'Access', ...shared }: Shared & { label?: string }) {

@@ -2,11 +2,11 @@
 import { routes } from '../_client/api'
 import { useQuery } from '../_client/use-query'
 import { useTeam } from '../_client/use-who'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { AccountButton } from '../_wallet'
 
 // A person alone never meets it.
-const WhoMenu = late(() => import('./who-menu').then(({ WhoMenu }) => WhoMenu), { rare: true })
+const WhoMenu = lazyComponent(() => import('./who-menu').then(({ WhoMenu }) => WhoMenu), { rare: true })
 
 /** The right end of every top bar: the wallet, and in a team who is signed in. */
 export function WhoCorner() {

@@ -3,11 +3,11 @@ import { useRouter } from 'next/navigation'
 import { useTheme } from 'next-themes'
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react'
 import type { PaletteCommand } from './command-palette'
-import { late } from './lazy-component'
+import { lazyComponent } from './lazy-component'
 import { navEntries } from './nav'
 import { uiTexts } from './texts'
 
-const CommandPalette = late(() => import('./command-palette').then(({ CommandPalette }) => CommandPalette), { typed: true })
+const CommandPalette = lazyComponent(() => import('./command-palette').then(({ CommandPalette }) => CommandPalette), { typed: true })
 
 interface Commands {
   open: () => void

@@ -21,7 +21,7 @@ type Late<Props extends object> = ComponentType<Props> & { bring: () => Promise<
  * A part whose code comes once someone touches the page, or when it is first shown, and never with the page itself. From then on it is there at
  * once.
  */
-export function late<Props extends object>(
+export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   { meanwhile = null, typed = false, rare = false }: Until = {},
 ): Late<Props> {

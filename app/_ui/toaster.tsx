@@ -1,10 +1,10 @@
 'use client'
 import { useEffect, useSyncExternalStore } from 'react'
 import { atFirstTouch } from './first-touch'
-import { late } from './lazy-component'
+import { lazyComponent } from './lazy-component'
 import { toastsWanted } from './toast'
 
-const Toasts = late(() => import('./toasts').then(({ Toasts }) => Toasts))
+const Toasts = lazyComponent(() => import('./toasts').then(({ Toasts }) => Toasts))
 
 /** Where toasts appear: there before the first of them, so that it is read out. Mounted once, by the root layout. */
 export function Toaster() {

@@ -1,9 +1,9 @@
 'use client'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import type { useCreate } from './use-import'
 
 // It brings the compiler, which a list does without.
-const DraftWindow = late(() => import('../_draft/draft-window').then(({ DraftWindow }) => DraftWindow), { rare: true })
+const DraftWindow = lazyComponent(() => import('../_draft/draft-window').then(({ DraftWindow }) => DraftWindow), { rare: true })
 
 /** The window of the sentence or job that a list was given, if any. */
 export function CreateDraft({ making: { drafted, draft } }: { making: ReturnType<typeof useCreate> }) {

@@ -1,7 +1,7 @@
 import { workflowTexts } from './texts'
 
 /** What a graph file takes. */
-const MOST_TAGS = 20
+const MAX_TAGS = 20
 const LONGEST = 40
 
 /** Tags from a line with commas between them, each once; `problem` says what does not fit. */
@@ -9,5 +9,5 @@ export function readTags(text: string): { tags: string[]; problem: string | unde
   const tags = [...new Set(text.split(',').map((tag) => tag.trim().replace(/\s+/g, ' ')))].filter(Boolean)
   const long = tags.find((tag) => tag.length > LONGEST)
   const texts = workflowTexts.edit
-  return { tags, problem: long ? texts.longTag(long, LONGEST) : tags.length > MOST_TAGS ? texts.manyTags(MOST_TAGS) : undefined }
+  return { tags, problem: long ? texts.longTag(long, LONGEST) : tags.length > MAX_TAGS ? texts.manyTags(MAX_TAGS) : undefined }
 }

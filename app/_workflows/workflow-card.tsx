@@ -11,7 +11,7 @@ import { LateAccessWindow } from '../_team/access-button'
 import { AimedLink } from '../_ui/aimed-link'
 import { Badge } from '../_ui/badge'
 import { IconButton } from '../_ui/icon-button'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { Menu, type MenuEntry } from '../_ui/menu'
 import { Skeleton } from '../_ui/skeleton'
 import { TimeAgo } from '../_ui/time-ago'
@@ -22,7 +22,7 @@ import { useInView } from './use-in-view'
 const texts = workflowTexts.card
 
 // Charts and figures are for those who have something deployed.
-const Running = late(() => import('./running').then(({ Running }) => Running), { rare: true })
+const Running = lazyComponent(() => import('./running').then(({ Running }) => Running), { rare: true })
 
 /** What can be done with a workflow from the list. */
 export interface WorkflowActs {

@@ -12,7 +12,7 @@ import type { WorkflowSummary } from '../_schemas'
 import { Button } from '../_ui/button'
 import { ButtonLink } from '../_ui/button-link'
 import { EmptyState } from '../_ui/empty-state'
-import { late } from '../_ui/lazy-component'
+import { lazyComponent } from '../_ui/lazy-component'
 import { PageBody } from '../_ui/page-body'
 import { PageHeader } from '../_ui/page-header'
 import { TextLink } from '../_ui/text-link'
@@ -34,7 +34,7 @@ import { WorkflowFilters } from './workflow-filters'
 const DEMO = 'eth-usd-demo'
 
 // Only who renames meets it.
-const EditWindow = late(() => import('./edit-window').then(({ EditWindow }) => EditWindow), { rare: true })
+const EditWindow = lazyComponent(() => import('./edit-window').then(({ EditWindow }) => EditWindow), { rare: true })
 
 /** Every workflow with its drawing; where there is none yet, how to begin. */
 export function WorkflowsPage() {

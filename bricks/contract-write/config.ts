@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { MOST_DECIMALS } from '../kit/amounts'
+import { MAX_DECIMALS } from '../kit/amounts'
 
 /** Settings of the contract write brick. */
 export const contractWriteConfig = z.object({
@@ -21,7 +21,7 @@ export const contractWriteConfig = z.object({
     placeholder: 'int256 price, uint64 at',
     description: 'For onReport: the values inside the report. Each becomes a port.',
   }),
-  decimalsOf: z.record(z.string(), z.int().min(0).max(MOST_DECIMALS)).default({}).meta({
+  decimalsOf: z.record(z.string(), z.int().min(0).max(MAX_DECIMALS)).default({}).meta({
     title: 'Decimals',
     widget: 'map',
     description: 'Of amounts, by parameter: with 8, 1.5 is written as 150000000. Integers without are written as they are.',

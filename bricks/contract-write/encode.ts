@@ -1,6 +1,6 @@
 import { encodeAbiParameters, encodeFunctionData, type Hex, parseAbi } from 'viem'
 import { amountOf, Fault, type PortValues, readDecimal, type SettleContext, toFixedPoint, trimDecimal, type Value } from '../kit'
-import { MOST_DECIMALS, refuseLoss } from '../kit/amounts'
+import { MAX_DECIMALS, refuseLoss } from '../kit/amounts'
 import { type IntegerRule, type Plain, toPlain } from '../kit/codec/plain'
 import { timeToInteger } from '../kit/type-facts/abi-integer'
 import type { ContractWriteConfig } from './config'
@@ -70,7 +70,7 @@ function wholeAt(where: string, amount: string): bigint {
   if (scale === 0) return coefficient
   throw new Fault('decimals_unset', `${amount} at “${where}” is no whole number, and no decimals are set for it.`, {
     remedy:
-      scale > MOST_DECIMALS
+      scale > MAX_DECIMALS
         ? 'Round it first.'
         : `Write it with ${scale} decimal${scale === 1 ? '' : 's'} or more, as your contract counts: set them under Decimals. If it takes whole numbers, round to 0 decimals before.`,
   })

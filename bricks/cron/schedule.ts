@@ -6,7 +6,7 @@ import type { cronConfig } from './config'
 /** Settings of the cron trigger, complete. */
 export type Schedule = z.output<typeof cronConfig>
 
-const mostKept = 1_000
+const maxKept = 1_000
 const kept = new Map<string, Cron>()
 
 /** The schedule of a cron expression, which never starts a timer. Reading one takes longer than asking it. @throws {Fault} `bad_cron`. */
@@ -16,7 +16,7 @@ function open(schedule: Schedule): Cron {
   if (known) return known
   const read = parse(schedule)
   const oldest = kept.keys().next()
-  if (kept.size >= mostKept && !oldest.done) kept.delete(oldest.value)
+  if (kept.size >= maxKept && !oldest.done) kept.delete(oldest.value)
   kept.set(key, read)
   return read
 }

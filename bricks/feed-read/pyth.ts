@@ -17,7 +17,7 @@ export async function readPyth(asker: Asker): Promise<Reading> {
   const { price, conf, expo, publishTime } = priceSchema.parse(
     await ask(asker, config.contract, pythAbi, 'getPriceUnsafe', [config.priceId]),
   )
-  if (Math.abs(expo) > MOST_DIGITS) throw incomplete(`The price has the exponent ${expo}.`)
+  if (Math.abs(expo) > MAX_DIGITS) throw incomplete(`The price has the exponent ${expo}.`)
   if (publishTime === 0n) throw incomplete('The price was never published.')
   if (price === 0n || (config.gives === 'price' && price < 0n)) throw incomplete(`${price} is not a price.`)
   const amount = byPower(price, expo)
@@ -36,7 +36,7 @@ export async function readPyth(asker: Asker): Promise<Reading> {
 }
 
 /** No price needs more; a contract that is not Pyth’s may give anything. */
-const MOST_DIGITS = 77
+const MAX_DIGITS = 77
 
 const byPower = (coefficient: bigint, expo: number): Exact =>
   expo < 0 ? { coefficient, scale: -expo } : { coefficient: coefficient * 10n ** BigInt(expo), scale: 0 }

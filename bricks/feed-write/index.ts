@@ -13,7 +13,7 @@ const feedAbi = parseAbi([`function ${SIGNATURE}`])
 const DELIVERY_GAS = 120_000
 
 /** A feed keeps its answer in 176 bits, next to its two times. */
-const MOST = 2n ** 175n - 1n
+const MAX_VALUE = 2n ** 175n - 1n
 
 export default defineBrick({
   id: 'feed-write',
@@ -56,7 +56,7 @@ export default defineBrick({
       if (amount === undefined)
         throw new Fault('input_missing', 'No number arrived at the feed.', { remedy: 'Wire a decimal or a price to Feed write.' })
       const answer = toFixedPoint(amount, config.decimals)
-      if (answer > MOST || answer < -MOST - 1n)
+      if (answer > MAX_VALUE || answer < -MAX_VALUE - 1n)
         throw new Fault('overflow', `${amount} with ${config.decimals} decimals does not fit in a feed.`, { remedy: 'Use fewer decimals.' })
       const refused = refuseLoss(amount, config.decimals, 'the feed')
       return {

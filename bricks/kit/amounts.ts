@@ -27,14 +27,14 @@ export const sayRoundedAway = (exact: DecimalString, rounded: DecimalString): st
   rounded === '0' && exact !== '0' ? `${exact} is rounded to 0` : undefined
 
 /** The most digits after the point that a target can be set to. */
-export const MOST_DECIMALS = 36
+export const MAX_DECIMALS = 36
 
 /** A hundredth: the most of a number that may be lost when it is written as an integer. */
-const MOST_LOST: Exact = { coefficient: 1n, scale: 2 }
+const MAX_LOST: Exact = { coefficient: 1n, scale: 2 }
 
 function survives(exact: Exact, decimals: number, rounding: Rounding): boolean {
   const lost = absolute(subtract(rescale(exact, decimals, rounding), exact))
-  return compareDecimals(lost, multiply(absolute(exact), MOST_LOST)) <= 0
+  return compareDecimals(lost, multiply(absolute(exact), MAX_LOST)) <= 0
 }
 
 /**
@@ -49,7 +49,7 @@ export function refuseLoss(amount: DecimalString, decimals: number, where: strin
   const written = rescale(exact, decimals, rounding).coefficient === 0n ? 'make it 0' : 'change it by more than 1 %'
   return new Fault('value_lost', `${amount} is not written to ${where}: ${decimals} decimals would ${written}.`, {
     remedy:
-      needed > MOST_DECIMALS
+      needed > MAX_DECIMALS
         ? 'Convert it to a smaller unit first.'
         : `Write it with ${needed} decimal${needed === 1 ? '' : 's'} or more${needed > 8 && needed < 18 ? '; 18 leave room for smaller ones' : ''}.`,
   })

@@ -3,13 +3,13 @@ import { parseLossless } from './json'
 import { spellValue } from './plain'
 import type { Value } from './values'
 
-const MOST_BYTES = 1_000_000
+const MAX_BYTES = 1_000_000
 const SHOWN = 300
 
 /** A wired value as the body of a message: a text as it is, anything else as JSON, or as a form’s fields. @throws {Fault} `bad_input`. */
 export function bodyOf(value: Value, contentType: string): string {
   const text = typeof value === 'string' ? value : writeAs(value, contentType)
-  if (new TextEncoder().encode(text).length > MOST_BYTES) throw unfit('has more than 1 MB', 'Select the part that is needed.')
+  if (new TextEncoder().encode(text).length > MAX_BYTES) throw unfit('has more than 1 MB', 'Select the part that is needed.')
   if (/^[^;]*[/+]json\b/i.test(contentType) && !isJson(text))
     throw unfit('is no JSON, which its type says', 'Wire JSON or a record instead of a text, or choose another type.')
   return text

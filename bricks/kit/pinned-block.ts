@@ -59,14 +59,14 @@ export interface PinnedBlock {
 }
 
 /** The most blocks that are looked at to find the one of a time. */
-const MOST_READS = 30
+const MAX_READS = 30
 
 /** How many questions {@link pinBlock} may ask. */
-export const blockReads = ({ block }: BlockSettings): number => (block === 'final-at-time' ? MOST_READS : 1)
+export const blockReads = ({ block }: BlockSettings): number => (block === 'final-at-time' ? MAX_READS : 1)
 
 /** The largest header of a block: one without its lists. */
 const HEADER_BYTES = 32_768
-const MOST_MS = 60_000
+const MAX_MS = 60_000
 
 /** The most that finding the block and asking `calls` questions at it may take; questions about blocks follow one another. */
 export function chainLimits(config: BlockSettings & Omit<ChainAsk, 'chain'>, calls: number): Usage & Limits {
@@ -78,7 +78,7 @@ export function chainLimits(config: BlockSettings & Omit<ChainAsk, 'chain'>, cal
   return {
     requests: shared.requests + calls * attempts,
     bytes: shared.bytes + calls * maxBytes * attempts,
-    timeMs: Math.min(MOST_MS, (blocks + 1) * oneMs),
+    timeMs: Math.min(MAX_MS, (blocks + 1) * oneMs),
     shared,
   }
 }
@@ -144,14 +144,14 @@ async function newestAt(
   for (let reads = 1; ; reads++) {
     if (before && after.number - before.number === 1n) return before
     if (after.number === 0n) throw missing(`${chain} had no block yet at ${new Date(timeMs).toISOString()}.`, 'Choose a later time.')
-    if (reads === MOST_READS) break
+    if (reads === MAX_READS) break
     const width: bigint | undefined = before && after.number - before.number
     const block = await read(before ? between(before, after, timeMs, halve) : stepBack(newest, after, timeMs))
     if (block.timeMs <= timeMs) before = block
     else after = block
     halve = width !== undefined && before !== undefined && 2n * (after.number - before.number) > width
   }
-  throw new Fault('block_search', `No block of ${chain} at ${new Date(timeMs).toISOString()} was found with ${MOST_READS} questions.`, {
+  throw new Fault('block_search', `No block of ${chain} at ${new Date(timeMs).toISOString()} was found with ${MAX_READS} questions.`, {
     remedy: 'Read at a time that is less far back.',
   })
 }

@@ -3,7 +3,7 @@ import { defineBrick, Fault, formatType, type InputTypes, type PortValues } from
 import { ANY_LIST } from '../kit/list-types'
 
 /** The most items that a loop may be set to. */
-const MOST = 256
+const MAX_ITEMS = 256
 
 export default defineBrick({
   id: 'loop',
@@ -15,7 +15,7 @@ export default defineBrick({
   keywords: ['for each', 'repeat', 'iterate', 'array', 'map'],
   needs: [],
   config: z.object({
-    most: z.int().min(1).max(MOST).default(64).meta({
+    most: z.int().min(1).max(MAX_ITEMS).default(64).meta({
       title: 'Items at most',
       widget: 'number',
       description: 'A longer list fails. What the owner signs allows the requests of so many items.',
@@ -28,7 +28,7 @@ export default defineBrick({
     loop_too_long: {
       title: 'More items than a loop may have',
       cause: 'A list has more items than its Loop is set to, and leaving some out would give a wrong result.',
-      remedy: `Raise “Items at most”, up to ${MOST}, or filter or slice the list before.`,
+      remedy: `Raise “Items at most”, up to ${MAX_ITEMS}, or filter or slice the list before.`,
     },
   },
   words: ({ most }) => `for each item of a list, up to ${most}`,
@@ -41,7 +41,9 @@ export default defineBrick({
     if (value.length > config.most)
       throw new Fault('loop_too_long', `The list has ${value.length} items, and Loop takes ${config.most} at most.`, {
         remedy:
-          value.length > MOST ? 'Filter or slice the list before.' : `Set “Items at most” to ${value.length}, or slice the list before.`,
+          value.length > MAX_ITEMS
+            ? 'Filter or slice the list before.'
+            : `Set “Items at most” to ${value.length}, or slice the list before.`,
       })
     return { item: value }
   },

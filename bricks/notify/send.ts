@@ -6,7 +6,7 @@ type Context = EffectContext<NotifyConfig, 'http' | 'mail'>
 
 const TELEGRAM = 'api.telegram.org'
 /** More would be refused by the strictest of these services. */
-const MOST_LETTERS = 1900
+const MAX_LETTERS = 1900
 /** Services that read signs in a text as more than text. */
 const SPELLINGS: Partial<Record<NotifyConfig['channel'], (words: string) => string>> = { slack: slackText, discord: discordText }
 const MAX_REPLY_BYTES = 65_536
@@ -81,4 +81,4 @@ function sendMail({ config, inputs, host, idempotencyKey }: Context): Promise<vo
 }
 
 // A cut may leave half of a pair, which JSON cannot hold.
-const shorten = (text: string): string => (text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS)}…` : text).toWellFormed()
+const shorten = (text: string): string => (text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text).toWellFormed()

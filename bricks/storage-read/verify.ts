@@ -9,7 +9,7 @@ const DAG_PB = 0x70
 /** Codecs whose block is the content itself: raw, JSON, DAG-JSON. */
 const PLAIN_CODECS: readonly number[] = [0x55, 0x0200, 0x0129]
 /** Beyond this, whoever adds a file cuts it into blocks, and its CID is of the tree that links them. */
-const MOST_IN_ONE_BLOCK = 1_048_576
+const MAX_IN_ONE_BLOCK = 1_048_576
 
 /** The address of some content: how its block is made, and the sha-256 of that. */
 export interface ContentAddress {
@@ -71,7 +71,7 @@ export function checkContent(text: string, address: ContentAddress): string {
 export function checkCid(text: string, { cid, isFile, digest }: ContentAddress): string {
   const match = spellings(text).find((each) => digest === (isFile ? bytesToHex(sha256(fileBlock(utf8ToBytes(each)))) : hashOf(each)))
   if (match !== undefined) return hashOf(match)
-  if (isFile && text.length > MOST_IN_ONE_BLOCK)
+  if (isFile && text.length > MAX_IN_ONE_BLOCK)
     throw new Fault('cid_unsupported', `${cid} is of a file in several blocks, which cannot be checked here.`, {
       remedy: 'Read a file of at most 256 KB, or expect its SHA-256 from an object store.',
     })

@@ -4,15 +4,15 @@ import { badInput, canonicalJson, Fault, type Value } from '../kit'
 import type { StorageWriteConfig } from './config'
 
 /** The most that is stored, bytes. */
-const MOST_BYTES = 1_048_576
+const MAX_BYTES = 1_048_576
 
 /** The text that is stored: the same at every member. @throws {Fault} `bad_input`, `content_too_large`. */
 export function contentOf({ content }: Pick<StorageWriteConfig, 'content'>, value: Value): string {
   if (content === 'text' && typeof value !== 'string') throw badInput('value', 'it is not a text')
   const text = content === 'text' && typeof value === 'string' ? value : canonicalJson(value)
   const bytes = utf8ToBytes(text).length
-  if (bytes > MOST_BYTES)
-    throw new Fault('content_too_large', `The content has ${bytes} bytes; ${MOST_BYTES} can be stored.`, {
+  if (bytes > MAX_BYTES)
+    throw new Fault('content_too_large', `The content has ${bytes} bytes; ${MAX_BYTES} can be stored.`, {
       remedy: 'Select the part that is needed, or store less of it.',
     })
   return text

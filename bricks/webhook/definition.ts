@@ -4,7 +4,7 @@ import { codes } from './codes'
 import type { WebhookConfig } from './config'
 import { exampleOf } from './example'
 import { asksForProof, greet } from './greetings'
-import { admit, isPublic, parseMessage, secretOf, timeOf, verify } from './message'
+import { admitMessage, isPublic, parseMessage, secretOf, timeOf, verify } from './message'
 import { payloadTypes, readBody, readPayload } from './payload'
 import { signSample } from './send'
 import type { BodyForm } from './senders'
@@ -56,7 +56,7 @@ export const webhookAt = <Schema extends z.ZodObject>(version: 1 | 2, schema: Sc
           asksForProof(read(config), headers) ? undefined : bodiesOf(read(config)).map((form) => MEDIA[form]),
         perMinute: (config) => read(config).perMinute,
         secret: (config) => secretOf(read(config)),
-        admit: (config, ...rest) => admit(read(config), ...rest),
+        admit: (config, ...rest) => admitMessage(read(config), ...rest),
         verify: (config, ...rest) => verify(read(config), ...rest),
         greet: (config, ...rest) => greet(read(config), ...rest),
         // Some senders take nothing but 200 for an answer, and Slack shows people what a slash command is answered.

@@ -1,7 +1,7 @@
 import type { Delivery, Greeting, Json } from '../kit'
 import { toBase64 } from './bytes'
 import type { WebhookConfig } from './config'
-import { admit, checkTime, keyOf, parseMessage } from './message'
+import { admitMessage, checkTime, keyOf, parseMessage } from './message'
 import { readBody } from './payload'
 import { tagOf } from './signature'
 import { bodiesOf, signingOf } from './ways'
@@ -54,7 +54,7 @@ export function greet(config: WebhookConfig, delivery: Delivery, atMs: number, s
 
 /** What a message says, once it is known whose it is. @throws {Fault} */
 function proven(config: WebhookConfig, delivery: Delivery, atMs: number, secret: string | undefined): Json {
-  const message = parseMessage(admit(config, delivery, atMs, secret))
+  const message = parseMessage(admitMessage(config, delivery, atMs, secret))
   checkTime(config, message, atMs)
   return readBody(bodiesOf(config), message.body)
 }

@@ -32,7 +32,7 @@ export function timeOf(timestamp: string): number {
 }
 
 /** Reads a message at the gateway, and checks the proof that nobody else can; `verify` checks the rest. @throws {Fault} */
-export function admit(config: WebhookConfig, delivery: Delivery, atMs: number, secret: string | undefined): Value {
+export function admitMessage(config: WebhookConfig, delivery: Delivery, atMs: number, secret: string | undefined): Value {
   const signing = signingOf(config)
   if (signing.scheme === 'word') return { body: withoutNul(takeWord(delivery, secret)), timestamp: String(atMs), signature: '' }
   const { headers } = delivery

@@ -66,7 +66,7 @@ export const isObject = (value: Value | undefined): value is { [key: string]: Js
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isLosslessNumber(value)
 
 /** A time before this in milliseconds was surely meant in seconds: 1973. */
-const LEAST_MS = 100_000_000_000
+const MIN_MS = 100_000_000_000
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/
 
 /** A JSON value as a value of a wire type. */
@@ -91,7 +91,7 @@ function convert(type: WireType, value: Json, where: string): Value {
     }
     case 'time': {
       const ms = typeof value === 'string' && ISO_TIME.test(value) ? Date.parse(value) : value
-      if (typeof ms === 'number' && Math.abs(ms) < LEAST_MS)
+      if (typeof ms === 'number' && Math.abs(ms) < MIN_MS)
         throw wrong(`${capital(where)} is a time in seconds, and milliseconds are needed`)
       return ms
     }

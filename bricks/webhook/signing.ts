@@ -37,7 +37,7 @@ export interface SignedParts {
 }
 
 /** More than one while a sender changes its keys; the rest is noise. */
-const MOST_SIGNATURES = 10
+const MAX_SIGNATURES = 10
 /** Many senders write the scheme before the signature, and it needs no setting. */
 const USUAL_MARK = /^(?:sha256|v\d)=/
 
@@ -50,7 +50,7 @@ export function textsAt({ headers: names, after }: HeaderPart, headers: Readonly
   const found = after
     ? [...value.matchAll(new RegExp(`(?:^|[\\s,;])${after.replace(/\W/g, '\\$&')}([^\\s,;]+)`, 'g'))].map(([, text = '']) => text)
     : value.split(/[\s,]+/).map((text) => text.replace(USUAL_MARK, ''))
-  return found.filter((text) => text !== '').slice(0, MOST_SIGNATURES)
+  return found.filter((text) => text !== '').slice(0, MAX_SIGNATURES)
 }
 
 /** A message’s id in its headers; undefined where it has none there. */

@@ -22,7 +22,7 @@ interface Listed {
 }
 
 /** A deployment of the installations kept here is due each minute, and a busy machine may miss one. */
-const PATIENCE_MS = 240_000
+const TIMEOUT_MS = 240_000
 
 for (const { commit, folder } of releases)
   test(`the installation of release ${commit} opens, shows what it showed, and goes on`, async ({ page }) => {
@@ -69,7 +69,7 @@ for (const { commit, folder } of releases)
             .map(({ status }) => status)
         // A price that hardly moved is looked at, agreed on, and not written.
         await expect
-          .poll(fresh, { message: `${name} runs again`, timeout: PATIENCE_MS })
+          .poll(fresh, { message: `${name} runs again`, timeout: TIMEOUT_MS })
           .toEqual(expect.arrayContaining([expect.stringMatching(/^(settled|skipped)$/)]))
       }
     } finally {

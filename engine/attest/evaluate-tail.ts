@@ -85,7 +85,7 @@ function withoutWrites(steps: readonly BundleStep[], traces: Record<string, Step
 }
 
 /** The most that a report has room for. */
-const MOST_GAS = 2 ** 32 - 1
+const MAX_GAS = 2 ** 32 - 1
 
 /** A feed without a round: what was remembered of other targets says nothing about it. */
 const NEVER_WRITTEN: SettledValue = { amount: '0', updatedAtMs: 0 }
@@ -135,7 +135,7 @@ function reportsOf(step: BundleStep, trace: StepTrace, settleIndex: number, inpu
       slot,
       receiver,
       payloadHash: keccak256(data),
-      deliveryGas: Math.min(deliveryGas * deliveryMultiplier, MOST_GAS),
+      deliveryGas: Math.min(deliveryGas * deliveryMultiplier, MAX_GAS),
       setHash: agreement.setHash,
       observedAt: BigInt(agreement.nowMs),
       validUntil: BigInt(agreement.nowMs + input.validityMs),

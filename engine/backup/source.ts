@@ -5,7 +5,7 @@ import { holderOf, restoringIn } from '../../scripts/supervisor/home.mjs'
 import { missingVariables } from '../../scripts/supervisor/started-with.mjs'
 import { appliedNames } from '../adapters/prisma/check-database'
 import { occupantsOf } from '../adapters/prisma/occupants'
-import { enter } from '../adapters/prisma/open-connection'
+import { connectOrExplain } from '../adapters/prisma/open-connection'
 import { openVault } from '../adapters/vault'
 import { withLocalParts } from '../cli/local-parts'
 import { borrowFolder } from './borrow'
@@ -81,7 +81,7 @@ function checkFolder(home: string, env: NodeJS.ProcessEnv, missing: readonly str
 
 /** Whose a database is; null before its first engine, undefined without our tables. */
 export async function instanceIn(databaseUrl: string): Promise<string | null | undefined> {
-  const client = await enter(databaseUrl)
+  const client = await connectOrExplain(databaseUrl)
   const migrations = await appliedNames(client).finally(() => client.end())
   return migrations.length === 0 ? undefined : (await occupantsOf(databaseUrl)).instance
 }

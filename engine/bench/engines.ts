@@ -5,7 +5,7 @@ import type { Hex } from 'viem'
 import { startLoopback } from '../adapters/http/loopback.fixture'
 import { deployGraph, feedGraph, openInstallation } from '../runtime/testing/installation.fixture'
 import { type EngineChild, spawnEngine } from '../runtime/testing/spawn-engine.fixture'
-import { defaultPatience } from '../runtime/world'
+import { defaultTimeouts } from '../runtime/world'
 import { print, secondsOf } from './print'
 import { holdToQuota } from './quota'
 
@@ -24,7 +24,7 @@ const source = await startLoopback(async (_, response) => {
 const installation = await openInstallation({
   allow: [source.host],
   requestsPerHost: 100_000,
-  patience: { ...defaultPatience, observeMs: 60_000, attestMs: 60_000 },
+  timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
 })
 const { engine, owner, settings } = installation
 const database = new Client({ connectionString: settings.databaseUrl })

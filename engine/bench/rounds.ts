@@ -13,7 +13,7 @@ import { startAnvil } from '../adapters/evm/anvil'
 
 const MEMBERS = 4
 const DEPLOYMENTS = 6
-const PATIENCE_MS = 300_000
+const TIMEOUT_MS = 300_000
 
 /** What a round of runs took. */
 export interface Round {
@@ -40,7 +40,7 @@ const root = process.env.PHAT_BENCH_ROOT
 const fixture: Fixture = root
   ? await import(pathToFileURL(path.join(root, 'engine/runtime/testing/installation.fixture.ts')).href)
   : await import('../runtime/testing/installation.fixture')
-const { defaultPatience }: typeof import('../runtime/world') = root
+const { defaultTimeouts }: typeof import('../runtime/world') = root
   ? await import(pathToFileURL(path.join(root, 'engine/runtime/world.ts')).href)
   : await import('../runtime/world')
 
@@ -59,7 +59,7 @@ const installation = await fixture.openInstallation({
   threads: Number(process.env.THREADS ?? 1),
   // All runs ask one host, which is to be no limit.
   requestsPerHost: 100_000,
-  patience: { ...defaultPatience, observeMs: 60_000, attestMs: 60_000 },
+  timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
 })
 // The tests’ chain writes its whole history to disk every second, which costs more with every run. Each version gets one that does not.
 await installation.anvil.stop()
@@ -110,10 +110,10 @@ interface Ended {
 }
 
 async function untilSettled(runs: readonly Hex[], everyMs: number): Promise<Ended[]> {
-  for (const until = Date.now() + PATIENCE_MS; ; await sleep(everyMs)) {
+  for (const until = Date.now() + TIMEOUT_MS; ; await sleep(everyMs)) {
     const [count] = await ask<{ n: number }>('select count(*)::int as n from run where ended_ms is null')
     if (count?.n === 0) break
-    if (Date.now() > until) throw new Error(`${count?.n} of ${runs.length} runs did not end within ${PATIENCE_MS / 1000} s.`)
+    if (Date.now() > until) throw new Error(`${count?.n} of ${runs.length} runs did not end within ${TIMEOUT_MS / 1000} s.`)
   }
   const ended = await ask<Ended>(
     `select status, reason, created_ms::float as from, ended_ms::float as to,

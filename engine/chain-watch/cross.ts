@@ -1,6 +1,6 @@
 import type { Hex, SightedBlock, Sighting, StateWatch } from '../../bricks/kit'
 import { needBlock } from './blocks'
-import type { Place } from './place'
+import type { WatchCursor } from './place'
 import type { ChainReader } from './reader'
 import { nameOf, type PlannedWatch, SLACK_MS } from './sighting'
 
@@ -10,9 +10,9 @@ type Reader = Pick<ChainReader, 'chain' | 'header' | 'read'>
 export async function lookForCrossing(
   reader: Reader,
   watch: PlannedWatch & StateWatch,
-  before: Place,
+  before: WatchCursor,
   block: SightedBlock,
-): Promise<{ place: Place; found?: { name: string; sighting: Sighting } }> {
+): Promise<{ place: WatchCursor; found?: { name: string; sighting: Sighting } }> {
   const reading = await reader.read(watch, block)
   const side = watch.side(reading)
   const { fired } = before

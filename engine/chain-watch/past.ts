@@ -5,7 +5,7 @@ import type { ChainReader } from './reader'
 import { createLogSearch } from './search-logs'
 
 /** How many events are given, and after how many questions for events no further range is begun. */
-const MOST = { events: 5, searches: 30 }
+const LIMITS = { events: 5, searches: 30 }
 /** The first range is one that free plans search, and a busy contract fills. */
 const FIRST_BLOCKS = 10
 
@@ -45,7 +45,7 @@ async function searchBack(reader: ChainReader, watch: EventWatch, head: number):
   const search = createLogSearch({ ...reader, logs })
   const searched: NonNullable<Past['searched']> = { from: head + 1, to: head, leftOut: 0 }
   const found: WatchedLog[] = []
-  for (let blocks = FIRST_BLOCKS; searched.from > 0 && found.length < MOST.events && searches < MOST.searches; blocks *= 4) {
+  for (let blocks = FIRST_BLOCKS; searched.from > 0 && found.length < LIMITS.events && searches < LIMITS.searches; blocks *= 4) {
     const to = searched.from - 1
     const from = Math.max(0, searched.from - Math.min(blocks, search.mostBlocks))
     const part = await search.find([watch], from, to).catch(Fault.from)
@@ -67,7 +67,7 @@ async function searchBack(reader: ChainReader, watch: EventWatch, head: number):
 async function withBlocks(reader: ChainReader, events: readonly WatchedLog[]): Promise<Sighting[]> {
   const sightings: Sighting[] = []
   let block: SightedBlock | undefined
-  for (const { log, at } of events.slice(0, MOST.events)) {
+  for (const { log, at } of events.slice(0, LIMITS.events)) {
     if (block?.number !== at.blockNumber) block = await needBlock(reader, at.blockNumber)
     sightings.push({ kind: 'event', block, log })
   }

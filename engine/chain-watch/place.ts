@@ -17,4 +17,4 @@ export const placeSchema = z.object({
   fired: z.object({ name: z.string(), block: sightedBlockSchema, isOver: z.boolean() }).optional(),
 })
 
-export type Place = z.output<typeof placeSchema>
+export type WatchCursor = z.output<typeof placeSchema>

@@ -2,7 +2,7 @@ import { type EventWatch, Fault } from '../../bricks/kit'
 import { joinFilters, shapeOf } from './events'
 import type { ChainLog, ChainReader } from './reader'
 
-const MOST = { blocks: 1_000, filters: 200 }
+const LIMITS = { blocks: 1_000, filters: 200 }
 /** What free plans search at once: this, or half of it. */
 const FREE_BLOCKS = 10
 /** After so many answers twice as much is tried: a refusal may have been for a crowded block, or a bad moment. */
@@ -28,7 +28,7 @@ export interface LogSearch {
 
 /** Every service words its limits in its own way, and some wrongly: they are found by asking for less. */
 export function createLogSearch(reader: ChainReader): LogSearch {
-  let most = { ...MOST }
+  let most = { ...LIMITS }
   let answers = 0
 
   /** Lowers a limit after a question has failed. @throws when asking for less cannot help. */
@@ -73,7 +73,7 @@ export function createLogSearch(reader: ChainReader): LogSearch {
     },
     async find(watches, from, to) {
       if (++answers % GROW_AFTER === 0)
-        most = { blocks: Math.min(MOST.blocks, 2 * most.blocks), filters: Math.min(MOST.filters, 2 * most.filters) }
+        most = { blocks: Math.min(LIMITS.blocks, 2 * most.blocks), filters: Math.min(LIMITS.filters, 2 * most.filters) }
       const { filters } = most
       try {
         return await find(watches, from, to)

@@ -6,7 +6,7 @@ import { Fault } from '../../bricks/kit'
 import { restoringIn } from '../../scripts/supervisor/home.mjs'
 import { noteEngineVariables } from '../../scripts/supervisor/started-with.mjs'
 import { UnfitDatabase } from '../adapters/prisma/check-database'
-import { enter } from '../adapters/prisma/open-connection'
+import { connectOrExplain } from '../adapters/prisma/open-connection'
 import { checkWorkersRole } from '../adapters/prisma/workers-role'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
 import { startEngine } from '../start/start-engine'
@@ -98,7 +98,7 @@ async function checkBrought(): Promise<void> {
     })
   const { databaseUrl, workersUrl } = settingsFromEnv()
   try {
-    await (await enter(databaseUrl)).end()
+    await (await connectOrExplain(databaseUrl)).end()
     if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
   } catch (cause) {
     throw cause instanceof UnfitDatabase ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause

@@ -15,8 +15,8 @@ import {
   readerOf,
   untilEnded,
 } from '../runtime/testing/installation.fixture'
-import { defaultPatience } from '../runtime/world'
-import { openPurses } from '../start/gas-accounts'
+import { defaultTimeouts } from '../runtime/world'
+import { openGasAccounts } from '../start/gas-accounts'
 import { EXIT } from './command'
 import { main } from './main'
 
@@ -30,7 +30,7 @@ let printed: string[]
 let told: string[]
 
 beforeAll(async () => {
-  installation = await openInstallation({ patience: { ...defaultPatience, bumpAfterBlocks: 1 } })
+  installation = await openInstallation({ timeouts: { ...defaultTimeouts, bumpAfterBlocks: 1 } })
   const { engine, source, settings } = installation
   const { anchor, feedFactory } = settings.chains[0] ?? {}
   writeFileSync(path.join(settings.phatDir, 'contracts.json'), JSON.stringify({ chainId: 31_337, anchor, feedFactory, local: true }))
@@ -140,7 +140,7 @@ test('a withdrawal of more than is left by then becomes smaller, and holds up no
 test('a withdrawal whose storing was not answered is not said to have failed', async () => {
   const store = createStore(installation.settings.databaseUrl)
   onTestFinished(() => store.close())
-  const [purse] = await openPurses(installation.settings, store)
+  const [purse] = await openGasAccounts(installation.settings, store)
   const reserve: typeof store.reserve = (reservation) => store.reserve(reservation).then(() => Promise.reject(new Error('reset')))
   const signed = purse && signWithdrawal({ store: { ...store, reserve }, clock: { nowMs: Date.now } }, purse.chain, { to, wei: 5n })
   await expect(signed).rejects.toMatchObject({ code: 'withdrawal_unsure' })

@@ -2,10 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { formatEther, getAddress, isAddress, parseEther, zeroAddress } from 'viem'
 import { Fault } from '../../bricks/kit'
-import { databaseTrouble } from '../adapters/prisma/health-check'
+import { checkDatabaseHealth } from '../adapters/prisma/health-check'
 import { createStore } from '../adapters/prisma/store'
 import { planWithdrawal, signWithdrawal, type Withdrawal, type Withdrawing } from '../runtime/relayer/withdraw'
-import { openPurses, type Purse } from '../start/gas-accounts'
+import { type GasAccount, openGasAccounts } from '../start/gas-accounts'
 import { settingsFromEnv } from '../start/settings'
 import type { Chain, Store } from '../world'
 import { type Command, EXIT, UsageError } from './command'
@@ -38,12 +38,12 @@ export const command: Command = {
     const isList = positionals.length === 0 && (chain ?? to ?? from) === undefined
     const withdrawal = isList ? undefined : readWithdrawal(positionals, to)
     const settings = settingsFromEnv(withLocalParts(process.env))
-    const trouble = await databaseTrouble(settings.databaseUrl)
+    const trouble = await checkDatabaseHealth(settings.databaseUrl)
     if (trouble?.answers === false)
       throw new Fault('settings_invalid', trouble.problem, { remedy: 'Start the installation first: it knows chains and nonces.' })
     const store = createStore(settings.databaseUrl, { connections: 2 })
     try {
-      const purses = await openPurses(settings, store)
+      const purses = await openGasAccounts(settings, store)
       const { words, facts } = withdrawal ? await withdraw(store, choose(purses, chain, from), withdrawal, yes) : await list(purses)
       console.log(json ? JSON.stringify({ ok: true, ...facts }) : words)
       return EXIT.ok
@@ -62,9 +62,9 @@ function readWithdrawal([act, amount, ...more]: readonly string[], to: string | 
   return { to: getAddress(to), wei: amount === 'all' ? amount : parseEther(amount) }
 }
 
-function choose(purses: readonly Purse[], chain = '', from = 'relayer'): Chain {
+function choose(purses: readonly GasAccount[], chain = '', from = 'relayer'): Chain {
   const isMeant = (said: string, ...names: string[]) => names.some((name) => name.toLowerCase() === said.toLowerCase())
-  const chainsOf = (some: readonly Purse[]) => [...new Set(some.map(({ chain: { settings } }) => `${settings.id} (${settings.name})`))]
+  const chainsOf = (some: readonly GasAccount[]) => [...new Set(some.map(({ chain: { settings } }) => `${settings.id} (${settings.name})`))]
   const there = purses.filter(({ chain: { settings } }) => isMeant(chain, settings.id, settings.id.replace('eip155:', ''), settings.name))
   if (chainsOf(there).length !== 1) throw new UsageError(`--chain takes one of: ${chainsOf(purses).join(', ')}.`)
   const purse = there.find((one) => isMeant(from, one.chain.relayer, ...(one.role === 'spare' ? [] : [one.role])))
@@ -78,7 +78,7 @@ interface Said {
   facts: object
 }
 
-async function list(purses: readonly Purse[]): Promise<Said> {
+async function list(purses: readonly GasAccount[]): Promise<Said> {
   const accounts = await Promise.all(
     purses.map(async ({ role, chain }) => ({
       ...{ chain: chain.settings.id, name: chain.settings.name, role, address: chain.relayer },

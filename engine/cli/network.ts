@@ -9,8 +9,8 @@ import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from './command
 import { readPlain } from './read-graph'
 import { onlyWorker, showWorker } from './show-worker'
 
-const MOST_WORKERS = 1_000_000
-const MOST_BLOCKS = 10_000_000
+const MAX_WORKERS = 1_000_000
+const MAX_BLOCKS = 10_000_000
 
 /** `phat network`: simulates the worker network, or works a written scenario out. */
 export const command: Command = {
@@ -79,10 +79,10 @@ async function play({ workers = '23000', blocks = '7200', seed = ordinaryNetwork
     ...ordinaryNetwork,
     seed,
     rule,
-    workers: wholeNumber(workers, '--workers', 1, MOST_WORKERS),
+    workers: wholeNumber(workers, '--workers', 1, MAX_WORKERS),
     faults: faults === undefined ? ordinaryFaults : await readAs(faultFileSchema, faults),
   }
-  const count = wholeNumber(blocks, '--blocks', 0, MOST_BLOCKS)
+  const count = wholeNumber(blocks, '--blocks', 0, MAX_BLOCKS)
   const began = process.cpuUsage()
   const network = new Network(settings)
   network.run(count)

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { supervise } from '../../scripts/supervisor/supervise.mjs'
-import { databaseTrouble } from '../adapters/prisma/health-check'
+import { checkDatabaseHealth } from '../adapters/prisma/health-check'
 import { hasMembers, occupantsOf } from '../adapters/prisma/occupants'
 import { provideDatabase } from '../start/provide-database'
 import { checkLogSettings } from '../telemetry/log'
@@ -28,7 +28,7 @@ export const command: Command = {
     const root = path.resolve(import.meta.dirname, '..')
     checkLogSettings()
     try {
-      await supervise({ argv, env: process.env, root, provideDatabase, databaseTrouble, occupantsOf, hasMembers })
+      await supervise({ argv, env: process.env, root, provideDatabase, databaseTrouble: checkDatabaseHealth, occupantsOf, hasMembers })
       return EXIT.ok
     } catch (error) {
       if (error instanceof Error && error.name === 'Misuse') throw new UsageError(error.message)

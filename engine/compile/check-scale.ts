@@ -3,7 +3,7 @@ import type { PortRef } from '../graph/graph'
 import type { Resolved } from './resolve'
 
 /** Fewer places are moved for people too, who read 5.25 % where the source says 0.0525. */
-const LEAST_PLACES = 6
+const MIN_PLACES = 6
 
 /**
  * Settle bricks make an integer of a number by their decimals. Jobs of other oracles have to multiply for that, and whoever does so here too
@@ -14,7 +14,7 @@ export function checkScale(nodes: readonly Resolved[]): Diagnostic[] {
   return nodes.flatMap(({ node, brick, config, from }) =>
     Object.entries((config && brick.settle?.decimals(config)) ?? {}).flatMap(([port, decimals]) =>
       shiftsBefore(from[port], byId)
-        .filter(({ places }) => places === decimals && places >= LEAST_PLACES)
+        .filter(({ places }) => places === decimals && places >= MIN_PLACES)
         .map(
           ({ by, without }): Diagnostic => ({
             severity: 'warning',

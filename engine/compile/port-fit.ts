@@ -60,10 +60,10 @@ export function insertFix(
   const first = bridges.find((bridge) => fits(catalogue, from, port, bridge))
   if (first?.part === undefined) return first && { fix: fixOf(first) }
   const parts = new Map(bridges.filter((bridge) => fits(catalogue, from, port, bridge)).map((bridge) => [bridge.part, bridge]))
-  return parts.size === 1 ? { fix: fixOf(first) } : { choices: [...parts.values()].slice(0, MOST_PARTS).map(fixOf) }
+  return parts.size === 1 ? { fix: fixOf(first) } : { choices: [...parts.values()].slice(0, MAX_PARTS).map(fixOf) }
 }
 
-const MOST_PARTS = 12
+const MAX_PARTS = 12
 
 function fits(catalogue: ReadonlyMap<string, Brick>, from: WireType, port: InputPort, { brick: id, config }: Bridge): boolean {
   const brick = newestBrick(catalogue, id)

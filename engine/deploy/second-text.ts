@@ -17,7 +17,7 @@ const DEEDS: Record<OwnerAct['action'], string> = {
 
 const MINUTE_MS = 60_000
 /** With the other lines that matter, these fit into what a wallet shows before one scrolls. */
-const MOST_PLACES = 2
+const MAX_PLACES = 2
 
 /**
  * The second text of an act. A wallet’s window shows seven lines of some sixty columns: what is done, which workflow, where to, until when and
@@ -70,7 +70,7 @@ function places(targets: DeploymentTerms['targets']): string[] {
     ),
   ]
   if (all.length === 0) return ['To: no chain']
-  return all.length <= MOST_PLACES ? all.map((place) => `To: ${place}`) : [`To: ${all.length} places, each named below`]
+  return all.length <= MAX_PLACES ? all.map((place) => `To: ${place}`) : [`To: ${all.length} places, each named below`]
 }
 
 const sayTarget = ({ chain, contract }: DeploymentTerms['targets'][string][number]): string =>

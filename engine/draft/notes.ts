@@ -1,7 +1,7 @@
 import type { Graph, Note } from '../graph/graph'
 import type { Question } from './draft'
 
-const MOST_NOTES = 200
+const MAX_NOTES = 200
 const WIDTH = 256
 const GAP = 24
 
@@ -16,10 +16,10 @@ export function noteSize(text: string): Note['size'] {
 
 /** As many notes as a graph holds; the last says so where there were more. */
 export function fitNotes(notes: readonly Note[]): Note[] {
-  const last = notes[MOST_NOTES - 1]
-  if (!last || notes.length === MOST_NOTES) return [...notes]
+  const last = notes[MAX_NOTES - 1]
+  if (!last || notes.length === MAX_NOTES) return [...notes]
   const text = 'More was left out than a canvas has notes for. `phat draft FILE --json` lists all of it.'
-  return [...notes.slice(0, MOST_NOTES - 1), { ...last, text, size: noteSize(text) }]
+  return [...notes.slice(0, MAX_NOTES - 1), { ...last, text, size: noteSize(text) }]
 }
 
 /** A draft’s graph as it is handed over: each open question is a note, and all notes stand in columns left of the bricks: above and below, the editor has its own cards. */

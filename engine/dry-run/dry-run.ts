@@ -25,7 +25,7 @@ import { faultTrace, markPinned, refusedTraces, withoutFrontier, withPins } from
 import { assignSourceFaults } from './source-faults'
 
 const DEFAULT_DEADLINE_MS = 5_000
-const MOST_DEADLINE_MS = 60_000
+const MAX_DEADLINE_MS = 60_000
 const DEFAULT_VALIDITY_MS = 600_000
 
 /** Runs a graph with a committee for real, up to the reports that would be attested. The stages are the engine’s own. */
@@ -163,7 +163,7 @@ function lastOf(steps: readonly BundleStep[]): string[] {
 /** How long members are waited for, ms: in a loop longer, as its items ask a few at once and an engine waits for them too. */
 function deadlineOf(steps: readonly Step[], catalogue: Catalogue): number {
   const mostRuns = Math.max(1, ...steps.map((step) => mostRunsOf(step, steps, catalogue)))
-  return Math.min(MOST_DEADLINE_MS, Math.ceil(mostRuns / ITEMS_AT_ONCE) * DEFAULT_DEADLINE_MS)
+  return Math.min(MAX_DEADLINE_MS, Math.ceil(mostRuns / ITEMS_AT_ONCE) * DEFAULT_DEADLINE_MS)
 }
 
 /** Faults that were dialled in; a member that missed the recorded run misses it again. */

@@ -9,7 +9,7 @@ const kmPerMs = 200
 /** Cables are so much longer than the straight way. */
 const detour = 1.5
 /** Machines and the last miles, ms. */
-const leastMs = 5
+const minMs = 5
 
 /** How long a request and its answer travel between two places, ms: simulated, from their distance alone. */
 export function roundTripMs(one: Place, other: Place): number {
@@ -18,7 +18,7 @@ export function roundTripMs(one: Place, other: Place): number {
   const half = (angle: number) => Math.sin(angle / 2) ** 2
   const part = half(otherLat - lat) + Math.cos(lat) * Math.cos(otherLat) * half(radians(other.lon - one.lon))
   const km = 2 * earthKm * Math.asin(Math.min(1, Math.sqrt(part)))
-  return leastMs + (2 * km * detour) / kmPerMs
+  return minMs + (2 * km * detour) / kmPerMs
 }
 
 /** A worker as far as its place counts. */

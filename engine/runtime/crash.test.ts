@@ -6,7 +6,7 @@ import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
 import { type EngineChild, spawnEngine } from './testing/spawn-engine.fixture'
-import { defaultPatience } from './world'
+import { defaultTimeouts } from './world'
 
 let installation: Installation | undefined
 let children: EngineChild[] = []
@@ -126,7 +126,7 @@ async function setDue(databaseUrl: string, deployment: string): Promise<number> 
 test('three engines share runs, one dies in the middle, the chain loses its last seconds: each slot still settles once', {
   timeout: 600_000,
 }, async () => {
-  installation = await openInstallation({ patience: { ...defaultPatience, observeMs: 15_000 } })
+  installation = await openInstallation({ timeouts: { ...defaultTimeouts, observeMs: 15_000 } })
   const { engine, settings, source, anvil } = installation
   const [doomed] = await Promise.all([start(settings), start(settings), start(settings)])
   const deployment = await deployGraph(installation, feedGraph(source.origin), 4)

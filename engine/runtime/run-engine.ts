@@ -1,11 +1,11 @@
 import { Fault } from '../../bricks/kit'
 import type { Http } from '../world'
-import { keepFollowing } from './chain-triggers/follow-chains'
-import { workOnRuns } from './coordinator/run-queue'
+import { startChainTriggers } from './chain-triggers/follow-chains'
+import { startRunQueue } from './coordinator/run-queue'
 import { keepClearing } from './maintenance/retention'
-import { keepCounting } from './maintenance/usage'
+import { startUsageCounter } from './maintenance/usage'
 import { forgetBudgets } from './runs/budget'
-import { keepTicking } from './scheduler/scheduler'
+import { startScheduler } from './scheduler/scheduler'
 import { pushTransaction } from './tx-monitor/push-transaction'
 import { watchChains } from './tx-monitor/watch-chains'
 import type { RuntimeWorld } from './world'
@@ -32,11 +32,11 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
   const world: RuntimeWorld = { ...given, sent: new Map(), kick: (chain) => watchers.kick(chain) }
   const watchers = watchChains(world)
   await watchers.open()
-  const work = workOnRuns(world, await world.store.join())
-  const schedule = keepTicking({ ...world, http })
-  const following = keepFollowing(world, http)
+  const work = startRunQueue(world, await world.store.join())
+  const schedule = startScheduler({ ...world, http })
+  const following = startChainTriggers(world, http)
   const clearing = keepClearing(world)
-  const counting = keepCounting(world)
+  const counting = startUsageCounter(world)
   const unlisten = await Promise.all([
     world.store.listen('phat_chains', watchers.kick),
     world.store.listen('phat_deployments', (id) => {

@@ -3,7 +3,7 @@ import type { Catalogue } from '../compile/resolve'
 import type { Chain, ChainId, Clock, Gap, RecoverSigner, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
 
 /** How long the coordinator waits. */
-export interface Patience {
+export interface Timeouts {
   /** From the committee’s readiness until observations are judged as they are, ms. */
   observeMs: number
   /** After a quorum agrees, for the rest to answer, ms. */
@@ -17,10 +17,10 @@ export interface Patience {
 }
 
 /** Waiting times of an installation, unless told otherwise. */
-export const defaultPatience: Patience = { observeMs: 5_000, graceMs: 400, attestMs: 20_000, effectMs: 1_000, bumpAfterBlocks: 8 }
+export const defaultTimeouts: Timeouts = { observeMs: 5_000, graceMs: 400, attestMs: 20_000, effectMs: 1_000, bumpAfterBlocks: 8 }
 
 /** `processor`: its threads have all they can do. `turns`: requests queue up before a host’s limit. */
-export type Strain = 'processor' | 'turns'
+export type Overload = 'processor' | 'turns'
 
 /** What the coordinator can reach. It may choose, delay and drop; it holds no worker’s key. */
 export interface RuntimeWorld {
@@ -37,13 +37,13 @@ export interface RuntimeWorld {
   roster: { seed: string; size: number }
   /** What restores made the database forget, oldest first. */
   gaps?: readonly Gap[] | undefined
-  patience: Patience
+  timeouts: Timeouts
   /** How long runs stay whole, where a variable says so instead of the operator’s setting. */
   retention?: RetentionRule | undefined
   /** How many runs may be under way before the schedule holds others back; 500 when absent. */
   runsAtOnce?: number | undefined
   /** What runs wait for in this process, where it is not their sources. */
-  strain?(): Strain | undefined
+  overload?(): Overload | undefined
   /** When this process sent each transaction that is not known to be mined, by `performance.now()`. */
   sent: Map<Hex, number>
   /** Has this process’s watcher of a chain look at once. */

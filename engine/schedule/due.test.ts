@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dueSince, epochOf, MOST_MISSED } from './due'
+import { dueSince, epochOf, MAX_MISSED } from './due'
 
 const everyMinute = { next: (afterMs: number) => Math.floor(afterMs / 60_000) * 60_000 + 60_000 }
 
@@ -13,7 +13,7 @@ test('after a pause only the newest due time runs, and the others are counted', 
 
 test('a cursor that is months behind ends at the newest due time without counting them all', () => {
   const nowMs = 90 * 86_400_000 + 5
-  expect(dueSince(everyMinute, 60_000, nowMs)).toEqual({ dueMs: nowMs - 5, missed: MOST_MISSED, nextMs: nowMs - 5 + 60_000 })
+  expect(dueSince(everyMinute, 60_000, nowMs)).toEqual({ dueMs: nowMs - 5, missed: MAX_MISSED, nextMs: nowMs - 5 + 60_000 })
 })
 
 test('a cursor months behind a schedule with long pauses ends at a time that has come', () => {
@@ -26,14 +26,14 @@ test('a cursor months behind a schedule with long pauses ends at a time that has
   }
   const evening = 90 * 86_400_000 + 20 * 3_600_000
   const last = 90 * 86_400_000 + 59 * 60_000
-  expect(dueSince(mornings, 0, evening)).toEqual({ dueMs: last, missed: MOST_MISSED, nextMs: 91 * 86_400_000 })
+  expect(dueSince(mornings, 0, evening)).toEqual({ dueMs: last, missed: MAX_MISSED, nextMs: 91 * 86_400_000 })
 })
 
 test('several of the newest due times may be made up for, the first of them first', () => {
   expect(dueSince(everyMinute, 60_000, 300_001, 3)).toEqual({ dueMs: 180_000, missed: 2, nextMs: 240_000 })
   expect(dueSince(everyMinute, 60_000, 300_001, 24)).toEqual({ dueMs: 60_000, missed: 0, nextMs: 120_000 })
   const nowMs = 90 * 86_400_000
-  expect(dueSince(everyMinute, 60_000, nowMs, 24)).toEqual({ dueMs: nowMs - 23 * 60_000, missed: MOST_MISSED, nextMs: nowMs - 22 * 60_000 })
+  expect(dueSince(everyMinute, 60_000, nowMs, 24)).toEqual({ dueMs: nowMs - 23 * 60_000, missed: MAX_MISSED, nextMs: nowMs - 22 * 60_000 })
 })
 
 test('a trigger without a schedule is due once', () => {

@@ -156,15 +156,15 @@ export interface Due {
 }
 
 /** A cursor far behind is counted no further than this: after a night without an engine, hundreds of them are. */
-export const MOST_MISSED = 100
+export const MAX_MISSED = 100
 
 /** The first of the `most` newest due times up to now, how many came before them, and the next one. */
 export function dueSince(trigger: Pick<Trigger, 'next'>, firstMs: number, nowMs: number, most = 1): Due {
-  const due = count(trigger, firstMs, { nowMs, most, upTo: MOST_MISSED })
-  if (due.missed < MOST_MISSED || due.nextMs === null || due.nextMs > nowMs) return due
+  const due = count(trigger, firstMs, { nowMs, most, upTo: MAX_MISSED })
+  if (due.missed < MAX_MISSED || due.nextMs === null || due.nextMs > nowMs) return due
   // Too far behind to count: go on from shortly before now.
   const fromMs = shortlyBefore(trigger, nowMs, (due.nextMs - due.dueMs) * most)
-  return { ...count(trigger, fromMs, { nowMs, most, upTo: Number.POSITIVE_INFINITY }), missed: MOST_MISSED }
+  return { ...count(trigger, fromMs, { nowMs, most, upTo: Number.POSITIVE_INFINITY }), missed: MAX_MISSED }
 }
 
 function count(trigger: Pick<Trigger, 'next'>, firstMs: number, { nowMs, most, upTo }: { nowMs: number; most: number; upTo: number }): Due {

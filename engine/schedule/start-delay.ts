@@ -3,10 +3,10 @@ import { spreadOf } from '../../bricks/kit'
 /** How far apart runs that are due together start on average, ms: seven workers each then ask a market ten times a second, which most allow. */
 const apartMs = 700
 /** No less, or a source that all have in common is asked more often than an installation asks any host: seven workers, a hundred times a second. */
-const leastApartMs = 70
+const minApartMs = 70
 const longestMs = 20_000
 /** However many are due, a price of noon is not one of five past. */
-const mostMs = 60_000
+const maxMs = 60_000
 
 /**
  * How long after its due time a run starts when `together` are due at once, ms: each deployment has a fixed share of a span that grows with their
@@ -16,7 +16,7 @@ const mostMs = 60_000
  */
 export function startDelay(deployment: string, together: number, periodMs: number): number {
   const usualMs = Math.min(longestMs, periodMs / 4)
-  const neededMs = Math.min(together * leastApartMs, periodMs / 2, mostMs)
+  const neededMs = Math.min(together * minApartMs, periodMs / 2, maxMs)
   const spanMs = Math.min((together - 1) * apartMs, Math.max(usualMs, neededMs))
   return Math.floor((spreadOf(deployment, longestMs) * spanMs) / longestMs)
 }

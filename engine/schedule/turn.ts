@@ -1,7 +1,7 @@
 import { type Due, dueSince, OLDEST_DUE_MS, type Trigger } from './due'
 
 /** Due times that are made up for where an owner wants all of them. */
-export const MOST_MADE_UP = 24
+export const MAX_MADE_UP = 24
 
 /** A due time is on time until then, ms; an engine that starts again takes a moment. */
 export const ON_TIME_MS = 30_000
@@ -32,7 +32,7 @@ export function turnOf(trigger: Trigger, { nextMs: firstMs, lastMs, waitsMs }: S
   const all = isMadeUp(trigger, { wasDown })
   // What was seen and put off since then was not missed: it waits until the next comes.
   const putOff = waitsMs !== null && lastMs >= Math.max(firstMs, sinceMs) && !all
-  const due = all ? dueSince(trigger, firstMs, sinceMs, MOST_MADE_UP) : dueSince(trigger, firstMs, putOff ? lastMs : nowMs)
+  const due = all ? dueSince(trigger, firstMs, sinceMs, MAX_MADE_UP) : dueSince(trigger, firstMs, putOff ? lastMs : nowMs)
   const turn = { ...due, wasDown }
   const ageMs = nowMs - due.dueMs
   if (ageMs > Math.min(trigger.freshMs, OLDEST_DUE_MS) - marginMs) return { ...turn, lost: 'too_old' }

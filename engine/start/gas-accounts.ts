@@ -11,7 +11,7 @@ import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
 
 /** An account of the installation that may hold a chain’s coin. */
-export interface Purse {
+export interface GasAccount {
   role: 'relayer' | 'deployer' | 'spare'
   /** The chain, opened with this account. */
   chain: Chain
@@ -21,7 +21,7 @@ export interface Purse {
  * The accounts on every chain that is written to or being added. Spare ones paid once, or have a key here and do not pay.
  * @throws {Fault} `vault_missing`, `settings_invalid`.
  */
-export async function openPurses(settings: EngineSettings, store: Store): Promise<Purse[]> {
+export async function openGasAccounts(settings: EngineSettings, store: Store): Promise<GasAccount[]> {
   const { phatDir } = settings
   if (!existsSync(path.join(phatDir, 'keys.json')))
     throw new Fault('vault_missing', `There are no keys in ${phatDir}.`, { remedy: 'Run this where the engine runs, with its PHAT_DIR.' })
@@ -40,7 +40,7 @@ export async function openPurses(settings: EngineSettings, store: Store): Promis
     const relayer = getAddress((used.find(({ isFormer }) => !isFormer) ?? relayerOn(chain.id)).address)
     const held = [relayerOn(chain.id), deployer, payerOf(vault.relayerKey()), payerOf(vault.keys.relayer)]
     const addresses = new Set([relayer, ...[...held, ...used].map(({ address }) => getAddress(address))])
-    return [...addresses].map((address): Purse => {
+    return [...addresses].map((address): GasAccount => {
       const payer = held.find((one) => one.address === address) ?? withoutKey(address)
       const role = address === relayer ? 'relayer' : address === deployer.address ? 'deployer' : 'spare'
       return { role, chain: createEvmChain({ settings: chain, payer, fetch: nodes.fetch }) }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { sayOnce } from './log-once'
+import { logOnce } from './log-once'
 
 test('what comes again and again is said once a minute, with how often it came', () => {
   const said: string[] = []
   let nowMs = 0
-  const say = sayOnce(
+  const say = logOnce(
     (message) => said.push(message),
     () => nowMs,
   )

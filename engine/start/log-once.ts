@@ -5,7 +5,7 @@ const most = 1_000
  * Says each message at most once a minute, and then how often it had come: a database that is away for an hour would fill the log, and the disk,
  * with one sentence.
  */
-export function sayOnce<About>(say: (message: string, about?: About) => void, nowMs: () => number = Date.now): typeof say {
+export function logOnce<About>(say: (message: string, about?: About) => void, nowMs: () => number = Date.now): typeof say {
   const said = new Map<string, { atMs: number; more: number }>()
   return (message, about) => {
     const last = said.get(message)

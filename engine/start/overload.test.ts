@@ -2,11 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { startLoopback } from '../adapters/http/loopback.fixture'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../runtime/testing/installation.fixture'
-import { watchStrain } from './overload'
+import { watchOverload } from './overload'
 
 test('a process is strained while a thread has little rest, or requests wait long for their turn', () => {
   const at = { nowMs: 0, activeMs: 0, waitMs: 0 }
-  const strain = watchStrain(
+  const strain = watchOverload(
     [() => 0, () => at.activeMs],
     () => at.waitMs,
     () => at.nowMs,

@@ -1,4 +1,4 @@
-import type { Strain } from '../runtime/world'
+import type { Overload } from '../runtime/world'
 
 const overMs = 500
 /** A thread that works for more of its time than this keeps answers waiting. */
@@ -9,11 +9,11 @@ const longWaitMs = 500
  * Tells what a process is short of. `activeMs`: for each kind of thread, how long it has had something to do; that includes waiting for a
  * processor that others have. `waitMs`: how long a request waits for its turn at a host.
  */
-export function watchStrain(
+export function watchOverload(
   activeMs: readonly (() => number)[],
   waitMs: () => number,
   nowMs: () => number = () => performance.now(),
-): () => Strain | undefined {
+): () => Overload | undefined {
   const read = () => ({ atMs: nowMs(), active: activeMs.map((of) => of()) })
   let last = read()
   let isFull = false

@@ -5,10 +5,10 @@ import { Fault, readPlainJson, textOfBytes } from '../../bricks/kit'
 import { faultPlanSchema } from '../network/fault-plan'
 import { FAULT_KINDS, type FaultPlan } from '../network/faults'
 import { type FaultParts, faultPartsSchema } from '../network/worker-faults'
-import { LEAST_DETAIL_DAYS } from '../record/least-days'
+import { MIN_DETAIL_DAYS } from '../record/least-days'
 import { usualBlockMs } from '../runtime/network/pace'
 import type { RunLimits } from '../runtime/use-cases/run-gate'
-import { defaultPatience, type Patience } from '../runtime/world'
+import { defaultTimeouts, type Timeouts } from '../runtime/world'
 import type { ChainId, ChainSettings, RetentionRule } from '../world'
 import { allowedAddresses } from './allowed-addresses'
 
@@ -41,7 +41,7 @@ export interface EngineSettings {
   /** Which part of all workers misbehaves, in percent; when absent the operator’s setting says it. */
   workerFaults?: FaultParts
   threads: number
-  patience: Patience
+  timeouts: Timeouts
   /** How long runs stay whole; when absent the operator’s setting says it. */
   retention?: RetentionRule
 }
@@ -206,10 +206,10 @@ function hostRate(text: string): number {
 function keepDetails(text: string): RetentionRule {
   const [, days, runs] = /^(?:([1-9]\d{0,3}) days?)?(?:, )?(?:([1-9]\d{0,8}) runs?)?$/.exec(text) ?? []
   const limit = (count: string | undefined) => (count === undefined ? null : Number(count))
-  if (text === 'all' || ((days ?? runs) !== undefined && Number(days ?? LEAST_DETAIL_DAYS) >= LEAST_DETAIL_DAYS))
+  if (text === 'all' || ((days ?? runs) !== undefined && Number(days ?? MIN_DETAIL_DAYS) >= MIN_DETAIL_DAYS))
     return { days: limit(days), runs: limit(runs) }
   throw new Fault('settings_invalid', `PHAT_KEEP_DETAILS is “${text}”.`, {
-    remedy: `Write it as “30 days” (at least ${LEAST_DETAIL_DAYS}), “1000 runs”, “30 days, 1000 runs”, or “all”.`,
+    remedy: `Write it as “30 days” (at least ${MIN_DETAIL_DAYS}), “1000 runs”, “30 days, 1000 runs”, or “all”.`,
   })
 }
 
@@ -251,7 +251,7 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
     faults: env.PHAT_FAULTS ? faultsIn(env.PHAT_FAULTS) : {},
     ...(env.PHAT_WORKER_FAULTS ? { workerFaults: workerFaultsIn(env.PHAT_WORKER_FAULTS) } : {}),
     threads: env.PHAT_THREADS ? threadsIn(env.PHAT_THREADS) : 2,
-    patience: defaultPatience,
+    timeouts: defaultTimeouts,
     ...(env.PHAT_KEEP_DETAILS ? { retention: keepDetails(env.PHAT_KEEP_DETAILS) } : {}),
   }
 }

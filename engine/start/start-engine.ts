@@ -2,14 +2,14 @@ import { performance } from 'node:perf_hooks'
 import { setFlagsFromString } from 'node:v8'
 import type { Hex } from 'viem'
 import { createEvmChain, withChainReads } from '../adapters/evm'
-import { createHttp, createTurns, guardedSocket, longestWaitMs } from '../adapters/http'
+import { createHttp, createRateLimitBuffer, guardedSocket, longestWaitMs } from '../adapters/http'
 import { createMail } from '../adapters/mail'
 import { openVault, recoverSigner } from '../adapters/vault'
 import { createNetworkPlayer, createWorkers } from '../adapters/worker-threads'
 import { judgeEvidence } from '../network/offences/judge-evidence'
-import { keepPlaying } from '../runtime/network/simulation-loop'
+import { startSimulationLoop } from '../runtime/network/simulation-loop'
 import { vouchedNetwork } from '../runtime/network/vouched'
-import { keepNoticing } from '../runtime/notices/notice-loop'
+import { startNoticeLoop } from '../runtime/notices/notice-loop'
 import { type RunningEngine, runEngine } from '../runtime/run-engine'
 import { buildEvidence } from '../runtime/use-cases/evidence'
 import { fixedFaults } from '../runtime/use-cases/worker-faults'
@@ -23,9 +23,9 @@ import type { NodeFigures } from './chains/node-fetch'
 import { keepSettingUp } from './chains/set-up-chain'
 import { type KnownChains, takeOverFiles } from './chains/stored-chains'
 import { checkPlace, leaveOutWrong } from './check-place'
-import { sayOnce } from './log-once'
+import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
-import { watchStrain } from './overload'
+import { watchOverload } from './overload'
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
 
@@ -44,8 +44,8 @@ export async function startEngine(
   const { clock, catalogue } = cases
   const vault = openVault(settings.phatDir)
   const store = { ...cases.store, ...vouchedNetwork(cases.store, vault.registrars()) }
-  const { homeChain, demoMarket, allow, threads, patience, retention, runsAtOnce } = settings
-  const log = sayOnce(warn)
+  const { homeChain, demoMarket, allow, threads, timeouts, retention, runsAtOnce } = settings
+  const log = logOnce(warn)
   const relayerOn = openRelayers(vault)
   const open = (chain: Chain['settings']) =>
     createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch })
@@ -56,7 +56,7 @@ export async function startEngine(
   keepOpen(chains, atStart.chains, open)
   const place = { settings, vault, store, clock, log, chains, fetch: nodes.fetch }
   const watcher = await watchRuns(store, metrics)
-  const turns = createTurns()
+  const turns = createRateLimitBuffer()
   // A thread that hangs shows by its pulse. One call that takes long on a busy machine must not end all the others on its thread.
   const workers = createWorkers({
     entry: program('member'),
@@ -80,10 +80,10 @@ export async function startEngine(
         clock,
         catalogue,
         homeChain,
-        patience,
+        timeouts,
         retention,
         runsAtOnce,
-        strain: watchStrain([() => performance.eventLoopUtilization().active, workers.activeMs], () => longestWaitMs(turns)),
+        overload: watchOverload([() => performance.eventLoopUtilization().active, workers.activeMs], () => longestWaitMs(turns)),
         chains,
         registrars: vault.registrars(),
         gaps: vault.gaps,
@@ -114,10 +114,10 @@ export async function startEngine(
       followed,
     )
     const workOut = async (run: Hex) => judgeEvidence(await buildEvidence(cases, run), catalogue)
-    const network = keepPlaying({ store, clock, log, roster, workOut }, () => createNetworkPlayer(program('network')), {
+    const network = startSimulationLoop({ store, clock, log, roster, workOut }, () => createNetworkPlayer(program('network')), {
       blockMs: settings.networkBlockMs,
     })
-    const notices = keepNoticing({
+    const notices = startNoticeLoop({
       ...{ store, clock, catalogue, log, http, secrets: vault.secrets },
       mail: createMail({ open: guardedSocket(letThrough(allow)) }),
     })

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Sighting } from '../../bricks/kit'
-import type { Place } from '../chain-watch/place'
+import type { WatchCursor } from '../chain-watch/place'
 import type { ChainId } from './chain'
 import type { NewRun } from './run-store'
 
@@ -24,7 +24,7 @@ export interface ChainCursor extends Following {
   /** When its owner or the operator last changed it. */
   changedMs: number
   /** Null before the first look. */
-  place: Place | null
+  place: WatchCursor | null
   problem: FollowProblem | null
 }
 

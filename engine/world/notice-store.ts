@@ -3,14 +3,14 @@ import type { Exchange } from '../observe/observation'
 import type { OperatorStop } from '../record/statuses'
 
 /** One click that mends a trouble: settings of a brick that change, `null` for one that goes. */
-export interface Mend {
+export interface NoticeFix {
   title: string
   node: string
   settings: Readonly<Record<string, unknown>>
 }
 
 /** Something that an owner is told of. */
-export interface Trouble {
+export interface Incident {
   deploymentId: Hex
   /** Empty for the deployment itself; else the brick and the source meant. */
   subject: string
@@ -19,7 +19,7 @@ export interface Trouble {
   remedy: string
   /** What is said once it is over. */
   overText: string
-  mend: Mend | null
+  mend: NoticeFix | null
   sinceMs: number
 }
 
@@ -27,7 +27,7 @@ export interface Trouble {
  * A trouble, and what its owner knows of it. `new`: nothing yet. `told`: that it began. `over`: that it began, but not that it is over. `rest`: all;
  * it is kept for a while, so that what comes and goes is not told each time.
  */
-export interface NoticeRecord extends Trouble {
+export interface NoticeRecord extends Incident {
   state: 'new' | 'told' | 'over' | 'rest'
   /** When a message about it was last taken. */
   toldMs: number | null

@@ -24,7 +24,7 @@ export interface InstanceRecord {
 }
 
 /** What keeps a database from working; `answers` when it only takes no writes. */
-export interface DatabaseTrouble {
+export interface DatabaseProblem {
   answers: boolean
   problem: string
   remedy: string
@@ -67,7 +67,7 @@ export interface Store
   /** How many engine processes are alive. */
   engines(): Promise<number>
   /** What is wrong with the database, within seconds also when it hangs; undefined when it takes writes. */
-  trouble(): Promise<DatabaseTrouble | undefined>
+  trouble(): Promise<DatabaseProblem | undefined>
   /** Takes a lock that lasts until released or the process ends; null while another holds it. */
   tryLead(name: string): Promise<{ release(): Promise<void>; lost: Promise<void> } | null>
   /** Calls back with an id at each notification on a channel, until stopped. */

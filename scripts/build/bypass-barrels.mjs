@@ -9,7 +9,7 @@ const LISTED = 'listed:'
  * others. In chunks esbuild does so where a door says `export *`, but not where it lists names; so each of its lists gets a module of its own.
  * @param {RegExp} doors their files @returns {import('esbuild').Plugin}
  */
-export const seeThroughDoors = (doors) => ({
+export const bypassBarrels = (doors) => ({
   name: 'see-through-doors',
   setup({ onLoad, onResolve }) {
     onLoad({ filter: doors }, async ({ path: file }) => ({

@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { build } from 'esbuild'
 import { afterAll, expect, test } from 'vitest'
-import { seeThroughDoors } from './bypass-barrels.mjs'
+import { bypassBarrels } from './bypass-barrels.mjs'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-doors-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -27,7 +27,7 @@ test('a program loads what it takes from a door, and not what else the door has'
     splitting: true,
     format: 'esm',
     metafile: true,
-    plugins: [seeThroughDoors(/index\.ts$/)],
+    plugins: [bypassBarrels(/index\.ts$/)],
   })
   const loadedBy = (file) => {
     const { inputs, imports } = metafile.outputs[file]

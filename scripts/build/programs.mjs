@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import path from 'node:path'
-import { seeThroughDoors } from './bypass-barrels.mjs'
+import { bypassBarrels } from './bypass-barrels.mjs'
 import { cacheFolder } from './cache-folder.mjs'
 import { fastKeccak } from './fast-keccak.mjs'
 
@@ -57,7 +57,7 @@ const slimUndici = {
 }
 
 // Each command loads its own part of these, not all that any other command takes.
-const DOORS = /[\\/](engine[\\/]adapters|viem[\\/]_esm)[\\/].*index\.[jt]s$/
+const BARRELS = /[\\/](engine[\\/]adapters|viem[\\/]_esm)[\\/].*index\.[jt]s$/
 
 /** @typedef {{ sources: Record<string, string>, files: string[] }} Built what it was made of, as it was then, and its files */
 
@@ -184,7 +184,7 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     minifyWhitespace: true,
     legalComments: 'none',
     banner: { js: BANNER },
-    plugins: [slimUndici, fastKeccak, seeThroughDoors(DOORS)],
+    plugins: [slimUndici, fastKeccak, bypassBarrels(BARRELS)],
     logLevel: 'warning',
     metafile: true,
     write: false,

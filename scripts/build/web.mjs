@@ -60,7 +60,7 @@ function read(file) {
   }
 }
 
-const MOST_KEPT = 3
+const MAX_KEPT = 3
 
 /** Where this user’s clones share what they built: a second clone of the same sources starts at once. */
 const sharedBuilds = () => path.join(cacheFolder(), 'web')
@@ -102,7 +102,7 @@ function share(web, kept) {
     const whole = readdirSync(folder).filter((name) => !name.endsWith(HALF))
     const all = whole.map((name) => path.join(folder, name))
     const byUse = all.toSorted((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)
-    for (const old of byUse.slice(MOST_KEPT)) rmSync(old, { recursive: true, force: true })
+    for (const old of byUse.slice(MAX_KEPT)) rmSync(old, { recursive: true, force: true })
   } catch {
     // No home to write to, or no room: every clone builds for itself.
   }

@@ -83,7 +83,7 @@ export class Stuck extends Error {}
 /**
  * @typedef {object} Patience
  * @property {(line: string) => void} [say] hears of a long wait
- * @property {number} [patienceMs] how long it may stand still
+ * @property {number} [timeoutMs] how long it may stand still
  */
 
 /**
@@ -91,8 +91,8 @@ export class Stuck extends Error {}
  * @template T @param {Child} child @param {() => Promise<T | undefined>} look undefined while there is more to wait for
  * @param {Patience} [patience] @returns {Promise<T>} @throws {Stuck} when it stands still; it is ended then, and whatever `look` throws
  */
-async function whileWorking(child, look, { say, patienceMs } = {}) {
-  const progress = watchProgress(child.done, { say: (how) => say?.(`${how}; its log: ${child.log}`), patienceMs })
+async function whileWorking(child, look, { say, timeoutMs } = {}) {
+  const progress = watchProgress(child.done, { say: (how) => say?.(`${how}; its log: ${child.log}`), timeoutMs })
   try {
     for (let pauseMs = 50; ; pauseMs = Math.min(pauseMs * 1.2, 500)) {
       const found = await look()

@@ -11,7 +11,7 @@ import { stopGroup } from './processes.mjs'
  */
 
 const WINDOW_MS = 60_000
-const MOST_ENDS = 8
+const MAX_ENDS = 8
 const FIRST_PAUSE_MS = 250
 const LONGEST_PAUSE_MS = 5_000
 const LOOK_AGAIN_MS = 1_000
@@ -22,7 +22,7 @@ const LOOK_AGAIN_MS = 1_000
  */
 export function pauseBefore(ends, now) {
   const recent = ends.filter((at) => now - at < WINDOW_MS).length
-  return recent > MOST_ENDS ? undefined : Math.min(FIRST_PAUSE_MS * 2 ** (recent - 1), LONGEST_PAUSE_MS)
+  return recent > MAX_ENDS ? undefined : Math.min(FIRST_PAUSE_MS * 2 ** (recent - 1), LONGEST_PAUSE_MS)
 }
 
 /**

@@ -37,7 +37,7 @@ test('a part that ends while starting is said with the end of its log', async ()
 })
 
 test('a part that works is waited for beyond any patience, and one that stands still is named with its log', async () => {
-  const patience = { patienceMs: 1_500 }
+  const patience = { timeoutMs: 1_500 }
   const busy = child(`const end = Date.now() + 4_000; while (Date.now() < end); process.exit(7)`)
   expect(await untilEnded(busy, patience)).toBe('exit code 7')
 

@@ -1,5 +1,5 @@
+import type { checkDatabaseHealth } from '../../engine/adapters/prisma/health-check'
 import type { hasMembers, occupantsOf } from '../../engine/adapters/prisma/occupants'
-import type { databaseTrouble } from '../../engine/adapters/prisma/health-check'
 import type { provideDatabase } from '../../engine/start/provide-database'
 
 export interface Start {
@@ -8,7 +8,7 @@ export interface Start {
   /** The clone or the installed package. */
   root: string
   provideDatabase: typeof provideDatabase
-  databaseTrouble: typeof databaseTrouble
+  databaseTrouble: typeof checkDatabaseHealth
   occupantsOf: typeof occupantsOf
   hasMembers: typeof hasMembers
 }

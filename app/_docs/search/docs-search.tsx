@@ -2,10 +2,10 @@
 import { Search } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { Kbd } from '../../_ui/kbd'
-import { late } from '../../_ui/lazy-component'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { docsTexts } from '../texts'
 
-const SearchDialog = late(() => import('./search-dialog').then(({ SearchDialog }) => SearchDialog), { typed: true, rare: true })
+const SearchDialog = lazyComponent(() => import('./search-dialog').then(({ SearchDialog }) => SearchDialog), { typed: true, rare: true })
 
 /** Opens the search of the docs; so does the key `/`. What it looks through comes only then. */
 export function DocsSearch() {

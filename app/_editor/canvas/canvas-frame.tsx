@@ -2,7 +2,7 @@
 import * as Radix from 'radix-ui/context-menu'
 import { type DragEvent, type MouseEvent, type ReactNode, useState } from 'react'
 import { Kbd } from '../../_ui/kbd'
-import { late } from '../../_ui/lazy-component'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { loadCode, tellMissingCode } from '../../_ui/load-code'
 import { toast } from '../../_ui/toast'
 import { useTouched } from '../../_ui/use-touched'
@@ -12,12 +12,14 @@ import { EmptyCanvas } from '../empty/empty-canvas'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 
-const Canvas = late(() => import('./canvas').then(({ Canvas }) => Canvas), { meanwhile: <div className="dotted absolute inset-0" /> })
+const Canvas = lazyComponent(() => import('./canvas').then(({ Canvas }) => Canvas), {
+  meanwhile: <div className="dotted absolute inset-0" />,
+})
 /** Brings the canvas for a graph that is about to be shown. */
 export const bringCanvas = Canvas.bring
-const DryRunBar = late(() => import('../dry-run/dry-run-bar').then(({ DryRunBar }) => DryRunBar))
-const FindBar = late(() => import('../find/find-bar').then(({ FindBar }) => FindBar), { typed: true })
-const GuideCard = late(() => import('../empty/guide-card').then(({ GuideCard }) => GuideCard))
+const DryRunBar = lazyComponent(() => import('../dry-run/dry-run-bar').then(({ DryRunBar }) => DryRunBar))
+const FindBar = lazyComponent(() => import('../find/find-bar').then(({ FindBar }) => FindBar), { typed: true })
+const GuideCard = lazyComponent(() => import('../empty/guide-card').then(({ GuideCard }) => GuideCard))
 
 type Menu = 'brick' | 'canvas' | 'wire' | 'note' | 'group'
 

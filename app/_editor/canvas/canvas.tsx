@@ -13,7 +13,7 @@ import { ConnectionLine } from './connection-line'
 import type { WireEdge } from './draw'
 import { DrawingProvider, useDrawing } from './drawing-context'
 import { FigureLayer } from './figure-layer'
-import { LEAST_ZOOM } from './fitted'
+import { MIN_ZOOM } from './fitted'
 import { Ground } from './ground'
 import { GroupNodeView } from './groups/group-node'
 import { LabelsLayer } from './labels-layer'
@@ -98,7 +98,7 @@ function Flow({ still }: { still: ReactNode }) {
       elementsSelectable
       snapToGrid
       snapGrid={[8, 8]}
-      minZoom={large ? LEAST_ZOOM.large : LEAST_ZOOM.small}
+      minZoom={large ? MIN_ZOOM.large : MIN_ZOOM.small}
       maxZoom={2}
       proOptions={{ hideAttribution: true }}
     >

@@ -19,7 +19,7 @@ export const FAR = 0.35
 /** Above this many bricks the far view is one picture; below, bricks stay elements, which assistive technology reads. */
 export const LARGE = 150
 /** Wires go round bricks up to this many bricks. */
-const MOST_AVOIDED = 150
+const MAX_AVOIDED = 150
 /** The size of a port’s target, px. */
 export const HANDLE = 24
 // By their values: a server that draws has no React Flow.
@@ -101,7 +101,7 @@ export class Drafter {
     this.edgesFrom = { graph, faces, chosen, compiled }
     const same =
       last?.faces === faces && last.chosen === chosen && last.compiled === compiled && last.graph.wires === graph.wires && last.graph
-    const moved = same && graph.nodes.length > MOST_AVOIDED ? movedBetween(same, graph) : undefined
+    const moved = same && graph.nodes.length > MAX_AVOIDED ? movedBetween(same, graph) : undefined
     return moved ? this.moveEdges(moved) : this.drawEdges(graph, faces, chosen, compiled)
   }
 
@@ -125,7 +125,7 @@ export class Drafter {
   private drawEdges(graph: Graph, faces: ReadonlyMap<string, Face>, chosen: ReadonlySet<string>, compiled: Compiled): WireEdge[] {
     const nodes = new Map(graph.nodes.map((node) => [node.id, node]))
     const boxes: Box[] =
-      graph.nodes.length > MOST_AVOIDED
+      graph.nodes.length > MAX_AVOIDED
         ? []
         : graph.nodes.flatMap(({ id, position }) => {
             const face = faces.get(id)

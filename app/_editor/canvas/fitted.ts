@@ -16,7 +16,7 @@ const CARDS_WIDTH = 824
 const BAR = 48
 
 /** How far one can zoom out; a large graph is drawn as an overview, which can be smaller. */
-export const LEAST_ZOOM = { small: 0.08, large: 0.02 } as const
+export const MIN_ZOOM = { small: 0.08, large: 0.02 } as const
 
 /** The part of the canvas that is seen whole at first: everything drawn, with room for captions and cards. */
 export function extentOf(drawn: readonly Box[], hulls: readonly Hull[], cards = true): Box {
@@ -53,7 +53,7 @@ export function fitted({
   const bar = bare ? Math.min(guide, frame.height * 0.6) : BAR
   const roomX = frame.width - 2 * MARGIN
   const roomY = frame.height - 2 * MARGIN - bar
-  const zoom = Math.max(nodes.length > LARGE ? LEAST_ZOOM.large : LEAST_ZOOM.small, Math.min(1, roomX / width, roomY / height))
+  const zoom = Math.max(nodes.length > LARGE ? MIN_ZOOM.large : MIN_ZOOM.small, Math.min(1, roomX / width, roomY / height))
   // Cards reach further right than a short workflow; they take part in the width as long as that costs no size.
   const shown = bare && CARDS_WIDTH > width && roomX / CARDS_WIDTH >= zoom ? CARDS_WIDTH : width
   return {

@@ -7,13 +7,17 @@ import type { EditorStore } from '../state/store'
 import type { Drawing } from './drawing-context'
 
 /** Where a window about something on the canvas opens: on the canvas and on the screen. */
-export interface Place {
+export interface PopoverPosition {
   at: Point
   screen: Point
 }
 
 /** The middle of a wire; undefined for one that is not drawn. */
-export function placeOfWire(drawing: Drawing, flow: Pick<ReactFlowInstance, 'flowToScreenPosition'>, key: string): Place | undefined {
+export function placeOfWire(
+  drawing: Drawing,
+  flow: Pick<ReactFlowInstance, 'flowToScreenPosition'>,
+  key: string,
+): PopoverPosition | undefined {
   const points = drawing.edges.find(({ id }) => id === key)?.data?.points
   if (!points) return undefined
   const at = middleOfWire(points)
@@ -26,7 +30,7 @@ export function placeOfNext(
   flow: Pick<ReactFlowInstance, 'flowToScreenPosition'>,
   store: EditorStore,
   id: string,
-): (Place & { after: string }) | undefined {
+): (PopoverPosition & { after: string }) | undefined {
   const { history, catalogue } = store.getState()
   const face = drawing.faces.get(id)
   const node = history.present.nodes.find((one) => one.id === id)

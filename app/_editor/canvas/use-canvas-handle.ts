@@ -8,7 +8,7 @@ import { editGroup, groupOf } from '../edit/groups'
 import { useEditorStore } from '../state/context'
 import { FAR, LARGE } from './draw'
 import type { Drawing } from './drawing-context'
-import { fitted, LEAST_ZOOM } from './fitted'
+import { fitted, MIN_ZOOM } from './fitted'
 import { focusBrick, focusPane, moveMs, userActs } from './focus-brick'
 import { centreOn } from './in-view'
 import { placeOfNext, placeOfWire } from './places'
@@ -31,7 +31,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
         // The overview holds no bricks of the flow’s own, so their bounds are taken from the drawing.
         const wanted = new Set(ids)
         const bounds = getNodesBounds([...groups, ...notes, ...nodes].filter(({ id }) => wanted.has(id)))
-        const least = nodes.length > LARGE ? LEAST_ZOOM.large : LEAST_ZOOM.small
+        const least = nodes.length > LARGE ? MIN_ZOOM.large : MIN_ZOOM.small
         if (frame) void flow.setViewport(getViewportForBounds(bounds, frame.width, frame.height, least, 1, 0.2), { duration: moveMs() })
         return
       }

@@ -20,9 +20,9 @@ type Waiting = { worker: string; request: HttpRequest; resolve(reply: HttpReply)
 /** What workers ask in the same few milliseconds travels together. */
 const GATHER_MS = 4
 /** Browsers keep six connections to one server; some are left to the page. */
-const MOST_AT_ONCE = 4
+const MAX_CONCURRENCY = 4
 /** The most bytes of requests in one batch, beside the graph. */
-const MOST_BYTES = 1_500_000
+const MAX_BYTES = 1_500_000
 
 const offline = () =>
   new ProblemError(
@@ -48,7 +48,7 @@ export function openOutside(options: OutsideOptions) {
   }
   const send = () => {
     timer = undefined
-    while (queue.length > 0 && underWay < MOST_AT_ONCE) {
+    while (queue.length > 0 && underWay < MAX_CONCURRENCY) {
       underWay++
       void exchange(options, nextBatch(queue))
         .catch(fail)
@@ -85,7 +85,7 @@ export function openOutside(options: OutsideOptions) {
 function nextBatch(queue: Waiting[]): Waiting[] {
   let bytes = 0
   let count = 0
-  while (count < queue.length && count < MAX_OUTSIDE_REQUESTS && (count === 0 || bytes <= MOST_BYTES)) {
+  while (count < queue.length && count < MAX_OUTSIDE_REQUESTS && (count === 0 || bytes <= MAX_BYTES)) {
     const { url, headers, body = '' } = queue[count]?.request ?? { url: '', headers: {} }
     bytes += url.length + body.length + JSON.stringify(headers).length + 300
     count++

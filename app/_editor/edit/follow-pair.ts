@@ -3,8 +3,8 @@ import type { Graph, GraphNode } from '@/engine/core'
 /** A pair that is whole: one that is half typed names nothing. */
 const PAIR = /^[A-Z0-9]+\/[A-Z0-9]+$/
 /** What a graph file takes. */
-const MOST_NAME = 120
-const MOST_SUMMARY = 500
+const MAX_NAME = 120
+const MAX_SUMMARY = 500
 
 /**
  * What a workflow is called goes with the pair that it reads: “ETH/USD feed” becomes “BTC/USD feed”, in lists and in what its owner signs. `past`
@@ -26,7 +26,7 @@ export function followPair(past: readonly Graph[], now: Graph, id: string, stand
   const is = pairIn(now)
   const isRead = is === undefined || now.nodes.some((node) => pairOf(node) === was)
   const say = (text: string) => (isRead ? text : renamed(text, was, is))
-  const [name, summary] = [say(start.name).slice(0, MOST_NAME), say(start.meta.summary).slice(0, MOST_SUMMARY)]
+  const [name, summary] = [say(start.name).slice(0, MAX_NAME), say(start.meta.summary).slice(0, MAX_SUMMARY)]
   return name === now.name && summary === now.meta.summary ? now : { ...now, name, meta: { ...now.meta, summary } }
 }
 

@@ -23,7 +23,7 @@ const PADDING = 14
 const HEIGHT = 20
 const GAP = 3
 /** Shorter pieces carry no label: it would hide the wire. */
-const LEAST_PIECE = 24
+const MIN_PIECE = 24
 /** Where along a piece a pill may stand, the best first. */
 const ALONG = [0.5, 0.35, 0.65, 0.2, 0.8]
 
@@ -58,7 +58,7 @@ export function placeLabels(
 /** Every place that the pills of one wire may take together, the best first: beside the middle of its longest piece. */
 function* placesAlong(points: readonly Point[], reach: number, texts: readonly string[]): Generator<Point[]> {
   const pieces = linesOf(points)
-    .filter((line) => lengthOf(line) >= LEAST_PIECE)
+    .filter((line) => lengthOf(line) >= MIN_PIECE)
     .toSorted((a, b) => lengthOf(b) - lengthOf(a))
   for (const [from, to] of pieces)
     for (const along of ALONG)

@@ -15,7 +15,7 @@ const PAD = 12
 const GAP = 14
 const SLIVER = 48
 /** Above this many bricks a hull is a plain rectangle. */
-const MOST_DETAILED = 120
+const MAX_DETAILED = 120
 
 /** Outlines of the zones that occur. Each covers the rectangle around its bricks, less what a smaller zone inside it claims. */
 export function hullsOf(bricks: readonly { box: Box; zone: Zone | undefined }[]): Hull[] {
@@ -24,7 +24,7 @@ export function hullsOf(bricks: readonly { box: Box; zone: Zone | undefined }[])
     const around = boundsOf(boxes)
     return around ? [{ zone, boxes, around }] : []
   })
-  const detailed = bricks.length <= MOST_DETAILED
+  const detailed = bricks.length <= MAX_DETAILED
   return zones.map(({ zone, boxes, around }) => {
     const claims = detailed
       ? zones

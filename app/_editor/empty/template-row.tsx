@@ -10,7 +10,7 @@ import { toast } from '../../_ui/toast'
 import { useSaver } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
 
-const MOST = 3
+const MAX_TEMPLATES = 3
 
 /** Three templates; one click puts it on the canvas. */
 export function TemplateRow() {
@@ -49,7 +49,7 @@ export function TemplateRow() {
     )
   return (
     <div className="grid grid-cols-3 gap-3 max-md:grid-cols-1">
-      {templates.slice(0, MOST).map(({ slug, name, summary, brickIds }) => {
+      {templates.slice(0, MAX_TEMPLATES).map(({ slug, name, summary, brickIds }) => {
         const second =
           brickIds.map((id) => newestBrick(catalogue, id)).find((brick) => brick?.kind === 'observe') ??
           newestBrick(catalogue, brickIds[0] ?? '')

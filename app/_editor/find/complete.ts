@@ -1,7 +1,7 @@
 import type { Searched } from './find-bricks'
 import { FIND_KEYS, FIND_VALUES } from './query'
 
-const MOST = 8
+const MAX_SUGGESTIONS = 8
 
 /** What the last word of a search may become, as whole searches. */
 export function completionsOf({ graph, compiled }: Searched, query: string): string[] {
@@ -27,7 +27,7 @@ export function completionsOf({ graph, compiled }: Searched, query: string): str
           : []
   return values
     .filter((one) => one.startsWith(value) && one !== value)
-    .slice(0, MOST)
+    .slice(0, MAX_SUGGESTIONS)
     .map((one) => put(`${key}:${one}`))
 }
 

@@ -1,13 +1,13 @@
 'use client'
 import { createContext, type ReactNode, useContext } from 'react'
 import type { Diagnostic } from '@/engine/core'
-import type { Place } from './place'
+import type { ValueLocation } from './place'
 
 /** A field that takes a place of the data: the one that was last in use. */
 export interface PlaceTarget {
   /** The field’s title. */
   title: string
-  take: (place: Place) => void
+  take: (place: ValueLocation) => void
 }
 
 /** Remembers which field a clicked value goes into. */

@@ -2,19 +2,19 @@
 import type { RefObject } from 'react'
 import { Button } from '../../_ui/button'
 import { Fence } from '../../_ui/fence'
-import { late } from '../../_ui/lazy-component'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { groupKey, groupsOf, noteKey, notesOf } from '../edit/parts'
 import { useEditor, useEditorStore } from '../state/context'
 import { wireKey } from '../state/store'
 import { editorTexts } from '../texts'
 import { WorkflowPanel } from './workflow-panel'
 
-const FaultPanel = late(() => import('../dry-run/fault-panel').then(({ FaultPanel }) => FaultPanel))
-const OneBrick = late(() => import('./one-brick').then(({ OneBrick }) => OneBrick))
-const NotePanel = late(() => import('./part-panel').then(({ NotePanel }) => NotePanel))
-const GroupPanel = late(() => import('./part-panel').then(({ GroupPanel }) => GroupPanel))
-const SeveralPanel = late(() => import('./several-panel').then(({ SeveralPanel }) => SeveralPanel))
-const WirePanel = late(() => import('./wire-panel').then(({ WirePanel }) => WirePanel))
+const FaultPanel = lazyComponent(() => import('../dry-run/fault-panel').then(({ FaultPanel }) => FaultPanel))
+const OneBrick = lazyComponent(() => import('./one-brick').then(({ OneBrick }) => OneBrick))
+const NotePanel = lazyComponent(() => import('./part-panel').then(({ NotePanel }) => NotePanel))
+const GroupPanel = lazyComponent(() => import('./part-panel').then(({ GroupPanel }) => GroupPanel))
+const SeveralPanel = lazyComponent(() => import('./several-panel').then(({ SeveralPanel }) => SeveralPanel))
+const WirePanel = lazyComponent(() => import('./wire-panel').then(({ WirePanel }) => WirePanel))
 
 /** The right column: the selected brick’s settings and data, or the faults of the dry run on the canvas. */
 export function Inspector({ frameRef }: { frameRef: RefObject<HTMLElement | null> }) {

@@ -1,7 +1,7 @@
 import { pathText } from '@/bricks/kit'
 
 /** Where a value stands in what reached or left a brick. */
-export interface Place {
+export interface ValueLocation {
   side: 'in' | 'out'
   port: string
   /** Object keys and list indices from the port’s value. */
@@ -14,7 +14,7 @@ export type PlaceSpelling = 'path' | 'formula' | 'script' | 'template'
 const NAME = /^[A-Za-z_$][\w$]*$/
 
 /** A place as a field spells it: a path within its value, a variable of a formula or a script, a placeholder of a template. */
-export function spellPlace({ port, path }: Place, spelling: PlaceSpelling): string {
+export function spellPlace({ port, path }: ValueLocation, spelling: PlaceSpelling): string {
   switch (spelling) {
     case 'path':
       return pathText(path)
@@ -37,7 +37,7 @@ const step = (key: string | number): string =>
 export const PLACE_MIME = 'application/x-phat-place'
 
 /** The place that something dropped carries; undefined when it is something else. */
-export function readPlace(data: Pick<DataTransfer, 'getData'>): Place | undefined {
+export function readPlace(data: Pick<DataTransfer, 'getData'>): ValueLocation | undefined {
   const text = data.getData(PLACE_MIME)
   if (text === '') return undefined
   try {

@@ -3,7 +3,7 @@ import { List, Play, Plus, Settings2, Table2, Workflow } from 'lucide-react'
 import * as Radix from 'radix-ui/dialog'
 import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '../../_ui/button'
-import { late } from '../../_ui/lazy-component'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { useReturnFocus } from '../../_ui/use-return-focus'
 import { dryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
@@ -15,8 +15,8 @@ import { editorTexts } from '../texts'
 import { useMediaQuery } from '../use-media-query'
 import { isReady } from './is-ready'
 
-const FaultPanel = late(() => import('../dry-run/fault-panel').then(({ FaultPanel }) => FaultPanel))
-const ZoneList = late(() => import('./zone-list').then(({ ZoneList }) => ZoneList))
+const FaultPanel = lazyComponent(() => import('../dry-run/fault-panel').then(({ FaultPanel }) => FaultPanel))
+const ZoneList = lazyComponent(() => import('./zone-list').then(({ ZoneList }) => ZoneList))
 
 /** On a phone: the workflow as a list over the canvas, and the ways on below them. */
 export function MobileDock() {

@@ -1,24 +1,29 @@
 'use client'
-import { late } from '../../_ui/lazy-component'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { useSaveView } from '../save/save-context'
 import { useEditor } from '../state/context'
 
-const HelpSheet = late(() => import('./help-sheet').then(({ HelpSheet }) => HelpSheet))
-const ShareDialog = late(() => import('../share/share-dialog').then(({ ShareDialog }) => ShareDialog))
-const ImportDialog = late(() => import('../share/import-dialog').then(({ ImportDialog }) => ImportDialog), { typed: true })
-const RenameDialog = late(() => import('./rename-dialog').then(({ RenameDialog }) => RenameDialog), { typed: true })
-const VersionsPanel = late(() => import('../versions/panel/versions-panel').then(({ VersionsPanel }) => VersionsPanel))
-const NameVersionDialog = late(() => import('../versions/panel/name-version-dialog').then(({ NameVersionDialog }) => NameVersionDialog), {
-  typed: true,
+const HelpSheet = lazyComponent(() => import('./help-sheet').then(({ HelpSheet }) => HelpSheet))
+const ShareDialog = lazyComponent(() => import('../share/share-dialog').then(({ ShareDialog }) => ShareDialog))
+const ImportDialog = lazyComponent(() => import('../share/import-dialog').then(({ ImportDialog }) => ImportDialog), { typed: true })
+const RenameDialog = lazyComponent(() => import('./rename-dialog').then(({ RenameDialog }) => RenameDialog), { typed: true })
+const VersionsPanel = lazyComponent(() => import('../versions/panel/versions-panel').then(({ VersionsPanel }) => VersionsPanel))
+const NameVersionDialog = lazyComponent(
+  () => import('../versions/panel/name-version-dialog').then(({ NameVersionDialog }) => NameVersionDialog),
+  {
+    typed: true,
+  },
+)
+const ConnectDialog = lazyComponent(() => import('./connect-dialog').then(({ ConnectDialog }) => ConnectDialog), { typed: true })
+const BrickPicker = lazyComponent(() => import('./picker').then(({ BrickPicker }) => BrickPicker), { typed: true })
+const ConflictDialog = lazyComponent(() => import('../save/conflict-dialog').then(({ ConflictDialog }) => ConflictDialog), { rare: true })
+const CompareWindow = lazyComponent(() => import('../versions/compare/compare-window').then(({ CompareWindow }) => CompareWindow), {
+  rare: true,
 })
-const ConnectDialog = late(() => import('./connect-dialog').then(({ ConnectDialog }) => ConnectDialog), { typed: true })
-const BrickPicker = late(() => import('./picker').then(({ BrickPicker }) => BrickPicker), { typed: true })
-const ConflictDialog = late(() => import('../save/conflict-dialog').then(({ ConflictDialog }) => ConflictDialog), { rare: true })
-const CompareWindow = late(() => import('../versions/compare/compare-window').then(({ CompareWindow }) => CompareWindow), { rare: true })
-const KeepSecret = late(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
-const Deploy = late(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
-const DraftOverlay = late(() => import('./draft').then(({ DraftOverlay }) => DraftOverlay), { rare: true })
-const Tour = late(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
+const KeepSecret = lazyComponent(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
+const Deploy = lazyComponent(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
+const DraftOverlay = lazyComponent(() => import('./draft').then(({ DraftOverlay }) => DraftOverlay), { rare: true })
+const Tour = lazyComponent(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
 /** The window that is open over the editor, if any. */
 export function Overlays() {

@@ -3,13 +3,13 @@ import { ChevronUp, CircleAlert, TriangleAlert } from 'lucide-react'
 import { Button } from '../../_ui/button'
 import { Fence } from '../../_ui/fence'
 import { IconButton } from '../../_ui/icon-button'
-import { late } from '../../_ui/lazy-component'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { useEditor, useEditorStore } from '../state/context'
 import type { PanelTab } from '../state/store'
 import { editorTexts } from '../texts'
 import { CompileStatus } from './compile-status'
 
-const OpenPanel = late(() => import('./open-panel').then(({ OpenPanel }) => OpenPanel), {
+const OpenPanel = lazyComponent(() => import('./open-panel').then(({ OpenPanel }) => OpenPanel), {
   meanwhile: <div className="h-bottom shrink-0 border-line border-t bg-panel" />,
 })
 

@@ -33,7 +33,7 @@ export interface SaverParts {
 
 const SAVE_AFTER_MS = 700
 const RETRY_FIRST_MS = 1000
-const RETRY_MOST_MS = 30_000
+const MAX_RETRY_DELAY_MS = 30_000
 
 /**
  * Saves every edit as a revision, soon after it is made. What the server does not have yet is also kept in this browser. A save whose
@@ -285,7 +285,7 @@ export class Saver {
   /** What is to be done once an answer has been dealt with. */
   private afterwards(): void {
     const { save } = this.view.getState()
-    if (save.state === 'waiting') this.schedule(Math.min(RETRY_MOST_MS, RETRY_FIRST_MS * 2 ** (save.tries - 1)))
+    if (save.state === 'waiting') this.schedule(Math.min(MAX_RETRY_DELAY_MS, RETRY_FIRST_MS * 2 ** (save.tries - 1)))
     else if (save.state === 'dirty' && this.present === this.saved) this.rest()
     else if (save.state === 'dirty') this.schedule(SAVE_AFTER_MS)
   }

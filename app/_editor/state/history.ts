@@ -10,7 +10,7 @@ export interface History {
   changedAtMs: number
 }
 
-const MOST = 500
+const MAX_UNDO_STEPS = 500
 /** Typing pauses longer than this begin a new step. */
 const MERGE_WITHIN_MS = 1500
 
@@ -24,7 +24,7 @@ export function record(history: History, graph: Graph, nowMs: number, merge?: st
   const recent = merge?.startsWith('drag') || nowMs - history.changedAtMs < MERGE_WITHIN_MS
   const joins = merge !== undefined && merge === history.mergeKey && recent && history.past.length > 0
   return {
-    past: joins ? history.past : [...history.past.slice(-MOST + 1), history.present],
+    past: joins ? history.past : [...history.past.slice(-MAX_UNDO_STEPS + 1), history.present],
     present: graph,
     future: [],
     ...(merge === undefined ? {} : { mergeKey: merge }),

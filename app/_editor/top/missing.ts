@@ -5,7 +5,7 @@ import { editorTexts } from '../texts'
 /** One thing that stands between a graph and its deployment, and where to mend it: in the list of bricks, or at a brick. */
 export type Missing = { id: string; text: string } & ({ kind: 'add'; search: string } | { kind: 'mend'; node: string | undefined })
 
-const MOST = 6
+const MAX_SHOWN = 6
 
 /** Everything that a graph needs before it can be deployed, the most basic first; nothing when it can be. */
 export function missingFor(graph: Graph, catalogue: Catalogue, { result, views }: Pick<Compiled, 'result' | 'views'>): Missing[] {
@@ -21,7 +21,7 @@ export function missingFor(graph: Graph, catalogue: Catalogue, { result, views }
     ...(kinds.has('trigger') ? [] : [add('trigger')]),
     ...(kinds.has('agree') || !needsAgreement(graph, catalogue, { result, views }) ? [] : [add('agree')]),
     ...(kinds.has('settle') || kinds.has('effect') ? [] : [add('settle')]),
-    ...errors.slice(0, MOST).map(
+    ...errors.slice(0, MAX_SHOWN).map(
       ({ node, code, message, port, path }): Missing => ({
         id: `${code}.${node ?? ''}.${port ?? path ?? ''}`,
         text: texts.mend(titleOf(node), message),

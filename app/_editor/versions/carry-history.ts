@@ -4,7 +4,7 @@ import { mergeGraphs } from './merge/merge-graphs'
 import { same } from './same'
 
 /** At most so many bricks are carried over, so that a long history of a large graph does not stall the page; what is older is left behind. */
-const MOST_BRICKS = 150_000
+const MAX_BRICKS = 150_000
 
 /**
  * A history whose every step has the edit that leads from the graph shown to another one: undo then takes back what was done here, and
@@ -12,7 +12,7 @@ const MOST_BRICKS = 150_000
  */
 export function carryHistory({ past, present, future }: History, to: Graph): History {
   const carry = (graph: Graph): Graph => mergeGraphs(present, graph, to, 'theirs').graph
-  const most = Math.max(10, Math.floor(MOST_BRICKS / Math.max(1, to.nodes.length)))
+  const most = Math.max(10, Math.floor(MAX_BRICKS / Math.max(1, to.nodes.length)))
   const steps = (graphs: readonly Graph[]): Graph[] => {
     const kept: Graph[] = []
     for (const graph of graphs.map(carry)) if (!same(graph, kept.at(-1) ?? to)) kept.push(graph)

@@ -1,7 +1,7 @@
 import type { Graph } from '@/engine/core'
 import { callApi, routes } from '../../_client/api'
 
-const MOST = 80
+const MAX_CACHED = 80
 const known = new Map<string, Promise<Graph>>()
 
 /** One version’s graph, which never changes: asked for once. @throws what the API answered when it could not be read */
@@ -13,6 +13,6 @@ export function revisionGraph(id: string, n: number): Promise<Graph> {
   known.set(key, asked)
   asked.catch(() => known.delete(key))
   const [oldest] = known.keys()
-  if (known.size > MOST && oldest !== undefined) known.delete(oldest)
+  if (known.size > MAX_CACHED && oldest !== undefined) known.delete(oldest)
   return asked
 }

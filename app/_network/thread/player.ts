@@ -32,10 +32,10 @@ import type { Answer, Figures, Frame, NetworkOptions, Question, WorkerLife } fro
 /** Charts have a point for so many blocks: 20 minutes. */
 const SAMPLE_BLOCKS = 100
 /** Three days of them. */
-const MOST_SAMPLES = 216
+const MAX_SAMPLES = 216
 const LEADERS = 10
 /** Single workers and pools are kept for a day. */
-const MOST_MOMENTS = 73
+const MAX_MOMENTS = 73
 
 const takesPart = MARKS.map((mark) => TAKES_PART.includes(mark))
 const isUp = MARKS.map((mark) => mark === 'idle' || mark === 'computing')
@@ -89,8 +89,8 @@ export class Player {
       this.#network.run(step)
       left -= step
       if (this.#network.block % SAMPLE_BLOCKS !== 0) continue
-      this.#samples = [...this.#samples, sampleOf(this.#network)].slice(-MOST_SAMPLES)
-      this.#moments = [...this.#moments, momentOf(this.#network)].slice(-MOST_MOMENTS)
+      this.#samples = [...this.#samples, sampleOf(this.#network)].slice(-MAX_SAMPLES)
+      this.#moments = [...this.#moments, momentOf(this.#network)].slice(-MAX_MOMENTS)
     }
   }
 

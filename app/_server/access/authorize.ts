@@ -9,7 +9,7 @@ export const subjectOf = (name: OperationName, params: Given, query: Given): str
   subjectSchema.safeParse(rules[name].on?.(params, query)?.toLowerCase()).data
 
 /** Holds a request to its operation’s rule. @throws {Refusal} `token_missing`, `token_wrong`, `role_missing`, `replies_withheld`. */
-export async function admit(name: OperationName, request: Asking, subject: string | undefined): Promise<void> {
+export async function authorize(name: OperationName, request: Asking, subject: string | undefined): Promise<void> {
   const { needs, byLink = false, hasReplies } = rules[name]
   if (needs === 'nothing') return
   const caller = await callerOf(request)
@@ -21,7 +21,7 @@ export async function admit(name: OperationName, request: Asking, subject: strin
 
 /** The same once its body is here, which may name more, and may have been held back until its sender lost the right to it. */
 export async function admitBody(name: OperationName, request: Request, subject: string | undefined, body: unknown): Promise<void> {
-  await admit(name, forgetCaller(request), subject)
+  await authorize(name, forgetCaller(request), subject)
   const also = rules[name].also?.(body as Given)
   if (also) await requireRole(request, ...also)
 }

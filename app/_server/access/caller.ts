@@ -20,7 +20,7 @@ export interface Caller {
 }
 
 /** A browser keeps so many read-only links. */
-export const MOST_LINKS = 20
+export const MAX_LINKS = 20
 
 const nobody: Caller = { kind: 'nobody', role: null, member: null, pass: null, links: [] }
 const known = new WeakMap<object, Promise<Caller>>()
@@ -43,7 +43,7 @@ export const becomeCaller = (request: Request, session: PassRow): void => void k
 
 /** The secrets of the read-only links that a browser has opened, newest first. */
 export const linksOf = (headers: Headers): string[] =>
-  (readCookie(headers, 'phat_links') ?? '').split('.', MOST_LINKS).filter((secret) => looksLike('link', secret))
+  (readCookie(headers, 'phat_links') ?? '').split('.', MAX_LINKS).filter((secret) => looksLike('link', secret))
 
 /** The token that is meant for us. A proxy for single sign-on adds a JWT of its own to all that a browser sends. */
 function bearerOf(headers: Headers): string | undefined {

@@ -92,7 +92,7 @@ const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[N
 }
 
 /** An answer as its caller may see it, with the caller’s role where pages need it. */
-export async function asSeen<Reply>(name: OperationName, reply: Reply, request: Asking, subject = ''): Promise<Reply> {
+export async function redactReply<Reply>(name: OperationName, reply: Reply, request: Asking, subject = ''): Promise<Reply> {
   const view: View<Reply> | undefined = Reflect.get(views, name)
   return view && (await callerOf(request)).role !== 'admin' ? view(reply, request, subject) : reply
 }

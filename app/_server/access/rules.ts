@@ -172,16 +172,16 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
 }
 
 /** Where an operation is. */
-export interface Place {
+export interface OperationRoute {
   method: string
   path: string
 }
 
-const places: Record<OperationName, Place> = { ...operations, ...streamed }
+const places: Record<OperationName, OperationRoute> = { ...operations, ...streamed }
 const names = Object.keys(places) as OperationName[]
 
 /** The name of the operation at a place. */
-export function nameOf({ method, path }: Place): OperationName {
+export function nameOf({ method, path }: OperationRoute): OperationName {
   const name = names.find((one) => places[one].method === method && places[one].path === path)
   if (name === undefined) throw new Error(`${method} ${path} is no operation.`)
   return name

@@ -18,7 +18,7 @@ function isForGuest(path: string, { links }: Caller): boolean {
 }
 
 /** Keeps strangers from every page, file and route that is not open. @throws {Refusal} `token_missing`, `token_wrong`. */
-export async function letIn(path: string, headers: Headers): Promise<void> {
+export async function requireSignIn(path: string, headers: Headers): Promise<void> {
   if (OPEN.some((pattern) => pattern.test(path))) return
   const caller = await callerOf({ headers })
   if (caller.role === null && !(caller.kind === 'guest' && isForGuest(path, caller))) throw whyNobody(headers)

@@ -12,10 +12,10 @@ import { whyReverted } from './why-reverted'
 type ChainContent = RouteResult<typeof routes.getChainContent>
 
 /** Feeds are read one by one: the newest deployments’ are enough to look at. */
-const MOST_DEPLOYMENTS = 30
+const MAX_DEPLOYMENTS = 30
 
 /** The deployments whose signer sets are listed, newest first. */
-const MOST_SETS = 100
+const MAX_SETS = 100
 
 /** Gives what this installation keeps on a chain. */
 export async function getChainContent({ params: { chain } }: RouteCall<typeof routes.getChainContent>): Promise<ChainContent> {
@@ -38,7 +38,7 @@ async function feedsOn(db: Database, chain: string): Promise<ChainContent['feeds
     where: { status: { not: 'closed' } },
     select: { id: true, name: true },
     orderBy: [{ createdMs: 'desc' }, { id: 'desc' }],
-    take: MOST_DEPLOYMENTS,
+    take: MAX_DEPLOYMENTS,
   })
   const versions = await newestVersions(
     db,
@@ -80,7 +80,7 @@ async function signerSetsOn(db: Database, chain: string): Promise<ChainContent['
         select version, epoch, members, status from signer_set
         where deployment_id = d.id and chain = ${chain} order by epoch desc, version desc limit 1
       ) as newest
-      order by d.created_ms desc, d.id desc limit ${MOST_SETS}`,
+      order by d.created_ms desc, d.id desc limit ${MAX_SETS}`,
   )
   return rows
     .filter(({ members }) => members > 0)

@@ -30,13 +30,13 @@ function openExchanges(said: Partial<Record<'coinbase' | 'kraken' | 'bitstamp', 
   return { open, asked }
 }
 
-const patienceMs = 60_000
+const timeoutMs = 60_000
 
 test('the price is the median of exchanges that agree, asked once in a while', async () => {
   let nowMs = 0
   const { open, asked } = openExchanges({ coinbase: '3001.5', kraken: '3000', bitstamp: '3002' })
   const priceOf = createCoinPrices(open, () => nowMs)
-  expect(await priceOf('ETH', patienceMs)).toBe('3001.5')
+  expect(await priceOf('ETH', timeoutMs)).toBe('3001.5')
   const { length } = asked
   nowMs += 60_000
   expect(await priceOf('ETH')).toBe('3001.5')
@@ -50,9 +50,9 @@ test('there is no price where exchanges are away, alone or far apart', async () 
   for (const said of [{}, { kraken: '3000' }, { kraken: '3000', coinbase: '30' }]) {
     const { open, asked } = openExchanges(said)
     const priceOf = createCoinPrices(open, () => 0)
-    expect(await priceOf('ETH', patienceMs), JSON.stringify(said)).toBeNull()
+    expect(await priceOf('ETH', timeoutMs), JSON.stringify(said)).toBeNull()
     const { length } = asked
-    expect(await priceOf('ETH', patienceMs)).toBeNull()
+    expect(await priceOf('ETH', timeoutMs)).toBeNull()
     expect(asked).toHaveLength(length)
   }
 })

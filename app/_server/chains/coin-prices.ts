@@ -23,7 +23,7 @@ const COINS: Readonly<Record<string, string>> = {
 
 const ASKED: readonly ExchangeId[] = ['coinbase', 'kraken', 'bitstamp', 'okx', 'binance']
 /** One exchange alone is not believed, nor some that are further apart than this part of their median. */
-const LEAST_ANSWERS = 2
+const MIN_ANSWERS = 2
 const APART = readDecimal('0.02')
 const FRESH_MS = 600_000
 /** Where nobody answered, as without internet, nobody is asked for a while. */
@@ -37,20 +37,19 @@ interface Look {
 }
 
 /** What a coin costs in US dollars, as a decimal; null where exchanges do not say. Waits so long for a first answer. */
-export type CoinPrices = (coin: string, patienceMs?: number) => Promise<string | null>
+export type CoinPrices = (coin: string, timeoutMs?: number) => Promise<string | null>
 
 /** Asks exchanges for prices of coins, each coin once in ten minutes at most. */
 export function createCoinPrices(open: () => Http, nowMs: () => number = Date.now): CoinPrices {
   const looks = new Map<string, Look>()
-  return async (coin, patienceMs = 0) => {
+  return async (coin, timeoutMs = 0) => {
     const look = looks.get(coin) ?? { price: null, atMs: Number.NEGATIVE_INFINITY }
     looks.set(coin, look)
     if (!look.asking && nowMs() - look.atMs > (look.price === null ? AGAIN_MS : FRESH_MS))
       look.asking = askExchanges(open, coin).then((price) => {
         looks.set(coin, Object.assign(look, { price, atMs: nowMs(), asking: undefined }))
       })
-    if (look.price === null && look.asking && patienceMs > 0)
-      await Promise.race([look.asking, sleep(patienceMs, undefined, { ref: false })])
+    if (look.price === null && look.asking && timeoutMs > 0) await Promise.race([look.asking, sleep(timeoutMs, undefined, { ref: false })])
     return look.price
   }
 }
@@ -67,7 +66,7 @@ async function askExchanges(open: () => Http, coin: string): Promise<string | nu
       const [low, high] = compareDecimals(price, median) < 0 ? [price, median] : [median, price]
       return compareDecimals(subtract(high, low), near) <= 0
     })
-    return agreeing.length < LEAST_ANSWERS ? null : writeDecimal(median)
+    return agreeing.length < MIN_ANSWERS ? null : writeDecimal(median)
   } finally {
     await http.close()
   }
@@ -87,7 +86,7 @@ const clock = { nowMs: () => Date.now() }
 const prices = createCoinPrices(() => createHttp({ clock }))
 
 /** What the coin of a chain costs; null for a local or unknown one, without internet, and where the operator has switched prices off. */
-export async function coinPriceOf(chain: { id: string; local: boolean }, patienceMs?: number): Promise<string | null> {
+export async function coinPriceOf(chain: { id: string; local: boolean }, timeoutMs?: number): Promise<string | null> {
   const coin = chain.local || !Object.hasOwn(COINS, chain.id) ? undefined : COINS[chain.id]
-  return coin === undefined || !pricesAreOn() ? null : prices(coin, patienceMs)
+  return coin === undefined || !pricesAreOn() ? null : prices(coin, timeoutMs)
 }

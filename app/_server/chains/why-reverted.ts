@@ -4,7 +4,7 @@ import type { Nonce } from '@/prisma/client/client'
 
 /** Reasons never change, and each takes two questions. */
 const known = new Map<string, string | null>()
-const MOST_KNOWN = 1_000
+const MAX_KNOWN = 1_000
 
 /** Why transactions reverted, by their nonces: each call is made again as of the block before its own. */
 export async function whyReverted(chain: Chain, rows: readonly Nonce[]): Promise<Map<number, string>> {
@@ -36,6 +36,6 @@ async function reasonOf(chain: Chain, { txHash, blockNumber, to, data }: Nonce):
 function keep(hash: string, reason: string | null): string | null {
   known.set(hash, reason)
   const [oldest] = known.keys()
-  if (known.size > MOST_KNOWN && oldest !== undefined) known.delete(oldest)
+  if (known.size > MAX_KNOWN && oldest !== undefined) known.delete(oldest)
   return reason
 }

@@ -1,16 +1,16 @@
 import { Fault } from '@/bricks/kit'
-import { allowedAddresses, createHttp, createTurns, letThrough } from '@/engine/server'
+import { allowedAddresses, createHttp, createRateLimitBuffer, letThrough } from '@/engine/server'
 import { isLocal, lendChains } from '../installation'
 
 type Http = ReturnType<typeof createHttp>
 
 /** Each dry run makes up to n × sources requests; more at once would only slow each other. */
-const MOST_AT_ONCE = 4
+const MAX_CONCURRENCY = 4
 /** Far more than any whole workflow needs; a room that one source holds for longer is kept from the others. */
-const MOST_MS = 120_000
+const MAX_MS = 120_000
 let running = 0
 /** All dry runs leave by one address, so that they take turns at a source. */
-const turns = createTurns()
+const turns = createRateLimitBuffer()
 
 /** What a dry run is lent. */
 export interface Outside {
@@ -30,7 +30,7 @@ export async function withDryRunRoom<T>(work: (outside: Outside) => Promise<T>):
 
 const shared = new Map<string, { room: ReturnType<typeof openRoom>; guests: number }>()
 /** A browser keeps fewer batches under way; more of one dry run is no dry run. */
-const MOST_GUESTS = 8
+const MAX_GUESTS = 8
 
 /**
  * Lends the outside for one batch of a dry run that runs elsewhere. All its batches share one room, until the last one leaves; a batch leaves
@@ -38,7 +38,7 @@ const MOST_GUESTS = 8
  */
 export function joinDryRun(id: string): { outside: Outside; leave(): Promise<void> } {
   const known = shared.get(id)
-  if (known && known.guests >= MOST_GUESTS) throw busy(`${MOST_GUESTS} batches of this dry run are under way.`)
+  if (known && known.guests >= MAX_GUESTS) throw busy(`${MAX_GUESTS} batches of this dry run are under way.`)
   const entry = known ?? { room: openRoom(), guests: 0 }
   shared.set(id, entry)
   entry.guests++
@@ -56,7 +56,7 @@ export function joinDryRun(id: string): { outside: Outside; leave(): Promise<voi
 }
 
 function openRoom() {
-  if (running >= MOST_AT_ONCE) throw busy(`${MOST_AT_ONCE} dry runs are under way.`)
+  if (running >= MAX_CONCURRENCY) throw busy(`${MAX_CONCURRENCY} dry runs are under way.`)
   running++
   const clock = { nowMs: () => Date.now() }
   const http = createHttp({ clock, turns, demoMarket: isLocal(), allow: letThrough(allowedAddresses()) })
@@ -77,7 +77,7 @@ const busy = (message: string): Fault =>
 export async function inTime<T>(work: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined
   const over = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(tooLong()), MOST_MS)
+    timer = setTimeout(() => reject(tooLong()), MAX_MS)
   })
   try {
     return await Promise.race([work, over])
@@ -87,6 +87,6 @@ export async function inTime<T>(work: Promise<T>): Promise<T> {
 }
 
 const tooLong = (): Fault =>
-  new Fault('time_exceeded', `It took longer than ${MOST_MS / 1000} s, the most that is waited for here.`, {
+  new Fault('time_exceeded', `It took longer than ${MAX_MS / 1000} s, the most that is waited for here.`, {
     remedy: 'Shorten “Wait at most”, repeat less often, or read fewer pages.',
   })

@@ -14,7 +14,7 @@ type Batch = z.output<typeof outsideBatchSchema>
 type Http = Pick<Outside['http'], 'request'>
 
 /** The most members that a dry run has; each may ask as much as the bundle allows one. */
-const MOST_MEMBERS = 31
+const MAX_MEMBERS = 31
 
 /**
  * Asks the outside for a dry run that runs in the browser: only what the bundle of the graph sent along may reach, with the secrets of who is
@@ -28,7 +28,7 @@ export async function streamOutside(request: Request): Promise<Response> {
   const secrets = await secretsFor(batch.graph, request)
   const { outside, leave } = joinDryRun(batch.rehearsal)
   const { permissions, limits } = compiled
-  const most = { ...limits, requests: limits.requests * MOST_MEMBERS, bytes: limits.bytes * MOST_MEMBERS }
+  const most = { ...limits, requests: limits.requests * MAX_MEMBERS, bytes: limits.bytes * MAX_MEMBERS }
   const http = permitOnly(withSecrets(outside.http, secrets, outside.clock.nowMs), { permissions, limits: most })
   return new Response(answer(batch, http, { nowMs: outside.clock.nowMs(), signal: request.signal, leave }), {
     headers: { 'content-type': 'application/x-ndjson', 'cache-control': 'no-store, no-transform', 'x-accel-buffering': 'no' },

@@ -15,7 +15,7 @@ export async function getHealth(): Promise<Health> {
   const base = { version: packageJson.version, nowMs: Date.now(), local: isLocal() }
   try {
     const [seen, room] = await Promise.all([installation().health(), roomIn(installation().settings.phatDir)])
-    const { databaseTrouble: trouble, instance } = seen
+    const { databaseProblem: trouble, instance } = seen
     const database = trouble
       ? down(trouble.problem, trouble.remedy)
       : seen.database

@@ -6,14 +6,14 @@ import { roomIn } from './disk-space'
 import { writeMetrics } from './write-metrics'
 
 /** Prometheus gives a scrape ten seconds. */
-const patienceMs = 5_000
+const timeoutMs = 5_000
 
 /** What a part says; undefined where it fails or hangs, so that the others are still reported. */
 function unlessAway<Answer>(what: string, ask: () => Promise<Answer>): Promise<Answer | undefined> {
   const answer = Promise.resolve()
     .then(ask)
     .catch((error: Error) => void log('info', `Metrics lack ${what}: ${error.message}`))
-  return Promise.race([answer, sleep(patienceMs, undefined, { ref: false })])
+  return Promise.race([answer, sleep(timeoutMs, undefined, { ref: false })])
 }
 
 const read = shareAnswer(async () => {

@@ -3,7 +3,7 @@ import { database } from '../database'
 import { flushArrivals } from '../webhooks/message-log'
 import { catchUp, inDays, isChosen } from './scope'
 
-const MOST_REASONS = 200
+const MAX_REASONS = 200
 
 /** Counts why runs did not settle and messages were refused. Of runs it reads only its examples. */
 export async function listReasons({ query }: RouteCall<typeof routes.listReasons>): Promise<RouteReply<typeof routes.listReasons>> {
@@ -25,6 +25,6 @@ export async function listReasons({ query }: RouteCall<typeof routes.listReasons
         left join lateral (select data from event where run_id = r.id and type = 'run.ended' and data->>'end' = last.kind
           order by seq desc limit 1) as ended on true
         where (last.day, last.deployment_id, last.kind, last.code) = (most.day, most.deployment_id, most.kind, most.code)) as example
-    from ranked most where place = 1 order by all_times desc, kind, code limit ${MOST_REASONS}`
+    from ranked most where place = 1 order by all_times desc, kind, code limit ${MAX_REASONS}`
   return reasonListSchema.parse({ reasons, isCounted })
 }

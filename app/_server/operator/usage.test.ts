@@ -6,7 +6,7 @@ import { GET as getUsage } from '@/app/api/v1/operator/usage/route'
 import type { Hex } from '@/bricks/kit'
 import { createStore } from '@/engine/adapters/prisma/store'
 import type { RunEnd } from '@/engine/core'
-import { keepCounting } from '@/engine/runtime/maintenance/usage'
+import { startUsageCounter } from '@/engine/runtime/maintenance/usage'
 import {
   bundleOf,
   deployGraph,
@@ -104,7 +104,7 @@ test('a run that takes long holds up no later one, and each counts once however 
   const slow = await pressRun(installation, gold)
   await end(await pressRun(installation, gold), 'skipped', 'run_under_way')
   const logged: string[] = []
-  const engines = [1, 2, 3].map(() => keepCounting({ store, log: (line) => logged.push(line) }, 5))
+  const engines = [1, 2, 3].map(() => startUsageCounter({ store, log: (line) => logged.push(line) }, 5))
   try {
     await expect.poll(counted, { timeout: 20_000 }).toBe(2)
     await end(slow, 'failed', 'http_status')

@@ -31,12 +31,12 @@ export async function countWorkflows(db: Database, where: Prisma.Sql): Promise<n
   return total
 }
 
-const MOST_TAGS = 50
+const MAX_TAGS = 50
 const tagsSchema = z.array(z.object({ tag: z.string(), count: z.coerce.number() }))
 
 /** The tags of workflows that are not deleted, the commonest first. */
 export const readTags = async (db: Database, where: Prisma.Sql): Promise<z.output<typeof tagsSchema>> =>
   tagsSchema.parse(
     await db.$queryRaw`select tag, count(*) as count from workflow w, unnest(w.tags) as tag where w.deleted_ms is null and ${where}
-      group by tag order by count desc, tag limit ${MOST_TAGS}`,
+      group by tag order by count desc, tag limit ${MAX_TAGS}`,
   )

@@ -2,9 +2,9 @@ import type { z } from 'zod'
 import type { Route, RouteCall, RouteResult } from '@/app/_schemas'
 import { atBase } from '@/app/_ui/base-path'
 import { Fault } from '@/bricks/kit'
-import { admit, admitBody, subjectOf } from '../access/authorize'
-import { asSeen } from '../access/redact'
-import { type Given, nameOf, type Place } from '../access/rules'
+import { admitBody, authorize, subjectOf } from '../access/authorize'
+import { redactReply } from '../access/redact'
+import { type Given, nameOf, type OperationRoute } from '../access/rules'
 import { readJson } from '../http/body'
 import { problemResponse, Refusal, statuses } from '../http/problem'
 import { knowChains } from '../installation'
@@ -18,12 +18,15 @@ export interface RouteContext {
 type Handler = (request: Request, context?: RouteContext) => Promise<Response>
 
 /** Makes Next’s handler of an operation that answers in a way of its own. Only who may gets to it; who may not is noted. */
-export function serve(place: Place, answer: (request: Request, context: RouteContext, subject?: string) => Promise<Response>): Handler {
+export function serve(
+  place: OperationRoute,
+  answer: (request: Request, context: RouteContext, subject?: string) => Promise<Response>,
+): Handler {
   const name = nameOf(place)
   return async (request, context = { params: Promise.resolve({}) }) => {
     const subject = subjectOf(name, ((await context.params) ?? {}) as Given, queryOf(request))
     try {
-      await admit(name, request, subject)
+      await authorize(name, request, subject)
       return await answer(request, context, subject)
     } catch (error) {
       // A missing owner’s session is how pages learn to ask for one.
@@ -47,7 +50,7 @@ export function handle<R extends Route>(
     const headers = new Headers({ 'cache-control': 'no-store' })
     const reply = route.reply.parse(await perform(call, request, headers))
     await logAct(name, request, subject, { call, reply })
-    return Response.json(await asSeen(name, reply, request, subject), { status: route.status ?? 200, headers })
+    return Response.json(await redactReply(name, reply, request, subject), { status: route.status ?? 200, headers })
   })
 }
 

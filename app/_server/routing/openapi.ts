@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { graphSchema, problemSchema, type Route, routes, streams } from '@/app/_schemas'
 import { atBase } from '@/app/_ui/base-path'
-import { nameOf, type Place, rules } from '../access/rules'
+import { nameOf, type OperationRoute, rules } from '../access/rules'
 
 type JsonObject = Record<string, unknown>
 
@@ -64,7 +64,7 @@ const NEEDED = {
   admin: 'an admin',
 } as const
 
-function whoMay(place: Place): string {
+function whoMay(place: OperationRoute): string {
   const { needs, on, byLink } = rules[nameOf(place)]
   return `In a team it takes ${NEEDED[needs]}${on ? ' of the workflow' : ''}${byLink ? ', or a read-only link' : ''}.`
 }

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { runParams } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
 import type { RunEvent } from '@/engine/core'
-import { admit } from '../access/authorize'
+import { authorize } from '../access/authorize'
 import { forgetCaller } from '../access/caller'
 import { database } from '../database'
 import { installation } from '../installation'
@@ -43,7 +43,7 @@ export async function streamRun(request: Request, context: RouteContext): Promis
   const events = installation().streamEvents({ run: id, afterSeq, signal: controller.signal })
   // Who comes again is told why it ended.
   const mayRead = () =>
-    admit('runEvents', forgetCaller(request), `run:${id}`).then(
+    authorize('runEvents', forgetCaller(request), `run:${id}`).then(
       () => true,
       () => false,
     )

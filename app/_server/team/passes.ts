@@ -1,6 +1,6 @@
 import { type NewPass, type Pass, passSchema } from '@/app/_schemas'
 import { atBase } from '@/app/_ui/base-path'
-import { type Caller, callerOf, linksOf, MOST_LINKS } from '../access/caller'
+import { type Caller, callerOf, linksOf, MAX_LINKS } from '../access/caller'
 import { LONGEST_S, setCookie } from '../access/cookies'
 import { DAY_MS, endPasses, findPasses, good, hashOf, makePass, type PassRow, withPeople } from '../access/pass-rows'
 import { requireRole } from '../access/roles'
@@ -80,7 +80,7 @@ export async function openLink({ body: { secret } }: Call<'openLink'>, request: 
   const [pass] = await findPasses('link', [hashOf(secret)])
   if (!pass?.subject)
     throw new Refusal('link_over', 'This link has expired, was revoked, or is not whole.', 'Ask who sent it for a new one.')
-  const kept = [...new Set([secret, ...linksOf(request.headers)])].slice(0, MOST_LINKS)
+  const kept = [...new Set([secret, ...linksOf(request.headers)])].slice(0, MAX_LINKS)
   setCookie(request, answer, 'phat_links', kept.join('.'), LONGEST_S)
   return { subject: pass.subject }
 }

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import { serveInstallation } from '../testing/installed.fixture'
-import { openMessageDoor } from './fast-path'
+import { openFastPath } from './fast-path'
 
 const { createServer } = http
 const agent = new http.Agent({ keepAlive: true, maxSockets: 1 })
@@ -17,7 +17,7 @@ beforeAll(async () => {
   server = http.createServer((_, response) => response.end('a page'))
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
   hook = `/api/v1/deployments/${await deployGraph(installation, messageGraph(), 4)}/hook`
-  openMessageDoor()
+  openFastPath()
 })
 afterAll(async () => {
   http.createServer = createServer

@@ -7,7 +7,7 @@ import { type MessageRequest, receiveMessage } from './messages'
 const door = globalThis as { phatTakeMessage?: (incoming: IncomingMessage, answer: ServerResponse, base: string) => boolean }
 
 /** From now on messages come straight from the server: Next.js takes longer over one than its refusal costs, and a flood would hold up every page. */
-export function openMessageDoor(): void {
+export function openFastPath(): void {
   door.phatTakeMessage = (incoming, answer, base) => {
     if (base !== atBase('')) return false
     void take(incoming, answer).catch(() => answer.destroy())

@@ -15,7 +15,7 @@ export interface Arrival {
 type Row = Required<Omit<Arrival, 'run'>> & { run: string | null; key: string; times: number }
 
 /** So many are kept of a deployment: refused ones, and as many that were not, so that a stranger’s noise pushes out no message of the sender. */
-const MOST_KEPT = 20
+const MAX_KEPT = 20
 const MINUTE_MS = 60_000
 /** A flood costs one write in so long, however many come. */
 const FLUSH_MS = 1_000
@@ -76,7 +76,7 @@ export async function flushArrivals(db: Database): Promise<void> {
         select deployment_id, key from (
           select deployment_id, key, row_number() over (partition by deployment_id, outcome = 'refused' order by at_ms desc, key) as place
           from received_message where deployment_id = any(${ids})
-        ) as placed where place > ${MOST_KEPT}
+        ) as placed where place > ${MAX_KEPT}
       )`
   } catch {
     // Whoever looks at them finds the database gone, too.
@@ -94,9 +94,9 @@ function join(older: Map<string, Row>, newer: ReadonlyMap<string, Row> = new Map
 function put(rows: Map<string, Row>, row: Row): void {
   rows.delete(row.key)
   rows.set(row.key, row)
-  if (rows.size <= 2 * MOST_KEPT) return
+  if (rows.size <= 2 * MAX_KEPT) return
   const all = [...rows.values()]
   const taken = all.filter(({ outcome }) => outcome !== 'refused')
-  const [oldest] = taken.length > MOST_KEPT ? taken : all.filter(({ outcome }) => outcome === 'refused')
+  const [oldest] = taken.length > MAX_KEPT ? taken : all.filter(({ outcome }) => outcome === 'refused')
   if (oldest) rows.delete(oldest.key)
 }

@@ -2,10 +2,10 @@ import { workflowId } from '@/app/_schemas'
 import { canonicalJson, Fault } from '@/bricks/kit'
 import { emptyGraph, type Graph, graphSchema } from '@/engine/core'
 import { Prisma } from '@/prisma/client/client'
-import { admit } from '../access/authorize'
+import { authorize } from '../access/authorize'
 import { callerOf } from '../access/caller'
 import { hiddenWorkflows } from '../access/hidden'
-import { asSeen } from '../access/redact'
+import { redactReply } from '../access/redact'
 import type { Asking } from '../access/roles'
 import { type Database, database, type Transaction } from '../database'
 import { pageOf, readCursor } from '../http/pagination'
@@ -144,9 +144,9 @@ export async function newestGraph(id: string): Promise<Graph> {
 /** A workflow for its page to bring along; undefined when there is none, which the API gives the reason for. */
 export async function workflowToShow(id: string, request: Asking) {
   try {
-    await admit('getWorkflow', request, `workflow:${workflowId.parse(id)}`)
+    await authorize('getWorkflow', request, `workflow:${workflowId.parse(id)}`)
     await refuseDeleted(database(), id)
-    return await asSeen('getWorkflow', await readWorkflow(database(), id), request)
+    return await redactReply('getWorkflow', await readWorkflow(database(), id), request)
   } catch {
     return undefined
   }

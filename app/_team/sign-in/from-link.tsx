@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { type Problem, toProblem } from '../../_client/api'
 import { ButtonLink } from '../../_ui/button-link'
 import { teamTexts } from '../texts'
-import { DoorFrame } from './sign-in-frame'
+import { SignInFrame } from './sign-in-frame'
 
 const texts = teamTexts.door
 
@@ -32,9 +32,9 @@ export function FromLink<Found>({
   }, [read])
   if (known && 'problem' in known)
     return (
-      <DoorFrame title={known.problem.retry ? texts.away : texts.over} text={`${known.problem.detail} ${known.problem.remedy}`}>
+      <SignInFrame title={known.problem.retry ? texts.away : texts.over} text={`${known.problem.detail} ${known.problem.remedy}`}>
         <ButtonLink href="/login">{texts.title}</ButtonLink>
-      </DoorFrame>
+      </SignInFrame>
     )
-  return known && children ? children(known.found, known.secret) : <DoorFrame title={texts.opening} />
+  return known && children ? children(known.found, known.secret) : <SignInFrame title={texts.opening} />
 }

@@ -12,7 +12,7 @@ import { teamTexts } from '../texts'
 import { useChange } from '../use-change'
 import { WalletSigns } from '../wallet-signs'
 import { FromLink } from './from-link'
-import { DoorFrame } from './sign-in-frame'
+import { SignInFrame } from './sign-in-frame'
 
 const texts = teamTexts.door
 const read = (secret: string) => callApi(routes.readInvitation, { body: { secret } })
@@ -37,7 +37,7 @@ function Accept({ invitation, secret }: { invitation: Invitation; secret: string
 
   if (lacksWallet)
     return (
-      <DoorFrame title={texts.keepTitle} text={texts.keepText}>
+      <SignInFrame title={texts.keepTitle} text={texts.keepText}>
         <WalletSigns
           action={teamTexts.account.link}
           failed={teamTexts.notDone}
@@ -46,10 +46,10 @@ function Accept({ invitation, secret }: { invitation: Invitation; secret: string
         <Button variant="ghost" size="lg" onClick={goIn}>
           {texts.later}
         </Button>
-      </DoorFrame>
+      </SignInFrame>
     )
   return (
-    <DoorFrame title={isNew ? texts.join : texts.back(name)} text={isNew ? texts.invited(maker, role) : texts.once}>
+    <SignInFrame title={isNew ? texts.join : texts.back(name)} text={isNew ? texts.invited(maker, role) : texts.once}>
       {other && <p className="rounded-2 bg-warn-soft px-3 py-2 text-xs">{texts.replaces(other.name)}</p>}
       <form
         className="flex flex-col gap-2"
@@ -68,6 +68,6 @@ function Accept({ invitation, secret }: { invitation: Invitation; secret: string
           {isNew ? texts.accept : texts.title}
         </Button>
       </form>
-    </DoorFrame>
+    </SignInFrame>
   )
 }

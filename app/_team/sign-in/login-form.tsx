@@ -11,7 +11,7 @@ import { teamTexts } from '../texts'
 import { useChange } from '../use-change'
 import { WalletSigns } from '../wallet-signs'
 import { safeNext } from './safe-next'
-import { DoorFrame } from './sign-in-frame'
+import { SignInFrame } from './sign-in-frame'
 
 const texts = teamTexts.door
 
@@ -28,7 +28,7 @@ export function LoginForm({ next }: { next: string }) {
     if (isIn) goOn(next)
   }, [isIn, next])
   return (
-    <DoorFrame title={texts.title} text={texts.text}>
+    <SignInFrame title={texts.title} text={texts.text}>
       {who.state === 'failed' && <ProblemState title={texts.away} problem={who.problem} onRetry={who.retry} />}
       <WalletSigns action={texts.wallet} failed={texts.failed} onProof={(body) => callApi(routes.signInByWallet, { body })} />
       <form
@@ -51,6 +51,6 @@ export function LoginForm({ next }: { next: string }) {
           {texts.title}
         </Button>
       </form>
-    </DoorFrame>
+    </SignInFrame>
   )
 }

@@ -3,7 +3,7 @@ import { Logo } from '../../_ui/logo'
 import { MAIN_ID } from '../../_ui/skip-link'
 
 /** A page for somebody who is not in yet. */
-export function DoorFrame({ title, text, children }: { title: string; text?: string; children?: ReactNode }) {
+export function SignInFrame({ title, text, children }: { title: string; text?: string; children?: ReactNode }) {
   return (
     <main id={MAIN_ID} className="mx-auto flex min-h-dvh w-dialog max-w-full flex-col justify-center gap-4 p-6">
       <Logo className="mb-2" />

@@ -2,7 +2,7 @@ import { Fault } from '..'
 import type { Named } from './signature'
 import { arrayOf, isHashed } from './values'
 
-const MOST_ITEMS = 1000
+const MAX_ITEMS = 1000
 
 /** Some value of an ABI type, for a sample. `chosen` gives those that matter, by a path such as `order.amount`. @throws {Fault} `bad_signature`. */
 export function madeUp(named: Named, chosen: (path: string, named: Named) => unknown = () => undefined): unknown {
@@ -14,8 +14,8 @@ export function madeUp(named: Named, chosen: (path: string, named: Named) => unk
     const item = arrayOf(one)
     if (item) {
       const length = Number(/\[(\d+)\]$/.exec(type)?.[1] ?? 1)
-      if (length * copies > MOST_ITEMS)
-        throw new Fault('bad_signature', `“${named.name}” is a list of more than ${MOST_ITEMS} items.`, { remedy: 'Check its type.' })
+      if (length * copies > MAX_ITEMS)
+        throw new Fault('bad_signature', `“${named.name}” is a list of more than ${MAX_ITEMS} items.`, { remedy: 'Check its type.' })
       return Array.from({ length }, () => make(item, path, length * copies))
     }
     if (type === 'tuple') return Object.fromEntries(components.map((part) => [part.name, make(part, `${path}.${part.name}`, copies)]))

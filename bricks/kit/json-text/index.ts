@@ -25,7 +25,7 @@ export const readJsonText = (text: string): Json =>
   })
 
 /** As many losses of a kind as are named: nobody reads more, and to find the place of each takes a look through the text before it. */
-const MOST_LOSSES = 20
+const MAX_LOSSES = 20
 
 /**
  * {@link readJsonText} for what holds plain numbers, such as a graph: the value is that of `JSON.parse`. `losses` name what such a reading
@@ -34,7 +34,7 @@ const MOST_LOSSES = 20
  */
 export function readPlainJson(text: string): { value: unknown; losses: TextFault[] } {
   const losses: TextFault[] = []
-  const isEnough = (code: string) => losses.filter((loss) => loss.code === code).length >= MOST_LOSSES
+  const isEnough = (code: string) => losses.filter((loss) => loss.code === code).length >= MAX_LOSSES
   const value = read(text, {
     number(literal, at) {
       const number = Number(literal)

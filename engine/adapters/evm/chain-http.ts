@@ -43,8 +43,8 @@ const answerSchema = z.union([
   z.object({ result: z.unknown() }).refine(({ result }) => result !== undefined),
 ])
 
-const MOST_BYTES = 4_194_304
-const MOST_MS = 30_000
+const MAX_BYTES = 4_194_304
+const MAX_MS = 30_000
 
 /**
  * Answers requests to `chain:<CAIP-2>` by asking the chain’s nodes, and leaves every other request to `http`. The nodes’ URLs come from the
@@ -60,7 +60,7 @@ export function withChainReads<Base extends Http>(http: Base, { nodes, clock, fe
     async request(request) {
       const chain = chainAsked(request.url)
       if (chain === undefined) return http.request(request)
-      if (request.delayMs) await wait(Math.min(request.delayMs, MOST_MS))
+      if (request.delayMs) await wait(Math.min(request.delayMs, MAX_MS))
       const { method, params } = readQuestion(request.body)
       const node = byId.get(chain)
       if (!node) throw unknownChain(chain)
@@ -90,7 +90,7 @@ async function askInTurn(
   /** `sure`: nodes that have said that they serve their chain. */
   { sure, fetch }: { sure: Set<string>; fetch: typeof globalThis.fetch },
 ): Promise<string> {
-  const signal = AbortSignal.timeout(Math.min(timeoutMs, MOST_MS))
+  const signal = AbortSignal.timeout(Math.min(timeoutMs, MAX_MS))
   let last: unknown
   let refusal: string | undefined
   const silent: string[] = []
@@ -158,7 +158,7 @@ async function post(
   // Nodes send an error of JSON-RPC with any status; a page of a proxy is no JSON and fails where it is parsed.
   const decoder = new TextDecoder()
   // A block’s transactions are read and dropped, so a header may come in a larger reply.
-  const most = Math.min(MOST_BYTES, Math.max(maxBytes, 1_048_576) + 1024)
+  const most = Math.min(MAX_BYTES, Math.max(maxBytes, 1_048_576) + 1024)
   let text = ''
   let bytes = 0
   for await (const chunk of response.body ?? []) {

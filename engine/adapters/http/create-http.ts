@@ -6,7 +6,7 @@ import type { Clock } from '../../world/clock'
 import type { Http } from '../../world/http'
 import { type Exemption, guardedConnector, type Resolve } from './connector'
 import { exchange } from './exchange'
-import { createTurns, DEFAULT_HOST_RATE, type HostRate, limitHosts } from './rate-limit'
+import { createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate, limitHosts } from './rate-limit'
 
 /** The most any request may take, whatever its brick asks for. */
 export interface HttpLimits {
@@ -48,7 +48,7 @@ export function createHttp({
   demoMarket = false,
   limits = {},
   hostRate = DEFAULT_HOST_RATE,
-  turns = createTurns(),
+  turns = createRateLimitBuffer(),
   resolve,
 }: HttpOptions): ClosableHttp {
   const most = { ...DEFAULT_LIMITS, ...limits }

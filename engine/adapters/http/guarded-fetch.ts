@@ -2,7 +2,7 @@ import { Agent, request } from 'undici'
 import { type Exemption, guardedConnector, type Resolve } from './connector'
 
 /** More than any answer of a node has to be. */
-const MOST_BYTES = 16_777_216
+const MAX_BYTES = 16_777_216
 
 /** A `fetch` for libraries that ask for one, under the same guard as requests of workers. It sends texts and follows no redirect. */
 export function guardedFetch(allow: Exemption = () => false, resolve?: Resolve): typeof fetch {
@@ -10,7 +10,7 @@ export function guardedFetch(allow: Exemption = () => false, resolve?: Resolve):
     connect: guardedConnector(allow, resolve),
     connections: 32,
     keepAliveTimeout: 4_000,
-    maxResponseSize: MOST_BYTES,
+    maxResponseSize: MAX_BYTES,
   })
   return async (input, init) => {
     const { statusCode, headers, body } = await request(new URL(input instanceof Request ? input.url : input), {

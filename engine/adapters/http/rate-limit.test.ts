@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { EXCHANGE_IDS, exchanges } from '../../../bricks/kit/exchanges'
-import { createTurns, limitHosts } from './rate-limit'
+import { createRateLimitBuffer, limitHosts } from './rate-limit'
 
 it('lets a burst through at once and makes the next wait', async () => {
   const { pass } = limitHosts({ perSecond: 1000, burst: 3 }, { nowUs: () => 0n })
@@ -45,7 +45,7 @@ it('names what the installation allows', async () => {
 })
 
 it('counts the requests of all threads that share its memory', async () => {
-  const memory = createTurns()
+  const memory = createRateLimitBuffer()
   const threads = [1, 2, 3].map(() => limitHosts({ perSecond: 1000, burst: 1 }, { memory, nowUs: () => 0n }))
   expect(await Promise.all(threads.map(({ pass }) => pass('a.example', 1000)))).toEqual([0, 1, 2])
 })

@@ -38,20 +38,20 @@ const WAITING = 2 * PLACES
 const sharedNowUs = (): bigint => process.hrtime.bigint() / 1000n
 
 /** Memory in which the threads of a process note when each host may be asked next, as they share its address: by this installation, then by the host. */
-export const createTurns = (): SharedArrayBuffer => new SharedArrayBuffer((WAITING + 1) * BigInt64Array.BYTES_PER_ELEMENT)
+export const createRateLimitBuffer = (): SharedArrayBuffer => new SharedArrayBuffer((WAITING + 1) * BigInt64Array.BYTES_PER_ELEMENT)
 
 /** How long the last request in any host’s queue still has to wait, ms. */
 export const longestWaitMs = (memory: SharedArrayBuffer, nowUs = sharedNowUs): number =>
   Math.max(0, Number(Atomics.load(new BigInt64Array(memory), WAITING) - nowUs()) / 1000)
 
 /** What threads have in common; a clock in microseconds that all of them read alike. */
-export interface Turns {
+export interface RateLimitOptions {
   memory?: SharedArrayBuffer
   nowUs?: () => bigint
 }
 
 /** Spreads requests, each host’s in order of calling. Only what this installation allows is a limit: what a host publishes may be less than it grants. */
-export function limitHosts(rate: HostRate, { memory = createTurns(), nowUs = sharedNowUs }: Turns = {}) {
+export function limitHosts(rate: HostRate, { memory = createRateLimitBuffer(), nowUs = sharedNowUs }: RateLimitOptions = {}) {
   // For each pace of a host: until when all that has passed would have taken, had it gone one by one.
   const busyUntil = new BigInt64Array(memory)
 

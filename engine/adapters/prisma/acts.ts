@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { ActChange } from '../../world/deployment-store'
 import { type Database, Prisma, type Transaction } from './client'
 import { followAnew, followVersion } from './follow-store'
-import { isAsSeen } from './optimistic-check'
+import { deploymentUnchanged } from './optimistic-check'
 
 /** What a new owner gets, in test PHA. */
 export const startingBalancePha = 10_000
@@ -57,7 +57,7 @@ async function saveDeployment(
     await tx.bundle.createMany({ data: [{ cid: version.bundleId, text: version.bundleText, createdMs: atMs }], skipDuplicates: true })
   }
   const [standing] = lockedSchema.parse(
-    await tx.$queryRaw`select act_nonce, ${seen ? isAsSeen(seen) : Prisma.sql`true`} as as_seen from deployment where id = ${id} for update`,
+    await tx.$queryRaw`select act_nonce, ${seen ? deploymentUnchanged(seen) : Prisma.sql`true`} as as_seen from deployment where id = ${id} for update`,
   )
   // What an owner signed later counts, in whatever order it arrives: workers take no older act either.
   if (standing && nonce < standing.act_nonce) throw new Refused('overtaken')

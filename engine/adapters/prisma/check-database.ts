@@ -43,9 +43,9 @@ const CLOSED = `select distinct concat_ws('.', w.schema, w.name) as name, c.relo
   where w.kind = 'table' and not pg_has_role(c.relowner, 'usage') and ($2 or not has_table_privilege(c.oid, 'select')
     or w.schema is null and w.name <> '_prisma_migrations' and not has_table_privilege(c.oid, 'insert')) order by 1`
 
-const MOST_NAMED = 8
+const MAX_NAMED = 8
 const listOf = (names: readonly string[]) =>
-  `${names.slice(0, MOST_NAMED).join(', ')}${names.length > MOST_NAMED ? ` and ${names.length - MOST_NAMED} more` : ''}`
+  `${names.slice(0, MAX_NAMED).join(', ')}${names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : ''}`
 
 const AS_ADMINISTRATOR = 'Nothing was changed. As the database’s administrator, run:'
 const OWN_DATABASE =

@@ -8,7 +8,7 @@ import type { DeploymentStore, SignerSetRecord } from '../../world/deployment-st
 import type { EpochSeal } from '../../world/run-store'
 import { applyAct, startingBalancePha } from './acts'
 import type { Database, Transaction } from './client'
-import { grouped } from './group-commit'
+import { groupCommit } from './group-commit'
 import { toDeployment, toHex, toVersion } from './rows'
 import { hex } from './shapes'
 import type { Sql } from './sql'
@@ -52,7 +52,7 @@ const epochOver = (epoch: number, chain: string) =>
 
 /** Deployments, owners, epochs and signer sets in Postgres. */
 export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
-  const newestAct = grouped<Hex, SignedAct | null>({
+  const newestAct = groupCommit<Hex, SignedAct | null>({
     async write(ids) {
       const rows = await sql.ask<{ id: string; act: unknown; signature: string }>(
         'newest_acts',

@@ -7,7 +7,7 @@ import type { Database, Transaction } from './client'
 import { hex } from './shapes'
 
 /** So many may wait for one deployment before the chain itself is its queue. */
-const MOST_WAITING = 1_000
+const MAX_WAITING = 1_000
 
 const ms = z.bigint().transform(Number)
 const following = { deployment: hex, version: z.int(), sinceMs: ms }
@@ -54,7 +54,7 @@ export const createFollowStore = (db: Database): FollowStore => ({
           exists (select 1 from sighting o join run r on r.deployment_id = o.deployment_id and r.trigger_key = o.key
             where o.deployment_id = d.id and o.name = s.name
               and (r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id))) as "isRepeat",
-          exists (select 1 from sighting where deployment_id = d.id and input is not null offset ${MOST_WAITING}) as "isFull"
+          exists (select 1 from sighting where deployment_id = d.id and input is not null offset ${MAX_WAITING}) as "isFull"
         from chain_cursor c join deployment d on d.id = c.deployment_id
           cross join lateral (select * from sighting where deployment_id = d.id and input is not null order by position, key limit 1) as s
         where c.chain = ${chain} and d.status = 'running'`,

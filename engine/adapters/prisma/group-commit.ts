@@ -14,7 +14,7 @@ export interface GroupOptions<Item, Result> {
   /** All processes write in one order, so that two transactions never wait for each other. */
   orderOf(item: Item): string
   /** Transactions on their way at once. */
-  atOnce?: number
+  concurrency?: number
 }
 
 const most = 64
@@ -23,7 +23,11 @@ const most = 64
  * Group commit: while some are on their way to the disk, the next gather, and share a transaction. An item that Postgres refuses fails alone.
  * One whose answer is lost may have been written or not, and fails too: who asked for it has to look.
  */
-export function grouped<Item, Result>({ write, orderOf, atOnce = 2 }: GroupOptions<Item, Result>): (item: Item) => Promise<Result> {
+export function groupCommit<Item, Result>({
+  write,
+  orderOf,
+  concurrency: atOnce = 2,
+}: GroupOptions<Item, Result>): (item: Item) => Promise<Result> {
   let waiting: Waiting<Item, Result>[] = []
   let flying = 0
   let isAsked = false

@@ -1,10 +1,10 @@
 import { Pool } from 'pg'
-import type { DatabaseTrouble } from '../../world/store'
+import type { DatabaseProblem } from '../../world/store'
 
 /** Asks a database again and again whether it works. */
-export interface TroubleFinder {
+export interface HealthCheck {
   /** What is wrong with it, within seconds also when it hangs; undefined when it takes writes. */
-  find(): Promise<DatabaseTrouble | undefined>
+  find(): Promise<DatabaseProblem | undefined>
   close(): Promise<void>
 }
 
@@ -18,13 +18,13 @@ const MAKE_ROOM = 'Make room on the disk that holds it. What is under way goes o
 const LOOK = 'Look at the log of phat start, or at the server that DATABASE_URL names.'
 
 /** A connection of its own, so that a pool that waits for a dead database keeps nobody from hearing so. */
-export function openTroubleFinder(databaseUrl: string): TroubleFinder {
+export function openHealthCheck(databaseUrl: string): HealthCheck {
   const pool = new Pool({ connectionString: databaseUrl, max: 1, connectionTimeoutMillis: withinMs, query_timeout: withinMs })
   pool.on('error', () => {})
   pool.on('connect', (client) => client.on('error', () => {}))
-  let asked: { untilMs: number; answer: Promise<DatabaseTrouble | undefined> } | undefined
+  let asked: { untilMs: number; answer: Promise<DatabaseProblem | undefined> } | undefined
 
-  async function look(): Promise<DatabaseTrouble | undefined> {
+  async function look(): Promise<DatabaseProblem | undefined> {
     try {
       const client = await pool.connect()
       try {
@@ -57,8 +57,8 @@ export function openTroubleFinder(databaseUrl: string): TroubleFinder {
 }
 
 /** Asks a database once. */
-export async function databaseTrouble(databaseUrl: string): Promise<DatabaseTrouble | undefined> {
-  const finder = openTroubleFinder(databaseUrl)
+export async function checkDatabaseHealth(databaseUrl: string): Promise<DatabaseProblem | undefined> {
+  const finder = openHealthCheck(databaseUrl)
   try {
     return await finder.find()
   } finally {
@@ -66,7 +66,7 @@ export async function databaseTrouble(databaseUrl: string): Promise<DatabaseTrou
   }
 }
 
-function describe(error: unknown): DatabaseTrouble | undefined {
+function describe(error: unknown): DatabaseProblem | undefined {
   const { code = '', routine = '', message = '' } = error as { code?: string; routine?: string; message?: string }
   if (code === '53100') return { answers: true, problem: 'The database refuses writes: its disk is full.', remedy: MAKE_ROOM }
   if (code === '25006')

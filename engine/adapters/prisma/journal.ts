@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { Attestation } from '../../attest/attestation'
 import type { Journal, MemberObservation } from '../../world/workers'
-import { grouped } from './group-commit'
+import { groupCommit } from './group-commit'
 import { toHex } from './rows'
 import { openSql } from './sql'
 
@@ -29,11 +29,11 @@ export function createJournal(workersUrl: string, connections = 2): Journal {
     const [row] = await sql.ask<{ said: Answer[] }>(what, `select workers.${what}($1::jsonb) as said`, [JSON.stringify(asked)])
     return row?.said ?? []
   }
-  const observe = grouped<Asked & { deployment: Hex; hash: Hex; said: string }, Observed>({
+  const observe = groupCommit<Asked & { deployment: Hex; hash: Hex; said: string }, Observed>({
     write: (asked) => askAll('observe_all', asked),
     orderOf,
   })
-  const sign = grouped<Asked & { setHash: Hex; signed: Parameters<Journal['sign']>[3] }, Signed>({
+  const sign = groupCommit<Asked & { setHash: Hex; signed: Parameters<Journal['sign']>[3] }, Signed>({
     async write(asked) {
       const said = await askAll<{ bound: string; standing: { slot: number; digest: string; signature: string }[] }>('sign_all', asked)
       return said.map(({ bound, standing }, place) => {

@@ -5,7 +5,7 @@ import { connectAlive } from './connect'
 const beatMs = 5_000
 
 /** Locks that one process holds at a time. A session that did not get its lock is kept, and asks again with the next try. */
-export function createLeads(databaseUrl: string): { tryLead: Store['tryLead']; close(): Promise<void> } {
+export function createLeaderLocks(databaseUrl: string): { tryLead: Store['tryLead']; close(): Promise<void> } {
   const waiting = new Map<string, { session: Client; sinceMs: number }>()
 
   async function open(name: string): Promise<Client> {

@@ -3,7 +3,7 @@ import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { appliedNames, checkDatabase, UnfitDatabase } from './check-database'
 import { HISTORY, MIGRATION_LOCK, type Migration, runMigration } from './migrate'
-import { enterOrCreate } from './open-connection'
+import { connectOrCreate } from './open-connection'
 import type { Layout } from './snapshot'
 import { columnList, listRelations, prepareForCopy } from './tables'
 
@@ -29,7 +29,7 @@ const RULES = `select format('alter table %s drop constraint %I', conrelid::regc
 
 /** Makes the tables as `migrations` had them, in a database that has none of ours. @throws {UnfitDatabase} */
 export async function beginLoading(databaseUrl: string, layout: Layout, migrations: readonly Migration[]): Promise<Loading> {
-  const client = await enterOrCreate(databaseUrl)
+  const client = await connectOrCreate(databaseUrl)
   try {
     await prepareForCopy(client)
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])

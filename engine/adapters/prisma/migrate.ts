@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Client } from 'pg'
 import { checkDatabase } from './check-database'
-import { enterOrCreate } from './open-connection'
+import { connectOrCreate } from './open-connection'
 
 // The lock of Prisma's own schema engine, so that its CLI and this wait for each other.
 export const MIGRATION_LOCK = 72_707_369
@@ -101,7 +101,7 @@ async function apply(client: Client, { name, sql }: Migration) {
  */
 export async function applyMigrations(databaseUrl: string, { migrationsDir }: { migrationsDir: string }): Promise<string[]> {
   const migrations = await readMigrations(migrationsDir)
-  const client = await enterOrCreate(databaseUrl)
+  const client = await connectOrCreate(databaseUrl)
   try {
     // A migration whose process was ended stops too, and holds up no next start. Not every system can tell.
     await client.query('set client_connection_check_interval = 1000').catch(() => {})

@@ -8,7 +8,7 @@ import { toHex } from './rows'
 import { hex } from './shapes'
 
 const stateSchema = z.enum(['new', 'told', 'over', 'rest'])
-const mendSchema = z.object({ title: z.string(), node: z.string(), settings: z.record(z.string(), z.json()) }).nullable()
+const fixSchema = z.object({ title: z.string(), node: z.string(), settings: z.record(z.string(), z.json()) }).nullable()
 const exchangesSchema = z.array(exchangeSchema)
 const time = z.bigint().transform(Number)
 
@@ -48,7 +48,7 @@ const toNotice = ({ deploymentId, state, mend, sinceMs, toldMs, nextMs, ...row }
   ...row,
   deploymentId: toHex(deploymentId),
   state: stateSchema.parse(state),
-  mend: mendSchema.parse(mend),
+  mend: fixSchema.parse(mend),
   sinceMs: Number(sinceMs),
   toldMs: toldMs === null ? null : Number(toldMs),
   nextMs: Number(nextMs),
@@ -118,7 +118,7 @@ export function createNoticeStore(db: Database): NoticeStore {
     },
     async saveNotice({ mend, ...notice }) {
       const { deploymentId, subject } = notice
-      const data = { ...notice, mend: mend === null ? Prisma.DbNull : mendSchema.unwrap().parse(mend) }
+      const data = { ...notice, mend: mend === null ? Prisma.DbNull : fixSchema.unwrap().parse(mend) }
       await db.notice.upsert({ where: { deploymentId_subject: { deploymentId, subject } }, create: data, update: data })
     },
     async dropNotice({ deploymentId, subject }) {

@@ -36,18 +36,18 @@ function refusal(error: unknown, databaseUrl: string, variable: string): UnfitDa
 }
 
 /** Connects to a database that somebody named in `variable`. @throws {UnfitDatabase} */
-export const enter = (databaseUrl: string, variable = 'DATABASE_URL'): Promise<Client> =>
+export const connectOrExplain = (databaseUrl: string, variable = 'DATABASE_URL'): Promise<Client> =>
   connect(databaseUrl).catch((error: unknown) => Promise.reject(refusal(error, databaseUrl, variable)))
 
 /** The same, and makes the database where it is missing. @throws {UnfitDatabase} */
-export async function enterOrCreate(databaseUrl: string): Promise<Client> {
+export async function connectOrCreate(databaseUrl: string): Promise<Client> {
   try {
     return await connect(databaseUrl)
   } catch (error) {
     if (codeOf(error) !== MISSING) throw refusal(error, databaseUrl, 'DATABASE_URL')
   }
   await createDatabase(databaseUrl)
-  return enter(databaseUrl)
+  return connectOrExplain(databaseUrl)
 }
 
 async function createDatabase(databaseUrl: string) {

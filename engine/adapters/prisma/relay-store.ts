@@ -4,7 +4,7 @@ import { nonceStatusSchema } from '../../record/statuses'
 import type { NonceMark, NonceRecord, RelayStore, TxRecord } from '../../world/relay-store'
 import type { Database } from './client'
 import { closeGap } from './close-gap'
-import { grouped } from './group-commit'
+import { groupCommit } from './group-commit'
 import { createReserve } from './reserve'
 import { fromTx, toHex, toHexOrNull, toSettlement } from './rows'
 import type { Sql } from './sql'
@@ -39,7 +39,7 @@ const toTx = (row: Tx): TxRecord => ({
 
 /** Nonces, transactions and settlements in Postgres. */
 export function createRelayStore(db: Database, sql: Sql): RelayStore {
-  const markNonce = grouped<NonceMark, void>({
+  const markNonce = groupCommit<NonceMark, void>({
     async write(marks) {
       const rows = marks.map(({ chain, address, nonce, status, txHash, blockNumber, blockHash, feeWei }) => ({
         ...{ chain, address, nonce, status, txHash, blockHash },

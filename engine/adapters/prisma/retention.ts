@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { RetentionRule, RetentionStore } from '../../world/retention-store'
 import { type Database, Prisma, type Transaction } from './client'
-import { letGo, surelyOverMs } from './prunable'
+import { isPrunable, surelyOverMs } from './prunable'
 import { storageFigures } from './storage-figures'
 import { resizeRuns } from './usage-store'
 
@@ -56,7 +56,7 @@ async function findOver(tx: Transaction, rule: RetentionRule, nowMs: number, lim
   if (!lock?.held) return []
   const rows = await tx.$queryRaw`select gone.id from deployment d cross join lateral (
       select r.id from run r
-      where ${letGo(rule, nowMs)} and r.wake_ms is null
+      where ${isPrunable(rule, nowMs)} and r.wake_ms is null
         and not exists (select from state s where s.deployment_id = d.id and s.run_id = r.id and ${isInUse(nowMs)})
       order by r.ended_ms limit ${limit} for update of r skip locked
     ) as gone limit ${limit}`

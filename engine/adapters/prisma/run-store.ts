@@ -8,7 +8,7 @@ import { eventDataSchemas, type RunEvent } from '../../record/events'
 import { effectStatusSchema } from '../../record/statuses'
 import type { NewRun, RunChange, RunRecord, RunStore } from '../../world/run-store'
 import type { Database, Transaction } from './client'
-import { grouped } from './group-commit'
+import { groupCommit } from './group-commit'
 import { RUN_COLUMNS, toHex, toHexOrNull, toRun } from './rows'
 import { agreementRest } from './shapes'
 import type { Sql } from './sql'
@@ -42,7 +42,7 @@ async function newestState(db: Database, deploymentId: string): Promise<number> 
 
 /** Runs in Postgres. */
 export function createRunStore(db: Database, sql: Sql): RunStore {
-  const advance = grouped<RunChange, boolean>({
+  const advance = groupCommit<RunChange, boolean>({
     async write(changes) {
       const [row] = await sql.ask<{ done: boolean[] }>('advance_runs', 'select advance_runs($1::jsonb) as done', [toStorableJson(changes)])
       return row?.done ?? []
@@ -50,7 +50,7 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     orderOf: ({ run }) => run,
   })
   // Runs asked for in one moment are read at once.
-  const run = grouped<Hex, RunRecord | null>({
+  const run = groupCommit<Hex, RunRecord | null>({
     async write(ids) {
       const rows = await sql.ask<Run>('runs', `select ${RUN_COLUMNS} from run where id = any($1)`, [ids])
       const found = new Map(rows.map((row) => [row.id, toRun(row)]))

@@ -2,7 +2,7 @@ import { to as copyTo } from 'pg-copy-streams'
 import { appliedNames, UnfitDatabase } from './check-database'
 import { createdNames } from './created-names'
 import { MIGRATION_LOCK, readMigrations } from './migrate'
-import { enter } from './open-connection'
+import { connectOrExplain } from './open-connection'
 import { type Facts, readFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'
 
@@ -24,7 +24,7 @@ export interface Snapshot {
 
 /** @throws {UnfitDatabase} */
 export async function openSnapshot(databaseUrl: string, migrationsDir: string): Promise<Snapshot> {
-  const client = await enter(databaseUrl)
+  const client = await connectOrExplain(databaseUrl)
   try {
     await prepareForCopy(client)
     // No migration comes between the list of tables and their locks; afterwards only one that alters them waits.

@@ -5,7 +5,7 @@ import type { StopChange } from '../../world/deployment-store'
 import type { RunChange } from '../../world/run-store'
 import type { Database, Transaction } from './client'
 import { followAnew } from './follow-store'
-import { isAsSeen } from './optimistic-check'
+import { deploymentUnchanged } from './optimistic-check'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])
 
@@ -17,7 +17,7 @@ export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, ca
     await tx.$queryRaw`select 1 from owner where key = ${owner} for update`
     const changed = await tx.$executeRaw`update deployment
       set status = ${status}, operator_stop = nullif(${toStorableJson(operatorStop)}::jsonb, 'null'), updated_ms = ${atMs}
-      where id = ${id} and ${isAsSeen(seen)}`
+      where id = ${id} and ${deploymentUnchanged(seen)}`
     if (changed === 0) return 'stale'
     if (status === 'closed') await tx.owner.update({ where: { key: owner }, data: { balancePha: { increment: stakePha } } })
     await tx.triggerCursor.updateMany({ where: { deploymentId: id }, data: { lastMs: atMs, nextMs, waitsMs: null } })

@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { RetentionRule, StorageFigures } from '../../world/retention-store'
 import { type Database, Prisma } from './client'
-import { letGo } from './prunable'
+import { isPrunable } from './prunable'
 
 const dayMs = 86_400_000
 const hourMs = 3_600_000
-const mostCounted = 10_000
+const maxCounted = 10_000
 const number = z.coerce.number()
 const sizesSchema = z.array(z.object({ database: number, details: number, rows: number, others: number })).length(1)
 const runsSchema = z.array(z.object({ all: number, over: number })).length(1)
@@ -50,7 +50,7 @@ export async function storageFigures(db: Database, rule: RetentionRule, nowMs: n
 /** Counts runs by their numbers, which have no gaps and follow time within a deployment. */
 async function countRuns(db: Database, rule: RetentionRule, nowMs: number) {
   const over = (order: Prisma.Sql) =>
-    Prisma.sql`(select r.number from run r where ${letGo(rule, nowMs)} order by r.ended_ms ${order} limit 1)`
+    Prisma.sql`(select r.number from run r where ${isPrunable(rule, nowMs)} order by r.ended_ms ${order} limit 1)`
   return runsSchema.parse(
     await db.$queryRaw`select coalesce(sum(newest), 0) as all, coalesce(sum(abs(last_over - first_over) + 1), 0) as over
       from (select (select r.number from run r where r.deployment_id = d.id order by r.number desc limit 1) as newest,
@@ -63,10 +63,10 @@ async function countRuns(db: Database, rule: RetentionRule, nowMs: number) {
 async function paceOf(db: Database, nowMs: number): Promise<number> {
   const [found] = paceSchema.parse(
     await db.$queryRaw`select count(*) as runs, min(created_ms) as "sinceMs", (select min(created_ms) from run) as "firstMs"
-      from (select created_ms from run where created_ms > ${nowMs - dayMs} order by created_ms desc limit ${mostCounted}) as newest`,
+      from (select created_ms from run where created_ms > ${nowMs - dayMs} order by created_ms desc limit ${maxCounted}) as newest`,
   )
   const { runs = 0, sinceMs = null, firstMs = null } = found ?? {}
-  const spanMs = nowMs - Math.max(nowMs - dayMs, (runs === mostCounted ? sinceMs : firstMs) ?? nowMs)
+  const spanMs = nowMs - Math.max(nowMs - dayMs, (runs === maxCounted ? sinceMs : firstMs) ?? nowMs)
   // The first minutes say little about a month.
   return (runs * dayMs) / Math.max(spanMs, hourMs)
 }

@@ -7,8 +7,8 @@ import { ENGINE_LOCK, joinEngines } from './claims'
 import { openDatabase } from './client'
 import { createDeploymentStore } from './deployment-store'
 import { createFollowStore } from './follow-store'
-import { openTroubleFinder } from './health-check'
-import { createLeads } from './leader-lock'
+import { openHealthCheck } from './health-check'
+import { createLeaderLocks } from './leader-lock'
 import { listen } from './listen'
 import { openMonitorStore } from './monitor-store'
 import { createNetworkStore } from './network-store'
@@ -30,8 +30,8 @@ const countSchema = z.array(z.object({ n: z.bigint() }))
 export function createStore(databaseUrl: string, { connections = 10 }: { connections?: number } = {}): Store {
   const db = openDatabase(databaseUrl, connections)
   const sql = openSql(databaseUrl, Math.min(connections, 4))
-  const finder = openTroubleFinder(databaseUrl)
-  const leads = createLeads(databaseUrl)
+  const finder = openHealthCheck(databaseUrl)
+  const leads = createLeaderLocks(databaseUrl)
   const monitor = openMonitorStore(databaseUrl)
   let closing: Promise<unknown> | undefined
   return {

@@ -1,6 +1,6 @@
 import { UnfitDatabase } from './check-database'
 import { connect } from './connect'
-import { enter } from './open-connection'
+import { connectOrExplain } from './open-connection'
 
 const FORBIDDEN = '42501'
 
@@ -47,7 +47,7 @@ const RIGHTS = `select quote_ident(current_user) as role, 'workers.' || c.relnam
  * tables is given the newer ones through `ownerUrl`, where that may. @throws {UnfitDatabase}
  */
 export async function checkWorkersRole(workersUrl: string, ownerUrl?: string): Promise<void> {
-  const client = await enter(workersUrl, 'WORKERS_DATABASE_URL')
+  const client = await connectOrExplain(workersUrl, 'WORKERS_DATABASE_URL')
   const { rows } = await client.query<{ role: string; name: string; isOpen: boolean }>(RIGHTS).finally(() => client.end())
   const role = rows[0]?.role
   if (role === undefined)

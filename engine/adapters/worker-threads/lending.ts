@@ -7,7 +7,7 @@ type Part = { value: unknown } | { lend: number; value: unknown } | { lent: numb
 export type Packed = { whole: unknown } | { fields: Record<string, Part> }
 
 /** So many parts are kept; both sides count alike. */
-const mostLent = 1_000
+const maxLent = 1_000
 /** Shorter texts are sent whole. */
 const longText = 500
 
@@ -22,7 +22,7 @@ export function createLender(): (args: readonly unknown[]) => Packed[] {
     else {
       texts.set(value, last)
       for (const [text, id] of texts) {
-        if (id > last - mostLent) break
+        if (id > last - maxLent) break
         texts.delete(text)
       }
     }
@@ -31,7 +31,7 @@ export function createLender(): (args: readonly unknown[]) => Packed[] {
   const packPart = (value: unknown): Part => {
     if ((typeof value !== 'object' || value === null) && (typeof value !== 'string' || value.length < longText)) return { value }
     const known = typeof value === 'string' ? texts.get(value) : objects.get(value)
-    return known !== undefined && known > last - mostLent ? { lent: known } : { lend: remember(value), value }
+    return known !== undefined && known > last - maxLent ? { lent: known } : { lend: remember(value), value }
   }
   return (args) =>
     args.map((arg) =>
@@ -48,7 +48,7 @@ export function createBorrower(): (args: readonly Packed[]) => unknown[] {
     if ('lent' in part) return parts.get(part.lent)
     if ('lend' in part) {
       parts.set(part.lend, part.value)
-      parts.delete(part.lend - mostLent)
+      parts.delete(part.lend - maxLent)
     }
     return part.value
   }

@@ -5,7 +5,7 @@ import { chooseSubject, settleDoubts } from './ask/doubts'
 import { Interview, Unanswered } from './ask/interview'
 import { askAboutRest, askToLeave } from './ask/leftovers'
 import { askWhatIsRefused } from './ask/refusal'
-import { admit, type Filled } from './model'
+import { acceptModelSlots, type Filled } from './model'
 import { readSlots } from './read'
 import { drawShape } from './shapes'
 import { clean } from './tokens/clean'
@@ -37,7 +37,7 @@ export function draftSentence(text: string, { catalogue, answers = {}, filled = 
     // The destination is proposed where it is settled, since it hangs on what a model filled.
     for (const [slot, value] of reading.slots)
       if (slot !== 'destination') interview.propose(slot, value, reading.guessed.has(slot) ? 'assumed' : 'text')
-    for (const [slot, value] of admit(filled, reading)) interview.propose(slot, value, 'model')
+    for (const [slot, value] of acceptModelSlots(filled, reading)) interview.propose(slot, value, 'model')
 
     // Whoever wants to buy hears that it cannot be done before being asked for details.
     const impossible = reading.slots.has('what') && !reading.has('other') ? reading.free('beyond', 'not') : []

@@ -59,7 +59,7 @@ export function readModelReply(content: string): Filled | undefined {
 }
 
 /** Those of a model’s slots that the rules left open, and whose numbers stand unused in the sentence. */
-export function admit({ pair, measure, place, threshold, every, channel }: Filled, reading: Reading): [Slot, string][] {
+export function acceptModelSlots({ pair, measure, place, threshold, every, channel }: Filled, reading: Reading): [Slot, string][] {
   const admitted: [Slot, string][] = []
   const add = (id: Slot, value: string | undefined, numbers: string[] = []) => {
     const tokens = numbers.map((number) => reading.free('number').find((token) => token.value === number))

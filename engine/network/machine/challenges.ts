@@ -1,10 +1,10 @@
 import { known } from './columns'
 
 /** Most challenges that are expected in a block. */
-const MOST = 20
+const MAX_CHALLENGES = 20
 
 /** How many workers of `size` are challenged in a block, on average: each every 150 blocks, until that were too many messages for the chain. */
-export const expectedChallenges = (size: number): number => Math.min(MOST, (size * 2) / 300)
+export const expectedChallenges = (size: number): number => Math.min(MAX_CHALLENGES, (size * 2) / 300)
 
 /** Finds the workers whose key, XOR a block’s seed, is not above a target: the published draw, without asking every worker. */
 export class Challenges {

@@ -10,8 +10,8 @@ const ROUND_SECONDS = 600
 /** Workers ask for one of so many prices, and customers bid one. */
 const PRICES = 256
 /** The stake that the cheapest and the dearest worker ask for a vCPU, PHA. */
-const LEAST_PRICE = 10
-const MOST_PRICE = 1000
+const MIN_PRICE = 10
+const MAX_PRICE = 1000
 const CUSTOMERS = 600
 /** Which part of the published vCPUs all customers would use together. */
 const APPETITE = 0.55
@@ -39,14 +39,14 @@ interface Customer {
   bid: number
 }
 
-const priceOf = (step: number): number => LEAST_PRICE + (MOST_PRICE - LEAST_PRICE) * (step / (PRICES - 1)) * (step / (PRICES - 1))
+const priceOf = (step: number): number => MIN_PRICE + (MAX_PRICE - MIN_PRICE) * (step / (PRICES - 1)) * (step / (PRICES - 1))
 
 /**
  * Workers wake and idle with the demand. Simulated customers have work by the hour of their place, and some never pay much; runs of real deployments
  * count too. The workers that ask for least wake first, as many as are wanted at the price of the last of them.
  */
 export class Demand {
-  #load: Load = { supply: 0, demand: 0, used: 0, price: LEAST_PRICE }
+  #load: Load = { supply: 0, demand: 0, used: 0, price: MIN_PRICE }
   /** Workers that ran something since the last round. */
   #ran = new Set<number>()
   readonly #parts: Parts

@@ -15,7 +15,7 @@ export const DECISION_DAYS = STAGES.launch + STAGES.voting + STAGES.enactment
 const PORTIONS = 28
 const IDEA_DIGITS = 3
 /** Whoever watches may vote with this many times the stake of all others, and so outvote them. */
-const MOST_OWN = 2
+const MAX_OWN = 2
 /** By how much a proposal is less than what its proposer would have, so that others may follow. */
 const MODESTY = 0.6
 
@@ -109,7 +109,7 @@ export class Governance {
     const proposal = this.#proposals.find((one) => one.id === id)
     if (proposal?.state !== 'voting')
       throw new Fault('bad_input', `There is no vote on proposal ${id} now.`, { remedy: 'Vote while its vote is open.' })
-    const most = Math.floor((MOST_OWN * this.stake) / MICRO)
+    const most = Math.floor((MAX_OWN * this.stake) / MICRO)
     if (!(Number.isInteger(pha) && pha > 0 && pha <= most))
       throw new Fault('bad_input', `A stake is from 1 to ${most} PHA, not ${pha}.`, { remedy: 'Vote with another stake.' })
     proposal.own = { agrees, micro: pha * MICRO }

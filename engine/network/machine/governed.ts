@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { MICRO } from './ledger'
-import { leastStake, MAX_SCORE, periodsOf, promiseTo, type Rules } from './rules'
+import { MAX_SCORE, minStake, periodsOf, promiseTo, type Rules } from './rules'
 
 const YEAR_SECONDS = 365 * 86_400
 const PERCENT = 0.01
@@ -68,7 +68,7 @@ export function refusalOfChange(
   if (!about(rule).schema.safeParse(to).success) return 'It is a whole number.'
   const next = withRule(rules, rule, to)
   // With two PHA to spare, for stakes are whole.
-  const largest = promiseTo(next, { score: MAX_SCORE, stake: leastStake(next, MAX_SCORE) + 2, factor: 1 })
+  const largest = promiseTo(next, { score: MAX_SCORE, stake: minStake(next, MAX_SCORE) + 2, factor: 1 })
   if (largest > next.Vmax)
     return `The largest machines could not join: their V would begin at ${Math.ceil(largest)} PHA, above the largest V.`
   const { halving, halvingDays } = periodsOf(rules)

@@ -2,7 +2,7 @@ import { cities, regions } from '../cities'
 import type { Random } from '../random'
 import { drawRoster } from '../roster'
 import { known } from './columns'
-import { factorOf, leastStake, MIN_SCORE, promiseTo, type Rules } from './rules'
+import { factorOf, MIN_SCORE, minStake, promiseTo, type Rules } from './rules'
 import { makeWorkers, NEVER } from './workers'
 
 /** Of a hundred machines, how many have so many vCPUs: 23,000 of them have 160,000. */
@@ -67,7 +67,7 @@ export function stakeFor(rules: Rules, score: number, confidence: number, wish: 
   const costs = promiseTo(rules, { score, stake: 0, factor })
   // A PHA less than fits, so that no rounding lifts V above its cap.
   const most = Math.floor((rules.Vmax - costs) / (1 + (rules.Re - 1) * factor)) - 1
-  const least = Math.ceil(leastStake(rules, score))
+  const least = Math.ceil(minStake(rules, score))
   return most < least ? undefined : Math.min(Math.max(wish, least), most)
 }
 

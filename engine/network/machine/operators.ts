@@ -8,7 +8,7 @@ import { holdsStake, NEVER, State } from './workers'
 
 const BENCHMARK_BLOCKS = 50
 /** How long an operator without enough stake waits for some, in blocks. */
-const PATIENCE_BLOCKS = 300
+const TIMEOUT_BLOCKS = 300
 
 /** Operators who register machines, put stake behind them and give them up, and the stakers of their pools. */
 export class Operators {
@@ -47,7 +47,7 @@ export class Operators {
     for (let left = random.times((settings.workers * settings.leavePerDay) / blocksADay); left > 0; left--)
       this.#stop(random.below(workers.state.length))
     for (let left = random.times((this.#parts.accounts.pools * settings.stakesPerDay) / blocksADay); left > 0; left--) this.#moveStake()
-    if (economy.block % PATIENCE_BLOCKS === 0) this.#payOverdue()
+    if (economy.block % TIMEOUT_BLOCKS === 0) this.#payOverdue()
     if (economy.block % Math.ceil(blocksADay) === 0) this.#takeCommissions()
     while (this.#missing > 0 && this.#register()) this.#missing--
     if (this.#coming === 0) return
@@ -64,7 +64,7 @@ export class Operators {
     if (state === State.benchmarking || state === State.ready) {
       // With a revoked processor nobody begins: a new one takes its place.
       if (machines.level[worker] === 0) machines.level[worker] = 1
-      if (!this.stake(worker)) this.#stepAfter(worker, PATIENCE_BLOCKS)
+      if (!this.stake(worker)) this.#stepAfter(worker, TIMEOUT_BLOCKS)
     } else if (state === State.unattested) {
       if (machines.level[worker] === 0) this.#stop(worker)
     } else if (state === State.stopped) {

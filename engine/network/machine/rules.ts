@@ -75,13 +75,13 @@ export function factorOf(level: number): number {
 }
 
 /** The smallest stake of a machine, PHA. */
-export const leastStake = ({ k }: Rules, score: number): number => k * Math.sqrt(score)
+export const minStake = ({ k }: Rules, score: number): number => k * Math.sqrt(score)
 
 /** Why a machine may not begin, or nothing. */
 export function refusalOf(rules: Rules, { score, stake, factor }: { score: number; stake: number; factor: number }): string | undefined {
   const promise = promiseTo(rules, { score, stake, factor })
   if (score < MIN_SCORE) return `Its score is ${score}, and ${MIN_SCORE} is the least.`
-  if (stake < leastStake(rules, score)) return `Its stake is ${stake} PHA, and ${leastStake(rules, score)} PHA is the least for its score.`
+  if (stake < minStake(rules, score)) return `Its stake is ${stake} PHA, and ${minStake(rules, score)} PHA is the least for its score.`
   if (promise > rules.Vmax) return `Its V would be ${promise} PHA, and ${rules.Vmax} PHA is the most.`
   return undefined
 }

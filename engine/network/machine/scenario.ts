@@ -1,10 +1,10 @@
 import * as z from 'zod'
 import { known } from './columns'
 import { Economy } from './economy'
-import { factorOf, leastStake, MAX_SCORE, refusalOf, rulesSchema } from './rules'
+import { factorOf, MAX_SCORE, minStake, refusalOf, rulesSchema } from './rules'
 import { makeWorkers, STATES, type StateName } from './workers'
 
-const MOST_BLOCKS = 10_000_000
+const MAX_BLOCKS = 10_000_000
 const idSchema = z.union([z.string().min(1), z.int()])
 const blockSchema = z.int().min(0).max(2_000_000_000)
 
@@ -43,7 +43,7 @@ export const scenarioSchema = z
   .superRefine(({ params, startBlock, until, workers, events }, { addIssue }) => {
     const say = (path: (string | number)[], message: string) => addIssue({ code: 'custom', path, message })
     const ids = new Set<string | number>()
-    workers.forEach(({ id, P, V, S = leastStake(params, Math.min(P, MAX_SCORE)), confidence }, at) => {
+    workers.forEach(({ id, P, V, S = minStake(params, Math.min(P, MAX_SCORE)), confidence }, at) => {
       const score = Math.min(P, MAX_SCORE)
       const refusal = V === undefined ? refusalOf(params, { score, stake: S, factor: factorOf(confidence) }) : undefined
       if (refusal !== undefined) say(['workers', at], `The network refuses this machine. ${refusal}`)
@@ -51,7 +51,7 @@ export const scenarioSchema = z
       ids.add(id)
     })
     if (until < startBlock) say(['until'], `It ends before it starts, in block ${startBlock}.`)
-    if (until - startBlock > MOST_BLOCKS) say(['until'], `A scenario has up to ${MOST_BLOCKS} blocks.`)
+    if (until - startBlock > MAX_BLOCKS) say(['until'], `A scenario has up to ${MAX_BLOCKS} blocks.`)
     events.forEach(({ block, worker }, at) => {
       if (!ids.has(worker)) say(['events', at, 'worker'], `No worker is called ${JSON.stringify(worker)}.`)
       if (block < startBlock || block > until) say(['events', at, 'block'], `It lies outside blocks ${startBlock} to ${until}.`)
@@ -80,7 +80,7 @@ export function playScenario({ params, startBlock, until, workers, events }: Sce
   const economy = new Economy(makeWorkers(workers.length), params, startBlock)
   const places = new Map(workers.map(({ id }, at) => [id, at]))
   const totals = workers.map(() => ({ payout: 0, treasury: 0 }))
-  workers.forEach(({ P, V, S = leastStake(params, Math.min(P, MAX_SCORE)), confidence }, at) => {
+  workers.forEach(({ P, V, S = minStake(params, Math.min(P, MAX_SCORE)), confidence }, at) => {
     economy.start(at, { score: P, stake: S, confidence, ...(V === undefined ? {} : { value: V }) })
   })
 

@@ -8,7 +8,7 @@ import { isOnline, NEVER, type Workers } from './workers'
 const FEW = 64
 const LONGEST_SPAN = 128
 /** By what part a share may change within a span. A parabola through three points then misses the sum by less than its cube, 1e-11. */
-const MOST_CHANGE = 2e-4
+const MAX_CHANGE = 2e-4
 
 /**
  * The sum of all shares in any block, without a pass over all workers in each. Shares creep: over a span of blocks their sum is a parabola
@@ -143,11 +143,11 @@ export class ShareSum {
   }
 }
 
-/** For how many blocks, a power of two, no share can change by more than {@link MOST_CHANGE}. */
+/** For how many blocks, a power of two, no share can change by more than {@link MAX_CHANGE}. */
 function spanFor({ rho, costK, costB }: Rules): number {
   // A share is at least V and at least 2·0.7·P_t, and P_t at most 1.2·P.
   const most = MAX_PACE * (rho - 1) + (costK + costB / MIN_SCORE) / 1.4
   let span = LONGEST_SPAN
-  while (span > 2 && span * most > MOST_CHANGE) span /= 2
+  while (span > 2 && span * most > MAX_CHANGE) span /= 2
   return span
 }

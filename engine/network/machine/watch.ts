@@ -9,7 +9,7 @@ const QUORUM = 5
 /** Blocks between two reports of a region, where the chain has room for that. */
 const SHORTEST_PERIOD = 4
 /** How often another listener is drawn, where hardly any worker can be one. */
-const MOST_TRIES = 200
+const MAX_TRIES = 200
 
 /**
  * Our rule for noticing dead machines. Every worker shows its listeners a sign of life in each block, off the chain. The listeners stand in other
@@ -60,7 +60,7 @@ export class RegionalWatch {
       const worker = Math.floor((((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32) * this.#states.length)
       // Whoever stands in the region would fall silent with it.
       const outside = this.#groups === 1 || known(this.#regions[worker]) % this.#groups !== group
-      if ((outside && isOnline(this.#states[worker])) || tries === MOST_TRIES) return worker
+      if ((outside && isOnline(this.#states[worker])) || tries === MAX_TRIES) return worker
     }
   }
 }

@@ -40,7 +40,7 @@ export const governanceSchema = z.object({
 })
 export type GovernanceView = z.output<typeof governanceSchema>
 
-const MOST_OVER = 200
+const MAX_OVER = 200
 
 export function governanceOf({ block, governance }: Network): GovernanceView {
   let over = 0
@@ -50,7 +50,7 @@ export function governanceOf({ block, governance }: Network): GovernanceView {
     rules: GOVERNED_RULES.map((rule) => ({ rule, now: governance.now(rule), ...scaleOf(rule) })),
     proposals: governance.proposals
       .toReversed()
-      .filter((proposal) => isUnderWay(proposal) || over++ < MOST_OVER)
+      .filter((proposal) => isUnderWay(proposal) || over++ < MAX_OVER)
       .map((proposal) => {
         const { mood: _, own, ...rest } = proposal
         const { agreed, refused } = tallyOf(proposal)

@@ -4,10 +4,10 @@ import { epochDigest } from '../../committee/epoch-seal'
 import type { DeploymentTerms } from '../../deploy/act'
 import { drawnIndexes } from '../member/verify-terms'
 import type { MemberWorld } from '../member/world'
-import { createMemories, createMemory } from './lru-cache'
+import { createLruCache, createLruCachePerWorld } from './lru-cache'
 
 test('the least recently used is forgotten first, and what fails is not held', async () => {
-  const memory = createMemory<string>(2)
+  const memory = createLruCache<string>(2)
   const made: string[] = []
   const make = (key: string) => {
     made.push(key)
@@ -16,13 +16,13 @@ test('the least recently used is forgotten first, and what fails is not held', a
   for (const key of ['a', 'b', 'a', 'c', 'a', 'b']) expect(memory.once(key, () => make(key))).toBe(key)
   expect(made).toEqual(['a', 'b', 'c', 'b'])
 
-  const answers = createMemory<Promise<string>>(2)
+  const answers = createLruCache<Promise<string>>(2)
   await expect(answers.once('a', () => Promise.reject(new Error('away')))).rejects.toThrow('away')
   expect(await answers.once('a', async () => 'back')).toBe('back')
 })
 
 test('each world has a memory of its own', () => {
-  const memories = createMemories<number>(2)
+  const memories = createLruCachePerWorld<number>(2)
   const [one, other] = [{}, {}]
   expect([memories(one).once('a', () => 1), memories(other).once('a', () => 2), memories(one).get('a')]).toEqual([1, 2, 1])
 })

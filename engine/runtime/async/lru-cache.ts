@@ -1,5 +1,5 @@
 /** What this process need not look up or work out again. It holds up to a number of things, and forgets the least recently used first. */
-export interface Memory<T> {
+export interface LruCache<T> {
   get(key: string): T | undefined
   set(key: string, value: T): void
   delete(key: string): void
@@ -8,10 +8,10 @@ export interface Memory<T> {
   once(key: string, make: () => T): T
 }
 
-export function createMemory<T>(most: number): Memory<T> {
+export function createLruCache<T>(most: number): LruCache<T> {
   // A Map keeps the order in which its keys came: the first is the least recently used.
   const held = new Map<string, T>()
-  const memory: Memory<T> = {
+  const memory: LruCache<T> = {
     get(key) {
       const value = held.get(key)
       if (value === undefined) return undefined
@@ -40,10 +40,10 @@ export function createMemory<T>(most: number): Memory<T> {
 }
 
 /** A memory for each world, store or the like that its things come from. */
-export function createMemories<T>(most: number): (world: object) => Memory<T> {
-  const memories = new WeakMap<object, Memory<T>>()
+export function createLruCachePerWorld<T>(most: number): (world: object) => LruCache<T> {
+  const memories = new WeakMap<object, LruCache<T>>()
   return (world) => {
-    const memory = memories.get(world) ?? createMemory<T>(most)
+    const memory = memories.get(world) ?? createLruCache<T>(most)
     memories.set(world, memory)
     return memory
   }

@@ -2,14 +2,14 @@ import { Fault } from '../../../bricks/kit'
 import { createPause } from './pause'
 
 /** Something that is done again and again. */
-export interface Repeating {
+export interface PollLoop {
   /** Ends its rest. */
   kick(): void
   stop(): Promise<void>
 }
 
 /** Repeats a turn, which says how long to rest after it, ms. What fails is said, and followed by a rest of `failedMs`. */
-export function repeat(turn: (signal: AbortSignal) => Promise<number>, say: (message: string) => void, failedMs = 2_000): Repeating {
+export function startPollLoop(turn: (signal: AbortSignal) => Promise<number>, say: (message: string) => void, failedMs = 2_000): PollLoop {
   const stopping = new AbortController()
   const pause = createPause()
   async function run() {

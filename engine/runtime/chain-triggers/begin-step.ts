@@ -1,6 +1,6 @@
 import { formatDuration, type SightedBlock } from '../../../bricks/kit'
 import { type Blocks, blockBefore, finalBlock, needBlock } from '../../chain-watch/blocks'
-import type { Place } from '../../chain-watch/place'
+import type { WatchCursor } from '../../chain-watch/place'
 import type { PlannedWatch } from '../../chain-watch/sighting'
 import type { ChainCursor } from '../../world'
 import { skippedRun } from '../runs/new-run'
@@ -38,7 +38,7 @@ async function firstPlace(
   { place, sinceMs, changedMs }: ChainCursor,
   { digest }: PlannedWatch,
   nowMs: number,
-): Promise<Place> {
+): Promise<WatchCursor> {
   const head = await needBlock(blocks, 'latest')
   // The clock of a chain for trials may have been set ahead.
   const aheadMs = head.timeMs - nowMs > BREAK_MS ? head.timeMs - nowMs : 0

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { ChainReader } from '../../chain-watch/reader'
-import { type Repeating, repeat } from '../async/poll-loop'
+import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { createLookout } from './poll-chain'
 import { createSecondSearch } from './search-again'
 import { createStarter } from './start-runs'
@@ -20,11 +20,11 @@ const START_MS = { least: 25, most: 1_000, idle: 10_000 }
  * Follows one chain for all deployments that it wakes. One engine leads: it looks and starts runs, and when it dies another takes over. Each
  * searches again behind it. A kick says that deployments have changed.
  */
-export function followChain(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): Repeating {
+export function followChain(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): PollLoop {
   const say = (message: string) => world.log(`Following ${chain}: ${message}`, { chain })
-  let leading: Repeating | undefined
+  let leading: PollLoop | undefined
 
-  const leads = repeat(async (signal) => {
+  const leads = startPollLoop(async (signal) => {
     const lease = await world.store.tryLead(`follow:${chain}`)
     if (!lease) return LEAD_AGAIN_MS
     leading = lead(world, readerOn, chain, say)
@@ -39,7 +39,7 @@ export function followChain(world: FollowWorld, readerOn: (chain: string) => Cha
   }, say)
 
   const searchAgain = createSecondSearch(world, readerOn(chain))
-  const searches = repeat(
+  const searches = startPollLoop(
     (signal) =>
       searchAgain(signal).then(() => {
         leading?.kick()
@@ -52,7 +52,7 @@ export function followChain(world: FollowWorld, readerOn: (chain: string) => Cha
   return { kick: () => leading?.kick(), stop: async () => void (await Promise.all([leads.stop(), searches.stop()])) }
 }
 
-function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string, say: (message: string) => void): Repeating {
+function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string, say: (message: string) => void): PollLoop {
   const trail = createTrail(readerOn(chain))
   const lookout = createLookout(world, trail)
   const startNext = createStarter(world, readerOn, chain)
@@ -60,14 +60,14 @@ function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chai
   let restMs = START_MS.least
   let last = { height: -1, atMs: Number.NEGATIVE_INFINITY, isBehind: false }
 
-  const starts = repeat(async () => {
+  const starts = startPollLoop(async () => {
     const started = await startNext()
     full = started.full
     restMs = started.hasMoved ? START_MS.least : Math.min(1.5 * restMs, START_MS.most)
     return started.isWaiting ? restMs : START_MS.idle
   }, say)
 
-  const looks = repeat(async () => {
+  const looks = startPollLoop(async () => {
     const atMs = performance.now()
     const settings = world.chains.get(chain)?.settings
     const everyMs = Math.min(Math.max(settings?.blockTimeMs ?? trail.blockMs, LOOK_MS.least), LOOK_MS.most)

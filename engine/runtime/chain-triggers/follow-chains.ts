@@ -3,7 +3,7 @@ import { readerOf } from '../../chain-watch/reader'
 import { chainOver } from '../../observe/chain-reads'
 import { OLDEST_DUE_MS } from '../../schedule/due'
 import type { Http } from '../../world'
-import { type Repeating, repeat } from '../async/poll-loop'
+import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { followChain } from './follow-chain'
 import type { FollowWorld } from './world'
 
@@ -14,8 +14,8 @@ const APART_MS = 50
 const FORGET_EVERY_MS = 3_600_000
 
 /** Follows the chains that wake deployments, and no other, until stopped. A kick says that deployments have changed. */
-export function keepFollowing(world: FollowWorld, http: Http): Repeating {
-  const followed = new Map<string, Repeating>()
+export function startChainTriggers(world: FollowWorld, http: Http): PollLoop {
+  const followed = new Map<string, PollLoop>()
   const readerOn = (chain: string) => readerOf(chainOver(http), chain)
   let forgotMs = Number.NEGATIVE_INFINITY
 
@@ -32,7 +32,7 @@ export function keepFollowing(world: FollowWorld, http: Http): Repeating {
     return UNANNOUNCED_MS
   }
 
-  const turns = repeat(turn, (message) => world.log(`Following chains: ${message}`))
+  const turns = startPollLoop(turn, (message) => world.log(`Following chains: ${message}`))
   return {
     kick: turns.kick,
     async stop() {

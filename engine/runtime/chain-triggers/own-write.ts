@@ -13,7 +13,7 @@ import type { FollowWorld } from './world'
 const DELIVERIES = (['Settled', 'Redelivered'] as const).map((name) => toEventSelector(getAbiItem({ abi: oracleAnchorAbi, name })))
 
 /** So many runs are followed back. */
-const MOST_CAUSES = 16
+const MAX_CAUSES = 16
 
 interface Woken {
   deployment: Hex
@@ -27,7 +27,7 @@ export async function findOwnWrite(world: FollowWorld, readerOn: (chain: string)
   for (const woken of line) {
     for (const [, deployment, id] of await deliveriesBehind(world, readerOn, woken)) {
       if (id && deployment === first.deployment) return id
-      const run = id && line.length < MOST_CAUSES ? await world.store.run(id) : null
+      const run = id && line.length < MAX_CAUSES ? await world.store.run(id) : null
       const { data: sighting } = sightingSchema.safeParse(run?.input)
       if (run && sighting) line.push({ deployment: run.deploymentId, version: run.version, sighting })
     }

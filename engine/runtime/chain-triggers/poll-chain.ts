@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { createLogSearch, FilterRefused } from '../../chain-watch/search-logs'
 import type { ChainCursor, CursorChange } from '../../world'
 import { inBatches } from '../async/in-batches'
-import { fewAtOnce } from '../async/map-concurrent'
+import { mapConcurrent } from '../async/map-concurrent'
 import { beginStep } from './begin-step'
 import { ofKind, searchedTogether, stepBlocks, stepEvents, stepState } from './take-step'
 import type { Trail } from './trail'
@@ -57,7 +57,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
     const steps: Step[] = []
     const stepped: Stepped[] = []
     const failures: Change[] = []
-    await fewAtOnce(due, (cursor) =>
+    await mapConcurrent(due, (cursor) =>
       beginStep(world, trail, cursor).then(
         (step) => void steps.push(step),
         (error) => void failures.push(failed(cursor, error, false, nowMs)),
@@ -75,8 +75,8 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
     const events = ofKind('event', steps)
     for (const step of events) if (step.place.block.number >= step.final.number) stepped.push({ step, place: step.place, sighted: [] })
     for (const some of searchedTogether(events, search)) await attempt(some, stepEvents(trail, search, some, nowMs))
-    await fewAtOnce(ofKind('block', steps), (step) => attempt([step], stepBlocks(trail, step, nowMs)))
-    await fewAtOnce(ofKind('state', steps), (step) => attempt([step], stepState(trail, step, nowMs)))
+    await mapConcurrent(ofKind('block', steps), (step) => attempt([step], stepBlocks(trail, step, nowMs)))
+    await mapConcurrent(ofKind('state', steps), (step) => attempt([step], stepState(trail, step, nowMs)))
     return { stepped, failures }
   }
 

@@ -3,8 +3,8 @@ import { Fault } from '../../../bricks/kit'
 import type { ChainReader } from '../../chain-watch/reader'
 import { isKeyOf, type PlannedWatch, whyUnwanted } from '../../chain-watch/sighting'
 import type { NextSighted } from '../../world'
-import { createMemory } from '../async/lru-cache'
-import { fewAtOnce } from '../async/map-concurrent'
+import { createLruCache } from '../async/lru-cache'
+import { mapConcurrent } from '../async/map-concurrent'
 import { newRun, type Skip, skippedRun } from '../runs/new-run'
 import { createMinuteCounts } from '../use-cases/minute-counts'
 import { findOwnWrite } from './own-write'
@@ -27,7 +27,7 @@ export interface Started {
 export function createStarter(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): () => Promise<Started> {
   const { store, clock } = world
   const counts = createMinuteCounts()
-  const failed = createMemory<{ restMs: number; atMs: number }>(10_000)
+  const failed = createLruCache<{ restMs: number; atMs: number }>(10_000)
 
   async function start(next: NextSighted): Promise<boolean> {
     const { deployment, version, key, sighting } = next
@@ -55,7 +55,7 @@ export function createStarter(world: FollowWorld, readerOn: (chain: string) => C
   return async () => {
     const waiting = await store.nextSighted(chain)
     let hasMoved = false
-    await fewAtOnce(waiting, async (next) => {
+    await mapConcurrent(waiting, async (next) => {
       const { restMs = 0, atMs = 0 } = failed.get(next.deployment) ?? {}
       if (performance.now() < atMs + restMs) return
       try {

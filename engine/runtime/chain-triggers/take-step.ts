@@ -8,7 +8,7 @@ import type { Trail } from './trail'
 import { type Step, type Stepped, toSighted } from './world'
 
 /** So many blocks are fetched in one step at the most. */
-const MOST_BLOCKS = 50
+const MAX_BLOCKS = 50
 /** So many are searched again with the newest: a node that is behind says that there is nothing in blocks that it has not got. */
 const OVERLAP = 8
 
@@ -37,7 +37,7 @@ export async function stepEvents(trail: Trail, search: LogSearch, steps: readonl
     ),
   }))
   const numbers = new Set(found.flatMap(({ events }) => events.map(({ at }) => at.blockNumber)))
-  const end = await needBlock(trail, [...numbers].sort((a, b) => a - b)[MOST_BLOCKS] ?? searched.to)
+  const end = await needBlock(trail, [...numbers].sort((a, b) => a - b)[MAX_BLOCKS] ?? searched.to)
 
   const stepped: Stepped[] = []
   for (const { step, events } of found) {
@@ -77,7 +77,7 @@ export async function stepBlocks(trail: Trail, step: Step<BlockWatch>, nowMs: nu
   for (let number = first; number <= final.number; number += watch.everyBlocks) {
     const block = await needBlock(trail, number)
     sighted.push(toSighted(step, { kind: 'block', block }, nowMs))
-    if (sighted.length === MOST_BLOCKS) return { step, sighted, place: { ...place, block } }
+    if (sighted.length === MAX_BLOCKS) return { step, sighted, place: { ...place, block } }
   }
   return { step, sighted, place: final.number > place.block.number ? { ...place, block: final } : place }
 }

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { BlockName, ChainReader, Header } from '../../chain-watch/reader'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 
 /** A chain as all its deployments share it. */
 export interface Trail extends ChainReader {
@@ -14,9 +14,9 @@ export interface Trail extends ChainReader {
 
 /** Remembers the blocks of a chain, and finds out when they were replaced. */
 export function createTrail(reader: ChainReader): Trail {
-  const kept = createMemory<Header>(2_000)
-  const asked = createMemory<{ header: Promise<Header | null> }>(10_000)
-  const readings = createMemory<{ reading: Promise<Hex> }>(10_000)
+  const kept = createLruCache<Header>(2_000)
+  const asked = createLruCache<{ header: Promise<Header | null> }>(10_000)
+  const readings = createLruCache<{ reading: Promise<Hex> }>(10_000)
   const tips = new Map<BlockName, Header>()
   let apartMs = [0, 0, 0, 0]
 

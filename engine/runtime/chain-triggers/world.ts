@@ -1,5 +1,5 @@
 import type { ChainWatch, SightedBlock, Sighting } from '../../../bricks/kit'
-import type { Place } from '../../chain-watch/place'
+import type { WatchCursor } from '../../chain-watch/place'
 import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../chain-watch/sighting'
 import type { ChainCursor, Following, NewRun, Sighted } from '../../world'
 import { requireTrigger } from '../runs/bundle-start'
@@ -15,7 +15,7 @@ export interface Step<Watch extends ChainWatch = ChainWatch> {
   watch: PlannedWatch & Watch
   /** The newest block that counts for it. */
   final: SightedBlock
-  place: Place
+  place: WatchCursor
   /** Tells of the blocks that were left out to get to `place`. */
   gap?: NewRun | undefined
 }
@@ -23,7 +23,7 @@ export interface Step<Watch extends ChainWatch = ChainWatch> {
 /** How far it got, and what it found on the way. */
 export interface Stepped {
   step: Step
-  place: Place
+  place: WatchCursor
   sighted: Sighted[]
 }
 

@@ -14,7 +14,7 @@ export interface Answered<Answer> {
 }
 
 /** A member that gives no answer, and when it said so. */
-export interface Refusal {
+export interface MemberRefusal {
   worker: WorkerCard
   fault: Fault
   atMs: number
@@ -23,7 +23,7 @@ export interface Refusal {
 /** What members have said so far. */
 export interface Asked<Answer> {
   readonly answers: readonly Answered<Answer>[]
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly MemberRefusal[]
   /** Asked and at work. */
   readonly working: number
   /** Failed, and about to be asked again. */
@@ -43,7 +43,7 @@ export function askMembers<Answer>(
   ask: (worker: WorkerCard) => Promise<Answer>,
 ): Asked<Answer> {
   const answers: Answered<Answer>[] = []
-  const refusals: Refusal[] = []
+  const refusals: MemberRefusal[] = []
   const troubles = new Map<WorkerCard, Fault>()
   const stopping = new AbortController()
   setMaxListeners(members.length, stopping.signal)

@@ -5,13 +5,13 @@ import type { Attestation, Outcome } from '../../attest/attestation'
 import { dueEffects, type TailResult } from '../../attest/evaluate-tail'
 import type { NewRunEvent } from '../../record/events'
 import type { RunChange } from '../../world'
-import { steadyClock } from '../async/monotonic-clock'
+import { monotonicClock } from '../async/monotonic-clock'
 import { digestsOf } from '../member/attest'
 import { endRun, joinSentences, statesOf } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import type { RuntimeWorld } from '../world'
-import { type Answered, type Asked, askMembers, commonReason, countLate, describeLate, type Refusal, slowRemedy } from './ask-members'
+import { type Answered, type Asked, askMembers, commonReason, countLate, describeLate, type MemberRefusal, slowRemedy } from './ask-members'
 import { effectsOf } from './effect'
 import { accuse } from './equivocation'
 import type { SharedTask } from './member-task'
@@ -62,8 +62,8 @@ export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: Sha
 
 /** Members sign for a set as long as its report is good, and those at work are waited for until then. */
 async function untilQuorum(world: RuntimeWorld, { terms }: PreparedRun, asked: Asked<Attestation[]>, agreement: Agreement, need: number) {
-  const nowMs = steadyClock(world.clock)
-  const deadlineMs = nowMs() + world.patience.attestMs
+  const nowMs = monotonicClock(world.clock)
+  const deadlineMs = nowMs() + world.timeouts.attestMs
   const endMs = Math.max(deadlineMs, agreement.nowMs + terms.validityMs)
   while (asked.answers.length < need && countLate(asked) > 0 && nowMs() < endMs) await asked.changed(Math.min(endMs - nowMs(), lookAgainMs))
   for (const untilMs = nowMs() + companyMs; asked.working > 0 && nowMs() < untilMs; ) await asked.changed(untilMs - nowMs())
@@ -86,7 +86,7 @@ const differs = (): Fault =>
 const receivedEvents = ({ answer, atMs }: Answered<Attestation[]>): NewRunEvent[] =>
   answer.map(({ worker, slot, digest, signature }) => ({ type: 'attestation.received', data: { worker, slot, digest, signature }, atMs }))
 
-const refusalEvent = ({ worker, fault, atMs }: Refusal): NewRunEvent[] =>
+const refusalEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
   fault.code === 'worker_silent'
     ? []
     : [{ type: 'observation.rejected', data: { worker: worker.address, reason: `Does not attest: ${fault.message}` }, atMs }]

@@ -8,7 +8,7 @@ import { eventDataSchemas, type NewRunEvent } from '../../record/events'
 import type { MemberObservation, RunRecord } from '../../world'
 import type { basisOf } from '../runs/basis'
 import type { RuntimeWorld } from '../world'
-import type { Answered, Refusal } from './ask-members'
+import type { Answered, MemberRefusal } from './ask-members'
 
 /** What a member says, believed as far as it fits the run and its own signature. @throws {Fault} `observation_unfit`. */
 export function checkedObservation(
@@ -52,5 +52,5 @@ export function receivedEvent({ answer: { body, hash, worker, trace, tookMs }, a
 }
 
 /** Why a member’s answer does not count. Silence says nothing. */
-export const rejectedEvent = ({ worker, fault, atMs }: Refusal): NewRunEvent[] =>
+export const rejectedEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
   fault.code === 'worker_silent' ? [] : [{ type: 'observation.rejected', data: { worker: worker.address, reason: fault.message }, atMs }]

@@ -7,7 +7,7 @@ import type { RuntimeWorld } from '../world'
  * What members get however soon the next run is due, ms: what they see is as fresh as when they look, and a run given up would only be followed by
  * one that is as slow. Runs that must not overlap are kept apart where they start.
  */
-const leastMs = 300_000
+const minMs = 300_000
 
 /** What the time for a run’s answers follows from; times are Unix ms. */
 export interface AnswerTimes {
@@ -26,7 +26,7 @@ export interface AnswerTimes {
  */
 export function answerBy({ askedMs, nextMs, validityMs, firstSeenMs }: AnswerTimes): number {
   const untilNextMs = nextMs === null ? Number.POSITIVE_INFINITY : nextMs - askedMs
-  const byTrigger = askedMs + Math.min(validityMs, Math.max(untilNextMs, leastMs))
+  const byTrigger = askedMs + Math.min(validityMs, Math.max(untilNextMs, minMs))
   return firstSeenMs === undefined ? byTrigger : Math.min(byTrigger, firstSeenMs + 2 * MAX_SKEW_MS)
 }
 

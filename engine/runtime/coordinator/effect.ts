@@ -15,7 +15,7 @@ import { memberTask } from './member-task'
 export const attested: readonly RunStatus[] = ['settling', 'settled', 'partly_settled', 'skipped', 'failed']
 const longestDelayMs = 60_000
 /** How many attempts may fail for reasons that pass before an effect is given up. */
-const mostTries = 8
+const maxTries = 8
 
 /** Rows of a run’s effects, for the transaction that makes them due. */
 export const effectsOf = (steps: readonly string[]): Pick<RunChange, 'effects'> =>
@@ -46,7 +46,7 @@ export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): 
   return left.length > 0 ? Math.min(...left) : null
 }
 
-const delayMs = ({ patience }: RuntimeWorld, tries: number): number => Math.min(patience.effectMs * 2 ** (tries - 1), longestDelayMs)
+const delayMs = ({ timeouts }: RuntimeWorld, tries: number): number => Math.min(timeouts.effectMs * 2 ** (tries - 1), longestDelayMs)
 
 /**
  * Has one member perform an effect, and writes down what came of it. Between the two a crash may fall; then it is performed again, by the same
@@ -81,7 +81,7 @@ async function putOff(
   { code, message, remedy, retry }: Fault,
 ): Promise<number | null> {
   const { step, tries, worker } = failure
-  if (tries >= mostTries || (!retry && code !== 'worker_silent' && tries > run.prepared.committee.f)) {
+  if (tries >= maxTries || (!retry && code !== 'worker_silent' && tries > run.prepared.committee.f)) {
     await write(world, run.id, { ...failure, status: 'failed', detail: message }, [
       { type: 'effect.failed', data: { node: step, worker, code, message, remedy, tries } },
     ])

@@ -15,7 +15,7 @@ import {
   untilEnded,
 } from '../testing/installation.fixture'
 import { type EngineChild, spawnEngine } from '../testing/spawn-engine.fixture'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 import { memberFor } from './effect'
 
 interface Told {
@@ -42,7 +42,7 @@ beforeEach(async () => {
       response.writeHead(status(told.length)).end(answer)
     })
   })
-  installation = await openInstallation({ allow: [], patience: { ...defaultPatience, effectMs: 50 } })
+  installation = await openInstallation({ allow: [], timeouts: { ...defaultTimeouts, effectMs: 50 } })
   installation.settings.allow.push(hook.host, installation.source.host)
 })
 

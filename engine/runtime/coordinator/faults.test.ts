@@ -14,12 +14,12 @@ import {
   readerOf,
   untilEnded,
 } from '../testing/installation.fixture'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 
 const honest = 1999.25
 
 async function runWith(faults: FaultPlan, n: number) {
-  const installation = await openInstallation({ faults, lagMs: 4_000, patience: { ...defaultPatience, observeMs: 3_000, graceMs: 200 } })
+  const installation = await openInstallation({ faults, lagMs: 4_000, timeouts: { ...defaultTimeouts, observeMs: 3_000, graceMs: 200 } })
   const { engine, source } = installation
   await engine.start()
   const deployment = await deployGraph(installation, feedGraph(source.origin), n)

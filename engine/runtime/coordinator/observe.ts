@@ -2,7 +2,7 @@ import { agreeOn } from '../../agree/agree-on'
 import type { Agreement } from '../../agree/agreement'
 import type { Observation } from '../../observe/observation'
 import type { MemberObservation, RunChange } from '../../world'
-import { steadyClock } from '../async/monotonic-clock'
+import { monotonicClock } from '../async/monotonic-clock'
 import { TIME_SLACK_MS } from '../member/time-limit'
 import { advance } from '../runs/advance'
 import { basisOf } from '../runs/basis'
@@ -29,7 +29,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
   const { run, bundle, deployment } = loaded
   const { committee } = run.prepared
   const { n, f, q } = committee
-  const nowMs = steadyClock(world.clock)
+  const nowMs = monotonicClock(world.clock)
   const stored = run.status === 'observing' ? await world.store.observations(run.id) : []
   const { secrets } = bundle.content.permissions
   if (secrets && run.status === 'due') await world.store.markSecretsUsed(deployment.owner, secrets, nowMs())
@@ -37,7 +37,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
   const basis = basisOf(task)
   const heard = new Set(stored.map(({ body }) => body.worker))
   const askedMs = nowMs()
-  const deadlineMs = askedMs + world.patience.observeMs
+  const deadlineMs = askedMs + world.timeouts.observeMs
   const asked = askMembers(
     committee.members.filter(({ address }) => !heard.has(address)),
     nowMs,
@@ -58,7 +58,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
       const isOver = countLate(asked) === 0 || atMs >= endMs
       if (await log.isUnseen(atMs >= deadlineMs)) return null
       if (observations.length >= q) quorumMs ??= atMs
-      const graceMs = quorumMs === undefined ? Number.POSITIVE_INFINITY : quorumMs + world.patience.graceMs - atMs
+      const graceMs = quorumMs === undefined ? Number.POSITIVE_INFINITY : quorumMs + world.timeouts.graceMs - atMs
       if (isOver || (graceMs <= 0 && observations.length > judged)) {
         judged = observations.length
         const result = judge(observations)

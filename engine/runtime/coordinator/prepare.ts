@@ -2,7 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import { type Committee, quorumOf, type WorkerCard } from '../../committee/committee'
 import { findBrick } from '../../compile/resolve'
 import type { EpochSeal, Prepared } from '../../world'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { endRun } from '../runs/finish'
 import type { LoadedRun, LoadedVersion, PreparedRun } from '../runs/load'
 import { resolveTargets } from '../runs/targets'
@@ -52,8 +52,8 @@ async function fix(world: RuntimeWorld, { run, deployment, bundle, terms, versio
 }
 
 /** Versions of signer sets by chain; the number of one that is there never changes. */
-const sets = createMemories<Promise<Record<string, number>>>(5_000)
-const committees = createMemories<Promise<Committee>>(1_000)
+const sets = createLruCachePerWorld<Promise<Record<string, number>>>(5_000)
+const committees = createLruCachePerWorld<Promise<Committee>>(1_000)
 
 function committeeOf(
   world: RuntimeWorld,

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import type { RunRecord } from '../../world'
 import type { RuntimeWorld } from '../world'
-import { workOnRuns } from './run-queue'
+import { startRunQueue } from './run-queue'
 
 /** Drives one run whose first look at the database fails so; gives how the run was ended, if it was. */
 async function endAfter(fault: Fault): Promise<unknown> {
@@ -13,7 +13,7 @@ async function endAfter(fault: Fault): Promise<unknown> {
   const store = new Proxy({}, { get: (_, name) => ({ advance, run: async () => null })[String(name)] ?? refuse })
   const world = { store, clock: { nowMs: () => 0 }, log: () => {} } as unknown as RuntimeWorld
   const runs = [run]
-  const work = workOnRuns(world, { take: async () => runs.splice(0), leave: () => {}, close: async () => {} })
+  const work = startRunQueue(world, { take: async () => runs.splice(0), leave: () => {}, close: async () => {} })
   await vi.waitFor(() => expect(refuse).toHaveBeenCalled())
   await sleep(300)
   await work.stop()
@@ -37,7 +37,7 @@ test('while requests queue up a handful of runs is begun, and behind slow ones t
     if (most > 0) begun.push(most)
     return Array.from({ length: most }, () => ({ id: '0x01', deploymentId: '0x02', version: 1 }) as unknown as RunRecord)
   }
-  const work = workOnRuns(world, { take, leave: () => {}, close: async () => {} })
+  const work = startRunQueue(world, { take, leave: () => {}, close: async () => {} })
   await vi.waitUntil(() => begun.length >= 3, { timeout: 30_000 })
   end()
   await work.stop()

@@ -9,17 +9,17 @@ import type { RuntimeWorld } from '../world'
 import { drive } from './drive'
 
 /** Runs that a process drives side by side. */
-const atOnce = 96
+const MAX_CONCURRENT_RUNS = 96
 /** The same while requests queue up before a host’s limit, and the most that begin at one look: what they ask shows only then. */
 const handful = 16
 const few = 4
 const apartMs = 80
 /** One that takes longer waits for its sources, and others may begin meanwhile. */
-const patientMs = 1_000
+const RELEASE_SLOT_AFTER_MS = 1_000
 /** Under strain it waits for this process, and more runs would only make sources seem slow: it keeps its place for up to so long. */
-const strainedMs = 15_000
+const RELEASE_SLOT_WHEN_OVERLOADED_MS = 15_000
 /** Runs under way in all, with those that wait. */
-const mostHeld = 400
+const maxHeld = 400
 /** How often runs are looked for that nobody announced: those of a process that died, and those put off. */
 const lookEveryMs = 850
 const firstDelayMs = 200
@@ -28,7 +28,7 @@ const longestDelayMs = 3_000
 const handBackMs = 2_000
 
 /** Drives runs until stopped. */
-export interface Work {
+export interface RunQueue {
   /** Looks for runs at once. */
   kick(): void
   /** Takes no new run, and ends after those under way. */
@@ -36,10 +36,10 @@ export interface Work {
 }
 
 /** Takes the runs that something is to be done for, as many as this process can drive well, and shares them with other engines. */
-export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
+export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
   const stopping = new AbortController()
   // All that are under way may wait for the same trouble to pass.
-  setMaxListeners(mostHeld, stopping.signal)
+  setMaxListeners(maxHeld, stopping.signal)
   const under = new Set<Promise<void>>()
   let busy = 0
   const pause = createPause()
@@ -52,14 +52,14 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
       isBusy = false
       busy--
       // Several that are done are followed together, so that a look is worth its while.
-      if (busy <= atOnce - handful) pause.end()
+      if (busy <= MAX_CONCURRENT_RUNS - handful) pause.end()
     }
     const beganMs = performance.now()
-    const patience = setInterval(() => {
-      if (!world.strain?.() || performance.now() - beganMs > strainedMs) rest()
-    }, patientMs)
+    const timeouts = setInterval(() => {
+      if (!world.overload?.() || performance.now() - beganMs > RELEASE_SLOT_WHEN_OVERLOADED_MS) rest()
+    }, RELEASE_SLOT_AFTER_MS)
     await driveOn(run)
-    clearInterval(patience)
+    clearInterval(timeouts)
     const members = await loadVersion(world, run.deploymentId, run.version).then(
       ({ terms }) => terms.committee.n,
       () => 1,
@@ -114,9 +114,9 @@ export function workOnRuns(world: RuntimeWorld, claims: Claims): Work {
       const restMs = busy >= few ? lookedMs + apartMs - performance.now() : 0
       if (restMs > 0) await sleep(restMs)
       lookedMs = performance.now()
-      const room = (world.strain?.() === 'turns' ? handful : atOnce) - busy
+      const room = (world.overload?.() === 'turns' ? handful : MAX_CONCURRENT_RUNS) - busy
       // Slow runs of one owner must not shut out whoever is next in the queue.
-      const free = Math.min(Math.max(room, lookedMs - takenMs > lookEveryMs / 2 ? 1 : 0), mostHeld - under.size, handful)
+      const free = Math.min(Math.max(room, lookedMs - takenMs > lookEveryMs / 2 ? 1 : 0), maxHeld - under.size, handful)
       try {
         const taken = await claims.take(free, world.clock.nowMs())
         if (taken.length > 0) takenMs = lookedMs

@@ -18,10 +18,10 @@ import {
   readerOf,
   untilEnded,
 } from '../testing/installation.fixture'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 
 let installation: Installation | undefined
-const patience = { ...defaultPatience, observeMs: 15_000 }
+const timeouts = { ...defaultTimeouts, observeMs: 15_000 }
 
 afterEach(async () => {
   await installation?.close()
@@ -29,7 +29,7 @@ afterEach(async () => {
 })
 
 test('a value that has not moved is not written, and the reason says so; the state it starts from carries its committee’s signatures', async () => {
-  installation = await openInstallation({ patience })
+  installation = await openInstallation({ timeouts })
   const { engine, source, setPrice } = installation
   await engine.start()
   const deployment = await deployGraph(installation, guardedGraph(source.origin), 4)
@@ -54,7 +54,7 @@ test('a value that has not moved is not written, and the reason says so; the sta
 })
 
 test('runs that follow one another: another one is refused while one is under way', async () => {
-  installation = await openInstallation({ patience, faults: { lag: 4 }, lagMs: 3_000 })
+  installation = await openInstallation({ timeouts, faults: { lag: 4 }, lagMs: 3_000 })
   const { engine, source } = installation
   await engine.start()
   const deployment = await deployGraph(installation, guardedGraph(source.origin), 4)
@@ -64,7 +64,7 @@ test('runs that follow one another: another one is refused while one is under wa
 })
 
 test('a settlement whose block is replaced is noticed by its hash, sent again, and settles', async () => {
-  installation = await openInstallation({ patience })
+  installation = await openInstallation({ timeouts })
   const { engine, source } = installation
   await engine.start()
   const deployment = await deployGraph(installation, feedGraph(source.origin), 4)
@@ -86,7 +86,7 @@ test('a settlement whose block is replaced is noticed by its hash, sent again, a
 })
 
 test('of many settlements signed at once, each mined in a block of its own, none is taken for stuck and paid for again', async () => {
-  installation = await openInstallation({ patience, requestsPerHost: 1_000 })
+  installation = await openInstallation({ timeouts, requestsPerHost: 1_000 })
   const { engine, source, settings, owner } = installation
   await engine.start()
   const deployment = await deployGraph(installation, feedGraph(source.origin), 4)
@@ -101,7 +101,7 @@ test('of many settlements signed at once, each mined in a block of its own, none
 })
 
 test('a relayer without funds stops nothing but the settlement, says which account needs them, and goes on once it has them', async () => {
-  installation = await openInstallation({ patience })
+  installation = await openInstallation({ timeouts })
   const { engine, source, anvil, settings } = installation
   await engine.start()
   const [relayer] = await engine.relayers()

@@ -4,7 +4,7 @@ import { openCoordinator, type TestCoordinator } from '../member/coordinator.fix
 import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
 import { noAnswer } from '../member/observe'
 import { deployGraph, guardedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 
 let installation: Installation | undefined
 afterEach(async () => {
@@ -16,7 +16,7 @@ test('members that have not answered by the deadline are waited for while their 
   timeout: 180_000,
 }, async () => {
   installation = await openInstallation({
-    patience: { ...defaultPatience, observeMs: 1_000, attestMs: 1 },
+    timeouts: { ...defaultTimeouts, observeMs: 1_000, attestMs: 1 },
     faults: { lag: 4 },
     lagMs: 4_000,
   })
@@ -51,7 +51,7 @@ describe('a run whose members do not answer', () => {
     const observed = observeRun(coordinator, run)
     await coordinator.pass(20_000)
     // Real time passes as well, so that who waits looks again.
-    await sleep(defaultPatience.observeMs + 500)
+    await sleep(defaultTimeouts.observeMs + 500)
     expect((await world.store.run(run))?.status).toBe('observing')
     await coordinator.pass(120_000)
     await observed

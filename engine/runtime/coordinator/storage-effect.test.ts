@@ -14,7 +14,7 @@ import {
   pressRun,
   untilEnded,
 } from '../testing/installation.fixture'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 
 const ACCESS_KEY = 'AKIA0123456789PLANTED'
 const SECRET_KEY = 'pl4nted/Stor4ge+Secret/Key0123456789'
@@ -52,7 +52,7 @@ beforeEach(async () => {
       response.writeHead(200).end()
     })
   })
-  installation = await openInstallation({ allow: [store.host], patience: { ...defaultPatience, effectMs: 50 } })
+  installation = await openInstallation({ allow: [store.host], timeouts: { ...defaultTimeouts, effectMs: 50 } })
   installation.settings.allow.push(installation.source.host)
 })
 

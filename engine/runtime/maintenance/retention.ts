@@ -14,7 +14,7 @@ const signaturesMs = 2 * 86_400_000
 /** The operator looks back on a month at most. */
 const usageMs = 31 * 86_400_000
 const lookMs = 60_000
-const leastRestMs = 50
+const minRestMs = 50
 const steadyMs = 3_600_000
 /** A clock that is set right now and then moves by less. */
 const jumpMs = 60_000
@@ -43,7 +43,7 @@ export function keepClearing(
     const cleared = keepsAll(rule) ? 0 : await store.clearRuns(rule, nowMs, runsAStep)
     if (cleared < runsAStep) await store.forgetUsage(nowMs - usageMs)
     // A busy database is left alone for longer.
-    return words + signatures + cleared === 0 ? everyMs : Math.max(leastRestMs, 3 * (performance.now() - beganMs))
+    return words + signatures + cleared === 0 ? everyMs : Math.max(minRestMs, 3 * (performance.now() - beganMs))
   }
   const run = async () => {
     let restMs = everyMs

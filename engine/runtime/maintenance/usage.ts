@@ -3,7 +3,7 @@ import { createPause } from '../async/pause'
 import type { RuntimeWorld } from '../world'
 
 /** Counts what runs have used, now and then and many at once, until stopped. What has piled up is counted in steps, a fifth of the time. */
-export function keepCounting({ store, log }: Pick<RuntimeWorld, 'store' | 'log'>, everyMs = 60_000): { stop(): Promise<void> } {
+export function startUsageCounter({ store, log }: Pick<RuntimeWorld, 'store' | 'log'>, everyMs = 60_000): { stop(): Promise<void> } {
   const pause = createPause()
   let isStopped = false
   /** One step, and how long to rest after it. */

@@ -3,7 +3,7 @@ import { refuse } from './refuse'
 import { verifyOwner } from './verify-terms'
 import type { MemberWorld } from './world'
 
-const mostKept = 5_000
+const maxKept = 5_000
 
 /** What each worker was last found to have been shown: the journal is written to only when something is newer, and after a start. */
 const known = new WeakMap<object, Map<string, SeenActs>>()
@@ -35,6 +35,6 @@ async function see(deployment: `0x${string}`, worker: `0x${string}`, shown: Seen
   seen.delete(key)
   seen.set(key, newest)
   const oldest = seen.keys().next()
-  if (seen.size > mostKept && !oldest.done) seen.delete(oldest.value)
+  if (seen.size > maxKept && !oldest.done) seen.delete(oldest.value)
   return newest
 }

@@ -1,6 +1,6 @@
 import { gatekeepersNeeded, type SealedDraw, sealedBy } from '../../committee/epoch-seal'
 import { hashRoster } from '../../committee/roster-tree'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
@@ -11,7 +11,7 @@ export interface ShownEpoch {
   draw: SealedDraw
 }
 
-const sealed = createMemory<true>(1_000)
+const sealed = createLruCache<true>(1_000)
 
 /** A majority of the gatekeepers signed who may be drawn in the epoch, and its randomness. @throws {Fault} `task_refused`. */
 export function checkSeal({ epoch, randomness, draw }: ShownEpoch, { vault, recover }: MemberWorld): void {

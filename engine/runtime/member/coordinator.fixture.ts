@@ -10,7 +10,7 @@ import { loadBricksOf } from '../../start/load-catalogue'
 import { openChains } from '../../start/open-chains'
 import type { Journal, Workers } from '../../world'
 import { type Installation, openInstallation } from '../testing/installation.fixture'
-import { defaultPatience, type RuntimeWorld } from '../world'
+import { defaultTimeouts, type RuntimeWorld } from '../world'
 import { createMembers } from './create-members'
 
 /** A coordinator that a test plays: it holds the database and chooses what each member is shown. Members are the real worker code. */
@@ -52,7 +52,7 @@ export async function openCoordinator(): Promise<TestCoordinator> {
     workers: { ...members, stop: async () => {} },
     registrars: vault.registrars(),
     roster: { seed: vault.rosterSeed, size: vault.rosterSize },
-    patience: defaultPatience,
+    timeouts: defaultTimeouts,
     sent: new Map(),
     kick: () => {},
     log: () => {},

@@ -16,7 +16,7 @@ import { loadBricksOf } from '../../start/load-catalogue'
 import { openChains } from '../../start/open-chains'
 import type { MemberTask } from '../../world'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun } from '../testing/installation.fixture'
-import { defaultPatience, type RuntimeWorld } from '../world'
+import { defaultTimeouts, type RuntimeWorld } from '../world'
 import { createMembers } from './create-members'
 import { drawnRun, tasksOf } from './drive.fixture'
 
@@ -53,7 +53,7 @@ beforeAll(async () => {
     workers: { ...members, stop: async () => {} },
     registrars: vault.registrars(),
     roster: { seed: vault.rosterSeed, size: vault.rosterSize },
-    patience: defaultPatience,
+    timeouts: defaultTimeouts,
     sent: new Map(),
     kick: () => {},
     log: () => {},

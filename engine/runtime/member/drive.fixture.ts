@@ -51,7 +51,7 @@ export async function prepareRun(coordinator: TestCoordinator, deployment: Hex, 
   const { run } = due
   await world.store.startRun(due, due)
   const { prepared } = (await drawnRun(world, run)).run
-  await world.store.advance({ run, from: ['due'], to: 'observing', prepared, deadlineMs: atMs + world.patience.observeMs, atMs })
+  await world.store.advance({ run, from: ['due'], to: 'observing', prepared, deadlineMs: atMs + world.timeouts.observeMs, atMs })
   return run
 }
 

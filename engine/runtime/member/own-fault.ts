@@ -2,7 +2,7 @@ import { assignFaults, DEFAULT_LAG_MS, type FaultProfile, fractionOf } from '../
 import { faultAt, type WorkerFaults } from '../../network/worker-faults'
 import { hashOf } from '../../observe/witness'
 import type { MemberTask, Signer } from '../../world'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { openWorkerFaults } from '../network/worker-faults-text'
 import type { MemberWorld } from './world'
 
@@ -13,8 +13,8 @@ export function faultOf(task: MemberTask, world: MemberWorld): FaultProfile | un
   return assignFaults(members, world.faults, run.id, world.lagMs).get(worker.address) ?? chosenFault(task, world)
 }
 
-const opened = createMemories<{ faults: WorkerFaults | null }>(10)
-const drawn = createMemories<number>(30_000)
+const opened = createLruCachePerWorld<{ faults: WorkerFaults | null }>(10)
+const drawn = createLruCachePerWorld<number>(30_000)
 const newest = new WeakMap<object, number>()
 
 /** What the operator’s setting means for this worker. Where a run writes to a public chain it means nothing: a wrong value would stay there. */

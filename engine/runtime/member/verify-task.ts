@@ -8,7 +8,7 @@ import { MAX_ACT_LIFE_MS } from '../../deploy/verify-act'
 import { runIdOf } from '../../observe/witness'
 import { epochOf, OLDEST_DUE_MS, refuseTrigger, type Trigger, triggerOf } from '../../schedule/due'
 import type { MemberTask } from '../../world'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 import { resolveTargets } from '../runs/targets'
 import { checkDrawn } from './check-drawn'
 import { checkState } from './check-state'
@@ -29,7 +29,7 @@ export interface Verified {
   trigger: Trigger
 }
 
-const bundles = createMemory<Bundle>(1_000)
+const bundles = createLruCache<Bundle>(1_000)
 const whole = createShown<Verified>()
 
 /** What of a task is the same for all members. */

@@ -6,13 +6,13 @@ import { deploymentIdOf } from '../../deploy/deployment-id'
 import { verifyAct } from '../../deploy/verify-act'
 import { rosterOf } from '../../network/roster'
 import type { MemberTask } from '../../world'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 import { checkSeal, type ShownEpoch } from './check-seal'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
-const acts = createMemory<ReturnType<typeof verifyAct>>(5_000)
-const draws = createMemory<number[]>(5_000)
+const acts = createLruCache<ReturnType<typeof verifyAct>>(5_000)
+const draws = createLruCache<number[]>(5_000)
 
 /** The terms that an owner signed for a deployment. Verifying a signature takes a while, so what held once is remembered. */
 export async function verifyTerms(signed: SignedAct, deployment: MemberTask['deployment'], world: MemberWorld): Promise<DeploymentTerms> {

@@ -20,7 +20,7 @@ import {
   readerOf,
   untilEnded,
 } from '../testing/installation.fixture'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 
 const honest = 1999.25
 const [n, f, q] = [13, 4, 9]
@@ -32,7 +32,7 @@ const committees = new Map<Hex, number[]>()
 
 beforeAll(async () => {
   // Blocks are short, so that the network soon hears of strikes. Nobody is silent, so that waiting for all costs no time.
-  installation = await openInstallation({ networkBlockMs: 50, patience: { ...defaultPatience, observeMs: 60_000, graceMs: 60_000 } })
+  installation = await openInstallation({ networkBlockMs: 50, timeouts: { ...defaultTimeouts, observeMs: 60_000, graceMs: 60_000 } })
   const { engine, settings, source } = installation
   store = createStore(settings.databaseUrl, { connections: 2 })
   await engine.start()

@@ -6,7 +6,7 @@ import type { NetworkPlayer, Store } from '../../world'
 import { viewGovernance, viewNetwork } from '../use-cases/view-network'
 import { blockAt, lookBlocks } from './pace'
 import { playNetwork } from './play'
-import { keepPlaying } from './simulation-loop'
+import { startSimulationLoop } from './simulation-loop'
 
 const roster = { seed: '0x01', size: 200 }
 const clock = { nowMs: () => Date.now() }
@@ -26,7 +26,7 @@ afterEach(async () => {
 })
 
 const begin = (blockMs: number, createPlayer = play) =>
-  keepPlaying({ store, clock, roster, workOut: async () => [], log: (message) => said.push(message) }, createPlayer, {
+  startSimulationLoop({ store, clock, roster, workOut: async () => [], log: (message) => said.push(message) }, createPlayer, {
     blockMs,
     afterMs: 0,
   })

@@ -16,7 +16,7 @@ const blocksAState = 1_200
 /** Those who look at workers see them as they were so many blocks ago, at most. */
 const blocksACensus = 100
 /** After a machine slept, the network does not make up for more looks than this. */
-const mostLooks = 10
+const maxLooks = 10
 
 const restFactor = 3
 
@@ -27,7 +27,7 @@ export interface PlayOptions {
 }
 
 /** Plays the installation’s simulated network, until stopped. Of all engines one does; when it dies another goes on from what is stored. */
-export function keepPlaying(
+export function startSimulationLoop(
   { store, clock, log, roster, workOut }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'roster'> & { workOut: WorkOut },
   createPlayer: () => NetworkPlayer,
   { blockMs = usualBlockMs, afterMs = firstMs }: PlayOptions = {},
@@ -84,7 +84,7 @@ export function keepPlaying(
       await pause.take(lookMs - (performance.now() - playedMs))
       if (isOver()) return
       const due = Math.floor((performance.now() - playedMs) / blockMs)
-      const blocks = Math.min(due, mostLooks * lookBlocks(blockMs))
+      const blocks = Math.min(due, maxLooks * lookBlocks(blockMs))
       playedMs = due > blocks ? performance.now() : playedMs + blocks * blockMs
       const look = { block: figures.blocks, nowMs: clock.nowMs(), withinMs: lookMs, isOver, log }
       const works = await judgeRuns(store, workOutGently, look)

@@ -1,4 +1,4 @@
-import type { ChainCursor, Store, Trouble } from '../../world'
+import type { ChainCursor, Incident, Store } from '../../world'
 import type { PassedOver } from '../../world/notice-store'
 
 /** A node that is away for less is made up for without a word. */
@@ -14,20 +14,20 @@ const OVER: Readonly<Record<string, string>> = {
 }
 
 /** Whether a trouble is one with the chain that wakes a deployment. */
-export const isOfChain = ({ subject }: Trouble): boolean => subject.startsWith(SUBJECT)
+export const isOfChain = ({ subject }: Incident): boolean => subject.startsWith(SUBJECT)
 
 /** What deployments miss of the chains that wake them. A chain on which nothing happens is no trouble. */
-export async function chainTroubles(
+export async function chainIncidents(
   store: Pick<Store, 'followedChains' | 'chainCursors' | 'passedOver'>,
   nowMs: number,
-): Promise<Trouble[]> {
+): Promise<Incident[]> {
   const troubles = (await store.passedOver(nowMs - MISSED_MS)).flatMap((passed) => missed(passed, nowMs))
   for (const chain of await store.followedChains())
     troubles.push(...(await store.chainCursors(chain)).flatMap((cursor) => notFollowed(cursor, nowMs)))
   return troubles
 }
 
-function notFollowed({ deployment, problem }: ChainCursor, nowMs: number): Trouble[] {
+function notFollowed({ deployment, problem }: ChainCursor, nowMs: number): Incident[] {
   if (!problem || nowMs - problem.sinceMs < AWAY_MS) return []
   const { message, remedy, sinceMs } = problem
   const words = {
@@ -37,7 +37,7 @@ function notFollowed({ deployment, problem }: ChainCursor, nowMs: number): Troub
   return [{ deploymentId: deployment, subject: `${SUBJECT}following`, code: 'chain_not_followed', ...words, remedy, mend: null, sinceMs }]
 }
 
-function missed({ deployment, code, reason, remedy, atMs }: PassedOver, nowMs: number): Trouble[] {
+function missed({ deployment, code, reason, remedy, atMs }: PassedOver, nowMs: number): Incident[] {
   const trouble = { deploymentId: deployment, code, remedy, mend: null, sinceMs: atMs }
   const overText = OVER[code]
   if (overText) return nowMs - atMs > MISSED_MS ? [] : [{ ...trouble, subject: `${SUBJECT}${code}`, text: reason, overText }]

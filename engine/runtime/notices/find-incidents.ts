@@ -1,8 +1,8 @@
 import { formatDuration } from '../../../bricks/kit'
-import type { Trouble, Watched } from '../../world'
+import type { Incident, Watched } from '../../world'
 
 /** So many runs in a row that end for one reason are no bad luck. */
-export const LEAST_FAILING = 5
+export const MIN_FAILING = 5
 /** A write may take its time until it is final. */
 const SLACK_MS = 600_000
 
@@ -10,9 +10,13 @@ const SLACK_MS = 600_000
  * What is wrong with a deployment as a whole, the first that says why: its runs keep failing, or its feed is not written any more. `gapMs` is the
  * longest that it stands unwritten while nothing fails; null where nobody can say.
  */
-export function troubleOf({ id, failing, writtenMs, sinceMs, lastRun }: Watched, gapMs: number | null, nowMs: number): Trouble | undefined {
+export function incidentOf(
+  { id, failing, writtenMs, sinceMs, lastRun }: Watched,
+  gapMs: number | null,
+  nowMs: number,
+): Incident | undefined {
   const own = { deploymentId: id, subject: '', mend: null }
-  if (failing && failing.runs >= LEAST_FAILING)
+  if (failing && failing.runs >= MIN_FAILING)
     return {
       ...own,
       code: failing.code,

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { NoticeRecord, Trouble, Watched } from '../../world'
-import { troubleOf } from './find-incidents'
+import type { Incident, NoticeRecord, Watched } from '../../world'
+import { incidentOf } from './find-incidents'
 import { follow, isDue, notTold, REST_MS, told } from './follow'
 
 const MINUTE = 60_000
-const trouble: Trouble = {
+const trouble: Incident = {
   ...{ deploymentId: '0x01', subject: '', code: 'x', text: 'It fails.', remedy: 'Mend it.', overText: 'It works.' },
   ...{ mend: null, sinceMs: 0 },
 }
@@ -42,21 +42,21 @@ const watched: Watched = {
   ...{ lastRun: { id: '0x03', reason: 'the relayer has no gas' }, failing: null },
 }
 it('finds a feed that stands still for longer than it should, and none that nobody can say so of', () => {
-  const at = (minute: number, gapMs: number | null) => troubleOf(watched, gapMs, minute * MINUTE)
+  const at = (minute: number, gapMs: number | null) => incidentOf(watched, gapMs, minute * MINUTE)
   expect(at(116, 6 * MINUTE)).toBeUndefined()
   expect(at(117, 6 * MINUTE)).toMatchObject({
     code: 'feed_stopped',
     text: expect.stringMatching(/17\u00a0min.*within 6\u00a0min\. Its last run: The relayer/),
   })
   expect(at(9_999, null)).toBeUndefined()
-  expect(troubleOf({ ...watched, sinceMs: 110 * MINUTE }, 6 * MINUTE, 117 * MINUTE)).toBeUndefined()
+  expect(incidentOf({ ...watched, sinceMs: 110 * MINUTE }, 6 * MINUTE, 117 * MINUTE)).toBeUndefined()
 })
 it('finds runs that keep failing, which says more than that nothing is written', () => {
   const failing = { runs: 5, code: 'too_few_sources', reason: '1 of 3 markets', remedy: 'Choose others.', sinceMs: 7 }
-  expect(troubleOf({ ...watched, failing }, 1, 9_999 * MINUTE)).toMatchObject({
+  expect(incidentOf({ ...watched, failing }, 1, 9_999 * MINUTE)).toMatchObject({
     code: 'too_few_sources',
     remedy: 'Choose others.',
     sinceMs: 7,
   })
-  expect(troubleOf({ ...watched, failing: { ...failing, runs: 4 } }, null, 0)).toBeUndefined()
+  expect(incidentOf({ ...watched, failing: { ...failing, runs: 4 } }, null, 0)).toBeUndefined()
 })

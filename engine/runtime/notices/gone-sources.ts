@@ -2,7 +2,7 @@ import { type Brick, Fault, hostOf, parseLossless, refuseStatus } from '../../..
 import type { BundleContent, BundleStep } from '../../bundle/bundle'
 import { type Catalogue, findBrick } from '../../compile/resolve'
 import type { Exchange } from '../../observe/observation'
-import type { Mend, Trouble, Watched } from '../../world'
+import type { Incident, NoticeFix, Watched } from '../../world'
 
 /** What each member of one run was answered. */
 export type Answers = readonly (readonly Exchange[])[]
@@ -17,12 +17,12 @@ export function goneSources(
   { plan }: Pick<BundleContent, 'plan'>,
   catalogue: Catalogue,
   runs: readonly { endedMs: number; answers: Answers }[],
-): Trouble[] {
+): Incident[] {
   const [newest, earlier] = runs
   if (!newest || !earlier) return []
   return plan.steps.flatMap((step) => {
     const brick = step.part === 'head' ? findBrick(catalogue, step.brick, step.version) : undefined
-    return (brick?.asks?.(step.config) ?? []).flatMap((source): Trouble[] => {
+    return (brick?.asks?.(step.config) ?? []).flatMap((source): Incident[] => {
       const why = mostly(source, newest.answers)
       if (!brick || !why || !mostly(source, earlier.answers)) return []
       const name = source.title ?? hostOf(source.url)
@@ -64,7 +64,7 @@ function refusalOf({ url, read }: Asked, { reply }: Exchange): Fault | undefined
 }
 
 /** The change that leaves a source out, where a list of the brick’s settings names it and the brick can do without. */
-function withoutSource({ id: node, config }: BundleStep, brick: Brick, { id }: Asked, name: string): Mend | null {
+function withoutSource({ id: node, config }: BundleStep, brick: Brick, { id }: Asked, name: string): NoticeFix | null {
   const [path, list] = Object.entries(config).find(([, value]) => id !== undefined && Array.isArray(value) && value.includes(id)) ?? []
   if (path === undefined || !Array.isArray(list)) return null
   let settings: Record<string, unknown> = { [path]: list.filter((one) => one !== id) }

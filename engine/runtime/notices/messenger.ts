@@ -14,7 +14,7 @@ const placeSchema = z.record(z.string(), z.json())
 const PRIVATE = ['url', 'token', 'password', 'authValue']
 
 /** So many names fit into the shortest message. */
-const MOST_NAMED = 20
+const MAX_NAMED = 20
 
 /** What sends messages, and where it looks up to whom. */
 export interface MessengerWorld {
@@ -138,7 +138,7 @@ export function messageOf(
 
 /** Many messages as one, which names what each is about. */
 export function messageOfMany(messages: readonly Message[]): Message {
-  const lines = messages.slice(0, MOST_NAMED).map(({ subject }) => `- ${subject}`)
+  const lines = messages.slice(0, MAX_NAMED).map(({ subject }) => `- ${subject}`)
   const more = messages.length - lines.length
   return {
     deployment: messages[0]?.deployment ?? '0x',

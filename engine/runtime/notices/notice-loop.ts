@@ -2,22 +2,22 @@ import { Fault } from '../../../bricks/kit'
 import { readBundle } from '../../bundle/make-bundle'
 import { hashOf } from '../../observe/witness'
 import { writeGapOf } from '../../schedule/write-gap'
-import type { NoticeRecord, Stopped, Store, Trouble, Watched } from '../../world'
+import type { Incident, NoticeRecord, Stopped, Store, Watched } from '../../world'
 import { createPause } from '../async/pause'
-import { chainTroubles, isOfChain } from './chain-incidents'
-import { troubleOf } from './find-incidents'
+import { chainIncidents, isOfChain } from './chain-incidents'
+import { incidentOf } from './find-incidents'
 import { follow, isDue, notTold, told } from './follow'
 import { type Addressee, findPlace, type Message, type MessengerWorld, messageOf, messageOfMany, send } from './messenger'
 import { deploymentOf, isGreeting } from './places'
-import { CLOSED_NEWS_MS, isNews, isStop, troublesOfStop } from './stops'
+import { CLOSED_NEWS_MS, incidentsOfStop, isNews, isStop } from './stops'
 import { watchSources } from './watch-sources'
 
 const lookMs = 60_000
 /** Who names a place for messages waits for the first one. */
 const greetMs = 5_000
-const mostBundles = 10_000
+const maxBundles = 10_000
 /** More at once come as one message: when the engine’s machine loses its network, everything fails. */
-const MOST_MESSAGES = 3
+const MAX_MESSAGES = 3
 
 /** What notices are made from. */
 export type NoticingWorld = MessengerWorld & { store: Store; log(message: string): void }
@@ -26,7 +26,7 @@ export type NoticingWorld = MessengerWorld & { store: Store; log(message: string
  * Finds what owners should know of their deployments, and tells each thing once when it begins and once when it is over, until stopped. One engine
  * does so at a time.
  */
-export function keepNoticing(world: NoticingWorld): { stop(): Promise<void> } {
+export function startNoticeLoop(world: NoticingWorld): { stop(): Promise<void> } {
   const { store, log } = world
   const look = createLook(world)
   const pause = createPause()
@@ -73,11 +73,11 @@ export function createLook(world: NoticingWorld) {
   const sources = watchSources(world)
 
   /** All there is to tell now. What is known of sources stands until they were looked at again: an engine that has just begun has not. */
-  async function findTroubles(watched: readonly Watched[], known: readonly NoticeRecord[], nowMs: number): Promise<Map<string, Trouble>> {
+  async function findTroubles(watched: readonly Watched[], known: readonly NoticeRecord[], nowMs: number): Promise<Map<string, Incident>> {
     await sources.look(watched, nowMs)
-    const troubles = new Map<string, Trouble>()
+    const troubles = new Map<string, Incident>()
     for (const one of watched) {
-      const own = troubleOf(one, await gapOf(one, nowMs), nowMs)
+      const own = incidentOf(one, await gapOf(one, nowMs), nowMs)
       const isGone = ({ deploymentId, subject, state }: NoticeRecord) =>
         deploymentId === one.id && subject !== '' && (state === 'new' || state === 'told')
       for (const trouble of [...(own ? [own] : []), ...(sources.of(one.id) ?? known.filter(isGone))]) troubles.set(keyOf(trouble), trouble)
@@ -128,7 +128,7 @@ export function createLook(world: NoticingWorld) {
     const message = ({ notice, of }: { notice: NoticeRecord; of: Whose }) => messageOf(of.name, notice)
     for (const items of places.values()) {
       const [first] = items
-      if (first && items.length > MOST_MESSAGES) await settle(items, addressee(first), messageOfMany(items.map(message)))
+      if (first && items.length > MAX_MESSAGES) await settle(items, addressee(first), messageOfMany(items.map(message)))
       else for (const item of items) await settle([item], addressee(item), message(item))
     }
   }
@@ -148,7 +148,7 @@ export function createLook(world: NoticingWorld) {
         notices.filter((notice) => !isStop(notice) && !isOfChain(notice)),
         nowMs,
       )
-      for (const trouble of [...stopped.flatMap(troublesOfStop), ...(await chainTroubles(store, nowMs))])
+      for (const trouble of [...stopped.flatMap(incidentsOfStop), ...(await chainIncidents(store, nowMs))])
         troubles.set(keyOf(trouble), trouble)
       const before = new Map(notices.map((notice) => [keyOf(notice), notice]))
       const due: Parameters<typeof tellAll>[0][number][] = []
@@ -167,10 +167,10 @@ export function createLook(world: NoticingWorld) {
 }
 
 /** Without `of`, its owner has paused or closed it, and knows. */
-const isFollowed = (of: Whose | undefined, known: Trouble | undefined, trouble: Trouble | undefined): boolean =>
+const isFollowed = (of: Whose | undefined, known: Incident | undefined, trouble: Incident | undefined): boolean =>
   of !== undefined && (!('stop' in of) || isNews(of, known, trouble))
 
-const keyOf = ({ deploymentId, subject }: Pick<Trouble, 'deploymentId' | 'subject'>): string => `${deploymentId} ${subject}`
+const keyOf = ({ deploymentId, subject }: Pick<Incident, 'deploymentId' | 'subject'>): string => `${deploymentId} ${subject}`
 
 /** The longest that what a deployment writes may stand still, by its bundle, which never changes its meaning. */
 function createGaps({ store, catalogue }: Pick<NoticingWorld, 'store' | 'catalogue'>) {
@@ -182,7 +182,7 @@ function createGaps({ store, catalogue }: Pick<NoticingWorld, 'store' | 'catalog
     const gaps = content.settlements.map(({ node }) => writeGapOf(content, catalogue, node, nowMs))
     // A run that wrote only one of several places counts for all.
     const gap = gaps.reduce<number | null>((most, one) => (one === null ? most : Math.max(one, most ?? 0)), null)
-    if (known.size >= mostBundles) known.clear()
+    if (known.size >= maxBundles) known.clear()
     known.set(bundleId, gap)
     return gap
   }

@@ -2,7 +2,7 @@ import { type Hex, parseTransaction } from 'viem'
 import type { BlockRef, Chain, ChainCall, NonceRecord, SettlementRecord, TxRecord } from '../../world'
 import { advance } from '../runs/advance'
 import type { RuntimeWorld } from '../world'
-import { lookAtMarket } from './gas-price'
+import { getGasPrice } from './gas-price'
 import { relayerEmpty, send } from './relay'
 import { carriedOver, grossOf } from './withdraw'
 
@@ -26,7 +26,7 @@ const isExpired = ({ clock }: RuntimeWorld, { settlement }: Stuck): boolean =>
 export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: Stuck): Promise<boolean> {
   const { newest } = stuck
   if (isExpired(world, stuck) && parseTransaction(newest.raw).data !== undefined) return true
-  const { balanceWei, maxFeePerGasWei } = await lookAtMarket(chain)
+  const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain)
   if (newest.gas * newest.maxFeePerGasWei >= balanceWei) return false
   // A withdrawal of more than is left is replaced by a smaller one.
   return newest.maxFeePerGasWei < ample * maxFeePerGasWei || grossOf(newest) > balanceWei

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainCall, Purpose, Reservation, TxRecord } from '../../world'
 import { crashAfter } from '../runs/crash-point'
 import type { RuntimeWorld } from '../world'
-import { forgetMarket, lookAtMarket } from './gas-price'
+import { getGasPrice, invalidateGasPrice } from './gas-price'
 
 /** A call that the relayer is to make once. */
 export interface Relayed extends Pick<Reservation, 'settlement' | 'events' | 'change'> {
@@ -25,7 +25,7 @@ export async function relay(
   { purpose, ref, call, followedBy = 0, ...rest }: Relayed,
 ): Promise<TxRecord | null> {
   const { settings, relayer } = chain
-  const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), lookAtMarket(chain)])
+  const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain)])
   if (!simulated.ok) {
     throw new Fault('simulation_reverted', `${settings.name} would refuse the ${purpose.replace('_', ' ')}: ${simulated.reason}.`, {
       remedy: 'Nothing was sent. It is tried again until the report expires.',
@@ -35,7 +35,7 @@ export async function relay(
   const gas = (simulated.gas * BigInt(Math.ceil(settings.gas.estimateMultiplier * 100))) / 100n
   const neededWei = ((gas * BigInt(Math.ceil(100 * (1 + followedBy)))) / 100n) * maxFeePerGasWei
   if (balanceWei < neededWei) {
-    forgetMarket(chain)
+    invalidateGasPrice(chain)
     throw relayerEmpty(chain, balanceWei, neededWei)
   }
   const tx = await world.store.reserve({

@@ -30,7 +30,7 @@ interface WithdrawWorld {
 /** With room for a price of bytes that doubles. */
 const TRANSFER_BYTES = 256
 const PLAIN_GAS = 21_000n
-const MOST_TRIES = 30
+const MAX_TRIES = 30
 
 /** Works out a withdrawal as things stand, and how much would arrive. @throws {Fault} `withdrawal_short`, `withdrawal_refused`. */
 export async function planWithdrawal(
@@ -86,7 +86,7 @@ async function reserveWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal:
   let tries = 0
   async function sign(nonce: number) {
     offered = undefined
-    if (++tries > MOST_TRIES) throw behind(`Settlements on ${chain.settings.name} took every nonce first.`)
+    if (++tries > MAX_TRIES) throw behind(`Settlements on ${chain.settings.name} took every nonce first.`)
     // Whoever took the last nonce has promised a part of “all”.
     if (!call || withdrawal.wei === 'all') call = (await planWithdrawal(world, chain, withdrawal)).call
     offered = await chain.sign(call, nonce)

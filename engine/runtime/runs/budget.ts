@@ -1,12 +1,12 @@
 import { budgetsOf, dayOf, type GasBudget, type Spender, sayBudget, spentBudget } from '../../settle/budget'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
 import type { Why } from './finish'
 import type { LoadedVersion } from './load'
 
 type BudgetWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'chains'>
 
-const known = createMemories<Promise<GasBudget[]>>(1)
+const known = createLruCachePerWorld<Promise<GasBudget[]>>(1)
 
 /** Has budgets read again: some have changed, or may have. */
 export const forgetBudgets = ({ store }: Pick<RuntimeWorld, 'store'>): void => known(store).clear()

@@ -3,7 +3,7 @@ import type { Bundle } from '../../bundle/bundle'
 import { readBundle } from '../../bundle/make-bundle'
 import type { DeploymentTerms } from '../../deploy/act'
 import type { Prepared, RunRecord, VersionRecord } from '../../world'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
 
 /** One version of a deployment, parsed; it never changes. */
@@ -20,7 +20,7 @@ export type LoadedRun = LoadedVersion & { run: RunRecord }
 /** A run whose committee is drawn. */
 export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepared } }
 
-const versions = createMemories<Promise<LoadedVersion>>(1_000)
+const versions = createLruCachePerWorld<Promise<LoadedVersion>>(1_000)
 
 /** A version of a deployment, read once. */
 export const loadVersion = ({ store }: Pick<RuntimeWorld, 'store'>, deployment: Hex, n: number): Promise<LoadedVersion> =>

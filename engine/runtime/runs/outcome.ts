@@ -3,12 +3,12 @@ import type { Agreement } from '../../agree/agreement'
 import { evaluateSigned } from '../../attest/evaluate-signed'
 import type { TailResult } from '../../attest/evaluate-tail'
 import { quorumOf } from '../../committee/committee'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
 import type { PreparedRun } from './load'
 
-const outcomes = createMemories<Promise<TailResult>>(1_000)
-const agreements = createMemories<Promise<Agreement>>(1_000)
+const outcomes = createLruCachePerWorld<Promise<TailResult>>(1_000)
+const agreements = createLruCachePerWorld<Promise<Agreement>>(1_000)
 
 /** A run’s agreement, which is written once. */
 export const agreementOf = (world: Pick<RuntimeWorld, 'store'>, run: Hex): Promise<Agreement> =>

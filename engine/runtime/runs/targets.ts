@@ -6,7 +6,7 @@ import type { DeploymentTerms } from '../../deploy/act'
 import { ofNode } from '../../graph/of-node'
 import { type FeedKey, feedAddress } from '../../settle/encode'
 import type { Chain, ChainId } from '../../world'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 
 /** What tells the feed of one settle step from the others of its deployment. */
 export const feedKeyOf = (deployment: Hex, node: string, feed: { decimals: number; description: string }): FeedKey => ({
@@ -59,7 +59,7 @@ export function resolveTargets(
 }
 
 /** Its code is hashed each time anew, and every run asks for the same few. */
-const addresses = createMemory<Address>(5_000)
+const addresses = createLruCache<Address>(5_000)
 
 const feedAt = (key: Parameters<typeof feedAddress>[0]): Address => addresses.once(JSON.stringify(key), () => lower(feedAddress(key)))
 

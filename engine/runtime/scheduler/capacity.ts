@@ -1,4 +1,4 @@
-import { admit } from '../../schedule/admit'
+import { admitDueRuns } from '../../schedule/admit'
 import type { Turn } from '../../schedule/turn'
 import type { Scheduled, ScheduleWorld } from './schedule-of'
 
@@ -17,7 +17,7 @@ export const periodOf = ({ turn }: Pick<Look, 'turn'>): number => (turn.nextMs ?
 export function chooseStarting(world: ScheduleWorld, looks: readonly Look[], underWay: number): Set<Look> {
   const most = world.runsAtOnce ?? usualRunsAtOnce
   const claims = looks.map((look) => ({ look, ...look.cursor }))
-  const starting = new Set(admit(claims, most - underWay, world.clock.nowMs()).map(({ look }) => look))
+  const starting = new Set(admitDueRuns(claims, most - underWay, world.clock.nowMs()).map(({ look }) => look))
   if (starting.size < looks.length)
     world.log(`Deployments that are due wait for room: PHAT_RUNS_AT_ONCE allows ${most} runs under way. Each gets its turns by its stake.`)
   return starting

@@ -1,11 +1,11 @@
-import { MOST_MISSED } from '../../schedule/due'
+import { MAX_MISSED } from '../../schedule/due'
 import type { Turn } from '../../schedule/turn'
 import type { Skip } from '../runs/new-run'
 
 /** What a run says of due times before it that did not run. */
 export function missedNote({ missed, wasDown }: Pick<Turn, 'missed' | 'wasDown'>): string {
   if (missed === 0) return ''
-  const times = missed === 1 ? 'One earlier due time' : `${missed}${missed === MOST_MISSED ? ' or more' : ''} earlier due times`
+  const times = missed === 1 ? 'One earlier due time' : `${missed}${missed === MAX_MISSED ? ' or more' : ''} earlier due times`
   if (!wasDown) return `${times} passed before this one could start.`
   return `${times} ${missed === 1 ? 'was' : 'were'} missed while the engine was down.`
 }

@@ -3,15 +3,15 @@ import { readSchedules, type ScheduleWorld } from './schedule-of'
 
 /** Clocks of several machines may differ by as much, ms. */
 const skewMs = 10_000
-const mostAtOnce = 5_000
+const maxBatchSize = 5_000
 
 /**
  * Brings back cursors that were moved by a clock that was ahead: they stand at the next due time after that, which may be days from now. What was
  * started meanwhile is not started again.
  */
-export async function mendCursors(world: ScheduleWorld): Promise<void> {
+export async function repairCursors(world: ScheduleWorld): Promise<void> {
   const nowMs = world.clock.nowMs()
-  const ahead = await world.store.movedAfter(nowMs + skewMs, mostAtOnce)
+  const ahead = await world.store.movedAfter(nowMs + skewMs, maxBatchSize)
   const all = await readSchedules(world, ahead, ({ cursor: { deployment, version, nextMs: seenMs }, trigger }) => ({
     deployment,
     version,

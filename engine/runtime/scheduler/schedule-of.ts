@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { Trigger } from '../../schedule/due'
 import type { DueCursor } from '../../world'
 import { inBatches } from '../async/in-batches'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { type BundleStart, readStart, requireTrigger } from '../runs/bundle-start'
 import type { RuntimeWorld } from '../world'
 
@@ -13,7 +13,7 @@ export type ScheduleWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'catalogue' |
 /** How long schedules are worked out in one go, ms. */
 const sliceMs = 20
 
-const starts = createMemories<Promise<BundleStart>>(10_000)
+const starts = createLruCachePerWorld<Promise<BundleStart>>(10_000)
 
 /** How the runs of a bundle start, read once. */
 const startOf = ({ store, catalogue }: ScheduleWorld, bundleId: string): Promise<BundleStart> =>

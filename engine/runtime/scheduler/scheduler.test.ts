@@ -3,7 +3,7 @@ import { bricks } from '../../../bricks'
 import { catalogueOf } from '../../compile/resolve'
 import type { Http, Store } from '../../world'
 import { bundleOf, feedGraph } from '../testing/installation.fixture'
-import { keepTicking } from './scheduler'
+import { startScheduler } from './scheduler'
 
 /** A schedule that is never due, with how often it was asked. */
 function idle() {
@@ -18,7 +18,7 @@ test('an idle schedule asks the database every few seconds, at once when told, a
   const { due, movedAfter, store } = idle()
   let skewMs = 0
   const clock = { nowMs: () => Date.now() + skewMs }
-  const ticking = keepTicking({ store, clock, catalogue: catalogueOf([]), log: () => {}, http: {} as Http })
+  const ticking = startScheduler({ store, clock, catalogue: catalogueOf([]), log: () => {}, http: {} as Http })
   await vi.advanceTimersByTimeAsync(20_000)
   expect(due.mock.calls.length).toBeLessThanOrEqual(5)
   expect(movedAfter).toHaveBeenCalledTimes(1)
@@ -65,7 +65,7 @@ test('what came due while the machine slept was missed, and what comes due while
       return []
     },
   }
-  const ticking = keepTicking({
+  const ticking = startScheduler({
     store: store as Store,
     clock: { nowMs: () => nowMs },
     catalogue: catalogueOf(bricks),

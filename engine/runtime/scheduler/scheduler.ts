@@ -2,7 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import { ON_TIME_MS } from '../../schedule/turn'
 import type { Http } from '../../world'
 import { createPause } from '../async/pause'
-import { mendCursors } from './repair-cursors'
+import { repairCursors } from './repair-cursors'
 import type { ScheduleWorld } from './schedule-of'
 import { tick } from './tick'
 import { createWaker } from './wake'
@@ -12,34 +12,34 @@ const longestNapMs = 1_000
 /** How often the database is asked without a reason. */
 const idleMs = 5_000
 /** How often cursors are looked for that another machine’s clock has moved too far. */
-const mendEveryMs = 60_000
+const repairIntervalMs = 60_000
 
 /** The schedule of an engine. */
-export interface Ticking {
+export interface Scheduler {
   /** Something has changed: looks at once. */
   wake(): void
   stop(): Promise<void>
 }
 
 /** Starts what is due, until stopped. */
-export function keepTicking(world: ScheduleWorld & { http: Http }): Ticking {
+export function startScheduler(world: ScheduleWorld & { http: Http }): Scheduler {
   const waker = createWaker(world)
   const pause = createPause()
   let isStopped = false
   let isAsked = false
   let seenMs = 0
-  let mendMs = 0
+  let nextRepairMs = 0
   /** When it last looked at all that was due, and since when it has done so without a break. */
   let lookedMs = 0
   let sinceMs = 0
 
   async function look(): Promise<number | null> {
     const nowMs = world.clock.nowMs()
-    if (nowMs < seenMs) mendMs = nowMs
+    if (nowMs < seenMs) nextRepairMs = nowMs
     seenMs = nowMs
-    if (nowMs >= mendMs) {
-      await mendCursors(world)
-      mendMs = nowMs + mendEveryMs
+    if (nowMs >= nextRepairMs) {
+      await repairCursors(world)
+      nextRepairMs = nowMs + repairIntervalMs
     }
     // The database was away, the machine slept, or the clock was set.
     if (nowMs < lookedMs || nowMs > lookedMs + ON_TIME_MS) sinceMs = nowMs

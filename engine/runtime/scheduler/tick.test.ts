@@ -8,7 +8,7 @@ import type { Store } from '../../world'
 import { underWay } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
 import { feedGraph, guardedGraph } from '../testing/installation.fixture'
-import { mendCursors } from './repair-cursors'
+import { repairCursors } from './repair-cursors'
 import { tick } from './tick'
 
 // No engine runs here: the tests are its clock, and look at what each tick writes.
@@ -192,12 +192,12 @@ test('a clock that was days ahead leaves no schedule there, and what it started 
   await tick(world())
   nowMs = noon + 10_000
   expect(await tick(world())).toBe(noon + days + minute)
-  await mendCursors(world())
+  await repairCursors(world())
   expect(await tick(world())).toBe(noon + minute)
   expect(said).toEqual([expect.stringMatching(/clock was ahead\. One schedule stood still .* until 2026-06-04T12:01/)])
   nowMs = noon + minute
   await tick(world())
-  await mendCursors(world())
+  await repairCursors(world())
   expect(said).toHaveLength(1)
   nowMs = noon + days
   await tick(world())

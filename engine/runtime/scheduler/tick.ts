@@ -23,7 +23,7 @@ export interface DueWake {
 }
 
 /** Due times looked at in one go; what is beyond is looked at right after. */
-const mostAtOnce = 5_000
+const maxBatchSize = 5_000
 /** When to look again at what could not be handled, ms: there is no room, its last run is under way, or another process has it. */
 const againMs = 1_000
 
@@ -56,7 +56,7 @@ export async function tick(
   for (const batch of inBatches(handled)) {
     const moves = batch.map((look) => moveOf(look, nowMs, together))
     const moved = new Set(await world.store.moveCursors(moves, nowMs))
-    if (cursors.length === mostAtOnce && moved.size > 0) times.push(nowMs + 1)
+    if (cursors.length === maxBatchSize && moved.size > 0) times.push(nowMs + 1)
     for (const { deployment, nextMs: after } of moves) times.push(moved.has(deployment) ? after : nowMs + againMs)
     if (moves.some(({ deployment, runs }) => runs.length > 0 && moved.has(deployment))) crashAfter('run.due')
     for (const look of batch) if (look.trigger.wake && moved.has(look.cursor.deployment)) onWake(wakeOf(look))
@@ -70,7 +70,7 @@ async function lookAtDue(
   nowMs: number,
   sinceMs: number,
 ): Promise<Awaited<ReturnType<Store['due']>> & { looks: Look[] }> {
-  const due = await world.store.due(nowMs, mostAtOnce)
+  const due = await world.store.due(nowMs, maxBatchSize)
   const looks = await readSchedules(world, due.cursors, (one): Look => ({ ...one, turn: turnOf(one.trigger, one.cursor, nowMs, sinceMs) }))
   let moved = 0
   for (const batch of inBatches(looks.filter(({ turn }) => turn.lost === 'crowded'))) {

@@ -5,7 +5,7 @@ import { makeRoster, type Roster } from '../../committee/roster'
 import type { CommitteePolicy } from '../../deploy/act'
 import { rosterOf } from '../../network/roster'
 import type { EpochSeal, Store } from '../../world'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { unpackRoster } from '../network/roster'
 import type { RuntimeWorld } from '../world'
 
@@ -15,8 +15,8 @@ export interface DrawWorld {
   roster: { seed: string; size: number }
 }
 
-const rosters = createMemories<Roster>(3)
-const draws = createMemories<{ drawn: Entry[]; draw: SealedDraw }>(500)
+const rosters = createLruCachePerWorld<Roster>(3)
+const draws = createLruCachePerWorld<{ drawn: Entry[]; draw: SealedDraw }>(500)
 
 /** An epoch’s roster; null for one that began before rosters were sealed. */
 function rosterIn({ store }: DrawWorld, { n, randomness, roster }: Pick<EpochSeal, 'n' | 'randomness' | 'roster'>): Roster | null {
@@ -53,7 +53,7 @@ export function signSeal(world: RuntimeWorld, seal: EpochSeal): EpochSeal {
 export const standingSeal = (world: RuntimeWorld, seal: EpochSeal): EpochSeal =>
   seal.roster === null && seal.gatekeepers.length === 0 ? signSeal(world, seal) : seal
 
-const seals = createMemories<Promise<EpochSeal>>(100)
+const seals = createLruCachePerWorld<Promise<EpochSeal>>(100)
 
 /** The stored seal of an epoch that something was drawn in, by the randomness of that draw. */
 export const sealThen = (world: RuntimeWorld, n: number, randomness: Hex): Promise<EpochSeal> =>

@@ -99,11 +99,11 @@ async function firstBlockAt(chain: Chain, timeMs: number, head: bigint): Promise
 
 const batch = 1_000
 /** Workers join the network with ever higher numbers. */
-const mostWorkers = 1_000_000
+const maxWorkers = 1_000_000
 
 async function findWorkers({ workers }: RuntimeWorld, addresses: readonly Hex[]): Promise<LostSet['members']> {
   const found: LostSet['members'] = []
-  for (let first = 0; first < mostWorkers && found.length < addresses.length; first += batch) {
+  for (let first = 0; first < maxWorkers && found.length < addresses.length; first += batch) {
     const some = await workers.addresses(Array.from({ length: batch }, (_, at) => first + at))
     found.push(...some.flatMap((address, at) => (addresses.includes(address) ? [{ index: first + at, address }] : [])))
   }

@@ -20,7 +20,7 @@ const ready = new WeakMap<object, Set<string>>()
 const minedWithinMs = 8_000
 const lookAgainMs = 30
 const askAgainMs = 500
-const mostAttempts = 5
+const maxAttempts = 5
 
 /** What a chain was found to have, no longer believed: it went back in time. */
 export const forgetReady = (world: RuntimeWorld): boolean => ready.delete(world)
@@ -115,7 +115,7 @@ async function once(world: RuntimeWorld, chain: Chain, { ref, call, ...relayed }
   const sentAs = (attempt: number) => world.store.nonceFor(id, relayed.purpose, attempt === 1 ? ref : `${ref}#${attempt}`)
   let attempt = 1
   let sent = await sentAs(attempt)
-  while (sent && sent.status !== 'open' && sent.status !== 'mined' && attempt < mostAttempts) sent = await sentAs(++attempt)
+  while (sent && sent.status !== 'open' && sent.status !== 'mined' && attempt < maxAttempts) sent = await sentAs(++attempt)
   if (sent?.status !== 'open' && (await done())) return
   if (sent === null) {
     const tx = await relay(world, chain, { ...relayed, call: await call(), ref: attempt === 1 ? ref : `${ref}#${attempt}` })

@@ -13,7 +13,7 @@ import { openTestEngine } from './test-engine.fixture'
 
 export const FAR = 'eip155:7331'
 /** Blocks come at their own pace here, and the machine may be busy. */
-export const patiently = { timeout: 200_000, interval: 250 }
+export const longPoll = { timeout: 200_000, interval: 250 }
 
 /**
  * An engine for one test, with a feed on a chain that answers like a public one. Its accounts have what they were asked for, and `answers` can be
@@ -48,7 +48,7 @@ export async function openFarChain(mining: AnvilOptions, change: Partial<ChainSe
   const targets = { write: [{ chain: FAR, contract: 'feed' as const }] }
   const deployment = await deployGraph(acting, feedGraph(installation.source.origin), 4, { targets, validityMs: 600_000 })
   const press = () => pressRun(acting, deployment)
-  const ended = (run: Hex) => untilEnded(engine, run, patiently.timeout)
+  const ended = (run: Hex) => untilEnded(engine, run, longPoll.timeout)
   return {
     ...{ engine, store, node, answers, relayer, press, ended },
     miner: createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions),

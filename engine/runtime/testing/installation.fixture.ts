@@ -21,7 +21,7 @@ import type { Engine, EngineSettings } from '../../server'
 import { firstChain } from '../../start/settings'
 import { startEngine } from '../../start/start-engine'
 import type { RunStatus } from '../../world'
-import { defaultPatience } from '../world'
+import { defaultTimeouts } from '../world'
 import { openTestEngine, type TestEngine } from './test-engine.fixture'
 
 /** Everything a test of the engine stands on: its own database, chain, keys and source. */
@@ -68,7 +68,7 @@ export async function openInstallation(change: Partial<EngineSettings> = {}, dat
     allow: [source.host],
     faults: {},
     threads: 1,
-    patience: defaultPatience,
+    timeouts: defaultTimeouts,
     ...change,
   }
   const engine = openTestEngine(settings, { run: startEngine })

@@ -1,13 +1,13 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain, ChainSettings, RunChange } from '../../world'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { advance } from '../runs/advance'
 import { joinSentences } from '../runs/finish'
 import type { RuntimeWorld } from '../world'
 
 /** What runs that settle were last told to wait for. */
-const told = createMemories<string>(10_000)
+const told = createLruCachePerWorld<string>(10_000)
 
 /** Says on a run’s page what keeps its settlement, once. */
 export async function tellRun(world: RuntimeWorld, run: Hex, { message, remedy }: Fault): Promise<void> {
@@ -19,7 +19,7 @@ export async function tellRun(world: RuntimeWorld, run: Hex, { message, remedy }
 }
 
 /** Takes back what a run was told, with its next change. */
-export function whenMended(world: RuntimeWorld, run: Hex): Pick<RunChange, 'reason'> {
+export function whenRecovered(world: RuntimeWorld, run: Hex): Pick<RunChange, 'reason'> {
   if (told(world).get(run) === undefined) return {}
   told(world).delete(run)
   return { reason: '' }
@@ -40,18 +40,18 @@ export const overdueOn = ({ name, local, finality }: ChainSettings, ageMs: numbe
 
 /** Takes what each look found, and says when no block has come for long although something waits for one. */
 export function createStandstill({ name, local, blockTimeMs }: ChainSettings): (head: BlockRef, isAwaited: boolean) => Fault | null {
-  const patienceMs = Math.max(5 * blockTimeMs, 30_000)
+  const timeoutMs = Math.max(5 * blockTimeMs, 30_000)
   let last: { hash: Hex; atMs: number } | undefined
   return ({ hash, number }, isAwaited) => {
     const atMs = performance.now()
     if (local || !isAwaited) last = undefined
     else if (last?.hash !== hash) last = { hash, atMs }
-    return last && atMs - last.atMs > patienceMs ? stalled(`${name} shows no block after ${number}.`) : null
+    return last && atMs - last.atMs > timeoutMs ? stalled(`${name} shows no block after ${number}.`) : null
   }
 }
 
 /** Tells the runs that wait for a chain while it cannot be followed. */
-export function createTrouble(world: RuntimeWorld, chain: Chain): { meet(fault: Fault): Promise<number>; end(): Promise<void> } {
+export function createIncidentTracker(world: RuntimeWorld, chain: Chain): { meet(fault: Fault): Promise<number>; end(): Promise<void> } {
   let failures = 0
   const runs = new Set<Hex>()
   return {
@@ -64,7 +64,7 @@ export function createTrouble(world: RuntimeWorld, chain: Chain): { meet(fault: 
     async end() {
       failures = 0
       for (const run of runs) {
-        const change = whenMended(world, run)
+        const change = whenRecovered(world, run)
         if (change.reason !== undefined) await advance(world, { run, from: ['settling'], ...change })
       }
       runs.clear()

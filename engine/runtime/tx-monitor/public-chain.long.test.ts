@@ -1,13 +1,13 @@
 import { type Hex, keccak256 } from 'viem'
 import { expect, test } from 'vitest'
-import { FAR, openFarChain, patiently } from '../testing/far-chain.fixture'
+import { FAR, longPoll, openFarChain } from '../testing/far-chain.fixture'
 
 test('a settlement on a chain that halts is not final, says why, and goes on with the chain', async () => {
   const { engine, miner, press, settle } = await openFarChain({}, { finality: { tag: 'latest', confirmations: 3, timeoutMs: 5_000 } })
   const run = await press()
   const reason = async () => (await engine.getRun(run)).run.reason
-  await expect.poll(reason, patiently).toMatch(/takes longer than 5 s to call a block final/)
-  await expect.poll(reason, patiently).toMatch(/shows no block after \d+/)
+  await expect.poll(reason, longPoll).toMatch(/takes longer than 5 s to call a block final/)
+  await expect.poll(reason, longPoll).toMatch(/shows no block after \d+/)
   await miner.mine({ blocks: 3 })
   await settle(run)
 })
@@ -21,7 +21,7 @@ test('fees rise only so far while a node passes nothing on', async () => {
   answers.eth_sendRawTransaction = ([raw]) => keccak256(raw as Hex)
   node.forget()
   const run = await press()
-  await expect.poll(() => node.asked.get('eth_sendRawTransaction'), patiently).toBeGreaterThan(5)
+  await expect.poll(() => node.asked.get('eth_sendRawTransaction'), longPoll).toBeGreaterThan(5)
   delete answers.eth_sendRawTransaction
   const { settlements } = await settle(run)
   const offers = await store.transactions(

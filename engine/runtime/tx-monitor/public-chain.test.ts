@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Hex, keccak256, numberToHex, parseTransaction, zeroHash } from 'viem'
 import { describe, expect, test, vi } from 'vitest'
 import { refuse } from '../../adapters/evm/public-node.fixture'
-import { FAR, openFarChain, patiently } from '../testing/far-chain.fixture'
+import { FAR, longPoll, openFarChain } from '../testing/far-chain.fixture'
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 120_000 })
 
@@ -62,7 +62,7 @@ describe('a chain that answers like a public one', () => {
     }
     node.forget()
     const next = await press()
-    await expect.poll(() => node.asked.get('head'), patiently).toBeGreaterThan(3)
+    await expect.poll(() => node.asked.get('head'), longPoll).toBeGreaterThan(3)
     delete answers.eth_getBlockByNumber
     expect((await settle(next)).settlements[0]?.blockHash).not.toBe(zeroHash)
     expect((await engine.getRun(first.run.id)).events.map(({ type }) => type)).not.toContain('settlement.reorged')
@@ -77,7 +77,7 @@ describe('a chain that answers like a public one', () => {
       return data ? keccak256(raw as Hex) : gas < 90_000n ? refuse('intrinsic gas too low')() : undefined
     }
     const run = await press()
-    const { nonce } = await vi.waitUntil(async () => (await engine.getRun(run)).settlements[0], patiently)
+    const { nonce } = await vi.waitUntil(async () => (await engine.getRun(run)).settlements[0], longPoll)
     answers.eth_estimateGas = () => numberToHex(90_000)
     const newest = async () => (await store.transactions(FAR, relayer, [nonce])).at(-1)?.hash ?? '0x'
     const hash = await newest()

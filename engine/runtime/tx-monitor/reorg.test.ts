@@ -4,7 +4,7 @@ import { openVault } from '../../adapters/vault'
 import { openChains } from '../../start/open-chains'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { chainOf, type RuntimeWorld } from '../world'
-import { retraceChain } from './reorg'
+import { checkChainForReorg } from './reorg'
 
 test('blocks that a node no longer keeps, or does not have yet, are not taken for a reorg', async () => {
   const installation = await openInstallation()
@@ -17,10 +17,10 @@ test('blocks that a node no longer keeps, or does not have yet, are not taken fo
 
   const chain = chainOf({ chains: openChains(settings, openVault(settings.phatDir).relayerKey()) }, settings.homeChain)
   const world = { store, clock: { nowMs: Date.now }, sent: new Map(), log: () => {} } as unknown as RuntimeWorld
-  await retraceChain(world, { ...chain, block: async () => null })
+  await checkChainForReorg(world, { ...chain, block: async () => null })
   const first = (await chain.block(1n)) ?? (await chain.head())
   const behind = { ...chain, settings: { ...chain.settings, local: false }, head: async () => first }
   // Once the node has come so far, this hash tells whether it is on another branch.
-  expect(await retraceChain(world, behind)).toMatchObject({ number: settlements[0]?.blockNumber, hash: settlements[0]?.blockHash })
+  expect(await checkChainForReorg(world, behind)).toMatchObject({ number: settlements[0]?.blockNumber, hash: settlements[0]?.blockHash })
   expect(await engine.getRun(run)).toMatchObject({ run: { status: 'settled' }, events })
 })

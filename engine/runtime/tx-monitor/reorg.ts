@@ -18,7 +18,7 @@ export const mayLag = ({ settings }: Chain): boolean => !settings.local && !isFi
  * Compares what the database holds as mined with the chain, newest first, back to one whose block is still there; what fell out is sent again
  * in the order of its nonces. Returns the newest block it knows of, which a node that is behind, or on a shorter branch, has yet to reach.
  */
-export async function retraceChain(world: RuntimeWorld, chain: Chain): Promise<BlockRef> {
+export async function checkChainForReorg(world: RuntimeWorld, chain: Chain): Promise<BlockRef> {
   const head = await chain.head()
   await openAccount(world, chain)
   const lost = await findLost(world, chain, head)
@@ -72,7 +72,7 @@ async function findLost(world: RuntimeWorld, chain: Chain, head: BlockRef): Prom
 }
 
 /** Has a settlement looked for again whose block is not the chain’s: its receipt came from a node on another branch. */
-export async function retraceSettlement(world: RuntimeWorld, { chain, account, nonce }: SettlementRecord): Promise<void> {
+export async function recheckSettlement(world: RuntimeWorld, { chain, account, nonce }: SettlementRecord): Promise<void> {
   const [record] = await world.store.minedNonces(chain, account, 1, nonce + 1)
   if (record?.nonce === nonce) await reopen(world, record)
 }

@@ -4,7 +4,7 @@ import { advance } from '../runs/advance'
 import { finish, finishFinal } from '../runs/finish'
 import type { RuntimeWorld } from '../world'
 import { overdueOn } from './chain-incidents'
-import { retraceSettlement } from './reorg'
+import { recheckSettlement } from './reorg'
 import type { Look } from './watch-pace'
 
 /** How many settlements wait, and when the next of those that are mined may be final, ms from now. */
@@ -46,7 +46,7 @@ export async function watchFinality(
       if (blockNumber === null || blockNumber > final.number) return true
       const standing = await hashOf(blockNumber)
       if (standing === blockHash) await markFinal(world, settlement, Number(blockNumber))
-      else if (standing !== undefined) await retraceSettlement(world, settlement)
+      else if (standing !== undefined) await recheckSettlement(world, settlement)
       return standing !== blockHash
     }),
   )

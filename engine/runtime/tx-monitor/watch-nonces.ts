@@ -7,7 +7,7 @@ import { isWorthRaising, markBroadcast, raiseFee, type Stuck } from '../relayer/
 import { lower, noteSent, send } from '../relayer/relay'
 import { advance } from '../runs/advance'
 import type { RuntimeWorld } from '../world'
-import { tellRun, whenMended } from './chain-incidents'
+import { tellRun, whenRecovered } from './chain-incidents'
 
 /** When a transaction is sent again that no block has taken: a node may have forgotten it. */
 const sendAgainFor = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
@@ -120,7 +120,7 @@ async function landSettlement(
   return advance(world, {
     run,
     from: ['settling'],
-    ...whenMended(world, run),
+    ...whenRecovered(world, run),
     settlement: {
       slot,
       from: ['signed', 'broadcast'],
@@ -222,7 +222,7 @@ async function push(
 }
 
 async function sendOrRaise(world: RuntimeWorld, chain: Chain, stuck: Stuck, { head, awaitedBlocks }: Position): Promise<'sent' | 'raised'> {
-  const bumpAfter = BigInt(world.patience.bumpAfterBlocks)
+  const bumpAfter = BigInt(world.timeouts.bumpAfterBlocks)
   const isLate = awaitedBlocks > bumpAfter && head.number - stuck.newest.signedAtBlock > bumpAfter
   try {
     if (isLate && (await isWorthRaising(world, chain, stuck))) return await raiseFee(world, chain, stuck, head).then(() => 'raised')

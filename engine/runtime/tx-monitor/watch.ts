@@ -6,8 +6,8 @@ import { succeedRelayers } from '../relayer/former-relayers'
 import { lower } from '../relayer/relay'
 import { sealSoon } from '../signer-sets/epoch'
 import type { RuntimeWorld } from '../world'
-import { createStandstill, createTrouble } from './chain-incidents'
-import { mayLag, resumeSettling, retraceChain } from './reorg'
+import { createIncidentTracker, createStandstill } from './chain-incidents'
+import { checkChainForReorg, mayLag, resumeSettling } from './reorg'
 import { type Waiting, watchFinality } from './watch-finality'
 import { type Open, watchNonces } from './watch-nonces'
 import { isFinalAtOnce, type Look, paceOf, unannouncedMs } from './watch-pace'
@@ -39,8 +39,8 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
 
   async function lead(isLost: () => boolean) {
     const former = await succeedRelayers(world, chain)
-    for (const one of former) await retraceChain(world, one)
-    let seen: Seen = { head: await retraceChain(world, chain), followTo: 0n }
+    for (const one of former) await checkChainForReorg(world, one)
+    let seen: Seen = { head: await checkChainForReorg(world, chain), followTo: 0n }
     await resumeSettling(world)
     let isBusy = true
     let askedMs = 0
@@ -61,7 +61,7 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
     }
   }
 
-  const trouble = createTrouble(world, chain)
+  const trouble = createIncidentTracker(world, chain)
 
   async function run() {
     while (!stopping.signal.aborted) {
@@ -130,7 +130,7 @@ async function look(
   if (head.number < seen.head.number && mayLag(chain))
     return { ...nothing, open: open?.nonces.length ?? 0, settling: open?.settlements.length ?? 0, isFollowed: true }
   if (await wentBack(chain, seen.head, head)) {
-    for (const one of [...former, chain]) await retraceChain(world, one)
+    for (const one of [...former, chain]) await checkChainForReorg(world, one)
     open = await readOpen(world, chain, former)
   }
   if (id === world.homeChain) await sealSoon(world, head.timeMs)

@@ -10,7 +10,7 @@ import { openTestEngine, type TestEngine } from '../testing/test-engine.fixture'
 
 // Engines start here one after the other, which a busy machine takes minutes for.
 vi.setConfig({ testTimeout: 300_000 })
-const patienceMs = 120_000
+const timeoutMs = 120_000
 
 let installation: Installation
 const others: Anvil[] = []
@@ -58,7 +58,7 @@ async function query(text: string, values: unknown[] = []): Promise<unknown[]> {
 
 const settleOne = async (engine: TestEngine) => {
   const deployment = await deployGraph({ ...installation, engine }, feedGraph(installation.source.origin), 4)
-  const { run } = await untilEnded(engine, await pressRun({ ...installation, engine }, deployment), patienceMs)
+  const { run } = await untilEnded(engine, await pressRun({ ...installation, engine }, deployment), timeoutMs)
   expect(run.status, run.reason).toBe('settled')
   return deployment
 }
@@ -112,12 +112,12 @@ test('an installation with history is corrected too when its blocks are there, a
     await query('update account set next_nonce = 40')
     waiting = await pressRun({ ...installation, engine }, deployment)
     await expect
-      .poll(() => query(`select 1 from settlement where nonce = 40 and status = 'broadcast'`), { timeout: patienceMs })
+      .poll(() => query(`select 1 from settlement where nonce = 40 and status = 'broadcast'`), { timeout: timeoutMs })
       .toHaveLength(1)
   })
   await query('update account set genesis = $1', [wrong])
   await startAt(installation.anvil.url, async (engine) => {
-    const { run } = await untilEnded(engine, waiting, patienceMs)
+    const { run } = await untilEnded(engine, waiting, timeoutMs)
     expect(run.status, run.reason).toBe('settled')
   })
   expect(await query('select nonce from nonce order by nonce')).toEqual([0, 1, 2, 3].map((nonce) => ({ nonce })))

@@ -4,7 +4,7 @@ import type { SignedAct } from '../../deploy/act'
 import { actMessage } from '../../deploy/message'
 import type { DeploymentRecord } from '../../world'
 import { operatorStopped } from '../runs/operator-stop'
-import { type ActWorld, admit, apply, checkName, notRunning, ownDeployment } from './admit'
+import { type ActWorld, admitAct, apply, checkName, notRunning, ownDeployment } from './admit'
 import { press, requireRoom } from './manual-run'
 import { nextDue } from './version-start'
 
@@ -22,7 +22,7 @@ export interface ActResult {
 export async function act(world: ActWorld, signed: SignedAct): Promise<ActResult> {
   // Asked before the signature is checked, which takes longer.
   if (signed.act.action === 'run') requireRoom(world, signed.act, world.clock.nowMs())
-  const { act: wanted } = await admit(world, signed)
+  const { act: wanted } = await admitAct(world, signed)
   if ('terms' in wanted) throw new Fault('act_unfit', 'This act sets terms.', { remedy: 'Send it as a deployment, with its bundle.' })
   const { action } = wanted
   if (action === 'run') return press(world, signed, wanted)

@@ -10,7 +10,7 @@ import type { CaseWorld } from './world'
 export type ActWorld = CaseWorld & { known: KnownDeployments; runs: RunGate }
 
 /** Checks that an act is its owner’s, for this installation, and in time. A used nonce shows when it is applied. */
-export async function admit(world: CaseWorld, signed: SignedAct): Promise<SignedAct> {
+export async function admitAct(world: CaseWorld, signed: SignedAct): Promise<SignedAct> {
   const { id } = await world.instance()
   await verifyAct(signed, { instance: id, nowMs: world.clock.nowMs(), recover: world.recover })
   return signed

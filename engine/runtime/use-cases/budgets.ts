@@ -20,7 +20,7 @@ export interface BudgetCases {
   whyNoBudget(spender: Spender): ReturnType<typeof judgeSpender>
 }
 
-const mostSpenders = 10
+const maxSpenders = 10
 const nobody = '0x'
 
 export function budgetCases(world: Pick<CaseWorld, 'store' | 'clock' | 'chains'>): BudgetCases {
@@ -31,7 +31,7 @@ export function budgetCases(world: Pick<CaseWorld, 'store' | 'clock' | 'chains'>
       const [budgets, { all }, spenders] = await Promise.all([
         store.gasBudgets(),
         store.spentOn(day, { chain, owner: nobody, deployment: nobody }),
-        store.spendersOn(day, chain, mostSpenders),
+        store.spendersOn(day, chain, maxSpenders),
       ])
       return { budgets: budgets.filter((budget) => budget.chain === chain), spentWei: all, spenders }
     },

@@ -11,7 +11,7 @@ import type { Graph } from '../../graph/graph'
 import { triggerOf } from '../../schedule/due'
 import type { ActChange } from '../../world'
 import { resolveTargets } from '../runs/targets'
-import { type ActWorld, admit, apply, checkName, ownDeployment } from './admit'
+import { type ActWorld, admitAct, apply, checkName, ownDeployment } from './admit'
 import { checkReach, type MayReach } from './check-reach'
 import { checkSecrets } from './check-secrets'
 import { viewRoster } from './view-roster'
@@ -39,7 +39,7 @@ export async function deploy(
   world: ActWorld & { mayReach: MayReach },
   request: DeployRequest,
 ): Promise<{ deployment: Hex; version: number }> {
-  const { act } = await admit(world, request.signed)
+  const { act } = await admitAct(world, request.signed)
   if (!('terms' in act)) throw new Fault('act_unfit', 'This act sets no terms to deploy.', { remedy: 'Sign from the deploy sheet.' })
   checkName(act, request.name)
   const bundle = readBundle(request.bundleText, act.terms.bundleId)

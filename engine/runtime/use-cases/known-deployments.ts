@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord, Store } from '../../world'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 import type { SecretCases } from './secrets'
 import { type VersionStart, versionStart } from './version-start'
 import type { CaseWorld } from './world'
@@ -28,7 +28,7 @@ type KnownWorld = Pick<CaseWorld, 'store' | 'catalogue' | 'clock'> & Pick<Secret
 
 /** Changes are told; this is how long one may go unnoticed when its notification was lost. */
 const knownMs = 10_000
-const mostKnown = 10_000
+const maxKnown = 10_000
 
 interface Entry {
   found: Promise<KnownDeployment | null>
@@ -39,9 +39,9 @@ interface Entry {
 export function createKnownDeployments(world: KnownWorld): KnownDeployments {
   const { store, clock } = world
   const read = createReader(store)
-  const known = createMemory<Entry>(mostKnown)
+  const known = createLruCache<Entry>(maxKnown)
   // Apart, so that made-up addresses push out no deployment.
-  const missing = createMemory<Entry>(mostKnown)
+  const missing = createLruCache<Entry>(maxKnown)
   let listening: Promise<() => Promise<void>> | undefined
   const forget = (id?: Hex) => {
     for (const memory of [known, missing]) {

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { Fault, hostOf, parseLossless, refuseStatus, secretReference } from '../../../bricks/kit'
 import { withSecrets } from '../../observe/secrets'
 import type { Http, SecretVault } from '../../world'
-import { createMemory } from '../async/lru-cache'
+import { createLruCache } from '../async/lru-cache'
 import type { CaseWorld } from './world'
 
 /** Sealed under no key that could sign in, like the addresses of nodes. */
@@ -37,7 +37,7 @@ export function modelCases(
   vault: SecretVault,
   openHttp: () => Http & { close(): Promise<void> },
 ): ModelCases {
-  const said = createMemory<{ answer: Promise<string>; untilMs: number }>(500)
+  const said = createLruCache<{ answer: Promise<string>; untilMs: number }>(500)
 
   async function stored(): Promise<Endpoint | null> {
     const [sealed] = await store.secrets(PLACE.owner, [PLACE.name])

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { Trigger } from '../../schedule/due'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { type BundleStart, readStart, requireTrigger } from '../runs/bundle-start'
 import type { CaseWorld } from './world'
 
@@ -10,7 +10,7 @@ export interface VersionStart extends Omit<BundleStart, 'triggerFor'> {
   trigger: Trigger | null
 }
 
-const starts = createMemories<Promise<VersionStart>>(10_000)
+const starts = createLruCachePerWorld<Promise<VersionStart>>(10_000)
 
 /** How a version’s runs start. Its bundle is read and parsed once. */
 export const versionStart = ({ store, catalogue }: Pick<CaseWorld, 'store' | 'catalogue'>, id: Hex, n: number): Promise<VersionStart> =>

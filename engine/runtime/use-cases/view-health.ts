@@ -1,12 +1,12 @@
 import { Fault } from '../../../bricks/kit'
-import type { DatabaseTrouble } from '../../world'
+import type { DatabaseProblem } from '../../world'
 import type { CaseWorld } from './world'
 
 /** Whether the parts answer. */
 export interface HealthView {
   database: boolean
   /** What is wrong with it, also when it answers but takes no writes. */
-  databaseTrouble?: DatabaseTrouble
+  databaseProblem?: DatabaseProblem
   /** Engine processes alive; 0 also while the database, which tells, does not answer. */
   engines: number
   /** The installation’s id; null before the engine’s first start. */
@@ -34,7 +34,7 @@ export async function viewHealth({ store, chains }: Pick<CaseWorld, 'store' | 'c
   ])
   return {
     database: engines !== null && trouble?.answers !== false,
-    ...(trouble === undefined ? {} : { databaseTrouble: trouble }),
+    ...(trouble === undefined ? {} : { databaseProblem: trouble }),
     engines: engines ?? 0,
     instance: instance?.id ?? null,
     chains: heads,

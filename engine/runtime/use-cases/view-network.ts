@@ -18,12 +18,12 @@ export interface WorkerView {
 }
 
 /** So many offences are listed. */
-const mostOffences = 100
+const maxOffences = 100
 
-export const viewOffences = ({ store }: Pick<CaseWorld, 'store'>): Promise<OffenceRecord[]> => store.offences({ limit: mostOffences })
+export const viewOffences = ({ store }: Pick<CaseWorld, 'store'>): Promise<OffenceRecord[]> => store.offences({ limit: maxOffences })
 
 export async function viewWorker({ store }: Pick<CaseWorld, 'store'>, worker: number): Promise<WorkerView> {
-  const [epochs, offences] = await Promise.all([store.workerEpochs(worker), store.offences({ worker, limit: mostOffences })])
+  const [epochs, offences] = await Promise.all([store.workerEpochs(worker), store.offences({ worker, limit: maxOffences })])
   return { epochs, offences }
 }
 

@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { cities } from '../../network/cities'
 import { type Census, type CountedWorker, membersOf, type PoolRow, poolsOf, workerOf } from '../../network/view'
 import type { CommitteeRecord, PastWorkerRecord, WorkRecord } from '../../world'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { momentFrom, unpackCensus } from '../network/census'
 import type { CaseWorld } from './world'
 
@@ -34,10 +34,10 @@ export interface WorkerPast {
 }
 
 const DAY_MS = 86_400_000
-const mostCommittees = 50
+const maxCommittees = 50
 
 type Known = Pick<CaseWorld, 'store'>
-const people = createMemories<Promise<PeopleView>>(1)
+const people = createLruCachePerWorld<Promise<PeopleView>>(1)
 
 /** Everybody in the network; null before its first block. Unpacking takes a while, so it is done once for each census. */
 export async function viewPeople({ store }: Known): Promise<PeopleView | null> {
@@ -61,7 +61,7 @@ export async function viewPeople({ store }: Known): Promise<PeopleView | null> {
 }
 
 export async function viewWorkerPast({ store }: Known, worker: number): Promise<WorkerPast> {
-  const [past, committees] = await Promise.all([store.pastWorker(worker), store.committeesOf(worker, mostCommittees)])
+  const [past, committees] = await Promise.all([store.pastWorker(worker), store.committeesOf(worker, maxCommittees)])
   const [newest] = committees
   return { address: newest ? await store.addressIn(newest.lastRun, worker) : null, past, committees }
 }

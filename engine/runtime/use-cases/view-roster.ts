@@ -1,12 +1,12 @@
 import { rosterOf } from '../../network/roster'
 import { epochOf } from '../../schedule/due'
-import { createMemories } from '../async/lru-cache'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import { firstRoster, unpackRoster } from '../network/roster'
 import type { CaseWorld } from './world'
 
 type Roster = ReturnType<typeof rosterOf>
 
-const rosters = createMemories<Roster>(3)
+const rosters = createLruCachePerWorld<Roster>(3)
 
 /** Who may be drawn into committees today; before the day’s first block, who would be. */
 export async function viewRoster({ store, clock, instance }: Pick<CaseWorld, 'store' | 'clock' | 'instance'>): Promise<Roster> {

@@ -23,7 +23,7 @@ const deliveryGas = 120_000
 const multipliers = [1, 4, 16, 64, 256, 1_024, 4_096, 16_384]
 const answer = 42n
 const raisedAfterLooks = 10
-const mostOffers = 6
+const maxOffers = 6
 
 /** What a trial found out. */
 export interface Trial {
@@ -135,7 +135,7 @@ async function send(chain: Chain, call: ChainCall): Promise<Receipt> {
       if (receipt) throw new Fault('trial_failed', `${name} reverted ${hash}.`, { remedy: 'It is tried again.', retry: true })
     }
     if (looks % raisedAfterLooks !== 0) continue
-    if (hashes.length === mostOffers)
+    if (hashes.length === maxOffers)
       throw new Fault('trial_failed', `${name} does not mine ${sent.hash}.`, { remedy: 'It is tried again.', retry: true })
     sent = await chain.sign(call, nonce, sent)
     hashes.push(sent.hash)

@@ -10,18 +10,18 @@ import { pack, readState, saveState } from './state.mjs'
 
 // Of how many blocks the chain itself knows balances and storage as they were; `past.mjs` answers for older ones. It keeps a copy of all of it for
 // each in memory; left to itself it would write the copies to disk, some 50 MB a minute.
-const MOST_STATES = 120
-const LEAST_STATES = 32
+const MAX_STATES = 120
+const MIN_STATES = 32
 const STATES_BYTES = 150_000_000
 
 // How many blocks the journal may grow by: making them again takes about a millisecond each, and a save writes the whole state. This keeps what
 // is written for saves far under 1 MB a minute, however large the state.
 const SAVE_AFTER_BLOCKS = 600
 const BYTES_PER_BLOCK = 8_000
-const MOST_BLOCKS = 20_000
+const MAX_BLOCKS = 20_000
 
 /** In memory a state takes nearly twice what its text does. @param {Saved} saved */
-const statesFor = ({ about }) => Math.round(Math.min(Math.max(STATES_BYTES / (about.liveBytes * 1.7), LEAST_STATES), MOST_STATES))
+const statesFor = ({ about }) => Math.round(Math.min(Math.max(STATES_BYTES / (about.liveBytes * 1.7), MIN_STATES), MAX_STATES))
 
 /**
  * What is on disk of a chain: a whole state, and a journal of the blocks since.
@@ -35,7 +35,7 @@ export async function openLedger(dir, launch) {
   let earlier
 
   async function begin() {
-    const first = await launch({ states: LEAST_STATES })
+    const first = await launch({ states: MIN_STATES })
     try {
       return save(await first.dump())
     } finally {
@@ -62,8 +62,8 @@ export async function openLedger(dir, launch) {
     },
     /** Whether it is time to save the whole state. @param {number} [atLeast] blocks */
     isLong(atLeast = SAVE_AFTER_BLOCKS) {
-      const most = Math.min(Math.max(atLeast, saved.packed.length / BYTES_PER_BLOCK), MOST_BLOCKS)
-      return journal.blocks.length > MOST_STATES + most
+      const most = Math.min(Math.max(atLeast, saved.packed.length / BYTES_PER_BLOCK), MAX_BLOCKS)
+      return journal.blocks.length > MAX_STATES + most
     },
     /** Whether the state has grown so much that a chain keeps twice the copies that there is room for. @param {Node} node */
     isTight: ({ states }) => states > 2 * statesFor(saved),
@@ -108,7 +108,7 @@ export async function openLedger(dir, launch) {
       const from = saved
       const second = await start({ from, states: isToStay ? statesFor(from) : 1 })
       try {
-        let differs = await replay(second, since(from.about.number).slice(0, -MOST_STATES))
+        let differs = await replay(second, since(from.about.number).slice(0, -MAX_STATES))
         const text = await second.dump()
         if (saved !== from) differs ??= 'it was saved otherwise meanwhile'
         if (differs === undefined) {

@@ -2,13 +2,13 @@
 import { type NodeProps, NodeResizeControl } from '@xyflow/react'
 import { memo } from 'react'
 import { cx } from '../../../_ui/cx'
-import { late } from '../../../_ui/lazy-component'
+import { lazyComponent } from '../../../_ui/lazy-component'
 import { editNote, NOTE_SIZE } from '../../edit/notes'
 import { useEditor, useEditorStore } from '../../state/context'
 import { editorTexts } from '../../texts'
 import type { NoteNode } from '../parts-of'
 
-const MarkdownText = late(() => import('../../../_ui/markdown-view').then(({ MarkdownText }) => MarkdownText))
+const MarkdownText = lazyComponent(() => import('../../../_ui/markdown-view').then(({ MarkdownText }) => MarkdownText))
 
 /** A note on the canvas. Double click or Enter opens it for typing. */
 export const NoteNodeView = memo(function NoteNodeView({ id, data: { note }, selected }: NodeProps<NoteNode>) {

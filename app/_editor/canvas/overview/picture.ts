@@ -4,7 +4,7 @@ import type { View } from './commands'
 /** Painted beyond each side of the view, as a share of it: the view moves that far before more has to be painted. */
 const ROOM = 0.3
 /** Shown larger than this against what was painted, a picture is too coarse to wait for the view to rest. */
-const MOST_GROWN = 2.5
+const MAX_GROWN = 2.5
 
 /** What a view lies in, in canvas pixels. */
 const seenIn = ({ x, y, zoom, width, height }: View): Box => ({ x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom })
@@ -27,6 +27,6 @@ export function worthOf(painted: View, view: View, all: Box): 'good' | 'coarse' 
     Math.max(sees.y, all.y) < has.y - slack ||
     Math.min(sees.x + sees.width, all.x + all.width) > has.x + has.width + slack ||
     Math.min(sees.y + sees.height, all.y + all.height) > has.y + has.height + slack
-  if (missing || view.zoom > painted.zoom * MOST_GROWN) return 'short'
+  if (missing || view.zoom > painted.zoom * MAX_GROWN) return 'short'
   return view.zoom === painted.zoom ? 'good' : 'coarse'
 }

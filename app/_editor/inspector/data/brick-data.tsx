@@ -19,7 +19,7 @@ import { pinValues } from '../../edit/pins'
 import { useEditor, useEditorStore } from '../../state/context'
 import { dataTexts as texts } from '../../texts/data'
 import { useFormScene } from '../form-scene'
-import type { Place } from '../place'
+import type { ValueLocation } from '../place'
 import { EditValue } from './edit-value'
 import type { Picking } from './field-row'
 import { ItemBar, LoopItems } from './loop-items'
@@ -55,7 +55,7 @@ export function BrickData({
   const [layout, setLayout] = useState<DataLayout>('schema')
   const [editing, setEditing] = useState<string>()
   const [item, setItem] = useState<number>()
-  const [picked, setPicked] = useState<{ place: Place; value: unknown }>()
+  const [picked, setPicked] = useState<{ place: ValueLocation; value: unknown }>()
   const preview = usePreview(node, brick, inputs, types.inputs)
 
   const result = run.state === 'done' ? run.result : undefined

@@ -6,13 +6,13 @@ import { TypeGlyph } from '../../../_marks/type-glyph'
 import { cx } from '../../../_ui/cx'
 import { sayValue } from '../../show/values'
 import { dataTexts } from '../../texts/data'
-import { PLACE_MIME, type Place } from '../place'
+import { PLACE_MIME, type ValueLocation } from '../place'
 import { guessType } from './guess-type'
 
 /** What rows do when they are pressed, and which one was last. */
 export interface Picking {
-  picked: Place | undefined
-  pick: (place: Place, value: unknown) => void
+  picked: ValueLocation | undefined
+  pick: (place: ValueLocation, value: unknown) => void
 }
 
 const STEP = 50
@@ -25,7 +25,7 @@ export function FieldRows({
   picking,
   title,
 }: {
-  place: Place
+  place: ValueLocation
   value: unknown
   type: string
   picking: Picking
@@ -42,7 +42,7 @@ function Row({
   picking,
   label,
 }: {
-  place: Place
+  place: ValueLocation
   value: unknown
   type: string
   depth: number
@@ -102,7 +102,19 @@ function Row({
   )
 }
 
-function Children({ place, value, size, depth, picking }: { place: Place; value: object; size: number; depth: number; picking: Picking }) {
+function Children({
+  place,
+  value,
+  size,
+  depth,
+  picking,
+}: {
+  place: ValueLocation
+  value: object
+  size: number
+  depth: number
+  picking: Picking
+}) {
   const [most, setMost] = useState(STEP)
   const keys: readonly (string | number)[] = Array.isArray(value)
     ? Array.from({ length: Math.min(most, size) }, (_, at) => at)
@@ -140,11 +152,11 @@ function Children({ place, value, size, depth, picking }: { place: Place; value:
 }
 
 /** The field’s name for people. */
-export const nameOf = ({ port, path }: Place): string => [port, ...path].join('.')
+export const nameOf = ({ port, path }: ValueLocation): string => [port, ...path].join('.')
 
 const shorten = (value: unknown): unknown => (typeof value === 'string' && value.length > 200 ? `${value.slice(0, 200)}…` : value)
 
-function carry(event: DragEvent, place: Place) {
+function carry(event: DragEvent, place: ValueLocation) {
   event.dataTransfer.setData(PLACE_MIME, JSON.stringify(place))
   event.dataTransfer.setData('text/plain', pathText(place.path))
   event.dataTransfer.effectAllowed = 'copy'

@@ -7,7 +7,7 @@ import { toast } from '../../../_ui/toast'
 import { useEditorStore } from '../../state/context'
 import { dataTexts } from '../../texts/data'
 import { useFormScene } from '../form-scene'
-import type { Place } from '../place'
+import type { ValueLocation } from '../place'
 import { nameOf } from './field-row'
 
 const NONE = () => () => undefined
@@ -23,7 +23,7 @@ export function useTarget() {
 }
 
 /** What can be done with the row that was picked: the keyboard’s way to a click or a drag. */
-export function PickedBar({ place, value }: { place: Place; value: unknown }) {
+export function PickedBar({ place, value }: { place: ValueLocation; value: unknown }) {
   const store = useEditorStore()
   const target = useTarget()
   async function copy(text: string, what: string) {

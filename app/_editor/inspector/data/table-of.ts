@@ -8,14 +8,14 @@ export interface ValueTable {
   records: boolean
 }
 
-const MOST_COLUMNS = 12
+const MAX_COLUMNS = 12
 
 /** A value laid out as rows, at most so many: records of a list side by side, else one row a field. */
 export function tableOf(value: unknown, most: number): ValueTable {
   if (Array.isArray(value)) {
     const items = value.slice(0, most)
     const isRecords = items.length > 0 && items.every((item) => typeof item === 'object' && item !== null && !Array.isArray(item))
-    const columns = isRecords ? [...new Set(items.flatMap((item: object) => Object.keys(item)))].slice(0, MOST_COLUMNS) : ['value']
+    const columns = isRecords ? [...new Set(items.flatMap((item: object) => Object.keys(item)))].slice(0, MAX_COLUMNS) : ['value']
     return {
       columns,
       rows: items.map((item: unknown, key) => ({

@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { TypeGlyph } from '../../../_marks/type-glyph'
 import { sayValue } from '../../show/values'
 import { dataTexts } from '../../texts/data'
-import type { Place } from '../place'
+import type { ValueLocation } from '../place'
 import { FieldRows, type Picking } from './field-row'
 import { guessType } from './guess-type'
 import { previewJson } from './preview-json'
@@ -23,7 +23,7 @@ export function ValueBlock({
   layout,
   picking,
 }: {
-  place: Place
+  place: ValueLocation
   value: unknown
   type: string
   layout: DataLayout
@@ -59,7 +59,7 @@ function JsonText({ value }: { value: unknown }) {
   )
 }
 
-function DataTable({ place, value, type, picking }: { place: Place; value: unknown; type: string; picking: Picking }) {
+function DataTable({ place, value, type, picking }: { place: ValueLocation; value: unknown; type: string; picking: Picking }) {
   const { columns, rows, total, records } = useMemo(() => tableOf(value, TABLE_ROWS), [value])
   return (
     <div className="max-h-80 overflow-auto rounded-2 border border-line">

@@ -10,7 +10,7 @@ export interface OwnFeed {
 }
 
 /** The newest deployments are looked at, and no more: a list of suggestions needs no archive. */
-const MOST = 8
+const MAX_FEEDS = 8
 
 /** The feeds on a chain that deployments of this installation write, once they are asked for. */
 export function useOwnFeeds(chain: string, enabled: boolean): readonly OwnFeed[] {
@@ -20,7 +20,7 @@ export function useOwnFeeds(chain: string, enabled: boolean): readonly OwnFeed[]
     list.state === 'ready'
       ? list.data.deployments
           .filter(({ chains }) => chains.includes(chain))
-          .slice(0, MOST)
+          .slice(0, MAX_FEEDS)
           .map(({ id }) => id)
           .join()
       : ''

@@ -5,7 +5,7 @@ export interface Stretch {
 }
 
 /** Beyond this many cells a comparison is by whole texts, so that no paste can stall the page. */
-const MOST_CELLS = 1_000_000
+const MAX_CELLS = 1_000_000
 
 /** Two texts line by line. */
 export const diffLines = (before: string, after: string): Stretch[] => diffTokens(before.split('\n'), after.split('\n'))
@@ -31,7 +31,7 @@ function diffTokens(before: readonly string[], after: readonly string[]): Stretc
 function diffMiddle(old: readonly string[], now: readonly string[]): Stretch[] {
   const removed = (text: string): Stretch => ({ kind: 'removed', text })
   const added = (text: string): Stretch => ({ kind: 'added', text })
-  if (old.length * now.length > MOST_CELLS) return [...old.map(removed), ...now.map(added)]
+  if (old.length * now.length > MAX_CELLS) return [...old.map(removed), ...now.map(added)]
   const width = now.length + 1
   const length = new Uint32Array((old.length + 1) * width)
   const at = (i: number, j: number): number => length[i * width + j] ?? 0

@@ -13,7 +13,7 @@ export interface Merged {
   clashes: Clash[]
 }
 
-const MOST = { wires: 4 * MAX_NODES, notes: 200, groups: 200, tags: 20 } as const
+const LIMITS = { wires: 4 * MAX_NODES, notes: 200, groups: 200, tags: 20 } as const
 
 /**
  * Merges two edits of one graph: brick by brick and setting by setting, wires by the input they end at. What only one side changed is
@@ -56,15 +56,15 @@ export function mergeGraphs(base: Graph | undefined, mine: Graph, theirs: Graph,
   }
   const over =
     graph.nodes.length > MAX_NODES ||
-    graph.wires.length > MOST.wires ||
-    (notes?.length ?? 0) > MOST.notes ||
-    (groups?.length ?? 0) > MOST.groups
+    graph.wires.length > LIMITS.wires ||
+    (notes?.length ?? 0) > LIMITS.notes ||
+    (groups?.length ?? 0) > LIMITS.groups
   return over ? choose(mine, theirs, choices, base) : { graph, clashes: ledger.clashes }
 }
 
 function mergeTags(tags: Trio<string[]>, ledger: Ledger): string[] {
   const merged = mergeSet(tags)
-  return merged.length <= MOST.tags ? merged : pick(tags, () => ledger.decide({ key: 'tags', kind: 'tags', ...tags }))
+  return merged.length <= LIMITS.tags ? merged : pick(tags, () => ledger.decide({ key: 'tags', kind: 'tags', ...tags }))
 }
 
 /** Both cannot be in one graph: one of the two, whole. */

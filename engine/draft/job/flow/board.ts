@@ -5,7 +5,7 @@ import { refuse } from './refusal'
 
 type Config = Record<string, unknown>
 
-const MOST_BRICKS = 300
+const MAX_BRICKS = 300
 
 /** Bricks that are not in the sketch yet, so that those of a node which is given up half-way can be taken back. */
 export class Board {
@@ -25,7 +25,7 @@ export class Board {
     const wanted = JSON.stringify([inputs, config])
     let at = apart ? -1 : this.bricks.findIndex((other) => other.brick === brick && JSON.stringify([other.inputs, other.config]) === wanted)
     if (at < 0) {
-      if (this.size >= MOST_BRICKS) refuse(`The flow needs more than ${MOST_BRICKS} bricks. Import it in parts.`)
+      if (this.size >= MAX_BRICKS) refuse(`The flow needs more than ${MAX_BRICKS} bricks. Import it in parts.`)
       const problem = this.problemOf(brick, config)
       if (problem) refuse(problem)
       at = this.bricks.push({ brick, config, inputs, name }) - 1

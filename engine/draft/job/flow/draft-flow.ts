@@ -5,17 +5,17 @@ import { badJob, tooLarge } from '../refuse'
 import { Board } from './board'
 import type { Flow, FlowNode, Message, Outcome } from './flow'
 import { inOrder } from './order'
-import { Refusal, refuse } from './refusal'
+import { refuse, UnsupportedFlow } from './refusal'
 import { unknown } from './term'
 import { chooseWay, joinWays, leadAlike, placeTrigger, TRIGGER_TITLES, type Way, wordsOf } from './trigger'
 import { Wiring } from './wiring'
 
-const MOST_NODES = 1000
-const MOST_WAYS = 16
+const MAX_NODES = 1000
+const MAX_WAYS = 16
 /** Characters of settings. Those of a node count once for each item that reaches it. */
-const MOST_READ = 300_000
-const MOST_NOTES = 30
-const MOST_WIRES = 4000
+const MAX_READ = 300_000
+const MAX_NOTES = 30
+const MAX_WIRES = 4000
 
 /** What is known of a node: without `became` it is not converted. */
 interface Fate {
@@ -32,14 +32,13 @@ type FateOf = (node: FlowNode) => Fate
 
 /** Refuses a file with no nodes, or too many. */
 export function checkCount(count: number): void {
-  if (count > MOST_NODES) throw tooLarge(`The flow has more than ${MOST_NODES} nodes.`)
+  if (count > MAX_NODES) throw tooLarge(`The flow has more than ${MAX_NODES} nodes.`)
   if (count === 0) throw badJob('The flow has no nodes.', 'Select its nodes and export it again.')
 }
 
 /** Drafts a flow. A node gets bricks only for messages that converted nodes hand to it, so nothing runs behind one that was left out. */
 export function draftFlow(flow: Flow, ledger: Ledger): Draft {
-  if (flow.nodes.reduce((sum, { wires }) => sum + wires.length, 0) > MOST_WIRES)
-    throw tooLarge(`The flow has more than ${MOST_WIRES} wires.`)
+  if (flow.nodes.reduce((sum, { wires }) => sum + wires.length, 0) > MAX_WIRES) throw tooLarge(`The flow has more than ${MAX_WIRES} wires.`)
   const byId = new Map(flow.nodes.map((node) => [node.id, node]))
   const twice = flow.nodes.find((node) => byId.get(node.id) !== node)
   if (twice)
@@ -62,7 +61,7 @@ export function draftFlow(flow: Flow, ledger: Ledger): Draft {
     const what = node.name === node.type ? node.type : `${node.name} (${node.type})`
     const nodes = bricks.flatMap((at) => ids[at] ?? [])
     if (node.note !== undefined) {
-      const fits = node.note.length <= 3000 && ++notes <= MOST_NOTES
+      const fits = node.note.length <= 3000 && ++notes <= MAX_NOTES
       if (fits) ledger.note(node.note)
       if (fits) ledger.converted(what, 'A note')
       else ledger.notConverted(what, 'The canvas has no room for all of this note.', node.note)
@@ -87,7 +86,7 @@ function attempt(work: () => void): string | undefined {
     work()
     return undefined
   } catch (error) {
-    if (error instanceof Refusal) return error.message
+    if (error instanceof UnsupportedFlow) return error.message
     // Reading and writing code recurse as deep as the file nests it.
     if (error instanceof RangeError) return 'It is nested too deeply.'
     throw error
@@ -107,7 +106,7 @@ function findWay({ nodes }: Flow, board: Board, ledger: Ledger, fateOf: FateOf):
     })
     if (why) fateOf(node).why = why
   }
-  if (found.length > MOST_NODES) throw tooLarge(`The flow has more than ${MOST_NODES} schedules.`)
+  if (found.length > MAX_NODES) throw tooLarge(`The flow has more than ${MAX_NODES} schedules.`)
   const ways = joinWays(found)
   const chosen = chooseWay(ways, ledger)
   for (const way of ways)
@@ -159,9 +158,9 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
     let outcomes: Outcome[] = way && node === roots[0] ? [{ became: '', out: [first] }] : []
     if (convert && fate.inputs.length > 0 && !(node.joins && fate.behind !== undefined))
       place(fate, () => {
-        if (fate.inputs.flat().length > MOST_WAYS) refuse(`More than ${MOST_WAYS} ways lead to it.`)
+        if (fate.inputs.flat().length > MAX_WAYS) refuse(`More than ${MAX_WAYS} ways lead to it.`)
         const cost = JSON.stringify(node.original).length * fate.inputs.flat().flatMap(({ items, data }) => items ?? data).length
-        if (read + cost > MOST_READ) refuse('The flow has too much code and text. Import it in parts.')
+        if (read + cost > MAX_READ) refuse('The flow has too much code and text. Import it in parts.')
         read += cost
         const made = convert({ node, ledger, board, wiring, trigger: timing.brick, differs }, fate.inputs)
         // Drawn on trial, so that a fault is laid to this node rather than to one that needs it.
@@ -187,7 +186,7 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
       else {
         const { inputs } = fateOf(next)
         const named = messages
-          .slice(0, MOST_WAYS + 1 - (inputs[input]?.length ?? 0))
+          .slice(0, MAX_WAYS + 1 - (inputs[input]?.length ?? 0))
           .map((message) => ({ ...message, earlier: new Map(message.earlier).set(node.name, message.data) }))
         inputs[input] = [...(inputs[input] ?? []), ...named]
       }

@@ -38,8 +38,8 @@ const HELPERS = {
 }`,
 }
 
-const MOST_TERMS = 5000
-const MOST_CHARACTERS = 30_000
+const MAX_TERMS = 5000
+const MAX_CHARACTERS = 30_000
 
 /** The code that reads a path of a value. */
 export const reading = (code: string, path: Path): string =>
@@ -49,9 +49,9 @@ export const reading = (code: string, path: Path): string =>
 export function writeScript(body: Term, input: (part: Part) => string): string {
   let written = 0
   const write = (term: Term | string): string => {
-    if (++written > MOST_TERMS) refuse('It is too long for a Script.')
+    if (++written > MAX_TERMS) refuse('It is too long for a Script.')
     const code = typeof term === 'string' ? term : codeOf(term)
-    return code.length > MOST_CHARACTERS ? refuse('It is too long for a Script.') : code
+    return code.length > MAX_CHARACTERS ? refuse('It is too long for a Script.') : code
   }
   const codeOf = (term: Term): string => {
     switch (term.kind) {

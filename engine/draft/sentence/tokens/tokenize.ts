@@ -5,7 +5,7 @@ import { joinNumbers, readDigits } from './numbers'
 import { byRole } from './roles'
 import { scan } from './scan'
 import { is, type Token } from './token'
-import { mendTypo, splitCompound } from './unknown-words'
+import { fixTypo, splitCompound } from './unknown-words'
 
 const LONGEST_PHRASE = 4
 
@@ -20,7 +20,7 @@ export function tokenize(sentence: string): Token[] {
     else if (!is(piece, 'unknown')) tokens.push(piece)
     else {
       const known = lookUp(pieces.slice(at, at + LONGEST_PHRASE), lexicon, sentence)
-      tokens.push(...(known ? [known] : (splitCompound(piece, lexicon) ?? [mendTypo(piece, lexicon)])))
+      tokens.push(...(known ? [known] : (splitCompound(piece, lexicon) ?? [fixTypo(piece, lexicon)])))
     }
   }
   const meant = tokens

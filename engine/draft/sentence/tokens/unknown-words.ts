@@ -4,7 +4,7 @@ import type { Token } from './token'
 
 const JOINED: Kind[] = ['coin', 'fiat', 'price', 'other', 'measure', 'tell', 'channel', 'write']
 /** Never a word that would write: “white” is no consent. */
-const MENDED: Kind[] = [
+const FIXABLE: Kind[] = [
   'coin',
   'fiat',
   'price',
@@ -50,10 +50,10 @@ export function splitCompound(token: Token, lexicon: Lexicon): Token[] | undefin
 }
 
 /** The token as the known word that is one slip or else an ending away, where there is only one such meaning. */
-export function mendTypo(token: Token, lexicon: Lexicon): Token {
+export function fixTypo(token: Token, lexicon: Lexicon): Token {
   const typed = token.value
   if (typed.length < 4 || /^[A-Z]{4,5}$/.test(token.text)) return token
-  const kinds = typed.length === 4 ? SHORT : MENDED
+  const kinds = typed.length === 4 ? SHORT : FIXABLE
   const slips = [...lexicon].filter(
     ([word, { kind }]) => word[0] === typed[0] && word.length > 3 && kinds.includes(kind) && isOneSlip(typed, word),
   )

@@ -5,7 +5,7 @@ import { useFieldControl } from '../../../../_ui/field'
 import { TextArea } from '../../../../_ui/text-input'
 import { widgetTexts } from '../../../texts/widgets'
 import { useFormScene } from '../../form-scene'
-import { type Place, readPlace, spellPlace } from '../../place'
+import { readPlace, spellPlace, type ValueLocation } from '../../place'
 import { WidgetFrame } from '../frame'
 import { SecretButton } from '../secret-button'
 import { nameOf, shownValue, textOf, type WidgetProps } from '../widget'
@@ -51,7 +51,7 @@ function CodeBox(props: WidgetProps & { rows?: number; language: EditorLanguage 
   const label = nameOf(field)
 
   const spelling = spellingOf(language)
-  const take = (place: Place) => {
+  const take = (place: ValueLocation) => {
     if (!spelling) return
     const written = spellPlace(place, spelling)
     if (editor.current) editor.current.write(written, spelling === 'path')
@@ -60,7 +60,7 @@ function CodeBox(props: WidgetProps & { rows?: number; language: EditorLanguage 
   // The editor lives longer than one drawing: it asks for what is current.
   const now = useRef({ text, raw, scene, onChange, take, field })
   now.current = { text, raw, scene, onChange, take, field }
-  const [target] = useState(() => ({ title: label, take: (place: Place) => now.current.take(place) }))
+  const [target] = useState(() => ({ title: label, take: (place: ValueLocation) => now.current.take(place) }))
   const { targets } = scene
 
   useEffect(() => {

@@ -4,7 +4,7 @@ import { dataTexts } from '../../../texts/data'
 import { sayKind } from '../../data/say-kind'
 import type { Suggestion, Suggestions } from './suggestion'
 
-const MOST = 100
+const MAX_SUGGESTIONS = 100
 
 /** What may follow in a path: the fields of the data that was seen there. A list offers its first items and all of them. */
 export function completePath(before: string, seen: readonly unknown[]): Suggestions | undefined {
@@ -31,7 +31,7 @@ function optionsOf(values: readonly unknown[], lead: string): Suggestion[] {
         known.set(`${lead}[${index}]`, { kind: 'property', label: `${lead}[${index}]`, detail: sayKind(item) })
       })
     } else if (typeof value === 'object' && value !== null) {
-      for (const [key, item] of Object.entries(value).slice(0, MOST)) {
+      for (const [key, item] of Object.entries(value).slice(0, MAX_SUGGESTIONS)) {
         const label = lead + pathText([key]).slice(1)
         known.set(label, { kind: 'property', label, detail: sayKind(item) })
       }
@@ -59,7 +59,7 @@ function valuesAt(value: unknown, path: string): unknown[] {
         const wanted = index ?? key ?? ''
         return Object.hasOwn(one, wanted) ? [Reflect.get(one, wanted)] : []
       })
-      .slice(0, MOST)
+      .slice(0, MAX_SUGGESTIONS)
   }
   return found
 }

@@ -6,7 +6,7 @@ import { jsonMistake } from '../../json-mistake'
 import type { TextIssue } from './issue-place'
 import type { EditorLanguage } from './language'
 
-const MOST = 5
+const MAX_ISSUES = 5
 const texts = codeTexts.wrong
 
 /** What the grammar itself cannot read: of a script by its tree, of JSON by its parser. Other languages are checked by their brick. */
@@ -16,7 +16,7 @@ export function syntaxIssues(language: EditorLanguage, state: EditorState): Text
   const issues: TextIssue[] = []
   syntaxTree(state).iterate({
     enter: ({ type, from, to }) => {
-      if (!type.isError || issues.length >= MOST) return
+      if (!type.isError || issues.length >= MAX_ISSUES) return
       const text = state.sliceDoc(from, to)
       const end = state.doc.length
       issues.push({

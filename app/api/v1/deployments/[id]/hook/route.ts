@@ -1,9 +1,9 @@
 import { chunksOf } from '@/app/_server/http/body'
 import { problemResponse } from '@/app/_server/http/problem'
-import { openMessageDoor } from '@/app/_server/webhooks/fast-path'
+import { openFastPath } from '@/app/_server/webhooks/fast-path'
 import { receiveMessage } from '@/app/_server/webhooks/messages'
 
-openMessageDoor()
+openFastPath()
 
 /** Takes the first message, and all while developing. */
 export const POST = (request: Request): Promise<Response> =>
