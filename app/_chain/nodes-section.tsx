@@ -8,7 +8,7 @@ import { Button } from '../_ui/button'
 import { formatCount } from '../_ui/format'
 import { FactsSection } from '../_ui/page-body'
 import { Skeleton } from '../_ui/skeleton'
-import { ChainSettingsDialog } from './late-dialogs'
+import { ChainSettingsDialog } from './lazy-dialogs'
 import { settingTexts } from './setting-texts'
 
 const texts = settingTexts.nodes

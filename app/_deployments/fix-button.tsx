@@ -8,7 +8,7 @@ import type { DeploymentNotice } from '../_schemas'
 import { Button } from '../_ui/button'
 import { toast } from '../_ui/toast'
 import { applyNoticeFix } from './fixed-terms'
-import { DeploySheet } from './late-deploy-sheet'
+import { DeploySheet } from './lazy-deploy-sheet'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices

@@ -1,7 +1,7 @@
 'use client'
 import { Bell } from 'lucide-react'
 import { useState } from 'react'
-import { PlaceDialog } from '../_settings/late-place-dialog'
+import { PlaceDialog } from '../_settings/lazy-place-dialog'
 import { Button } from '../_ui/button'
 import { FactsSection } from '../_ui/page-body'
 import { TextLink } from '../_ui/text-link'

@@ -1,4 +1,4 @@
-import { SamplesCard } from '../_chain/late-dialogs'
+import { SamplesCard } from '../_chain/lazy-dialogs'
 import type { ChainInfo, Watch } from '../_schemas'
 import { Badge } from '../_ui/badge'
 import { Card } from '../_ui/card'

@@ -14,7 +14,7 @@ import { Mono } from '../_ui/mono'
 import { SkeletonRows } from '../_ui/skeleton'
 import { TimeAgo } from '../_ui/time-ago'
 import { toast } from '../_ui/toast'
-import { PlaceDialog } from './late-place-dialog'
+import { PlaceDialog } from './lazy-place-dialog'
 import { placeTexts as texts } from './place-texts'
 
 const FRESH_MS = 4_000
