@@ -83,4 +83,4 @@ export const firstConfig = z.object({ ...requestSettings, ...authSettings(), ...
 export type HttpFetchConfig = z.output<typeof httpFetchConfig>
 
 /** How many pages a run reads at most. */
-export const maxPages = ({ pages = 'one', maxPages = 5 }: HttpFetchConfig): number => (pages === 'one' ? 1 : maxPages)
+export const pageLimit = ({ pages = 'one', maxPages = 5 }: HttpFetchConfig): number => (pages === 'one' ? 1 : maxPages)

@@ -11,7 +11,7 @@ import {
   signedAuthOnly,
 } from '../kit'
 import { checkCount, checkSettings } from './check'
-import { firstConfig, type HttpFetchConfig, httpFetchConfig, maxPages } from './config'
+import { firstConfig, type HttpFetchConfig, httpFetchConfig, pageLimit } from './config'
 import { pagesOnly } from './page-settings'
 import type { readPages } from './pages'
 import { readReply } from './reply'
@@ -51,16 +51,16 @@ export const httpFetchAt = (version: 1 | 2, pagesOf: typeof readPages) =>
     permissions(config) {
       const secrets = secretNames(textsOf(config))
       return {
-        hosts: Array.from({ length: maxPages(config) }, () => hostOf(config.url)),
+        hosts: Array.from({ length: pageLimit(config) }, () => hostOf(config.url)),
         ...(secrets.length > 0 ? { secrets } : {}),
       }
     },
-    limits: (config) => ioLimits(config, maxPages(config)),
+    limits: (config) => ioLimits(config, pageLimit(config)),
     words: (config) => `read ${hostOf(config.url)}`,
     subtitle: (config) => hostOf(config.url),
     rows: (config) => [
       { label: config.method, value: new URL(config.url).pathname },
-      ...(isPaged(config) ? [{ label: 'Pages', value: `at most ${maxPages(config)}` }] : []),
+      ...(isPaged(config) ? [{ label: 'Pages', value: `at most ${pageLimit(config)}` }] : []),
       { label: 'Wait at most', value: formatDuration(config.timeoutMs) },
       { label: 'Retries', value: String(config.retries) },
     ],

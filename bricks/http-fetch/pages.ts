@@ -1,5 +1,5 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, isLosslessNumber, type Json, writeJson } from '../kit'
-import { type HttpFetchConfig, maxPages } from './config'
+import { type HttpFetchConfig, pageLimit } from './config'
 import { linkedPage, nextPage } from './next-page'
 import { askPage } from './page-request'
 import { readReply } from './reply'
@@ -48,7 +48,7 @@ export async function readPages(
     // A cursor that leads back where nothing was has come to its end.
     if (!next || (asked.has(keyOf(next)) && found.length === 0)) return total === undefined ? whole : refuseCount(total, items.length)
     if (asked.has(keyOf(next))) throw repeated(page + 1)
-    if (page >= maxPages(config)) {
+    if (page >= pageLimit(config)) {
       if (config.morePages === 'stop') return whole
       throw new Fault('too_many_pages', `The list does not end within ${page} page${page === 1 ? '' : 's'}.`, {
         remedy: 'Allow more pages, ask for larger ones, or choose to stop there.',

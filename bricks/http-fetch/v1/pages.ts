@@ -1,5 +1,5 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '../../kit'
-import { type HttpFetchConfig, maxPages } from '../config'
+import { type HttpFetchConfig, pageLimit } from '../config'
 import { readReply } from '../reply'
 
 /** All pages of a list, as version 1 read them. @throws {Fault} `page_elsewhere`, `too_many_pages`, `page_without_items`. */
@@ -22,7 +22,7 @@ export async function readPages(
     if (!next) return { items, status: reply.status }
     // A server that leads in a circle has said all it has to say.
     if (asked.has(next.url)) return { items, status: reply.status }
-    if (page >= maxPages(config)) {
+    if (page >= pageLimit(config)) {
       if (config.morePages === 'stop') return { items, status: reply.status }
       throw new Fault('too_many_pages', `The list does not end within ${page} page${page === 1 ? '' : 's'}.`, {
         remedy: 'Allow more pages, ask for larger ones, or choose to stop there.',

@@ -55,11 +55,11 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
       if (busy <= MAX_CONCURRENT_RUNS - handful) pause.end()
     }
     const beganMs = performance.now()
-    const timeouts = setInterval(() => {
+    const slotTimer = setInterval(() => {
       if (!world.overload?.() || performance.now() - beganMs > RELEASE_SLOT_WHEN_OVERLOADED_MS) rest()
     }, RELEASE_SLOT_AFTER_MS)
     await driveOn(run)
-    clearInterval(timeouts)
+    clearInterval(slotTimer)
     const members = await loadVersion(world, run.deploymentId, run.version).then(
       ({ terms }) => terms.committee.n,
       () => 1,
