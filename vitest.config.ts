@@ -1,20 +1,40 @@
 import path from 'node:path'
-import { configDefaults, defineConfig } from 'vitest/config'
+import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 
-const long = process.env.PHAT_TEST_LONG === '1'
+const FOLDERS = '{bricks,engine,app,scripts,e2e,prisma}'
+const SERVICES = ['scripts/test-setup.mjs']
+
+/** A project holds the test files with one suffix. All but `unit` get Postgres and the built programs. */
+function project(name: 'integration' | 'system' | 'long', testTimeout: number): TestProjectInlineConfiguration {
+  return { extends: true, test: { name, include: [`${FOLDERS}/**/*.${name}.test.{ts,mjs}`], globalSetup: SERVICES, testTimeout } }
+}
+
+const unit: TestProjectInlineConfiguration = {
+  extends: true,
+  test: {
+    name: 'unit',
+    include: [`${FOLDERS}/**/*.test.{ts,tsx,mjs}`],
+    exclude: [...configDefaults.exclude, '**/*.{integration,system,long}.test.*'],
+  },
+}
 
 export default defineConfig({
   resolve: { alias: { '@': path.resolve(import.meta.dirname) } },
   test: {
-    include: long ? ['**/*.long.test.{ts,mjs}'] : ['{bricks,engine,app,scripts,e2e,prisma}/**/*.test.{ts,tsx,mjs}'],
-    exclude: [...configDefaults.exclude, '.next/**', '.phat/**', ...(long ? [] : ['**/*.long.test.{ts,mjs}'])],
-    globalSetup: ['scripts/test-setup.mjs'],
+    projects:
+      process.env.PHAT_TEST_LONG === '1'
+        ? [project('long', 30 * 60_000)]
+        : [unit, project('integration', 60_000), project('system', 10 * 60_000)],
     setupFiles: ['scripts/test-worker.mjs'],
     pool: 'forks',
     maxWorkers: 2,
-    // Test files share what they import, which took more time than the tests: what one changes outside itself it puts back.
+    // Importing took longer than testing, so test files share a process and its modules. A test restores whatever global state it changes.
     isolate: false,
-    testTimeout: long ? 30 * 60_000 : 60_000,
+    restoreMocks: true,
+    unstubEnvs: true,
+    unstubGlobals: true,
+    testTimeout: 60_000,
     hookTimeout: 60_000,
+    expect: { poll: { timeout: 30_000 } },
   },
 })
