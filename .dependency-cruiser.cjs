@@ -18,7 +18,20 @@ const STAGES = [
   'record',
   'dry-run',
 ]
-const ROOMS = ['start', 'backup', 'network', 'sandbox', 'world', 'adapters', 'contracts', 'runtime', 'telemetry', 'cli', 'bench']
+const ROOMS = [
+  'supervisor',
+  'start',
+  'backup',
+  'network',
+  'sandbox',
+  'world',
+  'adapters',
+  'contracts',
+  'runtime',
+  'telemetry',
+  'cli',
+  'bench',
+]
 const PURE = [
   'zod',
   'json-p3',
@@ -61,7 +74,7 @@ module.exports = {
       comment: 'Stages and the browser door take values and return values; only the runtime touches the world.',
       severity: 'error',
       from: { path: [stages(STAGES), '^engine/core\\.ts$'], pathNot: TEST },
-      to: { path: ['^engine/(start|backup|adapters|runtime|telemetry|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
+      to: { path: ['^engine/(supervisor|start|backup|adapters|runtime|telemetry|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
     },
     {
       name: 'stage-without-node',
@@ -126,7 +139,7 @@ module.exports = {
       name: 'browser-without-server',
       severity: 'error',
       from: BROWSER,
-      to: { path: '^app/_server/|^engine/server\\.ts$|^engine/(start|adapters|runtime|telemetry|cli)/|^prisma/' },
+      to: { path: '^app/_server/|^engine/server\\.ts$|^engine/(supervisor|start|adapters|runtime|telemetry|cli)/|^prisma/' },
     },
     {
       name: 'ui-knows-no-product',

@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { startPostgres } from '../engine/supervisor/postgres/start-postgres.mjs'
 import { provideBenchPrograms, provideTestPrograms } from './build/test-programs.mjs'
-import { startPostgres } from './supervisor/postgres/start-postgres.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 // A file that exports is a piece that benchmarks share.

@@ -1,11 +1,11 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { readServer } from '../engine/supervisor/postgres/pid-file.mjs'
+import { startPostgres } from '../engine/supervisor/postgres/start-postgres.mjs'
+import { isAlive } from '../engine/supervisor/processes.mjs'
 import { providePrograms } from './build/programs.mjs'
 import { provideTestPrograms } from './build/test-programs.mjs'
-import { readServer } from './supervisor/postgres/server.mjs'
-import { startPostgres } from './supervisor/postgres/start-postgres.mjs'
-import { isAlive } from './supervisor/processes.mjs'
 
 const PREFIX = 'phat-tests-'
 const root = path.resolve(import.meta.dirname, '..')

@@ -1,7 +1,7 @@
 import path from 'node:path'
-import { rememberPorts, takeLock } from '../../scripts/supervisor/home.mjs'
-import { startPostgres } from '../../scripts/supervisor/postgres/start-postgres.mjs'
-import { endNow } from '../../scripts/supervisor/processes.mjs'
+import { rememberPorts, takeLock } from '../supervisor/data-dir.mjs'
+import { startPostgres } from '../supervisor/postgres/start-postgres.mjs'
+import { endNow } from '../supervisor/processes.mjs'
 
 /** Keeps others from a data folder during some work, which may start its embedded database. However the process ends, both are let go. */
 export async function borrowFolder<T>(home: string, task: string, work: (startDatabase: () => Promise<string>) => Promise<T>): Promise<T> {

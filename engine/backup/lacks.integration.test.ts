@@ -3,10 +3,10 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { noteEngineVariables, noteVariables } from '../../scripts/supervisor/started-with.mjs'
 import { startLoopback } from '../adapters/http/loopback.fixture'
 import { keyIdOf, signerOf } from '../adapters/vault'
 import { EXIT } from '../cli/command'
+import { noteEngineVariables, noteVariables } from '../supervisor/required-variables.mjs'
 import { ask, backUpTo, original, seal } from './backup.fixture'
 
 const [key, older] = ['ab'.repeat(32), 'cd'.repeat(32)]

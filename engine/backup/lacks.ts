@@ -1,9 +1,9 @@
 import path from 'node:path'
 import { hexToBytes } from 'viem'
-import { readJson } from '../../scripts/supervisor/kept-json.mjs'
 import type { Facts } from '../adapters/prisma/snapshot-facts'
 import { keyIdOf, openVault, relayerKeyFromEnv, secretKeysFromEnv } from '../adapters/vault'
 import { openRelayers } from '../start/relayers'
+import { readJson } from '../supervisor/json-file.mjs'
 import type { ChainId } from '../world'
 
 /** Something of an installation that a backup would not hold. */

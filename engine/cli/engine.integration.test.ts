@@ -3,9 +3,9 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { missingVariables } from '../../scripts/supervisor/started-with.mjs'
 import { startMoodyNode } from '../runtime/chaos/moody-node.fixture'
 import { openInstallation } from '../runtime/testing/installation.fixture'
+import { missingVariables } from '../supervisor/required-variables.mjs'
 
 test('an engine whose first chain does not answer says so, and starts once it does', { timeout: 180_000 }, async () => {
   const { settings, anvil, close } = await openInstallation()

@@ -1,8 +1,8 @@
 import path from 'node:path'
-import { supervise } from '../../scripts/supervisor/supervise.mjs'
 import { checkDatabaseHealth } from '../adapters/prisma/health-check'
 import { hasMembers, occupantsOf } from '../adapters/prisma/occupants'
 import { provideDatabase } from '../start/provide-database'
+import { supervise } from '../supervisor/supervise.mjs'
 import { checkLogSettings } from '../telemetry/log'
 import { type Command, EXIT, UsageError } from './command'
 

@@ -14,7 +14,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { commandOf, isAlive } from '../supervisor/processes.mjs'
+import { commandOf, isAlive } from '../../engine/supervisor/processes.mjs'
 import { cacheFolder } from './cache-folder.mjs'
 
 const FOLDERS = ['app', 'bricks', 'docs', 'engine', 'prisma/client', 'public', 'scripts/build']
@@ -27,7 +27,7 @@ const FILES = [
   'package.json',
   'package-lock.json',
 ]
-const NOT_BUILT = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/(bench|cli|contracts\/(src|test))\//
+const NOT_BUILT = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/(bench|cli|supervisor|contracts\/(src|test))\//
 
 /** A hash of everything the web build is made of; equal sources give an equal one. @param {string} root */
 export function hashSources(root) {

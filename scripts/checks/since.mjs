@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 
 // Programs that tests start are no import of theirs, so nothing but this tells that a change touches them.
-const PROGRAMS = /^((bricks|engine|prisma|scripts\/(build|supervisor))\/|package-lock\.json$)/
+const PROGRAMS = /^((bricks|engine|prisma|scripts\/build)\/|package-lock\.json$)/
 const STARTS_PROGRAMS = ['engine/adapters/worker-threads', 'engine/cli', 'engine/runtime', 'e2e/released']
 // Nor are the pages, examples and sources that these read as files.
 const READ_FILES = [
@@ -12,7 +12,7 @@ const READ_FILES = [
   'scripts/checks/root-addresses',
 ]
 const PRODUCT =
-  /^(app|bricks|docs|engine|prisma|public|scripts\/(build|supervisor))\/|^(next\.config\.ts|proxy\.ts|package(-lock)?\.json|phat\.mjs|postcss\.config\.mjs)$/
+  /^(app|bricks|docs|engine|prisma|public|scripts\/build)\/|^(scripts\/load-env-files\.mjs|next\.config\.ts|proxy\.ts|package(-lock)?\.json|phat\.mjs|postcss\.config\.mjs)$/
 const ONLY_TESTED = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/bench\//
 
 /** @param {string[]} args */

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { startPostgres } from '../supervisor/postgres/start-postgres.mjs'
+import { startPostgres } from '../../engine/supervisor/postgres/start-postgres.mjs'
 import { prisma } from './command.mjs'
 
 const args = process.argv.slice(2)

@@ -22,7 +22,7 @@ function section(markdown: string, title: string): string {
 }
 
 /** Sources that run where the product does. */
-const sources = ['engine', 'app', 'bricks', 'scripts/supervisor']
+const sources = ['engine', 'app', 'bricks']
   .flatMap((folder) => readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
   .filter((file) => /\.(ts|tsx|mjs)$/.test(file) && !/\.(test|fixture)\.|\/bench\/|\/test-/.test(file))
   .concat('proxy.ts', 'phat.mjs')
@@ -104,7 +104,7 @@ test('every file of the data folder, and no other', () => {
   const inner = new Set(['cache', 'native', 'room.new'])
   const names = found(
     /path\.join\((?:options\.)?(?:home|phatDir|dir|folder), '([\w.-]+)/g,
-    /^(scripts\/supervisor|engine\/(start|cli|adapters\/vault))\//,
+    /^engine\/(supervisor|start|cli|adapters\/vault)\//,
   )
   const written = codeIn(section(pageOf('operating'), 'The data folder')).flatMap((code) =>
     code.startsWith('/') ? [] : code.split('/').filter(Boolean),

@@ -1,0 +1,155 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { Stuck, startChild, untilEnded, untilReady } from './child.mjs'
+import { isAlive } from './processes.mjs'
+import { keepUp, pauseBefore } from './restart.mjs'
+
+let folder
+
+beforeEach(() => {
+  folder = mkdtempSync(path.join(os.tmpdir(), 'phat-supervisor-'))
+})
+
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+const at = (...parts) => path.join(folder, ...parts)
+
+/** @param {string} script */
+function child(script, echo) {
+  writeFileSync(at('part.mjs'), script)
+  return startChild({
+    name: 'part',
+    file: process.execPath,
+    args: [at('part.mjs')],
+    env: process.env,
+    cwd: folder,
+    log: at('part.log'),
+    echo,
+  })
+}
+
+test('a part that ends while starting is said with the end of its log', async () => {
+  const part = child(`console.error('no disk left'); process.exit(3)`)
+  await expect(untilReady(part, async () => false)).rejects.toThrow(/ended while starting \(exit code 3\).*no disk left/s)
+})
+
+test('a part that works is waited for beyond any patience, and one that stands still is named with its log', async () => {
+  const patience = { timeoutMs: 1_500 }
+  const busy = child(`const end = Date.now() + 4_000; while (Date.now() < end); process.exit(7)`)
+  expect(await untilEnded(busy, patience)).toBe('exit code 7')
+
+  const stuck = child(`console.log('waiting for a lock'); setInterval(() => {}, 1_000)`)
+  const waiting = untilReady(stuck, async () => false, patience)
+  await expect(waiting).rejects.toThrow(Stuck)
+  await expect(waiting).rejects.toThrow(/^part is stuck: it did nothing for \d+ s\. Its log .*part\.log ends with:\n.*waiting for a lock$/s)
+  expect(isAlive(stuck.pid)).toBe(false)
+})
+
+test('a part that does not end when asked is ended by force, with what it started', async () => {
+  const lines = []
+  const part = child(
+    `import { spawn } from 'node:child_process'
+     process.on('SIGTERM', () => {})
+     const below = spawn(process.execPath, ['-e', 'process.on("SIGTERM", () => {}); console.log("deaf"); setInterval(() => {}, 1000)'], { stdio: ['ignore', 'inherit', 'inherit'] })
+     console.log('below', below.pid)
+     setInterval(() => {}, 1000)`,
+    (line) => lines.push(line),
+  )
+  await untilReady(part, async () => lines.length === 2)
+  const below = Number(lines.find((line) => line.startsWith('below')).slice(6))
+  await part.stop()
+  expect(isAlive(part.pid)).toBe(false)
+  await part.exited
+  expect(isAlive(below)).toBe(false)
+})
+
+test('a part that ends is started again, and a part that was stopped is not', async () => {
+  const started = []
+  let end
+  const start = async () => {
+    const exited = new Promise((resolve) => {
+      end = resolve
+    })
+    started.push(end)
+    return { pid: undefined, exited, stop: async () => end('stopped') }
+  }
+  const said = []
+  const part = keepUp({ name: 'part', start, pidOf: () => undefined, say: (line) => said.push(line), giveUp: () => {} })
+  await part.ready
+  started[0]('SIGKILL')
+  while (started.length < 2) await sleep(10)
+  await sleep(10)
+  expect(said).toEqual(['ended (SIGKILL); starting it again', 'up again'])
+  await part.stop()
+  expect(started.length).toBe(2)
+})
+
+test('a part that gets stuck while starting is started again, which takes nothing else down', async () => {
+  let starts = 0
+  const start = async () => {
+    starts += 1
+    if (starts < 3) throw new Stuck('part is stuck')
+    return { pid: undefined, exited: new Promise(() => {}), stop: async () => {} }
+  }
+  const said = []
+  const part = keepUp({ name: 'part', start, pidOf: () => undefined, say: (line) => said.push(line), giveUp: () => {} })
+  await part.ready
+  expect(said).toEqual(Array(2).fill('part is stuck\nStarting it again.'))
+})
+
+test('a part that ends again and again is given up with the last reason', async () => {
+  let starts = 0
+  const start = async () => {
+    starts += 1
+    if (starts > 1) throw new Error('its port is gone')
+    return { pid: undefined, exited: Promise.resolve('exit code 1'), stop: async () => {} }
+  }
+  const reason = await new Promise((giveUp) => {
+    keepUp({ name: 'part', start, pidOf: () => undefined, say: () => {}, giveUp, wait: async () => {} })
+  })
+  expect(reason.message).toMatch(/^part ended 9 times, lately within a minute\. its port is gone$/)
+})
+
+test('a part that cannot work for want of something else is not given up, and goes on once that is there', async () => {
+  let starts = 0
+  let isFull = true
+  let end
+  const start = async () => {
+    starts += 1
+    if (starts > 1 && isFull) throw new Error('No space left on device')
+    const exited = new Promise((resolve) => {
+      end = resolve
+    })
+    return { pid: undefined, exited, stop: async () => end('stopped') }
+  }
+  const said = []
+  let waits = 0
+  const part = keepUp({
+    name: 'part',
+    start,
+    pidOf: () => undefined,
+    say: (line) => said.push(line),
+    giveUp: (reason) => said.push(`given up: ${reason}`),
+    inTheWay: async () => (isFull ? 'The disk is full.' : undefined),
+    wait: async () => {
+      waits += 1
+      if (waits === 50) isFull = false
+      await sleep(1)
+    },
+  })
+  await part.ready
+  end('SIGKILL')
+  while (!said.includes('up again') && !String(said).includes('given up')) await sleep(5)
+  expect(said).toEqual(['ended (SIGKILL); starting it again', 'waits to be started again. The disk is full.', 'up again'])
+  await part.stop()
+})
+
+test('a part waits longer before each start, and anew once it held for a minute', () => {
+  const ends = [0, 1, 2, 3, 4, 5, 6, 7]
+  expect(ends.map((_, index) => pauseBefore(ends.slice(0, index + 1), 10))).toEqual([250, 500, 1000, 2000, 4000, 5000, 5000, 5000])
+  expect(pauseBefore([...ends, 8], 10)).toBeUndefined()
+  expect(pauseBefore([...ends, 100_000], 100_000)).toBe(250)
+})
