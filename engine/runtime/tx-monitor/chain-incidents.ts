@@ -6,39 +6,42 @@ import { advance } from '../runs/advance'
 import { joinSentences } from '../runs/finish'
 import type { RuntimeWorld } from '../world'
 
-/** What runs that settle were last told to wait for. */
-const told = createLruCachePerWorld<string>(10_000)
+/** The delay reason last stored for each settling run, by run id. It prevents writing the same reason on every poll. */
+const storedReasons = createLruCachePerWorld<string>(10_000)
 
-/** Says on a run’s page what keeps its settlement, once. */
+/** Stores a fault as the `reason` of a settling run, so that the run’s page shows why the settlement is delayed. Repeats are skipped. */
 export async function tellRun(world: RuntimeWorld, run: Hex, { message, remedy }: Fault): Promise<void> {
-  const reasons = told(world)
+  const reasons = storedReasons(world)
   const reason = joinSentences([message, remedy])
   if (reasons.get(run) === reason) return
   await advance(world, { run, from: ['settling'], reason }).catch(() => false)
   reasons.set(run, reason)
 }
 
-/** Takes back what a run was told, with its next change. */
+/** Returns the fields that clear a reason stored by `tellRun`, to be merged into the run’s next change. Empty if no reason was stored. */
 export function whenRecovered(world: RuntimeWorld, run: Hex): Pick<RunChange, 'reason'> {
-  if (told(world).get(run) === undefined) return {}
-  told(world).delete(run)
+  if (storedReasons(world).get(run) === undefined) return {}
+  storedReasons(world).delete(run)
   return { reason: '' }
 }
 
-const stalled = (message: string): Fault =>
+const stalledFault = (message: string): Fault =>
   new Fault('chain_stalled', message, {
     remedy:
       'The settlement waits. If the node is behind, add another RPC address; if the chain makes blocks only for transactions, set it to be final at the newest block with 0 on top.',
     retry: true,
   })
 
-/** What runs are told when a chain’s newest final block is so old; null while that is in order. */
+/** Returns a `chain_stalled` fault if the newest final block is older than the chain’s finality timeout. Always null for a local chain. */
 export const overdueOn = ({ name, local, finality }: ChainSettings, ageMs: number): Fault | null =>
   local || ageMs <= finality.timeoutMs
     ? null
-    : stalled(`${name} takes longer than ${Math.ceil(finality.timeoutMs / 1_000)} s to call a block final.`)
+    : stalledFault(`${name} takes longer than ${Math.ceil(finality.timeoutMs / 1_000)} s to call a block final.`)
 
-/** Takes what each look found, and says when no block has come for long although something waits for one. */
+/**
+ * Creates a stall detector, to be called after each poll with the newest block. It returns a `chain_stalled` fault once that block has not
+ * changed for five block times (at least 30 s) while a transaction or settlement is pending.
+ */
 export function createStandstill({ name, local, blockTimeMs }: ChainSettings): (head: BlockRef, isAwaited: boolean) => Fault | null {
   const timeoutMs = Math.max(5 * blockTimeMs, 30_000)
   let last: { hash: Hex; atMs: number } | undefined
@@ -46,16 +49,16 @@ export function createStandstill({ name, local, blockTimeMs }: ChainSettings): (
     const atMs = performance.now()
     if (local || !isAwaited) last = undefined
     else if (last?.hash !== hash) last = { hash, atMs }
-    return last && atMs - last.atMs > timeoutMs ? stalled(`${name} shows no block after ${number}.`) : null
+    return last && atMs - last.atMs > timeoutMs ? stalledFault(`${name} shows no block after ${number}.`) : null
   }
 }
 
-/** Tells the runs that wait for a chain while it cannot be followed. */
+/** Tracks an outage of one chain: `meet` shows the fault on every run with an open settlement there, and `end` clears it again. */
 export function createIncidentTracker(world: RuntimeWorld, chain: Chain): { meet(fault: Fault): Promise<number>; end(): Promise<void> } {
   let failures = 0
   const runs = new Set<Hex>()
   return {
-    /** Returns how often it has failed before. */
+    /** Records a failure and returns the number of consecutive failures before it, for exponential backoff. */
     async meet(fault) {
       for (const { run } of await world.store.openSettlements(chain.settings.id).catch(() => [])) runs.add(run)
       for (const run of runs) await tellRun(world, run, fault)

@@ -7,18 +7,23 @@ import { lower, send } from '../relayer/relay'
 import type { RuntimeWorld } from '../world'
 import { tellRun } from './chain-incidents'
 
-/** What an operator wants done about a transaction that waits. */
+/** An operator’s request to resend a pending transaction, raise its fee or cancel it. */
 export const pushSchema = z.object({
   chain: z.string(),
   nonce: z.int(),
-  /** The newest transaction of that nonce, as the operator saw it. */
+  /**
+   * Hash of the newest transaction for the nonce when the operator loaded the list. The request is refused if it has been replaced since.
+   */
   hash: hexSchema(32),
-  /** `cancel` gives the nonce to an empty transfer, and the report up. */
+  /** `cancel` abandons the report and replaces the transaction with an empty transfer that uses the same nonce. */
   act: z.enum(['send', 'raise', 'cancel']),
 })
 export type Push = z.output<typeof pushSchema>
 
-/** Asks for a push of whichever engine is first. @throws {Fault} `transaction_over`, `engine_down`. */
+/**
+ * Validates an operator’s request and publishes it to all engines on the `phat_pushes` channel, where `pushTransaction` handles it.
+ * @throws {Fault} `transaction_over`, `engine_down`.
+ */
 export async function askForPush(store: Store, push: Push): Promise<void> {
   const { chain, nonce, hash, act } = push
   const accounts = (await store.accounts()).filter((account) => account.chain === chain && !account.isFormer)
@@ -39,7 +44,10 @@ export async function askForPush(store: Store, push: Push): Promise<void> {
   await store.notify('phat_pushes', JSON.stringify(push))
 }
 
-/** Does what was asked for, in one engine and once: after it the nonce’s newest transaction is another, or was sent again. */
+/**
+ * Executes an operator’s request. An advisory lock on the nonce keeps engines from doing so concurrently. An engine that gets the lock
+ * later finds that the hash has been replaced and stops, or sends the same bytes again, which is harmless.
+ */
 export async function pushTransaction(world: RuntimeWorld, text: string): Promise<void> {
   const { chain: id, nonce, hash, act } = pushSchema.parse(JSON.parse(text))
   const chain = world.chains.get(id)

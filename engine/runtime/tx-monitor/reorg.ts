@@ -9,19 +9,23 @@ import { forgetReady } from '../signer-sets/ready-target'
 import type { RuntimeWorld } from '../world'
 import { isFinalAtOnce } from './watch-pace'
 
-const batch = 20
+const PAGE_SIZE = 20
 
-/** Whether a block that a node lacks may well be on the chain: behind a public address stand many nodes, and some are behind. */
+/**
+ * Whether the RPC node may lag behind the chain, so that a missing block is no evidence of a reorg. A public RPC URL is usually
+ * load-balanced over many nodes, and some of them are behind.
+ */
 export const mayLag = ({ settings }: Chain): boolean => !settings.local && !isFinalAtOnce(settings)
 
 /**
- * Compares what the database holds as mined with the chain, newest first, back to one whose block is still there; what fell out is sent again
- * in the order of its nonces. Returns the newest block it knows of, which a node that is behind, or on a shorter branch, has yet to reach.
+ * Detects a reorg and recovers from it. Compares the transactions stored as mined with the chain, newest first, until one’s block hash
+ * still matches. Those that were dropped are reopened, and all open transactions are rebroadcast in nonce order.
+ * Returns the chain’s head, or the newest block stored as mined if the node is behind it or on a shorter branch.
  */
 export async function checkChainForReorg(world: RuntimeWorld, chain: Chain): Promise<BlockRef> {
   const head = await chain.head()
   await openAccount(world, chain)
-  const lost = await findLost(world, chain, head)
+  const lost = await findDroppedNonces(world, chain, head)
   if (lost.length > 0) {
     forgetReady(world)
     forgetSeals(world)
@@ -38,7 +42,7 @@ export async function checkChainForReorg(world: RuntimeWorld, chain: Chain): Pro
   for (const record of open) {
     const newest = sent.filter((tx) => tx.nonce === record.nonce).at(-1)
     if (newest)
-      await sendAgain(world, chain, record, newest).catch((error: unknown) =>
+      await rebroadcast(world, chain, record, newest).catch((error: unknown) =>
         world.log(`Nonce ${record.nonce}: ${Fault.from(error).message}`),
       )
   }
@@ -47,31 +51,31 @@ export async function checkChainForReorg(world: RuntimeWorld, chain: Chain): Pro
   return number && hash && number > head.number ? { ...head, number, hash } : head
 }
 
-async function sendAgain(world: RuntimeWorld, chain: Chain, { purpose, address, nonce }: NonceRecord, tx: TxRecord) {
+async function rebroadcast(world: RuntimeWorld, chain: Chain, { purpose, address, nonce }: NonceRecord, tx: TxRecord) {
   await send(world, chain, tx)
   const settlement = purpose === 'settlement' ? await world.store.settlementByNonce(chain.settings.id, address, nonce) : null
-  // Its process died between storing and sending.
+  // A settlement that is still `signed` was stored by a process that crashed before broadcasting it.
   if (settlement?.status === 'signed') await markBroadcast(world, settlement, tx.hash)
 }
 
-async function findLost(world: RuntimeWorld, chain: Chain, head: BlockRef): Promise<NonceRecord[]> {
+async function findDroppedNonces(world: RuntimeWorld, chain: Chain, head: BlockRef): Promise<NonceRecord[]> {
   const lost: NonceRecord[] = []
   let below: number | undefined
   for (;;) {
-    const mined = await world.store.minedNonces(chain.settings.id, lower(chain.relayer), batch, below)
+    const mined = await world.store.minedNonces(chain.settings.id, lower(chain.relayer), PAGE_SIZE, below)
     for (const record of mined) {
       if (record.blockNumber === null || (record.blockNumber > head.number && mayLag(chain))) continue
-      const standing = await chain.block(record.blockNumber)
-      // A node that lacks a block below its newest keeps only so many.
-      if (standing ? standing.hash === record.blockHash : record.blockNumber <= head.number) return lost.reverse()
+      const canonical = await chain.block(record.blockNumber)
+      // A block that is missing below the head was pruned by the node, which is not a reorg.
+      if (canonical ? canonical.hash === record.blockHash : record.blockNumber <= head.number) return lost.reverse()
       lost.push(record)
     }
     below = mined.at(-1)?.nonce
-    if (below === undefined || mined.length < batch) return lost.reverse()
+    if (below === undefined || mined.length < PAGE_SIZE) return lost.reverse()
   }
 }
 
-/** Has a settlement looked for again whose block is not the chain’s: its receipt came from a node on another branch. */
+/** Reopens a settlement whose stored block is not on the canonical chain, which happens if its receipt came from a node on a fork. */
 export async function recheckSettlement(world: RuntimeWorld, { chain, account, nonce }: SettlementRecord): Promise<void> {
   const [record] = await world.store.minedNonces(chain, account, 1, nonce + 1)
   if (record?.nonce === nonce) await reopen(world, record)
@@ -86,7 +90,7 @@ async function reopen(world: RuntimeWorld, record: NonceRecord) {
 }
 
 async function reopenSettlement(world: RuntimeWorld, { run, slot, txHash, blockNumber }: SettlementRecord) {
-  // Without its details it could not end anew; its transaction is sent again all the same.
+  // A run whose details were pruned could not be finished a second time, so it stays as it is. Its transaction is still rebroadcast.
   if (((await world.store.run(run))?.clearedMs ?? null) !== null) return
   await advance(world, {
     run,
@@ -98,7 +102,7 @@ async function reopenSettlement(world: RuntimeWorld, { run, slot, txHash, blockN
   })
 }
 
-/** Picks up runs whose process died between their last settlement and their end. */
+/** Requeues runs whose process crashed after their last settlement ended but before the run was marked as finished. */
 export async function resumeSettling(world: RuntimeWorld): Promise<void> {
   await world.store.wakeSettling(world.clock.nowMs())
 }

@@ -7,17 +7,17 @@ import { overdueOn } from './chain-incidents'
 import { recheckSettlement } from './reorg'
 import type { Look } from './watch-pace'
 
-/** How many settlements wait, and when the next of those that are mined may be final, ms from now. */
+/** The result of a finality check: how many settlements are not final, and in how many ms the next mined one may be. */
 export interface Waiting extends Pick<Look, 'settling' | 'finalInMs'> {
-  /** Why that takes longer than it should. */
+  /** Set when finality takes longer than the chain’s timeout. */
   overdue: Fault | null
 }
 
-const longestMs = 60_000
-/** When a chain that is not local need not be asked before what is final there. */
-const askAgain = new WeakMap<Chain, { atMs: number; number: bigint; overdue: Fault | null }>()
+const MAX_POLL_DELAY_MS = 60_000
+/** For each non-local chain, the earliest time at which block `number` may be final. Finality is not requested before then. */
+const nextFinalityCheck = new WeakMap<Chain, { atMs: number; number: bigint; overdue: Fault | null }>()
 
-/** Follows included settlements to finality and ends their runs. `open` are those that are not final. */
+/** Marks mined settlements as final once their block is final, and finishes their runs. `open` lists all settlements that are not final. */
 export async function watchFinality(
   world: RuntimeWorld,
   chain: Chain,
@@ -26,13 +26,10 @@ export async function watchFinality(
 ): Promise<Waiting> {
   const included = open.filter(({ status }) => status === 'included')
   if (included.length === 0) return { settling: open.length, finalInMs: null, overdue: null }
-  const oldest = included.reduce(
-    (least, { blockNumber }) => (blockNumber !== null && blockNumber < least ? blockNumber : least),
-    head.number,
-  )
-  const soon = askAgain.get(chain)
-  const leftMs = soon && soon.number <= oldest ? soon.atMs - performance.now() : 0
-  if (soon && leftMs > chain.settings.blockTimeMs / 2) return { settling: open.length, finalInMs: leftMs, overdue: soon.overdue }
+  const oldest = included.reduce((min, { blockNumber }) => (blockNumber !== null && blockNumber < min ? blockNumber : min), head.number)
+  const nextCheck = nextFinalityCheck.get(chain)
+  const leftMs = nextCheck && nextCheck.number <= oldest ? nextCheck.atMs - performance.now() : 0
+  if (nextCheck && leftMs > chain.settings.blockTimeMs / 2) return { settling: open.length, finalInMs: leftMs, overdue: nextCheck.overdue }
   const final = await chain.final(head)
   const hashes = new Map<bigint, Promise<string | undefined>>([[final.number, Promise.resolve(final.hash)]])
   const hashOf = (number: bigint) => {
@@ -44,24 +41,27 @@ export async function watchFinality(
     included.map(async (settlement) => {
       const { blockNumber, blockHash } = settlement
       if (blockNumber === null || blockNumber > final.number) return true
-      const standing = await hashOf(blockNumber)
-      if (standing === blockHash) await markFinal(world, settlement, Number(blockNumber))
-      else if (standing !== undefined) await recheckSettlement(world, settlement)
-      return standing !== blockHash
+      const canonicalHash = await hashOf(blockNumber)
+      if (canonicalHash === blockHash) await markFinal(world, settlement, Number(blockNumber))
+      else if (canonicalHash !== undefined) await recheckSettlement(world, settlement)
+      return canonicalHash !== blockHash
     }),
   )
   const settling = open.length - included.length + waits.filter(Boolean).length
   if (!waits.includes(true)) return { settling, finalInMs: null, overdue: null }
-  const finalInMs = waitFor(chain, oldest - final.number)
+  const finalInMs = nextCheckDelayMs(chain, oldest - final.number)
   const overdue = overdueOn(chain.settings, world.clock.nowMs() - final.timeMs)
-  if (!chain.settings.local) askAgain.set(chain, { atMs: performance.now() + finalInMs, number: oldest, overdue })
+  if (!chain.settings.local) nextFinalityCheck.set(chain, { atMs: performance.now() + finalInMs, number: oldest, overdue })
   return { settling, finalInMs, overdue }
 }
 
-/** How long it is worth to wait before asking again: confirmations come with the blocks, while a tag moves by leaps. */
-function waitFor({ settings: { blockTimeMs, finality } }: Chain, behind: bigint): number {
+/**
+ * Returns the delay before the next finality check, in ms. Confirmations grow by one per block, so their time is predictable. A `safe` or
+ * `finalized` tag advances in jumps, so it is polled more often.
+ */
+function nextCheckDelayMs({ settings: { blockTimeMs, finality } }: Chain, behind: bigint): number {
   const behindMs = Math.max(Number(behind), 1) * blockTimeMs
-  return Math.min(finality.tag === 'latest' ? behindMs : Math.max(behindMs / 8, blockTimeMs), longestMs)
+  return Math.min(finality.tag === 'latest' ? behindMs : Math.max(behindMs / 8, blockTimeMs), MAX_POLL_DELAY_MS)
 }
 
 async function markFinal(world: RuntimeWorld, settlement: SettlementRecord, block: number) {

@@ -9,28 +9,34 @@ import { advance } from '../runs/advance'
 import type { RuntimeWorld } from '../world'
 import { tellRun, whenRecovered } from './chain-incidents'
 
-/** When a transaction is sent again that no block has taken: a node may have forgotten it. */
-const sendAgainFor = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
-/** A nonce can be counted before its receipt can be read; only after this is it taken for another’s. */
-const foreignAfterFor = ({ settings: { local } }: Chain): number => (local ? 15_000 : 120_000)
+/** The interval at which a pending transaction is rebroadcast, in ms. A node may have dropped it from its mempool. */
+const rebroadcastIntervalMs = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
+/**
+ * A node can count a nonce as used before it serves the receipt. Only after this many ms without a receipt is the nonce considered spent by
+ * a transaction that this installation did not send.
+ */
+const missingReceiptTimeoutMs = ({ settings: { local } }: Chain): number => (local ? 15_000 : 120_000)
 
-/** A transaction that waits for longer is shown as sent; most are mined sooner. */
-const shownAfterMs = 500
+/** A settlement that is still pending after this long is marked `broadcast`. Most are mined sooner, which saves that write. */
+const MARK_BROADCAST_AFTER_MS = 500
 
 const missingSince = new Map<string, number>()
 
-/** What waits for a chain. */
+/** The pending work on one chain: the relayer’s unmined nonces and the settlements that are not final. */
 export interface Open {
   nonces: readonly NonceRecord[]
-  /** Settlements that are not final, those of all these nonces among them. */
+  /** All settlements that are not final, including those that belong to `nonces`. */
   settlements: readonly SettlementRecord[]
 }
 
-/** Looks for the receipts of open nonces, sends again what is not known, and raises fees that are too low. Returns how many stay open. */
+/**
+ * Checks each pending nonce of the relayer: records the receipt if it was mined, and otherwise rebroadcasts the transaction or raises its
+ * fee (see `sendOrRaise`). Returns the number of nonces that are still pending.
+ */
 export async function watchNonces(world: RuntimeWorld, chain: Chain, head: BlockRef, { nonces: open, settlements }: Open): Promise<number> {
   const { id } = chain.settings
   const address = lower(chain.relayer)
-  if (open.length === 0 || !mayHaveMoved(chain, head)) return open.length
+  if (open.length === 0 || !shouldCheckNonces(chain, head)) return open.length
   const [mined, transactions] = await Promise.all([
     chain.nonce(address, 'latest'),
     world.store.transactions(
@@ -39,22 +45,22 @@ export async function watchNonces(world: RuntimeWorld, chain: Chain, head: Block
       open.map(({ nonce }) => nonce),
     ),
   ])
-  const awaitedBlocks = awaitedFor(chain, mined, head)
-  const judge = async (record: NonceRecord): Promise<boolean> => {
+  const awaitedBlocks = countBlocksNextInLine(chain, mined, head)
+  const checkNonce = async (record: NonceRecord): Promise<boolean> => {
     const sent = transactions.filter(({ nonce }) => nonce === record.nonce)
     const settlement = settlements.find(({ account, nonce }) => account === address && nonce === record.nonce) ?? null
-    const landed = record.nonce < mined ? await findReceipt(chain, sent) : null
-    if (landed) {
+    const minedReceipt = record.nonce < mined ? await findReceipt(chain, sent) : null
+    if (minedReceipt) {
       missingSince.delete(keyOf(record))
-      await land(world, chain, record, settlement, landed)
-    } else if (record.nonce < mined) await suspectForeign(world, chain, record, settlement)
-    else await push(world, chain, record, settlement, sent, { head, awaitedBlocks: record.nonce === mined ? awaitedBlocks : 0n })
-    return landed === null
+      await recordReceipt(world, chain, record, settlement, minedReceipt)
+    } else if (record.nonce < mined) await handleMissingReceipt(world, chain, record, settlement)
+    else await retryPending(world, chain, record, settlement, sent, { head, awaitedBlocks: record.nonce === mined ? awaitedBlocks : 0n })
+    return minedReceipt === null
   }
-  const stays = await Promise.all(
+  const stillPending = await Promise.all(
     open.map((record) =>
-      // Trouble with one holds up no other.
-      judge(record).catch(async (error: unknown) => {
+      // An error with one nonce must not block the others.
+      checkNonce(record).catch(async (error: unknown) => {
         const fault = Fault.from(error)
         world.log(`Nonce ${record.nonce} on ${id}: ${fault.message}`, { chain: id })
         const settlement = settlements.find(({ account, nonce }) => account === address && nonce === record.nonce)
@@ -63,17 +69,20 @@ export async function watchNonces(world: RuntimeWorld, chain: Chain, head: Block
       }),
     ),
   )
-  return stays.filter(Boolean).length
+  return stillPending.filter(Boolean).length
 }
 
-const looked = new WeakMap<Chain, { hash: Hex; atMs: number }>()
+const lastChecks = new WeakMap<Chain, { hash: Hex; atMs: number }>()
 
-/** Nothing is mined without a new block: until there is one, a chain that is not local is left alone, though not for good. */
-function mayHaveMoved(chain: Chain, { hash }: BlockRef): boolean {
+/**
+ * Whether checking the nonces is worthwhile. Nothing is mined without a new block, so a non-local chain is skipped until its head changes
+ * or the rebroadcast interval has passed.
+ */
+function shouldCheckNonces(chain: Chain, { hash }: BlockRef): boolean {
   const atMs = performance.now()
-  const last = looked.get(chain)
-  if (!chain.settings.local && last?.hash === hash && atMs - last.atMs < sendAgainFor(chain)) return false
-  looked.set(chain, { hash, atMs })
+  const last = lastChecks.get(chain)
+  if (!chain.settings.local && last?.hash === hash && atMs - last.atMs < rebroadcastIntervalMs(chain)) return false
+  lastChecks.set(chain, { hash, atMs })
   return true
 }
 
@@ -85,11 +94,18 @@ async function findReceipt(chain: Chain, sent: readonly TxRecord[]): Promise<Rec
   return null
 }
 
-async function land(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null, receipt: Receipt) {
+async function recordReceipt(
+  world: RuntimeWorld,
+  chain: Chain,
+  record: NonceRecord,
+  settlement: SettlementRecord | null,
+  receipt: Receipt,
+) {
   const delivered = settlement && receipt.status === 'success' ? await deliveryOf(chain, settlement, receipt) : null
-  if (settlement && (await landSettlement(world, settlement, receipt, delivered))) return
+  if (settlement && (await recordSettlementReceipt(world, settlement, receipt, delivered))) return
   const { hash: txHash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
-  // What a settlement that succeeded cost stands with it; the transfer that took its place is counted here.
+  // The fee of a successful settlement is stored with the settlement. All other fees, including that of a transfer that replaced a
+  // settlement, are stored with the nonce.
   const isCounted = record.purpose === 'settlement' && (settlement ? delivered !== null : receipt.status === 'success')
   const feeWei = isCounted ? null : gasUsed * effectiveGasPriceWei
   await world.store.markNonce({ ...record, status: statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
@@ -97,8 +113,8 @@ async function land(world: RuntimeWorld, chain: Chain, record: NonceRecord, sett
 
 const statusOf = ({ status }: Receipt) => (status === 'success' ? 'mined' : 'reverted')
 
-/** True when the settlement’s nonce was marked with it. */
-async function landSettlement(
+/** Stores the outcome of a settlement’s mined transaction. Returns true if the same write also marked the nonce as mined. */
+async function recordSettlementReceipt(
   world: RuntimeWorld,
   settlement: SettlementRecord,
   receipt: Receipt,
@@ -106,7 +122,7 @@ async function landSettlement(
 ): Promise<boolean> {
   const { run, slot, status } = settlement
   if (delivered === null) {
-    // Mined without the report: reverted, or the self-transfer that took an expired report’s place.
+    // The transaction did not settle the report: it reverted, or it is the self-transfer that replaced an expired report.
     const expired = world.clock.nowMs() > settlement.validUntilMs
     await advance(world, {
       run,
@@ -134,7 +150,7 @@ async function landSettlement(
       nonceStatus: statusOf(receipt),
     },
     events: [
-      // Mined before it was worth a line of its own.
+      // The settlement was mined before it was marked `broadcast`, so that event is added now.
       ...(status === 'signed' ? [{ type: 'settlement.broadcast', data: { slot, hash } } as const] : []),
       {
         type: 'settlement.included',
@@ -152,7 +168,10 @@ async function landSettlement(
   })
 }
 
-/** Whether the receiver took the report, from the anchor’s event or, when somebody else relayed it first, from its status; null when it has not settled. */
+/**
+ * Whether the receiver contract accepted the report. Reads the anchor’s `Settled` event, or calls `statusOf` if someone else relayed the
+ * report first. Null if the report has not been settled.
+ */
 async function deliveryOf(chain: Chain, { anchor, report, run, slot }: SettlementRecord, { logs }: Receipt): Promise<boolean | null> {
   for (const { address, topics, data } of logs) {
     const [signature, ...rest] = topics
@@ -168,11 +187,11 @@ async function deliveryOf(chain: Chain, { anchor, report, run, slot }: Settlemen
 
 const keyOf = ({ chain, address, nonce }: NonceRecord): string => `${chain}/${address}/${nonce}`
 
-async function suspectForeign(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null) {
+async function handleMissingReceipt(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null) {
   const key = keyOf(record)
   const since = missingSince.get(key) ?? performance.now()
   missingSince.set(key, since)
-  if (performance.now() - since < foreignAfterFor(chain)) return
+  if (performance.now() - since < missingReceiptTimeoutMs(chain)) return
   world.log(
     `Nonce ${record.nonce} of ${record.address} on ${record.chain} was spent by a transaction that is not ours. Use this key nowhere else.`,
   )
@@ -187,21 +206,21 @@ async function suspectForeign(world: RuntimeWorld, chain: Chain, record: NonceRe
 
 interface Position {
   head: BlockRef
-  /** For how many blocks the chain has waited for this nonce before any later one; 0 while it does not. */
+  /** For how many blocks this nonce has been the account’s next one to be mined; 0 while an earlier nonce is pending. */
   awaitedBlocks: bigint
 }
 
-const awaited = new WeakMap<Chain, { nonce: number; since: bigint }>()
+const nextInLine = new WeakMap<Chain, { nonce: number; since: bigint }>()
 
-/** Blocks since a nonce was first seen to be next: those before went by while others were mined. */
-function awaitedFor(chain: Chain, next: number, head: BlockRef): bigint {
-  const known = awaited.get(chain)
+/** Counts the blocks since nonce `next` was first seen to be next in line. Blocks spent waiting for earlier nonces do not count. */
+function countBlocksNextInLine(chain: Chain, next: number, head: BlockRef): bigint {
+  const known = nextInLine.get(chain)
   if (known?.nonce === next && known.since <= head.number) return head.number - known.since
-  awaited.set(chain, { nonce: next, since: head.number })
+  nextInLine.set(chain, { nonce: next, since: head.number })
   return 0n
 }
 
-async function push(
+async function retryPending(
   world: RuntimeWorld,
   chain: Chain,
   record: NonceRecord,
@@ -213,21 +232,25 @@ async function push(
   if (!newest) return
   const nowMs = performance.now()
   const sentMs = world.sent.get(newest.hash)
-  const isUnseen = settlement?.status === 'signed'
-  const sendAgainMs = sendAgainFor(chain)
-  // Another process may be about to send it; a second later it is ours to do.
-  if (sentMs === undefined) return noteSent(world, newest.hash, isUnseen ? nowMs - sendAgainMs + 1_000 : nowMs)
-  if (nowMs - sentMs > sendAgainMs && (await sendOrRaise(world, chain, { record, newest, settlement }, position)) === 'raised') return
-  if (isUnseen && nowMs - sentMs > shownAfterMs) await markBroadcast(world, settlement, newest.hash)
+  const isOnlySigned = settlement?.status === 'signed'
+  const intervalMs = rebroadcastIntervalMs(chain)
+  // Another process may be about to broadcast a transaction that is only signed. Give it one second before sending from here.
+  if (sentMs === undefined) return noteSent(world, newest.hash, isOnlySigned ? nowMs - intervalMs + 1_000 : nowMs)
+  if (nowMs - sentMs > intervalMs && (await sendOrRaise(world, chain, { record, newest, settlement }, position)) === 'raised') return
+  if (isOnlySigned && nowMs - sentMs > MARK_BROADCAST_AFTER_MS) await markBroadcast(world, settlement, newest.hash)
 }
 
+/**
+ * Decides when fees are raised: calls `raiseFee` if the transaction has been next in line, and has not been replaced, for more than
+ * `bumpAfterBlocks` blocks and a higher fee can help. Otherwise rebroadcasts it unchanged.
+ */
 async function sendOrRaise(world: RuntimeWorld, chain: Chain, stuck: Stuck, { head, awaitedBlocks }: Position): Promise<'sent' | 'raised'> {
   const bumpAfter = BigInt(world.timeouts.bumpAfterBlocks)
   const isLate = awaitedBlocks > bumpAfter && head.number - stuck.newest.signedAtBlock > bumpAfter
   try {
     if (isLate && (await isWorthRaising(world, chain, stuck))) return await raiseFee(world, chain, stuck, head).then(() => 'raised')
   } catch (error) {
-    // What cannot be raised, as at the cap, a node must not forget: every later nonce waits for it.
+    // If the fee cannot be raised, for example at the fee cap, rebroadcast anyway: a dropped transaction blocks every later nonce.
     await send(world, chain, stuck.newest)
     throw error
   }

@@ -12,75 +12,78 @@ import { type Waiting, watchFinality } from './watch-finality'
 import { type Open, watchNonces } from './watch-nonces'
 import { isFinalAtOnce, type Look, paceOf, unannouncedMs } from './watch-pace'
 
-/** One chain’s watcher in this process. */
+/** A handle to this process’s transaction monitor for one chain. */
 export interface Watcher {
-  /** Looks at once. */
+  /** Ends the current pause, so that the chain is polled as soon as possible. */
   kick(): void
   stop(): Promise<void>
 }
 
-const leadAgainMs = 700
-const failedMs = { least: 1_000, most: 15_000 }
-/** So many blocks are followed after the last that was only confirmed by others: a longer reorg is found at the next settlement. */
-const followedBlocks = 64n
+const LOCK_RETRY_MS = 700
+const BACKOFF_MS = { least: 1_000, most: 15_000 }
+/**
+ * On a chain whose finality is only a count of confirmations, polling continues for this many blocks after the last pending transaction in
+ * order to detect reorgs. A deeper reorg is detected at the next settlement.
+ */
+const REORG_WINDOW_BLOCKS = 64n
 
 /**
- * Follows the relayer’s transactions on one chain: inclusion, finality, reorgs, fees. Of all processes one does so at a time; when it dies its
- * lock goes with it and another takes over.
+ * Starts the transaction monitor for one chain, which tracks the relayer’s transactions: inclusion, finality, reorgs and fee increases. A
+ * leader lock ensures that only one process monitors a chain. If that process dies, the lock is released and another takes over.
  */
 export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
   const stopping = new AbortController()
   let isKicked = false
-  /** How often it was looked since the last kick. */
-  let looks = 0
+  /** The number of polls since the last `kick`. */
+  let polls = 0
   const pause = createPause()
   const { name, local } = chain.settings
   const pace = paceOf(chain.settings)
 
-  async function lead(isLost: () => boolean) {
+  async function runAsLeader(isLost: () => boolean) {
     const former = await succeedRelayers(world, chain)
     for (const one of former) await checkChainForReorg(world, one)
-    let seen: Seen = { head: await checkChainForReorg(world, chain), followTo: 0n }
+    let seen: PollState = { head: await checkChainForReorg(world, chain), followTo: 0n }
     await resumeSettling(world)
     let isBusy = true
-    let askedMs = 0
-    const standstill = createStandstill(chain.settings)
+    let queriedMs = 0
+    const detectStall = createStandstill(chain.settings)
     while (!stopping.signal.aborted && !isLost()) {
       const fromMs = performance.now()
-      const isQuiet = local && !isBusy && !isKicked && fromMs - askedMs < unannouncedMs
+      const isQuiet = local && !isBusy && !isKicked && fromMs - queriedMs < unannouncedMs
       isKicked = false
-      if (!isQuiet) askedMs = fromMs
-      const found = await look(world, chain, former, seen, isQuiet)
+      if (!isQuiet) queriedMs = fromMs
+      const found = await poll(world, chain, former, seen, isQuiet)
       seen = found
       isBusy = found.open + found.settling > 0
-      const held = standstill(found.head, isBusy) ?? found.overdue
-      await (held ? trouble.meet(held) : trouble.end())
-      await pause.take(pace.pauseMs(found, looks++))
-      const leastMs = pace.leastMs(found) - (performance.now() - fromMs)
-      if (leastMs > 0) await sleep(leastMs, undefined, { signal: stopping.signal }).catch(() => {})
+      const stallFault = detectStall(found.head, isBusy) ?? found.overdue
+      await (stallFault ? incidents.meet(stallFault) : incidents.end())
+      await pause.take(pace.pauseMs(found, polls++))
+      const remainingMs = pace.leastMs(found) - (performance.now() - fromMs)
+      if (remainingMs > 0) await sleep(remainingMs, undefined, { signal: stopping.signal }).catch(() => {})
     }
   }
 
-  const trouble = createIncidentTracker(world, chain)
+  const incidents = createIncidentTracker(world, chain)
 
   async function run() {
     while (!stopping.signal.aborted) {
       try {
         const lease = await world.store.tryLead(`chain:${chain.settings.id}`)
         if (lease === null) {
-          await pause.take(leadAgainMs)
+          await pause.take(LOCK_RETRY_MS)
           continue
         }
         let isLost = false
         void lease.lost.then(() => {
           isLost = true
         })
-        await lead(() => isLost).finally(() => lease.release().catch(() => {}))
+        await runAsLeader(() => isLost).finally(() => lease.release().catch(() => {}))
       } catch (error) {
         if (stopping.signal.aborted) return
         world.log(`Watching ${name}: ${Fault.from(error).message}`)
-        const failures = await trouble.meet(Fault.from(error))
-        await pause.take(local ? failedMs.least : Math.min(failedMs.least * 2 ** failures, failedMs.most))
+        const failures = await incidents.meet(Fault.from(error))
+        await pause.take(local ? BACKOFF_MS.least : Math.min(BACKOFF_MS.least * 2 ** failures, BACKOFF_MS.most))
       }
     }
   }
@@ -89,7 +92,7 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
   return {
     kick() {
       isKicked = true
-      looks = 0
+      polls = 0
       pause.end()
     },
     async stop() {
@@ -100,8 +103,8 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
   }
 }
 
-/** What the last look left: the newest block, and up to which one the chain is followed although nothing waits for it. */
-interface Seen {
+/** State carried from one poll to the next: the newest block, and the block up to which polling continues with nothing pending. */
+interface PollState {
   head: BlockRef
   followTo: bigint
 }
@@ -109,27 +112,30 @@ interface Seen {
 const readOpen = async ({ store }: RuntimeWorld, chain: Chain, former: readonly Chain[]): Promise<Open> => {
   const { settings } = chain
   const nonces = (await Promise.all([chain, ...former].map(({ relayer }) => store.openNonces(settings.id, lower(relayer))))).flat()
-  // Read after the nonces: the settlement of each is there then.
+  // Settlements are read after the nonces, so that the settlement of every listed nonce is included.
   return { nonces, settlements: await store.openSettlements(settings.id) }
 }
 
-/** One look at the chain, and unless it is quiet at what waits for it. A chain that is not local is asked nothing while nothing concerns it. */
-async function look(
+/**
+ * Polls the chain once: checks for a reorg and then, unless `isQuiet`, for finality and pending nonces. A non-local chain gets no RPC
+ * request while nothing is pending and `followTo` has been reached.
+ */
+async function poll(
   world: RuntimeWorld,
   chain: Chain,
   former: readonly Chain[],
-  seen: Seen,
+  seen: PollState,
   isQuiet: boolean,
-): Promise<Look & Seen & Waiting> {
+): Promise<Look & PollState & Waiting> {
   const { id, local, finality } = chain.settings
   let open = isQuiet ? null : await readOpen(world, chain, former)
   const nothing = { ...seen, open: 0, settling: 0, finalInMs: null, overdue: null, isFollowed: false }
   if (!local && open?.nonces.length === 0 && open.settlements.length === 0 && seen.head.number >= seen.followTo) return nothing
   const head = await chain.head()
-  // Whether blocks were replaced shows once there are as many again.
+  // The node may only be lagging. A reorg can be detected once its head is as high as the last one seen.
   if (head.number < seen.head.number && mayLag(chain))
     return { ...nothing, open: open?.nonces.length ?? 0, settling: open?.settlements.length ?? 0, isFollowed: true }
-  if (await wentBack(chain, seen.head, head)) {
+  if (await wasReorged(chain, seen.head, head)) {
     for (const one of [...former, chain]) await checkChainForReorg(world, one)
     open = await readOpen(world, chain, former)
   }
@@ -141,16 +147,17 @@ async function look(
   for (const one of [chain, ...former])
     waiting += await watchNonces(world, one, head, { ...open, nonces: open.nonces.filter(({ address }) => address === lower(one.relayer)) })
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
-  const followTo = isWaiting && finality.tag === 'latest' && !isFinalAtOnce(chain.settings) ? head.number + followedBlocks : seen.followTo
+  const followTo =
+    isWaiting && finality.tag === 'latest' && !isFinalAtOnce(chain.settings) ? head.number + REORG_WINDOW_BLOCKS : seen.followTo
   return { ...found, open: waiting, ...settled, followTo, isFollowed: head.number < followTo }
 }
 
-/** Whether the block seen last is no longer part of the chain. Nobody announces that: only hashes tell. */
-async function wentBack(chain: Chain, seen: BlockRef, head: BlockRef): Promise<boolean> {
+/** Whether a reorg removed the block `seen` from the chain. Nodes do not announce reorgs, so block hashes are compared. */
+async function wasReorged(chain: Chain, seen: BlockRef, head: BlockRef): Promise<boolean> {
   if (head.hash === seen.hash) return false
   if (head.number === seen.number + 1n) return head.parentHash !== seen.hash
   if (head.number <= seen.number) return true
-  const standing = await chain.block(seen.number)
-  // Some nodes keep only their newest blocks.
-  return standing !== null && standing.hash !== seen.hash
+  const canonical = await chain.block(seen.number)
+  // Some nodes prune old blocks, so a missing block is not treated as a reorg.
+  return canonical !== null && canonical.hash !== seen.hash
 }
