@@ -6,51 +6,63 @@ import type { ChainCursor } from '../../world'
 import { skippedRun } from '../runs/new-run'
 import { type FollowWorld, type Step, watchOf } from './world'
 
-/** How many blocks are looked at again when the last one was replaced. Events are searched in ranges; blocks cost a question each. */
-const REWIND = { event: 256, block: 32 }
-/** A shorter break is no downtime, ms. */
-const BREAK_MS = 60_000
+/**
+ * How many blocks the cursor moves back after a reorg. Events are searched in ranges, whereas block triggers need one request per block.
+ */
+const REWIND_BLOCKS = { event: 256, block: 32 }
+/** A polling gap shorter than this does not count as downtime. It is also the clock skew tolerated between the chain and this machine. */
+const MIN_DOWNTIME_MS = 60_000
 
-/** Where a deployment goes on from: its first block, a way back after a reorganisation, or as far back as it makes up for. */
+/**
+ * Determines where a deployment’s next poll starts. That is normally its stored cursor, but it is the first block for a new trigger, an
+ * earlier block after a reorg, and the start of the trigger’s backfill window after long downtime.
+ */
 export async function beginStep(world: FollowWorld, blocks: Blocks, cursor: ChainCursor): Promise<Step> {
   const nowMs = world.clock.nowMs()
   const { watch } = await watchOf(world, cursor)
   const final = await finalBlock(blocks, watch.finality)
-  const place = cursor.place?.digest === watch.digest ? cursor.place : await firstPlace(blocks, cursor, watch, nowMs)
+  const place = cursor.place?.digest === watch.digest ? cursor.place : await initialCursor(blocks, cursor, watch, nowMs)
   const step = { cursor, watch, final, place }
   if (watch.kind === 'state' || final.number < place.block.number) return step
 
-  if (nowMs - place.lookedMs > Math.max(watch.backfillMs, BREAK_MS) && place.block.timeMs < final.timeMs - watch.backfillMs) {
+  if (nowMs - place.lookedMs > Math.max(watch.backfillMs, MIN_DOWNTIME_MS) && place.block.timeMs < final.timeMs - watch.backfillMs) {
     const why = `they are older than the ${formatDuration(watch.backfillMs)} that the trigger makes up for`
     const oldest = await blockBefore(blocks, final, final.timeMs - watch.backfillMs)
-    if (oldest.number > place.block.number) return leaveOut(blocks, step, oldest, why, nowMs)
+    if (oldest.number > place.block.number) return skipBlocks(blocks, step, oldest, why, nowMs)
   }
   if (world.chains.get(watch.chain)?.settings.local && !(await blocks.header(place.block.number)))
-    return leaveOut(blocks, step, await blockBefore(blocks, final, place.block.timeMs), 'the local chain keeps them no more', nowMs)
+    return skipBlocks(blocks, step, await blockBefore(blocks, final, place.block.timeMs), 'the local chain keeps them no more', nowMs)
 
   if ((await needBlock(blocks, place.block.number)).hash === place.block.hash) return step
-  return { ...step, place: { ...place, block: await needBlock(blocks, Math.max(place.from - 1, place.block.number - REWIND[watch.kind])) } }
+  return {
+    ...step,
+    place: { ...place, block: await needBlock(blocks, Math.max(place.from - 1, place.block.number - REWIND_BLOCKS[watch.kind])) },
+  }
 }
 
-/** From the second in which it was deployed or resumed. With other settings, from where the last version stood, if that is earlier. */
-async function firstPlace(
+/**
+ * Creates the initial cursor, at the second in which the deployment was created or resumed. After a change of the trigger’s settings it
+ * starts at the time of the change, or at the previous version’s cursor if that is earlier.
+ */
+async function initialCursor(
   blocks: Blocks,
   { place, sinceMs, changedMs }: ChainCursor,
   { digest }: PlannedWatch,
   nowMs: number,
 ): Promise<WatchCursor> {
   const head = await needBlock(blocks, 'latest')
-  // The clock of a chain for trials may have been set ahead.
-  const aheadMs = head.timeMs - nowMs > BREAK_MS ? head.timeMs - nowMs : 0
+  // The clock of a development chain may have been set ahead of real time.
+  const aheadMs = head.timeMs - nowMs > MIN_DOWNTIME_MS ? head.timeMs - nowMs : 0
   const before = await blockBefore(blocks, head, Math.floor(((place ? changedMs : sinceMs) + aheadMs) / 1000) * 1000)
   const block = place && place.block.number < before.number ? place.block : before
   return { digest, from: block.number + 1, block, lookedMs: place?.lookedMs ?? sinceMs }
 }
 
-async function leaveOut(blocks: Blocks, step: Step, upTo: SightedBlock, why: string, nowMs: number): Promise<Step> {
+/** Moves the cursor forward to `upTo` without searching, and records the omitted blocks as a skipped run. */
+async function skipBlocks(blocks: Blocks, step: Step, upTo: SightedBlock, why: string, nowMs: number): Promise<Step> {
   const { cursor, watch, final, place } = step
   const every = watch.kind === 'block' ? watch.everyBlocks : 1
-  // The newest block that was due runs in any case.
+  // The newest block that was due always starts a run, even if it lies in the skipped range.
   const due = final.number - (final.number % every)
   const isDueAmong = due > place.block.number && due <= upTo.number && (await blocks.header(due - 1)) !== null
   const block = isDueAmong ? await needBlock(blocks, due - 1) : upTo

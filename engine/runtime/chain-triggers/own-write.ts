@@ -9,47 +9,58 @@ import { isFinalAtOnce } from '../tx-monitor/watch-pace'
 import { versionStart } from '../use-cases/version-start'
 import type { FollowWorld } from './world'
 
-/** Both name the deployment and the run as their next topics. */
-const DELIVERIES = (['Settled', 'Redelivered'] as const).map((name) => toEventSelector(getAbiItem({ abi: oracleAnchorAbi, name })))
+/** Selectors of the anchor’s delivery events. In both, the next two topics are the deployment id and the run id. */
+const DELIVERY_SELECTORS = (['Settled', 'Redelivered'] as const).map((name) => toEventSelector(getAbiItem({ abi: oracleAnchorAbi, name })))
 
-/** So many runs are followed back. */
+/** The maximum number of runs that are traced back from one sighting. */
 const MAX_CAUSES = 16
 
-interface Woken {
+interface TriggeredRun {
   deployment: Hex
   version: number
   sighting: Sighting
 }
 
-/** The deployment’s own run that brought a sighting about: by its write, or by waking others that wrote. Null when there is none. */
-export async function findOwnWrite(world: FollowWorld, readerOn: (chain: string) => ChainReader, first: Woken): Promise<Hex | null> {
-  const line = [first]
-  for (const woken of line) {
-    for (const [, deployment, id] of await deliveriesBehind(world, readerOn, woken)) {
+/**
+ * Detects a trigger loop. Returns the id of the deployment’s own run that caused a sighting, either by its own write or by triggering other
+ * deployments that wrote (a breadth-first search). Null if there is no such run.
+ */
+export async function findOwnWrite(world: FollowWorld, readerOn: (chain: string) => ChainReader, first: TriggeredRun): Promise<Hex | null> {
+  const queue = [first]
+  for (const triggered of queue) {
+    for (const [, deployment, id] of await findCausingDeliveries(world, readerOn, triggered)) {
       if (id && deployment === first.deployment) return id
-      const run = id && line.length < MAX_CAUSES ? await world.store.run(id) : null
+      const run = id && queue.length < MAX_CAUSES ? await world.store.run(id) : null
       const { data: sighting } = sightingSchema.safeParse(run?.input)
-      if (run && sighting) line.push({ deployment: run.deploymentId, version: run.version, sighting })
+      if (run && sighting) queue.push({ deployment: run.deploymentId, version: run.version, sighting })
     }
   }
   return null
 }
 
-/** A threshold has none: whatever crossed its line, something has to take the value back before it wakes again. */
-async function deliveriesBehind(world: FollowWorld, readerOn: (chain: string) => ChainReader, woken: Woken): Promise<Hex[][]> {
-  const { deployment, version, sighting } = woken
+/**
+ * Returns the topics of the anchor’s delivery events that may have caused a sighting. A threshold trigger has none: it cannot loop, because
+ * something else must move the value back before it fires again.
+ */
+async function findCausingDeliveries(
+  world: FollowWorld,
+  readerOn: (chain: string) => ChainReader,
+  triggered: TriggeredRun,
+): Promise<Hex[][]> {
+  const { deployment, version, sighting } = triggered
   const watch = (await versionStart(world, deployment, version)).trigger?.watch
   const settings = watch && world.chains.get(watch.chain)?.settings
   const targets = Object.values((await loadVersion(world, deployment, version)).terms.targets).flat()
   if (!watch || !settings || watch.kind === 'state' || targets.length === 0) return []
-  // Only where a write makes a block can writes make the blocks that wake them.
+  // A block trigger can only loop on a chain that mines a block per transaction, and only if one run’s writes mine enough blocks.
   if (watch.kind === 'block' && (watch.everyBlocks > targets.length || !(settings.local || isFinalAtOnce(settings)))) return []
   const reader = readerOn(watch.chain)
   const anchor = lower(settings.anchor)
-  const all = await reader.logs({ address: [anchor], topics: [DELIVERIES] }, { blockHash: sighting.block.hash })
+  const all = await reader.logs({ address: [anchor], topics: [DELIVERY_SELECTORS] }, { blockHash: sighting.block.hash })
   if (sighting.kind !== 'event') return all.map(({ topics }) => topics)
-  const beside = all.filter(({ transactionHash }) => transactionHash === sighting.log.transaction)
-  const receipt = beside.length > 0 ? await reader.receipt(sighting.log.transaction) : null
-  // Anybody may carry a report. Who does so amid deeds of their own must not hide those behind it.
-  return receipt && receipt.to !== anchor ? [] : beside.map(({ topics }) => topics)
+  const sameTransaction = all.filter(({ transactionHash }) => transactionHash === sighting.log.transaction)
+  const receipt = sameTransaction.length > 0 ? await reader.receipt(sighting.log.transaction) : null
+  // Anyone may relay a report. A transaction that calls another contract may do more than that, so its events are not attributed to the
+  // report; otherwise a sender could suppress a trigger by including a report.
+  return receipt && receipt.to !== anchor ? [] : sameTransaction.map(({ topics }) => topics)
 }

@@ -9,25 +9,28 @@ import { ofKind, searchedTogether, stepBlocks, stepEvents, stepState } from './t
 import type { Trail } from './trail'
 import type { FollowWorld, Step, Stepped } from './world'
 
-/** How often cursors are written that have only moved, ms. Who takes over searches so much again. */
+/** How often cursors that advanced without finding anything are stored. After a failover, up to this much is searched again. */
 const WRITE_EVERY_MS = 10_000
-/** The longest that one rests whose own question is refused, ms. */
-const LONGEST_REST_MS = 60_000
+/** The maximum backoff for a deployment whose own log filter or contract call fails. */
+const MAX_BACKOFF_MS = 60_000
 
-/** Looks at one chain for all its deployments. */
+/** Polls one chain on behalf of all deployments that it triggers. */
 export interface Lookout {
-  /** Deployments may have changed. */
+  /** Makes the next poll reload the cursors from the database, because deployments may have changed. */
   reload(): void
-  /** Takes each a step further, but those whose queues are full. */
+  /** Advances every deployment’s cursor by one step, except for the deployments in `full`, whose sighting queues are full. */
   look(full: ReadonlySet<Hex>): Promise<{ hasFound: boolean; isBehind: boolean }>
 }
 
 type Change = CursorChange & Required<Pick<CursorChange, 'moved'>>
 
-/** Cursors are ahead of the database only by blocks in which nothing was found. */
+/**
+ * Creates the poller for one chain. Cursors are cached in memory and run ahead of the database only by blocks in which nothing was found,
+ * so a crash loses no sighting.
+ */
 export function createLookout(world: FollowWorld, trail: Trail): Lookout {
   const search = createLogSearch(trail)
-  const restsUntil = new WeakMap<ChainCursor, number>()
+  const backoffUntil = new WeakMap<ChainCursor, number>()
   let cursors = new Map<Hex, ChainCursor>()
   let isLoaded = false
   let writtenMs = 0
@@ -45,12 +48,12 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
     cursors = new Map(stored.map((cursor) => [cursor.deployment, ahead(cursor)]))
   }
 
-  function failed(cursor: ChainCursor, error: unknown, isOwn: boolean, nowMs: number): Change {
+  function recordFailure(cursor: ChainCursor, error: unknown, isOwn: boolean, nowMs: number): Change {
     const { code, message, remedy } = Fault.from(error)
     const sinceMs = cursor.problem?.sinceMs ?? nowMs
     if (!cursor.problem) world.log(`Following ${trail.chain}: ${message}`, { chain: trail.chain, deployment: cursor.deployment })
-    if (isOwn) restsUntil.set(cursor, performance.now() + Math.min(nowMs - sinceMs, LONGEST_REST_MS))
-    return { ...following(cursor), sighted: [], moved: { place: cursor.place, problem: { code, message, remedy, sinceMs } } }
+    if (isOwn) backoffUntil.set(cursor, performance.now() + Math.min(nowMs - sinceMs, MAX_BACKOFF_MS))
+    return { ...cursorKey(cursor), sighted: [], moved: { place: cursor.place, problem: { code, message, remedy, sinceMs } } }
   }
 
   async function stepAll(due: readonly ChainCursor[], nowMs: number) {
@@ -60,7 +63,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
     await mapConcurrent(due, (cursor) =>
       beginStep(world, trail, cursor).then(
         (step) => void steps.push(step),
-        (error) => void failures.push(failed(cursor, error, false, nowMs)),
+        (error) => void failures.push(recordFailure(cursor, error, false, nowMs)),
       ),
     )
     const attempt = (some: readonly Step[], taking: Promise<Stepped | Stepped[]>) =>
@@ -69,7 +72,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
         (error) => {
           const refused: readonly unknown[] = error instanceof FilterRefused ? error.watches : []
           for (const { cursor, watch } of some)
-            failures.push(failed(cursor, error, watch.kind === 'state' || refused.includes(watch), nowMs))
+            failures.push(recordFailure(cursor, error, watch.kind === 'state' || refused.includes(watch), nowMs))
         },
       )
     const events = ofKind('event', steps)
@@ -80,16 +83,16 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
     return { stepped, failures }
   }
 
-  async function keep(changes: readonly Change[]) {
-    const isTime = performance.now() - writtenMs > WRITE_EVERY_MS
-    if (isTime) writtenMs = performance.now()
+  async function saveChanges(changes: readonly Change[]) {
+    const isFlushDue = performance.now() - writtenMs > WRITE_EVERY_MS
+    if (isFlushDue) writtenMs = performance.now()
     const move = ({ deployment, moved }: Change) => Object.assign(cursors.get(deployment) ?? {}, moved)
-    const written = new Set(changes.filter((change) => isTime || isNews(change, cursors.get(change.deployment))))
+    const written = new Set(changes.filter((change) => isFlushDue || mustSaveNow(change, cursors.get(change.deployment))))
     for (const change of changes) if (!written.has(change)) move(change)
     for (const batch of inBatches([...written])) {
-      const kept = new Set(await world.store.keepSighted(batch))
-      for (const change of batch) if (kept.has(change.deployment)) move(change)
-      if (kept.size < batch.length) isLoaded = false
+      const saved = new Set(await world.store.keepSighted(batch))
+      for (const change of batch) if (saved.has(change.deployment)) move(change)
+      if (saved.size < batch.length) isLoaded = false
     }
   }
 
@@ -101,30 +104,30 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
       if (!isLoaded) await load()
       const nowMs = world.clock.nowMs()
       const due = [...cursors.values()].filter(
-        (cursor) => !full.has(cursor.deployment) && (restsUntil.get(cursor) ?? 0) <= performance.now(),
+        (cursor) => !full.has(cursor.deployment) && (backoffUntil.get(cursor) ?? 0) <= performance.now(),
       )
       const { stepped, failures } = await stepAll(due, nowMs)
-      await keep([...stepped.map((one) => changeOf(one, nowMs)), ...failures])
+      await saveChanges([...stepped.map((one) => changeOf(one, nowMs)), ...failures])
       return { hasFound: stepped.some(({ sighted }) => sighted.length > 0), isBehind: stepped.some(isBehind) }
     },
   }
 }
 
-const following = ({ deployment, version, sinceMs }: ChainCursor) => ({ deployment, version, sinceMs })
+const cursorKey = ({ deployment, version, sinceMs }: ChainCursor) => ({ deployment, version, sinceMs })
 
 const isBehind = ({ step, place }: Stepped): boolean => step.watch.kind !== 'state' && place.block.number < step.final.number
 
 function changeOf(stepped: Stepped, nowMs: number): Change {
   const { step, place, sighted } = stepped
   return {
-    ...following(step.cursor),
+    ...cursorKey(step.cursor),
     sighted,
     gap: step.gap,
     moved: { place: isBehind(stepped) ? place : { ...place, lookedMs: nowMs }, problem: null },
   }
 }
 
-const isNews = ({ sighted, gap, moved: { place, problem } }: Change, before: ChainCursor | undefined): boolean =>
+const mustSaveNow = ({ sighted, gap, moved: { place, problem } }: Change, before: ChainCursor | undefined): boolean =>
   sighted.length > 0 ||
   gap !== undefined ||
   problem?.code !== before?.problem?.code ||

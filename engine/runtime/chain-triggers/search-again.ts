@@ -8,38 +8,39 @@ import { stepEvents } from './take-step'
 import { createTrail, type Trail } from './trail'
 import { type FollowWorld, type Step, watchOf } from './world'
 
-/** Between two questions, ms: runs need the node more. */
-const REST_MS = 200
-/** It comes minutes after the first search, so it reaches further back than a trigger makes up for. */
-const BEHIND_MS = 900_000
+/** The pause between two log searches, which leaves the RPC node’s capacity to runs. */
+const PAUSE_MS = 200
+/** Added to the trigger’s backfill window, because the second search happens minutes after the first. */
+const EXTRA_LOOKBACK_MS = 900_000
 
-/** `done`: up to which block this engine has searched for a deployment. `upTo`: how far it is to. */
-interface Mark {
+/** Progress of the second search for one deployment: `done` is the last block that this engine searched, `upTo` the last it should. */
+interface Progress {
   done: number
   upTo: number
 }
 
 /**
- * Gives a function that searches blocks again that cursors have passed, and queues the events that are missing: a node may have left them out, or
- * the engine that leads. The first time it goes as far back as triggers make up for; from then on it stays one turn behind, for nodes to catch up.
+ * Creates a function that rescans blocks which the cursors have already passed, and queues any events that were missed. An RPC node or the
+ * leading engine may have omitted them. The first call covers each trigger’s backfill window. Later calls stop where the cursor was at the
+ * previous call, which gives lagging nodes time to catch up.
  */
 export function createSecondSearch(world: FollowWorld, reader: ChainReader): (signal: AbortSignal) => Promise<void> {
   const search = createLogSearch(reader)
-  let marks = new Map<string, Mark>()
+  let marks = new Map<string, Progress>()
   const keyOf = ({ deployment, sinceMs }: ChainCursor) => `${deployment}/${sinceMs}`
 
-  async function stepOf(trail: Trail, cursor: ChainCursor, { done, upTo }: Mark): Promise<Step<EventWatch> | null> {
+  async function stepOf(trail: Trail, cursor: ChainCursor, { done, upTo }: Progress): Promise<Step<EventWatch> | null> {
     const { place } = cursor
     const { watch } = await watchOf(world, cursor)
     if (watch.kind !== 'event' || place?.digest !== watch.digest || Math.max(done, place.from - 1) >= upTo) return null
     const final = await finalBlock(trail, watch.finality)
-    const oldestMs = final.timeMs - watch.backfillMs - BEHIND_MS
+    const oldestMs = final.timeMs - watch.backfillMs - EXTRA_LOOKBACK_MS
     const last = await trail.header(Math.max(done, place.from - 1))
     const block = last && last.timeMs >= oldestMs ? await needBlock(trail, last.number) : await blockBefore(trail, final, oldestMs)
     return { cursor, watch, final, place: { ...place, block, from: Math.max(place.from, block.number + 1) } }
   }
 
-  async function searchOn(trail: Trail, first: Step<EventWatch>[], signal: AbortSignal) {
+  async function searchToEnd(trail: Trail, first: Step<EventWatch>[], signal: AbortSignal) {
     const endOf = ({ cursor, final }: Step) => Math.min(marks.get(keyOf(cursor))?.upTo ?? 0, final.number)
     let left = first
     while (!signal.aborted) {
@@ -51,13 +52,13 @@ export function createSecondSearch(world: FollowWorld, reader: ChainReader): (si
         return []
       })
       for (const { step, place, sighted: all } of stepped) {
-        // What lies ahead of the cursor is left to it, and so keeps its order.
+        // Events beyond the cursor are left to the regular poll, so that they are queued in order.
         const sighted = all.filter(({ sighting }) => sighting.block.number <= endOf(step))
         if (sighted.length > 0 && (await world.store.keepSighted([{ ...step.cursor, sighted }])).length === 0) return
         step.place = place
         Object.assign(marks.get(keyOf(step.cursor)) ?? {}, { done: Math.min(place.block.number, endOf(step)) })
       }
-      await sleep(REST_MS, undefined, { signal }).catch(() => {})
+      await sleep(PAUSE_MS, undefined, { signal }).catch(() => {})
     }
   }
 
@@ -70,11 +71,11 @@ export function createSecondSearch(world: FollowWorld, reader: ChainReader): (si
     marks = new Map(all.map(({ cursor, mark }) => [keyOf(cursor), mark]))
     const steps: Step<EventWatch>[] = []
     for (const { cursor, mark } of all) {
-      // What keeps one from being followed, its cursor says.
+      // Errors are ignored here, because the regular poll records them in the cursor’s `problem`.
       const step = signal.aborted ? null : await stepOf(trail, cursor, mark).catch(() => null)
       if (step) steps.push(step)
     }
-    await searchOn(trail, steps, signal)
+    await searchToEnd(trail, steps, signal)
     for (const { mark, at } of all) mark.upTo = at
   }
 }

@@ -10,10 +10,10 @@ import { createMinuteCounts } from '../use-cases/minute-counts'
 import { findOwnWrite } from './own-write'
 import { type FollowWorld, watchOf } from './world'
 
-/** After a failure, and ever longer. */
-const REST_MS = { least: 500, most: 15_000 }
+/** Bounds of the exponential backoff after a deployment’s run could not be started. */
+const BACKOFF_MS = { least: 500, most: 15_000 }
 
-/** What became of the queues of a chain. */
+/** The state of a chain’s sighting queues after one pass: whether any advanced, whether any had entries, and which are full. */
 export interface Started {
   hasMoved: boolean
   isWaiting: boolean
@@ -21,13 +21,13 @@ export interface Started {
 }
 
 /**
- * Gives a function that starts the next run of each deployment on a chain. It starts once the last has its nonces and has performed its effects, so
- * that writes and messages come in the order of the chain without waiting for each other’s finality.
+ * Creates a function that turns the next queued sighting of each deployment on a chain into a run. A run starts only after the previous one
+ * has reserved its nonces and performed its effects. Writes and messages therefore keep the chain’s order without waiting for finality.
  */
 export function createStarter(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): () => Promise<Started> {
   const { store, clock } = world
   const counts = createMinuteCounts()
-  const failed = createLruCache<{ restMs: number; atMs: number }>(10_000)
+  const backoffs = createLruCache<{ restMs: number; atMs: number }>(10_000)
 
   async function start(next: NextSighted): Promise<boolean> {
     const { deployment, version, key, sighting } = next
@@ -36,33 +36,33 @@ export function createStarter(world: FollowWorld, readerOn: (chain: string) => C
     if (next.isRepeat) return store.runSighted(next, null)
     if (counts.of(deployment, clock.nowMs()) >= watch.perMinute) return false
     let why = whySkipped(watch, next, clock.nowMs())
-    const standing = why ? null : await readerOn(chain).header(sighting.block.number)
-    if (standing && standing.hash !== sighting.block.hash) {
+    const canonical = why ? null : await readerOn(chain).header(sighting.block.number)
+    if (canonical && canonical.hash !== sighting.block.hash) {
       await store.dropSighted(next)
       return true
     }
-    // The local chain lets old blocks go, which members then say; another node has only not got so far.
-    const isGone = !standing && world.chains.get(chain)?.settings.local
-    const own = why || isGone ? null : await findOwnWrite(world, readerOn, next)
-    if (own) why = ownWrite(own)
+    // A block missing on the local chain was pruned, so the run starts and its members report that. Any other node is only lagging.
+    const isPruned = !canonical && world.chains.get(chain)?.settings.local
+    const own = why || isPruned ? null : await findOwnWrite(world, readerOn, next)
+    if (own) why = ownWriteSkip(own)
     const atMs = clock.nowMs()
     const run = { deployment, version, triggerKey: key, input: sighting, dueMs: atMs, atMs }
-    const isOut = await store.runSighted(next, why ? skippedRun(run, why) : newRun({ ...run, exclusive }))
-    if (isOut && !why) counts.add(deployment, atMs)
-    return isOut
+    const isDequeued = await store.runSighted(next, why ? skippedRun(run, why) : newRun({ ...run, exclusive }))
+    if (isDequeued && !why) counts.add(deployment, atMs)
+    return isDequeued
   }
 
   return async () => {
     const waiting = await store.nextSighted(chain)
     let hasMoved = false
     await mapConcurrent(waiting, async (next) => {
-      const { restMs = 0, atMs = 0 } = failed.get(next.deployment) ?? {}
+      const { restMs = 0, atMs = 0 } = backoffs.get(next.deployment) ?? {}
       if (performance.now() < atMs + restMs) return
       try {
         if (await start(next)) hasMoved = true
-        failed.delete(next.deployment)
+        backoffs.delete(next.deployment)
       } catch (error) {
-        failed.set(next.deployment, { restMs: Math.min(2 * restMs || REST_MS.least, REST_MS.most), atMs: performance.now() })
+        backoffs.set(next.deployment, { restMs: Math.min(2 * restMs || BACKOFF_MS.least, BACKOFF_MS.most), atMs: performance.now() })
         world.log(`Starting a run for ${chain}: ${Fault.from(error).message}`, { chain, deployment: next.deployment })
       }
     })
@@ -90,7 +90,7 @@ function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSighted
   }
 }
 
-const ownWrite = (run: Hex): Skip => ({
+const ownWriteSkip = (run: Hex): Skip => ({
   code: 'own_write',
   reason: `This follows from the deployment’s own write in run ${run.slice(0, 10)}. A run for it would write again, without end.`,
   remedy: 'Watch something that the workflow does not cause, or filter out what it does.',

@@ -7,29 +7,29 @@ import type { Sighted } from '../../world'
 import type { Trail } from './trail'
 import { type Step, type Stepped, toSighted } from './world'
 
-/** So many blocks are fetched in one step at the most. */
+/** The maximum number of block headers fetched in one step. */
 const MAX_BLOCKS = 50
-/** So many are searched again with the newest: a node that is behind says that there is nothing in blocks that it has not got. */
-const OVERLAP = 8
+/** How many already searched blocks each search includes again. A lagging node returns no logs, not an error, for blocks it lacks. */
+const OVERLAP_BLOCKS = 8
 
-/** Those that one search serves. Who is far behind holds up nobody who is not. */
+/** Groups steps that can share one log search. Deployments that are far behind form their own groups, so they do not delay the rest. */
 export function searchedTogether(steps: readonly Step<EventWatch>[], { mostBlocks }: LogSearch): Step<EventWatch>[][] {
   const behind = steps.filter(({ place, final }) => place.block.number < final.number)
   return groups(behind, ({ place, final }) => `${final.number}/${Math.floor((final.number - place.block.number - 1) / mostBlocks)}`)
 }
 
-/** Searches the next blocks for the events of several deployments. */
+/** Runs one log search over the next block range for several deployments, and returns each one’s sightings and new cursor. */
 export async function stepEvents(trail: Trail, search: LogSearch, steps: readonly Step<EventWatch>[], nowMs: number): Promise<Stepped[]> {
-  const least = (of: (step: Step) => number) => steps.reduce((found, step) => Math.min(found, of(step)), Number.POSITIVE_INFINITY)
-  const next = least(({ place }) => place.block.number + 1)
-  const last = least(({ final }) => final.number)
-  const again = Math.max(
-    next - OVERLAP,
+  const minOf = (of: (step: Step) => number) => steps.reduce((found, step) => Math.min(found, of(step)), Number.POSITIVE_INFINITY)
+  const next = minOf(({ place }) => place.block.number + 1)
+  const last = minOf(({ final }) => final.number)
+  const overlapFrom = Math.max(
+    next - OVERLAP_BLOCKS,
     last + 1 - search.mostBlocks,
-    least(({ place }) => place.from),
+    minOf(({ place }) => place.from),
   )
   const watches = steps.map(({ watch }) => watch)
-  const searched = await search.find(watches, Math.min(next, again), last)
+  const searched = await search.find(watches, Math.min(next, overlapFrom), last)
   const found = steps.map((step) => ({
     step,
     events: eventsOf(step.watch, searched.logs.get(step.watch) ?? []).filter(
@@ -44,7 +44,7 @@ export async function stepEvents(trail: Trail, search: LogSearch, steps: readonl
     const sighted: Sighted[] = []
     for (const { at, log } of events.filter(({ at: { blockNumber } }) => blockNumber <= end.number)) {
       const block = await needBlock(trail, at.blockNumber)
-      if (block.hash !== at.blockHash) throw replaced(trail, block.number)
+      if (block.hash !== at.blockHash) throw blockReplacedFault(trail, block.number)
       sighted.push(toSighted(step, { kind: 'event', block, log }, nowMs, [at.transactionIndex, log.nth]))
     }
     stepped.push({ step, sighted, place: end.number > step.place.block.number ? { ...step.place, block: end } : step.place })
@@ -52,7 +52,7 @@ export async function stepEvents(trail: Trail, search: LogSearch, steps: readonl
   return stepped
 }
 
-/** One that cannot be read is queued too: its owner is shown so when its turn comes. */
+/** Applies the trigger’s filter to a log. A log that cannot be decoded passes, so that the owner later sees the error as a skipped run. */
 function mayPass(watch: EventWatch, log: SightedLog): boolean {
   try {
     return watch.passes(log)
@@ -61,7 +61,7 @@ function mayPass(watch: EventWatch, log: SightedLog): boolean {
   }
 }
 
-function replaced(trail: Trail, number: number): Fault {
+function blockReplacedFault(trail: Trail, number: number): Fault {
   trail.forget()
   return new Fault('block_missing', `Block ${number} of ${trail.chain} was replaced while it was read.`, {
     remedy: 'Nothing: it is read again. If this goes on, the node’s events do not fit its blocks: use another.',
@@ -69,7 +69,7 @@ function replaced(trail: Trail, number: number): Fault {
   })
 }
 
-/** Finds the next blocks that are due. */
+/** Advances a block trigger: returns a sighting for each due block, up to `MAX_BLOCKS`. */
 export async function stepBlocks(trail: Trail, step: Step<BlockWatch>, nowMs: number): Promise<Stepped> {
   const { watch, place, final } = step
   const sighted: Sighted[] = []
@@ -82,7 +82,10 @@ export async function stepBlocks(trail: Trail, step: Step<BlockWatch>, nowMs: nu
   return { step, sighted, place: final.number > place.block.number ? { ...place, block: final } : place }
 }
 
-/** Reads a threshold when it is due: first at once, then in step with all that are read as often. */
+/**
+ * Advances a threshold trigger. The value is read immediately the first time, then whenever the block number passes a multiple of
+ * `everyBlocks`, so that triggers with the same interval share their reads.
+ */
 export async function stepState(trail: Trail, step: Step<StateWatch>, nowMs: number): Promise<Stepped> {
   const { watch, final, place: before } = step
   const isDue = !before.side || Math.floor(final.number / watch.everyBlocks) > Math.floor(before.block.number / watch.everyBlocks)
@@ -91,6 +94,6 @@ export async function stepState(trail: Trail, step: Step<StateWatch>, nowMs: num
   return { step, place, sighted: found ? [{ ...toSighted(step, found.sighting, nowMs), name: found.name }] : [] }
 }
 
-/** Narrows steps to those of one kind. */
+/** Filters steps by the kind of their trigger, and narrows their type. */
 export const ofKind = <Kind extends Step['watch']['kind']>(kind: Kind, steps: readonly Step[]) =>
   steps.filter((step): step is Step<Extract<EventWatch | StateWatch | BlockWatch, { kind: Kind }>> => step.watch.kind === kind)

@@ -2,26 +2,32 @@ import type { Hex } from 'viem'
 import type { BlockName, ChainReader, Header } from '../../chain-watch/reader'
 import { createLruCache } from '../async/lru-cache'
 
-/** A chain as all its deployments share it. */
+/** A caching `ChainReader` that all deployments on one chain share. */
 export interface Trail extends ChainReader {
-  /** Begins a look: within one, each question is asked once, also when it fails. Blocks are kept for longer, while the newest follows from them. */
+  /**
+   * Starts a new poll. Within a poll each request is made only once, even if it fails. Block headers stay cached across polls as long as
+   * the new head descends from the previous one.
+   */
   renew(): void
-  /** A node has named another block than the one that is kept. */
+  /** Clears the header cache. Call it when a node reports a block hash that differs from the cached one. */
   forget(): void
-  /** The least time between the newest blocks, ms, for one that is late says nothing of the next; 0 until several were seen. */
+  /**
+   * The shortest recent interval between blocks, in ms; 0 until several were seen. The minimum is used because one late block does not
+   * predict the next.
+   */
   readonly blockMs: number
 }
 
-/** Remembers the blocks of a chain, and finds out when they were replaced. */
+/** Wraps a `ChainReader` with an LRU cache of block headers, which is cleared when a reorg is detected. */
 export function createTrail(reader: ChainReader): Trail {
-  const kept = createLruCache<Header>(2_000)
-  const asked = createLruCache<{ header: Promise<Header | null> }>(10_000)
+  const headers = createLruCache<Header>(2_000)
+  const requests = createLruCache<{ header: Promise<Header | null> }>(10_000)
   const readings = createLruCache<{ reading: Promise<Hex> }>(10_000)
   const tips = new Map<BlockName, Header>()
-  let apartMs = [0, 0, 0, 0]
+  let intervalsMs = [0, 0, 0, 0]
 
-  async function follows(tip: Header, last: Header): Promise<boolean> {
-    if (tip.number <= last.number) return (tip.number === last.number ? last : kept.get(String(tip.number)))?.hash === tip.hash
+  async function isSameBranch(tip: Header, last: Header): Promise<boolean> {
+    if (tip.number <= last.number) return (tip.number === last.number ? last : headers.get(String(tip.number)))?.hash === tip.hash
     if (tip.number === last.number + 1) return tip.parentHash === last.hash
     return (await reader.header(last.number))?.hash === last.hash
   }
@@ -31,31 +37,31 @@ export function createTrail(reader: ChainReader): Trail {
     if (!header) return null
     if (typeof name !== 'number') {
       const last = tips.get(name)
-      const isOnward = last !== undefined && (await follows(header, last))
-      // Blocks beyond the last tip were not final when they were kept.
-      if (!isOnward || (name !== 'latest' && header.number > last.number)) kept.clear()
-      if (isOnward && header.number > last.number) {
-        kept.set(String(last.number), last)
-        apartMs = [(header.timeMs - last.timeMs) / (header.number - last.number), ...apartMs.slice(0, -1)]
+      const isOnBranch = last !== undefined && (await isSameBranch(header, last))
+      // Clear the cache after a reorg, and when a finality tag advances: blocks above its old position were cached before they were final.
+      if (!isOnBranch || (name !== 'latest' && header.number > last.number)) headers.clear()
+      if (isOnBranch && header.number > last.number) {
+        headers.set(String(last.number), last)
+        intervalsMs = [(header.timeMs - last.timeMs) / (header.number - last.number), ...intervalsMs.slice(0, -1)]
       }
-      // One of several nodes may be behind.
-      if (!isOnward || header.number > last.number) tips.set(name, header)
+      // An older block on the same branch comes from a lagging node, and must not move the tip back.
+      if (!isOnBranch || header.number > last.number) tips.set(name, header)
     }
-    kept.set(String(header.number), header)
+    headers.set(String(header.number), header)
     return header
   }
 
   return {
     ...reader,
-    header: async (name) => kept.get(String(name)) ?? asked.once(String(name), () => ({ header: fetchHeader(name) })).header,
+    header: async (name) => headers.get(String(name)) ?? requests.once(String(name), () => ({ header: fetchHeader(name) })).header,
     read: (watch, at) => readings.once(JSON.stringify([watch.read, at.hash]), () => ({ reading: reader.read(watch, at) })).reading,
     renew() {
-      asked.clear()
+      requests.clear()
       readings.clear()
     },
-    forget: kept.clear,
+    forget: headers.clear,
     get blockMs() {
-      return Math.min(...apartMs)
+      return Math.min(...intervalsMs)
     },
   }
 }

@@ -6,28 +6,31 @@ import { requireTrigger } from '../runs/bundle-start'
 import { versionStart } from '../use-cases/version-start'
 import type { RuntimeWorld } from '../world'
 
-/** What following chains reaches. */
+/** The dependencies of the code that polls chains for triggers. */
 export type FollowWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'catalogue' | 'log' | 'chains'>
 
-/** A deployment about to be taken further on its chain. */
+/** The input of one polling step for one deployment. `place` is the position from which the step starts. */
 export interface Step<Watch extends ChainWatch = ChainWatch> {
   cursor: ChainCursor
   watch: PlannedWatch & Watch
-  /** The newest block that counts for it. */
+  /** The newest block that meets the trigger’s finality setting. */
   final: SightedBlock
   place: WatchCursor
-  /** Tells of the blocks that were left out to get to `place`. */
+  /** A skipped run that records the blocks omitted before `place`. */
   gap?: NewRun | undefined
 }
 
-/** How far it got, and what it found on the way. */
+/** The result of a polling step: the new cursor position and the sightings found. */
 export interface Stepped {
   step: Step
   place: WatchCursor
   sighted: Sighted[]
 }
 
-/** What a version waits for, and whether its runs must follow one another to their end. @throws {Fault} `brick_unknown`. */
+/**
+ * Returns the chain trigger of a deployment version, and whether its runs are exclusive: each must end before the next starts.
+ * @throws {Fault} `brick_unknown`.
+ */
 export async function watchOf(
   world: FollowWorld,
   { deployment, version }: Following,
@@ -38,14 +41,14 @@ export async function watchOf(
   return { watch, exclusive }
 }
 
-/** Part of what members allow is left for the run itself. */
-const WAIT_MS = (3 * SLACK_MS) / 4
+/** How long a sighting may stay queued beyond the backfill window. The rest of the members’ tolerance, `SLACK_MS`, is left for the run. */
+const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
 
-/** A sighting as it is queued. */
+/** Builds the queue entry for a sighting, with its idempotency key and expiry time. */
 export const toSighted = ({ watch, final }: Step, sighting: Sighting, nowMs: number, position: readonly number[] = []): Sighted => ({
   key: sightingKey(watch, sighting),
   name: nameOf(watch, sighting),
   sighting,
   position,
-  untilMs: nowMs + watch.backfillMs + WAIT_MS - (final.timeMs - sighting.block.timeMs),
+  untilMs: nowMs + watch.backfillMs + MAX_QUEUE_WAIT_MS - (final.timeMs - sighting.block.timeMs),
 })
