@@ -4,20 +4,23 @@ import { eventDataSchemas, type NewRunEvent } from '../../record/events'
 import { joinSentences, type Why } from '../runs/finish'
 import { type Asked, commonReason, countLate, describeLate, slowRemedy } from './ask-members'
 
-/** That members agree. */
+/** Builds the `agreement.reached` run event. */
 export function reachedEvent({ setHash, nowMs, set, values, judgements, settled }: Agreement): NewRunEvent {
   const members = set.map(({ body }) => body.worker)
   const data = eventDataSchemas['agreement.reached'].parse({ setHash, nowMs, members, values, judgements, settled })
   return { type: 'agreement.reached', data }
 }
 
-/** That they do not. */
+/** Builds the `agreement.refused` run event. */
 export const refusedEvent = ({ code, message, need, got, judgements }: Shortfall): NewRunEvent => ({
   type: 'agreement.refused',
   data: { code, message, need, got, judgements },
 })
 
-/** Why there is no agreement, and whether members that this machine did not hear in time could have made one. */
+/**
+ * Explains why the members reached no agreement. The code is `machine_slow` if this machine was the bottleneck (`isMachine`) and the
+ * members that responded too late could have completed the quorum.
+ */
 export function whyRefused(shortfall: Shortfall, asked: Asked<Looking>, f: number, isMachine: boolean): Why & { code: string } {
   const { code, need, got } = shortfall
   const missed = missedSources(

@@ -4,39 +4,39 @@ import { Fault } from '../../../bricks/kit'
 import type { WorkerCard } from '../../committee/committee'
 import { createPause } from '../async/pause'
 
-const firstDelayMs = 200
-const longestDelayMs = 5_000
+const INITIAL_BACKOFF_MS = 200
+const MAX_BACKOFF_MS = 5_000
 
-/** An answer, and when it came. */
+/** A member’s response and the time it arrived. */
 export interface Answered<Answer> {
   answer: Answer
   atMs: number
 }
 
-/** A member that gives no answer, and when it said so. */
+/** A member that failed with a non-retryable fault, and the time of that failure. */
 export interface MemberRefusal {
   worker: WorkerCard
   fault: Fault
   atMs: number
 }
 
-/** What members have said so far. */
+/** A live view of one request to all members: the responses and failures so far. */
 export interface Asked<Answer> {
   readonly answers: readonly Answered<Answer>[]
   readonly refusals: readonly MemberRefusal[]
-  /** Asked and at work. */
+  /** The number of members with a request in flight. */
   readonly working: number
-  /** Failed, and about to be asked again. */
+  /** The number of members that failed and are waiting for a retry. */
   readonly again: number
-  /** What those met last who have failed and not answered since. */
+  /** The latest retryable fault of each member that has not responded since. */
   readonly troubles: readonly Fault[]
-  /** Resolves once there is an answer or refusal since the last call, or after a time. */
+  /** Resolves when a member has responded or failed since the last call, or after `withinMs`. */
   changed(withinMs: number): Promise<void>
-  /** Asks nobody again. */
+  /** Stops retrying. Requests in flight are not aborted. */
   stop(): void
 }
 
-/** Asks members side by side, each again after a failure that passes. Who answers late holds up nobody else. */
+/** Sends a request to all members concurrently, and retries transient failures with exponential backoff. A slow member delays no other. */
 export function askMembers<Answer>(
   members: readonly WorkerCard[],
   nowMs: () => number,
@@ -51,8 +51,8 @@ export function askMembers<Answer>(
   let again = 0
   const pause = createPause()
 
-  async function one(worker: WorkerCard) {
-    for (let delayMs = firstDelayMs; ; delayMs = Math.min(2 * delayMs, longestDelayMs)) {
+  async function requestWithRetry(worker: WorkerCard) {
+    for (let delayMs = INITIAL_BACKOFF_MS; ; delayMs = Math.min(2 * delayMs, MAX_BACKOFF_MS)) {
       try {
         answers.push({ answer: await ask(worker), atMs: nowMs() })
         troubles.delete(worker)
@@ -76,7 +76,7 @@ export function askMembers<Answer>(
     }
   }
   for (const worker of members)
-    void one(worker).finally(() => {
+    void requestWithRetry(worker).finally(() => {
       working--
       pause.end()
     })
@@ -98,28 +98,28 @@ export function askMembers<Answer>(
   }
 }
 
-/** Members that may still answer. */
+/** Counts of the members that may still respond. */
 export type Late = Pick<Asked<unknown>, 'working' | 'again'>
 
-/** How many may still answer. */
+/** Returns the number of members that may still respond. */
 export const countLate = ({ working, again }: Late): number => working + again
 
-/** Says what kept the members that are missing. `isMachine`: they had longer than their sources may take. */
+/** Describes the members that have not responded. `isMachine` means that this machine, not a data source, caused the delay. */
 export function describeLate({ working, again }: Late, isMachine: boolean): string {
   const parts = [
     ...(working > 0 ? [`${working} had not finished`] : []),
     ...(again > 0 ? [`${again} failed and ${again === 1 ? 'was' : 'were'} asked again`] : []),
   ]
-  const said = `Of the others, ${parts.join(', ')}.`
-  return isMachine ? `This machine was too slow, not the sources. ${said}` : said
+  const summary = `Of the others, ${parts.join(', ')}.`
+  return isMachine ? `This machine was too slow, not the sources. ${summary}` : summary
 }
 
-/** What more than `f` members gave as their reason, so that one of them at least means it; empty when there is no such reason. */
+/** Returns an error message that more than `f` members reported, so that at least one honest member did. Empty if there is none. */
 export function commonReason({ refusals, troubles }: Pick<Asked<unknown>, 'refusals' | 'troubles'>, f: number): string {
   const faults = [...refusals.map(({ fault }) => fault), ...troubles]
   const messages = faults.filter(({ code }) => code !== 'worker_silent').map(({ message }) => message)
   return messages.find((message) => messages.filter((other) => other === message).length > f) ?? ''
 }
 
-/** What helps when the machine is too slow. */
+/** The remedy shown with the `machine_slow` code. */
 export const slowRemedy = 'Give this machine less to do at once: fewer or rarer workflows, smaller committees, fewer other programs.'

@@ -17,14 +17,15 @@ import { accuse } from './equivocation'
 import type { SharedTask } from './member-task'
 import { settleAttested } from './settle'
 
-/** How long a quorum’s signatures wait for the rest, which usually come with them, ms. */
-const companyMs = 20
-/** Times are looked at anew this often: a clock may be set. */
-const lookAgainMs = 5_000
+/** Once a quorum has signed, the remaining signatures are awaited for this long. They usually arrive at almost the same time. */
+const STRAGGLER_WAIT_MS = 20
+/** The longest single wait. Deadlines are rechecked this often, because the system clock may be changed. */
+const MAX_WAIT_MS = 5_000
 
 /**
- * Steps 5 and 6: shows every member the agreed set, and once a quorum has signed what follows from it, settles that or ends the run. What members
- * signed is written together with what comes of it. `isFresh`: nobody can have signed yet. Null when nothing more is to be done.
+ * Steps 5 and 6 of a run: sends the agreed set of observations to every member and collects their attestations. Once a quorum has signed,
+ * it settles the reports or ends the run, and stores the attestations in the same transaction.
+ * `isFresh` means that no attestation can be stored yet. Returns the run if it still has settlements or effects to process, else null.
  */
 export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: SharedTask, isFresh: boolean): Promise<PreparedRun | null> {
   const { run } = loaded
@@ -35,52 +36,59 @@ export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: Sha
     isFresh ? [] : world.store.attestations(run.id),
   ])
   const signed = new Set(stored.map(({ worker }) => worker))
-  const asked = askMembers(
+  const responses = askMembers(
     committee.members.filter(({ address }) => !signed.has(address)),
     world.clock.nowMs,
-    // Asked again after a crash, a member hands out what it signed then.
+    // Repeating this request after a crash is safe: a member returns the signatures that it gave before.
     async (worker) => {
       const answer = await world.workers.attest({ ...task, worker }, agreement)
-      if (answer.length === outcome.reports.length + 1) return matching(answer, outcome, worker.address, world)
+      if (answer.length === outcome.reports.length + 1) return verifiedAttestations(answer, outcome, worker.address, world)
       const place = { deployment: run.deploymentId, run: run.id, bundle: loaded.bundle.digest, setHash: agreement.setHash }
       await accuse(world, worker, answer, outcome, place)
-      throw differs()
+      throw mismatchFault()
     },
   )
   try {
-    await untilQuorum(world, loaded, asked, agreement, committee.q - signed.size)
-    const attestations = asked.answers.flatMap(({ answer }) => answer)
+    await waitForQuorum(world, loaded, responses, agreement, committee.q - signed.size)
+    const attestations = responses.answers.flatMap(({ answer }) => answer)
     const attested = [...stored, ...attestations]
-    const change = { attestations, events: [...asked.answers.flatMap(receivedEvents), ...asked.refusals.flatMap(refusalEvent)] }
-    if (signed.size + asked.answers.length >= committee.q) return await conclude(world, loaded, outcome, attested, change)
-    await endRun(world, run, 'failed', whyShort(world, loaded, asked, agreement, signed.size), change)
+    const change = { attestations, events: [...responses.answers.flatMap(receivedEvents), ...responses.refusals.flatMap(refusalEvent)] }
+    if (signed.size + responses.answers.length >= committee.q) return await conclude(world, loaded, outcome, attested, change)
+    await endRun(world, run, 'failed', explainShortfall(world, loaded, responses, agreement, signed.size), change)
     return null
   } finally {
-    asked.stop()
+    responses.stop()
   }
 }
 
-/** Members sign for a set as long as its report is good, and those at work are waited for until then. */
-async function untilQuorum(world: RuntimeWorld, { terms }: PreparedRun, asked: Asked<Attestation[]>, agreement: Agreement, need: number) {
+/** Waits until `need` members have signed, no member can still respond, or both the report’s validity and `attestMs` have run out. */
+async function waitForQuorum(
+  world: RuntimeWorld,
+  { terms }: PreparedRun,
+  responses: Asked<Attestation[]>,
+  agreement: Agreement,
+  need: number,
+) {
   const nowMs = monotonicClock(world.clock)
   const deadlineMs = nowMs() + world.timeouts.attestMs
   const endMs = Math.max(deadlineMs, agreement.nowMs + terms.validityMs)
-  while (asked.answers.length < need && countLate(asked) > 0 && nowMs() < endMs) await asked.changed(Math.min(endMs - nowMs(), lookAgainMs))
-  for (const untilMs = nowMs() + companyMs; asked.working > 0 && nowMs() < untilMs; ) await asked.changed(untilMs - nowMs())
+  while (responses.answers.length < need && countLate(responses) > 0 && nowMs() < endMs)
+    await responses.changed(Math.min(endMs - nowMs(), MAX_WAIT_MS))
+  for (const untilMs = nowMs() + STRAGGLER_WAIT_MS; responses.working > 0 && nowMs() < untilMs; ) await responses.changed(untilMs - nowMs())
 }
 
-/** Signatures over this very outcome, by this member. What it says about anything else does not count. */
-function matching(signed: readonly Attestation[], outcome: Outcome, worker: Hex, { recover }: RuntimeWorld): Attestation[] {
+/** Returns this member’s valid signature for each digest of the outcome, and ignores any others. Throws if one is missing. */
+function verifiedAttestations(signed: readonly Attestation[], outcome: Outcome, worker: Hex, { recover }: RuntimeWorld): Attestation[] {
   const found = digestsOf(outcome).flatMap(({ slot, digest }) =>
     signed
       .filter((one) => one.slot === slot && one.digest === digest && one.worker === worker && recover(digest, one.signature) === worker)
       .slice(0, 1),
   )
   if (found.length === outcome.reports.length + 1) return found
-  throw differs()
+  throw mismatchFault()
 }
 
-const differs = (): Fault =>
+const mismatchFault = (): Fault =>
   new Fault('attestation_differs', 'It signed something else than what follows from the set.', { remedy: 'Nothing: it does not count.' })
 
 const receivedEvents = ({ answer, atMs }: Answered<Attestation[]>): NewRunEvent[] =>
@@ -91,18 +99,24 @@ const refusalEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
     ? []
     : [{ type: 'observation.rejected', data: { worker: worker.address, reason: `Does not attest: ${fault.message}` }, atMs }]
 
-function whyShort(world: RuntimeWorld, { run, terms }: PreparedRun, asked: Asked<Attestation[]>, agreement: Agreement, before: number) {
+function explainShortfall(
+  world: RuntimeWorld,
+  { run, terms }: PreparedRun,
+  responses: Asked<Attestation[]>,
+  agreement: Agreement,
+  before: number,
+) {
   const { n, f, q } = run.prepared.committee
   const isOutdated = world.clock.nowMs() >= agreement.nowMs + terms.validityMs
-  // To attest is to compute: nothing outside is waited for.
-  const isMachine = countLate(asked) > 0 ? asked.working > 0 : isOutdated
+  // Attesting is pure computation without I/O, so a member that is still working is limited by this machine.
+  const isMachine = countLate(responses) > 0 ? responses.working > 0 : isOutdated
   const cause =
-    countLate(asked) > 0
-      ? joinSentences([commonReason(asked, f), describeLate(asked, isMachine)])
+    countLate(responses) > 0
+      ? joinSentences([commonReason(responses, f), describeLate(responses, isMachine)])
       : isOutdated
         ? 'It went out of date before more could.'
-        : commonReason(asked, f)
-  const reason = joinSentences([`${before + asked.answers.length} of ${n} members attested the report; ${q} must.`, cause])
+        : commonReason(responses, f)
+  const reason = joinSentences([`${before + responses.answers.length} of ${n} members attested the report; ${q} must.`, cause])
   return isMachine
     ? { reason, code: 'machine_slow', remedy: slowRemedy }
     : {

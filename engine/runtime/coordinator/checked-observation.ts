@@ -10,34 +10,38 @@ import type { basisOf } from '../runs/basis'
 import type { RuntimeWorld } from '../world'
 import type { Answered, MemberRefusal } from './ask-members'
 
-/** What a member says, believed as far as it fits the run and its own signature. @throws {Fault} `observation_unfit`. */
+/**
+ * Validates a member’s observation: its schema, its signature, and that it belongs to this worker, run, input and state.
+ * @throws {Fault} `observation_unfit`.
+ */
 export function checkedObservation(
-  { tookMs, trace, ...said }: MemberObservation,
+  { tookMs, trace, ...untrusted }: MemberObservation,
   worker: Hex,
   run: Pick<RunRecord, 'id'>,
   basis: ReturnType<typeof basisOf>,
   world: Pick<RuntimeWorld, 'recover'>,
 ): MemberObservation {
-  const parsed = saidSchema.safeParse(said)
+  const parsed = responseSchema.safeParse(untrusted)
   const [issue] = parsed.error?.issues ?? []
-  if (!parsed.success) throw unfit(`is malformed at ${issue?.path.join('.')}: ${issue?.message}`)
+  if (!parsed.success) throw invalidObservation(`is malformed at ${issue?.path.join('.')}: ${issue?.message}`)
   const { body, signature, exchanges } = parsed.data
-  if (body.worker !== worker) throw unfit(`names another worker, ${body.worker}.`)
-  if (body.run !== run.id) throw unfit('is of another run.')
+  if (body.worker !== worker) throw invalidObservation(`names another worker, ${body.worker}.`)
+  if (body.run !== run.id) throw invalidObservation('is of another run.')
   const hash = observationHash(body)
-  if (world.recover(hash, signature) !== worker) throw unfit('does not carry its signature.')
-  if (body.exchangesHash !== exchangesHash(exchanges)) throw unfit('does not commit to the exchanges that came with it.')
-  if (body.inputHash !== basis.inputHash) throw unfit('began from another input.')
-  if (body.stateHash !== basis.stateHash) throw unfit('began from another state.')
-  if (!isStorable([body, exchanges, trace])) throw unfit('holds characters that no text has.')
+  if (world.recover(hash, signature) !== worker) throw invalidObservation('does not carry its signature.')
+  if (body.exchangesHash !== exchangesHash(exchanges)) throw invalidObservation('does not commit to the exchanges that came with it.')
+  if (body.inputHash !== basis.inputHash) throw invalidObservation('began from another input.')
+  if (body.stateHash !== basis.stateHash) throw invalidObservation('began from another state.')
+  if (!isStorable([body, exchanges, trace])) throw invalidObservation('holds characters that no text has.')
   return { body, signature, exchanges, hash, worker, trace, tookMs }
 }
 
-const saidSchema = z.object({ ...observationSchema.shape, exchanges: z.array(exchangeSchema) })
+const responseSchema = z.object({ ...observationSchema.shape, exchanges: z.array(exchangeSchema) })
 
-const unfit = (why: string): Fault => new Fault('observation_unfit', `Its observation ${why}`, { remedy: 'Nothing: it does not count.' })
+const invalidObservation = (why: string): Fault =>
+  new Fault('observation_unfit', `Its observation ${why}`, { remedy: 'Nothing: it does not count.' })
 
-/** That a member’s observation came. */
+/** Builds the `observation.received` run event. */
 export function receivedEvent({ answer: { body, hash, worker, trace, tookMs }, atMs }: Answered<MemberObservation>): NewRunEvent {
   const faults = Object.entries(trace).flatMap(([step, { fault }]) => (fault ? [[step, fault.message] as const] : []))
   const data = eventDataSchemas['observation.received'].parse({
@@ -51,6 +55,6 @@ export function receivedEvent({ answer: { body, hash, worker, trace, tookMs }, a
   return { type: 'observation.received', data, atMs }
 }
 
-/** Why a member’s answer does not count. Silence says nothing. */
+/** Builds the `observation.rejected` run event. A member that did not respond at all gets no event. */
 export const rejectedEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
   fault.code === 'worker_silent' ? [] : [{ type: 'observation.rejected', data: { worker: worker.address, reason: fault.message }, atMs }]

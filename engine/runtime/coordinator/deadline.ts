@@ -4,33 +4,34 @@ import type { LoadedRun } from '../runs/load'
 import type { RuntimeWorld } from '../world'
 
 /**
- * What members get however soon the next run is due, ms: what they see is as fresh as when they look, and a run given up would only be followed by
- * one that is as slow. Runs that must not overlap are kept apart where they start.
+ * Members get this long to respond even if the next run is due sooner. A late observation is still fresh when it is made, and a run that
+ * was abandoned would only be followed by an equally slow one. Runs that must not overlap are serialized when they are created.
  */
-const minMs = 300_000
+const MIN_WAIT_MS = 300_000
 
-/** What the time for a run’s answers follows from; times are Unix ms. */
+/** The inputs of `answerBy`. Points in time are Unix ms. */
 export interface AnswerTimes {
-  /** When its members were first asked. */
+  /** When the request was first sent to the members. */
   askedMs: number
-  /** When the trigger is due next; null for one without a schedule. */
+  /** When the trigger is next due; null for a trigger without a schedule. */
   nextMs: number | null
-  /** How long a report of it is good for, ms. */
+  /** How long the run’s report is valid, in ms. */
   validityMs: number
-  /** When the first member that answered began to look. */
+  /** The earliest `observedAtMs` among the observations received so far. */
   firstSeenMs: number | undefined
 }
 
 /**
- * Until when members that have not answered may still do so: the next run looks again, a report is only good for so long, and no set spans observations that are further apart than twice the skew.
+ * Returns the final deadline for observations, in Unix ms. It is the earliest of: the next scheduled run (but see `MIN_WAIT_MS`), the end
+ * of the report’s validity, and twice `MAX_SKEW_MS` after the first observation, since no agreed set may span more than that.
  */
 export function answerBy({ askedMs, nextMs, validityMs, firstSeenMs }: AnswerTimes): number {
   const untilNextMs = nextMs === null ? Number.POSITIVE_INFINITY : nextMs - askedMs
-  const byTrigger = askedMs + Math.min(validityMs, Math.max(untilNextMs, minMs))
+  const byTrigger = askedMs + Math.min(validityMs, Math.max(untilNextMs, MIN_WAIT_MS))
   return firstSeenMs === undefined ? byTrigger : Math.min(byTrigger, firstSeenMs + 2 * MAX_SKEW_MS)
 }
 
-/** The same for a run whose members were asked at `askedMs`. */
+/** Computes `answerBy` for a loaded run whose members were first sent the request at `askedMs`. */
 export function answerByOf(
   world: Pick<RuntimeWorld, 'catalogue'>,
   { run, deployment, bundle, terms }: LoadedRun,

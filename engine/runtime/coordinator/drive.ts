@@ -12,32 +12,35 @@ import { prepare } from './prepare'
 import { settle } from './settle'
 
 /**
- * Takes a run as far as it goes: from its trigger to its signed settlement, or on from where another process left it. A phase is written once,
- * when it is over. What happens to the settlement then, the chain’s watcher sees.
+ * Executes a claimed run through its phases: prepare, observe, attest, then settle and perform effects. Each phase is stored when it
+ * completes, so a run that another process left resumes from its stored status. The transaction monitor tracks the signed settlements.
  */
 export async function drive(world: RuntimeWorld, run: RunRecord): Promise<void> {
-  const concluded = await conclude(world, { run, ...(await loadVersion(world, run.deploymentId, run.version)) })
-  if (!concluded) return
-  const times = await Promise.all([concluded.run.status === 'settling' ? settle(world, concluded) : null, performEffects(world, concluded)])
+  const attestedRun = await runUntilAttested(world, { run, ...(await loadVersion(world, run.deploymentId, run.version)) })
+  if (!attestedRun) return
+  const times = await Promise.all([
+    attestedRun.run.status === 'settling' ? settle(world, attestedRun) : null,
+    performEffects(world, attestedRun),
+  ])
   const next = times.filter((time) => time !== null)
   await advance(world, { run: run.id, from: attested, wakeMs: next.length > 0 ? Math.min(...next) : null, seenWakeMs: run.wakeMs })
 }
 
-/** Takes a run to what its members signed. Null when nothing is left to be done for it here. */
-async function conclude(world: RuntimeWorld, loaded: LoadedRun): Promise<PreparedRun | null> {
+/** Runs the phases up to and including attestation. Returns null if this process has nothing more to do for the run. */
+async function runUntilAttested(world: RuntimeWorld, loaded: LoadedRun): Promise<PreparedRun | null> {
   const { status } = loaded.run
   const overspent = status === 'due' ? await whyOverspent(world, loaded) : undefined
   if (overspent) {
     await endRun(world, loaded.run, 'skipped', overspent)
     return null
   }
-  const drawn = status === 'due' ? await prepare(world, loaded) : loaded
-  if (!drawn || !isPrepared(drawn)) return null
-  if (status !== 'due' && status !== 'observing' && status !== 'attesting') return drawn
-  const task = await memberTask(world, drawn)
+  const prepared = status === 'due' ? await prepare(world, loaded) : loaded
+  if (!prepared || !isPrepared(prepared)) return null
+  if (status !== 'due' && status !== 'observing' && status !== 'attesting') return prepared
+  const task = await memberTask(world, prepared)
   const overtaken = status === 'due' ? whyOvertaken(task) : undefined
   if (overtaken) {
-    await endRun(world, drawn.run, 'skipped', {
+    await endRun(world, prepared.run, 'skipped', {
       reason: overtaken,
       code: 'run_overtaken',
       remedy: 'Nothing: the deployment is as its owner wants it.',
@@ -45,7 +48,7 @@ async function conclude(world: RuntimeWorld, loaded: LoadedRun): Promise<Prepare
     return null
   }
   if (status === 'due') world.watcher?.took('wait', world.clock.nowMs() - loaded.run.createdMs)
-  const agreed = status === 'attesting' ? drawn : await timed(world, 'observe', () => observe(world, drawn, task))
+  const agreed = status === 'attesting' ? prepared : await timed(world, 'observe', () => observe(world, prepared, task))
   return agreed && timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting'))
 }
 
@@ -56,7 +59,7 @@ async function timed<Result>({ watcher }: RuntimeWorld, phase: 'observe' | 'atte
   return result
 }
 
-/** What the owner has signed since the run was due that members would not run it for; undefined when nothing. */
+/** Returns the reason to skip a run if the owner paused, closed or updated the deployment after it became due. Members would refuse it. */
 function whyOvertaken({ newestAct: { act }, signedAct }: SharedTask): string | undefined {
   if (act.action === 'pause' || act.action === 'close') return `The owner ${act.action}d the deployment before this run began.`
   return 'terms' in act && act.nonce !== signedAct.act.nonce ? 'The deployment got a newer version before this run began.' : undefined

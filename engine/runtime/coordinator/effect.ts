@@ -11,23 +11,23 @@ import { agreementOf } from '../runs/outcome'
 import type { RuntimeWorld } from '../world'
 import { memberTask } from './member-task'
 
-/** Where a run stands that members have signed for. */
+/** The statuses that a run can have after a quorum has attested it. */
 export const attested: readonly RunStatus[] = ['settling', 'settled', 'partly_settled', 'skipped', 'failed']
-const longestDelayMs = 60_000
-/** How many attempts may fail for reasons that pass before an effect is given up. */
-const maxTries = 8
+const MAX_BACKOFF_MS = 60_000
+/** The number of attempts after which an effect that keeps failing with transient errors is abandoned. */
+const MAX_ATTEMPTS = 8
 
-/** Rows of a run’s effects, for the transaction that makes them due. */
+/** Builds the pending effect rows of a run, to be stored in the transaction that makes them due. */
 export const effectsOf = (steps: readonly string[]): Pick<RunChange, 'effects'> =>
   steps.length === 0 ? {} : { effects: steps.map((step): EffectChange => ({ step, status: 'pending' })) }
 
-/** Whose turn it is: first the member that the run’s id elects, then the next in order of address, around the committee. */
+/** Selects the member that performs an effect: the run id picks the first, and each retry moves on round-robin in address order. */
 export function memberFor(run: Hex, members: readonly WorkerCard[], tries: number): WorkerCard | undefined {
   const first = Number(BigInt(run) % BigInt(members.length))
   return members[(first + tries) % members.length]
 }
 
-/** Step 7: performs the effects of a run whose time has come. Returns when the next one is to be tried again, Unix ms; null when none is. */
+/** Step 7 of a run: performs its pending effects that are due. Returns the time of the next retry in Unix ms, or null if there is none. */
 export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): Promise<number | null> {
   const { id } = loaded.run
   const rows = await world.store.effects(id)
@@ -36,9 +36,9 @@ export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): 
   const pending = rows.filter(({ status }) => status === 'pending')
   const times = await Promise.all(
     pending.map(async (row) => {
-      const leftMs = row.tries === 0 ? 0 : row.updatedMs + delayMs(world, row.tries) - atMs
-      // More than the longest delay is left only where the clock was set back.
-      return leftMs > 0 && leftMs <= longestDelayMs ? atMs + leftMs : perform(world, loaded, row)
+      const leftMs = row.tries === 0 ? 0 : row.updatedMs + backoffMs(world, row.tries) - atMs
+      // A remaining delay above the maximum means that the clock was set back, so the effect is tried now.
+      return leftMs > 0 && leftMs <= MAX_BACKOFF_MS ? atMs + leftMs : perform(world, loaded, row)
     }),
   )
   await finish(world, id)
@@ -46,11 +46,11 @@ export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): 
   return left.length > 0 ? Math.min(...left) : null
 }
 
-const delayMs = ({ timeouts }: RuntimeWorld, tries: number): number => Math.min(timeouts.effectMs * 2 ** (tries - 1), longestDelayMs)
+const backoffMs = ({ timeouts }: RuntimeWorld, tries: number): number => Math.min(timeouts.effectMs * 2 ** (tries - 1), MAX_BACKOFF_MS)
 
 /**
- * Has one member perform an effect, and writes down what came of it. Between the two a crash may fall; then it is performed again, by the same
- * member with the same key. Returns when it is to be tried again; null when it is done or given up.
+ * Has one member perform an effect, and stores the result. Delivery is at least once: after a crash between the two, the same member
+ * repeats the effect with the same idempotency key. Returns the time of the next retry, or null if the effect is done or abandoned.
  */
 async function perform(world: RuntimeWorld, loaded: PreparedRun, { step, tries }: EffectRecord): Promise<number | null> {
   const { id, prepared } = loaded.run
@@ -64,32 +64,35 @@ async function perform(world: RuntimeWorld, loaded: PreparedRun, { step, tries }
     ])
     const detail = await world.workers.perform({ ...task, worker }, { step, agreement, attestations })
     crashAfter('effect.performed')
-    await write(world, id, { step, status: 'done', tries, worker: worker.address, detail }, [
+    await saveEffect(world, id, { step, status: 'done', tries, worker: worker.address, detail }, [
       { type: 'effect.done', data: { node: step, worker: worker.address, line: detail } },
     ])
     return null
   } catch (error) {
-    return putOff(world, loaded, { step, tries: tries + 1, worker: worker.address }, Fault.from(error))
+    return retryOrFail(world, loaded, { step, tries: tries + 1, worker: worker.address }, Fault.from(error))
   }
 }
 
-/** The next member tries, or the effect is given up: at once when more than f members say that trying again is no use, else after several tries. */
-async function putOff(
+/**
+ * Stores a failed attempt and returns the time at which the next member retries. Abandons the effect and returns null after `MAX_ATTEMPTS`,
+ * or on a non-retryable fault once more than `f` members have tried.
+ */
+async function retryOrFail(
   world: RuntimeWorld,
   { run }: PreparedRun,
   failure: { step: string; tries: number; worker: Hex },
   { code, message, remedy, retry }: Fault,
 ): Promise<number | null> {
   const { step, tries, worker } = failure
-  if (tries >= maxTries || (!retry && code !== 'worker_silent' && tries > run.prepared.committee.f)) {
-    await write(world, run.id, { ...failure, status: 'failed', detail: message }, [
+  if (tries >= MAX_ATTEMPTS || (!retry && code !== 'worker_silent' && tries > run.prepared.committee.f)) {
+    await saveEffect(world, run.id, { ...failure, status: 'failed', detail: message }, [
       { type: 'effect.failed', data: { node: step, worker, code, message, remedy, tries } },
     ])
     return null
   }
-  await write(world, run.id, { ...failure, status: 'pending', detail: message })
-  return world.clock.nowMs() + delayMs(world, tries)
+  await saveEffect(world, run.id, { ...failure, status: 'pending', detail: message })
+  return world.clock.nowMs() + backoffMs(world, tries)
 }
 
-const write = (world: RuntimeWorld, run: Hex, change: EffectChange, events: NewRunEvent[] = []): Promise<boolean> =>
+const saveEffect = (world: RuntimeWorld, run: Hex, change: EffectChange, events: NewRunEvent[] = []): Promise<boolean> =>
   advance(world, { run, from: attested, effects: [change], events })

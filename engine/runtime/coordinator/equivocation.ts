@@ -7,7 +7,10 @@ import { type OutcomePlace, outcomeStatement } from '../../network/offences/outc
 import type { MemberAttestation } from '../../world'
 import type { RuntimeWorld } from '../world'
 
-/** The proof that a member signed two answers in a run, and the write of which it did; undefined where it did not. */
+/**
+ * Detects equivocation: a member that signed two different outcomes for the same run and slot. Returns the proof and the id of the affected
+ * brick, or undefined if there is none.
+ */
 export function findSignedTwice(
   signed: readonly MemberAttestation[],
   outcome: Outcome,
@@ -15,22 +18,22 @@ export function findSignedTwice(
   worker: string,
 ): { node: string; proof: OffenceFile } | undefined {
   for (const { slot, of } of signed) {
-    const said = statementSchema.safeParse(of).data
+    const statement = statementSchema.safeParse(of).data
     const own = signed.find((one) => one.slot === slot && one.of === undefined)
-    if (!said || !own) continue
+    if (!statement || !own) continue
     const report = outcome.reports.find((one) => one.slot === slot)
     if (own.digest !== (slot === OUTCOME_SLOT ? outcome.outcomeDigest : report?.digest)) continue
     try {
-      const proof = equivocationFile({ ...outcomeStatement(outcome, slot, place), signature: own.signature }, said)
+      const proof = equivocationFile({ ...outcomeStatement(outcome, slot, place), signature: own.signature }, statement)
       if (proof.worker === worker) return { node: report?.node ?? '', proof }
     } catch {
-      // What convicts nobody is no proof.
+      // `equivocationFile` throws if the two statements do not prove an offence. Try the next pair.
     }
   }
   return undefined
 }
 
-/** Keeps the proof against a member that signed two answers. The run goes on without it whatever becomes of that. */
+/** Stores the proof if a member has equivocated. A failure to store it is only logged, and the run continues without that member. */
 export async function accuse(
   { store, clock, log }: Pick<RuntimeWorld, 'store' | 'clock' | 'log'>,
   { index, address }: WorkerCard,

@@ -4,10 +4,10 @@ import { loadVersion, type PreparedRun } from '../runs/load'
 import { drawIn, sealThen } from '../signer-sets/draw'
 import type { RuntimeWorld } from '../world'
 
-/** What all members of a committee are shown; each is told besides who it is. */
+/** The part of a `MemberTask` that is the same for all members of a committee. Each request adds the `worker`. */
 export type SharedTask = Omit<MemberTask, 'worker'>
 
-/** A run as the members of its committee are shown it. */
+/** Loads everything that the committee’s members need to verify and execute a run. */
 export async function memberTask(world: RuntimeWorld, { run, deployment, version, bundle, terms }: PreparedRun): Promise<SharedTask> {
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
@@ -32,28 +32,28 @@ export async function memberTask(world: RuntimeWorld, { run, deployment, version
   }
 }
 
-/** The snapshot that a run starts from, with the signatures of those who made it. */
+/** Loads the state snapshot that a run starts from, with the attestations of the run that wrote it, so that members can verify it. */
 export async function stateProof(world: RuntimeWorld, deployment: `0x${string}`, version: number): Promise<StateProof> {
   if (version === 0) return { version: 0, values: {}, run: null, proof: null }
   const { store } = world
   const snapshot = await store.state(deployment, version)
-  const maker = snapshot.run && (await store.run(snapshot.run))
-  if (!maker?.prepared) return { ...snapshot, proof: null }
-  const { version: made, bundle, terms } = await loadVersion(world, deployment, maker.version)
-  const tells = bundle.content.plan.steps.some(({ kind }) => kind === 'effect')
-  const agreement = tells ? await store.agreement(maker.id) : null
+  const writer = snapshot.run && (await store.run(snapshot.run))
+  if (!writer?.prepared) return { ...snapshot, proof: null }
+  const { version: writerVersion, bundle, terms } = await loadVersion(world, deployment, writer.version)
+  const hasEffects = bundle.content.plan.steps.some(({ kind }) => kind === 'effect')
+  const agreement = hasEffects ? await store.agreement(writer.id) : null
   return {
     ...snapshot,
     proof: {
-      run: maker.id,
-      signedAct: made.signedAct,
-      kind: maker.status === 'skipped' ? 'skip' : 'settle',
-      epoch: maker.epoch,
-      randomness: maker.prepared.randomness,
-      epochBlock: maker.prepared.epochBlock,
-      draw: drawIn(world, await sealThen(world, maker.epoch, maker.prepared.randomness), terms.committee, deployment).draw,
+      run: writer.id,
+      signedAct: writerVersion.signedAct,
+      kind: writer.status === 'skipped' ? 'skip' : 'settle',
+      epoch: writer.epoch,
+      randomness: writer.prepared.randomness,
+      epochBlock: writer.prepared.epochBlock,
+      draw: drawIn(world, await sealThen(world, writer.epoch, writer.prepared.randomness), terms.committee, deployment).draw,
       effects: agreement && effectsHash(bundle.digest, agreement.setHash),
-      attestations: await store.attestations(maker.id),
+      attestations: await store.attestations(writer.id),
     },
   }
 }

@@ -16,14 +16,15 @@ import { checkedObservation, receivedEvent, rejectedEvent } from './checked-obse
 import { answerByOf } from './deadline'
 import type { SharedTask } from './member-task'
 
-/** A run that takes longer is written down as far as it got, so that it can be watched. */
-const untilShownMs = 400
-/** Times are looked at anew this often: a clock may be set. */
-const lookAgainMs = 5_000
+/** While observing takes longer than this, progress is stored at this interval so that the run’s page can show it. */
+const PROGRESS_INTERVAL_MS = 400
+/** The longest single wait, since the system clock may be changed. Also the retry delay when the members’ RPC nodes are behind. */
+const MAX_WAIT_MS = 5_000
 
 /**
- * Steps 2 to 4: asks every member what it sees, and judges what they say: once all have answered, or a quorum and nobody else for a moment, or
- * when the time is over. The agreement is written before any member is shown it, so that a takeover proposes the same. Null when there is none.
+ * Steps 2 to 4 of a run: requests an observation from every member and computes the agreement. It tries once all have responded, once a
+ * quorum has and `graceMs` has passed, or at the deadline. The agreement is stored before any member sees it, so a process that takes over
+ * proposes the same one. Returns null if there is no agreement or the run cannot continue here.
  */
 export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: SharedTask): Promise<PreparedRun | null> {
   const { run, bundle, deployment } = loaded
@@ -35,58 +36,58 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
   if (secrets && run.status === 'due') await world.store.markSecretsUsed(deployment.owner, secrets, nowMs())
 
   const basis = basisOf(task)
-  const heard = new Set(stored.map(({ body }) => body.worker))
+  const received = new Set(stored.map(({ body }) => body.worker))
   const askedMs = nowMs()
   const deadlineMs = askedMs + world.timeouts.observeMs
-  const asked = askMembers(
-    committee.members.filter(({ address }) => !heard.has(address)),
+  const responses = askMembers(
+    committee.members.filter(({ address }) => !received.has(address)),
     nowMs,
     async (worker) => checkedObservation(await world.workers.observe({ ...task, worker }), worker.address, run, basis, world),
   )
-  const log = createLog(world, loaded, asked, { askedMs, deadlineMs })
-  const judge = (observations: Observation[]) =>
+  const progress = createProgressWriter(world, loaded, responses, { askedMs, deadlineMs })
+  const tryAgree = (observations: Observation[]) =>
     agreeOn({ bundle, catalogue: world.catalogue, run: run.id, observations, policy: { n, f, q }, basis })
 
   let quorumMs: number | undefined
   let judged = 0
   try {
     for (;;) {
-      const observations = [...stored, ...asked.answers.map(({ answer: { body, signature } }) => ({ body, signature }))]
+      const observations = [...stored, ...responses.answers.map(({ answer: { body, signature } }) => ({ body, signature }))]
       const seenMs = observations.map(({ body }) => body.observedAtMs)
       const atMs = nowMs()
       const endMs = atMs < deadlineMs ? deadlineMs : answerByOf(world, loaded, askedMs, seenMs)
-      const isOver = countLate(asked) === 0 || atMs >= endMs
-      if (await log.isUnseen(atMs >= deadlineMs)) return null
+      const isFinished = countLate(responses) === 0 || atMs >= endMs
+      if (await progress.isUnseen(atMs >= deadlineMs)) return null
       if (observations.length >= q) quorumMs ??= atMs
       const graceMs = quorumMs === undefined ? Number.POSITIVE_INFINITY : quorumMs + world.timeouts.graceMs - atMs
-      if (isOver || (graceMs <= 0 && observations.length > judged)) {
+      if (isFinished || (graceMs <= 0 && observations.length > judged)) {
         judged = observations.length
-        const result = judge(observations)
-        if (result.ok) return await log.agreed(result.agreement)
-        if (isOver) {
+        const result = tryAgree(observations)
+        if (result.ok) return await progress.agreed(result.agreement)
+        if (isFinished) {
           const { shortfall } = result
-          // A head that waits for its sources for longer than this is given up, so who is still at work then waits for this machine.
-          const isMachine = asked.working > 0 && atMs - deadlineMs > bundle.content.limits.timeMs + TIME_SLACK_MS
-          const why = whyRefused(shortfall, asked, f, isMachine)
-          await endRun(world, run, 'refused', why, log.rest([refusedEvent({ ...shortfall, message: why.reason })]))
+          // A workflow’s head is aborted at its time limit, so a member that is still working after that is limited by this machine.
+          const isMachine = responses.working > 0 && atMs - deadlineMs > bundle.content.limits.timeMs + TIME_SLACK_MS
+          const why = whyRefused(shortfall, responses, f, isMachine)
+          await endRun(world, run, 'refused', why, progress.rest([refusedEvent({ ...shortfall, message: why.reason })]))
           return null
         }
       }
-      const shownMs = await log.show(atMs)
-      if (shownMs === null) return null
-      const nextMs = Math.min(endMs, shownMs, graceMs > 0 ? atMs + graceMs : Number.POSITIVE_INFINITY, atMs + lookAgainMs)
-      await asked.changed(Math.max(1, nextMs - atMs))
+      const nextSaveMs = await progress.show(atMs)
+      if (nextSaveMs === null) return null
+      const nextMs = Math.min(endMs, nextSaveMs, graceMs > 0 ? atMs + graceMs : Number.POSITIVE_INFINITY, atMs + MAX_WAIT_MS)
+      await responses.changed(Math.max(1, nextMs - atMs))
     }
   } finally {
-    asked.stop()
+    responses.stop()
   }
 }
 
-/** Writes down what was heard, each thing once. */
-function createLog(
+/** Creates the writer that stores the progress of the observe phase. Each observation and refusal is written exactly once. */
+function createProgressWriter(
   world: RuntimeWorld,
   loaded: PreparedRun,
-  asked: Asked<MemberObservation>,
+  responses: Asked<MemberObservation>,
   { askedMs, deadlineMs }: { askedMs: number; deadlineMs: number },
 ) {
   const { run } = loaded
@@ -94,13 +95,13 @@ function createLog(
   let isOpen = run.status === 'observing'
   let answers = 0
   let refusals = 0
-  let nextMs = world.clock.nowMs() + untilShownMs
+  let nextMs = world.clock.nowMs() + PROGRESS_INTERVAL_MS
 
-  /** What was not written yet, with the events that follow. */
+  /** Returns a change with everything that has not been stored yet, followed by `events`, and considers it stored from then on. */
   const rest = (events: NonNullable<RunChange['events']> = []): Partial<RunChange> => {
-    const heard = asked.answers.slice(answers)
-    const refused = asked.refusals.slice(refusals)
-    answers += heard.length
+    const received = responses.answers.slice(answers)
+    const refused = responses.refusals.slice(refusals)
+    answers += received.length
     refusals += refused.length
     const [first] = Object.values(targets).flat()
     const opening = isOpen
@@ -116,8 +117,8 @@ function createLog(
     isOpen = true
     return {
       ...change,
-      ...(heard.length > 0 ? { observations: heard.map(({ answer: { tookMs: _, ...kept } }) => kept) } : {}),
-      events: [...opening, ...heard.map(receivedEvent), ...refused.flatMap(rejectedEvent), ...events],
+      ...(received.length > 0 ? { observations: received.map(({ answer: { tookMs: _, ...kept } }) => kept) } : {}),
+      events: [...opening, ...received.map(receivedEvent), ...refused.flatMap(rejectedEvent), ...events],
     }
   }
   const from = () => [isOpen ? ('observing' as const) : ('due' as const)]
@@ -136,26 +137,33 @@ function createLog(
       rememberAgreement(world, run.id, agreement)
       return { ...loaded, run: { ...run, status: 'attesting' } }
     },
-    /** Whether too many members cannot see what woke the run. It then ends with its block, or once `isLate` is put off: nothing else would make up for it. */
+    /**
+     * Whether so many members cannot see the triggering block that no quorum is possible. If a reorg replaced the block, the run is
+     * skipped. If their nodes are behind and `isLate` is set, the run is postponed rather than refused, because its trigger will not fire
+     * again.
+     */
     async isUnseen(isLate: boolean): Promise<boolean> {
-      const faults = [...asked.refusals.map(({ fault }) => fault), ...asked.troubles]
+      const faults = [...responses.refusals.map(({ fault }) => fault), ...responses.troubles]
       const ofTooMany = (code: string) => faults.filter((fault) => fault.code === code)[committee.n - committee.q]
       const replaced = ofTooMany('block_replaced')
       const behind = isLate ? ofTooMany('chain_behind') : undefined
       if (replaced) await endRun(world, run, 'skipped', { reason: replaced.message, code: replaced.code, remedy: replaced.remedy }, rest())
       else if (behind) {
-        const wakeMs = world.clock.nowMs() + lookAgainMs
+        const wakeMs = world.clock.nowMs() + MAX_WAIT_MS
         await advance(world, { run: run.id, from: from(), to: 'observing', reason: behind.message, wakeMs, ...rest() })
       }
       return Boolean(replaced ?? behind)
     },
-    /** Lets the run be watched once it takes long. Returns when to do so next; null when another process, or the owner, has changed the run. */
+    /**
+     * Stores new progress, at most once per `PROGRESS_INTERVAL_MS`. Returns when to call it next, or null if another process or the owner
+     * has changed the run.
+     */
     async show(atMs: number): Promise<number | null> {
-      const isNews = !isOpen || asked.answers.length > answers || asked.refusals.length > refusals
-      if (atMs < nextMs) return isNews ? nextMs : Number.POSITIVE_INFINITY
-      if (!isNews) return Number.POSITIVE_INFINITY
+      const hasUnsaved = !isOpen || responses.answers.length > answers || responses.refusals.length > refusals
+      if (atMs < nextMs) return hasUnsaved ? nextMs : Number.POSITIVE_INFINITY
+      if (!hasUnsaved) return Number.POSITIVE_INFINITY
       if (!(await advance(world, { run: run.id, from: from(), to: 'observing', ...rest() }))) return null
-      nextMs = atMs + untilShownMs
+      nextMs = atMs + PROGRESS_INTERVAL_MS
       return Number.POSITIVE_INFINITY
     },
   }

@@ -11,11 +11,14 @@ import { sealEpoch } from '../signer-sets/epoch'
 import { findLostSet } from '../signer-sets/lost-sets'
 import type { RuntimeWorld } from '../world'
 
-/** Step 1: draws the committee and numbers its signer sets. Null when the run cannot have one, and ended. */
+/**
+ * Step 1 of a run: draws the committee and assigns its signer set version on each target chain. On a non-retryable fault it fails the run
+ * and returns null.
+ */
 export async function prepare(world: RuntimeWorld, loaded: LoadedRun): Promise<PreparedRun | null> {
   const { run } = loaded
   try {
-    return { ...loaded, run: { ...run, prepared: await fix(world, loaded) } }
+    return { ...loaded, run: { ...run, prepared: await buildPrepared(world, loaded) } }
   } catch (error) {
     const fault = Fault.from(error)
     if (fault.retry || !(error instanceof Fault)) throw error
@@ -24,22 +27,22 @@ export async function prepare(world: RuntimeWorld, loaded: LoadedRun): Promise<P
   }
 }
 
-async function fix(world: RuntimeWorld, { run, deployment, bundle, terms, version }: LoadedRun): Promise<Prepared> {
+async function buildPrepared(world: RuntimeWorld, { run, deployment, bundle, terms, version }: LoadedRun): Promise<Prepared> {
   const seal = await sealEpoch(world, run.epoch)
   const committee = await committeeOf(world, { deployment, terms }, seal)
   const members = committee.members.map(({ index, address }) => ({ index, address }))
-  const places = Object.values(resolveTargets(bundle.content, terms, deployment.id, world.chains)).flat()
-  const anchors = [...new Map(places.map(({ chain, anchor }) => [chain, { chain, anchor }])).values()]
+  const targets = Object.values(resolveTargets(bundle.content, terms, deployment.id, world.chains)).flat()
+  const anchors = [...new Map(targets.map(({ chain, anchor }) => [chain, { chain, anchor }])).values()]
   const set = { deploymentId: deployment.id, epoch: run.epoch, members }
   const key = JSON.stringify([set, anchors])
-  const number = async () => {
+  const assignVersions = async () => {
     const found = anchors.map(async (at) => ({
       ...at,
       lost: await findLostSet(world, { ...at, deploymentId: deployment.id }, version.signedAct.act.nonce),
     }))
     return world.store.ensureSignerSets(set, await Promise.all(found), world.clock.nowMs())
   }
-  const versions = anchors.length === 0 ? {} : await sets(world).once(key, number)
+  const versions = anchors.length === 0 ? {} : await setVersions(world).once(key, assignVersions)
   const stateful = bundle.content.plan.steps.some(({ brick, version }) => findBrick(world.catalogue, brick, version)?.stateful)
   return {
     committee,
@@ -51,8 +54,8 @@ async function fix(world: RuntimeWorld, { run, deployment, bundle, terms, versio
   }
 }
 
-/** Versions of signer sets by chain; the number of one that is there never changes. */
-const sets = createLruCachePerWorld<Promise<Record<string, number>>>(5_000)
+/** Caches signer set versions by chain. A version never changes once it is assigned. */
+const setVersions = createLruCachePerWorld<Promise<Record<string, number>>>(5_000)
 const committees = createLruCachePerWorld<Promise<Committee>>(1_000)
 
 function committeeOf(

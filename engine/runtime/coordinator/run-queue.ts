@@ -8,79 +8,88 @@ import { loadVersion } from '../runs/load'
 import type { RuntimeWorld } from '../world'
 import { drive } from './drive'
 
-/** Runs that a process drives side by side. */
+/** The maximum number of runs that this process works on concurrently. */
 const MAX_CONCURRENT_RUNS = 96
-/** The same while requests queue up before a host’s limit, and the most that begin at one look: what they ask shows only then. */
-const handful = 16
-const few = 4
-const apartMs = 80
-/** One that takes longer waits for its sources, and others may begin meanwhile. */
+/**
+ * The most runs claimed in one poll, since their load only shows once they have started. It is also the concurrency limit while outgoing
+ * requests are queued at a host’s rate limit.
+ */
+const CLAIM_BATCH_SIZE = 16
+const BATCHING_THRESHOLD = 4
+const MIN_POLL_GAP_MS = 80
+/** A run that is still active after this long is waiting on I/O, so it stops counting against `MAX_CONCURRENT_RUNS`. */
 const RELEASE_SLOT_AFTER_MS = 1_000
-/** Under strain it waits for this process, and more runs would only make sources seem slow: it keeps its place for up to so long. */
+/**
+ * Under overload a slow run is waiting for this process, and more runs would only make data sources seem slow. The run then keeps its slot
+ * for up to this long.
+ */
 const RELEASE_SLOT_WHEN_OVERLOADED_MS = 15_000
-/** Runs under way in all, with those that wait. */
-const maxHeld = 400
-/** How often runs are looked for that nobody announced: those of a process that died, and those put off. */
-const lookEveryMs = 850
-const firstDelayMs = 200
-/** After longer pauses than this the run is left to others. */
-const longestDelayMs = 3_000
-const handBackMs = 2_000
+/** The maximum number of runs claimed by this process, including those that have released their slot. */
+const MAX_CLAIMED_RUNS = 400
+/** The poll interval. Polling finds the runs that come without a notification: postponed ones, and those of a crashed process. */
+const POLL_INTERVAL_MS = 850
+const INITIAL_BACKOFF_MS = 200
+/** Once the retry backoff exceeds this, the run is released so that another engine can claim it. */
+const MAX_BACKOFF_MS = 3_000
+const REQUEUE_DELAY_MS = 2_000
 
-/** Drives runs until stopped. */
+/** A handle to the loop that claims and executes runs. */
 export interface RunQueue {
-  /** Looks for runs at once. */
+  /** Polls for runs immediately. */
   kick(): void
-  /** Takes no new run, and ends after those under way. */
+  /** Stops claiming runs, and resolves when the active ones have finished. */
   stop(): Promise<void>
 }
 
-/** Takes the runs that something is to be done for, as many as this process can drive well, and shares them with other engines. */
+/**
+ * Starts the loop that claims due runs from the queue that all engines share (`claims.take`) and executes each with `drive`. It claims only
+ * as many as this process has capacity for.
+ */
 export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
   const stopping = new AbortController()
-  // All that are under way may wait for the same trouble to pass.
-  setMaxListeners(maxHeld, stopping.signal)
-  const under = new Set<Promise<void>>()
-  let busy = 0
+  // Every claimed run may be in a retry backoff at the same time, and each then listens to this signal.
+  setMaxListeners(MAX_CLAIMED_RUNS, stopping.signal)
+  const activeRuns = new Set<Promise<void>>()
+  let usedSlots = 0
   const pause = createPause()
 
-  async function work(run: RunRecord) {
-    busy++
-    let isBusy = true
-    const rest = () => {
-      if (!isBusy) return
-      isBusy = false
-      busy--
-      // Several that are done are followed together, so that a look is worth its while.
-      if (busy <= MAX_CONCURRENT_RUNS - handful) pause.end()
+  async function execute(run: RunRecord) {
+    usedSlots++
+    let holdsSlot = true
+    const releaseSlot = () => {
+      if (!holdsSlot) return
+      holdsSlot = false
+      usedSlots--
+      // Wake the poll loop only when a whole batch of slots is free, so that one query claims several runs.
+      if (usedSlots <= MAX_CONCURRENT_RUNS - CLAIM_BATCH_SIZE) pause.end()
     }
     const beganMs = performance.now()
     const slotTimer = setInterval(() => {
-      if (!world.overload?.() || performance.now() - beganMs > RELEASE_SLOT_WHEN_OVERLOADED_MS) rest()
+      if (!world.overload?.() || performance.now() - beganMs > RELEASE_SLOT_WHEN_OVERLOADED_MS) releaseSlot()
     }, RELEASE_SLOT_AFTER_MS)
-    await driveOn(run)
+    await driveWithRetry(run)
     clearInterval(slotTimer)
     const members = await loadVersion(world, run.deploymentId, run.version).then(
       ({ terms }) => terms.committee.n,
       () => 1,
     )
     claims.leave(run.id, { deployment: run.deploymentId, workerMs: members * (performance.now() - beganMs) })
-    rest()
+    releaseSlot()
   }
 
-  /** Trouble that passes is nothing to the run: it goes on from what is stored. */
-  async function driveOn(first: RunRecord) {
+  /** Executes a run, and retries errors with exponential backoff. Each retry resumes from the run’s stored state. */
+  async function driveWithRetry(first: RunRecord) {
     let run: RunRecord | null = first
-    for (let delayMs = firstDelayMs; run; delayMs *= 2) {
+    for (let delayMs = INITIAL_BACKOFF_MS; run; delayMs *= 2) {
       try {
         return await drive(world, run)
       } catch (error) {
         const fault = Fault.from(error)
-        if (!fault.retry || delayMs === firstDelayMs)
+        if (!fault.retry || delayMs === INITIAL_BACKOFF_MS)
           world.log(`Run ${first.id}: ${fault.message}`, { run: first.id, deployment: first.deploymentId })
-        if (fault.code === 'database_refused' && !fault.retry) return giveUp(run)
-        // It may be this process that has trouble: another may take the run.
-        if (delayMs > longestDelayMs) return handBack(run)
+        if (fault.code === 'database_refused' && !fault.retry) return failUnstorable(run)
+        // The problem may be specific to this process, so let another engine try.
+        if (delayMs > MAX_BACKOFF_MS) return requeue(run)
       }
       await sleep(delayMs, undefined, { signal: stopping.signal }).catch(() => {})
       if (stopping.signal.aborted) return
@@ -88,58 +97,62 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
     }
   }
 
-  /** Trying again would change nothing about what the database refuses. */
-  async function giveUp(run: RunRecord) {
+  /** Fails a run whose data the database rejects, since a retry would be rejected too. */
+  async function failUnstorable(run: RunRecord) {
     const why = {
       reason: 'What came of this run cannot be stored. The engine’s log has the details.',
       code: 'run_unstorable',
       remedy: 'See what its sources answer; if that is plain text, report this with the log.',
     }
     const isEnded = await endRun(world, run, 'failed', why, { from: phases }).catch(() => false)
-    if (!isEnded) await handBack(run)
+    if (!isEnded) await requeue(run)
   }
 
-  /** Leaves a run to whichever engine looks for runs first after a moment. */
-  async function handBack({ id, status }: RunRecord) {
+  /** Postpones a run briefly, after which any engine may claim it. */
+  async function requeue({ id, status }: RunRecord) {
     const nowMs = world.clock.nowMs()
-    // Where not even this can be written, it is as free once it is left.
-    await world.store.advance({ run: id, from: [status], wakeMs: nowMs + handBackMs, atMs: nowMs }).catch(() => false)
+    // If this write fails too, the run still becomes claimable when its claim is released.
+    await world.store.advance({ run: id, from: [status], wakeMs: nowMs + REQUEUE_DELAY_MS, atMs: nowMs }).catch(() => false)
   }
 
-  async function look() {
-    let lookedMs = 0
-    let takenMs = 0
+  async function claimLoop() {
+    let polledMs = 0
+    let claimedMs = 0
     while (!stopping.signal.aborted) {
-      // Where many are under way, those that were announced meanwhile are taken together.
-      const restMs = busy >= few ? lookedMs + apartMs - performance.now() : 0
-      if (restMs > 0) await sleep(restMs)
-      lookedMs = performance.now()
-      const room = (world.overload?.() === 'turns' ? handful : MAX_CONCURRENT_RUNS) - busy
-      // Slow runs of one owner must not shut out whoever is next in the queue.
-      const free = Math.min(Math.max(room, lookedMs - takenMs > lookEveryMs / 2 ? 1 : 0), maxHeld - under.size, handful)
+      // Under load, wait a moment so that runs announced in the meantime are claimed in one batch.
+      const waitMs = usedSlots >= BATCHING_THRESHOLD ? polledMs + MIN_POLL_GAP_MS - performance.now() : 0
+      if (waitMs > 0) await sleep(waitMs)
+      polledMs = performance.now()
+      const freeSlots = (world.overload?.() === 'turns' ? CLAIM_BATCH_SIZE : MAX_CONCURRENT_RUNS) - usedSlots
+      // Claim one run now and then even without a free slot, so that one owner’s slow runs cannot starve the next in the queue.
+      const limit = Math.min(
+        Math.max(freeSlots, polledMs - claimedMs > POLL_INTERVAL_MS / 2 ? 1 : 0),
+        MAX_CLAIMED_RUNS - activeRuns.size,
+        CLAIM_BATCH_SIZE,
+      )
       try {
-        const taken = await claims.take(free, world.clock.nowMs())
-        if (taken.length > 0) takenMs = lookedMs
-        if (taken.length === handful) pause.end()
-        for (const run of taken) {
-          const done: Promise<void> = work(run).finally(() => under.delete(done))
-          under.add(done)
+        const claimed = await claims.take(limit, world.clock.nowMs())
+        if (claimed.length > 0) claimedMs = polledMs
+        if (claimed.length === CLAIM_BATCH_SIZE) pause.end()
+        for (const run of claimed) {
+          const done: Promise<void> = execute(run).finally(() => activeRuns.delete(done))
+          activeRuns.add(done)
         }
       } catch (error) {
         if (!stopping.signal.aborted) world.log(`Looking for runs: ${Fault.from(error).message}`)
       }
-      await pause.take(lookEveryMs)
+      await pause.take(POLL_INTERVAL_MS)
     }
   }
-  const looking = look()
+  const loop = claimLoop()
 
   return {
     kick: pause.end,
     async stop() {
       stopping.abort()
       pause.end()
-      await looking
-      await Promise.all(under)
+      await loop
+      await Promise.all(activeRuns)
       await claims.close()
     },
   }

@@ -10,13 +10,17 @@ import { outcomeOf } from '../runs/outcome'
 import { readyTarget } from '../signer-sets/ready-target'
 import { chainOf, type RuntimeWorld } from '../world'
 
-/** Each attempt asks a chain’s nodes several things, and those of others count; waiting for a block asks nothing. */
-const tryAgainMs = (world: RuntimeWorld, { chain }: SlotReport, error: unknown): number =>
+/**
+ * The delay before a failed settlement is retried. Each attempt makes several RPC requests, and public nodes are rate limited. The delay is
+ * shorter on a local chain, and while only waiting for a block, which costs no request.
+ */
+const retryDelayMs = (world: RuntimeWorld, { chain }: SlotReport, error: unknown): number =>
   world.chains.get(chain)?.settings.local || Fault.from(error).code === 'not_mined_yet' ? 2_000 : 10_000
 
 /**
- * Step 6 for a run that was attested just now. `change` is what that brought: with a single report it is stored in one transaction with the signed
- * settlement, which the chain’s watcher then has. Null when nothing else is to be done for the run here.
+ * Step 6 of a run that has just been attested: moves it to `settling` and stores `change`, which holds the attestations. With a single
+ * report and no effects, the signed settlement is stored in the same transaction and the transaction monitor takes over.
+ * Returns the run if `settle` must still be called, else null.
  */
 export async function settleAttested(
   world: RuntimeWorld,
@@ -26,22 +30,22 @@ export async function settleAttested(
   change: Partial<RunChange>,
 ): Promise<PreparedRun | null> {
   const { run } = loaded
-  const opening = { ...change, from: ['attesting'], to: 'settling' } as const
+  const transition = { ...change, from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   if (!report || others.length > 0 || change.effects)
-    return (await advance(world, { ...opening, run: run.id })) ? { ...loaded, run: { ...run, status: 'settling' } } : null
+    return (await advance(world, { ...transition, run: run.id })) ? { ...loaded, run: { ...run, status: 'settling' } } : null
   try {
-    await carry(world, loaded, report, attestations, { change: { ...opening, wakeMs: null } })
+    await submitReport(world, loaded, report, attestations, { change: { ...transition, wakeMs: null } })
   } catch (error) {
-    const reason = tell(world, run.id, report, error)
-    await advance(world, { ...opening, run: run.id, reason, wakeMs: world.clock.nowMs() + tryAgainMs(world, report, error) })
+    const reason = describeFailure(world, run.id, report, error)
+    await advance(world, { ...transition, run: run.id, reason, wakeMs: world.clock.nowMs() + retryDelayMs(world, report, error) })
   }
   return null
 }
 
 /**
- * Step 6: sends each slot’s report that is not on its way, with the attestations that it has. Safe to repeat until the reports expire. Returns when
- * to do so again, Unix ms; null when the chain’s watcher has them all.
+ * Step 6 of a run: submits each report that has no settlement yet, or whose settlement reverted. It is idempotent and may be repeated until
+ * the reports expire. Returns the time of the next retry in Unix ms, or null if there is nothing to retry.
  */
 export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<number | null> {
   const { id } = loaded.run
@@ -50,40 +54,40 @@ export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<
     world.store.attestations(id),
     world.store.settlements(id),
   ])
-  let isCarried = false
-  const carryTo = async (chain: string) => {
-    const met: { reason: string; waitMs: number }[] = []
+  let isSubmitted = false
+  const submitToChain = async (chain: string) => {
+    const chainFailures: { reason: string; waitMs: number }[] = []
     for (const report of outcome.reports.filter((one) => one.chain === chain)) {
       const earlier = settlements.find(({ slot }) => slot === report.slot)
       if (earlier && earlier.status !== 'reverted') continue
       if (world.clock.nowMs() > Number(report.report.validUntil)) continue
       try {
-        await carry(world, loaded, report, attestations, earlier ? { revertedNonce: earlier.nonce } : {})
-        isCarried = true
+        await submitReport(world, loaded, report, attestations, earlier ? { revertedNonce: earlier.nonce } : {})
+        isSubmitted = true
       } catch (error) {
-        met.push({ reason: tell(world, id, report, error), waitMs: tryAgainMs(world, report, error) })
+        chainFailures.push({ reason: describeFailure(world, id, report, error), waitMs: retryDelayMs(world, report, error) })
       }
     }
-    return met
+    return chainFailures
   }
-  // Side by side: a chain that hangs must not let the reports of another expire.
-  const troubles = (await Promise.all([...new Set(outcome.reports.map(({ chain }) => chain))].map(carryTo))).flat()
+  // Chains are handled concurrently, so that one that hangs cannot make another’s reports expire.
+  const failures = (await Promise.all([...new Set(outcome.reports.map(({ chain }) => chain))].map(submitToChain))).flat()
   if (await finish(world, id)) return null
-  const reason = [...new Set(troubles.map((trouble) => trouble.reason))].join(' ')
-  if (reason !== '' || (isCarried && loaded.run.reason !== '')) await advance(world, { run: id, from: ['settling'], reason })
-  return troubles.length === 0 ? null : world.clock.nowMs() + Math.min(...troubles.map(({ waitMs }) => waitMs))
+  const reason = [...new Set(failures.map((failure) => failure.reason))].join(' ')
+  if (reason !== '' || (isSubmitted && loaded.run.reason !== '')) await advance(world, { run: id, from: ['settling'], reason })
+  return failures.length === 0 ? null : world.clock.nowMs() + Math.min(...failures.map(({ waitMs }) => waitMs))
 }
 
-/** What kept a report from being sent, for the run’s page. What a library says is for the log. */
-function tell(world: RuntimeWorld, run: string, { slot }: SlotReport, error: unknown): string {
+/** Returns the text for the run’s page that explains why a report was not sent. Unexpected errors are logged and get a generic text. */
+function describeFailure(world: RuntimeWorld, run: string, { slot }: SlotReport, error: unknown): string {
   const fault = Fault.from(error)
   if (error instanceof Fault) return joinSentences([fault.message, fault.remedy])
   world.log(`Settling slot ${slot} of run ${run} failed: ${fault.message}`, { run })
   return 'Something failed here before the report was sent, and it is tried again. The engine’s log has the details.'
 }
 
-/** Stores a report’s signed settlement and sends it. False when it is on its way already, or the run has changed. */
-async function carry(
+/** Signs, stores and broadcasts the settlement transaction of one report. Returns false if it already exists or the run has changed. */
+async function submitReport(
   world: RuntimeWorld,
   loaded: PreparedRun,
   { slot, node, targetIndex, chain: chainId, anchor, receiver, payload, report, digest }: SlotReport,
@@ -96,7 +100,7 @@ async function carry(
   if (!target) throw new Error(`Run ${run.id} has no target ${targetIndex} for brick ${node}.`)
   const chain = chainOf(world, chainId)
   await readyTarget(world, loaded, node, target)
-  // The contract counts the quorum; more signatures would only cost gas.
+  // The contract needs only a quorum of signatures; more would only cost gas.
   const signatures = attestations
     .filter((one) => one.slot === slot && one.digest === digest)
     .slice(0, committee.q)
@@ -111,7 +115,7 @@ async function carry(
     ...(change ? { change } : {}),
   })
   if (tx === null) return false
-  // What is stored the watcher sends again, so the run is not held up by a node that does not take it now.
+  // A failed broadcast is only logged, because the transaction monitor rebroadcasts every stored transaction.
   await send(world, chain, tx).catch((error: unknown) =>
     world.log(`Sending ${tx.hash}: ${Fault.from(error).message}`, { run: run.id, deployment: run.deploymentId, chain: chainId }),
   )
