@@ -25,6 +25,7 @@ export default defineConfig({
       process.env.PHAT_TEST_LONG === '1'
         ? [project('long', 30 * 60_000)]
         : [unit, project('integration', 60_000), project('system', 10 * 60_000)],
+    globalSetup: ['scripts/prisma/vitest-setup.mjs'],
     setupFiles: ['scripts/test-worker.mjs'],
     pool: 'forks',
     maxWorkers: 2,

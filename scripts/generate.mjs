@@ -3,8 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { writeCatalogue, writeLoaders } from './generate/catalogue.mjs'
-import { differences, freshClient } from './generate/client.mjs'
-import { prisma } from './prisma/command.mjs'
+import { providePrismaClient } from './prisma/client.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 const { check } = parseArgs({ options: { check: { type: 'boolean', default: false } } }).values
@@ -12,13 +11,13 @@ const bricks = path.join(root, 'bricks')
 const written = { 'bricks/index.ts': writeCatalogue(bricks), 'bricks/on-demand.ts': writeLoaders(bricks) }
 
 if (check) {
-  const stale = differences(freshClient(root), path.join(root, 'prisma/client')).map((file) => `prisma/client/${file}`)
+  const stale = []
   for (const [file, expected] of Object.entries(written)) if (textOf(path.join(root, file)) !== expected) stale.push(file)
   for (const file of stale) console.error(`${file} is not what "npm run generate" writes. Run it, and commit the result.`)
   process.exitCode = stale.length === 0 ? 0 : 1
 } else {
   for (const [file, text] of Object.entries(written)) writeFileSync(path.join(root, file), text)
-  process.exitCode = prisma(['generate']).code
+  providePrismaClient(root)
 }
 
 /** @param {string} file */

@@ -1,4 +1,8 @@
-// npm runs this after each install in a clone and before the first `npx phat` there, where there is nothing to do, and before it packs a git address:
-// the package comes built. Only the last says where the package is from; `npx` says “null”.
+// npm's `prepare` script. npm runs it after each install in a clone, before the first `npx phat` there, and before it packs a git URL.
+// Only the last case needs the full build, and only there does npm_package_resolved hold a URL; `npx` sets it to the string "null".
+import path from 'node:path'
+import { providePrismaClient } from '../prisma/client.mjs'
+
+providePrismaClient(path.resolve(import.meta.dirname, '../..'))
 const from = process.env.npm_package_resolved
 if (from !== undefined && from !== 'null') await import('./build.mjs')

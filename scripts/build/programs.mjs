@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import path from 'node:path'
+import { providePrismaClient } from '../prisma/client.mjs'
 import { bypassBarrels } from './bypass-barrels.mjs'
 import { cacheFolder } from './cache-folder.mjs'
 import { fastKeccak } from './fast-keccak.mjs'
@@ -148,6 +149,7 @@ const isForbidden = (error) => error instanceof Error && 'code' in error && ['EA
  * @returns {Promise<string>} the folder they are in: `into`, or one of this user’s where they may not write to that
  */
 export async function providePrograms(root, { programs = PROGRAMS, into = 'dist' } = {}) {
+  providePrismaClient(root)
   const dist = path.resolve(root, into)
   const before = readBuilt(dist)
   // A clone that is built runs on without the packages that built it.

@@ -17,7 +17,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { commandOf, isAlive } from '../../engine/supervisor/processes.mjs'
 import { cacheFolder } from './cache-folder.mjs'
 
-const FOLDERS = ['app', 'bricks', 'docs', 'engine', 'prisma/client', 'public', 'scripts/build']
+const FOLDERS = ['app', 'bricks', 'docs', 'engine', 'public', 'scripts/build']
 const FILES = [
   'next.config.ts',
   'proxy.ts',
@@ -26,6 +26,7 @@ const FILES = [
   'tsconfig.json',
   'package.json',
   'package-lock.json',
+  'prisma/schema.prisma',
 ]
 const NOT_BUILT = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/(bench|cli|supervisor|contracts\/(src|test))\//
 

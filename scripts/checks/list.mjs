@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import os from 'node:os'
 import path from 'node:path'
+import { providePrismaClient } from '../prisma/client.mjs'
 
 /**
  * @typedef {{ name: string, args: string[] }} Check a Node program and its arguments; it fails by its exit code
@@ -52,6 +53,7 @@ export function run({ name, args }, { env = {}, show = false, behind = false } =
  * @returns {Promise<Outcome[]>}
  */
 export async function runChecks() {
+  providePrismaClient(root)
   const waiting = [...CHECKS]
   /** @type {Outcome[]} */
   const outcomes = []

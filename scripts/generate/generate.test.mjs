@@ -3,7 +3,6 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { writeCatalogue, writeLoaders } from './catalogue.mjs'
-import { differences } from './client.mjs'
 
 let folder
 
@@ -37,18 +36,4 @@ test('each brick can be loaded by its name alone', () => {
   switch: () => import('./switch'),
 }
 `)
-})
-
-test('a file that differs, is missing or is left over is named', () => {
-  put('fresh/same.ts', 'a')
-  put('kept/same.ts', 'a')
-  put('fresh/deep/changed.ts', 'b')
-  put('kept/deep/changed.ts', 'c')
-  put('fresh/added.ts')
-  put('kept/left.ts')
-  expect(differences(path.join(folder, 'fresh'), path.join(folder, 'kept'))).toEqual([
-    'added.ts',
-    path.join('deep', 'changed.ts'),
-    'left.ts',
-  ])
 })
