@@ -2,58 +2,61 @@ import type { Hex } from 'viem'
 import type { Catalogue } from '../compile/resolve'
 import type { Chain, ChainId, Clock, Gap, RecoverSigner, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
 
-/** How long the coordinator waits. */
+/** The coordinator’s timeouts and retry delays. */
 export interface Timeouts {
-  /** From the committee’s readiness until observations are judged as they are, ms. */
+  /** The time that members get to observe, in ms, before a run that has no agreement falls back on its final deadline (`answerBy`). */
   observeMs: number
-  /** After a quorum agrees, for the rest to answer, ms. */
+  /** How long to wait for the remaining members once a quorum has responded, in ms. */
   graceMs: number
-  /** What members get at the least to sign, ms; else as long as the report is good. */
+  /** The minimum time that members get to attest, in ms. They get longer if the report is valid for longer. */
   attestMs: number
-  /** Before an effect that failed is tried by the next member, ms; doubles each time, up to a minute. */
+  /** The delay before the next member retries a failed effect, in ms. It doubles with each attempt, up to one minute. */
   effectMs: number
-  /** Blocks without inclusion after which a fee is raised. */
+  /** The number of blocks that a transaction may stay unmined before its fee is raised. */
   bumpAfterBlocks: number
 }
 
-/** Waiting times of an installation, unless told otherwise. */
+/** The timeouts that an installation uses unless they are overridden. */
 export const defaultTimeouts: Timeouts = { observeMs: 5_000, graceMs: 400, attestMs: 20_000, effectMs: 1_000, bumpAfterBlocks: 8 }
 
-/** `processor`: its threads have all they can do. `turns`: requests queue up before a host’s limit. */
+/** Why a process is overloaded. `processor`: its threads are saturated. `turns`: outgoing requests are queued at a host’s rate limit. */
 export type Overload = 'processor' | 'turns'
 
-/** What the coordinator can reach. It may choose, delay and drop; it holds no worker’s key. */
+/**
+ * The dependencies of the runtime, injected so that tests can replace them. The coordinator holds no worker’s key, so it can select, delay
+ * or drop the workers’ messages but cannot forge them.
+ */
 export interface RuntimeWorld {
   store: Store
   workers: Workers
   chains: ReadonlyMap<ChainId, Chain>
-  /** The chain whose blocks give epochs their randomness. */
+  /** The chain whose blocks provide each epoch’s randomness. */
   homeChain: ChainId
   clock: Clock
-  /** Vouch for a deployment’s first signer set. */
+  /** The keys that sign a deployment’s first signer set. */
   registrars: readonly Signer[]
   recover: RecoverSigner
   catalogue: Catalogue
   roster: { seed: string; size: number }
-  /** What restores made the database forget, oldest first. */
+  /** The periods whose data was lost by restoring the database from a backup, oldest first. */
   gaps?: readonly Gap[] | undefined
   timeouts: Timeouts
-  /** How long runs stay whole, where a variable says so instead of the operator’s setting. */
+  /** The retention rule for runs, if an environment variable overrides the operator’s setting. */
   retention?: RetentionRule | undefined
-  /** How many runs may be under way before the schedule holds others back; 500 when absent. */
+  /** The maximum number of concurrent runs, above which the scheduler delays due runs. The default is 500. */
   runsAtOnce?: number | undefined
-  /** What runs wait for in this process, where it is not their sources. */
+  /** Returns why this process is overloaded, or undefined if it is not. */
   overload?(): Overload | undefined
-  /** When this process sent each transaction that is not known to be mined, by `performance.now()`. */
+  /** When this process last broadcast each pending transaction, by hash, in monotonic ms. */
   sent: Map<Hex, number>
-  /** Has this process’s watcher of a chain look at once. */
+  /** Makes this process’s transaction monitor poll a chain immediately. */
   kick(chain: ChainId): void
-  /** One line for the operator. */
+  /** Writes one line to the operator’s log. */
   log(message: string, about?: { run?: string; deployment?: string; chain?: string }): void
   watcher?: RunWatcher
 }
 
-/** A target’s chain. @throws when this installation does not have it, which deploying refuses. */
+/** Returns the chain with this id. @throws if the installation has no such chain. Deploying to an unknown chain is refused earlier. */
 export function chainOf({ chains }: Pick<RuntimeWorld, 'chains'>, id: ChainId): Chain {
   const chain = chains.get(id)
   if (!chain) throw new Error(`This installation has no chain ${id}.`)

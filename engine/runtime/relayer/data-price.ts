@@ -3,7 +3,10 @@ import { Fault } from '../../../bricks/kit'
 import { dataPriceCall } from '../../settle/data-fee'
 import type { Chain } from '../../world'
 
-/** What a chain takes for a kilobyte of a transaction beside its gas, in wei, at most; 0 on most chains, null where it does not answer. */
+/**
+ * Returns an upper bound on the data fee that a chain charges on top of gas, in wei per kilobyte of transaction (a rollup’s L1 fee). It is
+ * 0 on most chains, and null if the chain does not respond.
+ */
 export async function dataPriceOf(chain: Pick<Chain, 'call' | 'settings'>): Promise<bigint | null> {
   if (chain.settings.local) return 0n
   try {

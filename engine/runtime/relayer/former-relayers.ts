@@ -4,15 +4,15 @@ import type { RuntimeWorld } from '../world'
 import { lower } from './relay'
 
 /**
- * Notes that this account pays on a chain from now on. Gives the chain as each of those that did before: what they have signed is followed to its
- * end, though nothing can be signed for them any more.
+ * Records `chain.relayer` as the chain’s current relayer, and returns one `Chain` for each former relayer account. The transaction monitor
+ * uses these to track transactions that the former accounts signed. They cannot sign, so their fees cannot be raised.
  */
 export async function succeedRelayers({ store }: Pick<RuntimeWorld, 'store'>, chain: Chain): Promise<Chain[]> {
   const { id, name } = chain.settings
   await store.appointRelayer(id, lower(chain.relayer))
   const accounts = (await store.accounts()).filter((account) => account.chain === id)
   const present = accounts.find(({ isFormer }) => !isFormer)
-  // One with another first block paid on a chain that this one has replaced.
+  // An account with a different genesis hash belongs to an earlier chain that this one has replaced.
   const former = accounts.filter(({ isFormer, genesis }) => isFormer && genesis === present?.genesis)
   return former.map(({ address }) => ({
     ...chain,

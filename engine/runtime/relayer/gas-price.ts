@@ -1,30 +1,30 @@
 import type { Chain, GasOffer } from '../../world'
 
-/** How a chain stands at a moment: what a transaction offers there, and what the relayer has to pay with. */
+/** The fees that a new transaction should offer on a chain right now, and the relayer’s balance there. */
 export interface GasPrice extends GasOffer {
   balanceWei: bigint
 }
 
-/** One look serves all that is sent within a moment. */
-const freshFor = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 200 : Math.min(Math.max(blockTimeMs / 2, 200), 3_000))
+/** How long a gas price is cached, in ms, so that transactions sent together share one request. */
+const cacheTtlMs = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 200 : Math.min(Math.max(blockTimeMs / 2, 200), 3_000))
 
-const looks = new WeakMap<Chain, { atMs: number; market: Promise<GasPrice> }>()
+const cache = new WeakMap<Chain, { atMs: number; market: Promise<GasPrice> }>()
 
-/** Looks at a chain before something is sent there. */
+/** Returns the chain’s current gas price and the relayer’s balance, from a short-lived cache. */
 export function getGasPrice(chain: Chain): Promise<GasPrice> {
   const atMs = performance.now()
-  const known = looks.get(chain)
-  if (known && atMs - known.atMs < freshFor(chain)) return known.market
-  const market = read(chain)
-  looks.set(chain, { atMs, market })
-  market.catch(() => looks.delete(chain))
+  const cached = cache.get(chain)
+  if (cached && atMs - cached.atMs < cacheTtlMs(chain)) return cached.market
+  const market = fetchGasPrice(chain)
+  cache.set(chain, { atMs, market })
+  market.catch(() => cache.delete(chain))
   return market
 }
 
-/** The next look asks anew: the relayer may have been sent funds. */
-export const invalidateGasPrice = (chain: Chain): boolean => looks.delete(chain)
+/** Drops the cached gas price and balance, so that the next call notices funds sent to the relayer. */
+export const invalidateGasPrice = (chain: Chain): boolean => cache.delete(chain)
 
-async function read(chain: Chain): Promise<GasPrice> {
+async function fetchGasPrice(chain: Chain): Promise<GasPrice> {
   const [offer, balanceWei] = await Promise.all([chain.offer(), chain.balanceWei(chain.relayer)])
   return { ...offer, balanceWei }
 }

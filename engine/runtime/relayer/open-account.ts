@@ -6,30 +6,31 @@ import { lower } from './relay'
 
 type AccountWorld = Pick<RuntimeWorld, 'store' | 'log'>
 
-const lookedBack = 20
+const RECENT_NONCES = 20
 
 /**
- * Compares a chain with what this database knows of it, and stores nothing. A first block that was taken from a wrong node is no longer
- * believed: nothing ever happened there, or what did is on this chain. @throws {Fault} `chain_replaced`.
+ * Checks, without writing, that the chain’s genesis hash matches the stored one. A mismatch is accepted if the stored hash evidently came
+ * from a wrong node: the database has no activity for the chain, or its mined transactions are on this chain. `mistaken` is then that hash.
+ * @throws {Fault} `chain_replaced`.
  */
 export async function checkGenesis({ store }: AccountWorld, chain: Chain): Promise<{ genesis: Hex; mistaken: Hex | null }> {
   const { id, name, rpcUrls } = chain.settings
   const genesis = await chain.genesis()
-  const standing = await store.account(id, lower(chain.relayer))
-  if (!standing || standing.genesis === genesis) return { genesis, mistaken: null }
-  const isMistaken = (await store.isUntouched(id)) || (await holdsOurs(store, chain))
-  // An engine that runs is on the chain that the database names.
-  if (isMistaken && (await store.engines()) === 0) return { genesis, mistaken: standing.genesis }
+  const stored = await store.account(id, lower(chain.relayer))
+  if (!stored || stored.genesis === genesis) return { genesis, mistaken: null }
+  const isMistaken = (await store.isUntouched(id)) || (await hasOurTransactions(store, chain))
+  // A running engine is connected to the chain that the database records, so the stored hash is only corrected while none runs.
+  if (isMistaken && (await store.engines()) === 0) return { genesis, mistaken: stored.genesis }
   throw new Fault(
     'chain_replaced',
-    `${name} (${id}) at ${rpcUrls.map(hostOf).join(', ')} begins with block ${genesis}, and this database belongs to a chain that begins with ${standing.genesis}.`,
+    `${name} (${id}) at ${rpcUrls.map(hostOf).join(', ')} begins with block ${genesis}, and this database belongs to a chain that begins with ${stored.genesis}.`,
     {
       remedy: 'Give back the chain’s data or its RPC URL, or start with another database: runs settled there do not exist here.',
     },
   )
 }
 
-/** Makes the relayer’s row for a chain that is the right one, or brings it up to date. @throws {Fault} `chain_replaced`. */
+/** Verifies the chain’s genesis hash, then creates or updates the relayer’s account row. @throws {Fault} `chain_replaced`. */
 export async function openAccount(world: AccountWorld, chain: Chain): Promise<AccountRecord> {
   const { id, name } = chain.settings
   const address = lower(chain.relayer)
@@ -41,8 +42,9 @@ export async function openAccount(world: AccountWorld, chain: Chain): Promise<Ac
 }
 
 /**
- * Makes what was signed for nonces beyond a gap wait no longer, as a node of another chain leaves it behind that counted higher. Only for a
- * start: later a node may lag behind what this process has sent.
+ * Closes a nonce gap: transactions signed for nonces beyond the gap can never be mined, so they are released to be signed again. A gap
+ * arises when the next nonce was read from a node of another chain. Call this only at startup, because later a node may simply lag behind
+ * the transactions that this process has sent.
  */
 export async function closeGap(world: AccountWorld, chain: Chain): Promise<void> {
   const { id, name } = chain.settings
@@ -51,12 +53,12 @@ export async function closeGap(world: AccountWorld, chain: Chain): Promise<void>
   if (taken > 0) world.log(`${name} (${id}): ${taken} transactions waited behind a nonce that was never used. They are signed again.`)
 }
 
-/** Whether a block that this database holds as mined is on the chain; the newest may have fallen out. */
-async function holdsOurs(store: AccountWorld['store'], chain: Chain): Promise<boolean> {
-  for (const { blockNumber, blockHash } of await store.minedNonces(chain.settings.id, lower(chain.relayer), lookedBack))
+/** Whether any recently mined transaction of the relayer has its block on this chain. Several are checked, in case of a reorg. */
+async function hasOurTransactions(store: AccountWorld['store'], chain: Chain): Promise<boolean> {
+  for (const { blockNumber, blockHash } of await store.minedNonces(chain.settings.id, lower(chain.relayer), RECENT_NONCES))
     if (blockNumber !== null && (await chain.block(blockNumber))?.hash === blockHash) return true
   return false
 }
 
-/** A key is often part of an RPC URL’s path, so only the host is shown. */
+/** Returns only the host of an RPC URL, because the path often contains an API key. */
 const hostOf = (url: string): string => new URL(url).host

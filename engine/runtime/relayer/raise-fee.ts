@@ -6,46 +6,51 @@ import { getGasPrice } from './gas-price'
 import { relayerEmpty, send } from './relay'
 import { carriedOver, grossOf } from './withdraw'
 
-/** A nonce that no block has taken, with the newest transaction signed for it. */
+/** A nonce that has not been mined, with the newest transaction signed for it. */
 export interface Stuck {
   record: NonceRecord
   newest: TxRecord
   settlement: SettlementRecord | null
 }
 
-/** What offers so many times more than a new transaction would does not wait for its fee. */
-const ample = 3n
+/** A transaction that already offers this multiple of the current gas price is not stuck because of its fee. */
+const AMPLE_FEE_FACTOR = 3n
 
 const isExpired = ({ clock }: RuntimeWorld, { settlement }: Stuck): boolean =>
   settlement !== null && clock.nowMs() >= settlement.validUntilMs
 
 /**
- * Whether a replacement may help. No offer can be taken back, so fees that rose for as long as a relayer was empty, or a node passed nothing on,
- * would all be paid afterwards. @throws {Fault} `fee_above_cap`, and what the chain says.
+ * Whether replacing a stuck transaction may get it mined. A signed offer cannot be withdrawn. Without this check, fees would keep rising
+ * while the relayer has no funds or a node fails to propagate, and the highest would be paid afterwards.
+ * @throws {Fault} `fee_above_cap`, or the fault of a failed RPC request.
  */
 export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: Stuck): Promise<boolean> {
   const { newest } = stuck
   if (isExpired(world, stuck) && parseTransaction(newest.raw).data !== undefined) return true
   const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain)
   if (newest.gas * newest.maxFeePerGasWei >= balanceWei) return false
-  // A withdrawal of more than is left is replaced by a smaller one.
-  return newest.maxFeePerGasWei < ample * maxFeePerGasWei || grossOf(newest) > balanceWei
+  // A withdrawal that exceeds the remaining balance is also replaced, by a smaller one.
+  return newest.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || grossOf(newest) > balanceWei
 }
 
-/** Raises the fee of a transaction that is not taken; one whose report has expired gives its nonce to a transfer to itself. */
+/**
+ * Raises the fee of a stuck transaction (replace-by-fee): signs a replacement with the same nonce and higher fees, stores it and broadcasts
+ * it. If the settlement’s report has expired, the replacement is an empty self-transfer that only uses up the nonce. The transaction
+ * monitor decides when to call this, in `tx-monitor/watch-nonces.ts`.
+ */
 export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, head: BlockRef): Promise<void> {
   const { record, newest, settlement } = stuck
-  const isGivenUp = isExpired(world, stuck)
-  const call: ChainCall = isGivenUp ? { to: record.address, data: '0x' } : { to: record.to, data: record.data }
-  // Where gas pays for bytes on a chain below, as on Arbitrum, what even a transfer needs changes by the minute.
+  const isCancelled = isExpired(world, stuck)
+  const call: ChainCall = isCancelled ? { to: record.address, data: '0x' } : { to: record.to, data: record.data }
+  // Estimate gas again. On rollups such as Arbitrum, gas includes the L1 data cost, so even a transfer’s gas changes by the minute.
   const simulated = await chain.simulate(call)
   const needed = simulated.ok ? BigInt(Math.ceil(Number(simulated.gas) * chain.settings.gas.estimateMultiplier)) : newest.gas
   const signed = await chain.sign(
-    { ...call, gas: isGivenUp || needed > newest.gas ? needed : newest.gas, ...(await carriedOver(chain, newest)) },
+    { ...call, gas: isCancelled || needed > newest.gas ? needed : newest.gas, ...(await carriedOver(chain, newest)) },
     record.nonce,
     newest,
   )
-  // Only the newest is sent again, so it must be one that a node takes.
+  // Only the newest transaction of a nonce is rebroadcast, so never store one that a node would reject as unaffordable.
   const balanceWei = await chain.balanceWei(chain.relayer)
   if (grossOf(signed) > balanceWei) throw relayerEmpty(chain, balanceWei, grossOf(signed))
   await world.store.addTransaction(
@@ -53,10 +58,10 @@ export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, 
     world.clock.nowMs(),
   )
   await send(world, chain, signed)
-  if (settlement && !isGivenUp) await markBroadcast(world, settlement, signed.hash)
+  if (settlement && !isCancelled) await markBroadcast(world, settlement, signed.hash)
 }
 
-/** Notes that a settlement’s bytes were sent, or sent again under a higher fee. */
+/** Records that a settlement’s transaction, or its replacement with a higher fee, was broadcast. */
 export async function markBroadcast(world: RuntimeWorld, { run, slot }: SettlementRecord, hash: Hex) {
   await advance(world, {
     run,

@@ -5,19 +5,23 @@ import { crashAfter } from '../runs/crash-point'
 import type { RuntimeWorld } from '../world'
 import { getGasPrice, invalidateGasPrice } from './gas-price'
 
-/** A call that the relayer is to make once. */
+/** A contract call that the relayer must make exactly once. */
 export interface Relayed extends Pick<Reservation, 'settlement' | 'events' | 'change'> {
   purpose: Purpose
-  /** Names what it is for; taken once. */
+  /** The idempotency key: only one nonce is ever reserved for it. */
   ref: string
   call: ChainCall
-  /** What must follow, or this would be in vain: its gas in parts of this call’s own, whose unit not all chains share. */
+  /**
+   * The gas of later calls without which this one is useless, so that the balance check covers them too. It is given as a multiple of this
+   * call’s gas, because gas units differ between chains.
+   */
   followedBy?: number
 }
 
 /**
- * Simulates a call, signs it for the next nonce and stores the signed bytes with it: only what is stored is ever sent. Null when another process
- * was first. @throws {Fault} `simulation_reverted`, `relayer_empty`, `chain_unreachable`; before any nonce is taken.
+ * Simulates a call, signs it with the relayer’s next nonce and stores the signed transaction. The caller then broadcasts it with `send`, so
+ * nothing is ever sent that is not stored. Returns null if another process was first.
+ * @throws {Fault} `simulation_reverted`, `relayer_empty` or `chain_unreachable`, always before a nonce is reserved.
  */
 export async function relay(
   world: RuntimeWorld,
@@ -56,33 +60,33 @@ export async function relay(
   return tx
 }
 
-/** Sends what is stored, and notes when: the chain’s watcher sends again what was not. */
+/** Broadcasts a stored transaction and records the time, from which the transaction monitor schedules a rebroadcast. */
 export async function send(world: RuntimeWorld, chain: Chain, { hash, raw }: Pick<TxRecord, 'hash' | 'raw'>): Promise<void> {
   noteSent(world, hash)
   try {
     await chain.broadcast(raw)
   } catch (error) {
-    // It was mined meanwhile, or another was in its place: the next look at the chain tells which.
+    // `nonce_taken` means that this transaction or a replacement was mined. The transaction monitor’s next poll finds out which.
     if (Fault.from(error).code !== 'nonce_taken') throw error
   }
 }
 
-const forgetAfterMs = 600_000
+const SENT_TTL_MS = 600_000
 
-/** Notes that this process sends a transaction now; what was sent long ago is forgotten. */
+/** Records when this process broadcast a transaction, and evicts entries older than `SENT_TTL_MS`. */
 export function noteSent({ sent }: RuntimeWorld, hash: Hex, atMs = performance.now()): void {
   sent.delete(hash)
   sent.set(hash, atMs)
   for (const [old, sentMs] of sent) {
-    if (atMs - sentMs < forgetAfterMs) break
+    if (atMs - sentMs < SENT_TTL_MS) break
     sent.delete(old)
   }
 }
 
-/** The relayer’s address as the tables spell it. */
+/** Lowercases an address, which is how the database stores addresses. */
 export const lower = (address: string): `0x${string}` => `0x${address.slice(2).toLowerCase()}`
 
-/** Says how much the relayer lacks. */
+/** Builds the `relayer_empty` fault, which states how much the relayer is short. */
 export function relayerEmpty({ settings, relayer }: Chain, balanceWei: bigint, neededWei: bigint): Fault {
   const missing = formatEther(neededWei - balanceWei)
   return new Fault(

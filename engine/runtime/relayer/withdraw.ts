@@ -6,19 +6,19 @@ import type { Chain, ChainCall, Clock, Receipt, SignedTransaction, Store } from 
 import { dataPriceOf } from './data-price'
 import { lower } from './relay'
 
-/** What is to leave the account that a chain was opened with. */
+/** A request to transfer native coin out of the account `chain.relayer`. */
 export interface Withdrawal {
   to: Address
-  /** `all`: what is left once this transaction and those that wait are paid for. */
+  /** The amount. `all` is the balance that remains after paying for this transaction and for all pending ones. */
   wei: bigint | 'all'
 }
 
-/** A withdrawal that was signed. */
+/** A signed withdrawal. */
 export interface Withdrawing {
   transaction: SignedTransaction
-  /** Whether the database has it: an engine then sends it until it is mined. */
+  /** Whether the transaction is stored in the database. If so, an engine rebroadcasts it until it is mined. */
   isStored: boolean
-  /** What was mined and how much it moved; null until then. */
+  /** Returns the receipt and the amount transferred, or null while the withdrawal is not mined. */
   mined(): Promise<{ receipt: Receipt; wei: bigint } | null>
 }
 
@@ -27,12 +27,15 @@ interface WithdrawWorld {
   clock: Clock
 }
 
-/** With room for a price of bytes that doubles. */
+/** The size assumed for a transfer’s data fee. It is about twice the real size, in case the data price doubles. */
 const TRANSFER_BYTES = 256
 const PLAIN_GAS = 21_000n
 const MAX_TRIES = 30
 
-/** Works out a withdrawal as things stand, and how much would arrive. @throws {Fault} `withdrawal_short`, `withdrawal_refused`. */
+/**
+ * Computes a withdrawal’s transaction, the amount that would arrive and the maximum fee, from the current balance and gas price.
+ * @throws {Fault} `withdrawal_short`, `withdrawal_refused`.
+ */
 export async function planWithdrawal(
   { store }: WithdrawWorld,
   chain: Chain,
@@ -40,21 +43,21 @@ export async function planWithdrawal(
 ): Promise<{ call: ChainCall; wei: bigint; feeWei: bigint }> {
   const { settings, relayer } = chain
   const priceWei = await priceOfBytes(chain)
-  // Before the balance: what is mined between the two is then counted twice, and not left out.
-  const promisedWei = await promisedBy(store, chain, priceWei)
+  // Read pending costs before the balance. A transaction mined between the two reads is then counted twice instead of being missed.
+  const pendingWei = await pendingCostWei(store, chain, priceWei)
   const [balanceWei, { maxFeePerGasWei }] = await Promise.all([chain.balanceWei(relayer), chain.offer()])
-  const freeWei = balanceWei - promisedWei - dataWei(priceWei, TRANSFER_BYTES)
+  const freeWei = balanceWei - pendingWei - dataWei(priceWei, TRANSFER_BYTES)
 
-  const afford = (gas: bigint, wanted: Withdrawal['wei']): bigint => {
-    const mostWei = freeWei - gas * maxFeePerGasWei
-    if (mostWei > 0n && (wanted === 'all' || wanted <= mostWei)) return wanted === 'all' ? mostWei : wanted
-    const promised = promisedWei > 0n ? ` Transactions that wait may need ${formatEther(promisedWei)}.` : ''
-    throw new Fault('withdrawal_short', `${relayer} has ${formatEther(balanceWei)} on ${settings.name}.${promised}`, {
-      remedy: mostWei > 0n ? `After gas, ${formatEther(mostWei)} can be withdrawn.` : 'After gas, nothing is left to withdraw.',
+  const affordableWei = (gas: bigint, wanted: Withdrawal['wei']): bigint => {
+    const maxWei = freeWei - gas * maxFeePerGasWei
+    if (maxWei > 0n && (wanted === 'all' || wanted <= maxWei)) return wanted === 'all' ? maxWei : wanted
+    const pendingNote = pendingWei > 0n ? ` Transactions that wait may need ${formatEther(pendingWei)}.` : ''
+    throw new Fault('withdrawal_short', `${relayer} has ${formatEther(balanceWei)} on ${settings.name}.${pendingNote}`, {
+      remedy: maxWei > 0n ? `After gas, ${formatEther(maxWei)} can be withdrawn.` : 'After gas, nothing is left to withdraw.',
     })
   }
-  const halfWei = afford(0n, 'all') / 2n
-  // Some nodes ask for the gas beside the value even of a simulation.
+  const halfWei = affordableWei(0n, 'all') / 2n
+  // Simulate with at most half the funds, because some nodes require the balance to cover value plus gas even in a simulation.
   const simulated = await chain.simulate({ to, data: '0x', valueWei: wei === 'all' || wei > halfWei ? halfWei : wei })
   if (!simulated.ok)
     throw new Fault('withdrawal_refused', `${to} takes no coin on ${settings.name}: ${simulated.reason}.`, {
@@ -63,11 +66,11 @@ export async function planWithdrawal(
   const margin = simulated.gas === PLAIN_GAS ? 100n : BigInt(Math.ceil(settings.gas.estimateMultiplier * 100))
   const gas = (simulated.gas * margin) / 100n
   const value = wei === 'all' ? { valueWei: freeWei, withinWei: freeWei } : { valueWei: wei }
-  return { call: { to, data: '0x', gas, ...value }, wei: afford(gas, wei), feeWei: gas * maxFeePerGasWei }
+  return { call: { to, data: '0x', gas, ...value }, wei: affordableWei(gas, wei), feeWei: gas * maxFeePerGasWei }
 }
 
-/** The most that the account’s waiting transactions may still take. */
-async function promisedBy(store: WithdrawWorld['store'], chain: Chain, priceWei: bigint): Promise<bigint> {
+/** Returns the maximum that the account’s pending transactions can still cost, in wei. */
+async function pendingCostWei(store: WithdrawWorld['store'], chain: Chain, priceWei: bigint): Promise<bigint> {
   const at = [chain.settings.id, lower(chain.relayer)] as const
   const [open, mined] = await Promise.all([store.openNonces(...at), chain.nonce(chain.relayer, 'latest')])
   const waiting = open.map(({ nonce }) => nonce).filter((nonce) => nonce >= mined)
@@ -76,8 +79,8 @@ async function promisedBy(store: WithdrawWorld['store'], chain: Chain, priceWei:
 }
 
 /**
- * Stores a withdrawal with the relayer’s next nonce, as a settlement is, so engines may run meanwhile.
- * @throws {Fault} `withdrawal_behind`; `withdrawal_unsure` when it may be stored all the same.
+ * Signs and stores a withdrawal with the relayer’s next nonce. It reserves the nonce as a settlement does, so engines may keep running.
+ * @throws {Fault} `withdrawal_behind`; or `withdrawal_unsure` if the withdrawal may have been stored despite an error.
  */
 async function reserveWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedTransaction> {
   const signedAtBlock = (await chain.head()).number
@@ -86,8 +89,8 @@ async function reserveWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal:
   let tries = 0
   async function sign(nonce: number) {
     offered = undefined
-    if (++tries > MAX_TRIES) throw behind(`Settlements on ${chain.settings.name} took every nonce first.`)
-    // Whoever took the last nonce has promised a part of “all”.
+    if (++tries > MAX_TRIES) throw behindFault(`Settlements on ${chain.settings.name} took every nonce first.`)
+    // Plan an `all` withdrawal again on every attempt: the transaction that won the previous nonce has committed part of the balance.
     if (!call || withdrawal.wei === 'all') call = (await planWithdrawal(world, chain, withdrawal)).call
     offered = await chain.sign(call, nonce)
     return offered
@@ -103,43 +106,46 @@ async function reserveWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal:
       cause,
     })
   }
-  throw behind('Its nonce was taken.')
+  throw behindFault('Its nonce was taken.')
 }
 
-const behind = (why: string) => new Fault('withdrawal_behind', why, { remedy: 'Nothing was sent. Try again later.', retry: true })
+const behindFault = (why: string) => new Fault('withdrawal_behind', why, { remedy: 'Nothing was sent. Try again later.', retry: true })
 
-/** For an account that no engine takes nonces of. @throws {Fault} `withdrawal_behind`. */
-async function signAlone(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedTransaction> {
+/** Signs a withdrawal without storing it, for an account that is not the current relayer. @throws {Fault} `withdrawal_behind`. */
+async function signUnstored(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedTransaction> {
   const { settings, relayer } = chain
   if ((await world.store.openNonces(settings.id, lower(relayer))).length > 0)
-    throw behind(`Transactions that ${relayer} signed as the relayer are not mined yet.`)
+    throw behindFault(`Transactions that ${relayer} signed as the relayer are not mined yet.`)
   return chain.sign((await planWithdrawal(world, chain, withdrawal)).call, await chain.nonce(relayer, 'pending'))
 }
 
-/** Signs a withdrawal, and sends nothing. */
+/** Signs a withdrawal without broadcasting it. */
 export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<Withdrawing> {
   const { store } = world
   const { id } = chain.settings
   const address = lower(chain.relayer)
   const isStored = (await store.accounts()).some((account) => account.chain === id && account.address === address && !account.isFormer)
-  const transaction = await (isStored ? reserveWithdrawal : signAlone)(world, chain, withdrawal)
+  const transaction = await (isStored ? reserveWithdrawal : signUnstored)(world, chain, withdrawal)
   return {
     transaction,
     isStored,
     async mined() {
-      // An engine may have raised its fee.
+      // Check every transaction of the nonce, because an engine may have replaced the original to raise its fee.
       for (const tx of isStored ? await store.transactions(id, address, [transaction.nonce]) : [transaction]) {
         const receipt = await chain.receipt(tx.hash)
-        if (receipt) return { receipt, wei: weiOf(tx) }
+        if (receipt) return { receipt, wei: valueWeiOf(tx) }
       }
       return null
     },
   }
 }
 
-/** What a transaction carries that takes another’s place: the same sum, as far as it can be paid. One that cannot would hold up every later nonce. */
+/**
+ * Returns the value for a transaction that replaces `before`: the same amount, capped at what the account can pay. An unaffordable
+ * transaction would block every later nonce.
+ */
 export async function carriedOver(chain: Chain, before: SignedTransaction): Promise<Pick<ChainCall, 'valueWei' | 'withinWei'>> {
-  const valueWei = weiOf(before)
+  const valueWei = valueWeiOf(before)
   if (valueWei === 0n) return {}
   return { valueWei, withinWei: (await chain.balanceWei(chain.relayer)) - dataWei(await priceOfBytes(chain), TRANSFER_BYTES) }
 }
@@ -153,7 +159,7 @@ async function priceOfBytes(chain: Chain): Promise<bigint> {
   })
 }
 
-const weiOf = ({ raw }: SignedTransaction): bigint => parseTransaction(raw).value ?? 0n
+const valueWeiOf = ({ raw }: SignedTransaction): bigint => parseTransaction(raw).value ?? 0n
 
-/** The most that a transaction takes from its account, for gas and as its value. */
-export const grossOf = (tx: SignedTransaction): bigint => weiOf(tx) + tx.gas * tx.maxFeePerGasWei
+/** Returns the maximum that a transaction can cost its sender: its value plus its gas at the maximum fee. */
+export const grossOf = (tx: SignedTransaction): bigint => valueWeiOf(tx) + tx.gas * tx.maxFeePerGasWei
