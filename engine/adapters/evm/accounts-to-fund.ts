@@ -8,24 +8,29 @@ import { offerFees, scale } from './fees'
 import { isRevert } from './reverts'
 import { readRefusal } from './rpc'
 
-/** An account that pays for gas on a chain, with what it should have before the chain is used. */
+/** An account that pays for gas on a chain, with the balance it needs before the chain can be used. */
 export interface AccountToFund {
-  /** The deployer creates the contracts, once; the relayer writes what workers agree on. */
+  /** The deployer creates the contracts once. The relayer submits the reports that workers agree on. */
   role: 'deployer' | 'relayer'
   address: Address
   balanceWei: bigint
-  /** Enough at today’s price of gas, with room for it to rise; 0 when the account has nothing to pay for any more. */
+  /** The required balance at the current gas price, plus a safety margin. It is 0 for a deployer whose contracts already exist. */
   neededWei: bigint
 }
 
-/** Updates that the relayer’s sum pays for, beside a first value. */
+/** The number of feed updates, after the first value, that the relayer’s suggested balance pays for. */
 export const fundedUpdates = 20
-const committee = 7
-/** Gas that creating the anchor takes where gas is Ethereum’s; other chains count in a unit of their own. */
-const anchorGas = 2_221_000
-const margin = 1.25
+const ASSUMED_COMMITTEE_SIZE = 7
+/**
+ * Gas used to deploy the anchor on Ethereum. Comparing a chain’s own estimate with this figure converts gas amounts to that chain’s unit.
+ */
+const ANCHOR_DEPLOY_GAS = 2_221_000
+const SAFETY_MARGIN = 1.25
 
-/** What the two accounts of an installation need on a chain: asked of its node, which nothing is sent to. @throws what the node says. */
+/**
+ * Estimates the balances that the deployer and the relayer need on a chain. It only reads from the node and sends no transaction.
+ * @throws {Fault} `chain_unreachable` or `chain_refused` when an RPC request fails.
+ */
 export async function accountsToFund(
   options: DeployOptions & { chain: NonNullable<DeployPlace['chain']>; relayer: Address },
 ): Promise<[AccountToFund, AccountToFund]> {
@@ -44,25 +49,25 @@ export async function accountsToFund(
       readDataPrice(client),
     ])
     const { maxFeePerGasWei } = offerFees(chain, market)
-    const costOf = (gas: bigint, bytes: number) => scale(gas * maxFeePerGasWei + dataWei(priceWei, bytes), margin)
+    const costOf = (gas: bigint, bytes: number) => scale(gas * maxFeePerGasWei + dataWei(priceWei, bytes), SAFETY_MARGIN)
     const anchorWei = found.anchor ? 0n : costOf(forAnchor, size(anchorData(options)))
     const factoryWei = found.feedFactory ? 0n : costOf(forFactory, size(factoryData(relayer)))
-    const bytes = firstBytes(committee)
+    const bytes = firstBytes(ASSUMED_COMMITTEE_SIZE)
     const written = bytes.feed + bytes.signerSet + (1 + fundedUpdates) * bytes.settlement
-    const { feed, signerSet, settlement } = firstGas(committee)
-    const writes = BigInt(feed + signerSet + settlement + fundedUpdates * settleGas(committee))
-    const inItsUnit = (writes * forAnchor) / BigInt(anchorGas)
+    const { feed, signerSet, settlement } = firstGas(ASSUMED_COMMITTEE_SIZE)
+    const writes = BigInt(feed + signerSet + settlement + fundedUpdates * settleGas(ASSUMED_COMMITTEE_SIZE))
+    const writesInChainGas = (writes * forAnchor) / BigInt(ANCHOR_DEPLOY_GAS)
     return [
       { role: 'deployer', address: deployer, balanceWei: deployerWei, neededWei: anchorWei + factoryWei },
-      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(inItsUnit, written) },
+      { role: 'relayer', address: relayer, balanceWei: relayerWei, neededWei: costOf(writesInChainGas, written) },
     ]
   })
 }
 
 async function readDataPrice(client: PublicClient): Promise<bigint> {
   try {
-    const answer = await client.request({ method: 'eth_call', params: [dataPriceCall, 'latest'] })
-    return answer === '0x' ? 0n : hexToBigInt(answer)
+    const result = await client.request({ method: 'eth_call', params: [dataPriceCall, 'latest'] })
+    return result === '0x' ? 0n : hexToBigInt(result)
   } catch (error) {
     const refusal = readRefusal(error)
     if (refusal && isRevert(refusal)) return 0n
@@ -70,7 +75,10 @@ async function readDataPrice(client: PublicClient): Promise<bigint> {
   }
 }
 
-/** What accounts have: all that is asked while their funds are awaited. @throws what the node says. */
+/**
+ * Reads the accounts’ balances, in wei. This is the only request that is repeated while waiting for funds to arrive.
+ * @throws {Fault} `chain_unreachable` or `chain_refused` when an RPC request fails.
+ */
 export async function readBalances(place: DeployPlace, accounts: readonly { address: Address }[]): Promise<bigint[]> {
   const client = clientOf(place)
   return asking(place, () => Promise.all(accounts.map(({ address }) => client.getBalance({ address }))))

@@ -1,17 +1,17 @@
 import { type Hex, hexToBigInt, hexToNumber } from 'viem'
 import type { BlockRef } from '../../world/chain'
 
-/** What is read of a block as nodes send it. */
+/** The fields of a JSON-RPC block that the engine reads. */
 export interface RpcBlock {
   number: Hex | null
   hash: Hex | null
   parentHash: Hex
   timestamp: Hex
-  /** Absent before the chain had one. */
+  /** Absent in blocks from before the chain adopted EIP-1559. */
   baseFeePerGas?: Hex | null
 }
 
-/** A block as the engine names it; null for one that is pending or missing. */
+/** Converts a JSON-RPC block to a `BlockRef`. Returns null for a pending or missing block. */
 export function toRef(block: RpcBlock | null): BlockRef | null {
   if (!block || block.number === null || block.hash === null) return null
   const { hash, parentHash } = block

@@ -4,7 +4,7 @@ import type { BlockRef, Chain, ChainSettings } from '../../world/chain'
 import { toRef } from './block-ref'
 import { readRefusal, toChainFault } from './rpc'
 
-/** Reads of a chain’s blocks. Every one asks the node again: a height can get another block. */
+/** Creates the `Chain` methods that read blocks. Nothing is cached, because a reorg can replace the block at any height. */
 export function createBlockReader(
   settings: ChainSettings,
   rpc: PublicClient,
@@ -15,14 +15,14 @@ export function createBlockReader(
     try {
       return toRef(await rpc.request({ method: 'eth_getBlockByNumber', params: [at, false] }))
     } catch (error) {
-      // A node that has not got so far may refuse instead of answering null.
+      // A node that has not reached this height may respond with an error instead of null.
       if (at.startsWith('0x') && /not found|unknown block|out ?of ?range|unfinalized data/i.test(readRefusal(error)?.message ?? ''))
         return null
       throw toChainFault(settings, error)
     }
   }
 
-  async function need(at: Hex | 'latest' | 'safe' | 'finalized' | 'earliest'): Promise<BlockRef> {
+  async function readOrFault(at: Hex | 'latest' | 'safe' | 'finalized' | 'earliest'): Promise<BlockRef> {
     const block = await read(at)
     if (block) return block
     throw new Fault('block_missing', `${name} has no block ${at.startsWith('0x') ? BigInt(at) : at}.`, {
@@ -32,23 +32,30 @@ export function createBlockReader(
   }
 
   const block = (number: bigint) => read(numberToHex(number))
-  const blockOrFault = (number: bigint) => need(numberToHex(number))
-  const head = () => need('latest')
+  const blockOrFault = (number: bigint) => readOrFault(numberToHex(number))
+  const head = () => readOrFault('latest')
 
-  /** A chain for trials may make no block to confirm its newest. Anywhere else silence proves nothing: a chain halts, a node falls behind. */
-  const isLast = ({ timeMs }: BlockRef) => local && Date.now() - timeMs > finality.timeoutMs
+  /**
+   * Whether a local chain’s block is old enough to count as final without confirmations, since a local chain may never mine another block.
+   * On other chains the lack of new blocks proves nothing: the chain may have halted, or the node may be lagging.
+   */
+  const isFinalByAge = ({ timeMs }: BlockRef) => local && Date.now() - timeMs > finality.timeoutMs
 
-  /** A block is final once the tag has reached it and `confirmations` blocks stand on top of it. */
+  /**
+   * Returns the newest final block. A block is final once the finality tag has reached it and it has `confirmations` blocks on top of it.
+   * `known` is the head block, if the caller already has it.
+   */
   async function final(known?: BlockRef): Promise<BlockRef> {
     const isLatest = finality.tag === 'latest'
-    const tagged = isLatest && known ? known : await need(finality.tag)
-    if (finality.confirmations === 0 && !isLast(tagged)) return tagged
+    const tagged = isLatest && known ? known : await readOrFault(finality.tag)
+    if (finality.confirmations === 0 && !isFinalByAge(tagged)) return tagged
     const newest = isLatest ? tagged : (known ?? (await head()))
-    if (isLast(newest)) return newest
+    if (isFinalByAge(newest)) return newest
     const confirmed = newest.number - BigInt(finality.confirmations)
     return confirmed >= tagged.number ? tagged : blockOrFault(confirmed > 0n ? confirmed : 0n)
   }
 
+  /** Binary search for the newest final block whose time is at or before `timeMs`. */
   async function finalAt(timeMs: number): Promise<BlockRef> {
     const newest = await final()
     if (newest.timeMs <= timeMs) return newest
@@ -62,7 +69,7 @@ export function createBlockReader(
     return atOrBefore
   }
 
-  /** A block at or before the time, found by doubling a first guess from the block time. */
+  /** Finds some block at or before `timeMs` by exponential search. The first distance is estimated from the chain’s block time. */
   async function stepBack(from: BlockRef, timeMs: number): Promise<BlockRef> {
     let distance = BigInt(Math.ceil((from.timeMs - timeMs) / Math.max(blockTimeMs, 1)))
     for (;;) {
@@ -74,8 +81,10 @@ export function createBlockReader(
     }
   }
 
-  /** Chains that took up Ethereum’s rules later have no block 0; their first one is as good a name. */
-  const genesis = async () => ((await block(0n)) ?? (await need('earliest'))).hash
+  /**
+   * Returns the hash that identifies the chain. Chains that became EVM-compatible later have no block 0, so their earliest block is used.
+   */
+  const genesis = async () => ((await block(0n)) ?? (await readOrFault('earliest'))).hash
 
   return { genesis, head, final, block, finalAt }
 }

@@ -3,20 +3,20 @@ import type { BlockRef, Chain, ChainCall, ChainSettings, SimulationResult } from
 import { describeRevert, isRevert, revertFault } from './reverts'
 import { readRefusal, toChainFault } from './rpc'
 
-/** `eth_getCode` takes a block’s hash too (EIP-1898), which viem’s own type leaves out. */
+/** The type of `eth_getCode` with a block hash as its parameter (EIP-1898), which viem’s own type does not allow. */
 interface GetCodeAt {
   Method: 'eth_getCode'
   Parameters: [Address, { blockHash: Hex } | 'latest']
   ReturnType: Hex
 }
 
-/** Calls that change nothing. `relayer` is who simulations come from unless said otherwise. */
+/** Creates the read-only `Chain` methods: calls, simulations and balances. `relayer` is the default sender of simulations. */
 export function createCaller(
   settings: ChainSettings,
   rpc: PublicClient,
   relayer: Address,
 ): Pick<Chain, 'call' | 'simulate' | 'balanceWei'> {
-  /** A block is named by its hash, so that after a reorg a node refuses instead of answering from another block. */
+  /** Runs `eth_call`. The block is identified by hash, so after a reorg the node returns an error instead of another block’s state. */
   async function call({ to, data, gas }: ChainCall, at?: BlockRef): Promise<Hex | null> {
     const block = at ? { blockHash: at.hash } : 'latest'
     const request = { to, data, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }

@@ -9,13 +9,13 @@ import type { Http, HttpReply, HttpRequest } from '../../world/http'
 import { isOwnLimit, limitsRequests, turnsAway } from './node-limits'
 import { hostOf, otherChain } from './served-chain'
 
-/** A chain that may be read, and the nodes that are asked, in their order. Their URLs may hold keys and are never shown. */
+/** A readable chain and its RPC URLs in failover order. The URLs may contain API keys and must never be shown. */
 export interface ChainNode {
   id: ChainId
   rpcUrls: readonly string[]
 }
 
-/** Which chains may be read, and how their nodes are asked. */
+/** Options of `withChainReads`: the chains that bricks may read, and how to reach their nodes. */
 export interface ChainReadOptions {
   nodes: readonly ChainNode[]
   clock: Clock
@@ -23,8 +23,8 @@ export interface ChainReadOptions {
   fetch?: typeof globalThis.fetch
 }
 
-/** What a brick may ask a node. Nothing here costs gas, signs, or changes anything. */
-const METHODS = [
+/** The allowlist of JSON-RPC methods for bricks. All are read-only: none costs gas or signs anything. */
+const ALLOWED_METHODS = [
   'eth_blockNumber',
   'eth_call',
   'eth_chainId',
@@ -37,110 +37,112 @@ const METHODS = [
   'eth_getTransactionReceipt',
 ] as const
 
-const questionSchema = z.strictObject({ method: z.string(), params: z.array(z.json()).max(8) })
-const answerSchema = z.union([
+const rpcRequestSchema = z.strictObject({ method: z.string(), params: z.array(z.json()).max(8) })
+const rpcResponseSchema = z.union([
   z.object({ error: z.object({ code: z.int(), message: z.string(), data: z.unknown().optional() }) }),
   z.object({ result: z.unknown() }).refine(({ result }) => result !== undefined),
 ])
 
 const MAX_BYTES = 4_194_304
-const MAX_MS = 30_000
+const MAX_TIMEOUT_MS = 30_000
 
 /**
- * Answers requests to `chain:<CAIP-2>` by asking the chain’s nodes, and leaves every other request to `http`. The nodes’ URLs come from the
- * installation’s own settings, so that a node on this machine may be asked although a workflow may never reach such an address. A block is
- * answered without its lists of transactions and withdrawals: what bricks read stands in its header, and every worker records it.
+ * Wraps `http` so that requests to `chain:<CAIP-2>` URLs go to that chain’s RPC nodes. All other requests pass through. The RPC URLs come
+ * from the installation’s settings, so they may be private addresses that a workflow could never request directly. Blocks are returned
+ * without their transaction, withdrawal and uncle lists, because bricks only read the header and every worker records the response.
  * @throws {Fault} `chain_unknown`, `chain_method_refused`, `chain_id_mismatch`, `chain_unreachable`, `http_timeout`, `http_too_large`.
  */
 export function withChainReads<Base extends Http>(http: Base, { nodes, clock, fetch = globalThis.fetch }: ChainReadOptions): Base {
   const byId = new Map(nodes.map((node) => [node.id, node]))
-  const sure = new Set<string>()
+  const verifiedUrls = new Set<string>()
   return {
     ...http,
     async request(request) {
       const chain = chainAsked(request.url)
       if (chain === undefined) return http.request(request)
-      if (request.delayMs) await wait(Math.min(request.delayMs, MAX_MS))
-      const { method, params } = readQuestion(request.body)
+      if (request.delayMs) await wait(Math.min(request.delayMs, MAX_TIMEOUT_MS))
+      const { method, params } = parseRpcRequest(request.body)
       const node = byId.get(chain)
       if (!node) throw unknownChain(chain)
-      const text = await askInTurn(node, { jsonrpc: '2.0', id: 1, method, params }, request, { sure, fetch })
+      const text = await requestWithFailover(node, { jsonrpc: '2.0', id: 1, method, params }, request, { verifiedUrls, fetch })
       if (Buffer.byteLength(text) > request.maxBytes) throw tooLarge(chain, request.maxBytes)
       return { status: 200, headers: { 'content-type': 'application/json' }, body: text, receivedAtMs: clock.nowMs() } satisfies HttpReply
     },
   }
 }
 
-function readQuestion(body: string | undefined): { method: string; params: Json[] } {
-  const { method, params } = questionSchema.parse(JSON.parse(body ?? ''))
-  if (METHODS.some((known) => known === method)) return { method, params }
+function parseRpcRequest(body: string | undefined): { method: string; params: Json[] } {
+  const { method, params } = rpcRequestSchema.parse(JSON.parse(body ?? ''))
+  if (ALLOWED_METHODS.some((known) => known === method)) return { method, params }
   throw new Fault('chain_method_refused', `${method} is not among the questions that a workflow may ask a chain.`, {
-    remedy: `Use one of ${METHODS.join(', ')}.`,
+    remedy: `Use one of ${ALLOWED_METHODS.join(', ')}.`,
   })
 }
 
 /**
- * Asks one node after the other until one answers, all within the request’s time; a node that refuses the question has answered, but
- * for a limit of its own: then the next one is asked too, and what the last one said stands.
+ * Sends a JSON-RPC request with failover: the nodes are tried in order, within one shared timeout, until one responds. A JSON-RPC error
+ * counts as a response, unless it comes from a limit of that particular node. In that case the next node is tried too, and the last such
+ * error is returned if none succeeds.
  */
-async function askInTurn(
+async function requestWithFailover(
   { id, rpcUrls }: ChainNode,
-  question: { jsonrpc: '2.0'; id: number; method: string; params: readonly Json[] },
+  rpcRequest: { jsonrpc: '2.0'; id: number; method: string; params: readonly Json[] },
   { timeoutMs, maxBytes }: Pick<HttpRequest, 'timeoutMs' | 'maxBytes'>,
-  /** `sure`: nodes that have said that they serve their chain. */
-  { sure, fetch }: { sure: Set<string>; fetch: typeof globalThis.fetch },
+  /** `verifiedUrls` holds the URLs of nodes that have already confirmed their chain id. */
+  { verifiedUrls, fetch }: { verifiedUrls: Set<string>; fetch: typeof globalThis.fetch },
 ): Promise<string> {
-  const signal = AbortSignal.timeout(Math.min(timeoutMs, MAX_MS))
-  let last: unknown
+  const signal = AbortSignal.timeout(Math.min(timeoutMs, MAX_TIMEOUT_MS))
+  let lastError: unknown
   let refusal: string | undefined
-  const silent: string[] = []
+  const failures: string[] = []
   for (const url of rpcUrls) {
     try {
-      if (!sure.has(url) && (await refuseOther(id, url, signal, fetch))) sure.add(url)
-      const { status, text } = await post(url, question, maxBytes, signal, fetch)
-      if (turnsAway(status)) throw new TurnedAway()
-      const answer = answerSchema.parse(parseLossless(text))
-      if (!('error' in answer)) return stringify({ result: headerOnly(question.method, answer.result) }) ?? ''
-      if (limitsRequests(answer.error)) throw new TurnedAway()
-      refusal = stringify(answer) ?? ''
-      if (!isOwnLimit(question.method, answer.error)) return refusal
+      if (!verifiedUrls.has(url) && (await verifyChainId(id, url, signal, fetch))) verifiedUrls.add(url)
+      const { status, text } = await post(url, rpcRequest, maxBytes, signal, fetch)
+      if (turnsAway(status)) throw new ClientRejected()
+      const rpcResponse = rpcResponseSchema.parse(parseLossless(text))
+      if (!('error' in rpcResponse)) return stringify({ result: headerOnly(rpcRequest.method, rpcResponse.result) }) ?? ''
+      if (limitsRequests(rpcResponse.error)) throw new ClientRejected()
+      refusal = stringify(rpcResponse) ?? ''
+      if (!isOwnLimit(rpcRequest.method, rpcResponse.error)) return refusal
     } catch (error) {
       if (signal.aborted)
-        throw new Fault('http_timeout', `No node of ${id} answered ${question.method} within ${timeoutMs} ms.`, {
+        throw new Fault('http_timeout', `No node of ${id} answered ${rpcRequest.method} within ${timeoutMs} ms.`, {
           remedy: 'Raise “Wait at most”, or add a faster node to the settings.',
           retry: true,
           cause: error,
         })
       if (error instanceof Fault && error.code === 'http_too_large') throw tooLarge(id, maxBytes)
-      silent.push(`${hostOf(url)} ${error instanceof TurnedAway ? 'limits requests or refuses the key' : 'gave no answer'}`)
-      last = error
+      failures.push(`${hostOf(url)} ${error instanceof ClientRejected ? 'limits requests or refuses the key' : 'gave no answer'}`)
+      lastError = error
     }
   }
   if (refusal !== undefined) return refusal
-  if (last instanceof Fault && last.code === 'chain_id_mismatch') throw last
-  throw new Fault('chain_unreachable', `${id} cannot be read by ${question.method}: ${silent.join(', ')}.`, {
+  if (lastError instanceof Fault && lastError.code === 'chain_id_mismatch') throw lastError
+  throw new Fault('chain_unreachable', `${id} cannot be read by ${rpcRequest.method}: ${failures.join(', ')}.`, {
     remedy:
-      last instanceof TurnedAway
+      lastError instanceof ClientRejected
         ? 'Add the URL of another node, or take a plan that allows more requests.'
         : 'Check that the chain runs and that its RPC URL is right, or add another URL.',
     retry: true,
-    cause: last,
+    cause: lastError,
   })
 }
 
-/** A node that does not answer this installation now. */
-class TurnedAway extends Error {}
+/** A node rejected the client rather than the request: the client is rate limited, or its API key is missing or out of credit. */
+class ClientRejected extends Error {}
 
 /**
- * Finds out whether a node serves its chain: a value of another chain would look as good. True once it says so; one that does not say is asked
- * its question all the same. @throws {Fault} `chain_id_mismatch`.
+ * Checks a node’s chain id, because data from the wrong chain would look just as valid. Returns true if the id matches, and false if the
+ * node does not report one, in which case the caller sends its request anyway.
+ * @throws {Fault} `chain_id_mismatch`.
  */
-async function refuseOther(id: ChainId, url: string, signal: AbortSignal, fetch: typeof globalThis.fetch): Promise<boolean> {
-  const question = { jsonrpc: '2.0', id: 1, method: 'eth_chainId', params: [] }
-  const answer = await post(url, question, 0, signal, fetch)
+async function verifyChainId(id: ChainId, url: string, signal: AbortSignal, fetch: typeof globalThis.fetch): Promise<boolean> {
+  const rpcRequest = { jsonrpc: '2.0', id: 1, method: 'eth_chainId', params: [] }
+  const rpcResponse = await post(url, rpcRequest, 0, signal, fetch)
     .then(({ text }) => JSON.parse(text))
     .catch(() => null)
-  const found = Number(answer?.result ?? Number.NaN)
+  const found = Number(rpcResponse?.result ?? Number.NaN)
   if (!Number.isSafeInteger(found)) return false
   if (id !== `eip155:${found}`) throw otherChain(id, url, found, id.replace('eip155:', ''))
   return true
@@ -148,22 +150,23 @@ async function refuseOther(id: ChainId, url: string, signal: AbortSignal, fetch:
 
 async function post(
   url: string,
-  question: unknown,
+  rpcRequest: unknown,
   maxBytes: number,
   signal: AbortSignal,
   fetch: typeof globalThis.fetch,
 ): Promise<{ status: number; text: string }> {
   const headers = { 'content-type': 'application/json' }
-  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(question), redirect: 'error', signal })
-  // Nodes send an error of JSON-RPC with any status; a page of a proxy is no JSON and fails where it is parsed.
+  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(rpcRequest), redirect: 'error', signal })
+  // The body is read whatever the status, because nodes send JSON-RPC errors with any status. A proxy’s error page fails later, when it is
+  // parsed as JSON.
   const decoder = new TextDecoder()
-  // A block’s transactions are read and dropped, so a header may come in a larger reply.
-  const most = Math.min(MAX_BYTES, Math.max(maxBytes, 1_048_576) + 1024)
+  // The limit is at least 1 MiB, because a block arrives with its transaction list, which is only dropped afterwards.
+  const limitBytes = Math.min(MAX_BYTES, Math.max(maxBytes, 1_048_576) + 1024)
   let text = ''
   let bytes = 0
   for await (const chunk of response.body ?? []) {
     bytes += chunk.length
-    if (bytes > most) throw tooLarge('', most)
+    if (bytes > limitBytes) throw tooLarge('', limitBytes)
     text += decoder.decode(chunk, { stream: true })
   }
   return { status: response.status, text: text + decoder.decode() }
@@ -171,9 +174,9 @@ async function post(
 
 function headerOnly(method: string, result: unknown): unknown {
   if (!method.startsWith('eth_getBlockBy') || typeof result !== 'object' || result === null) return result
-  const left: Record<string, unknown> = { ...result }
-  for (const list of ['transactions', 'withdrawals', 'uncles']) delete left[list]
-  return left
+  const header: Record<string, unknown> = { ...result }
+  for (const list of ['transactions', 'withdrawals', 'uncles']) delete header[list]
+  return header
 }
 
 const unknownChain = (chain: string): Fault =>

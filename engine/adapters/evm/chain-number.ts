@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainSettings } from '../../world/chain'
 
-/** The number in a chain’s CAIP-2 name. */
+/** Extracts the numeric chain id from a CAIP-2 id, such as 1 from `eip155:1`. @throws {Fault} `chain_id_malformed`. */
 export function chainNumber({ id }: Pick<ChainSettings, 'id'>): number {
   const digits = /^eip155:(\d+)$/.exec(id)?.[1]
   if (digits !== undefined) return Number(digits)

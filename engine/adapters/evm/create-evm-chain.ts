@@ -7,10 +7,10 @@ import { type Payer, payerOf } from './payer'
 import { createRpc, type RpcOptions } from './rpc'
 import { createSender } from './transactions'
 
-/** What one EVM chain needs to be used: who pays there is given by its key, or as what signs for it. */
+/** Options of `createEvmChain`. The account that pays for gas is given either as a private key or as a `Payer` that signs for it. */
 export type EvmChainOptions = RpcOptions & { settings: ChainSettings } & ({ relayerKey: Hex } | { payer: Payer })
 
-/** One EVM chain, reached over JSON-RPC. Nothing it reads is cached, but for the price of gas for a moment. */
+/** Implements `Chain` for one EVM chain over JSON-RPC. Nothing is cached except the gas price, for at most three seconds. */
 export function createEvmChain({ settings, ...options }: EvmChainOptions): Chain {
   const rpc = createRpc(settings, options)
   const account = 'payer' in options ? options.payer : payerOf(options.relayerKey)

@@ -24,29 +24,29 @@ import { readMarket } from './fee-market'
 import { offerFees } from './fees'
 import { readRefusal, toChainFault, withoutKeys } from './rpc'
 
-/** Where the contracts of one chain are. */
+/** The addresses of the anchor and the feed factory on one chain. */
 export interface DeployedContracts {
   anchor: Address
   feedFactory: Address
 }
 
-/** How a chain is reached that contracts are created on. */
+/** How to connect to the chain on which contracts are deployed. */
 export interface DeployPlace {
   rpcUrl: string
   /** Replaces the global `fetch`. */
   fetch?: typeof fetch
-  /** How its gas is paid; when absent, as on a local chain. */
+  /** The chain’s name, block time and fee settings. Defaults to those of a local chain. */
   chain?: Pick<ChainSettings, 'name' | 'blockTimeMs' | 'fees' | 'local'>
 }
 
-/** What the contracts are deployed with. */
+/** The deployer’s key and the anchor’s constructor arguments. */
 export interface DeployOptions extends DeployPlace {
   deployerKey: Hex
-  /** Keys that attest first sets and recoveries; a majority of them signs. */
+  /** Addresses that attest a deployment’s first signer set and any recovery. A majority of them must sign. */
   registrars: readonly Address[]
   pauser: Address
   recoveryDelayS: number
-  /** Where they were found before; used only when the right code is still there. */
+  /** Contract addresses from an earlier start. They are reused only if the expected code is still there. */
   known?: DeployedContracts
 }
 
@@ -57,7 +57,7 @@ const localChain: NonNullable<DeployPlace['chain']> = {
   local: true,
 }
 
-/** Asks a chain’s node, and looks for what is awaited once a block. */
+/** Creates an uncached viem client. It polls once per block but at most once a second, or every 50 ms on a local chain. */
 export const clientOf = ({ rpcUrl, fetch, chain: { blockTimeMs, local } = localChain }: DeployPlace): PublicClient =>
   createPublicClient({
     transport: http(rpcUrl, fetch ? { fetchFn: fetch } : {}),
@@ -65,14 +65,16 @@ export const clientOf = ({ rpcUrl, fetch, chain: { blockTimeMs, local } = localC
     cacheTime: 0,
   })
 
-/** A deployer with more transactions than this is searched no further back. */
-const searchedNonces = 32
-const minedWithinMs = 600_000
-const later = 'Start again in a while: what was mined by then is found.'
+/** Existing contracts are searched for only among this many of the deployer’s first transactions. */
+const MAX_SEARCHED_NONCES = 32
+const RECEIPT_TIMEOUT_MS = 600_000
+const RETRY_LATER_REMEDY = 'Start again in a while: what was mined by then is found.'
 
 /**
- * Deploys the anchor and the feed factory, or finds the ones that an earlier call of this deployer left, even half done.
- * @throws a Fault `deploy_failed` when a creation cannot be sent, as without funds, or is mined but reverted; `chain_unreachable`, `chain_refused`.
+ * Deploys the anchor and the feed factory. It is idempotent: contracts that this deployer already created are reused, even if an earlier
+ * call was interrupted between the two.
+ * @throws {Fault} `deploy_failed` when a creation cannot be sent (for example without funds), is not mined in time or reverts;
+ * `chain_unreachable`, `chain_refused`.
  */
 export async function deployContracts(options: DeployOptions): Promise<DeployedContracts> {
   const client = clientOf(options)
@@ -83,7 +85,7 @@ export async function deployContracts(options: DeployOptions): Promise<DeployedC
   })
 }
 
-/** Those of the contracts that stand already: where they were found before, or where this deployer created something. */
+/** Finds the contracts that are already deployed, checking first the `known` addresses and then those that the deployer created. */
 export function findContracts(options: DeployOptions): Promise<Partial<DeployedContracts>> {
   const client = clientOf(options)
   return asking(options, async () => {
@@ -95,25 +97,25 @@ export function findContracts(options: DeployOptions): Promise<Partial<DeployedC
   })
 }
 
-/** Turns what fails into a Fault: the library’s errors repeat the RPC address with its key. */
-export const asking = <T>({ rpcUrl, chain: { name } = localChain }: DeployPlace, ask: () => Promise<T>): Promise<T> =>
-  ask().catch((error: unknown) => {
+/** Runs RPC requests and converts any error to a Fault, because viem’s error messages contain the RPC URL with its API key. */
+export const asking = <T>({ rpcUrl, chain: { name } = localChain }: DeployPlace, request: () => Promise<T>): Promise<T> =>
+  request().catch((error: unknown) => {
     throw toChainFault({ name, rpcUrls: [rpcUrl] }, error)
   })
 
-/** What creates the anchor. */
+/** Encodes the transaction data that deploys the anchor. */
 export const anchorData = ({ registrars, pauser, recoveryDelayS }: Pick<DeployOptions, 'registrars' | 'pauser' | 'recoveryDelayS'>): Hex =>
   encodeDeployData({
     abi: oracleAnchorAbi,
     bytecode: oracleAnchorBytecode,
-    args: [inOrder(registrars), pauser, BigInt(recoveryDelayS)],
+    args: [sortAddresses(registrars), pauser, BigInt(recoveryDelayS)],
   })
 
-/** What creates the feed factory of an anchor. */
+/** Encodes the transaction data that deploys the feed factory for an anchor. */
 export const factoryData = (anchor: Address): Hex =>
   encodeDeployData({ abi: feedFactoryAbi, bytecode: feedFactoryBytecode, args: [anchor] })
 
-/** Gives an account of a local chain test money. Works on anvil only. */
+/** Sets an account’s balance on a local chain. Works only on anvil. */
 export async function fundLocal(rpcUrl: string, address: Address, wei: bigint = parseEther('10000')): Promise<void> {
   const client = createPublicClient({ transport: http(rpcUrl) })
   await client.request<{ Method: 'anvil_setBalance'; Parameters: [Address, Hex]; ReturnType: null }>({
@@ -122,7 +124,7 @@ export async function fundLocal(rpcUrl: string, address: Address, wei: bigint = 
   })
 }
 
-/** Whether `code` is what the compiler made, whatever the constructor put in place of the immutables. */
+/** Whether on-chain `code` equals the compiled runtime bytecode, ignoring the immutables that the constructor filled in. */
 export function matchesCode(
   code: Hex | undefined,
   deployed: { code: Hex; immutables: readonly { start: number; length: number }[] },
@@ -153,19 +155,19 @@ async function matchesFactory(client: PublicClient, address: Address, anchor: Ad
   return used.toLowerCase() === anchor.toLowerCase()
 }
 
-/** Addresses that the deployer’s first transactions created, if they created anything. */
+/** Computes the CREATE address for each of the deployer’s first nonces. An address has no code if its transaction created no contract. */
 export async function listCreated(client: PublicClient, from: Address): Promise<Address[]> {
-  const sent = Math.min(await client.getTransactionCount({ address: from }), searchedNonces)
+  const sent = Math.min(await client.getTransactionCount({ address: from }), MAX_SEARCHED_NONCES)
   return Array.from({ length: sent }, (_, nonce) => getContractAddress({ from, nonce: BigInt(nonce) }))
 }
 
-/** The first of several addresses where the right contract stands. */
+/** Returns the first candidate address for which `matches` is true. Undefined candidates are skipped. */
 export async function findFirst(candidates: (Address | undefined)[], matches: (address: Address) => Promise<boolean>) {
   for (const address of candidates) if (address && (await matches(address))) return address
   return undefined
 }
 
-/** Creates a contract. @throws a Fault `deploy_failed`. */
+/** Deploys one contract, waits until it is mined and returns its address. @throws {Fault} `deploy_failed`. */
 export async function create(
   client: PublicClient,
   { deployerKey, rpcUrl, fetch, chain = localChain }: Pick<DeployOptions, 'rpcUrl' | 'fetch' | 'chain' | 'deployerKey'>,
@@ -176,30 +178,32 @@ export async function create(
   const wallet = createWalletClient({ account, transport: http(rpcUrl, fetch ? { fetchFn: fetch } : {}) })
   const { maxFeePerGasWei: maxFeePerGas, maxPriorityFeePerGasWei: maxPriorityFeePerGas } = offerFees(chain, await readMarket(chain, client))
   const fees = chain.fees.kind === 'legacy' ? { gasPrice: maxFeePerGas } : { maxFeePerGas, maxPriorityFeePerGas }
-  // Not behind one that waits: an earlier attempt’s would be paid for as well.
+  // Use the mined nonce, not the pending one. Queueing behind an earlier attempt that is still pending would pay for both.
   const nonce = await client.getTransactionCount({ address: account.address, blockTag: 'latest' })
   const hash = await wallet.sendTransaction({ data, nonce, chain: null, ...fees }).catch(async (cause) => {
     const balanceWei = await client.getBalance({ address: account.address })
     const why = withoutKeys(String(cause instanceof BaseError ? cause.details : cause), [rpcUrl])
     throw new Fault('deploy_failed', `The deployer ${account.address}, who has ${balanceWei} wei, could not create ${name}: ${why}`, {
-      remedy: /already|underpriced|nonce/i.test(why) ? later : 'Send it funds on this chain, and start again.',
+      remedy: /already|underpriced|nonce/i.test(why) ? RETRY_LATER_REMEDY : 'Send it funds on this chain, and start again.',
       cause,
     })
   })
   const receipt = await awaitReceipt(client, hash)
   if (!receipt)
-    throw new Fault('deploy_failed', `Creating ${name} was sent as ${hash}, and ${chain.name} has not mined it yet.`, { remedy: later })
+    throw new Fault('deploy_failed', `Creating ${name} was sent as ${hash}, and ${chain.name} has not mined it yet.`, {
+      remedy: RETRY_LATER_REMEDY,
+    })
   if (receipt.status === '0x1' && receipt.contractAddress) return getAddress(receipt.contractAddress)
   throw new Fault('deploy_failed', `Creating ${name} was mined in ${hash} but reverted.`, {
     remedy: 'Check that the chain runs the Prague rules and that the registrars are different addresses.',
   })
 }
 
-/** Null when none has come in time. */
+/** Polls for a transaction’s receipt. Returns null if there is none after `RECEIPT_TIMEOUT_MS`. */
 async function awaitReceipt(client: PublicClient, hash: Hex) {
-  for (const fromMs = performance.now(); performance.now() - fromMs < minedWithinMs; await sleep(client.pollingInterval)) {
+  for (const fromMs = performance.now(); performance.now() - fromMs < RECEIPT_TIMEOUT_MS; await sleep(client.pollingInterval)) {
     const receipt = await client.request({ method: 'eth_getTransactionReceipt', params: [hash] }).catch((error: unknown) => {
-      // Geth refuses while it builds its index.
+      // Geth responds with an error while it is still indexing transactions.
       if (readRefusal(error)) return null
       throw error
     })
@@ -208,7 +212,7 @@ async function awaitReceipt(client: PublicClient, hash: Hex) {
   return null
 }
 
-/** The constructor wants registrars ascending. */
-function inOrder(addresses: readonly Address[]): Address[] {
+/** Sorts addresses in ascending order, which the anchor’s constructor requires of the registrars. */
+function sortAddresses(addresses: readonly Address[]): Address[] {
   return [...addresses].sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1))
 }

@@ -7,17 +7,21 @@ import { createEvmChain } from './create-evm-chain'
 import { fundLocal } from './deploy'
 import { toChainFault } from './rpc'
 
-/** What a sample contract can emit, in its smallest units. Tokens without a recipient go to the sender. */
+/** An event for a sample contract to emit, with amounts in the smallest unit. A `Transfer` without `to` goes to the sender. */
 export type SampleEvent = { event: 'Transfer'; to?: Address | undefined; value: bigint } | { event: 'PriceSet'; price: bigint }
 
-/** No secret: the account holds only test money, and the samples take calls from anybody. */
+/** This key is public on purpose: the account holds only test funds, and anyone may call the sample contracts. */
 const senderKey = keccak256(stringToHex('phat.sample-sender'))
-/** Not estimated: a call that comes between may make it dearer. */
-const GAS = 200_000n
-const MINED_WITHIN_MS = 30_000
-const ASK_EVERY_MS = 25
+/** A fixed gas limit. An estimate could be too low if another call changes the contract’s state first. */
+const GAS_LIMIT = 200_000n
+const RECEIPT_TIMEOUT_MS = 30_000
+const POLL_INTERVAL_MS = 25
 
-/** Sends one transaction to a sample and waits for its block. Callers take turns. @throws {Fault} `samples_missing`, `sample_not_emitted`. */
+/**
+ * Sends one transaction to a sample contract and waits until it is mined. Calls must not overlap, because they share one sender and its
+ * nonce.
+ * @throws {Fault} `samples_missing`, `sample_not_emitted`.
+ */
 export async function emitSample(settings: ChainSettings, event: SampleEvent): Promise<Receipt> {
   const chain = createEvmChain({ settings, relayerKey: senderKey })
   const sender = chain.relayer
@@ -26,9 +30,9 @@ export async function emitSample(settings: ChainSettings, event: SampleEvent): P
     await fundLocal(settings.rpcUrls[0] ?? '', sender).catch((error: unknown) => {
       throw toChainFault(settings, error)
     })
-  const { raw, hash } = await chain.sign({ ...call, gas: GAS }, await chain.nonce(sender, 'pending'))
+  const { raw, hash } = await chain.sign({ ...call, gas: GAS_LIMIT }, await chain.nonce(sender, 'pending'))
   await chain.broadcast(raw)
-  const receipt = await untilMined(chain, hash)
+  const receipt = await waitForReceipt(chain, hash)
   if (receipt?.logs.length) return receipt
   throw new Fault('sample_not_emitted', `Transaction ${hash} ${receipt ? 'left no event' : 'is in no block yet'}.`, {
     remedy: receipt ? 'Look at the transaction on the Chain page.' : 'Check that the chain makes blocks: the event comes with the next.',
@@ -39,18 +43,18 @@ function callOf({ name, local, samples }: ChainSettings, event: SampleEvent, sen
   if (!local || !samples) throw new Fault('samples_missing', `${name} has no sample contracts.`, { remedy: 'Use the local chain.' })
   if (event.event === 'PriceSet')
     return { to: samples.receiver, data: encodeFunctionData({ abi: sampleReceiverAbi, functionName: 'setPrice', args: [event.price] }) }
-  // Minted, so that any amount is one event.
+  // Mint instead of transferring, so that any amount works and emits exactly one event.
   return {
     to: samples.token,
     data: encodeFunctionData({ abi: sampleTokenAbi, functionName: 'mint', args: [event.to ?? sender, event.value] }),
   }
 }
 
-async function untilMined(chain: Chain, hash: Hex): Promise<Receipt | null> {
-  const untilMs = performance.now() + MINED_WITHIN_MS
+async function waitForReceipt(chain: Chain, hash: Hex): Promise<Receipt | null> {
+  const untilMs = performance.now() + RECEIPT_TIMEOUT_MS
   for (;;) {
     const receipt = await chain.receipt(hash)
     if (receipt || performance.now() > untilMs) return receipt
-    await sleep(ASK_EVERY_MS)
+    await sleep(POLL_INTERVAL_MS)
   }
 }

@@ -5,15 +5,20 @@ import { type RpcBlock, toRef } from './block-ref'
 import type { FeeMarket } from './fees'
 import { readRefusal } from './rpc'
 
-/** The newest block, and what the chain asks for a unit of gas after it. */
+/** The head block, together with the gas prices read at that block. */
 export interface MarketLook extends FeeMarket {
   head: BlockRef
 }
 
-/** A local chain has no other bidders, and would suggest for good what an earlier version once overpaid. */
-const localTipWei = parseGwei('1')
+/**
+ * The cap on the tip on a local chain. Such a chain has no other bidders, so its node would keep suggesting any tip that was once overpaid.
+ */
+const MAX_LOCAL_TIP_WEI = parseGwei('1')
 
-/** Two questions: for the newest block, and for a tip. @throws a Fault `fee_kind_unsupported`, and what the node says. */
+/**
+ * Reads the head block’s base fee and the node’s suggested tip.
+ * @throws {Fault} `fee_kind_unsupported`, `block_missing`. RPC errors are passed on unchanged.
+ */
 export async function readMarket(
   { name, fees, local }: Pick<ChainSettings, 'name' | 'fees' | 'local'>,
   rpc: PublicClient,
@@ -29,13 +34,13 @@ export async function readMarket(
   if (!base && !isLegacy)
     throw new Fault('fee_kind_unsupported', `${name} has no base fee.`, { remedy: 'Set the chain’s fee kind to legacy.' })
   const baseFeeWei = base ? hexToBigInt(base) : 0n
-  if (suggested !== null) return { head, baseFeeWei, tipWei: local && suggested > localTipWei ? localTipWei : suggested }
-  // What its gas price has over the base fee is a tip too.
+  if (suggested !== null) return { head, baseFeeWei, tipWei: local && suggested > MAX_LOCAL_TIP_WEI ? MAX_LOCAL_TIP_WEI : suggested }
+  // Without a suggested tip, the tip is the amount by which `eth_gasPrice` exceeds the base fee.
   const priceWei = hexToBigInt(await rpc.request({ method: 'eth_gasPrice' }))
   return { head, baseFeeWei, tipWei: priceWei > baseFeeWei ? priceWei - baseFeeWei : 0n }
 }
 
-/** Null where the node suggests none. */
+/** Returns the node’s suggested priority fee, or null if the node rejects `eth_maxPriorityFeePerGas`. */
 async function suggestedTip(rpc: PublicClient): Promise<bigint | null> {
   try {
     return hexToBigInt(await rpc.request({ method: 'eth_maxPriorityFeePerGas' }))

@@ -1,58 +1,62 @@
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainSettings, SignedTransaction } from '../../world/chain'
 
-/** What a transaction offers for a unit of gas. On a legacy chain both are its gas price. */
+/** The fees that a transaction offers per unit of gas. On a legacy chain both fields hold the gas price. */
 export type FeeOffer = Pick<SignedTransaction, 'maxFeePerGasWei' | 'maxPriorityFeePerGasWei'>
 
-/** What the chain asks for a unit of gas at the moment. Without a base fee that is zero, and the tip is the gas price. */
+/** A chain’s current prices per unit of gas. On a chain without a base fee, `baseFeeWei` is zero and `tipWei` is the whole gas price. */
 export interface FeeMarket {
   baseFeeWei: bigint
   tipWei: bigint
 }
 
 /**
- * An offer for the present market: the base fee times the chain’s multiplier, which leaves it room to rise, and the tip, within the chain’s cap.
- * Only a replacement multiplies the tip: a node suggests what the last transactions paid, so on a quiet chain the engine would outbid itself up to
- * the cap. Over an earlier offer both fees rise by at least an eighth, which nodes ask of a replacement.
- * @throws a Fault `fee_above_cap` when the cap does not allow a transaction that could be mined.
+ * Computes the fees of a new transaction, or the raised fees (fee bump) of one that replaces `bumpOf`. The maximum fee is the base fee
+ * times the chain’s multiplier, which allows for a rising base fee, plus the tip, limited by the chain’s cap. A replacement raises both
+ * fees by at least 12.5 %, as nodes require.
+ *
+ * Only a replacement multiplies the tip. Nodes suggest the tip that recent transactions paid, so on a quiet chain the engine would
+ * otherwise outbid itself up to the cap.
+ * @throws {Fault} `fee_above_cap` when the cap is too low for a transaction that could be mined.
  */
 export function offerFees(
   { name, fees: { kind, multiplier, capWei } }: Pick<ChainSettings, 'name' | 'fees'>,
   { baseFeeWei, tipWei }: FeeMarket,
   bumpOf?: FeeOffer,
 ): FeeOffer {
-  const least = bumpOf ? raise(bumpOf.maxFeePerGasWei) : baseFeeWei + (baseFeeWei === 0n ? tipWei : 0n)
-  if (least > capWei)
-    throw new Fault('fee_above_cap', `${name} needs ${least} wei per unit of gas, above the cap of ${capWei}.`, {
+  const min = bumpOf ? raise(bumpOf.maxFeePerGasWei) : baseFeeWei + (baseFeeWei === 0n ? tipWei : 0n)
+  if (min > capWei)
+    throw new Fault('fee_above_cap', `${name} needs ${min} wei per unit of gas, above the cap of ${capWei}.`, {
       remedy: 'Wait until gas is cheaper, or raise the chain’s fee cap.',
       retry: true,
     })
-  const room = scale(baseFeeWei, multiplier)
+  const baseFeeWithHeadroom = scale(baseFeeWei, multiplier)
   if (kind === 'legacy') {
-    // All of a gas price is paid, so the room for the base fee comes back as the next tip: it is not added to it.
-    const asked = baseFeeWei + (bumpOf ? scale(tipWei, multiplier) : tipWei)
-    const price = atMost(capWei, atLeast(least, atLeast(room, asked)))
+    // A legacy gas price is paid in full, so any headroom shows up in the next suggested tip. Adding the two would compound, so the larger
+    // one is used.
+    const marketPrice = baseFeeWei + (bumpOf ? scale(tipWei, multiplier) : tipWei)
+    const price = atMost(capWei, atLeast(min, atLeast(baseFeeWithHeadroom, marketPrice)))
     return { maxFeePerGasWei: price, maxPriorityFeePerGasWei: price }
   }
   const tip = bumpOf ? atLeast(raise(bumpOf.maxPriorityFeePerGasWei), scale(tipWei, multiplier)) : tipWei
-  const maxFeePerGasWei = atMost(capWei, atLeast(least, room + tip))
+  const maxFeePerGasWei = atMost(capWei, atLeast(min, baseFeeWithHeadroom + tip))
   return { maxFeePerGasWei, maxPriorityFeePerGasWei: atMost(maxFeePerGasWei, tip) }
 }
 
-/** A whole number times a factor with three decimals, rounded up. */
+/** Multiplies an integer by a factor of up to three decimals, rounding up. */
 export function scale(amount: bigint, factor: number): bigint {
   return (amount * BigInt(Math.round(factor * 1000)) + 999n) / 1000n
 }
 
-/** 12.5 % more, and at least one wei. */
+/** Raises a fee by 12.5 %, and by at least one wei. */
 function raise(wei: bigint): bigint {
   return wei + atLeast(1n, (wei + 7n) / 8n)
 }
 
-function atLeast(least: bigint, value: bigint): bigint {
-  return value < least ? least : value
+function atLeast(min: bigint, value: bigint): bigint {
+  return value < min ? min : value
 }
 
-function atMost(most: bigint, value: bigint): bigint {
-  return value > most ? most : value
+function atMost(max: bigint, value: bigint): bigint {
+  return value > max ? max : value
 }

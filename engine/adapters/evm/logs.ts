@@ -2,7 +2,7 @@ import { numberToHex, type PublicClient } from 'viem'
 import type { Chain, ChainSettings } from '../../world/chain'
 import { toChainFault } from './rpc'
 
-/** Finds transactions by the events that they caused. */
+/** Creates `Chain.callThatLogged`, which finds the transaction that emitted an event and returns its calldata. */
 export const createLogReader = (settings: ChainSettings, rpc: PublicClient): Pick<Chain, 'callThatLogged'> => ({
   async callThatLogged({ address, topics, from, to }) {
     try {

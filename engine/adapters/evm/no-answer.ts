@@ -1,24 +1,24 @@
 import { HttpRequestError, TimeoutError } from 'viem'
 
-/** What answers at an address, but not as a node of an EVM chain; the message goes on from the host’s name. */
+/** The server at an RPC URL responded, but not like an EVM node. The message is a phrase that is shown after the host name. */
 export class NotANode extends Error {
   override readonly name = 'NotANode'
 }
 
-/** Why a request got no answer, in words that go on from the host’s name. */
+/** Describes why a request got no valid response, as a phrase to show after the host name, such as “refuses connections”. */
 export function describeNoAnswer(error: unknown): string {
   const causes = [...causesOf(error)]
-  return causes.findLast((cause) => cause instanceof NotANode)?.message ?? causes.map(wordsOf).find(Boolean) ?? 'gave no answer'
+  return causes.findLast((cause) => cause instanceof NotANode)?.message ?? causes.map(describeCause).find(Boolean) ?? 'gave no answer'
 }
 
-function wordsOf(cause: Error): string | undefined {
+function describeCause(cause: Error): string | undefined {
   if (cause instanceof TimeoutError) return 'did not answer in time'
   if (cause instanceof HttpRequestError && cause.status !== undefined) return `answered with HTTP status ${cause.status}`
   if (cause instanceof SyntaxError) return 'answered with something else than JSON'
-  return 'code' in cause && typeof cause.code === 'string' ? SYSTEM[cause.code] : undefined
+  return 'code' in cause && typeof cause.code === 'string' ? SYSTEM_ERROR_PHRASES[cause.code] : undefined
 }
 
-const SYSTEM: Readonly<Record<string, string>> = {
+const SYSTEM_ERROR_PHRASES: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'refuses connections',
   ECONNRESET: 'broke the connection off',
   UND_ERR_SOCKET: 'broke the connection off',
@@ -33,7 +33,7 @@ const SYSTEM: Readonly<Record<string, string>> = {
 function* causesOf(error: unknown): Generator<Error> {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     yield cause
-    // Of several addresses of one name each has its own.
+    // When a host name resolves to several IP addresses, an `AggregateError` holds one connection error for each.
     if (cause instanceof AggregateError) for (const one of cause.errors) if (one instanceof Error) yield one
   }
 }

@@ -1,17 +1,21 @@
-/** JSON-RPC codes by which a node limits how often it is asked, as geth’s EIP-1474, Infura, Alchemy, QuickNode (-32007) and Arc (-32011) use them. */
-const OFTEN: ReadonlySet<number> = new Set([-32005, -32007, -32011, -32016, -32029, 429])
+/** JSON-RPC error codes for rate limiting, as used by geth (EIP-1474), Infura, Alchemy, QuickNode (-32007) and Arc (-32011). */
+const RATE_LIMIT_CODES: ReadonlySet<number> = new Set([-32005, -32007, -32011, -32016, -32029, 429])
 
-/** By these the node turns away who asks, not what is asked: no key, no credit, or too many requests. */
-const TURNED_AWAY: ReadonlySet<number> = new Set([401, 402, 403, 429])
+/** HTTP statuses that reject the client rather than the request: no API key, no credit, or too many requests. */
+const CLIENT_REJECTED_STATUSES: ReadonlySet<number> = new Set([401, 402, 403, 429])
 
-/** Infura’s -32005 also says that a question finds too much: “query returned more than 10000 results”, “query timeout exceeded”. */
-const TOO_MUCH = /\b(?:results|timeout)\b/i
+/** Infura also uses -32005 for a query that is too large: “query returned more than 10000 results”, “query timeout exceeded”. */
+const QUERY_TOO_LARGE = /\b(?:results|timeout)\b/i
 
-/** True when a node answers that it was asked too often. Another node may answer the same question. */
-export const limitsRequests = ({ code, message }: { code: number; message: string }): boolean => OFTEN.has(code) && !TOO_MUCH.test(message)
+/** Whether a JSON-RPC error means that the client is rate limited. Another node may still serve the same request. */
+export const limitsRequests = ({ code, message }: { code: number; message: string }): boolean =>
+  RATE_LIMIT_CODES.has(code) && !QUERY_TOO_LARGE.test(message)
 
-/** True when another node may answer what this one refuses: how much a question may find, and in how many blocks, is each node’s own matter. */
-export const isOwnLimit = (method: string, { code }: { code: number }): boolean => method === 'eth_getLogs' || OFTEN.has(code)
+/**
+ * Whether a JSON-RPC error may come from a limit of this particular node, so that another node could succeed. Each node sets its own limits
+ * on the block range and result size of `eth_getLogs`.
+ */
+export const isOwnLimit = (method: string, { code }: { code: number }): boolean => method === 'eth_getLogs' || RATE_LIMIT_CODES.has(code)
 
-/** True when a node’s HTTP status is about who asks, whatever JSON comes with it. */
-export const turnsAway = (status: number): boolean => TURNED_AWAY.has(status)
+/** Whether an HTTP status means that the node rejects this client, regardless of the response body. */
+export const turnsAway = (status: number): boolean => CLIENT_REJECTED_STATUSES.has(status)

@@ -10,17 +10,17 @@ import {
 import { privateKeyToAccount } from 'viem/accounts'
 import type { Signer } from '../../world/signer'
 
-/** A transaction that lacks nothing but its signature. */
+/** A transaction that is complete except for its signature. */
 export type Unsigned = (TransactionSerializableLegacy | TransactionSerializableEIP1559) & { chainId: number }
 
-/** An account that sends transactions, wherever its key is. */
+/** An account that signs transactions and pays for their gas. Its key may be local or held by a remote signer. */
 export interface Payer {
   readonly address: Address
-  /** The signed bytes of this very transaction. */
+  /** Signs the transaction without changing any field, and returns the serialized bytes. */
   sign(transaction: Unsigned): Promise<Hex>
 }
 
-/** The account of a key that is here. `signDigest` signs with the same key, faster than it is done without. */
+/** Creates a `Payer` from a local private key. The optional `signDigest` must use the same key; it replaces viem’s slower signing. */
 export function payerOf(key: Hex, signDigest?: Signer['sign']): Payer {
   const account = privateKeyToAccount(key)
   return {

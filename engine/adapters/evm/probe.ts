@@ -6,8 +6,8 @@ import { matchesCode } from './deploy'
 import { createRpc, type RpcOptions, readRefusal, toChainFault } from './rpc'
 
 /**
- * Checks at start-up that settings and chain belong together.
- * @throws a Fault `chain_id_mismatch`, `finality_tag_unsupported`, `contract_mismatch` or `chain_unreachable`.
+ * Checks at start-up that a chain matches its settings: the chain id, the finality tag and the code of the contracts.
+ * @throws {Fault} `chain_id_mismatch`, `finality_tag_unsupported`, `contract_mismatch`, `chain_unreachable`.
  */
 export async function probeChain(settings: ChainSettings, options: RpcOptions = {}): Promise<void> {
   const rpc = createRpc(settings, options)
@@ -20,9 +20,9 @@ export async function probeChain(settings: ChainSettings, options: RpcOptions = 
   }
 }
 
-/** Every node that answers serves the chain: one that is only asked when another fails would be found out then. */
+/** Checks the chain id of every reachable node. Otherwise a misconfigured fallback node would only be noticed during a failover. */
 async function checkNodes(settings: ChainSettings, options: RpcOptions): Promise<void> {
-  const asked = settings.rpcUrls.map(async (url) => {
+  const checks = settings.rpcUrls.map(async (url) => {
     const node = { ...settings, rpcUrls: [url] }
     await createRpc(node, { timeoutMs: 3_000, ...options })
       .request({ method: 'eth_chainId' })
@@ -31,7 +31,7 @@ async function checkNodes(settings: ChainSettings, options: RpcOptions): Promise
         if (fault.code === 'chain_id_mismatch') throw fault
       })
   })
-  await Promise.all(asked)
+  await Promise.all(checks)
 }
 
 async function checkTag({ name, finality }: ChainSettings, rpc: PublicClient): Promise<void> {

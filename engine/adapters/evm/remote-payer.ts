@@ -18,45 +18,46 @@ import { readRefusal } from './rpc'
 import { hostOf } from './served-chain'
 
 const bytes = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]+$/)])
-/** Web3Signer answers with the bytes, Geth with an object that holds them. */
+/** The result of `eth_signTransaction`: Web3Signer returns the raw bytes, and Geth returns an object that contains them. */
 const signedSchema = z.union([bytes, z.object({ raw: bytes }).transform(({ raw }) => raw)])
 
-const goesOn = 'Nothing was sent; a settlement is tried again until its report expires.'
+const RETRY_NOTE = 'Nothing was sent; a settlement is tried again until its report expires.'
 
 /**
- * An account whose key is with a service that answers `eth_signTransaction`. Of the answer only the signature is used, and only when it is this
- * account’s over what was asked. `sign` throws a Fault `signer_unreachable`, `signer_refused` or `signer_wrong`.
+ * Creates a `Payer` whose key is held by a remote signer that implements `eth_signTransaction`. Only the signature is taken from the
+ * response, and only after verifying that `address` made it over the requested transaction. `sign` throws a Fault `signer_unreachable`,
+ * `signer_refused` or `signer_wrong`.
  */
 export function remotePayer(url: string, address: Address, timeoutMs = 8_000): Payer {
   const { request } = http(url, { timeout: timeoutMs, retryCount: 0 })({})
   const signer = `The signer at ${hostOf(url)}`
 
-  async function ask(transaction: Unsigned): Promise<unknown> {
-    const asked = { ...formatTransactionRequest(transaction), from: address, chainId: numberToHex(transaction.chainId) }
+  async function requestSignature(transaction: Unsigned): Promise<unknown> {
+    const params = { ...formatTransactionRequest(transaction), from: address, chainId: numberToHex(transaction.chainId) }
     try {
-      return await request({ method: 'eth_signTransaction', params: [asked] })
+      return await request({ method: 'eth_signTransaction', params: [params] })
     } catch (error) {
-      // Without the cause, which names the whole URL: a token may be part of it.
+      // The error is not attached as `cause`, because it contains the full URL, which may include a token.
       const refusal = readRefusal(error)
       if (refusal)
         throw new Fault('signer_refused', `${signer} does not sign for ${address}: “${refusal.message.slice(0, 200)}”.`, {
-          remedy: `See that it has the key of PHAT_RELAYER_ADDRESS, and may use it. ${goesOn}`,
+          remedy: `See that it has the key of PHAT_RELAYER_ADDRESS, and may use it. ${RETRY_NOTE}`,
           retry: true,
         })
       throw new Fault('signer_unreachable', `${signer} ${describeNoAnswer(error)}.`, {
-        remedy: `Start it, or correct PHAT_RELAYER_SIGNER. ${goesOn}`,
+        remedy: `Start it, or correct PHAT_RELAYER_SIGNER. ${RETRY_NOTE}`,
         retry: true,
       })
     }
   }
 
   const wrong = (what: string, remedy: string) =>
-    new Fault('signer_wrong', `${signer} ${what}.`, { remedy: `${remedy} ${goesOn}`, retry: true })
+    new Fault('signer_wrong', `${signer} ${what}.`, { remedy: `${remedy} ${RETRY_NOTE}`, retry: true })
 
   return {
     address,
     async sign(transaction) {
-      const signed = readSigned(await ask(transaction))
+      const signed = readSigned(await requestSignature(transaction))
       if (!signed) throw wrong('answered with no signed transaction', 'Name a service that answers eth_signTransaction.')
       const { chainId, r, s, yParity } = signed
       if (chainId !== transaction.chainId)
@@ -65,8 +66,8 @@ export function remotePayer(url: string, address: Address, timeoutMs = 8_000): P
           'Web3Signer serves one chain: say which in PHAT_RELAYER_SIGNER, as eip155:NUMBER=URL.',
         )
       const signature = { r, s, v: BigInt(27 + yParity) }
-      const by = await recoverAddress({ hash: keccak256(serializeTransaction(transaction)), signature }).catch(() => null)
-      if (by === null || !isAddressEqual(by, address))
+      const recovered = await recoverAddress({ hash: keccak256(serializeTransaction(transaction)), signature }).catch(() => null)
+      if (recovered === null || !isAddressEqual(recovered, address))
         throw wrong(
           `gave a signature that is not of ${address} over what it was asked`,
           'See that it has the key of PHAT_RELAYER_ADDRESS, and leaves nonce, gas and fees as they are.',
@@ -78,10 +79,13 @@ export function remotePayer(url: string, address: Address, timeoutMs = 8_000): P
 
 const CURVE_ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n
 
-/** The signature in an answer, with the lower of its two `s`: key stores of clouds give either, and chains take only that one (EIP-2). */
-function readSigned(answer: unknown): { chainId: number | undefined; r: Hex; s: Hex; yParity: number } | null {
+/**
+ * Extracts the signature from the signer’s response, or returns null if the response is malformed. The signature is normalized to low `s`:
+ * cloud key stores return either form, but chains accept only the low one (EIP-2).
+ */
+function readSigned(response: unknown): { chainId: number | undefined; r: Hex; s: Hex; yParity: number } | null {
   try {
-    const { chainId, r, s, yParity } = parseTransaction(signedSchema.parse(answer))
+    const { chainId, r, s, yParity } = parseTransaction(signedSchema.parse(response))
     if (r === undefined || s === undefined || yParity === undefined) return null
     if (BigInt(s) <= CURVE_ORDER / 2n) return { chainId, r, s, yParity }
     return { chainId, r, s: numberToHex(CURVE_ORDER - BigInt(s), { size: 32 }), yParity: 1 - yParity }

@@ -8,12 +8,12 @@ const knownErrors = [
   ...[...oracleAnchorAbi, ...forwarderAbi, ...phatFeedAbi].filter(({ type }) => type === 'error'),
 ]
 
-/** Whether a node refused because the call itself fails, and not because of the request. */
+/** Whether a JSON-RPC error means that the call failed in the EVM, as opposed to the node rejecting the request. */
 export function isRevert({ code, message, data }: RpcRefusal): boolean {
   return code === 3 || data !== null || /revert|out of ?gas|gas required exceeds|invalid opcode|stack underflow/i.test(message)
 }
 
-/** A revert in words: the contract’s own reason, or the name and arguments of its error. */
+/** Describes a revert for users: the contract’s reason string, or the name and arguments of its custom error. */
 export function describeRevert(data: Hex | null, message: string): string {
   if (data === null || data === '0x') return /out of ?gas|gas required exceeds/i.test(message) ? 'out of gas' : 'reverted without a reason'
   try {
@@ -24,7 +24,7 @@ export function describeRevert(data: Hex | null, message: string): string {
   }
 }
 
-/** The Fault for a call that reverts. */
+/** Builds the `call_reverted` Fault for a call to the contract at `to`. */
 export function revertFault(to: string, refusal: RpcRefusal, cause: unknown): Fault {
   return new Fault('call_reverted', `A call to ${to} reverts: ${describeRevert(refusal.data, refusal.message)}.`, {
     remedy: 'Check the contract’s address and the arguments of the call.',

@@ -6,30 +6,30 @@ import { describeNoAnswer } from './no-answer'
 import { limitsRequests } from './node-limits'
 import { fetchFrom, hostOf } from './served-chain'
 
-/** The part of a chain’s settings that reaching it needs. */
+/** The chain settings that are needed to connect to its nodes. */
 export type RpcSettings = Pick<ChainSettings, 'id' | 'name' | 'rpcUrls'>
 
-/** What a node answered when it refused a request. */
+/** A JSON-RPC error response from a node. */
 export interface RpcRefusal {
   code: number
   message: string
-  /** The revert’s bytes, when there are any. */
+  /** The revert data, if the error has any. */
   data: Hex | null
 }
 
-/** How requests travel. */
+/** Transport options of the RPC client. */
 export interface RpcOptions {
   /** Replaces the global `fetch`. */
   fetch?: typeof fetch
-  /** How long one node may take before the next one is asked. */
+  /** The timeout for one node, after which the next node is tried. */
   timeoutMs?: number
-  /** Sends what is asked in one moment together. Not every node takes that. */
+  /** Sends requests made in the same tick as one JSON-RPC batch. Not every node supports batches. */
   batch?: boolean
 }
 
 /**
- * A client that asks the RPC URLs in their order, and the next one when one does not answer, or serves another chain. It remembers nothing that
- * they say.
+ * Creates a viem client with failover: it tries the RPC URLs in order, and moves on when a node fails or serves the wrong chain. Responses
+ * are not cached.
  */
 export function createRpc(settings: RpcSettings, { fetch, timeoutMs = 8_000, batch = false }: RpcOptions = {}): PublicClient {
   const chain = { name: settings.name, number: chainNumber(settings) }
@@ -43,21 +43,24 @@ export function createRpc(settings: RpcSettings, { fetch, timeoutMs = 8_000, bat
           fetchFn: fetchFrom(chain, url, fetch),
         }),
       ),
-      // Only a revert is the same at every node: services use any code for limits of their own.
+      // Only a revert skips failover, since every node would return it. Providers use arbitrary error codes for their own limits.
       { retryCount: 1, retryDelay: 100, shouldThrow: (error) => /execution reverted/i.test(readRefusal(error)?.message ?? '') },
     ),
     cacheTime: 0,
   })
 }
 
-/** The node’s own refusal inside an error, or null when no node answered. */
+/** Extracts the node’s JSON-RPC error from a viem error. Returns null if there is none, as after a network failure. */
 export function readRefusal(error: unknown): RpcRefusal | null {
   const inner = error instanceof BaseError ? error.walk((cause) => cause instanceof RpcRequestError) : null
   if (!(inner instanceof RpcRequestError)) return null
   return { code: inner.code, message: inner.details, data: readData(inner.data) }
 }
 
-/** Any failure of a request as a Fault: `chain_refused` when a node said no, `chain_unreachable` when none answered. */
+/**
+ * Converts a failed RPC request to a Fault: `chain_refused` if a node returned a JSON-RPC error, and `chain_unreachable` if no node
+ * responded. An error that already is or wraps a Fault yields that Fault.
+ */
 export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: unknown): Fault {
   const carried = error instanceof BaseError ? error.walk((cause) => cause instanceof Fault) : error
   if (carried instanceof Fault) return carried
@@ -79,16 +82,16 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
   })
 }
 
-/** Parts of an address that are shorter are words such as `mainnet`. */
-const shortestKey = 12
+/** URL segments shorter than this are taken to be ordinary words, such as `mainnet`, rather than API keys. */
+const MIN_API_KEY_LENGTH = 12
 
-/** What a node says without the keys in its address, which some repeat when they refuse one. */
+/** Redacts the API keys in `rpcUrls` from a node’s message. Some providers echo the key when they reject it. */
 export function withoutKeys(text: string, rpcUrls: readonly string[]): string {
   const parts = rpcUrls.flatMap((url) => url.replace(hostOf(url), '').split(/[/?&=:@#]/))
-  return parts.filter((part) => part.length >= shortestKey).reduce((rest, key) => rest.replaceAll(key, '…'), text)
+  return parts.filter((part) => part.length >= MIN_API_KEY_LENGTH).reduce((rest, key) => rest.replaceAll(key, '…'), text)
 }
 
-/** Nodes put the bytes in `data`, or in `data.data`. */
+/** Reads the revert data of a JSON-RPC error. Nodes put it either in `data` or in `data.data`. */
 function readData(data: unknown): Hex | null {
   if (typeof data === 'string' && data.startsWith('0x')) return `0x${data.slice(2)}`
   return typeof data === 'object' && data !== null && 'data' in data ? readData(data.data) : null

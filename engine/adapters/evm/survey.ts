@@ -5,43 +5,46 @@ import { limitsRequests } from './node-limits'
 import { createRpc, readRefusal, toChainFault } from './rpc'
 import { chainIdAt } from './served-chain'
 
-/** What a node says about its chain. */
+/** The properties of a chain that `surveyChain` detects by querying one of its nodes. */
 export interface ChainSurvey {
   chainId: number
-  /** Between two blocks, on average. */
+  /** The average time between two blocks. */
   blockTimeMs: number
   feeKind: ChainSettings['fees']['kind']
-  /** For a unit of gas, at the moment. */
+  /** The current price per unit of gas. */
   gasPriceWei: bigint
-  /** The block tags beside `latest` that it knows. */
+  /** Which block tags the node supports in addition to `latest`. */
   tags: { safe: boolean; finalized: boolean }
-  /** Blocks that one question for events may span, of those that were tried; 0 when it answers none. */
+  /** The largest tested block range that `eth_getLogs` accepts, or 0 if the node accepts none. */
   logRange: number
-  /** Whether it makes blocks only for transactions, as nodes for trials do: nothing confirms the newest. */
+  /** Whether the chain mines only when it receives a transaction, as development nodes do. Its head block then gets no confirmations. */
   isOnDemand: boolean
 }
 
-const spannedBlocks = 100
-const logRanges = [10_000, 2_000, 500, 100, 10, 5]
-const tooWide: ReadonlySet<number | undefined> = new Set([400, 403, 413, 504])
-const minuteMs = 60_000
-/** A chain with fewer blocks is young enough to be somebody’s own. */
-const youngBlocks = 1_000
-const lookedAt = 6
+const BLOCK_TIME_SAMPLE_BLOCKS = 100
+const TESTED_LOG_RANGES = [10_000, 2_000, 500, 100, 10, 5]
+const RANGE_TOO_WIDE_STATUSES: ReadonlySet<number | undefined> = new Set([400, 403, 413, 504])
+const MINUTE_MS = 60_000
+/** Only a chain with fewer blocks than this is suspected of being a development chain and checked for on-demand mining. */
+const MAX_DEV_CHAIN_BLOCKS = 1_000
+const ON_DEMAND_SAMPLES = 6
 
-/** These count a block as final once it is so on the chain below them, a quarter of an hour later; as safe, once its data is there. */
+/**
+ * Chain ids of rollups. Their blocks are `finalized` only once the parent chain has finalized them, about 15 minutes later, but `safe` as
+ * soon as their data is posted there.
+ */
 const ROLLUPS: ReadonlySet<number> = new Set([10, 130, 8453, 42_161, 42_170, 59_144, 84_532, 421_614, 534_352, 11_155_420])
 
-/** Asks a node about its chain; nothing is sent there. @throws {Fault} `chain_unreachable`, `chain_refused`. */
+/** Detects a chain’s properties with read-only requests to one node. @throws {Fault} `chain_unreachable`, `chain_refused`. */
 export async function surveyChain(url: string, { fetch, timeoutMs = 8_000, isPatient = false }: SurveyOptions = {}): Promise<ChainSurvey> {
   const place = { name: 'The chain', rpcUrls: [url] }
   try {
     const chainId = await chainIdAt(url, { fetch, signal: AbortSignal.timeout(timeoutMs) })
     const rpc = createRpc({ ...place, id: `eip155:${chainId}` }, { timeoutMs, ...(fetch ? { fetch } : {}) })
-    const head = await need(rpc)
+    const head = await readHead(rpc)
     const number = hexToNumber(head.number)
-    // One after the other: some public nodes take no two questions at once.
-    const isOnDemand = number < youngBlocks && (await minesOnDemand(rpc, head, isPatient))
+    // The requests are sequential, because some public nodes reject concurrent ones.
+    const isOnDemand = number < MAX_DEV_CHAIN_BLOCKS && (await minesOnDemand(rpc, head, isPatient))
     return {
       chainId,
       blockTimeMs: isOnDemand ? 1_000 : await blockTimeOf(rpc, head),
@@ -56,26 +59,26 @@ export async function surveyChain(url: string, { fetch, timeoutMs = 8_000, isPat
   }
 }
 
-/** How a request travels. */
+/** Options of `surveyChain`. */
 export interface SurveyOptions {
   /** Replaces the global `fetch`. */
   fetch?: typeof globalThis.fetch
-  /** How long the node may take for an answer. */
+  /** The timeout of each request. */
   timeoutMs?: number
-  /** Waits for a young chain’s next block, where nothing else tells whether one comes by itself. */
+  /** Detects on-demand mining by waiting up to 90 s for a new block, instead of judging only by the timestamps of past blocks. */
   isPatient?: boolean
 }
 
-/** How a chain is used, as far as it follows from what its node says. */
+/** The chain settings that can be derived from a survey. */
 export type SurveyedSettings = Pick<ChainSettings, 'blockTimeMs' | 'finality' | 'fees' | 'gas'>
 
-/** Settings for a chain that nobody has made any for. */
+/** Derives default settings from a survey, for a chain that has no configured settings. */
 export function settingsFor(survey: ChainSurvey): SurveyedSettings {
   const { blockTimeMs, feeKind, gasPriceWei } = survey
   return {
     blockTimeMs,
     finality: finalityFor(survey),
-    // Where a unit of gas is dearer than anywhere on Ethereum, it is another unit.
+    // The cap is at least 500 gwei and grows with the price: a chain priced far above Ethereum measures gas in a different unit.
     fees: { kind: feeKind, multiplier: 2, capWei: atLeast(500_000_000_000n, 20n * gasPriceWei) },
     gas: { estimateMultiplier: 1.25 },
   }
@@ -83,10 +86,10 @@ export function settingsFor(survey: ChainSurvey): SurveyedSettings {
 
 function finalityFor({ chainId, blockTimeMs, tags, isOnDemand }: ChainSurvey): ChainSettings['finality'] {
   if (isOnDemand) return { tag: 'latest', confirmations: 0, timeoutMs: 3_000 }
-  const timeoutMs = 20 * minuteMs
+  const timeoutMs = 20 * MINUTE_MS
   if (tags.safe && (ROLLUPS.has(chainId) || !tags.finalized)) return { tag: 'safe', confirmations: 0, timeoutMs }
   if (tags.finalized) return { tag: 'finalized', confirmations: 0, timeoutMs }
-  const confirmations = Math.min(Math.max(Math.ceil((3 * minuteMs) / blockTimeMs), 12), 200)
+  const confirmations = Math.min(Math.max(Math.ceil((3 * MINUTE_MS) / blockTimeMs), 12), 200)
   return { tag: 'latest', confirmations, timeoutMs }
 }
 
@@ -97,13 +100,13 @@ interface Header {
   transactions: readonly unknown[]
 }
 
-/** Whether a node declines the question itself. One that is asked too often has said nothing about its chain. */
+/** Whether the node rejected the request itself. A rate-limit error does not count, because it reveals nothing about the chain. */
 function isDeclined(error: unknown): boolean {
   const refusal = readRefusal(error)
   return refusal !== null && !limitsRequests(refusal)
 }
 
-/** A block’s header; null where the node does not have it, or does not know the tag. */
+/** Reads a block header. Returns null if the node does not have the block or does not support the tag. */
 async function read(rpc: PublicClient, at: 'latest' | 'safe' | 'finalized' | Hex): Promise<Header | null> {
   try {
     const block = await rpc.request({ method: 'eth_getBlockByNumber', params: [at, false] })
@@ -114,7 +117,7 @@ async function read(rpc: PublicClient, at: 'latest' | 'safe' | 'finalized' | Hex
   }
 }
 
-async function need(rpc: PublicClient): Promise<Header> {
+async function readHead(rpc: PublicClient): Promise<Header> {
   const head = await read(rpc, 'latest')
   if (head) return head
   throw new Error('The node has no newest block.')
@@ -124,23 +127,23 @@ const secondsBetween = (earlier: Header, later: Header) => hexToNumber(later.tim
 
 async function blockTimeOf(rpc: PublicClient, head: Header): Promise<number> {
   const number = hexToNumber(head.number)
-  // The first block of some chains has no time of its own.
-  const earlier = number > 1 ? await read(rpc, numberToHex(Math.max(number - spannedBlocks, 1))) : null
+  // Block 0 is left out, because on some chains it has no real timestamp.
+  const earlier = number > 1 ? await read(rpc, numberToHex(Math.max(number - BLOCK_TIME_SAMPLE_BLOCKS, 1))) : null
   if (!earlier) return 1_000
   const blocks = number - hexToNumber(earlier.number)
-  return Math.min(Math.max(Math.round((secondsBetween(earlier, head) * 1_000) / blocks), 100), minuteMs)
+  return Math.min(Math.max(Math.round((secondsBetween(earlier, head) * 1_000) / blocks), 100), MINUTE_MS)
 }
 
 /**
- * Whether each of the newest blocks was made for a transaction, and at no steady pace. A gap alone would be true of a chain that has halted, and of
- * a node that has not caught up.
+ * Detects on-demand mining: each recent block contains a transaction, and blocks do not arrive at a steady rate. A long gap alone is not
+ * enough, because a halted chain or a lagging node shows one too.
  */
 async function minesOnDemand(rpc: PublicClient, head: Header, isPatient: boolean): Promise<boolean> {
   const number = hexToNumber(head.number)
-  // Arbitrum’s chains wait for transactions too, but the chain below makes their blocks final.
+  // Arbitrum chains also mine only for transactions, but their blocks are finalized by the parent chain.
   if (number < 2 || 'l1BlockNumber' in head) return false
   const blocks: Header[] = []
-  for (let at = number; at > Math.max(number - lookedAt, 0); at--) {
+  for (let at = number; at > Math.max(number - ON_DEMAND_SAMPLES, 0); at--) {
     const block = at === number ? head : await read(rpc, numberToHex(at))
     if (!block?.transactions.length) return false
     blocks.push(block)
@@ -148,25 +151,25 @@ async function minesOnDemand(rpc: PublicClient, head: Header, isPatient: boolean
   const gaps = blocks.slice(1).map((block, index) => secondsBetween(block, blocks[index] ?? head))
   const overdueS = Math.min(3 * Math.min(...gaps) + 5, 90)
   if (!isPatient) return Math.max(...gaps, Date.now() / 1_000 - hexToNumber(head.timestamp)) > overdueS
-  for (let looks = 0; looks < lookedAt; looks++) {
-    await sleep((overdueS * 1_000) / lookedAt)
-    if ((await need(rpc)).number !== head.number) return false
+  for (let polls = 0; polls < ON_DEMAND_SAMPLES; polls++) {
+    await sleep((overdueS * 1_000) / ON_DEMAND_SAMPLES)
+    if ((await readHead(rpc)).number !== head.number) return false
   }
   return true
 }
 
 async function logRangeOf(rpc: PublicClient, head: number): Promise<number> {
-  for (const range of logRanges) {
+  for (const range of TESTED_LOG_RANGES) {
     const span = { fromBlock: numberToHex(Math.max(head - range + 1, 0)), toBlock: numberToHex(head) }
     try {
       await rpc.request({ method: 'eth_getLogs', params: [{ ...span, address: `0x${'00'.repeat(19)}01` }] })
       return range
     } catch (error) {
-      // Gateways turn a wide question away by a status alone.
-      if (!readRefusal(error) && !(error instanceof HttpRequestError && tooWide.has(error.status))) throw error
+      // Some gateways reject a range that is too wide with only an HTTP status and no JSON-RPC error.
+      if (!readRefusal(error) && !(error instanceof HttpRequestError && RANGE_TOO_WIDE_STATUSES.has(error.status))) throw error
     }
   }
   return 0
 }
 
-const atLeast = (least: bigint, value: bigint): bigint => (value < least ? least : value)
+const atLeast = (min: bigint, value: bigint): bigint => (value < min ? min : value)

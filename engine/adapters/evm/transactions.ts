@@ -9,48 +9,50 @@ import type { Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
 import { readRefusal, toChainFault, withoutKeys } from './rpc'
 
-const receiptRetries = 5
-const receiptRetryMs = 40
-/** For how long a look at the market serves: on a chain that others are paid to answer for, a good part of a block. */
-const freshFor = ({ local, blockTimeMs }: ChainSettings): number => (local ? 200 : Math.min(Math.max(blockTimeMs / 2, 200), 3_000))
+const MAX_RECEIPT_RETRIES = 5
+const RECEIPT_RETRY_DELAY_MS = 40
+/**
+ * How long gas prices are cached, in ms. Requests to a remote chain’s nodes cost money, so there it is half a block, from 200 ms to 3 s.
+ */
+const marketTtlMs = ({ local, blockTimeMs }: ChainSettings): number => (local ? 200 : Math.min(Math.max(blockTimeMs / 2, 200), 3_000))
 
-/** Everything about transactions of one relayer account. */
+/** Creates the `Chain` methods that price, sign, broadcast and look up the transactions of one relayer account. */
 export function createSender(
   settings: ChainSettings,
   rpc: PublicClient,
   account: Payer,
 ): Pick<Chain, 'nonce' | 'sign' | 'broadcast' | 'receipt' | 'offer' | 'gasPriceWei'> {
-  const freshMs = freshFor(settings)
-  const ask = <T>(answer: Promise<T>): Promise<T> =>
-    answer.catch((error) => {
+  const ttlMs = marketTtlMs(settings)
+  const orChainFault = <T>(request: Promise<T>): Promise<T> =>
+    request.catch((error) => {
       throw toChainFault(settings, error)
     })
 
   async function nonce(of: Address, tag: 'latest' | 'pending'): Promise<number> {
-    return hexToNumber(await ask(rpc.request({ method: 'eth_getTransactionCount', params: [of, tag] })))
+    return hexToNumber(await orChainFault(rpc.request({ method: 'eth_getTransactionCount', params: [of, tag] })))
   }
 
-  let looked: { atMs: number; market: Promise<MarketLook> } | undefined
+  let cached: { atMs: number; market: Promise<MarketLook> } | undefined
 
-  /** One look serves all that is sent within a moment. */
-  function lookAtMarket(): Promise<MarketLook> {
+  /** Reads the gas prices through a short-lived cache, so that transactions signed close together share one request. */
+  function readCachedMarket(): Promise<MarketLook> {
     const atMs = performance.now()
-    if (looked && atMs - looked.atMs < freshMs) return looked.market
-    const market = ask(readMarket(settings, rpc))
-    looked = { atMs, market }
+    if (cached && atMs - cached.atMs < ttlMs) return cached.market
+    const market = orChainFault(readMarket(settings, rpc))
+    cached = { atMs, market }
     market.catch(() => {
-      looked = undefined
+      cached = undefined
     })
     return market
   }
 
   async function offer(): Promise<GasOffer> {
-    const market = await lookAtMarket()
+    const market = await readCachedMarket()
     return { head: market.head, maxFeePerGasWei: offerFees(settings, market).maxFeePerGasWei }
   }
 
   async function gasPriceWei(): Promise<bigint> {
-    const { baseFeeWei, tipWei } = await lookAtMarket()
+    const { baseFeeWei, tipWei } = await readCachedMarket()
     return baseFeeWei + tipWei
   }
 
@@ -66,12 +68,12 @@ export function createSender(
 
   async function sign(call: ChainCall, nonce: number, bumpOf?: SignedTransaction): Promise<SignedTransaction> {
     const gas = call.gas ?? bumpOf?.gas ?? (await estimateGas(call))
-    const fees = offerFees(settings, await lookAtMarket(), bumpOf)
+    const fees = offerFees(settings, await readCachedMarket(), bumpOf)
     const { maxFeePerGasWei: maxFeePerGas, maxPriorityFeePerGasWei: maxPriorityFeePerGas } = fees
     const { valueWei = 0n, withinWei } = call
-    const roomWei = withinWei === undefined ? valueWei : withinWei - gas * maxFeePerGas
-    const leftWei = roomWei < valueWei ? roomWei : valueWei
-    // A replacement goes even with nothing left: later transactions wait for its nonce.
+    const availableWei = withinWei === undefined ? valueWei : withinWei - gas * maxFeePerGas
+    const leftWei = availableWei < valueWei ? availableWei : valueWei
+    // A replacement is signed even if gas uses up the whole value, because later transactions are blocked until its nonce is mined.
     if (leftWei < 0n && !bumpOf)
       throw new Fault('withdrawal_short', `Gas on ${settings.name} costs more than is withdrawn.`, { remedy: 'Wait until gas is cheaper.' })
     const common = { chainId: chainNumber(settings), to: call.to, data: call.data, value: leftWei < 0n ? 0n : leftWei, nonce, gas }
@@ -89,24 +91,24 @@ export function createSender(
       const message = readRefusal(error)?.message
       if (message === undefined) throw toChainFault(settings, error)
       if (/already (known|imported|exists)|known transaction/i.test(message)) return
-      // A node that is still indexing refuses the question, which must not hide why it refused the transaction.
+      // A node that is still indexing rejects this lookup. That error is ignored, so that it cannot hide why the transaction was rejected.
       if (await isKnown(keccak256(raw)).catch(() => false)) return
       throw refusedTransaction(settings.name, account.address, withoutKeys(message, settings.rpcUrls), error)
     }
   }
 
   async function isKnown(hash: Hex): Promise<boolean> {
-    return (await ask(rpc.request({ method: 'eth_getTransactionByHash', params: [hash] }))) !== null
+    return (await orChainFault(rpc.request({ method: 'eth_getTransactionByHash', params: [hash] }))) !== null
   }
 
-  /** A node may count a transaction as mined shortly before it can show its receipt. */
+  /** Reads a receipt, with brief retries: a node may report a transaction as mined shortly before its receipt is available. */
   async function receipt(hash: Hex): Promise<Receipt | null> {
-    for (let left = receiptRetries; ; left--) {
-      const found = await ask(rpc.request({ method: 'eth_getTransactionReceipt', params: [hash] }))
+    for (let left = MAX_RECEIPT_RETRIES; ; left--) {
+      const found = await orChainFault(rpc.request({ method: 'eth_getTransactionReceipt', params: [hash] }))
       if (found) return toReceipt(found)
-      const transaction = await ask(rpc.request({ method: 'eth_getTransactionByHash', params: [hash] }))
+      const transaction = await orChainFault(rpc.request({ method: 'eth_getTransactionByHash', params: [hash] }))
       if (!transaction || transaction.blockHash === null || left === 0) return null
-      await sleep(receiptRetryMs)
+      await sleep(RECEIPT_RETRY_DELAY_MS)
     }
   }
 
@@ -122,7 +124,7 @@ export function createSender(
 
 function toReceipt(receipt: RpcTransactionReceipt & { l1Fee?: Hex | null }): Receipt {
   const gasUsed = hexToBigInt(receipt.gasUsed)
-  // Chains of the OP stack take a fee for a transaction’s bytes beside its gas: spread over the gas, so that both together are what was paid.
+  // OP Stack chains charge an L1 data fee on top of gas. It is folded into the gas price, so that gas used times price is the total paid.
   const dataWei = receipt.l1Fee ? hexToBigInt(receipt.l1Fee) : 0n
   return {
     hash: receipt.transactionHash,
