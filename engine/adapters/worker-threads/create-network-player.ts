@@ -1,7 +1,10 @@
 import type { NetworkPlayer, PackedCensus, Played, SavedNetwork } from '../../world'
 import { Thread } from './thread'
 
-/** The network in a thread of its own, so that the engine’s goes on meanwhile. `entry` is the module that it runs, as JavaScript. */
+/**
+ * Runs the network simulation in its own worker thread, so that it does not block the engine’s event loop. `entry` is the compiled
+ * JavaScript module that the thread runs.
+ */
 export function createNetworkPlayer(entry: URL): NetworkPlayer {
   const thread = new Thread({ entry, settings: null, callTimeoutMs: 600_000, pulseMs: 120_000 })
   return {

@@ -1,36 +1,36 @@
 import type { Workers } from '../../world'
 import { Thread, type ThreadOptions } from './thread'
 
-/** How the workers’ threads are run. */
+/** Options of the thread pool in which workers run. */
 export interface WorkerThreadsOptions extends ThreadOptions {
   threads: number
 }
 
-/** Workers whose threads can all be told something. */
+/** `Workers` backed by a thread pool, with methods that address every thread. */
 export interface ThreadedWorkers extends Workers {
-  /** Calls a method of every thread; those that start later get `settings` instead of what they were to start with. */
+  /** Calls `method` with new settings on every thread. Threads that are restarted later start with these settings too. */
   tellAll(method: string, settings: object): Promise<void>
-  /** What a method of every thread answers. */
+  /** Calls `method` on every thread and returns the results. */
   askAll<Result>(method: string): Promise<Result[]>
-  /** For how long a thread has had something to do, on average, ms. */
+  /** The time that a thread’s event loop has been busy since the thread started, averaged over all threads, in ms. */
   activeMs(): number
 }
 
-/** Workers in threads of this process; each call goes to the thread with the fewest under way. */
+/** Runs workers in a pool of threads. Each call goes to the thread with the fewest calls in progress. */
 export function createWorkers(options: WorkerThreadsOptions): ThreadedWorkers {
   const threads = Array.from({ length: options.threads }, () => new Thread(options))
-  const ask = <Result>(method: Exclude<keyof Workers, 'stop'>, ...args: unknown[]): Promise<Result> => {
+  const dispatch = <Result>(method: Exclude<keyof Workers, 'stop'>, ...args: unknown[]): Promise<Result> => {
     const [first, ...rest] = threads
     if (!first) throw new Error('There must be at least one thread.')
-    const idle = rest.reduce((best, thread) => (thread.load < best.load ? thread : best), first)
-    return idle.call(method, args) as Promise<Result>
+    const leastLoaded = rest.reduce((best, thread) => (thread.load < best.load ? thread : best), first)
+    return leastLoaded.call(method, args) as Promise<Result>
   }
   return {
-    addresses: (indexes) => ask('addresses', indexes),
-    observe: (task) => ask('observe', task),
-    attest: (task, agreement) => ask('attest', task, agreement),
-    perform: (task, effect) => ask('perform', task, effect),
-    signSet: (task) => ask('signSet', task),
+    addresses: (indexes) => dispatch('addresses', indexes),
+    observe: (task) => dispatch('observe', task),
+    attest: (task, agreement) => dispatch('attest', task, agreement),
+    perform: (task, effect) => dispatch('perform', task, effect),
+    signSet: (task) => dispatch('signSet', task),
     async tellAll(method, settings) {
       await Promise.all(threads.map((thread) => thread.tell(method, settings)))
     },

@@ -1,17 +1,17 @@
 import type { FaultData } from '../../../bricks/kit'
 import type { Packed } from './lending'
 
-/** What the host asks of a thread. */
+/** A method call that the main thread sends to a worker thread. */
 export interface Call {
   id: number
   method: string
   args: Packed[]
 }
 
-/** Asks a thread whether it still answers. */
+/** A liveness check that the main thread sends to a worker thread. */
 export interface Ping {
   ping: true
 }
 
-/** What a thread says: that it is ready, that it still answers, or what came of a call. */
+/** A message from a worker thread: its ready signal, the response to a ping, or the result or fault of a call. */
 export type Answer = { ready: true } | { pong: true } | { id: number; result: unknown } | { id: number; fault: FaultData }

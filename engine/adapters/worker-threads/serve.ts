@@ -3,28 +3,28 @@ import { Fault } from '../../../bricks/kit'
 import { createBorrower } from './lending'
 import type { Answer, Call, Ping } from './messages'
 
-/** Answers the host’s calls from inside a thread; many at a time. */
+/** Runs inside a worker thread and dispatches calls from the main thread to the methods of `served`. Calls run concurrently. */
 export function serveCalls<Served>(served: Omit<Served, 'stop'>): void {
   const port = parentPort
   if (port === null) throw new Error('This module runs in a worker thread.')
-  const answer = (message: Answer) => port.postMessage(message)
+  const respond = (message: Answer) => port.postMessage(message)
   const unpack = createBorrower()
-  port.on('message', async (asked: Call | Ping) => {
-    if ('ping' in asked) return answer({ pong: true })
-    const { id, method } = asked
-    // At once, in the order in which they come.
-    const args = unpack(asked.args)
+  port.on('message', async (received: Call | Ping) => {
+    if ('ping' in received) return respond({ pong: true })
+    const { id, method } = received
+    // Unpack before any `await`: the argument cache depends on the order in which messages arrive.
+    const args = unpack(received.args)
     try {
-      answer({ id, result: await callOf(served, method, args) })
+      respond({ id, result: await invoke(served, method, args) })
     } catch (error) {
-      answer({ id, fault: Fault.from(error).toJSON() })
+      respond({ id, fault: Fault.from(error).toJSON() })
     }
   })
-  answer({ ready: true })
+  respond({ ready: true })
 }
 
-async function callOf(served: object, method: string, args: unknown[]): Promise<unknown> {
-  // The host is this program’s other half: what it sends has the types of the interface.
+async function invoke(served: object, method: string, args: unknown[]): Promise<unknown> {
+  // The arguments are not validated, because the main thread is part of the same program and sends the types of the interface.
   const call: unknown = Reflect.get(served, method)
   if (typeof call !== 'function') throw new Error(`This thread has no method ${method}.`)
   return Reflect.apply(call, served, args)

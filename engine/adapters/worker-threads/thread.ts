@@ -3,36 +3,36 @@ import { Fault } from '../../../bricks/kit'
 import { createLender } from './lending'
 import type { Answer, Call, Ping } from './messages'
 
-/** How a thread is run. */
+/** Options of one worker thread. */
 export interface ThreadOptions {
-  /** The module that it runs, as JavaScript; it calls `serveCalls`. */
+  /** The compiled JavaScript module that the thread runs. The module must call `serveCalls`. */
   entry: URL
-  /** Handed to the thread as `workerData.settings`; must survive a structured clone. */
+  /** Passed to the thread as `workerData.settings`, so it must be structured-cloneable. */
   settings: unknown
-  /** A thread that leaves a call unanswered for longer is ended, whatever it is doing. */
+  /** The timeout of a call. When it expires, the whole thread is terminated and restarted. */
   callTimeoutMs: number
-  /** A thread with calls under way is asked this often whether it still answers, and ended when it has not by the next time. */
+  /** The heartbeat interval. A thread with pending calls is pinged this often, and is terminated if it stays silent for one interval. */
   pulseMs: number
 }
 
-interface Waiting {
+interface PendingCall {
   resolve(result: unknown): void
   reject(error: unknown): void
   timer: NodeJS.Timeout
 }
 
-const silent = (cause: string): Fault =>
+const workerSilentFault = (cause: string): Fault =>
   new Fault('worker_silent', `The worker does not answer: ${cause}.`, {
     remedy: 'The others go on without it; it is asked again.',
     retry: true,
   })
 
-/** One thread and the calls it has not answered; a new one takes the place of one that dies. */
+/** One worker thread and its pending calls. When the thread dies, those calls fail with `worker_silent` and a new thread is started. */
 export class Thread {
   #options: ThreadOptions
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #waiting = new Map<number, PendingCall>()
   #worker: Promise<Worker>
-  /** What the thread has been sent already. */
+  /** Packs call arguments, remembering which values the current thread has already received. */
   #pack = createLender()
   #running: Worker | undefined
   #next = 0
@@ -44,10 +44,10 @@ export class Thread {
     this.#worker.catch(() => {})
   }
 
-  /** Calls under way, those that wait for the thread to start among them. */
+  /** The number of calls in progress, including calls that are waiting for the thread to start. */
   load = 0
 
-  /** For how long it has had something to do since it began, ms. */
+  /** The time that the current thread’s event loop has been busy since it started, in ms. */
   get activeMs(): number {
     return this.#running?.performance.eventLoopUtilization().active ?? 0
   }
@@ -61,7 +61,7 @@ export class Thread {
     }
   }
 
-  /** Calls with new settings, which a thread that takes this one’s place starts with. */
+  /** Calls `method` with new settings, and stores them so that a restarted thread starts with them too. */
   async tell(method: string, settings: object): Promise<void> {
     this.#options = { ...this.#options, settings }
     await this.call(method, [settings])
@@ -89,18 +89,18 @@ export class Thread {
     const worker = new Worker(entry, { workerData: { settings }, execArgv: [] })
     this.#running = worker
     return new Promise((resolve, reject) => {
-      worker.on('message', (answer: Answer) => {
-        if ('ready' in answer) resolve(worker)
-        else if (!('pong' in answer)) this.#settle(answer)
+      worker.on('message', (message: Answer) => {
+        if ('ready' in message) resolve(worker)
+        else if (!('pong' in message)) this.#settle(message)
       })
       this.#watch(worker)
       worker.once('error', (cause) => {
-        this.#fail(silent(cause instanceof Error ? cause.message : String(cause)))
+        this.#fail(workerSilentFault(cause instanceof Error ? cause.message : String(cause)))
         reject(cause)
       })
       worker.once('exit', () => {
-        this.#fail(silent('its thread ended'))
-        reject(silent('its thread ended'))
+        this.#fail(workerSilentFault('its thread ended'))
+        reject(workerSilentFault('its thread ended'))
         if (!this.#stopped) {
           this.#worker = this.#start()
           this.#worker.catch(() => {})
@@ -109,30 +109,30 @@ export class Thread {
     })
   }
 
-  /** Ends a thread that is kept busy by something that never ends: no call on it would be answered until its time is over. */
+  /** Heartbeat watchdog: terminates a thread whose event loop is blocked, so that its calls fail without waiting for their timeout. */
   #watch(worker: Worker) {
-    let asked = false
+    let isAwaitingPong = false
     const timer = setInterval(() => {
-      if (asked) void worker.terminate()
-      asked = this.#waiting.size > 0
-      if (asked) worker.postMessage({ ping: true } satisfies Ping)
+      if (isAwaitingPong) void worker.terminate()
+      isAwaitingPong = this.#waiting.size > 0
+      if (isAwaitingPong) worker.postMessage({ ping: true } satisfies Ping)
     }, this.#options.pulseMs)
     timer.unref()
     worker.on('message', () => {
-      asked = false
+      isAwaitingPong = false
     })
     worker.once('exit', () => clearInterval(timer))
   }
 
-  #settle(answer: Exclude<Answer, { ready: true } | { pong: true }>) {
-    const call = this.#waiting.get(answer.id)
+  #settle(response: Exclude<Answer, { ready: true } | { pong: true }>) {
+    const call = this.#waiting.get(response.id)
     if (!call) return
-    this.#waiting.delete(answer.id)
+    this.#waiting.delete(response.id)
     clearTimeout(call.timer)
-    if ('fault' in answer) {
-      const { code, message, remedy, retry } = answer.fault
+    if ('fault' in response) {
+      const { code, message, remedy, retry } = response.fault
       call.reject(new Fault(code, message, { remedy, retry }))
-    } else call.resolve(answer.result)
+    } else call.resolve(response.result)
   }
 
   #fail(fault: Fault) {
