@@ -1,6 +1,9 @@
 import { BlockList, isIP } from 'node:net'
 
-/** IANA’s special-purpose IPv4 ranges: nothing in them is a public server. And 168.63.129.16, where Azure keeps its machines’ metadata. */
+/**
+ * IPv4 ranges that the SSRF guard blocks: IANA’s special-purpose ranges, which contain no public server, and 168.63.129.16, which is
+ * Azure’s metadata address.
+ */
 const SPECIAL_V4 = [
   ['0.0.0.0', 8],
   ['10.0.0.0', 8],
@@ -20,7 +23,7 @@ const SPECIAL_V4 = [
   ['240.0.0.0', 4],
 ] as const
 
-/** Ranges inside 2000::/3 that lead elsewhere: protocol assignments and Teredo, documentation, 6to4. */
+/** Ranges inside the global unicast range 2000::/3 that are blocked too: protocol assignments and Teredo, documentation, and 6to4. */
 const SPECIAL_V6 = [
   ['2001::', 23],
   ['2001:db8::', 32],
@@ -35,7 +38,10 @@ for (const [network, prefix] of SPECIAL_V6) special.addSubnet(network, prefix, '
 const globalV6 = new BlockList()
 globalV6.addSubnet('2000::', 3, 'ipv6')
 
-/** True for an IP address on the public internet. Outside 2000::/3 no IPv6 address is: that refuses mapped, NAT64 (64:ff9b::/96, 64:ff9b:1::/48), link-local and unique-local ones. */
+/**
+ * Whether an IP address is on the public internet. Every IPv6 address outside 2000::/3 counts as private, which covers IPv4-mapped, NAT64
+ * (64:ff9b::/96, 64:ff9b:1::/48), link-local and unique-local addresses.
+ */
 export function isPublicAddress(ip: string): boolean {
   const version = isIP(ip)
   if (version === 4) return !special.check(ip, 'ipv4')

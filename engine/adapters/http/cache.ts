@@ -1,12 +1,12 @@
 import { canonicalJson } from '../../../bricks/kit'
 import type { HttpCache, HttpReply, HttpRequest } from '../../world/http'
 
-interface Kept {
+interface CacheEntry {
   reply: HttpReply
   bytes: number
 }
 
-/** How much is kept, over all workers together. */
+/** The capacity of the cache, shared by all workers that use it. */
 export interface CacheSize {
   entries: number
   bytes: number
@@ -14,35 +14,35 @@ export interface CacheSize {
 
 const DEFAULT_SIZE: CacheSize = { entries: 1000, bytes: 16_777_216 }
 
-/** Keeps good replies in memory, the least recently used dropped first. Everything a request carries is part of its key. */
+/** Creates an in-memory LRU cache of 2xx responses. The key includes the scope and everything that the request sends. */
 export function createHttpCache(nowMs: () => number, size: CacheSize = DEFAULT_SIZE): HttpCache {
-  const kept = new Map<string, Kept>()
+  const entries = new Map<string, CacheEntry>()
   let bytes = 0
 
-  function drop(key: string) {
-    const entry = kept.get(key)
+  function evict(key: string) {
+    const entry = entries.get(key)
     if (!entry) return
-    kept.delete(key)
+    entries.delete(key)
     bytes -= entry.bytes
   }
   function find(key: string, maxAgeMs: number): HttpReply | undefined {
-    const entry = kept.get(key)
+    const entry = entries.get(key)
     if (!entry) return undefined
-    drop(key)
-    // An age below zero is that of a clock set back.
+    evict(key)
+    // A negative age means that the clock was set back, so the entry’s real age is unknown.
     const ageMs = nowMs() - entry.reply.receivedAtMs
     if (ageMs < 0 || ageMs > maxAgeMs) return undefined
-    keep(key, entry.reply)
+    put(key, entry.reply)
     return entry.reply
   }
-  function keep(key: string, reply: HttpReply) {
-    drop(key)
+  function put(key: string, reply: HttpReply) {
+    evict(key)
     const entry = { reply, bytes: 2 * (key.length + reply.body.length) }
-    kept.set(key, entry)
+    entries.set(key, entry)
     bytes += entry.bytes
-    for (const oldest of kept.keys()) {
-      if (kept.size <= size.entries && bytes <= size.bytes) return
-      drop(oldest)
+    for (const oldest of entries.keys()) {
+      if (entries.size <= size.entries && bytes <= size.bytes) return
+      evict(oldest)
     }
   }
 
@@ -55,7 +55,7 @@ export function createHttpCache(nowMs: () => number, size: CacheSize = DEFAULT_S
         const found = find(key, maxAgeMs)
         if (found) return found
         const reply = await http.request(request)
-        if (reply.status >= 200 && reply.status < 300) keep(key, reply)
+        if (reply.status >= 200 && reply.status < 300) put(key, reply)
         return reply
       },
     }),

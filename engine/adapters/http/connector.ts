@@ -4,10 +4,10 @@ import { buildConnector } from 'undici'
 import { Fault } from '../../../bricks/kit'
 import { isPublicAddress } from './address'
 
-/** Lets a host and port through although its address is not public. */
+/** Decides whether a host and port may be reached although the address is not public. */
 export type Exemption = (host: string, port: number) => boolean
 
-/** Resolves a name to all its addresses; `dns.lookup` in production. */
+/** Resolves a host name to all of its addresses. Production uses `dns.lookup`. */
 export type Resolve = (host: string, done: (error: Error | null, addresses: LookupAddress[]) => void) => void
 
 const resolveByDns: Resolve = (host, done) => {
@@ -17,8 +17,9 @@ const resolveByDns: Resolve = (host, done) => {
 type LookupDone = (error: Error | null, address: string | LookupAddress[], family?: number) => void
 
 /**
- * Connects only to public addresses. The address that was checked is the address that is used: names are resolved here, at connect, so a
- * second answer of a rebinding name server is never asked for. One private address among several refuses them all.
+ * The SSRF guard: an undici connector that connects only to public addresses, except where `allow` permits. A host name is resolved once,
+ * at connect time, and the socket uses the address that was checked, which prevents DNS rebinding. A host is rejected if any of its
+ * addresses is private.
  */
 export function guardedConnector(allow: Exemption, resolve: Resolve = resolveByDns): buildConnector.connector {
   const lookup = (host: string, options: LookupOptions, done: LookupDone) => {
@@ -32,12 +33,12 @@ export function guardedConnector(allow: Exemption, resolve: Resolve = resolveByD
     })
   }
   const guarded = buildConnector({ lookup, timeout: 10_000 })
-  const open = buildConnector({ timeout: 10_000 })
+  const unguarded = buildConnector({ timeout: 10_000 })
   return (options, callback) => {
     const host = options.hostname.replace(/^\[|\]$/g, '')
     const port = Number(options.port) || (options.protocol === 'https:' ? 443 : 80)
-    if (allow(host, port)) return open(options, callback)
-    // No lookup is made for an address written as a number.
+    if (allow(host, port)) return unguarded(options, callback)
+    // Node does not call `lookup` for an IP literal, so the literal is checked here.
     if (isIP(host) && !isPublicAddress(host)) return callback(refusedAddress(host, host), null)
     return guarded(options, callback)
   }

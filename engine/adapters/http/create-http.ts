@@ -8,40 +8,43 @@ import { type Exemption, guardedConnector, type Resolve } from './connector'
 import { exchange } from './exchange'
 import { createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate, limitHosts } from './rate-limit'
 
-/** The most any request may take, whatever its brick asks for. */
+/** Upper limits for every request, regardless of what its brick specifies. */
 export interface HttpLimits {
   maxBytes: number
   timeoutMs: number
   maxRedirects: number
 }
 
-/** How an installation reaches the outside. None of this can be set by a workflow. */
+/** The installation’s settings for outgoing HTTP requests. A workflow cannot change any of them. */
 export interface HttpOptions {
   clock: Clock
-  /** Hosts and ports that may be reached although they are not public: for tests. */
+  /** Exempts private hosts and ports from the SSRF guard: those in `PHAT_ALLOW_HOSTS`, or a test’s own server. */
   allow?: Exemption
-  /** Answers the reserved demo host in-process, with this seed or the default one; refused when absent or false. */
+  /** Serves the reserved demo host in-process, with the given seed or the default one. If absent or false, requests to that host fail. */
   demoMarket?: boolean | { seed: string }
   limits?: Partial<HttpLimits>
-  /** How often any one host may be asked, over all workers here. */
+  /** The rate limit for each host, shared by all workers that use the same `turns`. */
   hostRate?: HostRate
-  /** What threads that share an address share to spread their requests; of its own when absent. */
+  /** The rate limiter’s state, from `createRateLimitBuffer`. Threads with the same IP address share one. Defaults to a new buffer. */
   turns?: SharedArrayBuffer
-  /** Resolves names; `dns.lookup` when absent. */
+  /** Resolves host names. Defaults to `dns.lookup`. */
   resolve?: Resolve
 }
 
-/** Http with sockets that can be closed. */
+/** An `Http` whose open sockets can be closed. */
 export interface ClosableHttp extends Http {
   close(): Promise<void>
 }
 
 const DEFAULT_LIMITS: HttpLimits = { maxBytes: 4_194_304, timeoutMs: 60_000, maxRedirects: 3 }
 
-/** So long a request may wait for its turn without having less time for its answer, ms: a source is not slow because others ask it too. */
-const TURN_MS = 3_000
+/**
+ * A request may wait this long in the rate limiter before the wait counts against its timeout. A source should not appear slow only because
+ * other requests go to the same host.
+ */
+const RATE_LIMIT_GRACE_MS = 3_000
 
-/** Requests to the public internet, guarded against every way into the network the worker runs in. */
+/** Creates the HTTP client that workers use. It is rate limited per host, and an SSRF guard keeps it out of private networks. */
 export function createHttp({
   clock,
   allow = () => false,
@@ -51,34 +54,35 @@ export function createHttp({
   turns = createRateLimitBuffer(),
   resolve,
 }: HttpOptions): ClosableHttp {
-  const most = { ...DEFAULT_LIMITS, ...limits }
-  const rate = limitHosts(hostRate, { memory: turns })
+  const max = { ...DEFAULT_LIMITS, ...limits }
+  const limiter = limitHosts(hostRate, { memory: turns })
   const agent = new Agent({
     connect: guardedConnector(allow, resolve),
-    // The rate is what spares a host. A request that waited for a connection would lose that time, and its source be called slow.
+    // The pool is large because the rate limiter already protects hosts. Waiting for a connection would use up a request’s timeout and make
+    // its source appear slow.
     connections: 512,
     pipelining: 1,
     keepAliveTimeout: 4000,
     maxHeaderSize: 16_384,
-    // The deadline of each request is kept by its own signal.
+    // undici’s timeouts are off, because `exchange` enforces one deadline for each request.
     headersTimeout: 0,
     bodyTimeout: 0,
   })
   return {
     async request(request) {
-      if (request.delayMs) await wait(Math.min(request.delayMs, most.timeoutMs))
+      if (request.delayMs) await wait(Math.min(request.delayMs, max.timeoutMs))
       if (isDemoUrl(request.url)) return answerDemo(request, demoSeed(demoMarket), clock.nowMs())
       const bounded = {
         ...request,
-        timeoutMs: Math.min(request.timeoutMs, most.timeoutMs),
-        maxBytes: Math.min(request.maxBytes, most.maxBytes),
+        timeoutMs: Math.min(request.timeoutMs, max.timeoutMs),
+        maxBytes: Math.min(request.maxBytes, max.maxBytes),
       }
       const { timeoutMs } = bounded
       const host = URL.canParse(request.url) ? new URL(request.url).host : undefined
-      if (host !== undefined) await rate.spread(host, TURN_MS)
-      const waitedMs = host === undefined ? 0 : await rate.pass(host, Math.max(timeoutMs, TURN_MS))
-      const leftMs = timeoutMs - Math.max(0, waitedMs - TURN_MS)
-      return exchange({ ...bounded, timeoutMs: leftMs }, { agent, clock, maxRedirects: most.maxRedirects })
+      if (host !== undefined) await limiter.spread(host, RATE_LIMIT_GRACE_MS)
+      const waitedMs = host === undefined ? 0 : await limiter.pass(host, Math.max(timeoutMs, RATE_LIMIT_GRACE_MS))
+      const leftMs = timeoutMs - Math.max(0, waitedMs - RATE_LIMIT_GRACE_MS)
+      return exchange({ ...bounded, timeoutMs: leftMs }, { agent, clock, maxRedirects: max.maxRedirects })
     },
     close: () => agent.destroy(),
   }

@@ -5,19 +5,19 @@ import type { Clock } from '../../world/clock'
 import type { HttpReply, HttpRequest } from '../../world/http'
 import { readableCodings, readBody } from './read-body'
 
-interface Means {
+interface ExchangeOptions {
   agent: Dispatcher
   clock: Clock
   maxRedirects: number
 }
 
-/** Made once: each error made notes where it was. */
-const over = new Error('The exchange is over.')
+/** The abort reason for finished requests. One instance is shared, because creating an `Error` captures a stack trace. */
+const FINISHED = new Error('The exchange is over.')
 
-/** One request with its redirects, under one deadline. Any complete reply is a reply, whatever its status. */
-export async function exchange(request: HttpRequest, means: Means): Promise<HttpReply> {
+/** Performs one HTTP request and follows its redirects, all under one deadline. A complete response is returned whatever its status. */
+export async function exchange(request: HttpRequest, options: ExchangeOptions): Promise<HttpReply> {
   const abort = new AbortController()
-  // A signal alone would not do: while a connection is being made or waited for, nobody listens to it.
+  // The deadline is also a promise, because undici ignores the abort signal while it is connecting or waiting for a connection.
   let timer: NodeJS.Timeout | undefined
   const deadline = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
@@ -26,17 +26,21 @@ export async function exchange(request: HttpRequest, means: Means): Promise<Http
     }, request.timeoutMs)
   })
   try {
-    return await Promise.race([follow(request, means, abort.signal), deadline])
+    return await Promise.race([followRedirects(request, options, abort.signal), deadline])
   } catch (error) {
-    throw explain(error, request, abort.signal.aborted)
+    throw toFault(error, request, abort.signal.aborted)
   } finally {
     clearTimeout(timer)
-    // A body that was not read to its end would keep its socket.
-    abort.abort(over)
+    // Aborting releases the socket of a response whose body was not read to the end.
+    abort.abort(FINISHED)
   }
 }
 
-async function follow(request: HttpRequest, { agent, clock, maxRedirects }: Means, signal: AbortSignal): Promise<HttpReply> {
+async function followRedirects(
+  request: HttpRequest,
+  { agent, clock, maxRedirects }: ExchangeOptions,
+  signal: AbortSignal,
+): Promise<HttpReply> {
   let url = checkUrl(request.url)
   let { method, body } = request
   const codings = readableCodings(request.headers['accept-encoding'] ?? 'gzip')
@@ -80,7 +84,10 @@ function checkUrl(text: string): URL {
   return url
 }
 
-/** Where a reply sends us, if anywhere. Another host would be one the owner never signed for, so it is refused. */
+/**
+ * Returns the target of a redirect, or undefined if the response is not one. A redirect to another host is rejected, because the owner
+ * signed only for the original host.
+ */
 function redirectOf(status: number, location: string | undefined, from: URL): URL | undefined {
   if (![301, 302, 303, 307, 308].includes(status) || location === undefined) return undefined
   if (!URL.canParse(location, from)) throw redirectFault(`${from.host} redirects to something that is no URL.`)
@@ -109,10 +116,10 @@ function flatten(headers: Readonly<Record<string, string | string[] | undefined>
   return flat
 }
 
-function explain(error: unknown, { url, timeoutMs }: HttpRequest, isLate: boolean): Fault {
+function toFault(error: unknown, { url, timeoutMs }: HttpRequest, isTimedOut: boolean): Fault {
   for (let cause: unknown = error; cause instanceof Error; cause = cause.cause) if (cause instanceof Fault) return cause
   const host = URL.canParse(url) ? new URL(url).host : url
-  if (isLate) return timedOut(host, timeoutMs, error)
+  if (isTimedOut) return timedOut(host, timeoutMs, error)
   if (error instanceof errors.HeadersOverflowError)
     return new Fault('http_too_large', `${host} sent more than 16 KB of headers.`, { remedy: 'Use another source.', cause: error })
   if (isMalformed(error))
@@ -120,7 +127,7 @@ function explain(error: unknown, { url, timeoutMs }: HttpRequest, isLate: boolea
       remedy: 'Check the port and whether it wants https, or use another source.',
       cause: error,
     })
-  // Nothing was sent, and the same would not be sent again either.
+  // undici rejected the request before sending it, so a retry would fail in the same way.
   if (error instanceof errors.InvalidArgumentError)
     return new Fault('bad_input', `The request to ${host} cannot be sent: ${error.message}.`, {
       remedy: 'Check its headers: a secret’s value may hold a line end.',

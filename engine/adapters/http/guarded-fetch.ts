@@ -1,10 +1,13 @@
 import { Agent, request } from 'undici'
 import { type Exemption, guardedConnector, type Resolve } from './connector'
 
-/** More than any answer of a node has to be. */
+/** The limit on a response’s size. No legitimate response of a chain’s RPC node needs more. */
 const MAX_BYTES = 16_777_216
 
-/** A `fetch` for libraries that ask for one, under the same guard as requests of workers. It sends texts and follows no redirect. */
+/**
+ * Creates a `fetch` behind the same SSRF guard as workers’ requests, for libraries that accept a custom `fetch`. It supports only GET and
+ * POST with string bodies, and does not follow redirects.
+ */
 export function guardedFetch(allow: Exemption = () => false, resolve?: Resolve): typeof fetch {
   const agent = new Agent({
     connect: guardedConnector(allow, resolve),

@@ -1,10 +1,13 @@
 import type { Socket } from 'node:net'
 import { type Exemption, guardedConnector, type Resolve } from './connector'
 
-/** Opens a plain connection to a host and port that are on the public internet, or let through. */
+/** Opens a plain TCP connection to a host and port that are public or exempt from the SSRF guard. */
 export type OpenSocket = (host: string, port: number) => Promise<Socket>
 
-/** Connections under the same guard as requests, for other protocols than HTTP. @throws {Fault} `http_refused_address`, or what the network says. */
+/**
+ * Creates TCP connections behind the same SSRF guard as HTTP requests, for other protocols such as SMTP.
+ * @throws {Fault} `http_refused_address`. Network errors are passed on unchanged.
+ */
 export function guardedSocket(allow: Exemption = () => false, resolve?: Resolve): OpenSocket {
   const connect = guardedConnector(allow, resolve)
   return (host, port) =>

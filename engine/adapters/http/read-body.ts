@@ -1,7 +1,11 @@
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib'
 import { Fault } from '../../../bricks/kit'
 
-/** Collects a body of at most `maxBytes`, before and after inflating it; the length that a reply to HEAD states is of no body. @throws {Fault} `http_too_large`, `http_encoding`. */
+/**
+ * Reads a response body as text. `maxBytes` applies both before and after decompression. Set `isBodiless` for a HEAD response, whose
+ * Content-Length describes a body that is not sent.
+ * @throws {Fault} `http_too_large`, `http_encoding`.
+ */
 export async function readBody(
   stream: AsyncIterable<Uint8Array>,
   headers: Readonly<Record<string, string>>,
@@ -19,7 +23,7 @@ export async function readBody(
   return decode(inflate(Buffer.concat(chunks, size), headers['content-encoding'] ?? '', maxBytes), headers['content-type'] ?? '')
 }
 
-/** The codings that HTTP knows (IANA’s registry). Servers also write a charset, a type or “none” there, which says nothing of how a body is packed. */
+/** The content codings in IANA’s registry. Other Content-Encoding values, such as a charset, a media type or “none”, are ignored. */
 const CODINGS = new Set(['gzip', 'x-gzip', 'deflate', 'br', 'compress', 'x-compress', 'zstd', 'dcb', 'dcz', 'exi', 'pack200-gzip'])
 
 const codingOf = (header: string): string =>
@@ -30,21 +34,21 @@ const codingOf = (header: string): string =>
     .filter((each) => CODINGS.has(each))
     .join(', ')
 
-/** Those that `inflate` unpacks. */
-const UNPACKED = new Set(['gzip', 'x-gzip', 'deflate', 'br', 'identity'])
+/** The content codings that `inflate` can decompress. */
+const SUPPORTED_CODINGS = new Set(['gzip', 'x-gzip', 'deflate', 'br', 'identity'])
 
-/** An Accept-Encoding header without the codings that cannot be unpacked here, unless it rules them out; gzip where none is left. */
+/** Removes unsupported codings from an Accept-Encoding header, except those that it forbids with `q=0`. Returns gzip if none is left. */
 export function readableCodings(header: string): string {
   const codings = header.split(',').map((each) => each.trim())
   const readable = codings.filter((each) => {
     const [name = '', weight = ''] = each.toLowerCase().split(/\s*;\s*/)
-    return name === '' || UNPACKED.has(name) || /^q=0(?:\.0*)?$/.test(weight)
+    return name === '' || SUPPORTED_CODINGS.has(name) || /^q=0(?:\.0*)?$/.test(weight)
   })
   return readable.length === codings.length ? header : readable.join(', ') || 'gzip'
 }
 
 function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
-  // The reply to HEAD names the encoding of a body that it does not have.
+  // A HEAD response has a Content-Encoding header but no body.
   if (bytes.length === 0) return bytes
   const limit = { maxOutputLength: maxBytes }
   const encoding = codingOf(header)
@@ -54,10 +58,10 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
         return bytes
       case 'gzip':
       case 'x-gzip':
-        // What does not begin as gzip does is not packed, whatever the server says.
+        // A body without gzip’s magic bytes is treated as uncompressed, regardless of the header.
         return bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes, limit) : bytes
       case 'deflate':
-        // By the standard a zlib stream; some servers send the bare one, whose first byte is never zlib’s.
+        // The standard requires a zlib stream, but some servers send raw deflate. The first byte distinguishes the two.
         return ((bytes[0] ?? 8) & 0x0f) === 8 ? inflateSync(bytes, limit) : inflateRawSync(bytes, limit)
       case 'br':
         return brotliDecompressSync(bytes, limit)
@@ -69,9 +73,9 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
   throw badEncoding(`The reply is packed as “${encoding}”, which is not supported.`)
 }
 
-/** Text in the charset that its byte-order mark tells, else the one the reply names, else UTF-8. The mark is dropped. */
+/** Decodes text in the charset of its byte-order mark, else that of the Content-Type header, else UTF-8. The mark is removed. */
 function decode(bytes: Buffer, contentType: string): string {
-  const charset = markOf(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1] ?? 'utf-8'
+  const charset = charsetFromBom(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1] ?? 'utf-8'
   try {
     return new TextDecoder(charset, { fatal: true }).decode(bytes)
   } catch (cause) {
@@ -79,7 +83,7 @@ function decode(bytes: Buffer, contentType: string): string {
   }
 }
 
-function markOf(bytes: Buffer): string | undefined {
+function charsetFromBom(bytes: Buffer): string | undefined {
   if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) return 'utf-8'
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le'
   return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : undefined
