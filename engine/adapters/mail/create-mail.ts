@@ -1,20 +1,20 @@
 import type { Socket } from 'node:net'
 import { Fault, type Host, type MailRequest } from '../../../bricks/kit'
 
-const longestMs = 30_000
+const MAX_TIMEOUT_MS = 30_000
 
-/** Sends mail over connections that `open` makes, so that its guard decides where they may lead. */
+/** Creates the SMTP client that bricks send mail with. All connections come from `open`, so that its SSRF guard applies to mail too. */
 export function createMail({ open }: { open(host: string, port: number): Promise<Socket> }): Host['mail'] {
   return {
     async send(message) {
-      const { host, port } = placeOf(message.server)
-      const timeoutMs = Math.min(message.timeoutMs, longestMs)
-      // Few workflows send mail; the others need not hold its code.
+      const { host, port } = parseServer(message.server)
+      const timeoutMs = Math.min(message.timeoutMs, MAX_TIMEOUT_MS)
+      // nodemailer is loaded lazily, because few workflows send mail.
       const [{ createTransport }, { default: addresses }] = await Promise.all([
         import('nodemailer'),
         import('nodemailer/lib/addressparser'),
       ])
-      const from = senderIn(addresses(message.from), message.from)
+      const from = singleSender(addresses(message.from), message.from)
       let socket: Socket | undefined
       const transport = createTransport({
         host,
@@ -42,7 +42,7 @@ export function createMail({ open }: { open(host: string, port: number): Promise
         const { to, subject, text, messageId } = message
         await transport.sendMail({ from, to: [...to], subject, text, messageId })
       } catch (error) {
-        throw explain(error, message)
+        throw toFault(error, message)
       } finally {
         clearTimeout(timer)
         transport.close()
@@ -52,15 +52,18 @@ export function createMail({ open }: { open(host: string, port: number): Promise
   }
 }
 
-function placeOf(server: string): { host: string; port: number } {
+function parseServer(server: string): { host: string; port: number } {
   const [, host = '', port = ''] = /^(.+):(\d{1,5})$/.exec(server) ?? []
   if (host === '')
     throw new Fault('mail_refused', `“${server}” names no mail server.`, { remedy: 'Write host and port, such as smtp.example.com:587.' })
   return { host: host.replace(/^\[|\]$/g, ''), port: Number(port) }
 }
 
-/** The one address that a sender names. A list or a group would put another into the envelope than people read. */
-function senderIn(found: readonly { name: string; address?: string | undefined }[], text: string): { name: string; address: string } {
+/**
+ * Returns the single address in a From value. A list or a group is rejected, because the envelope sender could then differ from the one
+ * that recipients see.
+ */
+function singleSender(found: readonly { name: string; address?: string | undefined }[], text: string): { name: string; address: string } {
   const [{ name, address } = { name: '' }, ...more] = found
   if (address && more.length === 0) return { name, address }
   throw new Fault('mail_refused', `The sender ${JSON.stringify(text.slice(0, 100))} is not one address.`, {
@@ -68,7 +71,7 @@ function senderIn(found: readonly { name: string; address?: string | undefined }
   })
 }
 
-function explain(error: unknown, { server }: MailRequest): Fault {
+function toFault(error: unknown, { server }: MailRequest): Fault {
   for (let cause: unknown = error; cause instanceof Error; cause = cause.cause) if (cause instanceof Fault) return cause
   const { responseCode, message } =
     error instanceof Error ? { responseCode: undefined, ...error, message: error.message } : { responseCode: 0, message: String(error) }
