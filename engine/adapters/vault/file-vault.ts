@@ -15,48 +15,54 @@ const keysSchema = z.object({
   instance: z.string().min(1),
   rosterSeed: key,
   rosterSize: z.int().min(31),
-  /** Every worker’s key follows from it. */
+  /** The seed from which every worker’s private key is derived. */
   workerSeed: key,
   registrars: z.array(key).min(1),
-  /** Pays gas. */
+  /** The private key of the account that pays for gas. */
   relayer: key,
-  /** Deploys the contracts on local chains. */
+  /** The private key that deploys the contracts. */
   deployer: key,
-  /** May pause the anchor, and nothing else. */
+  /** The private key whose only permission is to pause the anchor. */
   pauser: key,
-  /** Of the database role that worker code uses. */
+  /** The password of the database role that worker code uses. */
   workersPassword: z.string().min(16),
-  /** Seal the owners’ secrets: the first does, older ones still open. Absent in files made before there were secrets. */
+  /** The keys that encrypt owners’ secrets. The first one encrypts; older ones only decrypt. Absent in key files of early releases. */
   secretsKeys: z.array(key).min(1).optional(),
-  /** One for each restore, open until a start. Workers believe it here, where nobody who can only write to the database can put it. */
+  /**
+   * One entry for each restore from a backup, open until the restored installation first starts. Workers trust these entries because they
+   * are in the key file, where an attacker with write access to the database cannot forge them.
+   */
   gaps: z.array(z.object({ fromMs: z.int(), toMs: z.int(), terms: z.record(z.string(), z.int()), isOpen: z.boolean() })).optional(),
 })
 
 export type Keys = z.output<typeof keysSchema>
 
-/** A vault with what only the set-up of an installation needs. */
+/** A `Vault` that also exposes the raw contents of the key file, which only the installation’s setup needs. */
 export interface FileVault extends Vault {
   readonly keys: Keys
 }
 
-const secret = (): Hex => bytesToHex(randomBytes(32))
+const randomKey = (): Hex => bytesToHex(randomBytes(32))
 
-function freshKeys(): Keys {
+function generateKeys(): Keys {
   return {
     instance: `phat-${randomBytes(4).toString('hex')}`,
-    rosterSeed: secret(),
+    rosterSeed: randomKey(),
     rosterSize: defaultRosterSize,
-    workerSeed: secret(),
-    registrars: [secret(), secret(), secret()],
-    relayer: secret(),
-    deployer: secret(),
-    pauser: secret(),
+    workerSeed: randomKey(),
+    registrars: [randomKey(), randomKey(), randomKey()],
+    relayer: randomKey(),
+    deployer: randomKey(),
+    pauser: randomKey(),
     workersPassword: randomBytes(24).toString('hex'),
-    secretsKeys: [secret()],
+    secretsKeys: [randomKey()],
   }
 }
 
-/** Opens the installation’s keys in `dir`, and makes them the first time. The relayer’s key may come from `PHAT_RELAYER_KEY` instead. */
+/**
+ * Opens the key file `keys.json` in `dir`, generating it on first use unless `create` is false. `PHAT_RELAYER_KEY` overrides the relayer’s
+ * key.
+ */
 export function openVault(dir: string, { create = true }: { create?: boolean } = {}): FileVault {
   const file = path.join(dir, 'keys.json')
   if (!existsSync(file)) {
@@ -64,23 +70,26 @@ export function openVault(dir: string, { create = true }: { create?: boolean } =
       throw new Fault('vault_missing', `There are no keys at ${file}.`, { remedy: 'Run npx phat start once: it makes them.' })
     }
     mkdirSync(dir, { recursive: true })
-    writeKeys(file, freshKeys())
+    writeKeys(file, generateKeys())
   }
   const keys = readKeys(file)
-  if (create && !keys.secretsKeys) writeKeys(file, { ...keys, secretsKeys: [secret()] })
+  if (create && !keys.secretsKeys) writeKeys(file, { ...keys, secretsKeys: [randomKey()] })
   return vaultOf(keys, secretsOf(dir))
 }
 
-/** Puts a new key for secrets before the one in use, and forgets older ones. False when the environment gives the keys. */
+/**
+ * Rotates the key that encrypts secrets: adds a new key, keeps the previous one for decryption and drops all older ones. Returns false, and
+ * changes nothing, when the keys come from `PHAT_SECRETS_KEY`.
+ */
 export function rotateSecretsKey(dir: string): boolean {
   if (secretKeysFromEnv()) return false
   const file = path.join(dir, 'keys.json')
   const keys = readKeys(file)
-  writeKeys(file, { ...keys, secretsKeys: [secret(), ...(keys.secretsKeys ?? []).slice(0, 1)] })
+  writeKeys(file, { ...keys, secretsKeys: [randomKey(), ...(keys.secretsKeys ?? []).slice(0, 1)] })
   return true
 }
 
-/** Writes down that the installation was restored from a backup. */
+/** Records in the key file that the installation was restored from a backup, as a new open `Gap`. */
 export function noteRestore(dir: string, gap: Gap): void {
   closeGap(dir, gap.toMs)
   const file = path.join(dir, 'keys.json')
@@ -88,7 +97,10 @@ export function noteRestore(dir: string, gap: Gap): void {
   writeKeys(file, { ...keys, gaps: [...(keys.gaps ?? []), { ...gap, isOpen: true }] })
 }
 
-/** The original may go on until its copy first starts. Later starts change nothing. */
+/**
+ * Ends the open `Gap` at `toMs`. It is called when a restored installation starts, because the original may have kept running until then.
+ * Later calls change nothing.
+ */
 export function closeGap(dir: string, toMs: number): void {
   const file = path.join(dir, 'keys.json')
   const keys = readKeys(file)
@@ -97,7 +109,7 @@ export function closeGap(dir: string, toMs: number): void {
 }
 
 function writeKeys(file: string, keys: Keys) {
-  // Written whole under another name first: half a key file would be worse than none.
+  // Write to a temporary file and rename it, so that a crash cannot leave a partial key file.
   writeFileSync(`${file}.new`, `${JSON.stringify(keys, null, 2)}\n`, { mode: 0o600, flush: true })
   chmodSync(`${file}.new`, 0o600)
   renameSync(`${file}.new`, file)
@@ -114,7 +126,7 @@ function readKeys(file: string): Keys {
   }
 }
 
-/** A vault over keys that are known. */
+/** Creates a vault from keys that are already in memory. */
 export function vaultOf(keys: Keys, secrets: SecretVault = secretVault(() => keys.secretsKeys ?? [])): FileVault {
   const seed = hexToBytes(keys.workerSeed)
   const workers = new Map<number, Signer>()
@@ -130,7 +142,7 @@ export function vaultOf(keys: Keys, secrets: SecretVault = secretVault(() => key
     worker(index) {
       const known = workers.get(index)
       if (known) return known
-      // keccak256(seed ‖ index): a random oracle over a secret, so that one worker’s key tells nothing about another’s.
+      // A worker’s key is keccak256(seed ‖ index). The seed is secret, so one worker’s key reveals nothing about another’s.
       const input = new Uint8Array(36)
       input.set(seed)
       new DataView(input.buffer).setUint32(32, index)

@@ -7,16 +7,16 @@ import { Fault } from '../../../bricks/kit'
 import type { SecretVault } from '../../world'
 import { keyIdOf, seal, unseal } from './sealing'
 
-/** Keys for secrets as 0x-hex, the one that seals first; older ones still open. */
+/** Returns the keys for secrets as 0x-hex. The first key encrypts; the others are older keys that only decrypt. */
 export type ReadSecretKeys = () => readonly `0x${string}`[]
 
-/** A 32-byte key as people write it: hex, with or without 0x. */
+/** Parses a 32-byte key in hex, with or without the 0x prefix. Returns undefined if the text is not such a key. */
 function readKey(text: string): `0x${string}` | undefined {
   const key = text.trim().toLowerCase().replace(/^0x/, '')
   return /^[0-9a-f]{64}$/.test(key) ? `0x${key}` : undefined
 }
 
-/** The relayer’s key, where the environment gives one. @throws {Fault} `settings_invalid`, which does not repeat it. */
+/** Reads the relayer’s key from `PHAT_RELAYER_KEY`, if set. @throws {Fault} `settings_invalid`, whose message omits the value. */
 export function relayerKeyFromEnv(env: NodeJS.ProcessEnv = process.env): `0x${string}` | undefined {
   if (!env.PHAT_RELAYER_KEY) return undefined
   const key = readKey(env.PHAT_RELAYER_KEY)
@@ -26,7 +26,7 @@ export function relayerKeyFromEnv(env: NodeJS.ProcessEnv = process.env): `0x${st
   })
 }
 
-/** Keys that the environment gives instead of the key file, separated by commas; undefined when it gives none. */
+/** Reads the comma-separated keys in `PHAT_SECRETS_KEY`, which override those in the key file. Returns undefined if it is not set. */
 export function secretKeysFromEnv(env: NodeJS.ProcessEnv = process.env): `0x${string}`[] | undefined {
   const text = env.PHAT_SECRETS_KEY?.trim()
   if (!text) return undefined
@@ -41,7 +41,7 @@ export function secretKeysFromEnv(env: NodeJS.ProcessEnv = process.env): `0x${st
 
 const fileSchema = z.looseObject({ secretsKeys: z.array(z.templateLiteral(['0x', z.string().regex(/^[0-9a-f]{64}$/)])).optional() })
 
-/** Seals and opens secrets with the keys in `dir`, or those of `PHAT_SECRETS_KEY`; looks at no other key. */
+/** Creates the `SecretVault` from `PHAT_SECRETS_KEY`, or else from the key file in `dir`. It uses none of that file’s other keys. */
 export const secretsOf = (dir: string): SecretVault => {
   const file = path.join(dir, 'keys.json')
   return secretVault(
@@ -50,18 +50,18 @@ export const secretsOf = (dir: string): SecretVault => {
   )
 }
 
-/** Seals and opens secrets. Keys are read anew at each use, so that a rotation by another process counts at once. */
+/** Creates a `SecretVault`. The keys are read again on every use, so a rotation by another process takes effect immediately. */
 export function secretVault(read: ReadSecretKeys): SecretVault {
   const keys = () => read().map((key) => hexToBytes(key))
-  const first = () => {
+  const currentKey = () => {
     const [key] = keys()
     if (key) return key
     throw new Fault('vault_missing', 'There is no key for secrets.', { remedy: 'Run npx phat start once: it makes one.' })
   }
   return {
-    seal: (value, place) => seal(value, place, first()),
+    seal: (value, place) => seal(value, place, currentKey()),
     open: (secret) => unseal(secret, keys()),
-    isCurrent: ({ keyId }) => keyIdOf(first()) === keyId,
+    isCurrent: ({ keyId }) => keyIdOf(currentKey()) === keyId,
     authenticate: (text) => keys().map((key) => createHmac('sha256', key).update('phat.owner-session/1\n').update(text).digest('hex')),
   }
 }
