@@ -2,23 +2,23 @@ import { admitDueRuns } from '../../schedule/admit'
 import type { Turn } from '../../schedule/turn'
 import type { Scheduled, ScheduleWorld } from './schedule-of'
 
-/** Runs under way in all engines from which on schedules wait, unless told otherwise. */
-const usualRunsAtOnce = 500
+/** The default of `PHAT_RUNS_AT_ONCE`: the number of concurrent runs across all engines above which scheduled runs are queued. */
+const DEFAULT_MAX_CONCURRENT_RUNS = 500
 
-/** A due time with what its deployment wants. */
+/** A deployment that is due, with the `Turn` that says which due time to run or skip. */
 export interface Look extends Scheduled {
   turn: Turn
 }
 
-/** How long a deployment’s schedule takes from this due time to the next, ms. */
+/** Returns the interval between this due time and the deployment’s next one, in ms. */
 export const periodOf = ({ turn }: Pick<Look, 'turn'>): number => (turn.nextMs ?? Number.POSITIVE_INFINITY) - turn.dueMs
 
-/** Chooses among runs that may begin those for which there is room; the others wait, and the log says so. */
-export function chooseStarting(world: ScheduleWorld, looks: readonly Look[], underWay: number): Set<Look> {
-  const most = world.runsAtOnce ?? usualRunsAtOnce
+/** Admission control: selects the due runs that fit under the concurrency limit, and logs if others have to wait. */
+export function chooseStarting(world: ScheduleWorld, looks: readonly Look[], activeRuns: number): Set<Look> {
+  const limit = world.runsAtOnce ?? DEFAULT_MAX_CONCURRENT_RUNS
   const claims = looks.map((look) => ({ look, ...look.cursor }))
-  const starting = new Set(admitDueRuns(claims, most - underWay, world.clock.nowMs()).map(({ look }) => look))
+  const starting = new Set(admitDueRuns(claims, limit - activeRuns, world.clock.nowMs()).map(({ look }) => look))
   if (starting.size < looks.length)
-    world.log(`Deployments that are due wait for room: PHAT_RUNS_AT_ONCE allows ${most} runs under way. Each gets its turns by its stake.`)
+    world.log(`Deployments that are due wait for room: PHAT_RUNS_AT_ONCE allows ${limit} runs under way. Each gets its turns by its stake.`)
   return starting
 }

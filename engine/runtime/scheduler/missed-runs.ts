@@ -2,7 +2,7 @@ import { MAX_MISSED } from '../../schedule/due'
 import type { Turn } from '../../schedule/turn'
 import type { Skip } from '../runs/new-run'
 
-/** What a run says of due times before it that did not run. */
+/** Returns the note, shown on a run, that says how many earlier due times were missed. Empty if none were. */
 export function missedNote({ missed, wasDown }: Pick<Turn, 'missed' | 'wasDown'>): string {
   if (missed === 0) return ''
   const times = missed === 1 ? 'One earlier due time' : `${missed}${missed === MAX_MISSED ? ' or more' : ''} earlier due times`
@@ -28,7 +28,7 @@ const reasons: Record<NonNullable<Turn['lost']>, Skip> = {
   },
 }
 
-/** Why a due time does not run, with those before it. */
+/** Returns the reason for skipping a due time, including the note about earlier missed ones. */
 export function whyLost(lost: NonNullable<Turn['lost']>, turn: Turn): Skip {
   const why = reasons[lost]
   return { ...why, reason: [why.reason, missedNote(turn)].filter(Boolean).join(' ') }

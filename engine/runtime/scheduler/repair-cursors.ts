@@ -1,17 +1,17 @@
 import { inBatches } from '../async/in-batches'
 import { readSchedules, type ScheduleWorld } from './schedule-of'
 
-/** Clocks of several machines may differ by as much, ms. */
-const skewMs = 10_000
-const maxBatchSize = 5_000
+/** The clock skew that is tolerated between machines. */
+const MAX_CLOCK_SKEW_MS = 10_000
+const MAX_BATCH_SIZE = 5_000
 
 /**
- * Brings back cursors that were moved by a clock that was ahead: they stand at the next due time after that, which may be days from now. What was
- * started meanwhile is not started again.
+ * Resets schedule cursors that were advanced by an engine whose clock was ahead. Such a cursor may point days into the future and would
+ * stall its schedule until then. Due times that already have a run are not run again.
  */
 export async function repairCursors(world: ScheduleWorld): Promise<void> {
   const nowMs = world.clock.nowMs()
-  const ahead = await world.store.movedAfter(nowMs + skewMs, maxBatchSize)
+  const ahead = await world.store.movedAfter(nowMs + MAX_CLOCK_SKEW_MS, MAX_BATCH_SIZE)
   const all = await readSchedules(world, ahead, ({ cursor: { deployment, version, nextMs: seenMs }, trigger }) => ({
     deployment,
     version,
@@ -19,18 +19,18 @@ export async function repairCursors(world: ScheduleWorld): Promise<void> {
     nextMs: trigger.next(nowMs),
     runs: [],
   }))
-  let mended = 0
+  let repaired = 0
   let latestMs = 0
   for (const moves of inBatches(all)) {
     const moved = new Set(await world.store.moveCursors(moves, nowMs))
     for (const { deployment, seenMs, nextMs } of moves) {
       if (!moved.has(deployment) || nextMs === null || seenMs <= nextMs) continue
-      mended++
+      repaired++
       latestMs = Math.max(latestMs, seenMs)
     }
   }
-  if (mended === 0) return
-  const schedules = mended === 1 ? 'One schedule stood' : `${mended} schedules stood`
+  if (repaired === 0) return
+  const schedules = repaired === 1 ? 'One schedule stood' : `${repaired} schedules stood`
   world.log(
     `An engine’s clock was ahead. ${schedules} still because of that, until ${new Date(latestMs).toISOString()} at most, and go on now.`,
   )

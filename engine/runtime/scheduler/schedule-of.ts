@@ -7,47 +7,50 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { type BundleStart, readStart, requireTrigger } from '../runs/bundle-start'
 import type { RuntimeWorld } from '../world'
 
-/** What the schedule reaches. */
+/** The dependencies of the scheduler. */
 export type ScheduleWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'catalogue' | 'log' | 'runsAtOnce'>
 
-/** How long schedules are worked out in one go, ms. */
-const sliceMs = 20
+/** How long `readSchedules` may block the event loop before it yields. */
+const TIME_SLICE_MS = 20
 
 const starts = createLruCachePerWorld<Promise<BundleStart>>(10_000)
 
-/** How the runs of a bundle start, read once. */
+/** Returns a bundle’s `BundleStart`, from an LRU cache. */
 const startOf = ({ store, catalogue }: ScheduleWorld, bundleId: string): Promise<BundleStart> =>
   starts(store).once(bundleId, async () => readStart(await store.bundleText(bundleId), bundleId, catalogue))
 
-/** Where a deployment’s schedule stands, with its trigger. */
+/** A deployment’s schedule cursor together with its trigger. */
 export interface Scheduled {
   cursor: DueCursor
   trigger: Trigger
-  /** Its runs must follow one another. */
+  /** Whether the deployment’s runs must not overlap. */
   exclusive: boolean
 }
 
-/** Works out something for each cursor by its trigger. One whose schedule cannot be followed is named and left out, so that it holds up no other. */
+/**
+ * Loads the trigger of each cursor and maps it with `compute`. A deployment whose schedule cannot be evaluated is logged and omitted, so
+ * that it does not block the others.
+ */
 export async function readSchedules<T>(
   world: ScheduleWorld,
   cursors: readonly DueCursor[],
-  workOut: (scheduled: Scheduled) => T,
+  compute: (scheduled: Scheduled) => T,
 ): Promise<T[]> {
   const found: T[] = []
   let sinceMs = performance.now()
   for (const batch of inBatches(cursors)) {
-    // Read side by side; one that fails says so below.
+    // Load the bundles concurrently to fill the cache. Failures are logged in the loop below.
     await Promise.allSettled(batch.map(({ bundleId }) => startOf(world, bundleId)))
     for (const cursor of batch) {
-      // The due times of a whole night take a while, and others need this thread.
-      if (performance.now() - sinceMs > sliceMs) {
+      // Yield to the event loop, because catching up on hours of due times takes a while.
+      if (performance.now() - sinceMs > TIME_SLICE_MS) {
         await setImmediate()
         sinceMs = performance.now()
       }
       const { deployment, bundleId } = cursor
       try {
         const { exclusive, triggerFor } = await startOf(world, bundleId)
-        found.push(workOut({ cursor, exclusive, trigger: requireTrigger(triggerFor(deployment)) }))
+        found.push(compute({ cursor, exclusive, trigger: requireTrigger(triggerFor(deployment)) }))
       } catch (error) {
         world.log(`The schedule of ${deployment} cannot be followed: ${Fault.from(error).message}`, { deployment })
       }

@@ -11,26 +11,30 @@ import { chooseStarting, type Look, periodOf } from './capacity'
 import { missedNote, whyLost } from './missed-runs'
 import { readSchedules, type ScheduleWorld } from './schedule-of'
 
-/** A time at which a deployment’s trigger looks whether to wake its committee. */
+/** A due check of a trigger that first tests a condition, and starts a run only if the condition holds. See `checkWake`. */
 export interface DueWake {
   deployment: Hex
   version: number
   trigger: Trigger
   exclusive: boolean
   dueMs: number
-  /** What its last check remembered. */
+  /** The state that the previous check stored. */
   state: Value
 }
 
-/** Due times looked at in one go; what is beyond is looked at right after. */
-const maxBatchSize = 5_000
-/** When to look again at what could not be handled, ms: there is no room, its last run is under way, or another process has it. */
-const againMs = 1_000
+/** The maximum number of due deployments read in one tick. If there are more, the next tick follows immediately. */
+const MAX_BATCH_SIZE = 5_000
+/**
+ * The retry delay for a due time that could not be handled: capacity was exhausted, the deployment’s previous run is still active, or
+ * another process moved the cursor first.
+ */
+const RETRY_MS = 1_000
 
 /**
- * Starts what has become due, each due time once among all processes. A trigger that only wakes is not started but handed to `onWake`, at the
- * newest of its times. `sinceMs`: since when this engine has looked without a break; what was due before was missed. Returns when to look again,
- * Unix ms; null when nothing is scheduled.
+ * One pass of the scheduler: creates a run for each due deployment and advances its cursor. Cursors move by compare-and-swap, so each due
+ * time is handled once across all processes. A trigger with a `wake` check gets no run; its newest due time goes to `onWake` instead.
+ * `sinceMs` is the time since which this engine has been ticking without interruption; earlier due times count as missed. Returns the time
+ * of the next tick in Unix ms, or null if nothing is scheduled.
  */
 export async function tick(
   world: ScheduleWorld,
@@ -38,64 +42,67 @@ export async function tick(
   sinceMs = world.clock.nowMs(),
 ): Promise<number | null> {
   const nowMs = world.clock.nowMs()
-  const { cursors, looks, nextMs, underWay } = await lookAtDue(world, nowMs, sinceMs)
-  const beginning = looks.filter(mayBegin)
-  const starting = chooseStarting(world, beginning, underWay)
-  const together = [...starting].filter(({ trigger }) => !trigger.punctual).length
-  const waiting = beginning.filter((look) => !starting.has(look))
-  const handled = looks.filter((look) => starting.has(look) || (!mayBegin(look) && !mustFollow(look)))
+  const { cursors, looks, nextMs, underWay } = await loadDue(world, nowMs, sinceMs)
+  const candidates = looks.filter(startsRun)
+  const starting = chooseStarting(world, candidates, underWay)
+  const staggered = [...starting].filter(({ trigger }) => !trigger.punctual).length
+  const waiting = candidates.filter((entry) => !starting.has(entry))
+  const handled = looks.filter((entry) => starting.has(entry) || (!startsRun(entry) && !waitsForPreviousRun(entry)))
 
   const times = [nextMs]
-  if (handled.length < cursors.length) times.push(nowMs + againMs)
-  for (const batch of inBatches(waiting.filter(isNew))) {
+  if (handled.length < cursors.length) times.push(nowMs + RETRY_MS)
+  for (const batch of inBatches(waiting.filter(isWaitUnrecorded))) {
     await world.store.moveCursors(
-      batch.map((look) => putOff(look, nowMs)),
+      batch.map((entry) => markWaiting(entry, nowMs)),
       nowMs,
     )
   }
   for (const batch of inBatches(handled)) {
-    const moves = batch.map((look) => moveOf(look, nowMs, together))
+    const moves = batch.map((entry) => moveOf(entry, nowMs, staggered))
     const moved = new Set(await world.store.moveCursors(moves, nowMs))
-    if (cursors.length === maxBatchSize && moved.size > 0) times.push(nowMs + 1)
-    for (const { deployment, nextMs: after } of moves) times.push(moved.has(deployment) ? after : nowMs + againMs)
+    if (cursors.length === MAX_BATCH_SIZE && moved.size > 0) times.push(nowMs + 1)
+    for (const { deployment, nextMs: after } of moves) times.push(moved.has(deployment) ? after : nowMs + RETRY_MS)
     if (moves.some(({ deployment, runs }) => runs.length > 0 && moved.has(deployment))) crashAfter('run.due')
-    for (const look of batch) if (look.trigger.wake && moved.has(look.cursor.deployment)) onWake(wakeOf(look))
+    for (const entry of batch) if (entry.trigger.wake && moved.has(entry.cursor.deployment)) onWake(wakeOf(entry))
   }
   return earliest(times)
 }
 
-/** What is due. Those that lost a turn for want of room get it written down first: they have a claim beside those that have just become due. */
-async function lookAtDue(
+/**
+ * Loads the due deployments. Due times that were missed for lack of capacity are first stored as skipped and the list is reloaded, so that
+ * those deployments compete for capacity with the ones that have just become due.
+ */
+async function loadDue(
   world: ScheduleWorld,
   nowMs: number,
   sinceMs: number,
 ): Promise<Awaited<ReturnType<Store['due']>> & { looks: Look[] }> {
-  const due = await world.store.due(nowMs, maxBatchSize)
+  const due = await world.store.due(nowMs, MAX_BATCH_SIZE)
   const looks = await readSchedules(world, due.cursors, (one): Look => ({ ...one, turn: turnOf(one.trigger, one.cursor, nowMs, sinceMs) }))
   let moved = 0
   for (const batch of inBatches(looks.filter(({ turn }) => turn.lost === 'crowded'))) {
-    const moves = batch.map((look) => moveOf(look, nowMs, 0))
+    const moves = batch.map((entry) => moveOf(entry, nowMs, 0))
     moved += (await world.store.moveCursors(moves, nowMs)).length
   }
-  return moved > 0 ? lookAtDue(world, nowMs, sinceMs) : { ...due, looks }
+  return moved > 0 ? loadDue(world, nowMs, sinceMs) : { ...due, looks }
 }
 
 const earliest = (times: readonly (number | null)[]): number | null =>
-  times.reduce((least, time) => (least === null || (time !== null && time < least) ? time : least), null)
+  times.reduce((min, time) => (min === null || (time !== null && time < min) ? time : min), null)
 
-/** Whether a run begins, which needs room. */
-const mayBegin = ({ cursor, trigger, exclusive, turn }: Look): boolean =>
+/** Whether this due time would start a run, and therefore needs capacity. */
+const startsRun = ({ cursor, trigger, exclusive, turn }: Look): boolean =>
   !trigger.wake && turn.lost === null && !(exclusive && cursor.isBusy)
 
-/** Whether it waits for the last run, because it is to run in any case. */
-const mustFollow = ({ cursor, trigger, exclusive, turn }: Look): boolean =>
+/** Whether this due time must wait for the previous run to end: it is a catch-up run, which may not be skipped. */
+const waitsForPreviousRun = ({ cursor, trigger, exclusive, turn }: Look): boolean =>
   exclusive && cursor.isBusy && turn.lost === null && isMadeUp(trigger, turn)
 
-/** Whether it is not written down yet that this due time waits. */
-const isNew = ({ cursor }: Look): boolean => cursor.waitsMs === null || cursor.lastMs < cursor.nextMs
+/** Whether the cursor does not yet record that this due time is waiting for capacity. */
+const isWaitUnrecorded = ({ cursor }: Look): boolean => cursor.waitsMs === null || cursor.lastMs < cursor.nextMs
 
-/** Leaves a cursor where it is, and writes down since when it waits. */
-const putOff = ({ cursor: { deployment, version, nextMs, waitsMs } }: Look, nowMs: number): CursorMove => ({
+/** Builds a cursor update that keeps the due time and records since when it has been waiting. */
+const markWaiting = ({ cursor: { deployment, version, nextMs, waitsMs } }: Look, nowMs: number): CursorMove => ({
   deployment,
   version,
   seenMs: nextMs,
@@ -113,18 +120,18 @@ const wakeOf = ({ cursor, trigger, exclusive, turn }: Look): DueWake => ({
   state: cursor.wakeState,
 })
 
-function moveOf(look: Look, nowMs: number, together: number): CursorMove {
-  const { cursor, trigger, exclusive, turn } = look
+function moveOf(entry: Look, nowMs: number, staggered: number): CursorMove {
+  const { cursor, trigger, exclusive, turn } = entry
   const { deployment, version } = cursor
   const { dueMs, nextMs, lost } = turn
   const move = { deployment, version, seenMs: cursor.nextMs, nextMs }
   if (trigger.wake) return { ...move, runs: [] }
   const triggerKey = scheduledKey(trigger.brick, dueMs)
   const start = { deployment, version, triggerKey, input: trigger.input(dueMs), dueMs, atMs: nowMs }
-  // Who lost its turn for want of room has waited since then.
+  // A deployment that missed a due time for lack of capacity keeps its waiting time, and with it its priority.
   if (lost) return { ...move, waitsMs: lost === 'crowded' ? cursor.waitsMs : null, runs: [skippedRun(start, whyLost(lost, turn))] }
-  const delayMs = trigger.punctual ? 0 : startDelay(deployment, together, periodOf(look))
+  const delayMs = trigger.punctual ? 0 : startDelay(deployment, staggered, periodOf(entry))
   const run = newRun({ ...start, exclusive, reason: missedNote(turn), delayMs })
-  // One that is to run in any case waits for another that it meets.
+  // If another run is active, the skipped run is stored instead. A catch-up run has no such fallback, so it waits.
   return { ...move, runs: exclusive && !isMadeUp(trigger, turn) ? [run, skippedRun(start, underWay)] : [run] }
 }

@@ -6,14 +6,17 @@ import { newRun } from '../runs/new-run'
 import type { ScheduleWorld } from './schedule-of'
 import type { DueWake } from './tick'
 
-/** What became of a check. `asleep`: there was no reason to wake. `stale`: paused, redeployed or checked later meanwhile. `busy`: a run is under way. */
+/**
+ * The result of a wake check. `woken`: a run was created. `asleep`: the condition did not hold. `stale`: the deployment was paused or
+ * updated, or a later check was stored first. `busy`: another run is still active.
+ */
 export type WakeOutcome = 'woken' | 'asleep' | 'stale' | 'busy'
 
 /**
- * Makes one check, held to the trigger’s own hosts and limits, and starts the run it asks for. What it remembers and the run are written
- * together, each due time once: a process that dies before leaves the last state, from which the next check goes on. A run under way
- * leaves it too, so that the next check wakes again.
- * @throws {Fault} what the check meets outside.
+ * Runs a trigger’s wake check, restricted to the trigger’s own hosts and limits, and creates a run if the check requests one. The new state
+ * and the run are stored atomically, once per due time. After a crash, or while another run is active, the previous state is kept, so the
+ * next check fires again.
+ * @throws {Fault} if the check’s HTTP requests fail.
  */
 export async function checkWake(
   { store, clock, http }: Pick<ScheduleWorld, 'store' | 'clock'> & { http: Http },
@@ -21,12 +24,12 @@ export async function checkWake(
 ): Promise<WakeOutcome> {
   if (!trigger.wake) return 'asleep'
   const { permissions, limits, check } = trigger.wake
-  const outside = permitOnly(http, {
+  const restrictedHttp = permitOnly(http, {
     permissions: { hosts: [...(permissions.hosts ?? [])], chainsRead: [], gatewayTrust: false },
     limits: { requests: limits.requests ?? 0, bytes: limits.bytes ?? 0, timeMs: limits.timeMs ?? 0 },
   })
   const atMs = clock.nowMs()
-  const found = await check({ http: outside }, state, atMs)
+  const found = await check({ http: restrictedHttp }, state, atMs)
   const run = newRun({
     deployment,
     version,
@@ -37,32 +40,35 @@ export async function checkWake(
     exclusive,
     reason: found.reason,
   })
-  const kept = await store.keepWake({ deployment, version, dueMs, state: found.state, run: found.wake ? run : null })
-  return kept === 'kept' ? (found.wake ? 'woken' : 'asleep') : kept
+  const saved = await store.keepWake({ deployment, version, dueMs, state: found.state, run: found.wake ? run : null })
+  return saved === 'kept' ? (found.wake ? 'woken' : 'asleep') : saved
 }
 
-/** Runs checks beside the schedule, a few at once; what fails is said and tried again at the next due time. */
-export function createWaker(world: Pick<ScheduleWorld, 'store' | 'clock' | 'log'> & { http: Http }, atOnce = 8) {
+/**
+ * Creates a queue that runs wake checks in the background with limited concurrency. A failed check is logged, and the next due time acts as
+ * its retry.
+ */
+export function createWaker(world: Pick<ScheduleWorld, 'store' | 'clock' | 'log'> & { http: Http }, concurrency = 8) {
   const waiting: DueWake[] = []
   const busy = new Set<string>()
-  const under = new Set<Promise<void>>()
+  const running = new Set<Promise<void>>()
   let stopped = false
   const next = () => {
-    const wake = stopped || under.size >= atOnce ? undefined : waiting.shift()
+    const wake = stopped || running.size >= concurrency ? undefined : waiting.shift()
     if (!wake) return
     const done = checkWake(world, wake)
       .catch((error: Fault) => world.log(`The wake-up check of ${wake.deployment}: ${error.message}`, { deployment: wake.deployment }))
       .then(() => {
         busy.delete(wake.deployment)
-        under.delete(done)
+        running.delete(done)
         next()
       })
-    under.add(done)
+    running.add(done)
     next()
   }
   return {
     add(wake: DueWake) {
-      // A check that takes longer than the distance of two due times is not made twice at once.
+      // A deployment has at most one check queued or running, even if a check takes longer than its interval.
       if (busy.has(wake.deployment)) return
       busy.add(wake.deployment)
       waiting.push(wake)
@@ -70,7 +76,7 @@ export function createWaker(world: Pick<ScheduleWorld, 'store' | 'clock' | 'log'
     },
     async stop() {
       stopped = true
-      await Promise.all(under)
+      await Promise.all(running)
     },
   }
 }
