@@ -12,12 +12,12 @@ import { faultOf } from './own-fault'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
-/** How far the set’s time may lie ahead of a worker’s clock, ms. */
-const maxAheadMs = 30_000
+/** How far the agreed set’s time may be ahead of the worker’s clock. */
+const MAX_CLOCK_SKEW_MS = 30_000
 
 /**
- * Acts as one member: checks the proposed set, computes the outcome itself, binds itself to the set for this run and signs what follows.
- * What it signed before stands: asked again, about anything, it hands out the same signatures.
+ * Handles an attest request as one member: verifies the proposed set of observations, computes the outcome independently and signs it. The
+ * journal binds the worker to one set per run. A repeated request returns the stored signatures, and a different set is refused.
  */
 export async function attestAsMember(task: MemberTask, proposal: Agreement, world: MemberWorld): Promise<MemberAttestation[]> {
   const { run, worker } = task
@@ -25,7 +25,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, worl
   if (fault?.kind === 'crash') throw noAnswer()
   const { agreement, outcome, terms, bundle, trigger } = await followSet(task, proposal, world)
   const nowMs = world.clock.nowMs()
-  if (agreement.nowMs > nowMs + maxAheadMs) throw refuse('The set was observed later than now.')
+  if (agreement.nowMs > nowMs + MAX_CLOCK_SKEW_MS) throw refuse('The set was observed later than now.')
   if (agreement.nowMs + terms.validityMs < nowMs) throw refuse('The report would be out of date already.')
   if (trigger.watch) await bindSighting(task, trigger.watch, world)
 
@@ -36,7 +36,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, worl
     const place = { deployment: task.deployment.id, run: run.id, bundle: bundle.digest, setHash: agreement.setHash }
     return [...signed, equivocate(outcome, place, sign)].map((one) => ({ ...one, run: run.id, worker: worker.address }))
   }
-  // No signature leaves before the bind that it stands under is on disk.
+  // The journal stores which set was signed before any signature is returned, so a crash cannot lead to signing a second set.
   const { bound, standing } = await world.journal.sign(run.id, worker.address, agreement.setHash, signed, nowMs)
   crashAfter('worker.signed')
   if (bound === agreement.setHash) return standing
@@ -45,13 +45,13 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, worl
   })
 }
 
-/** What members sign about an outcome: the report of each slot, and how the run ends. */
+/** Returns the digests that a member signs for an outcome: one for how the run ends, and one for the report of each slot. */
 export const digestsOf = ({ reports, outcomeDigest }: Outcome): Pick<Attestation, 'slot' | 'digest'>[] => [
   { slot: OUTCOME_SLOT, digest: outcomeDigest },
   ...reports.map(({ slot, digest }) => ({ slot, digest })),
 ]
 
-/** What a member signs besides that says one thing here and another there: of the first report, or of how the run ended. */
+/** Fault injection: returns an extra signature that contradicts the first report, or the run’s outcome if there is no report. */
 function equivocate(
   outcome: Outcome,
   place: OutcomePlace,

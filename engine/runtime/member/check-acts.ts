@@ -3,31 +3,40 @@ import { refuse } from './refuse'
 import { verifyOwner } from './verify-terms'
 import type { MemberWorld } from './world'
 
-const maxKept = 5_000
+const MAX_CACHE_ENTRIES = 5_000
 
-/** What each worker was last found to have been shown: the journal is written to only when something is newer, and after a start. */
-const known = new WeakMap<object, Map<string, SeenActs>>()
+/** Caches the newest act nonces seen per deployment and worker, so that the journal is only written for a newer act or after a restart. */
+const caches = new WeakMap<object, Map<string, SeenActs>>()
 
-/** A worker looks at nothing for a deployment that its owner paused or closed, nor for an older act than one it was shown. @throws {Fault} `task_refused`. */
+/**
+ * Refuses a task if the owner has paused or closed the deployment, or if the task carries an older act than this worker has already seen
+ * (rollback protection).
+ * @throws {Fault} `task_refused`.
+ */
 export async function checkActs(task: MemberTask, world: MemberWorld): Promise<void> {
   const { deployment, worker, signedAct, newestAct } = task
   const { act } = newestAct
   await verifyOwner(act, newestAct, deployment, world)
   const shown = { act: act.nonce, terms: signedAct.act.nonce }
-  refuseOlder(task, await see(deployment.id, worker.address, shown, world))
+  refuseOlder(task, await recordSeenActs(deployment.id, worker.address, shown, world))
   if ('terms' in act && shown.terms < shown.act) throw refuse('The owner has signed newer terms for this deployment.')
   if (act.action === 'pause' || act.action === 'close') throw refuse(`The owner has ${act.action}d this deployment.`)
 }
 
-/** A worker takes no older act about a deployment than the newest that it was ever shown. @throws {Fault} `task_refused`. */
+/** Refuses a task whose newest act or terms are older than those in `seen`. @throws {Fault} `task_refused`. */
 export function refuseOlder({ signedAct, newestAct }: MemberTask, seen: SeenActs): void {
   if (newestAct.act.nonce < seen.act) throw refuse(`The owner has signed a newer act about this deployment, number ${seen.act}.`)
   if (signedAct.act.nonce < seen.terms) throw refuse('The owner has signed newer terms for this deployment.')
 }
 
-async function see(deployment: `0x${string}`, worker: `0x${string}`, shown: SeenActs, { journal, clock }: MemberWorld): Promise<SeenActs> {
-  const seen = known.get(journal) ?? new Map<string, SeenActs>()
-  known.set(journal, seen)
+async function recordSeenActs(
+  deployment: `0x${string}`,
+  worker: `0x${string}`,
+  shown: SeenActs,
+  { journal, clock }: MemberWorld,
+): Promise<SeenActs> {
+  const seen = caches.get(journal) ?? new Map<string, SeenActs>()
+  caches.set(journal, seen)
   const key = `${deployment}/${worker}`
   const last = seen.get(key)
   if (last && shown.act <= last.act && shown.terms <= last.terms) return last
@@ -35,6 +44,6 @@ async function see(deployment: `0x${string}`, worker: `0x${string}`, shown: Seen
   seen.delete(key)
   seen.set(key, newest)
   const oldest = seen.keys().next()
-  if (seen.size > maxKept && !oldest.done) seen.delete(oldest.value)
+  if (seen.size > MAX_CACHE_ENTRIES && !oldest.done) seen.delete(oldest.value)
   return newest
 }

@@ -6,7 +6,11 @@ import { refuse } from './refuse'
 import { drawnIndexes } from './verify-terms'
 import type { MemberWorld } from './world'
 
-/** The members are exactly those whom the epoch’s randomness draws by these terms, each with its own address. @throws {Fault} `task_refused`. */
+/**
+ * Verifies a committee by repeating the draw: its members must be exactly those that the epoch’s randomness selects under these terms, each
+ * with the correct address.
+ * @throws {Fault} `task_refused`.
+ */
 export async function checkDrawn(
   { epoch, randomness, epochBlock, draw, members }: Pick<DrawnSet, 'epoch' | 'randomness' | 'epochBlock' | 'draw' | 'members'>,
   terms: DeploymentTerms,

@@ -4,19 +4,19 @@ import { createLruCache } from '../async/lru-cache'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
-/** What a committee is said to be drawn from. */
+/** The inputs of a committee draw, as the coordinator claims them. They are untrusted until `checkSeal` has passed. */
 export interface ShownEpoch {
   epoch: number
   randomness: string
   draw: SealedDraw
 }
 
-const sealed = createLruCache<true>(1_000)
+const verifiedSeals = createLruCache<true>(1_000)
 
-/** A majority of the gatekeepers signed who may be drawn in the epoch, and its randomness. @throws {Fault} `task_refused`. */
+/** Verifies that a majority of the gatekeepers signed the epoch’s roster and randomness. @throws {Fault} `task_refused`. */
 export function checkSeal({ epoch, randomness, draw }: ShownEpoch, { vault, recover }: MemberWorld): void {
   const network = vault.rosterSeed
-  sealed.once(`${network}/${epoch}/${randomness}/${draw.roster && hashRoster(draw.roster.groups)}`, () => {
+  verifiedSeals.once(`${network}/${epoch}/${randomness}/${draw.roster && hashRoster(draw.roster.groups)}`, () => {
     const known = new Set<string>(vault.registrars().map(({ address }) => address))
     const signed = sealedBy(draw, { network, epoch, randomness }, recover).filter((address) => known.has(address)).length
     if (signed >= gatekeepersNeeded(known.size)) return true

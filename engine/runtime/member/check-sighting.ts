@@ -9,30 +9,34 @@ import type { MemberTask } from '../../world'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
-/** By how much a block’s time may lie before the moment at which it was made, ms. */
+/** How far a block’s timestamp may precede the moment at which the block was actually mined. */
 const SKEW_MS = 60_000
-/** How nodes say that they have let go of a state, which no waiting brings back. */
-const STATE_GONE = /missing trie node|historical state|pruned|state.* not available|archive/i
+/** Matches the RPC errors that mean a node has pruned the requested state. Waiting for the node to catch up does not help with these. */
+const STATE_PRUNED = /missing trie node|historical state|pruned|state.* not available|archive/i
 
-/** A worker looks up for itself what is said to have woken a run. @throws {Fault} `task_refused`, `block_replaced`, `chain_behind`, `not_on_chain`. */
+/**
+ * Verifies the sighting that triggered a run by fetching it from the chain independently.
+ * @throws {Fault} `task_refused`, `block_replaced`, `chain_behind`, `not_on_chain`.
+ */
 export async function checkSighting(task: MemberTask, watch: PlannedWatch, world: MemberWorld): Promise<void> {
   const { run, signedAct } = task
   const { act } = task.newestAct
   const sighting = readSighting(watch.kind, run.input)
   const { number, timeMs } = sighting.block
-  // A value stands until it changes, and a later version goes on where the last one stood.
+  // The block may not predate the owner’s signature, with two exceptions: a threshold’s value persists from earlier blocks, and an upgraded
+  // version continues from the previous version’s cursor.
   if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - MAX_ACT_LIFE_MS - SKEW_MS)
     throw refuse(`Block ${number} is older than the owner’s signature.`)
-  // The run’s time picks its committee. The clock of a chain for trials may be ahead.
+  // The due time selects the epoch and so the committee, so it may not be backdated. A development chain’s clock may be ahead.
   if (run.dueMs < Math.min(timeMs, world.clock.nowMs() - SLACK_MS) - SKEW_MS)
     throw refuse(`The run was due before block ${number} was made.`)
   const doubt = await refetch(readerOf(chainOver(world.http), watch.chain), watch, sighting).catch((error: unknown): Doubt => {
     const { code, message } = Fault.from(error)
-    return { kind: code === 'rpc_error' && STATE_GONE.test(message) ? 'absent' : 'early', reason: message }
+    return { kind: code === 'rpc_error' && STATE_PRUNED.test(message) ? 'absent' : 'early', reason: message }
   })
   if (doubt) throw faults[doubt.kind](doubt.reason)
-  // Else a coordinator could call one run after the other, until it likes what members saw.
-  await bindTo(task, `${sightingKey(watch, sighting)}/${signedAct.act.nonce}`, 'looked', world)
+  // Allow one run per sighting. Otherwise a coordinator could start run after run until it prefers the members’ observations.
+  await bindToRun(task, `${sightingKey(watch, sighting)}/${signedAct.act.nonce}`, 'looked', world)
 }
 
 const faults: Record<Doubt['kind'], (reason: string) => Fault> = {
@@ -43,11 +47,11 @@ const faults: Record<Doubt['kind'], (reason: string) => Fault> = {
   untrue: refuse,
 }
 
-/** A worker signs for one run of an event, in however many blocks it is shown it. @throws {Fault} `task_refused`. */
+/** Binds a worker to attesting only one run per event, even if a reorg moves the event to another block. @throws {Fault} `task_refused`. */
 export const bindSighting = (task: MemberTask, watch: PlannedWatch, world: MemberWorld): Promise<void> =>
-  bindTo(task, nameOf(watch, readSighting(watch.kind, task.run.input)), 'signed', world)
+  bindToRun(task, nameOf(watch, readSighting(watch.kind, task.run.input)), 'signed', world)
 
-async function bindTo({ run, deployment, worker }: MemberTask, name: string, did: string, { journal, clock }: MemberWorld) {
+async function bindToRun({ run, deployment, worker }: MemberTask, name: string, verb: string, { journal, clock }: MemberWorld) {
   const { bound } = await journal.sign(runIdOf(deployment.id, name), worker.address, run.id, [], clock.nowMs())
-  if (bound !== run.id) throw refuse(`This worker has ${did} for the same in run ${bound}.`)
+  if (bound !== run.id) throw refuse(`This worker has ${verb} for the same in run ${bound}.`)
 }

@@ -8,7 +8,7 @@ import { refuse } from './refuse'
 import { drawnIndexes, verifyTerms } from './verify-terms'
 import type { MemberWorld } from './world'
 
-/** A worker takes a snapshot only with the signatures of the quorum that made it; version 0 is empty. */
+/** Verifies that a quorum of the run that wrote the task’s state snapshot has signed it. Version 0 has no signatures and must be empty. */
 export async function checkState({ state, deployment, prepared }: MemberTask, world: MemberWorld): Promise<void> {
   if (state.version !== prepared.stateVersion) throw refuse('The state is not of the version that the run started from.')
   if (state.version === 0) {
@@ -29,7 +29,7 @@ export async function checkState({ state, deployment, prepared }: MemberTask, wo
     stateVersion: state.version,
     stateHash: stateHash(state.version, state.values),
   }
-  // Either way members signed this very state; whether effects were due is not looked into.
+  // Accept the outcome digest with or without effects: both commit to this exact state, which is all that is verified here.
   const digests = [outcomeDigestOf(outcome), ...(effects ? [outcomeDigestOf({ ...outcome, effects })] : [])]
   const signers = attestations.flatMap(({ slot, signature }) =>
     slot === OUTCOME_SLOT

@@ -5,7 +5,7 @@ import { performAsMember } from './perform'
 import { signSetAsMember } from './sign-set'
 import type { MemberWorld } from './world'
 
-/** Worker code over one world: acts as whichever worker a call names. */
+/** Creates the in-process implementation of `Workers`. Each call acts as the worker that its task names. */
 export function createMembers(world: MemberWorld): Omit<Workers, 'stop'> {
   return {
     addresses: async (indexes) => indexes.map((index) => world.vault.worker(index).address),

@@ -10,24 +10,25 @@ import { createShown } from './shown'
 import { sharedParts, type Verified, verifyTask } from './verify-task'
 import type { MemberWorld } from './world'
 
-const followed = createShown<Followed>()
+const memoizeEvaluation = createShown<Followed>()
 
-/** What a member finds to follow from a set that it is shown. */
+/** A verified task with the agreement and the outcome that the member computed from the proposed set of observations. */
 export interface Followed extends Verified {
   agreement: Agreement
   outcome: TailResult
 }
 
 /**
- * Checks a proposed set and computes what follows from it. The member judges for itself: the coordinator’s verdict is not looked at.
+ * Verifies a proposed set of observations, then recomputes the agreement and evaluates the workflow’s tail. The values that the coordinator
+ * computed are ignored.
  * @throws {Fault} `task_refused`.
  */
 export async function followSet(task: MemberTask, { set, setHash }: Agreement, world: MemberWorld): Promise<Followed> {
   const verified = await verifyTask(task, world)
-  return followed([set, setHash, ...sharedParts(task, world)], () => follow(task, { set, setHash }, verified, world))
+  return memoizeEvaluation([set, setHash, ...sharedParts(task, world)], () => evaluate(task, { set, setHash }, verified, world))
 }
 
-async function follow(
+async function evaluate(
   task: MemberTask,
   proposal: Pick<Agreement, 'set' | 'setHash'>,
   verified: Verified,
@@ -55,7 +56,7 @@ async function follow(
   return { ...verified, agreement, outcome }
 }
 
-/** Every observation of the set is signed by a different member of this run’s committee. */
+/** Verifies that every observation in the set belongs to this run and is signed by a distinct member of its committee. */
 function checkSet({ run, prepared }: MemberTask, { set }: Pick<Agreement, 'set'>, world: MemberWorld) {
   const members = new Set<string>(prepared.committee.members.map(({ address }) => address))
   const seen = new Set<string>()

@@ -19,8 +19,8 @@ import { verifyTask } from './verify-task'
 import type { MemberWorld } from './world'
 
 /**
- * Acts as one member: checks the task, looks for itself, and signs what it saw. What it said first stands: asked again it says the same, so that whoever
- * asks cannot choose.
+ * Handles an observe request as one member: verifies the task, executes the workflow’s head and signs the observation. A worker stores its
+ * first observation for a run and returns it on every retry, so the coordinator cannot retry until it gets a value it prefers.
  */
 export async function observeAsMember(task: MemberTask, world: MemberWorld): Promise<MemberObservation> {
   const { run, prepared, state, worker } = task
@@ -32,7 +32,7 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
   const settled = await readSettled(bundle, prepared, run.dueMs, world)
   const startedMs = performance.now()
   const http = withSecrets(world.http, openSecrets(task, bundle, world), () => world.clock.nowMs())
-  const looking = observe({
+  const observing = observe({
     bundle,
     catalogue,
     run: run.id,
@@ -44,15 +44,15 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
     http: world.cache ? world.cache.of(`${worker.address}/${task.deployment.id}`, http) : http,
     tick: () => performance.now(),
   })
-  const { body, exchanges, traces } = await withinTime(bundle.content.limits.timeMs, looking)
+  const { body, exchanges, traces } = await withinTime(bundle.content.limits.timeMs, observing)
   const tookMs = Math.round((performance.now() - startedMs) * 10) / 10
   if (fault?.kind === 'lag') await sleep(fault.lagMs)
-  const stated =
+  const reportedBody =
     fault?.kind === 'lie' || fault?.kind === 'collude'
       ? observationBodySchema.parse({ ...body, values: distortAll(body.values, shiftOf(fault)) })
       : body
-  const signed = await signObservation(stated, (digest) => world.vault.worker(worker.index).sign(digest))
-  const observation = { ...signed, worker: worker.address, hash: observationHash(stated), exchanges, trace: traces, tookMs }
+  const signed = await signObservation(reportedBody, (digest) => world.vault.worker(worker.index).sign(digest))
+  const observation = { ...signed, worker: worker.address, hash: observationHash(reportedBody), exchanges, trace: traces, tookMs }
   refuseUnstorable(observation)
   const { said, seen } = await world.journal.observe(task.deployment.id, observation, world.clock.nowMs())
   crashAfter('worker.observed')
@@ -61,7 +61,7 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
   throw refuse('This worker has looked for the run long ago, and says nothing else now.')
 }
 
-/** A member that does not answer. */
+/** Builds the fault that simulates a member that does not respond. */
 export const noAnswer = (): Fault =>
   new Fault('worker_silent', 'The worker does not answer.', { remedy: 'Nothing: the others go on without it, up to f of them.' })
 

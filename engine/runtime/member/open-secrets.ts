@@ -4,8 +4,9 @@ import type { MemberTask } from '../../world'
 import type { MemberWorld } from './world'
 
 /**
- * Opens the secrets that the bundle names, for this one piece of work. The owner is that of the verified deployment, whatever the task says of
- * its rows, so nobody’s secret opens for another’s deployment. @throws {Fault} `secret_sealed`.
+ * Decrypts the secrets that the bundle names, for this task only. Decryption uses the verified deployment’s owner, not the owner given in
+ * the secret’s row, so one owner’s secret cannot be used in another’s deployment.
+ * @throws {Fault} `secret_sealed`.
  */
 export function openSecrets({ secrets, deployment }: MemberTask, { content }: Bundle, { vault }: MemberWorld): OpenSecret[] {
   const named = content.permissions.secrets ?? []

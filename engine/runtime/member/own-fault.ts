@@ -6,40 +6,50 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { openWorkerFaults } from '../network/worker-faults-text'
 import type { MemberWorld } from './world'
 
-/** The fault of this member in this run; nobody but its own code asks. */
+/**
+ * Fault injection: returns the misbehaviour that this member simulates in this run, if any. Only member code calls it, so the coordinator
+ * cannot know which members are faulty.
+ */
 export function faultOf(task: MemberTask, world: MemberWorld): FaultProfile | undefined {
   const { run, prepared, worker } = task
   const members = prepared.committee.members.map(({ address }) => address)
-  return assignFaults(members, world.faults, run.id, world.lagMs).get(worker.address) ?? chosenFault(task, world)
+  return assignFaults(members, world.faults, run.id, world.lagMs).get(worker.address) ?? configuredFault(task, world)
 }
 
-const opened = createLruCachePerWorld<{ faults: WorkerFaults | null }>(10)
-const drawn = createLruCachePerWorld<number>(30_000)
-const newest = new WeakMap<object, number>()
+const verifiedSettings = createLruCachePerWorld<{ faults: WorkerFaults | null }>(10)
+const faultDraws = createLruCachePerWorld<number>(30_000)
+const newestSinceMs = new WeakMap<object, number>()
 
-/** What the operator’s setting means for this worker. Where a run writes to a public chain it means nothing: a wrong value would stay there. */
-function chosenFault({ run, deployment, prepared, worker, faults: shown }: MemberTask, world: MemberWorld): FaultProfile | undefined {
-  const faults = world.workerFaults ?? (shown && newestOf(shown, world))
+/**
+ * Returns the fault that the operator’s `WorkerFaults` setting assigns to this worker. The setting is ignored for runs that write to a
+ * public chain, where a wrong value would be permanent.
+ */
+function configuredFault({ run, deployment, prepared, worker, faults: setting }: MemberTask, world: MemberWorld): FaultProfile | undefined {
+  const faults = world.workerFaults ?? (setting && verifySetting(setting, world))
   if (!faults || run.dueMs < faults.sinceMs || (faults.owner !== null && faults.owner !== deployment.owner)) return undefined
   const targets = Object.values(prepared.targets).flat()
   if (!targets.every(({ chain }) => world.chains.get(chain)?.settings.local)) return undefined
   const kind = faultAt(
     faults.parts,
-    drawn(world).once(`${worker.index}/${faults.seed}`, () => drawFault(world.vault.worker(worker.index), faults.seed)),
+    faultDraws(world).once(`${worker.index}/${faults.seed}`, () => drawFault(world.vault.worker(worker.index), faults.seed)),
   )
   if (!kind) return undefined
-  // Colluders tell one lie.
+  // Colluding workers share a seed, so that they report the same wrong value.
   const seed = kind === 'collude' ? `${faults.seed}/${run.id}` : `${faults.seed}/${run.id}/${worker.address}`
   return { kind, seed, lagMs: world.lagMs ?? DEFAULT_LAG_MS }
 }
 
-/** The number by which a worker finds out whether it is meant. It follows from a signature, so that nobody else can tell. */
+/**
+ * Returns a number between 0 and 1 that decides whether a worker is faulty. It is derived from a signature, so others cannot predict it.
+ */
 export const drawFault = ({ sign }: Pick<Signer, 'sign'>, seed: string): number => fractionOf(sign(hashOf('phat.fault-choice/1', seed)))
 
-/** A worker takes only what this installation wrote, and nothing older than it was shown before. */
-function newestOf(shown: NonNullable<MemberTask['faults']>, world: MemberWorld): WorkerFaults | null {
-  const { faults } = opened(world).once(`${shown.code}/${shown.text}`, () => ({ faults: openWorkerFaults(shown, world.vault.secrets) }))
-  if (!faults || faults.sinceMs < (newest.get(world) ?? 0)) return null
-  newest.set(world, faults.sinceMs)
+/** Authenticates the fault setting in a task. Returns null if this installation did not write it, or if a newer one has been seen. */
+function verifySetting(setting: NonNullable<MemberTask['faults']>, world: MemberWorld): WorkerFaults | null {
+  const { faults } = verifiedSettings(world).once(`${setting.code}/${setting.text}`, () => ({
+    faults: openWorkerFaults(setting, world.vault.secrets),
+  }))
+  if (!faults || faults.sinceMs < (newestSinceMs.get(world) ?? 0)) return null
+  newestSinceMs.set(world, faults.sinceMs)
   return faults
 }

@@ -15,12 +15,12 @@ import { faultOf } from './own-fault'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
-/** How long after its set was observed an effect may be performed, ms: later it would be an old message sent anew. */
-const oldestMs = epochMs
+/** How long after the observations an effect may still be performed. The limit prevents the replay of old messages. */
+const MAX_EFFECT_AGE_MS = epochMs
 
 /**
- * Acts as the member elected for an effect: checks that a quorum attested this very outcome, computes the effect’s values itself and performs
- * it. Resolves with one line for people.
+ * Handles a perform request as the member selected for an effect: verifies that a quorum attested this exact outcome, computes the effect’s
+ * inputs independently and performs it. Resolves with a one-line summary for the run’s page.
  */
 export async function performAsMember(
   task: MemberTask,
@@ -29,9 +29,9 @@ export async function performAsMember(
 ): Promise<string> {
   const { run, deployment, prepared } = task
   if (faultOf(task, world)?.kind === 'crash') throw noAnswer()
-  const followed = await followSet(task, agreement, world)
-  const { bundle, catalogue, terms, outcome } = followed
-  if (followed.agreement.nowMs + oldestMs < world.clock.nowMs()) throw refuse('The effect was due too long ago.')
+  const evaluated = await followSet(task, agreement, world)
+  const { bundle, catalogue, terms, outcome } = evaluated
+  if (evaluated.agreement.nowMs + MAX_EFFECT_AGE_MS < world.clock.nowMs()) throw refuse('The effect was due too long ago.')
   const members = new Set<string>(prepared.committee.members.map(({ address }) => address))
   const signers = attestations.flatMap(({ slot, signature }) => {
     const signer = slot === OUTCOME_SLOT ? world.recover(outcome.outcomeDigest, signature) : null
@@ -50,11 +50,11 @@ export async function performAsMember(
     deployment: deployment.id,
     run: run.id,
     idempotencyKey: hashOf('phat.effect/1', { run: run.id, step: id }),
-    nowMs: followed.agreement.nowMs,
+    nowMs: evaluated.agreement.nowMs,
   })
 }
 
-/** What this one effect may reach: its own hosts and limits, not those of the whole bundle. */
+/** Builds the `Host` for one effect, restricted to that brick’s own hosts, secrets and limits rather than those of the whole bundle. */
 function hostFor(
   task: MemberTask,
   bundle: Bundle,
@@ -66,17 +66,17 @@ function hostFor(
   const permissions = { hosts: hosts.filter((host) => signed.has(host)), chainsRead: [], gatewayTrust: false }
   const limits = { requests: 0, bytes: 0, timeMs: 0, ...brick.limits?.(config) }
   const secrets = openSecrets(task, bundle, world).filter((secret) => names.includes(secret.name))
-  const lent: Partial<Host> = {
+  const capabilities: Partial<Host> = {
     http: permitOnly(
       withSecrets(world.http, secrets, () => world.clock.nowMs()),
       { permissions, limits },
     ),
     mail: permitMail(mailWithSecrets(world.mail, secrets), permissions, limits),
   }
-  const missing = brick.needs.find((need: string) => !(need in lent))
+  const missing = brick.needs.find((need: string) => !(need in capabilities))
   if (missing !== undefined)
     throw new Fault('not_lent', `${brick.title} needs “${missing}”, which no effect is lent.`, {
       remedy: 'Report this defect of the brick.',
     })
-  return lent
+  return capabilities
 }

@@ -8,7 +8,10 @@ import type { Chain, Prepared } from '../../world'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
-/** Reads what the guarded feeds said last, at the newest final block at or before the scheduled time, so that all members read alike. */
+/**
+ * Reads the latest settled value of each feed that a guard refers to. It reads at the newest final block at or before the run’s due time,
+ * so that all members get the same value.
+ */
 export async function readSettled(
   bundle: Bundle,
   prepared: Prepared,
@@ -30,7 +33,7 @@ export async function readSettled(
 async function readFeed(chain: Chain, feed: `0x${string}`, decimals: number, dueMs: number): Promise<SettledRead> {
   const data = encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' })
   const result = await chain.call({ to: feed, data }, await chain.finalAt(dueMs)).catch((error: unknown) => {
-    // A feed without a round reverts.
+    // `latestRoundData` reverts on a feed that has no round yet.
     if (error instanceof Fault && error.code === 'call_reverted') return null
     throw error
   })

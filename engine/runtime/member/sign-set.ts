@@ -10,12 +10,13 @@ import { refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
 import type { MemberWorld } from './world'
 
-/** How far an epoch’s begin may lie ahead of a worker’s clock, ms. */
-const maxAheadMs = 30_000
+/** How far an epoch’s start may be ahead of the worker’s clock. */
+const MAX_CLOCK_SKEW_MS = 30_000
 
 /**
- * Acts as a member of an outgoing set: vouches for the committee that was drawn after it, once it has drawn both again itself.
- * For one version of a deployment’s signers it vouches for one set, ever. @throws {Fault} `task_refused`, `vouched_elsewhere`.
+ * Handles a handover request as a member of the outgoing signer set: verifies the draws of both sets, then signs the next set. The journal
+ * ensures that a worker only ever signs one set per deployment, anchor and version.
+ * @throws {Fault} `task_refused`, `vouched_elsewhere`.
  */
 export async function signSetAsMember(task: SignSetTask, world: MemberWorld): Promise<Hex> {
   const { deployment, chain, anchor, outgoing, next, worker } = task
@@ -23,18 +24,18 @@ export async function signSetAsMember(task: SignSetTask, world: MemberWorld): Pr
   if (signer.address !== worker.address) throw refuse(`Worker ${worker.index} does not have the address ${worker.address}.`)
   if (!outgoing.members.some(({ address }) => address === signer.address)) throw refuse('The worker is not in the outgoing set.')
   if (next.version !== outgoing.version + 1) throw refuse(`Set ${next.version} does not follow set ${outgoing.version}.`)
-  if (next.epoch * epochMs > world.clock.nowMs() + maxAheadMs) throw refuse(`Epoch ${next.epoch} has not begun.`)
-  if ('signedAct' in outgoing) await checkFollows(task, outgoing, world)
+  if (next.epoch * epochMs > world.clock.nowMs() + MAX_CLOCK_SKEW_MS) throw refuse(`Epoch ${next.epoch} has not begun.`)
+  if ('signedAct' in outgoing) await checkSuccession(task, outgoing, world)
   const terms = await verifyTerms(next.signedAct, deployment, world)
   await checkDrawn(next, terms, deployment, world)
   const registeredMs = await checkRegistered(task, world)
-  if (!('signedAct' in outgoing)) checkLost(task, registeredMs, world)
+  if (!('signedAct' in outgoing)) checkLostSet(task, registeredMs, world)
 
   const hash = hashOf(next)
   const place = { chain, anchor, deploymentId: deployment.id, version: next.version }
-  const standing = await world.journal.vouch(place, worker.address, hash, world.clock.nowMs())
-  if (standing !== hash) {
-    throw new Fault('vouched_elsewhere', `The worker vouched for another set as version ${next.version}, ${standing}.`, {
+  const signedHash = await world.journal.vouch(place, worker.address, hash, world.clock.nowMs())
+  if (signedHash !== hash) {
+    throw new Fault('vouched_elsewhere', `The worker vouched for another set as version ${next.version}, ${signedHash}.`, {
       remedy: 'Register the set that it vouched for: a worker vouches for one set of a version.',
     })
   }
@@ -42,25 +43,28 @@ export async function signSetAsMember(task: SignSetTask, world: MemberWorld): Pr
   return signer.sign(signerSetDigest(body, { chainId: chainNumber(chain), anchor }))
 }
 
-async function checkFollows({ deployment, next }: SignSetTask, outgoing: DrawnSet, world: MemberWorld) {
+async function checkSuccession({ deployment, next }: SignSetTask, outgoing: DrawnSet, world: MemberWorld) {
   if (next.epoch < outgoing.epoch) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${outgoing.epoch}.`)
-  // Within an epoch only a newer act of the owner draws another committee.
+  // Within one epoch, the committee can only change through a newer act of the owner.
   if (next.epoch === outgoing.epoch && next.signedAct.act.nonce <= outgoing.signedAct.act.nonce)
     throw refuse(`Epoch ${next.epoch} is not newer than the outgoing set’s, and neither are the owner’s terms.`)
-  // Nonces count an owner’s acts: what was signed earlier no longer decides who comes next.
+  // An owner’s acts have increasing nonces. Terms that have been superseded may not select the next set.
   if (next.signedAct.act.nonce < outgoing.signedAct.act.nonce) throw refuse('The new set is drawn by terms older than the outgoing set’s.')
   await checkDrawn(outgoing, await verifyTerms(outgoing.signedAct, deployment, world), deployment, world)
 }
 
-/** Only a restore excuses that a set’s draw is not shown; when it was registered then stands for its epoch, and the backup’s terms for its own. */
-function checkLost({ deployment, outgoing, next }: SignSetTask, registeredMs: number, { vault }: MemberWorld) {
+/**
+ * Verifies a handover from a set that comes without its draw, which is only allowed if a restore from backup lost it. The set’s
+ * registration time then substitutes for its epoch, and the terms in the backup substitute for its terms.
+ */
+function checkLostSet({ deployment, outgoing, next }: SignSetTask, registeredMs: number, { vault }: MemberWorld) {
   const gap = gapAt(registeredMs, vault.gaps)
   if (!gap) throw refuse(`Set ${outgoing.version} comes without its draw, and no restore has lost that.`)
   if (next.signedAct.act.nonce < (gap.terms[deployment.id] ?? 0)) throw refuse('The new set is drawn by terms older than the backup’s.')
   if (next.epoch < epochOf(registeredMs)) throw refuse(`Epoch ${next.epoch} is older than the outgoing set’s, ${epochOf(registeredMs)}.`)
 }
 
-/** The anchor is the one that this worker knows on that chain, and the outgoing set is registered there; since when, Unix ms. */
+/** Verifies that the anchor is the one configured for the chain and has the outgoing set. Returns the registration time in Unix ms. */
 async function checkRegistered({ deployment, chain: id, anchor, outgoing }: SignSetTask, { chains }: MemberWorld) {
   const chain = chains.get(id)
   if (chain?.settings.anchor.toLowerCase() !== anchor) throw refuse(`This worker knows no anchor ${anchor} on ${id}.`)

@@ -1,22 +1,23 @@
 import { Fault } from '../../../bricks/kit'
 
 /**
- * What a head may take beyond the time its bricks declare, ms: the longest that servers may ask a brick with all its retries to wait, and a
- * machine that is busy.
+ * Extra time that a workflow’s head gets beyond the limit its bricks declare. It covers the longest delays that servers may request across
+ * a brick’s retries, and a busy machine.
  */
 export const TIME_SLACK_MS = 15_000
 
 /**
- * Gives work up that takes longer than the owner signed for. It ends without an observation rather than with the values that were there in
- * time: how far a worker gets by the clock follows from nothing that a replay could check. @throws {Fault} `time_exceeded`.
+ * Rejects if `work` exceeds the time limit that the owner signed, plus `slackMs`. The member then gives no observation rather than a
+ * partial one, because a result that depends on timing could not be verified by a replay.
+ * @throws {Fault} `time_exceeded`.
  */
 export async function withinTime<Result>(limitMs: number, work: Promise<Result>, slackMs = TIME_SLACK_MS): Promise<Result> {
   let timer: NodeJS.Timeout | undefined
-  const over = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(timeExceeded(limitMs)), limitMs + slackMs)
   })
   try {
-    return await Promise.race([work, over])
+    return await Promise.race([work, timeout])
   } finally {
     clearTimeout(timer)
   }

@@ -17,30 +17,30 @@ import { createShown } from './shown'
 import { verifyOwner, verifyTerms } from './verify-terms'
 import type { MemberWorld } from './world'
 
-/** How far a trigger’s time may lie ahead of a worker’s clock, ms. */
-const maxAheadMs = 30_000
+/** How far a run’s due time may be ahead of the worker’s clock. */
+const MAX_CLOCK_SKEW_MS = 30_000
 
-/** A task that holds: what the owner signed, and that this worker is asked as a member of the right committee. */
+/** The contents of a task that passed verification: the owner signed them, and this worker is in the correctly drawn committee. */
 export interface Verified {
   bundle: Bundle
-  /** Its bricks. */
+  /** The brick definitions that the bundle uses. */
   catalogue: Catalogue
   terms: DeploymentTerms
   trigger: Trigger
 }
 
 const bundles = createLruCache<Bundle>(1_000)
-const whole = createShown<Verified>()
+const memoizeVerification = createShown<Verified>()
 
-/** What of a task is the same for all members. */
+/** Returns the parts of a task that are the same for all members, as a memoization key. */
 export const sharedParts = ({ prepared, draw, run, deployment, signedAct, bundleText, state }: MemberTask, world: MemberWorld) =>
   [prepared, draw, run, deployment, signedAct, bundleText, state, world] as const
 
-/** Checks everything a coordinator could have made up, before a worker lifts a finger for it. @throws {Fault} `task_refused`. */
+/** Verifies everything in a task that a dishonest coordinator could forge, before any work is done. @throws {Fault} `task_refused`. */
 export async function verifyTask(task: MemberTask, world: MemberWorld): Promise<Verified> {
   const { worker, prepared } = task
   checkTime(task, OLDEST_DUE_MS, world)
-  const verified = await whole(sharedParts(task, world), () => verifyShared(task, world))
+  const verified = await memoizeVerification(sharedParts(task, world), () => verifyShared(task, world))
   if (!prepared.committee.members.some(({ index }) => index === worker.index))
     throw refuse(`Worker ${worker.index} is not in the committee.`)
   checkTime(task, verified.trigger.freshMs, world)
@@ -78,16 +78,16 @@ async function verifyTrigger({ run, deployment }: MemberTask, bundle: Bundle, ca
   if (reason) throw refuse(reason)
   if (run.act === null) return trigger
   const { act } = run.act
-  const lived = act.expiryMs - run.dueMs
+  const remainingMs = act.expiryMs - run.dueMs
   if (act.action !== 'run') throw refuse('The run was not asked for by its act.')
-  if (lived < 0 || lived > MAX_ACT_LIFE_MS) throw refuse('The run’s time is not one at which its act was good.')
+  if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The run’s time is not one at which its act was good.')
   await verifyOwner(act, run.act, deployment, world)
   return trigger
 }
 
-/** The run is due about now, by this worker’s clock. */
-function checkTime({ run }: MemberTask, oldestMs: number, { clock }: MemberWorld) {
+/** Refuses a run that is due in the future by this worker’s clock, or, unless it is a manual run, was due more than `maxAgeMs` ago. */
+function checkTime({ run }: MemberTask, maxAgeMs: number, { clock }: MemberWorld) {
   const lateMs = clock.nowMs() - run.dueMs
-  if (lateMs < -maxAheadMs) throw refuse('The run is due later than now.')
-  if (run.act === null && lateMs > oldestMs) throw refuse('The run was due too long ago for its trigger.')
+  if (lateMs < -MAX_CLOCK_SKEW_MS) throw refuse('The run is due later than now.')
+  if (run.act === null && lateMs > maxAgeMs) throw refuse('The run was due too long ago for its trigger.')
 }

@@ -14,7 +14,7 @@ import type { MemberWorld } from './world'
 const acts = createLruCache<ReturnType<typeof verifyAct>>(5_000)
 const draws = createLruCache<number[]>(5_000)
 
-/** The terms that an owner signed for a deployment. Verifying a signature takes a while, so what held once is remembered. */
+/** Verifies a deploy or upgrade act and returns the terms in it. Successful signature checks are cached, because they are slow. */
 export async function verifyTerms(signed: SignedAct, deployment: MemberTask['deployment'], world: MemberWorld): Promise<DeploymentTerms> {
   const { act } = signed
   if (act.action !== 'deploy' && act.action !== 'upgrade') throw refuse('This act sets no terms.')
@@ -22,19 +22,19 @@ export async function verifyTerms(signed: SignedAct, deployment: MemberTask['dep
   return act.terms
 }
 
-/** The act is signed by the owner from whose first act the deployment’s id follows. */
+/** Verifies that an act is about this deployment and is signed by the deployment’s owner. */
 export async function verifyOwner(act: OwnerAct, signed: SignedAct, { id, owner, nonce }: MemberTask['deployment'], world: MemberWorld) {
   await acts.once(canonicalJson(signed), () => verifyAct(signed, { instance: world.vault.instance, recover: world.recover }))
-  // The id commits to the owner and the first act, so nobody else’s act fits it.
+  // The deployment id is derived from the owner and the nonce of the deploy act, so no other owner’s act can match it.
   const first = deploymentIdOf(ownerKeySchema.parse(owner), nonce)
   const named = act.action === 'deploy' ? deploymentIdOf(ownerKeySchema.parse(act.owner), act.nonce) : act.deployment
   if (first !== id || named !== id || act.owner !== owner) throw refuse('The act is not by the owner of this deployment.')
 }
 
-/** Positions of the members drawn, ascending. */
-export function drawnIndexes(world: MemberWorld, terms: DeploymentTerms, deployment: string, shown: ShownEpoch): number[] {
-  checkSeal(shown, world)
-  const { epoch, randomness, draw } = shown
+/** Verifies the epoch’s seal, repeats the committee draw and returns the members’ worker indexes in ascending order. */
+export function drawnIndexes(world: MemberWorld, terms: DeploymentTerms, deployment: string, claimed: ShownEpoch): number[] {
+  checkSeal(claimed, world)
+  const { epoch, randomness, draw } = claimed
   const { rosterSeed, rosterSize } = world.vault
   const drawTerms = { policy: terms.committee, deployment, epoch, randomness }
   return draws.once(canonicalJson({ ...drawTerms, roster: draw.roster && hashRoster(draw.roster.groups) }), () => {

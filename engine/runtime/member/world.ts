@@ -5,24 +5,24 @@ import type { FaultPlan } from '../../network/faults'
 import type { WorkerFaults } from '../../network/worker-faults'
 import type { Chain, ChainId, Clock, Http, HttpCache, Journal, RecoverSigner, Vault } from '../../world'
 
-/** What worker code can reach. One process acts as many workers; each call says as which. */
+/** The dependencies of worker code. One process acts as many workers, and each task names the worker that it is for. */
 export interface MemberWorld {
   vault: Pick<Vault, 'gaps' | 'instance' | 'rosterSeed' | 'rosterSize' | 'registrars' | 'worker' | 'secrets'>
   http: Http
   mail: Host['mail']
-  /** Replies that bricks allow to be seen again; without it they are always asked for anew. */
+  /** Caches the HTTP responses that bricks mark as reusable. Without it, every request is sent. */
   cache?: HttpCache
   chains: ReadonlyMap<ChainId, Chain>
-  /** The chain whose blocks give epochs their randomness. */
+  /** The chain whose blocks provide each epoch’s randomness. */
   homeChain: ChainId
   clock: Clock
   journal: Journal
   recover: RecoverSigner
-  /** The bricks that a bundle runs. */
+  /** Returns the brick definitions that a bundle uses. */
   bricksOf(bundle: Bundle): Promise<Catalogue>
-  /** Which members of each committee misbehave; read by their own code alone. */
+  /** Fault injection: how many members of each committee misbehave, and how. Only member code reads it. */
   faults: FaultPlan
   lagMs?: number
-  /** Which part of all workers misbehaves, where a variable says so instead of the operator’s setting. */
+  /** Fault injection: the share of all workers that misbehaves, if an environment variable overrides the operator’s setting. */
   workerFaults?: WorkerFaults
 }
