@@ -2,7 +2,7 @@ import type { RunChange } from '../../world'
 import type { RuntimeWorld } from '../world'
 import { crashAfter } from './crash-point'
 
-/** Changes a run through the store. False when another process was first. */
+/** Applies a change to a run, provided that its status is one of `change.from` (compare-and-swap). False if another process was first. */
 export async function advance({ store, clock }: RuntimeWorld, change: Omit<RunChange, 'atMs'>): Promise<boolean> {
   const done = await store.advance({ ...change, atMs: clock.nowMs() })
   if (done) for (const { type } of change.events ?? []) crashAfter(type)

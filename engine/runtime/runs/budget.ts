@@ -6,14 +6,16 @@ import type { LoadedVersion } from './load'
 
 type BudgetWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'chains'>
 
-const known = createLruCachePerWorld<Promise<GasBudget[]>>(1)
+const budgetCache = createLruCachePerWorld<Promise<GasBudget[]>>(1)
 
-/** Has budgets read again: some have changed, or may have. */
-export const forgetBudgets = ({ store }: Pick<RuntimeWorld, 'store'>): void => known(store).clear()
+/** Invalidates the cached gas budgets. Call it when they have changed or may have. */
+export const forgetBudgets = ({ store }: Pick<RuntimeWorld, 'store'>): void => budgetCache(store).clear()
 
-/** Why a run may not write: a budget for gas on one of its chains has no room. What is spent is looked up only where there is a budget. */
+/**
+ * Returns the reason to skip a run if a gas budget on one of its target chains is exhausted. Spending is only queried if a budget applies.
+ */
 export async function whyOverspent(world: BudgetWorld, { deployment, terms }: Pick<LoadedVersion, 'deployment' | 'terms'>) {
-  const budgets = await known(world.store).once('', () => world.store.gasBudgets())
+  const budgets = await budgetCache(world.store).once('', () => world.store.gasBudgets())
   if (budgets.length === 0) return undefined
   const chains = new Set(Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain)))
   for (const chain of chains) {
@@ -23,14 +25,14 @@ export async function whyOverspent(world: BudgetWorld, { deployment, terms }: Pi
   return undefined
 }
 
-/** Why a spender may not have gas on a chain now; undefined when it may. */
+/** Returns the reason why a spender may not use gas on a chain today, or undefined if all of its budgets have funds left. */
 export async function judgeSpender(
   { store, clock, chains }: BudgetWorld,
   budgets: readonly GasBudget[],
   spender: Spender,
 ): Promise<(Why & { code: string; remedy: string }) | undefined> {
-  const held = budgetsOf(budgets, spender)
-  if (held.length === 0) return undefined
-  const budget = spentBudget(held, await store.spentOn(dayOf(clock.nowMs()), spender))
+  const applicable = budgetsOf(budgets, spender)
+  if (applicable.length === 0) return undefined
+  const budget = spentBudget(applicable, await store.spentOn(dayOf(clock.nowMs()), spender))
   return budget && sayBudget(budget, chains.get(spender.chain)?.settings.name ?? spender.chain)
 }

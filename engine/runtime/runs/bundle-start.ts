@@ -4,17 +4,17 @@ import { readBundle } from '../../bundle/make-bundle'
 import { type Catalogue, findBrick } from '../../compile/resolve'
 import { isOneAtATime, type Trigger, triggerOf } from '../../schedule/due'
 
-/** What a bundle says about how its runs start. */
+/** The properties of a bundle that are needed to start its runs. */
 export interface BundleStart {
-  /** Its runs must follow one another. */
+  /** Whether the bundle’s runs must not overlap. */
   exclusive: boolean
-  /** How long the sender of a message waits for its run’s answer, ms; 0 where none answers. */
+  /** How long a webhook caller waits for the run’s response, in ms; 0 if no brick responds to the caller. */
   answerMs: number
-  /** The trigger as a deployment has it; null when this installation lacks its brick. */
+  /** Returns the trigger as configured for one deployment, or null if this installation lacks the trigger’s brick. */
   triggerFor(deployment: Hex): Trigger | null
 }
 
-/** Reads how the runs of a bundle start. Of its plan only the trigger is kept. */
+/** Parses a bundle into a `BundleStart`. Only the trigger step of the plan is retained, which keeps cached entries small. */
 export function readStart(bundleText: string, bundleId: string, catalogue: Catalogue): BundleStart {
   const { content } = readBundle(bundleText, bundleId)
   const plan = { ...content.plan, steps: content.plan.steps.filter(({ part }) => part === 'trigger') }
@@ -28,7 +28,7 @@ export function readStart(bundleText: string, bundleId: string, catalogue: Catal
   }
 }
 
-/** @throws {Fault} `brick_unknown`. */
+/** Returns the trigger unless it is null. @throws {Fault} `brick_unknown`. */
 export function requireTrigger(trigger: Trigger | null): Trigger {
   if (trigger) return trigger
   throw new Fault('brick_unknown', 'This installation lacks the trigger’s brick.', { remedy: 'Update Phat Bricks.' })

@@ -9,24 +9,27 @@ import { advance } from './advance'
 import { isPrepared, type LoadedRun, loadRun } from './load'
 import { outcomeOf } from './outcome'
 
-/** Why a run ended, in words; for an end that the owner can do something about, also what. */
+/** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
 export interface Why {
   reason: string
   code?: string
   remedy?: string
 }
 
-/** Puts what was said apart into one text: a reason such as “moved 0.1 % < 0.5 %” gets its full stop where something follows it. */
+/** Joins texts with spaces and drops empty ones. A part such as “moved 0.1 % < 0.5 %” gets a full stop if another part follows it. */
 export const joinSentences = (parts: readonly string[]): string =>
   parts
     .filter(Boolean)
     .map((part, at, all) => (at < all.length - 1 && !/[.!?]$/.test(part) ? `${part}.` : part))
     .join(' ')
 
-/** What a run goes through before it ends, in order. */
+/** The statuses of an active run, in order. */
 export const phases: readonly RunStatus[] = ['due', 'observing', 'attesting', 'settling']
 
-/** Ends a run, together with what belongs to its last step. False when another process has taken it further than `run` is: that one knows better. */
+/**
+ * Ends a run, and stores `change` in the same transaction. Returns false, without writing, if another process has already advanced the run
+ * beyond the status in `run`.
+ */
 export async function endRun(
   world: RuntimeWorld,
   run: RunRecord,
@@ -50,13 +53,13 @@ export async function endRun(
   return isEnded
 }
 
-/** What stateful steps remember for the next run. */
+/** Returns the change that stores the new values of the run’s stateful steps, for the next run to start from. */
 export function statesOf({ state, stateVersion }: Outcome): Pick<RunChange, 'states'> {
   const states = Object.entries(state).map(([step, value]) => ({ step, version: stateVersion, value: anyJson.parse(value) }))
   return states.length > 0 ? { states } : {}
 }
 
-/** Ends a settling run once none of its slots can change any more. */
+/** Ends a settling run if every report is final, abandoned or expired. Returns false while a report or an effect is still pending. */
 export async function finish(world: RuntimeWorld, id: Hex): Promise<boolean> {
   const loaded = await loadRun(world, id, ['settling'])
   if (!loaded || !isPrepared(loaded)) return true
@@ -65,69 +68,72 @@ export async function finish(world: RuntimeWorld, id: Hex): Promise<boolean> {
   if (outcome.reports.length === 0) return finishEffects(world, loaded, outcome)
   const settlements = new Map((await world.store.settlements(id)).map((one) => [one.slot, one]))
   const nowMs = world.clock.nowMs()
-  const over = (slot: number, validUntilMs: number) => {
+  const isSlotDone = (slot: number, validUntilMs: number) => {
     const status = settlements.get(slot)?.status
     if (status === 'final' || status === 'abandoned') return true
     return (status === undefined || status === 'reverted') && nowMs > validUntilMs
   }
-  if (!outcome.reports.every(({ slot, report }) => over(slot, Number(report.validUntil)))) return false
-  const landed = outcome.reports.filter(({ slot }) => settlements.get(slot)?.status === 'final')
-  const all = landed.length === outcome.reports.length
-  const kept = landed.flatMap(({ slot }) => settlements.get(slot) ?? []).filter(({ delivered }) => delivered === false)
-  if (all) await endRun(world, run, 'settled', whySettled(outcome, kept), statesOf(outcome))
+  if (!outcome.reports.every(({ slot, report }) => isSlotDone(slot, Number(report.validUntil)))) return false
+  const finalized = outcome.reports.filter(({ slot }) => settlements.get(slot)?.status === 'final')
+  const all = finalized.length === outcome.reports.length
+  const undelivered = finalized.flatMap(({ slot }) => settlements.get(slot) ?? []).filter(({ delivered }) => delivered === false)
+  if (all) await endRun(world, run, 'settled', whySettled(outcome, undelivered), statesOf(outcome))
   else
     await endRun(
       world,
       run,
-      landed.length > 0 ? 'partly_settled' : 'failed',
-      whyNot(run, landed.length, outcome),
-      landed.length > 0 ? statesOf(outcome) : {},
+      finalized.length > 0 ? 'partly_settled' : 'failed',
+      whyExpired(run, finalized.length, outcome),
+      finalized.length > 0 ? statesOf(outcome) : {},
     )
   return true
 }
 
-/** Ends a run together with its only report, which is final now. False when it has others. */
+/**
+ * Fast path for a run with a single report that has become final: ends the run and stores `change` in one write. False if it does not
+ * apply.
+ */
 export async function finishFinal(world: RuntimeWorld, settlement: SettlementRecord, change: Partial<RunChange>): Promise<boolean> {
   const loaded = await loadRun(world, settlement.run, ['settling'])
   if (!loaded || !isPrepared(loaded)) return false
   const outcome = await outcomeOf(world, loaded)
   if (outcome.reports.length !== 1) return false
-  const kept = settlement.delivered === false ? [settlement] : []
-  return endRun(world, loaded.run, 'settled', whySettled(outcome, kept), { ...statesOf(outcome), ...change })
+  const undelivered = settlement.delivered === false ? [settlement] : []
+  return endRun(world, loaded.run, 'settled', whySettled(outcome, undelivered), { ...statesOf(outcome), ...change })
 }
 
-/** Ends a run that only has effects, once none of them is pending. */
+/** Ends a run that has effects but no reports, once no effect is pending. */
 async function finishEffects(world: RuntimeWorld, { run, bundle }: LoadedRun, outcome: Outcome): Promise<boolean> {
   const effects = await world.store.effects(run.id)
   if (effects.some(({ status }) => status === 'pending')) return false
   const failed = effects.filter(({ status }) => status === 'failed')
-  const said = joinSentences(effects.map(({ detail }) => detail))
-  // An answer to the caller never fails, and says nothing of the others.
+  const details = joinSentences(effects.map(({ detail }) => detail))
+  // An effect that responds to a webhook caller never fails, so it does not count as a success when other effects have failed.
   const answers = bundle.content.plan.steps.filter(({ brick, version }) => findBrick(world.catalogue, brick, version)?.effect?.answer)
   const isAnyDone = effects.some(({ step, status }) => status !== 'failed' && !answers.some(({ id }) => id === step))
   if (isAnyDone || (effects.length > 0 && failed.length === 0))
-    await endRun(world, run, 'settled', { reason: said || outcome.reason }, statesOf(outcome))
+    await endRun(world, run, 'settled', { reason: details || outcome.reason }, statesOf(outcome))
   else
     await endRun(world, run, 'failed', {
-      reason: said,
+      reason: details,
       code: 'effect_failed',
       remedy: 'Look at what each member met: the receiver may be down, or refuse what is sent.',
     })
   return true
 }
 
-function whySettled({ reason }: Outcome, kept: readonly SettlementRecord[]): Why {
-  if (kept.length === 0) return { reason }
-  const who = kept.map(({ receiver }) => receiver).join(', ')
+function whySettled({ reason }: Outcome, undelivered: readonly SettlementRecord[]): Why {
+  if (undelivered.length === 0) return { reason }
+  const receivers = undelivered.map(({ receiver }) => receiver).join(', ')
   return {
-    reason: joinSentences([reason, `The receiver ${who} refused the delivery; the report is kept on chain.`]),
+    reason: joinSentences([reason, `The receiver ${receivers} refused the delivery; the report is kept on chain.`]),
     code: 'delivery_kept',
     remedy: 'Mend the receiver: anyone may redeliver the report until it expires.',
   }
 }
 
-function whyNot(run: RunRecord, landed: number, { reports }: Outcome): Why {
-  const missing = reports.length - landed
+function whyExpired(run: RunRecord, finalized: number, { reports }: Outcome): Why {
+  const missing = reports.length - finalized
   const cause = run.reason && run.reason !== run.prepared?.note ? ` ${run.reason}` : ''
   return {
     reason: `${missing} of ${reports.length} reports did not reach their chain before they expired.${cause}`,

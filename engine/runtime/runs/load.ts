@@ -6,7 +6,7 @@ import type { Prepared, RunRecord, VersionRecord } from '../../world'
 import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
 
-/** One version of a deployment, parsed; it never changes. */
+/** One version of a deployment with its parsed bundle and terms. Versions are immutable. */
 export interface LoadedVersion {
   deployment: { id: Hex; owner: Hex; nonce: number }
   version: VersionRecord
@@ -14,15 +14,15 @@ export interface LoadedVersion {
   terms: DeploymentTerms
 }
 
-/** A run with the version it runs. */
+/** A run together with the deployment version that it executes. */
 export type LoadedRun = LoadedVersion & { run: RunRecord }
 
-/** A run whose committee is drawn. */
+/** A loaded run whose committee has been drawn. */
 export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepared } }
 
 const versions = createLruCachePerWorld<Promise<LoadedVersion>>(1_000)
 
-/** A version of a deployment, read once. */
+/** Loads a version of a deployment, through an LRU cache. */
 export const loadVersion = ({ store }: Pick<RuntimeWorld, 'store'>, deployment: Hex, n: number): Promise<LoadedVersion> =>
   versions(store).once(`${deployment}/${n}`, async () => {
     const found = await store.version(deployment, n)
@@ -38,12 +38,12 @@ export const loadVersion = ({ store }: Pick<RuntimeWorld, 'store'>, deployment: 
     }
   })
 
-/** A run with the version it runs; null when it is not in one of the states that a step works on. */
+/** Loads a run with its version. Returns null if the run does not exist or its status is not in `states`. */
 export async function loadRun(world: RuntimeWorld, id: Hex, states: readonly RunRecord['status'][]): Promise<LoadedRun | null> {
   const run = await world.store.run(id)
   if (!run || !states.includes(run.status)) return null
   return { run, ...(await loadVersion(world, run.deploymentId, run.version)) }
 }
 
-/** Whether a run’s committee is drawn. */
+/** Whether a run’s committee has been drawn. */
 export const isPrepared = (loaded: LoadedRun): loaded is PreparedRun => loaded.run.prepared !== null

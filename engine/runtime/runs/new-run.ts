@@ -5,20 +5,20 @@ import { runIdOf } from '../../observe/witness'
 import { epochOf } from '../../schedule/due'
 import type { NewRun } from '../../world'
 
-/** Why a run ends where it begins. */
+/** The reason why a run is skipped without being executed. */
 export interface Skip {
   reason: string
   code: string
   remedy?: string
 }
 
-/** Another run is under way, and they must not overlap. */
+/** The skip reason for a deployment whose runs must not overlap and whose previous run is still active. */
 export const underWay: Skip = {
   reason: 'The last run has not settled yet, and runs of this deployment follow one another.',
   code: 'run_under_way',
 }
 
-/** What starts a run. */
+/** The fields from which a run is created. The run id is derived from `deployment` and `triggerKey`, which makes creation idempotent. */
 export interface RunStart {
   deployment: `0x${string}`
   version: number
@@ -29,7 +29,7 @@ export interface RunStart {
   act?: SignedAct
 }
 
-/** A run about to begin, with its first event; `delayMs` puts off all but that. */
+/** Builds a run with status `due` and its `run.due` event. With `delayMs`, the run is stored now but cannot be claimed until later. */
 export function newRun({
   exclusive,
   reason = '',
@@ -49,7 +49,7 @@ export function newRun({
   }
 }
 
-/** A run that ends where it begins, so that the list shows it. */
+/** Builds a run that is already `skipped`, so that the list of runs shows the owner what did not run and why. */
 export function skippedRun(start: RunStart, why: Skip): NewRun {
   const run = runIdOf(start.deployment, start.triggerKey)
   return {

@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { OperatorStop } from '../../record/statuses'
 
-/** What an owner is told of the operator’s stop: as a refusal, as the end of a run, as a notice. */
+/** Builds the fault that tells an owner that the operator paused or closed a deployment. It is used for refusals, run ends and notices. */
 export const operatorStopped = ({ status, reason }: OperatorStop): Fault =>
   new Fault('operator_stopped', `The operator has ${status} the deployment: “${reason}”`, {
     remedy:

@@ -10,7 +10,7 @@ import type { PreparedRun } from './load'
 const outcomes = createLruCachePerWorld<Promise<TailResult>>(1_000)
 const agreements = createLruCachePerWorld<Promise<Agreement>>(1_000)
 
-/** A run’s agreement, which is written once. */
+/** Loads a run’s agreement. It never changes once stored, so it is cached. */
 export const agreementOf = (world: Pick<RuntimeWorld, 'store'>, run: Hex): Promise<Agreement> =>
   agreements(world).once(run, async () => {
     const agreement = await world.store.agreement(run)
@@ -18,11 +18,14 @@ export const agreementOf = (world: Pick<RuntimeWorld, 'store'>, run: Hex): Promi
     throw new Error(`Run ${run} has no agreement.`)
   })
 
-/** Keeps an agreement that was written just now, which need not be read. */
+/** Puts an agreement that has just been stored into the cache, which saves reading it back. */
 export const rememberAgreement = (world: RuntimeWorld, run: Hex, agreement: Agreement): void =>
   agreements(world).set(run, Promise.resolve(agreement))
 
-/** What follows from a run’s agreement, computed once by each process; the coordinator’s copy is only ever compared with what members signed. */
+/**
+ * Evaluates the workflow’s tail for a run’s agreement, once per process. The coordinator’s result has no authority of its own: it only
+ * counts where the members’ signatures match it.
+ */
 export const outcomeOf = (world: Pick<RuntimeWorld, 'store' | 'catalogue'>, loaded: PreparedRun): Promise<TailResult> =>
   outcomes(world).once(loaded.run.id, async () => {
     const { run, deployment, bundle, terms } = loaded

@@ -8,7 +8,7 @@ import { type FeedKey, feedAddress } from '../../settle/encode'
 import type { Chain, ChainId } from '../../world'
 import { createLruCache } from '../async/lru-cache'
 
-/** What tells the feed of one settle step from the others of its deployment. */
+/** Returns the key that identifies the feed of one settle step within its deployment. The feed’s address is derived from it. */
 export const feedKeyOf = (deployment: Hex, node: string, feed: { decimals: number; description: string }): FeedKey => ({
   deployment,
   nodeKey: keccak256(stringToHex(node)),
@@ -16,13 +16,17 @@ export const feedKeyOf = (deployment: Hex, node: string, feed: { decimals: numbe
   description: feed.description,
 })
 
-/** Where each settle step writes, with the addresses of feeds that may not exist yet. @throws {Fault} `chain_unknown`, `target_missing`. */
+/**
+ * Resolves the chain, anchor and receiver address that each settle step writes to. Feed addresses are computed, so the feeds need not exist
+ * yet.
+ * @throws {Fault} `chain_unknown`, `target_missing`, `target_no_feed`.
+ */
 export function resolveTargets(
   { settlements }: BundleContent,
   { targets }: Pick<DeploymentTerms, 'targets'>,
   deployment: Hex,
   chains: ReadonlyMap<ChainId, Pick<Chain, 'settings'>>,
-  /** Version of the committee’s signer set, by chain; 0 before a committee is drawn. */
+  /** The version of the committee’s signer set, by chain. It defaults to 0, for use before a committee is drawn. */
   versions: Readonly<Record<string, number>> = {},
 ): Record<string, ResolvedTarget[]> {
   const resolved: Record<string, ResolvedTarget[]> = {}
@@ -58,7 +62,7 @@ export function resolveTargets(
   return resolved
 }
 
-/** Its code is hashed each time anew, and every run asks for the same few. */
+/** Caches feed addresses. Computing one hashes the feed’s bytecode, and every run needs the same few. */
 const addresses = createLruCache<Address>(5_000)
 
 const feedAt = (key: Parameters<typeof feedAddress>[0]): Address => addresses.once(JSON.stringify(key), () => lower(feedAddress(key)))
