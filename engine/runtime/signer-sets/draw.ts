@@ -9,7 +9,7 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { unpackRoster } from '../network/roster'
 import type { RuntimeWorld } from '../world'
 
-/** Where committees are drawn: the database, and the seed that the network follows from. */
+/** The dependencies of a committee draw: the store, and the seed and size from which the initial roster is generated. */
 export interface DrawWorld {
   store: Pick<Store, 'epoch'>
   roster: { seed: string; size: number }
@@ -18,12 +18,12 @@ export interface DrawWorld {
 const rosters = createLruCachePerWorld<Roster>(3)
 const draws = createLruCachePerWorld<{ drawn: Entry[]; draw: SealedDraw }>(500)
 
-/** An epoch’s roster; null for one that began before rosters were sealed. */
+/** Returns an epoch’s roster, or null for an epoch that was sealed by a release that did not store rosters. */
 function rosterIn({ store }: DrawWorld, { n, randomness, roster }: Pick<EpochSeal, 'n' | 'randomness' | 'roster'>): Roster | null {
   return roster && rosters(store).once(`${n}/${randomness}`, () => makeRoster(unpackRoster(roster)))
 }
 
-/** The members whom an epoch draws for a deployment, with what they and strangers draw them again from. */
+/** Draws a deployment’s committee for an epoch. Returns the members, and the proof with which workers and third parties repeat the draw. */
 export function drawIn(
   world: DrawWorld,
   seal: EpochSeal,
@@ -39,7 +39,7 @@ export function drawIn(
   })
 }
 
-/** Has the gatekeepers sign who may be drawn in an epoch and by which randomness. */
+/** Adds the gatekeepers’ signatures over the epoch’s roster and randomness to a seal. */
 export function signSeal(world: RuntimeWorld, seal: EpochSeal): EpochSeal {
   const { n: epoch, randomness } = seal
   const digest = epochDigest({ network: world.roster.seed, epoch, randomness, roster: rosterIn(world, seal)?.hash ?? null })
@@ -47,15 +47,15 @@ export function signSeal(world: RuntimeWorld, seal: EpochSeal): EpochSeal {
 }
 
 /**
- * A stored seal as members take it. One that is older than gatekeepers’ signatures gets them now; it has no roster of its own. A roster without
- * signatures, or with those of another one, was put there by somebody else: members refuse it.
+ * Returns a stored seal in the form that members accept. A seal from an earlier release has neither a roster nor signatures, and is signed
+ * now. A seal that has a roster is never signed here: missing or wrong signatures on it mean tampering, and members refuse it.
  */
 export const standingSeal = (world: RuntimeWorld, seal: EpochSeal): EpochSeal =>
   seal.roster === null && seal.gatekeepers.length === 0 ? signSeal(world, seal) : seal
 
 const seals = createLruCachePerWorld<Promise<EpochSeal>>(100)
 
-/** The stored seal of an epoch that something was drawn in, by the randomness of that draw. */
+/** Loads the seal under which an earlier draw was made. It is looked up by randomness too, because an epoch can be sealed again. */
 export const sealThen = (world: RuntimeWorld, n: number, randomness: Hex): Promise<EpochSeal> =>
   seals(world).once(`${n}/${randomness}`, async () => {
     const seal = await world.store.epoch(n, randomness)

@@ -6,46 +6,47 @@ import { relay, send } from '../relayer/relay'
 import { chainOf, type RuntimeWorld } from '../world'
 import { signSeal, standingSeal } from './draw'
 
-// A local chain killed at a bad moment loses its last second, final or not; an epoch’s block must not be in it.
-const settledForMs = 2_000
+// The minimum age of an epoch’s block. A local chain that is killed can lose its last second of blocks, even final ones.
+const MIN_BLOCK_AGE_MS = 2_000
 
-/** Seals whose blocks are on the home chain. */
-const sure = new WeakMap<object, Map<number, EpochSeal>>()
+/** Caches the seals whose block was found on the home chain, by epoch. */
+const verifiedSeals = new WeakMap<object, Map<number, EpochSeal>>()
 
-/** A chain that went back in time may have lost a seal’s block. */
-export const forgetSeals = (world: RuntimeWorld): boolean => sure.delete(world)
+/** Clears the seal cache. Call it after a reorg, which may have removed a seal’s block. */
+export const forgetSeals = (world: RuntimeWorld): boolean => verifiedSeals.delete(world)
 
 /**
- * The epoch’s seal: written once, from the first final block of its day or, on a younger chain, from its first block. One that was made on
- * another home chain is made again: workers look for its block on theirs, and would refuse every run of the day.
+ * Returns the seal of epoch `n`, and creates it if needed. A seal fixes the roster and the randomness, which is the hash of the first final
+ * block of the epoch’s day (the genesis block, on a younger chain). If a stored seal’s block is not on the current home chain, the epoch is
+ * sealed again, because workers would otherwise refuse every run of that day.
  */
 export async function sealEpoch(world: RuntimeWorld, n: number): Promise<EpochSeal> {
-  const seals = sure.get(world) ?? new Map<number, EpochSeal>()
-  sure.set(world, seals)
-  const standing = seals.get(n)
-  if (standing) return standing
-  const known = await world.store.epoch(n)
-  if (known && (await chainOf(world, world.homeChain).block(known.blockNumber))?.hash === known.blockHash) {
-    const seal = standingSeal(world, known)
+  const seals = verifiedSeals.get(world) ?? new Map<number, EpochSeal>()
+  verifiedSeals.set(world, seals)
+  const cached = seals.get(n)
+  if (cached) return cached
+  const stored = await world.store.epoch(n)
+  if (stored && (await chainOf(world, world.homeChain).block(stored.blockNumber))?.hash === stored.blockHash) {
+    const seal = standingSeal(world, stored)
     seals.set(n, seal)
     return seal
   }
   const block = await firstFinalBlock(chainOf(world, world.homeChain), n * epochMs)
-  if (block === null) await makeBlock(world, n)
-  if (block === null || block.timeMs > world.clock.nowMs() - (block.number === 0n ? 0 : settledForMs)) {
+  if (block === null) await forceBlock(world, n)
+  if (block === null || block.timeMs > world.clock.nowMs() - (block.number === 0n ? 0 : MIN_BLOCK_AGE_MS)) {
     throw new Fault('epoch_open', `Epoch ${n} has no final block yet on ${world.homeChain}.`, {
       remedy: 'Nothing: the run waits for it.',
       retry: true,
     })
   }
-  // The network as it was last written down, which is done just before an epoch begins. An epoch that began without a roster ends without one.
-  const roster = known?.roster === null ? null : ((await world.store.networkRoster()) ?? packRoster(firstRoster(world.roster)))
+  // Use the latest stored roster, which is saved just before an epoch starts. An epoch first sealed without a roster stays without one.
+  const roster = stored?.roster === null ? null : ((await world.store.networkRoster()) ?? packRoster(firstRoster(world.roster)))
   const seal = { n, randomness: block.hash, blockNumber: block.number, blockHash: block.hash, roster, gatekeepers: [] }
-  return standingSeal(world, await world.store.sealEpoch(signSeal(world, seal), world.clock.nowMs(), known?.blockHash))
+  return standingSeal(world, await world.store.sealEpoch(signSeal(world, seal), world.clock.nowMs(), stored?.blockHash))
 }
 
-/** A home chain that mines on demand makes no block of a new day by itself: the relayer sends itself nothing, once. */
-async function makeBlock(world: RuntimeWorld, n: number): Promise<void> {
+/** Forces the first block of an epoch on a home chain that mines only on demand, with one empty self-transfer by the relayer. */
+async function forceBlock(world: RuntimeWorld, n: number): Promise<void> {
   const chain = chainOf(world, world.homeChain)
   const { timeMs } = await chain.head()
   const nowMs = world.clock.nowMs()
@@ -54,40 +55,43 @@ async function makeBlock(world: RuntimeWorld, n: number): Promise<void> {
   if (tx) await send(world, chain, tx)
 }
 
-const sealed = new WeakMap<object, number>()
+const lastSealedEpoch = new WeakMap<object, number>()
 
 /**
- * Seals the epoch of a time although no run needs it yet: hours later a chain that keeps few of its blocks could no longer tell which came first.
- * What fails is tried again at the next look, or by the first run.
+ * Seals the epoch that contains `atMs` before any run needs it. Hours later, a chain that prunes blocks could no longer serve the epoch’s
+ * first one. After a failure, the next poll or the epoch’s first run tries again.
  */
 export async function sealSoon(world: RuntimeWorld, atMs: number): Promise<void> {
   const n = epochOf(atMs)
-  if (sealed.get(world) === n) return
+  if (lastSealedEpoch.get(world) === n) return
   try {
     await sealEpoch(world, n)
   } catch (error) {
     if (Fault.from(error).retry) return
   }
-  sealed.set(world, n)
+  lastSealedEpoch.set(world, n)
 }
 
-/** A local chain keeps its newest blocks and a few old ones, so one that is missing is taken for an older one; the last before the epoch must be there. */
+/**
+ * Finds the first final block at or after `startMs` by binary search. A local chain prunes most old blocks, so a missing block is assumed
+ * to be earlier. The block just before the result must exist, to prove that the result is the first.
+ */
 async function firstFinalBlock(chain: Chain, startMs: number): Promise<BlockRef | null> {
   const newest = await chain.final()
   if (newest.timeMs < startMs) return null
   let low = 0n
   let found = newest
-  let isSure = true
+  let isProven = true
   while (low < found.number) {
     const number = (low + found.number) / 2n
     const middle = await chain.block(number)
     if (middle && middle.timeMs >= startMs) found = middle
     else {
       low = number + 1n
-      isSure = middle !== null
+      isProven = middle !== null
     }
   }
-  if (isSure) return found
+  if (isProven) return found
   throw new Fault('block_missing', `${chain.settings.name} does not keep the epoch’s first block.`, {
     remedy: 'Use an RPC URL of a node that keeps it.',
   })

@@ -11,7 +11,7 @@ import type { RuntimeWorld } from '../world'
 import { drawIn } from './draw'
 import { sealEpoch } from './epoch'
 
-/** A signer set with what it was drawn from, and the terms that drew it. */
+/** Reconstructs the inputs from which a stored signer set was drawn, and the terms that were used. */
 export async function drawnSetOf(
   world: RuntimeWorld,
   { id: deployment }: LoadedVersion['deployment'],
@@ -20,19 +20,19 @@ export async function drawnSetOf(
   const seal = await sealEpoch(world, epoch)
   const { randomness, blockNumber } = seal
   const wanted = canonicalJson(ascending(members))
-  // A set names no version of its deployment: it was drawn by the newest whose terms draw it.
+  // A set does not record its deployment version, so take the newest version whose terms produce the same members.
   for (const { signedAct } of await world.store.versions(deployment)) {
     if (!('terms' in signedAct.act)) continue
     const { terms } = signedAct.act
-    const found = drawBy(world, seal, terms, deployment)
+    const found = tryDraw(world, seal, terms, deployment)
     if (found && canonicalJson(ascending(found.drawn)) === wanted)
       return { set: { version, epoch, randomness, epochBlock: String(blockNumber), draw: found.draw, signedAct, members }, terms }
   }
   throw new Error(`No terms of ${deployment} draw its signer set ${version}.`)
 }
 
-/** Whom an epoch draws by these terms; null when too few workers meet them. */
-function drawBy(world: RuntimeWorld, seal: EpochSeal, { committee }: DeploymentTerms, deployment: Hex): ReturnType<typeof drawIn> | null {
+/** Draws the committee for these terms, or returns null if too few workers meet them. */
+function tryDraw(world: RuntimeWorld, seal: EpochSeal, { committee }: DeploymentTerms, deployment: Hex): ReturnType<typeof drawIn> | null {
   try {
     return drawIn(world, seal, committee, deployment)
   } catch (error) {
@@ -43,7 +43,10 @@ function drawBy(world: RuntimeWorld, seal: EpochSeal, { committee }: DeploymentT
 
 const ascending = (members: readonly { index: number }[]) => members.map(({ index }) => index).sort((a, b) => a - b)
 
-/** Asks the outgoing set to vouch for the next; a quorum’s signatures. @throws {Fault} `set_unvouched` when fewer sign. */
+/**
+ * Requests a signature over the next signer set from each member of the outgoing set, and returns a quorum of them.
+ * @throws {Fault} `set_unvouched` if fewer than a quorum sign.
+ */
 export async function collectVouches(
   world: RuntimeWorld,
   task: Omit<SignSetTask, 'worker'>,
@@ -53,15 +56,15 @@ export async function collectVouches(
   const hash = signersHash(next.members.map(({ address }) => address))
   const body = { deployment: deployment.id, version: BigInt(next.version), signersHash: hash, validityMs: BigInt(validityMs) }
   const digest = signerSetDigest(body, { chainId: chainNumber(chain), anchor })
-  const troubles: string[] = []
+  const errors: string[] = []
   const answers = await Promise.all(
     outgoing.members.map(async (worker): Promise<MemberSignature[]> => {
       try {
         const signature = await world.workers.signSet({ ...task, worker })
         if (world.recover(digest, signature) === worker.address) return [{ signer: worker.address, signature }]
-        troubles.push(`${worker.address} signed something else.`)
+        errors.push(`${worker.address} signed something else.`)
       } catch (error) {
-        troubles.push(Fault.from(error).message)
+        errors.push(Fault.from(error).message)
       }
       return []
     }),
@@ -69,7 +72,7 @@ export async function collectVouches(
   const signatures = answers.flat()
   const { n, q } = quorumOf(outgoing.members.length)
   if (signatures.length >= q) return signatures.slice(0, q)
-  const cause = [...new Set(troubles)].join(' ')
+  const cause = [...new Set(errors)].join(' ')
   throw new Fault('set_unvouched', `${signatures.length} of ${n} members of the outgoing set vouch for the new one; ${q} must. ${cause}`, {
     remedy: 'They are asked again until the report expires.',
     retry: true,

@@ -6,17 +6,22 @@ import type { Chain, LostSet, SetPlace } from '../../world'
 import { chainOf, type RuntimeWorld } from '../world'
 import { currentVersion, gapAt, hashOf, registeredSet } from './registered-sets'
 
-// A chain goes on after a backup, and gets signer sets that the restored database has never seen. Only the newest of them can vouch for another.
+// A lost set is a signer set that was registered on chain after a backup was made, so the restored database does not know it. Only the
+// anchor’s newest set can sign its successor, so this file recovers that set from the chain.
 
-const everyVersion = 2 ** 31 - 1
+const MAX_VERSION = 2 ** 31 - 1
 
-/** The anchor has a set that is not ours, and no restore explains it. */
+/** Builds the fault for an anchor with an unknown set that no restore explains: another copy of this installation must be running. */
 export const originalRuns = (chain: Chain, version: number): Fault =>
   new Fault('original_runs', `Another copy of this installation has registered committee ${version} on ${chain.settings.name}.`, {
     remedy: 'Stop both. Restore a new backup of the other copy, or once more the backup that the copy was made from.',
   })
 
-/** The anchor’s newest set where the database does not know it, for a run by the terms of this nonce. @throws {Fault} `original_runs`, `set_unvouched`. */
+/**
+ * Returns the version and epoch of the anchor’s newest signer set if a restore lost it, else null. `termsNonce` is the nonce of the act
+ * whose terms the current run uses.
+ * @throws {Fault} `original_runs`, `set_unvouched`.
+ */
 export async function findLostSet(
   world: RuntimeWorld,
   at: Omit<SetPlace, 'version'>,
@@ -24,24 +29,24 @@ export async function findLostSet(
 ): Promise<{ version: number; epoch: number } | null> {
   const last = world.gaps?.at(-1)
   if (!last) return null
-  const newestKnown = async () => (await world.store.signerSets({ ...at, upTo: everyVersion })).at(-1)
+  const newestKnown = async () => (await world.store.signerSets({ ...at, upTo: MAX_VERSION })).at(-1)
   if (((await newestKnown())?.epoch ?? 0) > epochOf(last.toMs)) return null
   const chain = chainOf(world, at.chain)
   const version = await currentVersion(chain, at.anchor, at.deploymentId)
-  // Asked after the chain: a set of our own is in the database before it is there.
+  // Read the database after the chain. This installation stores a set before registering it, so its own sets never appear lost.
   const known = await newestKnown()
   if (version < (known?.version ?? 1)) return null
   const { atMs, signersHash } = await shownSet(chain, { ...at, version })
   if (known?.version === version && hashOf(known) === signersHash) return null
   const gap = gapAt(atMs, world.gaps)
   if (!gap) throw originalRuns(chain, version)
-  // Nobody would vouch for its set, and every later one would wait behind that.
+  // Members would refuse to sign a set drawn under superseded terms, and that set would then block every later one.
   if (termsNonce < (gap.terms[at.deploymentId] ?? 0))
     throw new Fault('set_unvouched', 'The owner replaced this run’s terms before the backup.', { remedy: 'The next run has the new ones.' })
   return { version, epoch: epochOf(atMs) }
 }
 
-/** A set that the anchor is known to have; the node that answers now may be behind. @throws {Fault} `not_mined_yet`. */
+/** Reads a set that is known to be registered on the anchor. @throws {Fault} `not_mined_yet` if the RPC node is lagging and lacks it. */
 export async function shownSet(chain: Chain, { anchor, deploymentId, version }: SetPlace): Promise<{ signersHash: Hex; atMs: number }> {
   const set = await registeredSet(chain, anchor, deploymentId, version)
   if (set?.atMs) return set
@@ -51,13 +56,16 @@ export async function shownSet(chain: Chain, { anchor, deploymentId, version }: 
   })
 }
 
-/** Who is in a lost set, from the transaction that registered it. @throws {Fault} `original_runs`, `set_unvouched`. */
+/**
+ * Recovers the members of a lost set from the calldata of the transaction that registered it.
+ * @throws {Fault} `original_runs`, `set_unvouched`.
+ */
 export async function readLostSet(world: RuntimeWorld, chain: Chain, place: SetPlace): Promise<LostSet> {
   const { anchor, deploymentId, version } = place
   const { atMs, signersHash } = await shownSet(chain, place)
   if (!gapAt(atMs, world.gaps)) throw originalRuns(chain, version)
   const { number: head } = await chain.head()
-  // Nodes search few blocks at a time, and several may share a second.
+  // Nodes limit the range of a log search, so narrow it to the blocks of the registration’s second, of which there may be several.
   const [from, after] = await Promise.all([firstBlockAt(chain, atMs, head), firstBlockAt(chain, atMs + 1_000, head)])
   const args = { deployment: deploymentId, version: BigInt(version) }
   const topics = encodeEventTopics({ abi: oracleAnchorAbi, eventName: 'SetRegistered', args })
@@ -77,7 +85,10 @@ export async function readLostSet(world: RuntimeWorld, chain: Chain, place: SetP
   )
 }
 
-/** The signers with this hash, wherever a call holds them after their length: it may have reached the anchor through another contract. */
+/**
+ * Finds the signer list with this hash in calldata. It scans for any length-prefixed byte string instead of decoding the call, because the
+ * call may have reached the anchor through another contract.
+ */
 function signersIn(data: Hex, hash: Hex): Hex[] {
   for (const { index, 1: length = '' } of data.matchAll(/(?=0{61}(?!000)([0-9a-f]{3}))/g)) {
     const digits = data.slice(index + 64, index + 64 + 2 * Number.parseInt(length, 16))
@@ -86,7 +97,7 @@ function signersIn(data: Hex, hash: Hex): Hex[] {
   return []
 }
 
-/** At the latest `head`. A block that a node no longer keeps is an older one. */
+/** Finds the first block at or after `timeMs` by binary search, up to `head`. A block that the node has pruned is assumed to be earlier. */
 async function firstBlockAt(chain: Chain, timeMs: number, head: bigint): Promise<bigint> {
   let [low, high] = [0n, head]
   while (low < high) {
@@ -97,14 +108,14 @@ async function firstBlockAt(chain: Chain, timeMs: number, head: bigint): Promise
   return low
 }
 
-const batch = 1_000
-/** Workers join the network with ever higher numbers. */
-const maxWorkers = 1_000_000
+const BATCH_SIZE = 1_000
+/** The upper bound of the search for a worker’s index. Indexes keep growing as workers join, so the roster’s size is no bound. */
+const MAX_WORKER_INDEX = 1_000_000
 
 async function findWorkers({ workers }: RuntimeWorld, addresses: readonly Hex[]): Promise<LostSet['members']> {
   const found: LostSet['members'] = []
-  for (let first = 0; first < maxWorkers && found.length < addresses.length; first += batch) {
-    const some = await workers.addresses(Array.from({ length: batch }, (_, at) => first + at))
+  for (let first = 0; first < MAX_WORKER_INDEX && found.length < addresses.length; first += BATCH_SIZE) {
+    const some = await workers.addresses(Array.from({ length: BATCH_SIZE }, (_, at) => first + at))
     found.push(...some.flatMap((address, at) => (addresses.includes(address) ? [{ index: first + at, address }] : [])))
   }
   return found

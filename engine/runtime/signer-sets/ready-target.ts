@@ -16,28 +16,28 @@ import { collectVouches, drawnSetOf } from './handover'
 import { originalRuns, readLostSet, shownSet } from './lost-sets'
 import { currentVersion, hashOf } from './registered-sets'
 
-const ready = new WeakMap<object, Set<string>>()
-const minedWithinMs = 8_000
-const lookAgainMs = 30
-const askAgainMs = 500
-const maxAttempts = 5
+const readyTargets = new WeakMap<object, Set<string>>()
+const MINING_TIMEOUT_MS = 8_000
+const LOCAL_POLL_MS = 30
+const REMOTE_POLL_MS = 500
+const MAX_ATTEMPTS = 5
 
-/** What a chain was found to have, no longer believed: it went back in time. */
-export const forgetReady = (world: RuntimeWorld): boolean => ready.delete(world)
+/** Clears the cache of targets that are known to be ready. Call it after a reorg, which may have removed a feed or a signer set. */
+export const forgetReady = (world: RuntimeWorld): boolean => readyTargets.delete(world)
 
-/** Sees that a target’s feed exists and its signer set is registered, and makes what is missing. */
+/** Ensures that a target can receive a report: creates its feed and registers its signer set on chain if either is missing. */
 export async function readyTarget(world: RuntimeWorld, loaded: LoadedVersion, node: string, target: ResolvedTarget): Promise<void> {
-  const known = ready.get(world) ?? new Set<string>()
-  ready.set(world, known)
+  const known = readyTargets.get(world) ?? new Set<string>()
+  readyTargets.set(world, known)
   const key = `${target.chain}/${loaded.deployment.id}/${target.receiver}/${target.setVersion}`
   if (known.has(key)) return
   const chain = chainOf(world, target.chain)
-  if (target.feed) await readyFeed(world, chain, loaded, node, target)
-  await readySet(world, chain, loaded, target)
+  if (target.feed) await ensureFeed(world, chain, loaded, node, target)
+  await ensureSignerSet(world, chain, loaded, target)
   known.add(key)
 }
 
-async function readyFeed(
+async function ensureFeed(
   world: RuntimeWorld,
   chain: Chain,
   { bundle, deployment, terms }: LoadedVersion,
@@ -51,10 +51,10 @@ async function readyFeed(
   const data = encodeCreateFeed(feedKeyOf(deployment.id, node, feed))
   const { feed: own, signerSet, settlement } = firstGas(terms.committee.n)
   const call = async () => ({ to: chain.settings.feedFactory, data })
-  await once(world, chain, { purpose: 'feed', ref: receiver, call, followedBy: (signerSet + settlement) / own }, exists)
+  await sendOnce(world, chain, { purpose: 'feed', ref: receiver, call, followedBy: (signerSet + settlement) / own }, exists)
 }
 
-async function readySet(world: RuntimeWorld, chain: Chain, loaded: LoadedVersion, { anchor, setVersion }: ResolvedTarget) {
+async function ensureSignerSet(world: RuntimeWorld, chain: Chain, loaded: LoadedVersion, { anchor, setVersion }: ResolvedTarget) {
   const at = { chain: chain.settings.id, anchor, deploymentId: loaded.deployment.id }
   const sets = await world.store.signerSets({ ...at, upTo: setVersion })
   for (const [index, set] of sets.entries()) {
@@ -63,16 +63,19 @@ async function readySet(world: RuntimeWorld, chain: Chain, loaded: LoadedVersion
     const { signerSet: own, settlement } = firstGas(set.members.length)
     const call = async () => ({ to: anchor, data: await encodeRegistration(world, chain, loaded, set, sets[index - 1]) })
     const ref = `${set.deploymentId}/${set.version}`
-    await once(world, chain, { purpose: 'signer_set', ref, call, followedBy: settlement / own }, registered)
+    await sendOnce(world, chain, { purpose: 'signer_set', ref, call, followedBy: settlement / own }, registered)
     if (await isOnChain(chain, set)) await world.store.markRegistered({ ...at, version: set.version })
     else if (set.version === setVersion) throw originalRuns(chain, set.version)
   }
 }
 
-/** Another copy of the installation may have given the same number to other workers. */
+/** Whether the anchor has these exact members under the set’s version. Another copy of the installation may have registered others. */
 const isOnChain = async (chain: Chain, set: SignerSetRecord) => (await shownSet(chain, set)).signersHash === hashOf(set)
 
-/** Version 1 is vouched for by a majority of registrars, each later one by the quorum of the set before it. */
+/**
+ * Encodes the call that registers a signer set. A majority of the registrars signs version 1; a quorum of the previous set signs each later
+ * version.
+ */
 async function encodeRegistration(
   world: RuntimeWorld,
   chain: Chain,
@@ -106,24 +109,31 @@ async function encodeRegistration(
   return encodeRegisterSet({ ...body, signers, authority: await authority() })
 }
 
-/** What is needed once; the call is only worked out where it is missing. */
-type Needed = Omit<Relayed, 'call'> & { call(): Promise<ChainCall> }
+/** A one-time setup transaction. Its `call` is lazy, so that it is only built if it has to be sent. */
+type SetupTransaction = Omit<Relayed, 'call'> & { call(): Promise<ChainCall> }
 
-/** Makes a call that is needed once and waits until it is mined, whoever sent it. A chain that is not local is only asked once it may be. */
-async function once(world: RuntimeWorld, chain: Chain, { ref, call, ...relayed }: Needed, done: () => Promise<boolean>) {
+/**
+ * Sends a setup transaction unless `done` already holds or it has been sent, and waits until it is mined, whichever process sent it. A
+ * non-local chain is only polled once the database has the transaction as mined.
+ */
+async function sendOnce(world: RuntimeWorld, chain: Chain, { ref, call, ...relayed }: SetupTransaction, done: () => Promise<boolean>) {
   const { id, name, local } = chain.settings
-  const sentAs = (attempt: number) => world.store.nonceFor(id, relayed.purpose, attempt === 1 ? ref : `${ref}#${attempt}`)
+  const nonceOfAttempt = (attempt: number) => world.store.nonceFor(id, relayed.purpose, attempt === 1 ? ref : `${ref}#${attempt}`)
   let attempt = 1
-  let sent = await sentAs(attempt)
-  while (sent && sent.status !== 'open' && sent.status !== 'mined' && attempt < maxAttempts) sent = await sentAs(++attempt)
+  let sent = await nonceOfAttempt(attempt)
+  while (sent && sent.status !== 'open' && sent.status !== 'mined' && attempt < MAX_ATTEMPTS) sent = await nonceOfAttempt(++attempt)
   if (sent?.status !== 'open' && (await done())) return
   if (sent === null) {
     const tx = await relay(world, chain, { ...relayed, call: await call(), ref: attempt === 1 ? ref : `${ref}#${attempt}` })
     if (tx) await send(world, chain, tx)
   }
   await world.store.notify('phat_chains', id)
-  const isMined = async () => local || (await sentAs(attempt))?.status === 'mined'
-  for (const start = world.clock.nowMs(); world.clock.nowMs() - start < minedWithinMs; await sleep(local ? lookAgainMs : askAgainMs))
+  const isMined = async () => local || (await nonceOfAttempt(attempt))?.status === 'mined'
+  for (
+    const start = world.clock.nowMs();
+    world.clock.nowMs() - start < MINING_TIMEOUT_MS;
+    await sleep(local ? LOCAL_POLL_MS : REMOTE_POLL_MS)
+  )
     if ((await isMined()) && (await done())) return
   throw new Fault('not_mined_yet', `${name} has not mined the ${relayed.purpose.replace('_', ' ')} yet.`, {
     remedy: 'The report follows once it has.',

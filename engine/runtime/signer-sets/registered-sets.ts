@@ -4,17 +4,20 @@ import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import { signersHash } from '../../settle/encode'
 import type { Chain, DrawnSet, Gap } from '../../world'
 
-/** How far a chain’s clock may be from that of the machine that backed up or restored, ms. */
-const skewMs = 60_000
+/** The clock skew tolerated between a chain and the machine that made or restored a backup. */
+const MAX_CLOCK_SKEW_MS = 60_000
 
-/** The gap in which a set was registered, if any: nobody may know any more what it was drawn from. */
+/**
+ * Returns the restore gap (the period between a backup and its restore) in which a set was registered, if any. The database has lost the
+ * draw of such a set.
+ */
 export const gapAt = (registeredAtMs: number, gaps: readonly Gap[] = []): Gap | undefined =>
-  gaps.find(({ fromMs, toMs }) => registeredAtMs >= fromMs - skewMs && registeredAtMs <= toMs + skewMs)
+  gaps.find(({ fromMs, toMs }) => registeredAtMs >= fromMs - MAX_CLOCK_SKEW_MS && registeredAtMs <= toMs + MAX_CLOCK_SKEW_MS)
 
-/** By which the anchor knows a set. */
+/** Returns the hash by which the anchor identifies a signer set. */
 export const hashOf = ({ members }: Pick<DrawnSet, 'members'>): Hex => signersHash(members.map(({ address }) => address))
 
-/** One of a deployment’s signer sets as the anchor has it; null where there is no anchor. */
+/** Reads one version of a deployment’s signer set from the anchor. Returns null if there is no contract at that address. */
 export async function registeredSet(
   chain: Pick<Chain, 'call'>,
   anchor: Hex,
@@ -27,7 +30,7 @@ export async function registeredSet(
   return set && { signersHash: set.signersHash, atMs: Number(set.registeredAtMs) }
 }
 
-/** The number of a deployment’s newest signer set on the anchor; 0 before its first. */
+/** Reads the version of a deployment’s newest signer set from the anchor; 0 if none is registered. */
 export async function currentVersion(chain: Chain, anchor: Hex, deployment: Hex): Promise<number> {
   const call = { to: anchor, data: encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'currentVersion', args: [deployment] }) }
   const data = await chain.call(call)
