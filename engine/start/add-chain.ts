@@ -3,7 +3,7 @@ import path from 'node:path'
 import { Fault, readPlainJson, textOfBytes } from '../../bricks/kit'
 import type { ChainSettings } from '../world'
 
-/** Writes a settings file whole or not at all. */
+/** Writes a JSON file atomically, by writing a temporary file and renaming it. */
 export function writeJson(file: string, value: unknown): void {
   writeFileSync(`${file}.new`, `${toText(value)}\n`)
   renameSync(`${file}.new`, file)
@@ -11,25 +11,28 @@ export function writeJson(file: string, value: unknown): void {
 
 const toText = (value: unknown): string => JSON.stringify(value, (_, each) => (typeof each === 'bigint' ? String(each) : each), 2)
 
-/** Adds a chain to those of `chains.json`, where nothing else changes. @throws {Fault} `settings_invalid` when people wrote what cannot be added to. */
+/**
+ * Appends a chain to `chains.json`, leaving the rest of the file untouched. Does nothing if the chain is already listed.
+ * @throws {Fault} `settings_invalid` if the file’s content cannot be appended to.
+ */
 export function addChain(phatDir: string, chain: ChainSettings): void {
   const file = path.join(phatDir, 'chains.json')
   const text = existsSync(file) ? textOfBytes(readFileSync(file)) : '[]'
-  const chains = listIn(text)
+  const chains = parseList(text)
   if (chains?.some((one) => typeof one === 'object' && one !== null && 'id' in one && one.id === chain.id)) return
-  // Comments and order are the writer’s own: only the end is written to.
+  // Insert text before the closing bracket instead of reserializing, to preserve the user’s comments and order.
   const end = text.lastIndexOf(']')
   const before = text.slice(0, end).trimEnd()
   const comma = /[[,]$/.test(before) ? '' : ','
   const added = `${before}${comma}\n${toText(chain)}\n${text.slice(end)}`
-  if (chains === undefined || listIn(added)?.length !== chains.length + 1)
+  if (chains === undefined || parseList(added)?.length !== chains.length + 1)
     throw new Fault('settings_invalid', `${file} cannot be added to.`, { remedy: `Add this to its list: ${toText(chain)}` })
-  // RPC addresses hold keys.
+  // RPC URLs may contain API keys, so a new file is readable only by its owner.
   writeFileSync(`${file}.new`, added, { mode: existsSync(file) ? statSync(file).mode : 0o600 })
   renameSync(`${file}.new`, file)
 }
 
-function listIn(text: string): unknown[] | undefined {
+function parseList(text: string): unknown[] | undefined {
   try {
     const { value } = readPlainJson(text)
     return Array.isArray(value) ? value : undefined

@@ -4,8 +4,9 @@ import type { Exemption } from '../adapters/http'
 const ADDRESS = /^(\[[0-9a-f:.]+\]|[a-z0-9](?:[a-z0-9._-]*[a-z0-9])?):([1-9]\d{0,4})$/
 
 /**
- * Addresses of the operator’s own network that workers may reach, from `PHAT_ALLOW_HOSTS`: such as `127.0.0.1:8080`, separated by commas.
- * No workflow can add one. @throws {Fault} `settings_invalid`.
+ * Parses `PHAT_ALLOW_HOSTS`: the private addresses that workers may reach, as comma-separated `host:port` entries such as `127.0.0.1:8080`.
+ * Only the operator can set this allowlist; a workflow cannot extend it.
+ * @throws {Fault} `settings_invalid`.
  */
 export function allowedAddresses(env: NodeJS.ProcessEnv = process.env): string[] {
   const texts = (env.PHAT_ALLOW_HOSTS ?? '')
@@ -21,7 +22,7 @@ export function allowedAddresses(env: NodeJS.ProcessEnv = process.env): string[]
   })
 }
 
-/** Lets these addresses through the guard that keeps workers out of the network they run in. */
+/** Exempts the `allowed` addresses from the SSRF guard, which otherwise blocks requests to the private network that workers run in. */
 export const letThrough =
   (allowed: readonly string[]): Exemption =>
   (host, port) =>

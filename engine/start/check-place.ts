@@ -6,7 +6,7 @@ import type { CaseWorld } from '../runtime/use-cases/world'
 import type { Chain, Vault } from '../world'
 import type { EngineSettings } from './settings'
 
-interface Place extends Pick<CaseWorld, 'store' | 'clock'> {
+interface StartupContext extends Pick<CaseWorld, 'store' | 'clock'> {
   chains: Map<string, Chain>
   settings: EngineSettings
   vault: Pick<Vault, 'instance' | 'rosterSeed' | 'rosterSize'>
@@ -14,54 +14,57 @@ interface Place extends Pick<CaseWorld, 'store' | 'clock'> {
   log(message: string): void
 }
 
-/** Checks that keys, database and chains belong together, before anything is stored of a chain. */
-export async function checkPlace(place: Place): Promise<void> {
-  const { settings, vault, store, clock, chains } = place
+/** Checks at startup that the keys, the database and the chains belong to the same installation, before any chain data is stored. */
+export async function checkPlace(context: StartupContext): Promise<void> {
+  const { settings, vault, store, clock, chains } = context
   if (await sharesSessions(settings.databaseUrl))
-    place.log(
+    context.log(
       'DATABASE_URL leads through a pooler in transaction mode, so runs may hang: engines hold them by locks of their sessions. Name the database’s direct address, or a pooler in session mode.',
     )
   const ours = { id: vault.instance, rosterSeed: vault.rosterSeed, rosterSize: vault.rosterSize }
-  const standing = await store.saveInstance(ours, clock.nowMs())
-  if (standing.id !== ours.id) {
+  const stored = await store.saveInstance(ours, clock.nowMs())
+  if (stored.id !== ours.id) {
     throw new Fault(
       'instance_replaced',
-      `The database belongs to the installation ${standing.id}, and the keys in ${settings.phatDir} are of ${ours.id}.`,
+      `The database belongs to the installation ${stored.id}, and the keys in ${settings.phatDir} are of ${ours.id}.`,
       {
         remedy: 'Give back the folder with its keys, or start with another database.',
       },
     )
   }
   const home = chains.get(settings.homeChain)
-  if (home) await checkChain(place, home)
-  await leaveOutWrong(place)
+  if (home) await checkChain(context, home)
+  await leaveOutWrong(context)
 }
 
-/** The first block comes first: a chain that was replaced has other contracts too, and says so more plainly. */
-async function checkChain(place: Place, chain: Chain): Promise<void> {
-  await checkGenesis(place, chain)
-  await probeChain(chain.settings, { fetch: place.fetch })
+/** Checks the genesis block before the contracts. A chain that was reset fails both checks, and the genesis error is clearer. */
+async function checkChain(context: StartupContext, chain: Chain): Promise<void> {
+  await checkGenesis(context, chain)
+  await probeChain(chain.settings, { fetch: context.fetch })
 }
 
-/** A chain is opened anew when its settings change, and asked again only then. */
+/** The chain clients already checked. A client is recreated when its settings change, so a chain is checked again only then. */
 const checked = new WeakSet<Chain>()
 
-const isAway = ({ code, retry }: Fault): boolean =>
+const isUnreachable = ({ code, retry }: Fault): boolean =>
   code !== 'chain_id_mismatch' && (retry || ['block_missing', 'http_refused_address'].includes(code))
 
-/** Chains that are not what their settings say get nothing sent, and hold up no other. Those that do not answer their watcher tries again. */
-export async function leaveOutWrong(place: Place): Promise<void> {
-  const { chains, settings, log } = place
+/**
+ * Checks every chain except the home chain, and removes from `chains` those that do not match their settings. No transaction is sent to a
+ * removed chain, and the other chains keep working. A chain that is merely unreachable stays, and its watcher retries.
+ */
+export async function leaveOutWrong(context: StartupContext): Promise<void> {
+  const { chains, settings, log } = context
   const unchecked = [...chains.values()].filter((chain) => chain.settings.id !== settings.homeChain && !checked.has(chain))
   await Promise.all(
     unchecked.map(async (chain) => {
       checked.add(chain)
       try {
-        await checkChain(place, chain)
+        await checkChain(context, chain)
       } catch (error) {
         const fault = Fault.from(error)
         log(`${fault.message} ${fault.remedy}`)
-        if (!isAway(fault)) chains.delete(chain.settings.id)
+        if (!isUnreachable(fault)) chains.delete(chain.settings.id)
       }
     }),
   )

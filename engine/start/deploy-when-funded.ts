@@ -17,89 +17,91 @@ import {
 import { readBalances } from '../adapters/evm/accounts-to-fund'
 import { findContracts } from '../adapters/evm/deploy'
 
-const answerWithinMs = 15_000
-const askAgainMs = 5_000
+const RPC_TIMEOUT_MS = 15_000
+const POLL_INTERVAL_MS = 5_000
 
-/** Waits, and shows whoever started this that it is not stuck: blank lines are told to nobody. */
-async function waitOn(): Promise<void> {
-  await sleep(askAgainMs)
+/** Sleeps, then prints a blank line as a heartbeat. It shows the parent process that setup is not stuck, and is not shown to the user. */
+async function sleepWithHeartbeat(): Promise<void> {
+  await sleep(POLL_INTERVAL_MS)
   console.error('')
 }
 
-/** The number of the chain at an address. `isPatient`: waits for one that does not answer. @throws {Fault} `chain_unreachable`. */
+/** Returns the chain id of the node at `rpcUrl`. With `isPatient`, retries until the node responds. @throws {Fault} `chain_unreachable`. */
 export async function askWhichChain(rpcUrl: string, isPatient: boolean): Promise<number> {
-  let told = ''
+  let lastMessage = ''
   for (;;) {
     try {
-      return await chainIdAt(rpcUrl, { signal: AbortSignal.timeout(answerWithinMs) })
+      return await chainIdAt(rpcUrl, { signal: AbortSignal.timeout(RPC_TIMEOUT_MS) })
     } catch (error) {
       const fault = toChainFault({ name: 'The chain of CHAIN_RPC_URL', rpcUrls: [rpcUrl] }, error)
       if (!isPatient) throw fault
-      if (fault.message !== told) console.error(`${fault.message} ${fault.remedy} It is asked again until it answers.`)
-      told = fault.message
+      if (fault.message !== lastMessage) console.error(`${fault.message} ${fault.remedy} It is asked again until it answers.`)
+      lastMessage = fault.message
     }
-    await waitOn()
+    await sleepWithHeartbeat()
   }
 }
 
 type Options = DeployOptions & Pick<Parameters<typeof accountsToFund>[0], 'relayer'>
 
 /**
- * Creates the contracts on a chain whose gas costs money, once both accounts have what they need, and finds out how the chain is used. Contracts
- * that stand need nobody’s funds.
+ * Deploys the contracts on a chain where gas costs real money, after waiting for the deployer and the relayer to be funded. Surveys the
+ * chain for its settings unless `settings` is given. No funds are required if the contracts already exist.
  */
 export async function deployWhenFunded(
   options: Options,
   settings?: SurveyedSettings,
 ): Promise<DeployedContracts & { settings: SurveyedSettings }> {
   const found = settings ?? settingsFor(await surveyChain(options.rpcUrl))
-  const place = { ...options, chain: { ...found, name: 'The chain', local: false } }
-  const { anchor, feedFactory } = await findContracts(place)
-  // Whatever gas costs today: a start must not fail over what it does not send.
+  const deployOptions = { ...options, chain: { ...found, name: 'The chain', local: false } }
+  const { anchor, feedFactory } = await findContracts(deployOptions)
+  // Return before the funding check: a start that sends no transaction must not depend on the current gas price.
   if (anchor && feedFactory) return { anchor, feedFactory, settings: found }
   for (;;) {
-    await untilFunded(place)
+    await untilFunded(deployOptions)
     try {
-      const contracts = await deployContracts(place)
-      // A young chain shows only by and by how it makes its blocks.
+      const contracts = await deployContracts(deployOptions)
+      // Survey again: a new chain’s block production can only be measured once it has some blocks.
       return { ...contracts, settings: settings ?? settingsFor(await surveyChain(options.rpcUrl, { isPatient: true })) }
     } catch (error) {
-      // Gas may have become dearer than the sum allowed for.
+      // The gas price may have risen beyond the estimate. In that case, ask for funds again.
       if (!/insufficient funds/i.test(Fault.from(error).message)) throw error
-      await waitOn()
+      await sleepWithHeartbeat()
     }
   }
 }
 
-async function untilFunded(place: Parameters<typeof accountsToFund>[0]): Promise<void> {
-  const [deployer, relayer] = await accountsToFund(place)
+async function untilFunded(deployOptions: Parameters<typeof accountsToFund>[0]): Promise<void> {
+  const [deployer, relayer] = await accountsToFund(deployOptions)
   if (deployer.neededWei === 0n) return
-  const asked = [deployer, relayer].filter(isShort)
-  if (asked.length === 0) return
+  const underfunded = [deployer, relayer].filter(isUnderfunded)
+  if (underfunded.length === 0) return
   console.error(
-    ['Gas on this chain costs money. Send its coin, at least:', ...asked.map(sumOf), 'It goes on by itself once they are there.'].join(
-      '\n',
-    ),
+    [
+      'Gas on this chain costs money. Send its coin, at least:',
+      ...underfunded.map(formatFundingLine),
+      'It goes on by itself once they are there.',
+    ].join('\n'),
   )
-  let left = asked
+  let left = underfunded
   while (left.length > 0) {
-    await waitOn()
-    // The sums stay as they were told, whatever gas costs meanwhile.
-    const balances = await readBalances(place, left).catch(() => [])
+    await sleepWithHeartbeat()
+    // Wait for the amounts that were printed, even if the gas price changes in the meantime.
+    const balances = await readBalances(deployOptions, left).catch(() => [])
     left = left.filter(({ neededWei }, index) => (balances[index] ?? 0n) < neededWei)
   }
 }
 
-const isShort = ({ balanceWei, neededWei }: AccountToFund): boolean => balanceWei < neededWei
+const isUnderfunded = ({ balanceWei, neededWei }: AccountToFund): boolean => balanceWei < neededWei
 
-const uses: Record<AccountToFund['role'], string> = {
+const ROLE_PURPOSES: Record<AccountToFund['role'], string> = {
   deployer: 'creates the contracts, once',
   relayer: `writes what workers agree on; enough for a first value and ${fundedUpdates} updates`,
 }
 
-/** Rounded up to four figures, so that it can be typed. */
-function sumOf({ role, address, balanceWei, neededWei }: AccountToFund): string {
+/** Formats one line of the funding request. The amount is rounded up to four significant digits, so that it is easy to type. */
+function formatFundingLine({ role, address, balanceWei, neededWei }: AccountToFund): string {
   const missing = neededWei - balanceWei
   const unit = 10n ** BigInt(Math.max(String(missing).length - 4, 0))
-  return `  ${formatEther(((missing + unit - 1n) / unit) * unit)} to ${address} (the ${role}: ${uses[role]})`
+  return `  ${formatEther(((missing + unit - 1n) / unit) * unit)} to ${address} (the ${role}: ${ROLE_PURPOSES[role]})`
 }

@@ -10,15 +10,16 @@ import { joinChains, readStoredChains, settingsOf } from './chains/stored-chains
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
 
-/** An account of the installation that may hold a chain’s coin. */
+/** An account of the installation that may hold a chain’s native coin. */
 export interface GasAccount {
   role: 'relayer' | 'deployer' | 'spare'
-  /** The chain, opened with this account. */
+  /** A chain client that signs with this account. */
   chain: Chain
 }
 
 /**
- * The accounts on every chain that is written to or being added. Spare ones paid once, or have a key here and do not pay.
+ * Lists the installation’s accounts on every chain that is writable or being added. A `spare` account is a former relayer, or one whose key
+ * is available here but which does not currently pay.
  * @throws {Fault} `vault_missing`, `settings_invalid`.
  */
 export async function openGasAccounts(settings: EngineSettings, store: Store): Promise<GasAccount[]> {
@@ -36,19 +37,19 @@ export async function openGasAccounts(settings: EngineSettings, store: Store): P
 
   return [...chains, ...adding].flatMap((chain) => {
     const used = accounts.filter((account) => account.chain === chain.id)
-    // Who pays is for engines to say: this process may have been given other variables.
+    // Prefer the relayer that the engines recorded in the database, since this process may have different environment variables.
     const relayer = getAddress((used.find(({ isFormer }) => !isFormer) ?? relayerOn(chain.id)).address)
-    const held = [relayerOn(chain.id), deployer, payerOf(vault.relayerKey()), payerOf(vault.keys.relayer)]
-    const addresses = new Set([relayer, ...[...held, ...used].map(({ address }) => getAddress(address))])
+    const payers = [relayerOn(chain.id), deployer, payerOf(vault.relayerKey()), payerOf(vault.keys.relayer)]
+    const addresses = new Set([relayer, ...[...payers, ...used].map(({ address }) => getAddress(address))])
     return [...addresses].map((address): GasAccount => {
-      const payer = held.find((one) => one.address === address) ?? withoutKey(address)
+      const payer = payers.find((one) => one.address === address) ?? payerWithoutKey(address)
       const role = address === relayer ? 'relayer' : address === deployer.address ? 'deployer' : 'spare'
       return { role, chain: createEvmChain({ settings: chain, payer, fetch: nodes.fetch }) }
     })
   })
 }
 
-const withoutKey = (address: Address): Payer => ({
+const payerWithoutKey = (address: Address): Payer => ({
   address,
   async sign() {
     throw new Fault('settings_invalid', `The key of ${address} is not here.`, {

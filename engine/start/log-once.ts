@@ -1,22 +1,22 @@
-const forgetMs = 60_000
-const most = 1_000
+const SUPPRESS_FOR_MS = 60_000
+const MAX_TRACKED_MESSAGES = 1_000
 
 /**
- * Says each message at most once a minute, and then how often it had come: a database that is away for an hour would fill the log, and the disk,
- * with one sentence.
+ * Wraps a log function so that each distinct message is logged at most once a minute, with a count of the suppressed repeats. Otherwise an
+ * hour-long database outage would fill the log, and the disk, with the same line.
  */
-export function logOnce<About>(say: (message: string, about?: About) => void, nowMs: () => number = Date.now): typeof say {
-  const said = new Map<string, { atMs: number; more: number }>()
+export function logOnce<About>(log: (message: string, about?: About) => void, nowMs: () => number = Date.now): typeof log {
+  const logged = new Map<string, { atMs: number; more: number }>()
   return (message, about) => {
-    const last = said.get(message)
-    if (last && nowMs() - last.atMs < forgetMs) {
+    const last = logged.get(message)
+    if (last && nowMs() - last.atMs < SUPPRESS_FOR_MS) {
       last.more++
       return
     }
-    said.delete(message)
-    said.set(message, { atMs: nowMs(), more: 0 })
-    const [oldest] = said.keys()
-    if (said.size > most && oldest !== undefined) said.delete(oldest)
-    say(last?.more ? `${message} (and ${last.more} times since this was last said)` : message, about)
+    logged.delete(message)
+    logged.set(message, { atMs: nowMs(), more: 0 })
+    const [oldest] = logged.keys()
+    if (logged.size > MAX_TRACKED_MESSAGES && oldest !== undefined) logged.delete(oldest)
+    log(last?.more ? `${message} (and ${last.more} times since this was last said)` : message, about)
   }
 }

@@ -4,7 +4,7 @@ import type { WorkerFaults } from '../network/worker-faults'
 import type { ChainId, ChainSettings } from '../world'
 import type { ReadableChain } from './settings'
 
-/** What a worker thread is started with. */
+/** The settings that a worker thread is started with. */
 export interface MemberSettings {
   phatDir: string
   workersUrl: string
@@ -13,11 +13,11 @@ export interface MemberSettings {
   readable: ReadableChain[]
   homeChain: ChainId
   demoMarket: boolean
-  /** `host:port` that may be reached although it is not public. */
+  /** The `host:port` addresses that are exempt from the SSRF guard. */
   allow: string[]
-  /** How often the threads together may ask any one host; the adapter’s own rate when absent. */
+  /** The per-host request rate limit for all threads together. Defaults to the HTTP adapter’s own rate. */
   hostRate?: HostRate
-  /** What the threads share to spread their requests. */
+  /** The rate limiter’s state, shared between the threads. */
   turns: SharedArrayBuffer
   faults: FaultPlan
   lagMs?: number

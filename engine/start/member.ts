@@ -1,4 +1,4 @@
-/** The members’ door: what a worker thread runs. It alone opens the workers’ keys and storage. */
+/** The entry point of a worker thread, which hosts committee members. Only these threads open the workers’ keys and storage. */
 import { workerData } from 'node:worker_threads'
 import { generatePrivateKey } from 'viem/accounts'
 import { createEvmChain, withChainReads } from '../adapters/evm'
@@ -18,7 +18,7 @@ import type { MemberSettings } from './member-settings'
 const settings: MemberSettings = workerData.settings
 const clock = { nowMs: () => Date.now() }
 
-const outside = createHttp({
+const baseHttp = createHttp({
   clock,
   demoMarket: settings.demoMarket,
   allow: letThrough(settings.allow),
@@ -27,13 +27,13 @@ const outside = createHttp({
 })
 const { fetch, know, figures } = createNodeFetch(settings.allow)
 const chains = new Map<string, Chain>()
-let http: Http = outside
+let http: Http = baseHttp
 
 function setChains({ chains: wanted, readable }: Pick<MemberSettings, 'chains' | 'readable'>) {
   know(readable)
-  // Workers only read chains; the key that the adapter asks for pays for nothing.
+  // Workers only read chains. The adapter requires a relayer key, so pass a throwaway key that never pays for anything.
   keepOpen(chains, wanted, (chain) => createEvmChain({ settings: chain, relayerKey: generatePrivateKey(), fetch }))
-  http = withChainReads(outside, { nodes: readable, clock, fetch })
+  http = withChainReads(baseHttp, { nodes: readable, clock, fetch })
 }
 setChains(settings)
 

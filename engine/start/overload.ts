@@ -1,29 +1,30 @@
 import type { Overload } from '../runtime/world'
 
-const overMs = 500
-/** A thread that works for more of its time than this keeps answers waiting. */
-const fullAt = 0.7
-const longWaitMs = 500
+const SAMPLE_WINDOW_MS = 500
+/** A thread that is busy for more than this fraction of the time delays responses, and counts as overloaded. */
+const MAX_UTILIZATION = 0.7
+const MAX_RATE_LIMIT_WAIT_MS = 500
 
 /**
- * Tells what a process is short of. `activeMs`: for each kind of thread, how long it has had something to do; that includes waiting for a
- * processor that others have. `waitMs`: how long a request waits for its turn at a host.
+ * Returns a function that reports which resource, if any, is overloaded in this process.
+ * @param activeMs For each kind of thread, returns its cumulative busy time, including time spent waiting for a CPU.
+ * @param waitMs Returns how long a request currently waits in the per-host rate limiter.
  */
 export function watchOverload(
   activeMs: readonly (() => number)[],
   waitMs: () => number,
   nowMs: () => number = () => performance.now(),
 ): () => Overload | undefined {
-  const read = () => ({ atMs: nowMs(), active: activeMs.map((of) => of()) })
-  let last = read()
-  let isFull = false
+  const sample = () => ({ atMs: nowMs(), active: activeMs.map((of) => of()) })
+  let last = sample()
+  let isCpuBound = false
   return () => {
-    if (nowMs() - last.atMs >= overMs) {
-      const now = read()
-      isFull = now.active.some((ms, place) => ms - (last.active[place] ?? 0) > fullAt * (now.atMs - last.atMs))
+    if (nowMs() - last.atMs >= SAMPLE_WINDOW_MS) {
+      const now = sample()
+      isCpuBound = now.active.some((ms, index) => ms - (last.active[index] ?? 0) > MAX_UTILIZATION * (now.atMs - last.atMs))
       last = now
     }
-    if (waitMs() > longWaitMs) return 'turns'
-    return isFull ? 'processor' : undefined
+    if (waitMs() > MAX_RATE_LIMIT_WAIT_MS) return 'turns'
+    return isCpuBound ? 'processor' : undefined
   }
 }

@@ -1,15 +1,20 @@
 import { applyMigrations } from '../adapters/prisma/migrate'
 import { checkWorkersRole, provideWorkersRole } from '../adapters/prisma/workers-role'
 
-/** What was done to a database so that it may be used. */
+/** The result of preparing a database for use. */
 export interface ProvidedDatabase {
-  /** Migrations applied now. */
+  /** The number of migrations that this call applied. */
   applied: number
-  /** The workers’ own way in; undefined where the database’s user may not make one. */
+  /**
+   * The connection URL of the workers’ database role. Undefined without `workersPassword`, or if the database user may not create roles.
+   */
   workersUrl: string | undefined
 }
 
-/** Brings a database up to date, and gives the workers a way of their own in when it is told their password, or checks the one they have. */
+/**
+ * Applies pending migrations. With `workersUrl`, verifies the workers’ existing database role. With `workersPassword`, provisions that
+ * role.
+ */
 export async function provideDatabase(
   url: string,
   {

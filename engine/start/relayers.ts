@@ -4,20 +4,24 @@ import { type Payer, payerOf, remotePayer } from '../adapters/evm'
 import { signerOf } from '../adapters/vault'
 import type { ChainId, Vault } from '../world'
 
-/** Who pays for gas on a chain. */
+/** Returns the account that pays for gas on a chain. */
 export type RelayerOn = (chain: ChainId) => Payer
 
 const OTHER_CHAINS = 'all other chains'
 
-/** The signer that variables name for a chain, else the installation’s key. Nobody is asked yet. @throws {Fault} `settings_invalid`. */
+/**
+ * Selects each chain’s relayer: the remote signer configured in `PHAT_RELAYER_SIGNER`, or else the installation’s own key. No remote signer
+ * is contacted yet.
+ * @throws {Fault} `settings_invalid`.
+ */
 export function openRelayers(vault: Pick<Vault, 'relayerKey'>, env: NodeJS.ProcessEnv = process.env): RelayerOn {
   const key = vault.relayerKey()
   const own = payerOf(key, signerOf(key).sign)
-  const signers = signersIn(env.PHAT_RELAYER_SIGNER ?? '')
+  const signers = parseSigners(env.PHAT_RELAYER_SIGNER ?? '')
   const address = env.PHAT_RELAYER_ADDRESS?.trim() ?? ''
   if (signers.size === 0 && address === '') return () => own
   if (signers.size === 0) throw invalid('PHAT_RELAYER_ADDRESS is set, and PHAT_RELAYER_SIGNER is not.', 'Set both, or neither.')
-  // It is not repeated: somebody may have put a key there.
+  // The error omits the value, because someone may have put a private key there by mistake.
   if (!isAddress(address))
     throw invalid(
       `PHAT_RELAYER_ADDRESS is ${address === '' ? 'not set' : 'no address, or mistyped'}.`,
@@ -29,15 +33,15 @@ export function openRelayers(vault: Pick<Vault, 'relayerKey'>, env: NodeJS.Proce
   }
 }
 
-/** `URL` and `eip155:8453=URL`, separated by commas. */
-function signersIn(text: string): Map<string, string> {
+/** Parses `PHAT_RELAYER_SIGNER`: comma-separated entries, either `eip155:8453=URL` for one chain or `URL` for all other chains. */
+function parseSigners(text: string): Map<string, string> {
   const signers = new Map<string, string>()
-  for (const [place, entry] of text.split(',').entries()) {
+  for (const [index, entry] of text.split(',').entries()) {
     if (entry.trim() === '') continue
     const [, chain = OTHER_CHAINS, url = ''] = /^(?:(eip155:[1-9]\d*)\s*=\s*)?(https?:\/\/\S+)$/.exec(entry.trim()) ?? []
     if (!URL.canParse(url))
       throw invalid(
-        `Entry ${place + 1} of PHAT_RELAYER_SIGNER is no HTTP address.`,
+        `Entry ${index + 1} of PHAT_RELAYER_SIGNER is no HTTP address.`,
         'Write it as http://127.0.0.1:9000, or for one chain as eip155:8453=http://127.0.0.1:9000; commas stand between several.',
       )
     if (signers.has(chain)) throw invalid(`PHAT_RELAYER_SIGNER names two signers for ${chain}.`, 'Keep one of them.')

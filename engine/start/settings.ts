@@ -12,43 +12,46 @@ import { defaultTimeouts, type Timeouts } from '../runtime/world'
 import type { ChainId, ChainSettings, RetentionRule } from '../world'
 import { allowedAddresses } from './allowed-addresses'
 
-/** A chain that bricks may read: its CAIP-2 id and its nodes. */
+/** A chain that bricks may read: its CAIP-2 id and its RPC URLs. */
 export type ReadableChain = Pick<ChainSettings, 'id' | 'rpcUrls' | 'typedUrls'>
 
-/** How an installation’s engine is set up. */
+/** The configuration of an installation’s engine. */
 export interface EngineSettings {
   databaseUrl: string
-  /** The workers’ own role; the same as `databaseUrl` where no role could be made. */
+  /** The connection URL of the workers’ database role. Equals `databaseUrl` if no separate role could be created. */
   workersUrl: string
   phatDir: string
   chains: ChainSettings[]
-  /** Chains that workflows may read although nothing settles there. */
+  /** Chains that workflows may read but not settle on. */
   readOnlyChains?: ReadableChain[]
   homeChain: ChainId
   demoMarket: boolean
-  /** `host:port` that workers may reach although it is not public. */
+  /** The private `host:port` addresses that workers may reach despite the SSRF guard. */
   allow: string[]
-  /** How many requests a second all workers here together may send to any one host, with twice as many at once. When absent each thread has a rate of its own. */
+  /**
+   * The rate limit per host, in requests per second, shared by all workers of this engine. Bursts may be twice as large. When absent, each
+   * thread has its own limit.
+   */
   requestsPerHost?: number
-  /** How many runs a minute others than schedules may start; when absent, any number. */
+  /** Per-minute limits on runs that are not started by a schedule. Unlimited when absent. */
   runLimits?: RunLimits
-  /** How many runs may be under way, in all engines, before schedules hold others back. */
+  /** The number of concurrent runs, across all engines, at which further scheduled runs are queued. */
   runsAtOnce?: number
-  /** How long a block of the simulated network takes; 12 s when absent. */
+  /** The block time of the simulated network. Defaults to 12 s. */
   networkBlockMs?: number
   faults: FaultPlan
   lagMs?: number
-  /** Which part of all workers misbehaves, in percent; when absent the operator’s setting says it. */
+  /** The percentage of all workers that misbehave, for each kind of fault. When absent, the operator’s setting applies. */
   workerFaults?: FaultParts
   threads: number
   timeouts: Timeouts
-  /** How long runs stay whole; when absent the operator’s setting says it. */
+  /** How long the details of runs are retained. When absent, the operator’s setting applies. */
   retention?: RetentionRule
 }
 
 const address = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]{40}$/)])
 
-/** A chain as settings files spell it; wei as decimal strings. */
+/** A chain as written in settings files, with wei amounts as decimal strings. */
 export const chainSettingsSchema = z.object({
   id: z.string().regex(/^eip155:\d+$/),
   name: z.string().min(1),
@@ -66,7 +69,7 @@ export const chainSettingsSchema = z.object({
   local: z.boolean(),
 })
 
-/** Where the contracts of the first chain are, as the set-up wrote it, and how it is used where that was found out by asking its node. */
+/** The content of `contracts.json`, written by setup: the first chain’s contract addresses and, if its node was surveyed, its settings. */
 export const contractsSchema = z.object({
   chainId: z.int(),
   anchor: address,
@@ -76,7 +79,7 @@ export const contractsSchema = z.object({
   samples: z.object({ token: address, receiver: address }).exactOptional(),
 })
 
-/** The chain that the set-up deployed its contracts on: the local one, or the one that `CHAIN_RPC_URL` names. */
+/** Builds the settings of the chain that setup deployed the contracts on: the local chain, or the one at `CHAIN_RPC_URL`. */
 export function firstChain(
   rpcUrl: string,
   { chainId, anchor, feedFactory, local, samples, settings }: z.output<typeof contractsSchema>,
@@ -97,8 +100,8 @@ export function firstChain(
   }
 }
 
-/** What a settings file says that people write. @throws {Fault} `settings_invalid`. */
-function settingsIn(file: string): unknown {
+/** Reads a hand-edited JSON settings file, and prints a warning for anything lost in parsing. @throws {Fault} `settings_invalid`. */
+function readSettingsFile(file: string): unknown {
   try {
     const { value, losses } = readPlainJson(textOfBytes(readFileSync(file)))
     for (const { message, remedy } of losses) console.error(`${file}: ${message} ${remedy}`)
@@ -109,11 +112,11 @@ function settingsIn(file: string): unknown {
   }
 }
 
-/** Further chains of the installation, from `chains.json` beside its keys. */
+/** Reads the installation’s additional chains from `chains.json` in the data folder. */
 function readChains(phatDir: string): ChainSettings[] {
   const file = path.join(phatDir, 'chains.json')
   if (!existsSync(file)) return []
-  const parsed = z.array(chainSettingsSchema).safeParse(settingsIn(file))
+  const parsed = z.array(chainSettingsSchema).safeParse(readSettingsFile(file))
   if (parsed.success) return parsed.data
   const [issue] = parsed.error.issues
   throw new Fault('settings_invalid', `${file}: ${issue?.path.join('.')}: ${issue?.message}`, {
@@ -123,11 +126,11 @@ function readChains(phatDir: string): ChainSettings[] {
 
 const readOnlySchema = z.record(z.string().regex(/^eip155:\d+$/), z.array(z.url({ protocol: /^https?$/ })).min(1))
 
-/** Chains to read only, from `nodes.json` beside the keys: `{"eip155:1": ["https://…"]}`. @throws {Fault} `settings_invalid`. */
+/** Reads the read-only chains from `nodes.json` in the data folder: `{"eip155:1": ["https://…"]}`. @throws {Fault} `settings_invalid`. */
 function readOnlyChains(phatDir: string): ReadableChain[] {
   const file = path.join(phatDir, 'nodes.json')
   if (!existsSync(file)) return []
-  const settings = settingsIn(file)
+  const settings = readSettingsFile(file)
   try {
     return Object.entries(readOnlySchema.parse(settings)).map(([id, rpcUrls]) => ({ id, rpcUrls }))
   } catch (cause) {
@@ -147,27 +150,30 @@ export const readableChains = ({
   ...others.filter(({ id }) => !chains.some((chain) => chain.id === id)),
 ]
 
-/** What a command without a database may read: the chains of `PHAT_DIR`, the set-up’s one at `rpcUrl`. @throws {Fault} `settings_invalid`. */
+/**
+ * Lists the chains that a command without a database may read: those configured in `phatDir`, with the first chain at `rpcUrl`.
+ * @throws {Fault} `settings_invalid`.
+ */
 export function chainsIn(phatDir: string, rpcUrl: string | undefined): ReadableChain[] {
-  return readableChains({ chains: [...firstIn(phatDir, rpcUrl), ...readChains(phatDir)], readOnlyChains: readOnlyChains(phatDir) })
+  return readableChains({ chains: [...readFirstChain(phatDir, rpcUrl), ...readChains(phatDir)], readOnlyChains: readOnlyChains(phatDir) })
 }
 
-function firstIn(phatDir: string, rpcUrl: string | undefined): ChainSettings[] {
+function readFirstChain(phatDir: string, rpcUrl: string | undefined): ChainSettings[] {
   const file = path.join(phatDir, 'contracts.json')
   return rpcUrl && existsSync(file) ? [firstChain(rpcUrl, contractsSchema.parse(JSON.parse(readFileSync(file, 'utf8'))))] : []
 }
 
-/** The address of a chain’s node. @throws {Fault} `settings_invalid` for one that no request can go to. */
-function chainUrl(text: string | undefined): string | undefined {
+/** Validates `CHAIN_RPC_URL`. @throws {Fault} `settings_invalid` if it is not an HTTP or HTTPS URL. */
+function parseChainUrl(text: string | undefined): string | undefined {
   if (!text || /^https?:$/.test(URL.canParse(text) ? new URL(text).protocol : '')) return text
-  // It is not repeated: a key may be part of it.
+  // The error omits the URL, because it may contain an API key.
   throw new Fault('settings_invalid', 'CHAIN_RPC_URL is no HTTP address.', {
     remedy: 'Write it with http:// or https:// in front, such as http://127.0.0.1:8545.',
   })
 }
 
-/** Members that are to misbehave. @throws {Fault} `settings_invalid`. */
-function faultsIn(text: string): FaultPlan {
+/** Parses `PHAT_FAULTS`: how many committee members misbehave, by kind of fault. @throws {Fault} `settings_invalid`. */
+function parseFaults(text: string): FaultPlan {
   try {
     return faultPlanSchema.parse(JSON.parse(text))
   } catch (cause) {
@@ -178,8 +184,8 @@ function faultsIn(text: string): FaultPlan {
   }
 }
 
-/** Workers that are to misbehave. @throws {Fault} `settings_invalid`. */
-function workerFaultsIn(text: string): FaultParts {
+/** Parses `PHAT_WORKER_FAULTS`: the percentage of all workers that misbehave, by kind of fault. @throws {Fault} `settings_invalid`. */
+function parseWorkerFaults(text: string): FaultParts {
   try {
     return faultPartsSchema.parse(JSON.parse(text))
   } catch (cause) {
@@ -190,20 +196,23 @@ function workerFaultsIn(text: string): FaultParts {
   }
 }
 
-/** Without a thread no worker would answer, and every run be refused. @throws {Fault} `settings_invalid`. */
-function threadsIn(text: string): number {
+/**
+ * Parses `PHAT_THREADS`. Zero is rejected, since no worker would respond and every run would be refused.
+ * @throws {Fault} `settings_invalid`.
+ */
+function parseThreads(text: string): number {
   if (/^[1-9]\d{0,2}$/.test(text)) return Number(text)
   throw new Fault('settings_invalid', `PHAT_THREADS is “${text}”.`, { remedy: 'Set it to a number of threads, such as 2.' })
 }
 
-function hostRate(text: string): number {
+function parseHostRate(text: string): number {
   const rate = Number(text)
   if (rate > 0 && Number.isFinite(rate)) return rate
   throw new Fault('settings_invalid', `PHAT_HOST_RATE is “${text}”.`, { remedy: 'Set it to requests a second, such as 20.' })
 }
 
-/** Such as `30 days`, `1000 runs`, both with a comma between, or `all`. @throws {Fault} `settings_invalid`. */
-function keepDetails(text: string): RetentionRule {
+/** Parses `PHAT_KEEP_DETAILS`: `30 days`, `1000 runs`, `30 days, 1000 runs` or `all`. @throws {Fault} `settings_invalid`. */
+function parseRetention(text: string): RetentionRule {
   const [, days, runs] = /^(?:([1-9]\d{0,3}) days?)?(?:, )?(?:([1-9]\d{0,8}) runs?)?$/.exec(text) ?? []
   const limit = (count: string | undefined) => (count === undefined ? null : Number(count))
   if (text === 'all' || ((days ?? runs) !== undefined && Number(days ?? MIN_DETAIL_DAYS) >= MIN_DETAIL_DAYS))
@@ -213,22 +222,22 @@ function keepDetails(text: string): RetentionRule {
   })
 }
 
-/** A whole number above 0. @throws {Fault} `settings_invalid`. */
-function countIn(env: NodeJS.ProcessEnv, name: string, unset: number, unit = 'runs a minute'): number {
+/** Reads a positive integer from the environment variable `name`. @throws {Fault} `settings_invalid`. */
+function readPositiveInt(env: NodeJS.ProcessEnv, name: string, defaultValue: number, unit = 'runs a minute'): number {
   const text = env[name]
-  if (!text) return unset
+  if (!text) return defaultValue
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text)
-  throw new Fault('settings_invalid', `${name} is “${text}”.`, { remedy: `Set it to a number of ${unit}, such as ${unset}.` })
+  throw new Fault('settings_invalid', `${name} is “${text}”.`, { remedy: `Set it to a number of ${unit}, such as ${defaultValue}.` })
 }
 
-/** Reads the settings from the environment; an empty variable is an unset one. @throws {Fault} `settings_invalid`. */
+/** Reads the settings from the environment. An empty variable counts as unset. @throws {Fault} `settings_invalid`. */
 export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSettings {
   const databaseUrl = env.DATABASE_URL
   if (!databaseUrl)
     throw new Fault('settings_invalid', 'DATABASE_URL is not set.', { remedy: 'Start with npx phat start, or name a Postgres database.' })
-  // Next.js would pack everything that this might name.
+  // Without `turbopackIgnore`, Next.js would include in the build every file that this dynamic path could refer to.
   const phatDir = path.resolve(/* turbopackIgnore: true */ env.PHAT_DIR || '.phat')
-  const chains = [...firstIn(phatDir, chainUrl(env.CHAIN_RPC_URL)), ...readChains(phatDir)]
+  const chains = [...readFirstChain(phatDir, parseChainUrl(env.CHAIN_RPC_URL)), ...readChains(phatDir)]
   const [home] = chains
   if (!home) {
     throw new Fault('settings_invalid', 'No chain is set up.', {
@@ -244,14 +253,17 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
     homeChain: home.id,
     demoMarket: chains.some(({ local: isLocal }) => isLocal),
     allow: allowedAddresses(env),
-    requestsPerHost: env.PHAT_HOST_RATE ? hostRate(env.PHAT_HOST_RATE) : 100,
-    runLimits: { perDeployment: countIn(env, 'PHAT_DEPLOYMENT_RUNS', 600), perOwner: countIn(env, 'PHAT_OWNER_RUNS', 1_200) },
-    runsAtOnce: countIn(env, 'PHAT_RUNS_AT_ONCE', 500, 'runs'),
-    networkBlockMs: countIn(env, 'PHAT_NETWORK_BLOCK_MS', usualBlockMs, 'milliseconds'),
-    faults: env.PHAT_FAULTS ? faultsIn(env.PHAT_FAULTS) : {},
-    ...(env.PHAT_WORKER_FAULTS ? { workerFaults: workerFaultsIn(env.PHAT_WORKER_FAULTS) } : {}),
-    threads: env.PHAT_THREADS ? threadsIn(env.PHAT_THREADS) : 2,
+    requestsPerHost: env.PHAT_HOST_RATE ? parseHostRate(env.PHAT_HOST_RATE) : 100,
+    runLimits: {
+      perDeployment: readPositiveInt(env, 'PHAT_DEPLOYMENT_RUNS', 600),
+      perOwner: readPositiveInt(env, 'PHAT_OWNER_RUNS', 1_200),
+    },
+    runsAtOnce: readPositiveInt(env, 'PHAT_RUNS_AT_ONCE', 500, 'runs'),
+    networkBlockMs: readPositiveInt(env, 'PHAT_NETWORK_BLOCK_MS', usualBlockMs, 'milliseconds'),
+    faults: env.PHAT_FAULTS ? parseFaults(env.PHAT_FAULTS) : {},
+    ...(env.PHAT_WORKER_FAULTS ? { workerFaults: parseWorkerFaults(env.PHAT_WORKER_FAULTS) } : {}),
+    threads: env.PHAT_THREADS ? parseThreads(env.PHAT_THREADS) : 2,
     timeouts: defaultTimeouts,
-    ...(env.PHAT_KEEP_DETAILS ? { retention: keepDetails(env.PHAT_KEEP_DETAILS) } : {}),
+    ...(env.PHAT_KEEP_DETAILS ? { retention: parseRetention(env.PHAT_KEEP_DETAILS) } : {}),
   }
 }

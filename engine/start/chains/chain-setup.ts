@@ -3,21 +3,21 @@ import * as z from 'zod'
 const hex = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]+$/)])
 const wei = z.string().regex(/^\d+$/)
 
-/** How far a chain that is being added has come, as the database keeps it. */
+/** The stored progress of setting up a newly added chain. */
 export const chainSetupSchema = z.object({
-  /** `fund`: accounts lack funds. `deploy`: contracts are created. `try`: a report is settled and read back. */
+  /** `fund`: waiting for accounts to be funded. `deploy`: deploying the contracts. `try`: settling a test report and reading it back. */
   step: z.enum(['fund', 'deploy', 'try', 'done']),
-  /** Who pays there, and what each must have. */
+  /** The accounts that pay for gas on the chain, with the balance that each needs. */
   accounts: z.array(z.object({ role: z.enum(['deployer', 'relayer']), address: hex, neededWei: wei, balanceWei: wei })),
-  /** What holds it up, while something does. */
+  /** The error that currently blocks the setup, if any. */
   problem: z.string().nullable(),
   remedy: z.string().nullable(),
-  /** The transaction that settled the report for trial. */
+  /** The hash of the transaction that settled the test report. */
   trial: hex.nullable(),
-  /** Its gas over what it takes on Ethereum: some chains count in a unit of their own. */
+  /** The test transaction’s gas divided by the gas it would use on Ethereum. Some chains measure gas in a different unit. */
   gasRatio: z.number().positive().exactOptional(),
 })
 export type ChainSetup = z.output<typeof chainSetupSchema>
 
-/** Before an engine has looked at it. */
+/** The initial progress, before any engine has started on the chain. */
 export const begun: ChainSetup = { step: 'fund', accounts: [], problem: null, remedy: null, trial: null }

@@ -3,39 +3,39 @@ import { Fault } from '../../../bricks/kit'
 import { createEvmChain } from '../../adapters/evm'
 import type { BlockRef, Chain, ChainSettings } from '../../world'
 
-/** How one node of a chain answers, beside the others. Of its address only the host is told. */
+/** One RPC node’s result in a comparison of all nodes of a chain. Only the host of its URL is included, since URLs may hold API keys. */
 export interface ComparedNode {
   host: string
   head: BlockRef | null
   tookMs: number | null
   problem: string | null
-  /** False when it has another block than most of the others at the same height. */
+  /** False when the nodes return different block hashes at the compared height and this node is not in the majority. */
   agrees: boolean
 }
 
-/** Newer blocks may still be replaced, and differ for a moment. */
-const settledBlocks = 5n
+/** Hashes are compared this many blocks below the lowest head. Newer blocks may still be reorged, so nodes can briefly disagree on them. */
+const REORG_MARGIN_BLOCKS = 5n
 
-/** Asks every node of a chain for its newest block, and for one that all should have alike. */
+/** Fetches the head block from every RPC node of a chain, then compares the nodes’ hashes of an older block that all should share. */
 export async function compareNodes(settings: ChainSettings, fetch: typeof globalThis.fetch): Promise<ComparedNode[]> {
   const relayerKey = generatePrivateKey()
-  const asked = await Promise.all(
+  const nodes = await Promise.all(
     settings.rpcUrls.map(async (url) => {
       const chain = createEvmChain({ settings: { ...settings, rpcUrls: [url] }, relayerKey, fetch, timeoutMs: 3_000 })
       return { chain, host: new URL(url).host, ...(await headOf(chain)) }
     }),
   )
-  const heads = asked.flatMap(({ head }) => (head ? [head.number] : []))
-  const lowest = heads.reduce((least, number) => (number < least ? number : least), heads[0] ?? 0n)
-  const height = lowest > settledBlocks ? lowest - settledBlocks : 0n
+  const heads = nodes.flatMap(({ head }) => (head ? [head.number] : []))
+  const lowest = heads.reduce((min, number) => (number < min ? number : min), heads[0] ?? 0n)
+  const height = lowest > REORG_MARGIN_BLOCKS ? lowest - REORG_MARGIN_BLOCKS : 0n
   const hashes = await Promise.all(
-    asked.map(async ({ chain, head }) => (head && heads.length > 1 ? ((await chain.block(height).catch(() => null))?.hash ?? null) : null)),
+    nodes.map(async ({ chain, head }) => (head && heads.length > 1 ? ((await chain.block(height).catch(() => null))?.hash ?? null) : null)),
   )
   const known = hashes.filter((hash) => hash !== null)
-  return asked.map(({ host, head, tookMs, problem }, index) => {
+  return nodes.map(({ host, head, tookMs, problem }, index) => {
     const hash = hashes[index] ?? null
-    const alike = known.filter((other) => other === hash).length
-    return { host, head, tookMs, problem, agrees: hash === null || alike === known.length || 2 * alike > known.length }
+    const matching = known.filter((other) => other === hash).length
+    return { host, head, tookMs, problem, agrees: hash === null || matching === known.length || 2 * matching > known.length }
   })
 }
 

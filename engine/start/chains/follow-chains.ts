@@ -5,23 +5,23 @@ import type { EngineSettings } from '../settings'
 import type { NodeFetch } from './node-fetch'
 import { joinChains, type KnownChains, readStoredChains, settingsToJson } from './stored-chains'
 
-/** Which chains there are, and how their nodes are asked, for all of a process. */
+/** The process-wide list of chains, and the `fetch` through which the process calls their RPC nodes. */
 export interface ChainAccess {
   followed: FollowedChains
   nodes: NodeFetch
 }
 
-/** The chains of an installation as this process knows them; they change while it runs. */
+/** This process’s view of the installation’s chains, which can change at run time. */
 export interface FollowedChains {
   now(): KnownChains
-  /** Reads what the database says, and again whenever that changes. Calling it again waits for the first time. */
+  /** Loads the chains from the database and reloads them on every change notification. Later calls only wait for the first load. */
   follow(): Promise<void>
-  /** Has each change handed on, one after the other; they count once this has resolved. */
+  /** Registers a listener for changes. Listeners are awaited one after another, and a reload completes only when all have resolved. */
   tell(listener: (known: KnownChains) => Promise<void> | void): void
   close(): Promise<void>
 }
 
-/** Follows the chains that are set up, beginning with those that a process was started with. */
+/** Tracks the installation’s chains, starting with the chains in the process’s startup settings. */
 export function followChains(
   given: Pick<EngineSettings, 'chains' | 'readOnlyChains'>,
   store: Pick<Store, 'chainRecords' | 'saveChain' | 'secrets' | 'putSecret' | 'listen'>,
@@ -30,53 +30,53 @@ export function followChains(
 ): FollowedChains {
   let known = joinChains(given, [])
   const listeners: ((known: KnownChains) => Promise<void> | void)[] = []
-  let first: Promise<void> | undefined
-  let last: Promise<void> = Promise.resolve()
+  let firstLoad: Promise<void> | undefined
+  let lastLoad: Promise<void> = Promise.resolve()
   let unlisten: (() => Promise<void>) | undefined
 
-  async function read() {
+  async function reload() {
     known = joinChains(given, await readStoredChains(store, vault, log))
     for (const listener of listeners) await listener(known)
   }
-  /** In their order, so that an older answer never replaces a newer one. */
-  const readNext = () => {
-    const reading = last.then(read)
-    last = reading.catch((error: unknown) => log(`The settings of chains: ${Fault.from(error).message}`))
+  /** Queues a reload. Reloads run one at a time, so an older result never overwrites a newer one. */
+  const queueReload = () => {
+    const reading = lastLoad.then(reload)
+    lastLoad = reading.catch((error: unknown) => log(`The settings of chains: ${Fault.from(error).message}`))
     return reading
   }
   const begin = async () => {
-    unlisten ??= await store.listen('phat_chain_settings', () => void readNext().catch(() => {}))
-    await readNext()
+    unlisten ??= await store.listen('phat_chain_settings', () => void queueReload().catch(() => {}))
+    await queueReload()
   }
 
   return {
     now: () => known,
     follow() {
-      first ??= begin().catch((error) => {
-        first = undefined
+      firstLoad ??= begin().catch((error) => {
+        firstLoad = undefined
         throw error
       })
-      return first
+      return firstLoad
     },
     tell(listener) {
       listeners.push(listener)
     },
     async close() {
-      await first?.catch(() => {})
+      await firstLoad?.catch(() => {})
       await unlisten?.()
-      await last
+      await lastLoad
     },
   }
 }
 
-/** Keeps a map of open chains in line with settings: what has not changed stays the same object. */
+/** Syncs a map of chain clients with the `wanted` settings. A chain whose settings are unchanged keeps the same client object. */
 export function keepOpen(chains: Map<string, Chain>, wanted: readonly ChainSettings[], open: (settings: ChainSettings) => Chain): void {
   for (const id of chains.keys()) if (!wanted.some((settings) => settings.id === id)) chains.delete(id)
   for (const settings of wanted) {
     const known = chains.get(settings.id)
-    if (!known || textOf(known.settings) !== textOf(settings)) chains.set(settings.id, open(settings))
+    if (!known || serializeSettings(known.settings) !== serializeSettings(settings)) chains.set(settings.id, open(settings))
   }
 }
 
-const textOf = ({ id, rpcUrls, typedUrls = [], samples, ...settings }: ChainSettings): string =>
+const serializeSettings = ({ id, rpcUrls, typedUrls = [], samples, ...settings }: ChainSettings): string =>
   canonicalJson({ id, rpcUrls, typedUrls, samples: samples ?? null, settings: settingsToJson(settings) })

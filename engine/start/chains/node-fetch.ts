@@ -4,94 +4,101 @@ import { guardedFetch } from '../../adapters/http'
 import { letThrough } from '../allowed-addresses'
 import type { ReadableChain } from '../settings'
 
-/** How one node has answered this process. */
+/** Request statistics of one RPC node, as seen by this process. */
 export interface NodeFigures {
   chain: string
   host: string
-  /** Requests of the last minute. */
+  /** The number of requests in the last minute. */
   asked: number
-  /** Those of them that it did not answer, or turned away. */
+  /** How many of those requests got no response or were rejected. */
   failed: number
-  /** What came of the last request that it did not answer, while none was answered since. */
+  /** Why the last request failed. Null once a later request has succeeded. */
   problem: string | null
 }
 
-/** Asks nodes of chains for all who need them. */
+/** The `fetch` that all chain clients of a process share for RPC requests. */
 export interface NodeFetch {
   fetch: typeof fetch
-  /** Asks a node that is passed over too, to show how it stands. */
+  /** Like `fetch`, but also calls a node that is being skipped after a failure. Used to show a node’s current status. */
   fetchAnyway: typeof fetch
-  /** Says which addresses belong to which chain, and which of them were typed on a page. */
+  /** Registers which RPC URLs belong to which chain, and which of them were entered in the app (`typedUrls`). */
   know(chains: readonly ReadableChain[]): void
   figures(): NodeFigures[]
 }
 
-const minuteMs = 60_000
-/** So long a node that failed is passed over while its chain has another: longer where finding out costs a wait, or gives old answers. */
-const restMs = { short: 10_000, long: 5 * minuteMs }
-/** So long a node that was asked too much gets one request at a time: some count those under way, and would refuse every attempt. */
-const inLineMs = 10 * minuteMs
+const MINUTE_MS = 60_000
+/**
+ * How long a failed node is skipped while its chain has another node available. The long cooldown is for nodes that timed out or returned
+ * stale blocks, because retrying those costs a wait or yields old data.
+ */
+const COOLDOWN_MS = { short: 10_000, long: 5 * MINUTE_MS }
+/**
+ * How long requests to a node are serialized after it responds with HTTP 429. Some providers limit concurrent requests and would otherwise
+ * reject every retry.
+ */
+const SERIALIZE_FOR_MS = 10 * MINUTE_MS
 
 interface Node {
   chain: string
   host: string
   isTyped: boolean
-  isAlone: boolean
+  isOnlyNode: boolean
   asked: number[]
   failed: number[]
   problem: string | null
-  restsUntilMs: number
-  /** Until when it gets one request at a time, and the last that waits for its turn. */
+  cooldownUntilMs: number
+  /** Requests are serialized until `untilMs`. `last` is the most recently queued request. */
   line: { untilMs: number; last: Promise<unknown> }
 }
 
 /**
- * Counts what nodes are asked, passes over one that has just failed while others of its chain may answer, and keeps addresses that were typed on a
- * page to the public internet.
+ * Creates the `fetch` for RPC nodes. It counts requests and failures per node, and skips a recently failed node while its chain has another
+ * (a circuit breaker). URLs entered in the app may reach only the public internet and the addresses in `allow` (SSRF protection).
  */
 export function createNodeFetch(allow: readonly string[], nowMs: () => number = () => performance.now()): NodeFetch {
   const guarded = guardedFetch(letThrough(allow))
   let nodes = new Map<string, Node>()
-  const recent = (times: number[]): number[] => times.filter((atMs) => nowMs() - atMs < minuteMs)
+  const recent = (times: number[]): number[] => times.filter((atMs) => nowMs() - atMs < MINUTE_MS)
 
-  const note = (times: number[]) => {
+  const recordNow = (times: number[]) => {
     const atMs = nowMs()
     times.push(atMs)
-    while (atMs - (times[0] ?? atMs) >= minuteMs) times.shift()
+    while (atMs - (times[0] ?? atMs) >= MINUTE_MS) times.shift()
   }
-  const rests = ({ restsUntilMs }: Node) => nowMs() < restsUntilMs
-  const isPassedOver = (node: Node) => rests(node) && [...nodes.values()].some((other) => other.chain === node.chain && !rests(other))
+  const isCoolingDown = ({ cooldownUntilMs }: Node) => nowMs() < cooldownUntilMs
+  const shouldSkip = (node: Node) =>
+    isCoolingDown(node) && [...nodes.values()].some((other) => other.chain === node.chain && !isCoolingDown(other))
 
-  function inTurn({ line }: Node, ask: () => Promise<Response>): Promise<Response> {
-    if (nowMs() >= line.untilMs) return ask()
-    const reply = line.last.then(ask, ask)
+  function sendThrottled({ line }: Node, send: () => Promise<Response>): Promise<Response> {
+    if (nowMs() >= line.untilMs) return send()
+    const reply = line.last.then(send, send)
     line.last = reply
     return reply
   }
 
-  const asking =
-    (mayPass: boolean): typeof fetch =>
+  const createFetch =
+    (maySkip: boolean): typeof fetch =>
     async (input, init) => {
-      const { url, headers } = apart(input instanceof Request ? input.url : String(input), init?.headers)
+      const { url, headers } = extractBasicAuth(input instanceof Request ? input.url : String(input), init?.headers)
       const node = nodes.get(keyOf(url))
-      // One that nobody named is of no setting: the stricter rule holds.
+      // The URL belongs to no configured chain, so treat it as untrusted and apply the SSRF guard.
       if (!node) return guarded(url, { ...init, headers })
-      if (mayPass && isPassedOver(node)) throw new Error(`${node.host} has just failed, and another node is asked.`)
-      note(node.asked)
-      const fail = (problem: string, forMs = restMs.short) => {
-        note(node.failed)
-        Object.assign(node, { problem, restsUntilMs: nowMs() + forMs })
+      if (maySkip && shouldSkip(node)) throw new Error(`${node.host} has just failed, and another node is asked.`)
+      recordNow(node.asked)
+      const fail = (problem: string, forMs = COOLDOWN_MS.short) => {
+        recordNow(node.failed)
+        Object.assign(node, { problem, cooldownUntilMs: nowMs() + forMs })
       }
       try {
-        const reply = await inTurn(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
-        if (reply.status === 429) node.line.untilMs = nowMs() + inLineMs
-        const said = node.isAlone || !isPlain(init?.body) ? undefined : await judge(reply.clone(), node.chain)
+        const reply = await sendThrottled(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
+        if (reply.status === 429) node.line.untilMs = nowMs() + SERIALIZE_FOR_MS
+        const diagnosis = node.isOnlyNode || !isBasicRequest(init?.body) ? undefined : await diagnoseResponse(reply.clone(), node.chain)
         if (turnsAway(reply.status) || reply.status >= 500) fail(`HTTP status ${reply.status}`)
-        else if (said && said !== 'old') fail(said)
-        else Object.assign(node, { problem: null, restsUntilMs: said === 'old' ? nowMs() + restMs.long : 0 })
+        else if (diagnosis && diagnosis !== 'old') fail(diagnosis)
+        else Object.assign(node, { problem: null, cooldownUntilMs: diagnosis === 'old' ? nowMs() + COOLDOWN_MS.long : 0 })
         return reply
       } catch (error) {
-        if (init?.signal?.aborted) fail('no answer in time', restMs.long)
+        if (init?.signal?.aborted) fail('no answer in time', COOLDOWN_MS.long)
         else fail('no answer')
         throw error
       }
@@ -107,11 +114,11 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
               asked: [],
               failed: [],
               problem: null,
-              restsUntilMs: 0,
+              cooldownUntilMs: 0,
               line: { untilMs: 0, last: Promise.resolve() },
             }
-            const place = { chain: id, host: new URL(url).host, isTyped: typedUrls.includes(url), isAlone: rpcUrls.length === 1 }
-            return [keyOf(url), { ...known, ...place }]
+            const config = { chain: id, host: new URL(url).host, isTyped: typedUrls.includes(url), isOnlyNode: rpcUrls.length === 1 }
+            return [keyOf(url), { ...known, ...config }]
           }),
         ),
       )
@@ -122,42 +129,48 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
         asked: recent(asked).length,
         failed: recent(failed).length,
       })),
-    fetch: asking(true),
-    fetchAnyway: asking(false),
+    fetch: createFetch(true),
+    fetchAnyway: createFetch(false),
   }
 }
 
-/** What every node of a chain can answer. */
-const isPlain = (body: unknown): boolean =>
+/** Whether a request body is one that every healthy node can serve: `eth_chainId`, or a request for the latest block. */
+const isBasicRequest = (body: unknown): boolean =>
   typeof body === 'string' && body.startsWith('{') && /"eth_chainId"|"eth_getBlockByNumber","params":\["latest"/.test(body)
 
-const answerSchema = z.object({
+const rpcResponseSchema = z.object({
   result: z.union([z.string(), z.object({ timestamp: z.coerce.number() })]).nullish(),
   error: z.object({ code: z.number(), message: z.string() }).nullish(),
 })
 
-/** What is wrong with the answer to a plain question, whatever its status. `old`: a node that has fallen behind answers everything. */
-async function judge(reply: Response, chain: string): Promise<'too many requests' | 'no answer of this chain' | 'old' | undefined> {
-  const answer: unknown = await reply.json().catch(() => null)
-  const { result, error } = answerSchema.safeParse(answer).data ?? {}
+/**
+ * Finds what is wrong with the response to a basic request (see `isBasicRequest`), regardless of its HTTP status. `old` means that the
+ * latest block is more than a minute old: a node that has fallen behind still responds normally, so nothing else reveals it.
+ */
+async function diagnoseResponse(
+  reply: Response,
+  chain: string,
+): Promise<'too many requests' | 'no answer of this chain' | 'old' | undefined> {
+  const json: unknown = await reply.json().catch(() => null)
+  const { result, error } = rpcResponseSchema.safeParse(json).data ?? {}
   if (error && limitsRequests(error)) return 'too many requests'
-  if (result && typeof result === 'object') return Date.now() - result.timestamp * 1_000 > minuteMs ? 'old' : undefined
+  if (result && typeof result === 'object') return Date.now() - result.timestamp * 1_000 > MINUTE_MS ? 'old' : undefined
   return `eip155:${Number(result)}` === chain ? undefined : 'no answer of this chain'
 }
 
-/** What stands before the @ of an address travels as a header. */
-function apart(address: string, given: HeadersInit | undefined): { url: string; headers: Headers } {
+/** Moves the credentials of a URL (`user:password@`) into a Basic `Authorization` header. */
+function extractBasicAuth(address: string, given: HeadersInit | undefined): { url: string; headers: Headers } {
   const url = new URL(address)
   const headers = new Headers(given)
   if (url.username === '') return { url: address, headers }
-  const name = `${decodeURIComponent(url.username)}:${decodeURIComponent(url.password)}`
-  headers.set('authorization', `Basic ${Buffer.from(name).toString('base64')}`)
+  const credentials = `${decodeURIComponent(url.username)}:${decodeURIComponent(url.password)}`
+  headers.set('authorization', `Basic ${Buffer.from(credentials).toString('base64')}`)
   url.username = ''
   url.password = ''
   return { url: url.href, headers }
 }
 
-/** An address by what tells it from others. */
+/** Identifies a node by its URL without credentials and fragment. */
 function keyOf(address: string): string {
   const { protocol, host, pathname, search } = new URL(address)
   return `${protocol}//${host}${pathname}${search}`

@@ -11,7 +11,7 @@ import type { FollowedChains } from './follow-chains'
 import { type StoredChain, settingsOf, settingsToJson } from './stored-chains'
 import { tryOut } from './try-out'
 
-/** What setting up a chain takes. */
+/** The dependencies needed to set up a chain. */
 export interface SetUpWorld {
   store: Pick<Store, 'changeChain' | 'tryLead'>
   clock: Clock
@@ -22,14 +22,17 @@ export interface SetUpWorld {
   log(message: string): void
 }
 
-const recoveryDelayS = 24 * 3_600
-const tryAgainMs = 10_000
-/** While funds are awaited, their sums are worked out anew at every so many looks. */
-const pricedEach = 20
+const RECOVERY_DELAY_S = 24 * 3_600
+const RETRY_DELAY_MS = 10_000
+/** While waiting for funds, the required amounts are re-estimated once in this many polls. The other polls only read balances. */
+const REESTIMATE_EVERY_POLLS = 20
 
-/** Sets up every chain that was added, one engine each. It asks a chain’s nodes only while that is under way. */
+/**
+ * Sets up every chain in the state `adding`, in the background. A leader lock per chain ensures that only one engine works on it. A chain’s
+ * nodes are called only while its setup is in progress.
+ */
 export function keepSettingUp(world: SetUpWorld, followed: FollowedChains): { stop(): Promise<void> } {
-  const underWay = new Map<string, { done: Promise<void>; pause: Pause }>()
+  const inProgress = new Map<string, { done: Promise<void>; pause: Pause }>()
   let isStopped = false
 
   async function work(find: () => StoredChain | undefined, pause: Pause) {
@@ -46,48 +49,51 @@ export function keepSettingUp(world: SetUpWorld, followed: FollowedChains): { st
       } finally {
         await lease?.release().catch(() => {})
       }
-      // Another engine has it, and may die with it.
-      if (find()) await pause.take(tryAgainMs)
+      // Another engine may hold the lock and crash before it finishes, so keep retrying until the chain is set up.
+      if (find()) await pause.take(RETRY_DELAY_MS)
     }
   }
-  function look() {
+  function startPendingSetups() {
     for (const { id, state } of followed.now().stored) {
-      if (state !== 'adding' || underWay.has(id) || isStopped) continue
+      if (state !== 'adding' || inProgress.has(id) || isStopped) continue
       const find = () => (isStopped ? undefined : followed.now().stored.find((chain) => chain.id === id && chain.state === 'adding'))
       const pause = createPause()
-      const done = work(find, pause).finally(() => underWay.delete(id))
-      underWay.set(id, { done, pause })
+      const done = work(find, pause).finally(() => inProgress.delete(id))
+      inProgress.set(id, { done, pause })
     }
   }
-  look()
-  followed.tell(look)
+  startPendingSetups()
+  followed.tell(startPendingSetups)
   return {
     async stop() {
       isStopped = true
-      for (const { pause } of underWay.values()) pause.end()
-      await Promise.all([...underWay.values()].map(({ done }) => done))
+      for (const { pause } of inProgress.values()) pause.end()
+      await Promise.all([...inProgress.values()].map(({ done }) => done))
     },
   }
 }
 
-/** Goes through the steps until the chain is ready, or was removed. What is missing is waited for; what an earlier attempt has done stands. */
+/**
+ * Runs the setup steps until the chain is ready or has been removed. Waits for missing funds, retries after errors, and reuses whatever an
+ * earlier attempt completed.
+ */
 async function setUp(world: SetUpWorld, find: () => StoredChain | undefined, pause: Pause): Promise<void> {
   let setup: ChainSetup = chainSetupSchema.safeParse(find()?.setup).data ?? begun
   let failures = 0
-  let looks = 0
-  // Ends what is under way once the chain is removed or the engine stops: nothing more is paid for, or waited for.
+  let polls = 0
+  // Rejecting all requests aborts the current step once the chain is removed or the engine stops, so no more gas or time is spent.
   const fetch: SetUpWorld['fetch'] = (input, init) =>
     find() ? world.fetch(input, init) : Promise.reject(new Error('It is added no more.'))
   for (let stored = find(); stored; stored = find()) {
     const { id } = stored
-    const say = async (change: Partial<ChainSetup>) => {
+    const saveProgress = async (change: Partial<ChainSetup>) => {
       const next = { ...setup, problem: null, remedy: null, ...change }
       if (canonicalJson(next) === canonicalJson(setup)) return
       setup = next
       await world.store.changeChain(id, 'adding', { setup }, world.clock.nowMs())
     }
     try {
-      const ready = await advance({ ...world, fetch }, stored, { setup, say, failures, looks: looks++ })
+      const ready = await advance({ ...world, fetch }, stored, { setup, saveProgress, failures, polls: polls++ })
       if (ready) {
         await world.store.changeChain(id, 'adding', { state: 'ready', ...ready }, world.clock.nowMs())
         return
@@ -97,48 +103,52 @@ async function setUp(world: SetUpWorld, find: () => StoredChain | undefined, pau
       if (!find()) return
       failures++
       const { code, message, remedy } = Fault.from(error)
-      // Gas has become dearer than the sums allowed for: new ones are named.
-      const isShort = code === 'relayer_unfunded' || /insufficient funds/i.test(message)
-      await say({ problem: message, remedy, ...(isShort ? { step: 'fund', accounts: [] } : {}) })
-      await pause.take(tryAgainMs)
+      // The gas price has risen beyond the estimate, so return to the funding step and estimate new amounts.
+      const isUnderfunded = code === 'relayer_unfunded' || /insufficient funds/i.test(message)
+      await saveProgress({ problem: message, remedy, ...(isUnderfunded ? { step: 'fund', accounts: [] } : {}) })
+      await pause.take(RETRY_DELAY_MS)
     }
   }
 }
 
 interface Progress {
   setup: ChainSetup
-  say(change: Partial<ChainSetup>): Promise<void>
-  /** Each failure has the next node asked. */
+  saveProgress(change: Partial<ChainSetup>): Promise<void>
+  /** The number of failures so far. Each failure rotates to the next RPC node. */
   failures: number
-  /** How often it was looked before. */
-  looks: number
+  /** The number of earlier polls. */
+  polls: number
 }
 
-/** What the chain is ready with; undefined while accounts lack funds. */
-async function advance({ keys, relayerOn, registrars, fetch }: SetUpWorld, stored: StoredChain, { setup, say, failures, looks }: Progress) {
+/** Runs the remaining setup steps. Returns the final settings and progress, or undefined while an account still lacks funds. */
+async function advance(
+  { keys, relayerOn, registrars, fetch }: SetUpWorld,
+  stored: StoredChain,
+  { setup, saveProgress, failures, polls }: Progress,
+) {
   const settings = settingsOf(stored)
   if (!settings) throw new Error('Its settings are not whole.')
   const payer = relayerOn(settings.id)
   const options = {
-    ...{ chain: settings, fetch, deployerKey: keys.deployer, recoveryDelayS },
+    ...{ chain: settings, fetch, deployerKey: keys.deployer, recoveryDelayS: RECOVERY_DELAY_S },
     rpcUrl: settings.rpcUrls[failures % settings.rpcUrls.length] ?? '',
     registrars: registrars.map(({ address }) => address),
     pauser: privateKeyToAddress(keys.pauser),
   }
   if (setup.step === 'fund') {
-    const isPriced = setup.accounts.length > 0 && looks % pricedEach !== 0 && setup.problem === null
-    const accounts = await (isPriced ? withBalances : withSums)({ ...options, relayer: payer.address }, setup.accounts)
-    await say({ accounts })
+    const hasEstimate = setup.accounts.length > 0 && polls % REESTIMATE_EVERY_POLLS !== 0 && setup.problem === null
+    const accounts = await (hasEstimate ? withBalances : withEstimates)({ ...options, relayer: payer.address }, setup.accounts)
+    await saveProgress({ accounts })
     if (accounts.some(({ neededWei, balanceWei }) => BigInt(balanceWei) < BigInt(neededWei))) return undefined
   }
-  await say({ step: 'deploy' })
+  await saveProgress({ step: 'deploy' })
   const contracts = await deployContracts(options)
-  // A young chain shows only by and by how it makes its blocks.
+  // Survey again: a new chain’s block production can only be measured once it has some blocks.
   const survey = await surveyChain(options.rpcUrl, { fetch, isPatient: true })
   const { blockTimeMs, finality: found } = settingsFor(survey)
-  // A tag that was found before stands: a node may fail to answer for it once.
+  // Keep a finality tag that an earlier survey detected, because a node may fail a single request for that tag.
   const finality = survey.isOnDemand || settings.finality.tag === 'latest' ? found : settings.finality
-  await say({ step: 'try' })
+  await saveProgress({ step: 'try' })
   const chain = createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch })
   const { hash: trial, deliveryMultiplier, gasRatio } = await tryOut(chain, registrars)
   const gas = { ...settings.gas, ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }) }
@@ -149,22 +159,22 @@ async function advance({ keys, relayerOn, registrars, fetch }: SetUpWorld, store
 type Accounts = ChainSetup['accounts']
 type Funding = Parameters<typeof accountsToFund>[0]
 
-async function withBalances(funding: Funding, named: Accounts): Promise<Accounts> {
-  const balances = await readBalances(funding, named)
-  return named.map((account, index) => ({ ...account, balanceWei: String(balances[index] ?? 0n) }))
+async function withBalances(funding: Funding, previous: Accounts): Promise<Accounts> {
+  const balances = await readBalances(funding, previous)
+  return previous.map((account, index) => ({ ...account, balanceWei: String(balances[index] ?? 0n) }))
 }
 
-async function withSums(funding: Funding, named: Accounts): Promise<Accounts> {
+async function withEstimates(funding: Funding, previous: Accounts): Promise<Accounts> {
   return (await accountsToFund(funding)).map(({ role, address, neededWei, balanceWei }) => {
-    const said = BigInt(named.find((account) => account.role === role)?.neededWei ?? 0)
-    // A sum that was named stands while its margin lasts: somebody may be on the way to pay it.
-    const isRight = 4n * neededWei <= 5n * said && said <= 3n * neededWei
-    const sum = balanceWei >= neededWei ? neededWei : isRight ? said : roundUp(neededWei)
-    return { role, address, neededWei: String(sum), balanceWei: String(balanceWei) }
+    const previousWei = BigInt(previous.find((account) => account.role === role)?.neededWei ?? 0)
+    // Keep the amount already shown while it covers 80 % to 300 % of the new estimate, since someone may be about to send it.
+    const isCloseEnough = 4n * neededWei <= 5n * previousWei && previousWei <= 3n * neededWei
+    const amountWei = balanceWei >= neededWei ? neededWei : isCloseEnough ? previousWei : roundUp(neededWei)
+    return { role, address, neededWei: String(amountWei), balanceWei: String(balanceWei) }
   })
 }
 
-/** To two digits and a little more, so that a sum can be read and typed. */
+/** Rounds up to the next number with two significant digits, so that the amount is easy to read and type. */
 function roundUp(wei: bigint): bigint {
   const step = 10n ** BigInt(Math.max(String(wei).length - 2, 0))
   return (wei / step + 1n) * step

@@ -16,27 +16,28 @@ import {
 import { firstGas, settleGas } from '../../settle/gas'
 import type { Chain, ChainCall, Receipt, Signer } from '../../world'
 
-const validityMs = 3_600_000
-/** What a feed gets to write, in Ethereum’s gas. */
-const deliveryGas = 120_000
-/** Chains that count gas in a unit of their own need more of it. */
-const multipliers = [1, 4, 16, 64, 256, 1_024, 4_096, 16_384]
-const answer = 42n
-const raisedAfterLooks = 10
-const maxOffers = 6
+const VALIDITY_MS = 3_600_000
+/** The gas limit for delivering a value to the feed, in Ethereum’s gas units. */
+const DELIVERY_GAS = 120_000
+/** Multipliers of `DELIVERY_GAS` to try in order. Chains that measure gas in a different unit need a higher limit. */
+const GAS_MULTIPLIERS = [1, 4, 16, 64, 256, 1_024, 4_096, 16_384]
+const TEST_VALUE = 42n
+const RAISE_FEE_EVERY_POLLS = 10
+const MAX_SEND_ATTEMPTS = 6
 
-/** What a trial found out. */
+/** The result of the test settlement on a new chain. */
 export interface Trial {
   hash: Hex
-  /** How much more gas than on Ethereum a delivery needs to get. */
+  /** The factor by which a delivery’s gas limit must exceed its limit on Ethereum. */
   deliveryMultiplier: number
-  /** The gas that it took, over what it takes on Ethereum. */
+  /** The gas that the settlement used, divided by the gas it would use on Ethereum. */
   gasRatio: number
 }
 
 /**
- * Settles a report on a chain and reads it back: a feed of its own, whose signers are the registrars. The chain’s relayer pays. What an earlier
- * attempt has done stands. @throws {Fault} `trial_failed`, and what the chain says.
+ * Smoke-tests a chain: settles a report to a dedicated test feed, signed by the registrars, and reads the value back. The chain’s relayer
+ * pays. A feed or signer set created by an earlier attempt is reused.
+ * @throws {Fault} `trial_failed`, and the chain’s own faults.
  */
 export async function tryOut(chain: Chain, registrars: readonly Signer[]): Promise<Trial> {
   const { id, anchor, feedFactory: factory, name } = chain.settings
@@ -47,43 +48,43 @@ export async function tryOut(chain: Chain, registrars: readonly Signer[]): Promi
   const signAll = (digest: Hex) => registrars.map((registrar) => ({ signer: registrar.address, signature: registrar.sign(digest) }))
   const domain = { chainId: chainNumber(id), anchor }
 
-  const stands = await chain.call({ to: receiver, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'decimals' }) })
-  if (stands === null) await send(chain, { to: factory, data: encodeCreateFeed(key) })
+  const feedDecimals = await chain.call({ to: receiver, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'decimals' }) })
+  if (feedDecimals === null) await send(chain, { to: factory, data: encodeCreateFeed(key) })
 
   const version = await chain.call({
     to: anchor,
     data: encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'currentVersion', args: [deployment] }),
   })
   if (version === null || BigInt(version) === 0n) {
-    const set = { deployment, version: 1n, signersHash: signersHash(signers), validityMs: BigInt(validityMs) }
+    const set = { deployment, version: 1n, signersHash: signersHash(signers), validityMs: BigInt(VALIDITY_MS) }
     const authority = { addresses: signers, signatures: signAll(signerSetDigest(set, domain)) }
     await send(chain, {
       to: anchor,
-      data: encodeRegisterSet({ deployment, version: 1n, signers, validityMs: BigInt(validityMs), authority }),
+      data: encodeRegisterSet({ deployment, version: 1n, signers, validityMs: BigInt(VALIDITY_MS), authority }),
     })
   }
 
   const { timeMs, hash: block } = await chain.head()
-  const payload = encodeFeedWrite(answer, BigInt(timeMs))
-  const settling = (multiplier: number): ChainCall => {
+  const payload = encodeFeedWrite(TEST_VALUE, BigInt(timeMs))
+  const settleCall = (multiplier: number): ChainCall => {
     const report: ReportBody = {
       ...{ deployment, receiver, slot: 0, setVersion: 1n, bundle: deployment, setHash: deployment },
       run: keccak256(block),
       payloadHash: keccak256(payload),
-      deliveryGas: deliveryGas * multiplier,
+      deliveryGas: DELIVERY_GAS * multiplier,
       observedAt: BigInt(timeMs),
-      validUntil: BigInt(timeMs + validityMs),
+      validUntil: BigInt(timeMs + VALIDITY_MS),
     }
     return { to: anchor, data: encodeSettle({ report, payload, signers, signatures: signAll(reportDigest(report, domain)) }) }
   }
-  const usualGas = (await read(chain, receiver)) === null ? firstGas(signers.length).settlement : settleGas(signers.length)
-  for (const deliveryMultiplier of multipliers) {
-    const call = settling(deliveryMultiplier)
+  const usualGas = (await readFeed(chain, receiver)) === null ? firstGas(signers.length).settlement : settleGas(signers.length)
+  for (const deliveryMultiplier of GAS_MULTIPLIERS) {
+    const call = settleCall(deliveryMultiplier)
     if (!(await delivers(chain, call))) continue
     const { hash, gasUsed } = await send(chain, call)
-    // The node that is asked may be a block behind the one that had the receipt.
-    for (let left = 3; left > 0; left--, await nextLook(chain))
-      if ((await read(chain, receiver)) === answer) return { hash, deliveryMultiplier, gasRatio: ratioOf(gasUsed, usualGas) }
+    // Retry the read, because the node that serves it may be a block behind the node that returned the receipt.
+    for (let left = 3; left > 0; left--, await waitForNextPoll(chain))
+      if ((await readFeed(chain, receiver)) === TEST_VALUE) return { hash, deliveryMultiplier, gasRatio: ratioOf(gasUsed, usualGas) }
     throw new Fault('trial_failed', `${name} mined a report, and its feed does not have the value.`, {
       remedy: 'It is tried again. If this goes on, its nodes do not agree: use others.',
       retry: true,
@@ -94,15 +95,15 @@ export async function tryOut(chain: Chain, registrars: readonly Signer[]): Promi
   })
 }
 
-/** What differs by less than the estimates themselves do is Ethereum’s unit. */
+/** Returns `gasUsed / usualGas`. A ratio within 25 % of 1 is within the error of the estimate, and is treated as exactly 1. */
 function ratioOf(gasUsed: bigint, usualGas: number): number {
   const ratio = Number(gasUsed) / usualGas
   return ratio === 0 || (ratio > 0.75 && ratio < 1.25) ? 1 : Number(ratio.toPrecision(3))
 }
 
-const nextLook = ({ settings }: Chain) => sleep(Math.min(Math.max(settings.blockTimeMs, 1_000), 6_000))
+const waitForNextPoll = ({ settings }: Chain) => sleep(Math.min(Math.max(settings.blockTimeMs, 1_000), 6_000))
 
-/** Takes one kind of failure for “not yet”. */
+/** Returns a `catch` handler that turns the Fault with this code into null, meaning “not available yet”, and rethrows other errors. */
 const nullFor = (code: string) => (error: unknown) => {
   if (Fault.from(error).code === code) return null
   throw error
@@ -113,29 +114,32 @@ async function delivers(chain: Chain, call: ChainCall): Promise<boolean> {
   return data !== null && decodeFunctionResult({ abi: oracleAnchorAbi, functionName: 'settle', data }) === 1
 }
 
-async function read(chain: Chain, feed: Hex): Promise<bigint | null> {
+async function readFeed(chain: Chain, feed: Hex): Promise<bigint | null> {
   const data = await chain
     .call({ to: feed, data: encodeFunctionData({ abi: phatFeedAbi, functionName: 'latestRoundData' }) })
     .catch(nullFor('call_reverted'))
   return data === null ? null : decodeFunctionResult({ abi: phatFeedAbi, functionName: 'latestRoundData', data })[1]
 }
 
-/** Sends a call and waits until it is mined; one that waits for long offers more. @throws {Fault} `trial_failed` for one that reverted or is not mined. */
+/**
+ * Sends a transaction and polls until it is mined. A transaction that stays pending is replaced with one that pays a higher fee.
+ * @throws {Fault} `trial_failed` if the transaction reverts or is never mined.
+ */
 async function send(chain: Chain, call: ChainCall): Promise<Receipt> {
   const { name } = chain.settings
   const nonce = await chain.nonce(chain.relayer, 'latest')
   let sent = await chain.sign(call, nonce)
   const hashes = [sent.hash]
   await chain.broadcast(sent.raw)
-  for (let looks = 1; ; looks++) {
-    await nextLook(chain)
+  for (let polls = 1; ; polls++) {
+    await waitForNextPoll(chain)
     for (const hash of hashes) {
       const receipt = await chain.receipt(hash).catch(nullFor('chain_refused'))
       if (receipt?.status === 'success') return receipt
       if (receipt) throw new Fault('trial_failed', `${name} reverted ${hash}.`, { remedy: 'It is tried again.', retry: true })
     }
-    if (looks % raisedAfterLooks !== 0) continue
-    if (hashes.length === maxOffers)
+    if (polls % RAISE_FEE_EVERY_POLLS !== 0) continue
+    if (hashes.length === MAX_SEND_ATTEMPTS)
       throw new Fault('trial_failed', `${name} does not mine ${sent.hash}.`, { remedy: 'It is tried again.', retry: true })
     sent = await chain.sign(call, nonce, sent)
     hashes.push(sent.hash)
