@@ -1,0 +1,771 @@
+-- Written by "npm run generate": the current text of every SQL function and trigger, as Postgres prints it after all migrations.
+-- This file is for reading and is never executed. Do not edit it.
+--
+-- To change a function or a trigger:
+--   1. Create prisma/migrations/<YYYYMMDDhhmmss>_<name>/migration.sql. Its folder name must sort after all the others.
+--      Never edit an existing migration, because installations have applied it and compare its checksum.
+--   2. Copy the definition from here into the new migration and edit it there. Remove the "public." prefixes, because an installation may
+--      use another schema. A changed argument list or return type needs DROP FUNCTION first, and a changed trigger needs DROP TRIGGER.
+--   3. Run "npm run generate" and commit this file with the migration.
+--
+-- Postgres does not store the comments above a definition. They are in the migrations that each "Defined in" line names, oldest first.
+
+-- Defined in 00000000000000_init, 20261122200000_secrets_and_effects, 20261220170000_driven_runs, 20261225044500_no_end_under_way
+CREATE OR REPLACE FUNCTION public.advance_run(change jsonb)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  current "run"%ROWTYPE;
+  at_ms BIGINT := (change->>'atMs')::bigint;
+  ended BIGINT;
+  wake BIGINT;
+  seq INT;
+BEGIN
+  SELECT * INTO current FROM "run" WHERE "id" = change->>'run' FOR UPDATE;
+  IF NOT FOUND OR NOT (change->'from' ? current."status") THEN
+    RETURN FALSE;
+  END IF;
+  IF change->>'endedMs' IS NOT NULL AND EXISTS (SELECT 1 FROM "settlement" WHERE "run_id" = current."id"
+      AND "status" IN ('signed', 'broadcast', 'included') AND "slot" IS DISTINCT FROM (change->'settlement'->>'slot')::int) THEN
+    RETURN FALSE;
+  END IF;
+  ended := CASE WHEN change ? 'endedMs' THEN (change->>'endedMs')::bigint ELSE current."ended_ms" END;
+  wake := CASE
+    -- Somebody else wants it looked at since it was claimed.
+    WHEN change ? 'seenWakeMs' AND current."wake_ms" IS DISTINCT FROM (change->>'seenWakeMs')::bigint
+      THEN LEAST(current."wake_ms", (change->>'wakeMs')::bigint)
+    WHEN change ? 'wakeMs' THEN (change->>'wakeMs')::bigint
+    ELSE current."wake_ms" END;
+  IF change ? 'agreement' THEN
+    INSERT INTO "agreement" ("run_id", "set_hash", "agreement", "created_ms")
+      VALUES (current."id", change->'agreement'->>'setHash', change->'agreement', at_ms)
+      ON CONFLICT DO NOTHING;
+    IF NOT FOUND THEN
+      RETURN FALSE;
+    END IF;
+  END IF;
+  IF change ? 'observations' THEN
+    INSERT INTO "observation" ("run_id", "worker", "body", "signature", "hash", "exchanges", "trace", "received_ms")
+      SELECT current."id", o->>'worker', o->'body', o->>'signature', o->>'hash', o->'exchanges', o->'trace', at_ms
+      FROM jsonb_array_elements(change->'observations') AS o
+      ON CONFLICT DO NOTHING;
+  END IF;
+  IF change ? 'attestations' THEN
+    INSERT INTO "attestation" ("run_id", "worker", "slot", "digest", "signature", "created_ms")
+      SELECT current."id", a->>'worker', (a->>'slot')::int, a->>'digest', a->>'signature', at_ms
+      FROM jsonb_array_elements(change->'attestations') AS a
+      ON CONFLICT DO NOTHING;
+  END IF;
+  IF change ? 'states' THEN
+    INSERT INTO "state" ("deployment_id", "step", "version", "value", "run_id")
+      SELECT current."deployment_id", s->>'step', (s->>'version')::int, s->'value', current."id"
+      FROM jsonb_array_elements(change->'states') AS s
+      ON CONFLICT DO NOTHING;
+  END IF;
+  IF change ? 'settlement' THEN
+    UPDATE "settlement" SET
+        "status" = COALESCE(s->>'status', "status"),
+        "tx_hash" = COALESCE(s->>'txHash', "tx_hash"),
+        "block_number" = CASE WHEN s ? 'blockNumber' THEN (s->>'blockNumber')::bigint ELSE "block_number" END,
+        "block_hash" = CASE WHEN s ? 'blockHash' THEN s->>'blockHash' ELSE "block_hash" END,
+        "gas_used" = COALESCE((s->>'gasUsed')::bigint, "gas_used"),
+        "gas_price_wei" = COALESCE(s->>'gasPriceWei', "gas_price_wei"),
+        "delivered" = CASE WHEN s ? 'delivered' THEN (s->>'delivered')::boolean ELSE "delivered" END,
+        "updated_ms" = at_ms
+      FROM (SELECT change->'settlement' AS s) AS given
+      WHERE "run_id" = current."id" AND "slot" = (s->>'slot')::int AND s->'from' ? "status";
+    IF NOT FOUND THEN
+      RETURN FALSE;
+    END IF;
+    IF change->'settlement' ? 'nonceStatus' THEN
+      UPDATE "nonce" AS n SET "status" = change->'settlement'->>'nonceStatus', "tx_hash" = change->'settlement'->>'txHash',
+          "block_number" = s."block_number", "block_hash" = s."block_hash"
+        FROM "settlement" s WHERE s."run_id" = current."id" AND s."slot" = (change->'settlement'->>'slot')::int
+          AND n."chain" = s."chain" AND n."address" = s."account" AND n."nonce" = s."nonce";
+    END IF;
+  END IF;
+  IF change ? 'effects' THEN
+    INSERT INTO "effect" AS kept ("run_id", "step", "status", "tries", "worker", "detail", "created_ms", "updated_ms")
+      SELECT current."id", e->>'step', e->>'status', COALESCE((e->>'tries')::int, 0), e->>'worker', COALESCE(e->>'detail', ''), at_ms, at_ms
+      FROM jsonb_array_elements(change->'effects') AS e
+      ON CONFLICT ("run_id", "step") DO UPDATE SET
+        "status" = EXCLUDED."status", "tries" = EXCLUDED."tries", "worker" = EXCLUDED."worker", "detail" = EXCLUDED."detail",
+        "updated_ms" = EXCLUDED."updated_ms"
+        WHERE kept."status" = 'pending';
+    IF NOT FOUND THEN
+      RETURN FALSE;
+    END IF;
+  END IF;
+  -- Nobody has to look at a run that ended, unless one of its effects is still to be performed.
+  IF ended IS NOT NULL AND NOT (change ? 'wakeMs')
+      AND NOT EXISTS (SELECT 1 FROM "effect" WHERE "run_id" = current."id" AND "status" = 'pending') THEN
+    wake := NULL;
+  END IF;
+  seq := append_events(current."id", current."last_seq", change->'events', at_ms);
+  UPDATE "run" SET
+      "status" = COALESCE(change->>'to', "status"),
+      "reason" = COALESCE(change->>'reason', "reason"),
+      "prepared" = COALESCE(change->'prepared', "prepared"),
+      "deadline_ms" = COALESCE((change->>'deadlineMs')::bigint, "deadline_ms"),
+      "ended_ms" = ended,
+      "wake_ms" = wake,
+      "last_seq" = seq
+    WHERE "id" = current."id";
+  IF change ? 'wakeMs' AND wake <= at_ms THEN
+    PERFORM pg_notify('phat_runs', '');
+  END IF;
+  RETURN TRUE;
+END $function$;
+
+-- Defined in 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION public.advance_runs(changes jsonb)
+ RETURNS boolean[]
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  change JSONB;
+  done BOOLEAN[] := '{}';
+BEGIN
+  FOR change IN SELECT * FROM jsonb_array_elements(changes) LOOP
+    done := done || advance_run(change);
+  END LOOP;
+  RETURN done;
+END $function$;
+
+-- Defined in 00000000000000_init, 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION public.append_events(run_id text, last_seq integer, events jsonb, at_ms bigint)
+ RETURNS integer
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  added INT := jsonb_array_length(COALESCE(events, '[]'));
+BEGIN
+  IF added = 0 THEN
+    RETURN last_seq;
+  END IF;
+  INSERT INTO "event" ("run_id", "seq", "type", "data", "at_ms")
+    SELECT append_events.run_id, append_events.last_seq + entry.n, entry.event->>'type', entry.event->'data',
+      COALESCE((entry.event->>'atMs')::bigint, append_events.at_ms)
+    FROM jsonb_array_elements(events) WITH ORDINALITY AS entry(event, n);
+  PERFORM pg_notify('phat_events', append_events.run_id);
+  RETURN last_seq + added;
+END $function$;
+
+-- Defined in 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION public.clock_ms()
+ RETURNS bigint
+ LANGUAGE sql
+AS $function$ SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint $function$;
+
+-- Defined in 20261225045000_first_runs_by_size
+CREATE OR REPLACE FUNCTION public.committee_size(deployment text)
+ RETURNS integer
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT COALESCE(("signed_act" #>> '{act,terms,committee,n}')::int, 1) FROM "deployment_version"
+  WHERE "deployment_id" = deployment ORDER BY "n" DESC LIMIT 1
+$function$;
+
+-- Defined in 20261221060000_gas_budgets
+CREATE OR REPLACE FUNCTION public.count_day(chain_id text, at_ms bigint, deployment text, more numeric)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  -- Settlements of runs that are not there any more belong to nobody.
+  IF deployment IS NOT NULL THEN
+    INSERT INTO "spent_day" AS kept ("chain", "day", "deployment_id", "wei") VALUES (chain_id, at_ms / 86400000, deployment, more)
+      ON CONFLICT ("chain", "day", "deployment_id") DO UPDATE SET "wei" = kept."wei" + EXCLUDED."wei";
+  END IF;
+END $function$;
+
+-- Defined in 20261225061500_counters
+CREATE OR REPLACE FUNCTION public.count_end()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  how TEXT := COALESCE(NEW."data"->>'end', '');
+  why TEXT := COALESCE(NEW."data"->>'code', '');
+BEGIN
+  UPDATE "end_count" SET "runs" = "runs" + 1
+    WHERE "id" = (SELECT "id" FROM "end_count" WHERE "status" = how AND "code" = why LIMIT 1 FOR NO KEY UPDATE SKIP LOCKED);
+  IF NOT FOUND THEN
+    INSERT INTO "end_count" ("id", "status", "code", "runs") VALUES (gen_random_uuid(), how, why, 1);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+-- Defined in 20261220183000_failing, 20261220183001_failing_never_waits
+CREATE OR REPLACE FUNCTION public.count_failing()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  deployment TEXT;
+  has_failed BOOLEAN := NEW."data"->>'end' IN ('failed', 'refused');
+BEGIN
+  -- A skipped or cancelled run says nothing about the next one.
+  IF NEW."data"->>'end' IN ('skipped', 'cancelled') THEN
+    RETURN NULL;
+  END IF;
+  SELECT "deployment_id" INTO deployment FROM "run" WHERE "id" = NEW."run_id";
+  IF NOT has_failed AND NOT EXISTS (SELECT 1 FROM "failing" WHERE "deployment_id" = deployment) THEN
+    RETURN NULL;
+  END IF;
+  IF NOT pg_try_advisory_xact_lock(hashtextextended('failing:' || deployment, 0)) THEN
+    RETURN NULL;
+  END IF;
+  IF NOT has_failed THEN
+    DELETE FROM "failing" WHERE "deployment_id" = deployment;
+    RETURN NULL;
+  END IF;
+  INSERT INTO "failing" AS kept ("deployment_id", "runs", "code", "reason", "remedy", "since_ms", "last_run_id")
+    VALUES (deployment, 1, COALESCE(NEW."data"->>'code', ''), COALESCE(NEW."data"->>'reason', ''), COALESCE(NEW."data"->>'remedy', ''),
+      NEW."at_ms", NEW."run_id")
+    ON CONFLICT ("deployment_id") DO UPDATE SET
+      -- A run that ends once more, after it was taken up again, counts once.
+      "runs" = CASE WHEN kept."code" = EXCLUDED."code" THEN kept."runs" + (kept."last_run_id" <> EXCLUDED."last_run_id")::int ELSE 1 END,
+      "since_ms" = CASE WHEN kept."code" = EXCLUDED."code" THEN kept."since_ms" ELSE EXCLUDED."since_ms" END,
+      "code" = EXCLUDED."code", "reason" = EXCLUDED."reason", "remedy" = EXCLUDED."remedy", "last_run_id" = EXCLUDED."last_run_id";
+  RETURN NULL;
+END $function$;
+
+-- Defined in 20261221060000_gas_budgets, 20261225061600_spending_counters
+CREATE OR REPLACE FUNCTION public.count_fee()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  more NUMERIC := COALESCE(NEW."fee_wei", 0) - COALESCE(OLD."fee_wei", 0);
+BEGIN
+  -- The chain's row first, as everywhere: days of several deployments are then never locked in two orders.
+  INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "wei_ever") VALUES (NEW."chain", 0, 0, 0, GREATEST(more, 0))
+    ON CONFLICT ("chain") DO UPDATE SET "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
+  PERFORM count_day(
+    NEW."chain",
+    NEW."created_ms",
+    CASE NEW."purpose"
+      -- The first argument of createFeed.
+      WHEN 'feed' THEN '0x' || substr(NEW."data", 11, 64)
+      WHEN 'signer_set' THEN split_part(NEW."ref", '/', 1)
+      ELSE (SELECT "deployment_id" FROM "run" WHERE "id" = split_part(NEW."ref", '/', 1))
+    END,
+    more
+  );
+  RETURN NULL;
+END $function$;
+
+-- Defined in 20261218011500_lists_over_history, 20261221060000_gas_budgets, 20261225061600_spending_counters
+CREATE OR REPLACE FUNCTION public.count_spending()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  before "settlement"%ROWTYPE;
+  mined INT;
+  more_gas BIGINT;
+  more NUMERIC;
+BEGIN
+  IF TG_OP = 'UPDATE' THEN
+    before := OLD;
+  END IF;
+  mined := (NEW."gas_used" IS NOT NULL)::int - (before."gas_used" IS NOT NULL)::int;
+  more_gas := COALESCE(NEW."gas_used", 0) - COALESCE(before."gas_used", 0);
+  more := COALESCE(NEW."gas_used" * NEW."gas_price_wei"::numeric, 0) - COALESCE(before."gas_used" * before."gas_price_wei"::numeric, 0);
+  INSERT INTO "spending" AS kept ("chain", "settlements", "gas", "wei", "settlements_ever", "gas_ever", "wei_ever")
+    VALUES (NEW."chain", mined, more_gas, more, GREATEST(mined, 0), GREATEST(more_gas, 0), GREATEST(more, 0))
+    ON CONFLICT ("chain") DO UPDATE SET
+      "settlements" = kept."settlements" + EXCLUDED."settlements", "gas" = kept."gas" + EXCLUDED."gas", "wei" = kept."wei" + EXCLUDED."wei",
+      "settlements_ever" = kept."settlements_ever" + EXCLUDED."settlements_ever", "gas_ever" = kept."gas_ever" + EXCLUDED."gas_ever",
+      "wei_ever" = kept."wei_ever" + EXCLUDED."wei_ever";
+  PERFORM count_day(NEW."chain", NEW."created_ms", (SELECT "deployment_id" FROM "run" WHERE "id" = NEW."run_id"), more);
+  RETURN NULL;
+END $function$;
+
+-- Defined in 20261225070200_usage
+CREATE OR REPLACE FUNCTION public.count_usage(most integer)
+ RETURNS integer
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+DECLARE
+  new_runs INT;
+BEGIN
+  PERFORM pg_advisory_xact_lock(hashtextextended('usage', 0));
+  WITH fresh AS (
+    SELECT r.* FROM "deployment" d LEFT JOIN "usage" u ON u."deployment_id" = d."id" CROSS JOIN LATERAL (
+      SELECT "id", "deployment_id", "number", "version", "status", "created_ms", "ended_ms" FROM "run"
+      WHERE "deployment_id" = d."id" AND "number" > COALESCE(u."counted", 0) ORDER BY "number" LIMIT most) AS r
+    LIMIT most
+  ), seen AS (
+    SELECT * FROM fresh
+    UNION ALL
+    SELECT r.* FROM "usage" u CROSS JOIN LATERAL unnest(u."unended") AS waiting("number") CROSS JOIN LATERAL (
+      SELECT "id", "deployment_id", "number", "version", "status", "created_ms", "ended_ms" FROM "run"
+      WHERE "deployment_id" = u."deployment_id" AND "number" = waiting."number" LIMIT 1) AS r
+    WHERE u."unended" <> '{}'
+  ), ended AS (
+    -- Workers are at a run from their draw to their last word. Of a run whose details are cleared, only the time to its agreement is known.
+    SELECT r.*, (r."ended_ms" / 86400000)::int AS "day", COALESCE(e."code", '') AS "code",
+      (SELECT (v."signed_act"#>>'{act,terms,committee,n}')::int FROM "deployment_version" v
+        WHERE v."deployment_id" = r."deployment_id" AND v."n" = r."version")
+        * GREATEST(0, COALESCE(e."ms", (SELECT a."created_ms" - r."created_ms" FROM "agreement" a WHERE a."run_id" = r."id"))) AS "worker_ms"
+    FROM seen r CROSS JOIN LATERAL (
+      SELECT max("at_ms") FILTER (WHERE "type" IN ('observation.received', 'agreement.refused', 'attestation.received'))
+          - min("at_ms") FILTER (WHERE "type" = 'committee.ready') AS "ms",
+        (array_agg("data"->>'code' ORDER BY "seq" DESC) FILTER (WHERE "type" = 'run.ended'))[1] AS "code"
+      FROM "event" WHERE "run_id" = r."id") AS e
+    WHERE r."ended_ms" IS NOT NULL
+  ), days AS (
+    INSERT INTO "usage_day" AS kept ("day", "deployment_id", "runs", "failed", "worker_ms")
+      SELECT "day", "deployment_id", count(*), count(*) FILTER (WHERE "status" IN ('failed', 'refused')), COALESCE(sum("worker_ms"), 0)
+      FROM ended GROUP BY 1, 2
+      ON CONFLICT ("day", "deployment_id") DO UPDATE SET
+        "runs" = kept."runs" + EXCLUDED."runs", "failed" = kept."failed" + EXCLUDED."failed", "worker_ms" = kept."worker_ms" + EXCLUDED."worker_ms"
+  ), reasons AS (
+    INSERT INTO "reason_day" AS kept ("day", "deployment_id", "kind", "code", "times", "last_ms", "run_number")
+      SELECT "day", "deployment_id", "status", "code", count(*), max("ended_ms"), max("number") FROM ended WHERE "status" <> 'settled' GROUP BY 1, 2, 3, 4
+      ON CONFLICT ("day", "deployment_id", "kind", "code") DO UPDATE SET "times" = kept."times" + EXCLUDED."times",
+        "last_ms" = GREATEST(kept."last_ms", EXCLUDED."last_ms"), "run_number" = GREATEST(kept."run_number", EXCLUDED."run_number")
+  ), totals AS (
+    INSERT INTO "usage" AS kept ("deployment_id", "counted", "unended", "bytes")
+      SELECT "deployment_id", max("number"), COALESCE(array_agg("number") FILTER (WHERE "ended_ms" IS NULL), '{}'),
+        COALESCE(sum(run_bytes("id")) FILTER (WHERE "ended_ms" IS NOT NULL), 0)
+      FROM seen GROUP BY 1
+      ON CONFLICT ("deployment_id") DO UPDATE SET
+        "counted" = GREATEST(kept."counted", EXCLUDED."counted"), "unended" = EXCLUDED."unended", "bytes" = kept."bytes" + EXCLUDED."bytes"
+  )
+  SELECT count(*) INTO new_runs FROM fresh;
+  RETURN new_runs;
+END $function$;
+
+-- Defined in 00000000000000_init, 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION public.create_run(change jsonb)
+ RETURNS text
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  next_number INT;
+BEGIN
+  PERFORM 1 FROM "deployment" WHERE "id" = change->>'deployment' FOR UPDATE;
+  IF (change->>'exclusive')::boolean AND EXISTS (SELECT 1 FROM "run" WHERE "deployment_id" = change->>'deployment' AND "ended_ms" IS NULL
+      AND "trigger_key" <> change->>'triggerKey') THEN
+    RETURN 'busy';
+  END IF;
+  SELECT COALESCE(MAX("number"), 0) + 1 INTO next_number FROM "run" WHERE "deployment_id" = change->>'deployment';
+  INSERT INTO "run" ("id", "number", "deployment_id", "version", "trigger_key", "input", "due_ms", "epoch", "status", "reason", "act",
+      "created_ms", "ended_ms", "wake_ms", "last_seq")
+    VALUES (change->>'run', next_number, change->>'deployment', (change->>'version')::int, change->>'triggerKey', change->'input',
+      (change->>'dueMs')::bigint, (change->>'epoch')::int, change->>'status', COALESCE(change->>'reason', ''),
+      NULLIF(change->'act', 'null'), (change->>'atMs')::bigint, (change->>'endedMs')::bigint,
+      -- No clock that is ahead makes a run wait that is not put off.
+      CASE WHEN change->>'endedMs' IS NULL THEN COALESCE((change->>'wakeMs')::bigint, LEAST((change->>'atMs')::bigint, clock_ms())) END,
+      jsonb_array_length(change->'events'))
+    ON CONFLICT ("deployment_id", "trigger_key") DO NOTHING;
+  IF NOT FOUND THEN
+    RETURN 'exists';
+  END IF;
+  PERFORM append_events(change->>'run', 0, change->'events', (change->>'atMs')::bigint);
+  PERFORM pg_notify('phat_runs', '');
+  RETURN 'created';
+END $function$;
+
+-- Defined in 20261225110000_chain_triggers
+CREATE OR REPLACE FUNCTION public.keep_sighted(changes jsonb)
+ RETURNS SETOF text
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  change JSONB;
+BEGIN
+  FOR change IN SELECT c FROM jsonb_array_elements(changes) AS c ORDER BY c->>'deployment' COLLATE "C" LOOP
+    CONTINUE WHEN NOT still_follows(change);
+    IF change ? 'gap' THEN
+      PERFORM create_run(change->'gap');
+    END IF;
+    INSERT INTO "sighting" ("deployment_id", "key", "name", "position", "input", "until_ms")
+      SELECT change->>'deployment', s."key", s."name", (s."sighting"#>>'{block,number}')::bigint || s."position", s."sighting", s."untilMs"
+      FROM jsonb_to_recordset(change->'sighted') AS s("key" TEXT, "name" TEXT, "position" BIGINT[], "sighting" JSONB, "untilMs" BIGINT)
+      ON CONFLICT DO NOTHING;
+    IF change ? 'moved' THEN
+      UPDATE "chain_cursor" SET "place" = NULLIF(change#>'{moved,place}', 'null'), "problem" = NULLIF(change#>'{moved,problem}', 'null')
+        WHERE "deployment_id" = change->>'deployment';
+    END IF;
+    RETURN NEXT change->>'deployment';
+  END LOOP;
+END $function$;
+
+-- Defined in 20261220170000_driven_runs, 20261221060000_gas_budgets
+CREATE OR REPLACE FUNCTION public.mark_nonces(marks jsonb)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  UPDATE "nonce" AS n SET "status" = m."status", "tx_hash" = m."txHash", "block_number" = m."blockNumber", "block_hash" = m."blockHash",
+    "fee_wei" = m."feeWei"
+  FROM jsonb_to_recordset(marks) AS m("chain" TEXT, "address" TEXT, "nonce" INT, "status" TEXT, "txHash" TEXT, "blockNumber" BIGINT,
+    "blockHash" TEXT, "feeWei" NUMERIC)
+  WHERE n."chain" = m."chain" AND n."address" = m."address" AND n."nonce" = m."nonce"
+$function$;
+
+-- Defined in 20261220180000_schedule_in_batches, 20261220180001_clock_was_ahead, 20261220180002_wait_for_room
+CREATE OR REPLACE FUNCTION public.move_cursors(moves jsonb, at_ms bigint)
+ RETURNS SETOF text
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  move JSONB;
+  run JSONB;
+  outcome TEXT;
+BEGIN
+  FOR move IN SELECT * FROM jsonb_array_elements(moves) LOOP
+    PERFORM 1 FROM "deployment" d JOIN "trigger_cursor" c ON c."deployment_id" = d."id"
+      WHERE d."id" = move->>'deployment' AND d."status" = 'running' AND d."version" = (move->>'version')::int
+        AND c."next_ms" = (move->>'seenMs')::bigint
+      FOR UPDATE SKIP LOCKED;
+    CONTINUE WHEN NOT FOUND;
+    outcome := 'none';
+    FOR run IN SELECT * FROM jsonb_array_elements(move->'runs') LOOP
+      outcome := create_run(run);
+      EXIT WHEN outcome <> 'busy';
+    END LOOP;
+    CONTINUE WHEN outcome = 'busy';
+    -- A check that was kept while the clock was ahead would make all checks until then look old.
+    UPDATE "trigger_cursor" SET "last_ms" = at_ms, "next_ms" = (move->>'nextMs')::bigint, "waits_ms" = (move->>'waitsMs')::bigint,
+        "wake_ms" = CASE WHEN "wake_ms" <= at_ms THEN "wake_ms" END
+      WHERE "deployment_id" = move->>'deployment';
+    RETURN NEXT move->>'deployment';
+  END LOOP;
+END $function$;
+
+-- Defined in 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION public.reserve_nonces(chain_id text, account_address text, first integer, calls jsonb)
+ RETURNS jsonb
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  upcoming INT;
+  call JSONB;
+  s JSONB;
+  at_ms BIGINT;
+  place INT := 0;
+BEGIN
+  SELECT "next_nonce" INTO upcoming FROM "account" WHERE "chain" = chain_id AND "address" = account_address FOR UPDATE;
+  IF upcoming IS NULL OR upcoming <> first THEN
+    RETURN jsonb_build_object('next', upcoming);
+  END IF;
+  FOR call IN SELECT * FROM jsonb_array_elements(calls) LOOP
+    at_ms := (call->>'atMs')::bigint;
+    INSERT INTO "nonce" ("chain", "address", "nonce", "purpose", "ref", "status", "to", "data", "created_ms")
+      VALUES (chain_id, account_address, first + place, call->>'purpose', call->>'ref', 'open', call->>'to', call->>'data', at_ms)
+      ON CONFLICT DO NOTHING;
+    IF NOT FOUND THEN
+      RAISE EXCEPTION 'taken' USING ERRCODE = 'PH001';
+    END IF;
+    INSERT INTO "tx" ("hash", "chain", "address", "nonce", "raw", "gas", "signed_at_block", "max_fee_per_gas_wei", "max_priority_fee_per_gas_wei",
+        "created_ms")
+      VALUES (call->>'hash', chain_id, account_address, first + place, call->>'raw', call->>'gas', (call->>'signedAtBlock')::bigint,
+        call->>'maxFeePerGasWei', call->>'maxPriorityFeePerGasWei', at_ms);
+    IF call ? 'settlement' THEN
+      s := call->'settlement';
+      -- The run's row first, as everywhere.
+      IF NOT advance_run(call->'change') THEN
+        RAISE EXCEPTION 'taken' USING ERRCODE = 'PH001';
+      END IF;
+      UPDATE "settlement" SET "chain" = chain_id, "account" = account_address, "nonce" = first + place, "data" = call->>'data',
+          "status" = 'signed', "tx_hash" = call->>'hash', "block_number" = NULL, "block_hash" = NULL, "updated_ms" = at_ms
+        WHERE "run_id" = s->>'run' AND "slot" = (s->>'slot')::int AND "status" = 'reverted';
+      IF NOT FOUND THEN
+        INSERT INTO "settlement" ("run_id", "slot", "chain", "account", "nonce", "anchor", "receiver", "payload", "report", "data", "status",
+            "tx_hash", "valid_until_ms", "created_ms", "updated_ms")
+          VALUES (s->>'run', (s->>'slot')::int, chain_id, account_address, first + place, s->>'anchor', s->>'receiver', s->>'payload', s->'report',
+            call->>'data', 'signed', call->>'hash', (s->>'validUntilMs')::bigint, at_ms, at_ms)
+          ON CONFLICT DO NOTHING;
+        IF NOT FOUND THEN
+          RAISE EXCEPTION 'taken' USING ERRCODE = 'PH001';
+        END IF;
+      END IF;
+    END IF;
+    place := place + 1;
+  END LOOP;
+  UPDATE "account" SET "next_nonce" = first + place WHERE "chain" = chain_id AND "address" = account_address;
+  -- Who watches the chain looks at once instead of at its next round.
+  PERFORM pg_notify('phat_chains', chain_id);
+  RETURN jsonb_build_object('next', first + place, 'done', TRUE);
+EXCEPTION WHEN SQLSTATE 'PH001' THEN
+  RETURN jsonb_build_object('taken', place);
+END $function$;
+
+-- Defined in 20261225070200_usage
+CREATE OR REPLACE FUNCTION public.run_bytes(run_key text)
+ RETURNS bigint
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+BEGIN
+  RETURN (SELECT sum("size") FROM (
+    SELECT 1000 + pg_column_size("input") + COALESCE(pg_column_size("act"), 0) + COALESCE(pg_column_size("prepared"), 0) AS "size"
+      FROM "run" WHERE "id" = run_key
+    UNION ALL SELECT 250 + pg_column_size("data") FROM "event" WHERE "run_id" = run_key
+    UNION ALL SELECT 520 + pg_column_size("body") + pg_column_size("exchanges") + pg_column_size("trace") FROM "observation" WHERE "run_id" = run_key
+    UNION ALL SELECT 300 + pg_column_size("agreement") FROM "agreement" WHERE "run_id" = run_key
+    UNION ALL SELECT 530 FROM "attestation" WHERE "run_id" = run_key
+    -- Its nonce and its transaction hold the calldata too.
+    UNION ALL SELECT 2000 + pg_column_size("report") + 3 * pg_column_size("data") FROM "settlement" WHERE "run_id" = run_key) AS sizes);
+END $function$;
+
+-- Defined in 20261225110000_chain_triggers
+CREATE OR REPLACE FUNCTION public.run_sighted(seen jsonb, run jsonb)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT still_follows(seen) THEN
+    RETURN false;
+  END IF;
+  IF run IS NOT NULL THEN
+    IF create_run(run) = 'busy' THEN
+      RETURN false;
+    END IF;
+  END IF;
+  UPDATE "sighting" SET "input" = NULL WHERE "deployment_id" = seen->>'deployment' AND "key" = seen->>'key';
+  RETURN true;
+END $function$;
+
+-- Defined in 20261221005500_fair_queue
+CREATE OR REPLACE FUNCTION public.stake_weight(stake_pha bigint)
+ RETURNS double precision
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT LEAST(GREATEST(stake_pha::numeric * 100, 1), 4294967295)::double precision
+$function$;
+
+-- Defined in 20261220181000_start_runs
+CREATE OR REPLACE FUNCTION public.start_run(run jsonb, otherwise jsonb)
+ RETURNS text
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  outcome TEXT;
+BEGIN
+  PERFORM 1 FROM "deployment" WHERE "id" = run->>'deployment' AND "status" = 'running' AND "version" = (run->>'version')::int FOR UPDATE;
+  IF NOT FOUND THEN
+    RETURN 'stale';
+  END IF;
+  -- A repeat is one whether or not another run is under way.
+  IF EXISTS (SELECT 1 FROM "run" AS r WHERE r."deployment_id" = run->>'deployment' AND r."trigger_key" = run->>'triggerKey') THEN
+    RETURN 'exists';
+  END IF;
+  outcome := create_run(run);
+  IF outcome = 'busy' AND otherwise IS NOT NULL THEN
+    PERFORM create_run(otherwise);
+    RETURN 'skipped';
+  END IF;
+  RETURN outcome;
+END $function$;
+
+-- Defined in 20261220181002_start_many
+CREATE OR REPLACE FUNCTION public.start_runs(starts jsonb)
+ RETURNS text[]
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  start JSONB;
+  pressed JSONB;
+  place INT;
+  fresh INT[] := '{}';
+  outcome TEXT;
+  outcomes TEXT[] := '{}';
+BEGIN
+  FOR start, place IN SELECT s, n FROM jsonb_array_elements(starts) WITH ORDINALITY AS given(s, n) WHERE s ? 'message'
+      ORDER BY s->'run'->'act'->'act'->>'owner', (s->'run'->'act'->'act'->>'nonce')::int, n LOOP
+    pressed := start->'run'->'act'->'act';
+    INSERT INTO "owner_act" ("owner_key", "nonce", "action", "act", "message", "signature", "created_ms")
+      VALUES (pressed->>'owner', (pressed->>'nonce')::int, pressed->>'action', pressed, start->>'message', start->'run'->'act'->>'signature',
+        (start->'run'->>'atMs')::bigint)
+      ON CONFLICT DO NOTHING;
+    IF FOUND THEN
+      fresh := fresh || place;
+    END IF;
+  END LOOP;
+  FOR start, place IN SELECT s, n FROM jsonb_array_elements(starts) WITH ORDINALITY AS given(s, n) ORDER BY n LOOP
+    IF start ? 'message' AND place <> ALL(fresh) THEN
+      outcomes := outcomes || 'replayed'::text;
+      CONTINUE;
+    END IF;
+    outcome := start_run(start->'run', start->'otherwise');
+    IF start ? 'message' AND outcome <> 'created' THEN
+      pressed := start->'run'->'act'->'act';
+      DELETE FROM "owner_act" WHERE "owner_key" = pressed->>'owner' AND "nonce" = (pressed->>'nonce')::int;
+    END IF;
+    outcomes := outcomes || outcome;
+  END LOOP;
+  RETURN outcomes;
+END $function$;
+
+-- Defined in 20261225110000_chain_triggers
+CREATE OR REPLACE FUNCTION public.still_follows(seen jsonb)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM 1 FROM "deployment" WHERE "id" = seen->>'deployment' AND "status" = 'running' AND "version" = (seen->>'version')::int FOR UPDATE;
+  RETURN FOUND AND EXISTS (SELECT 1 FROM "chain_cursor" WHERE "deployment_id" = seen->>'deployment' AND "since_ms" = (seen->>'sinceMs')::bigint);
+END $function$;
+
+-- Defined in 20261221005500_fair_queue, 20261221020300_longest_waiting_first, 20261225045000_first_runs_by_size
+CREATE OR REPLACE FUNCTION public.take_runs(most integer, now_ms bigint, held text[], done jsonb)
+ RETURNS SETOF run
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  -- As TIMEOUT_MS in engine/schedule/admit.ts.
+  patience_ms CONSTANT BIGINT := 120000;
+  candidate RECORD;
+  claimed "run"%ROWTYPE;
+  found_so_far INT := 0;
+  -- Nothing is ever put off for ten minutes: such a time was written by a clock that was ahead.
+  absurd_ms BIGINT;
+  waiting INT;
+  -- Runs that other sessions hold.
+  taken BIGINT[] := '{}';
+  is_full BOOLEAN;
+  virtual_time DOUBLE PRECISION := 0;
+BEGIN
+  now_ms := GREATEST(now_ms, clock_ms());
+  absurd_ms := now_ms + 600000;
+  PERFORM pg_advisory_unlock(hashtextextended(one->>'run', 1)) FROM jsonb_array_elements(done) AS one;
+
+  SELECT count(*) INTO waiting FROM (
+    SELECT 1 FROM "run" WHERE ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms) AND "id" <> ALL(held) LIMIT GREATEST(most, 0) + 1) AS first;
+  -- A schedule that waits for room waits for workers, too.
+  is_full := EXISTS (SELECT 1 FROM "trigger_cursor" WHERE "next_ms" <= now_ms AND "waits_ms" IS NOT NULL);
+  IF is_full OR waiting > GREATEST(most, 0) OR EXISTS (SELECT 1 FROM "fair_turn" WHERE "finish" > 0) THEN
+    -- One engine after the other.
+    PERFORM pg_advisory_xact_lock(5108115);
+    taken := ARRAY(SELECT (classid::bigint << 32) | objid::bigint FROM pg_locks
+      WHERE locktype = 'advisory' AND objsubid = 1 AND database = (SELECT oid FROM pg_database WHERE datname = current_database()));
+    is_full := is_full OR GREATEST(most, 0) < (SELECT count(*) FROM "run"
+      WHERE ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms) AND "id" <> ALL(held) AND hashtextextended("id", 1) <> ALL(taken));
+  END IF;
+
+  IF is_full THEN
+    INSERT INTO "fair_turn" AS turn ("deployment_id", "worker_ms")
+      SELECT one->>'deployment', avg((one->>'workerMs')::double precision) FROM jsonb_array_elements(done) AS one
+      WHERE one ? 'workerMs' GROUP BY 1
+      ON CONFLICT ("deployment_id") DO UPDATE
+        SET "worker_ms" = (4 * COALESCE(turn."worker_ms", EXCLUDED."worker_ms") + EXCLUDED."worker_ms") / 5;
+    SELECT COALESCE(max("start"), 0) INTO virtual_time FROM "fair_turn";
+  ELSE
+    -- Nothing waits any more, so nobody is behind or ahead.
+    UPDATE "fair_turn" SET "start" = 0, "finish" = 0 WHERE "finish" > 0;
+  END IF;
+  IF most <= 0 THEN
+    RETURN;
+  END IF;
+
+  FOR candidate IN
+    WITH ready AS (
+      SELECT "id", "deployment_id", "wake_ms", "status" = 'due' AS "is_new",
+        row_number() OVER (PARTITION BY "deployment_id", "status" = 'due' ORDER BY "wake_ms", "created_ms", "number") - 1 AS "before"
+      FROM "run" WHERE ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms) AND "id" <> ALL(held) AND hashtextextended("id", 1) <> ALL(taken)
+    ), tagged AS (
+      SELECT ready.*, GREATEST(virtual_time, COALESCE(turn."finish", 0)) AS "from",
+        CASE WHEN is_full THEN COALESCE(turn."worker_ms", committee_size(d."id") * (
+          SELECT COALESCE(avg("worker_ms" / committee_size("deployment_id")), 1000) FROM "fair_turn" WHERE "worker_ms" IS NOT NULL
+        )) END / stake_weight(d."stake_pha") AS "step",
+        CASE WHEN is_full AND "is_new" AND "before" = 0
+          THEN GREATEST("wake_ms", CASE WHEN turn."begun_ms" <= absurd_ms THEN turn."begun_ms" END) END AS "since_ms"
+      FROM ready JOIN "deployment" d ON d."id" = ready."deployment_id" LEFT JOIN "fair_turn" turn ON turn."deployment_id" = ready."deployment_id"
+    )
+    -- What begins for its age is tagged as if its deployment came new, so that the others go on sharing as before.
+    SELECT "id", "deployment_id", "is_new", "step",
+        CASE WHEN "since_ms" < now_ms - patience_ms THEN virtual_time ELSE "from" + "before" * "step" END AS "start"
+      FROM tagged
+      ORDER BY is_full AND "is_new", CASE WHEN "since_ms" < now_ms - patience_ms THEN "since_ms" END,
+        CASE WHEN is_full AND "is_new" THEN "from" + "before" * "step" END, "wake_ms"
+  LOOP
+    CONTINUE WHEN NOT pg_try_advisory_lock(hashtextextended(candidate."id", 1));
+    -- Read anew: who held it may have changed it just before.
+    SELECT * INTO claimed FROM "run" WHERE "id" = candidate."id" AND ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms);
+    IF NOT FOUND THEN
+      PERFORM pg_advisory_unlock(hashtextextended(candidate."id", 1));
+      CONTINUE;
+    END IF;
+    IF is_full AND candidate."is_new" THEN
+      INSERT INTO "fair_turn" ("deployment_id", "start", "finish", "begun_ms")
+        VALUES (candidate."deployment_id", candidate."start", candidate."start" + candidate."step", now_ms)
+        ON CONFLICT ("deployment_id") DO UPDATE
+          SET "start" = EXCLUDED."start", "finish" = EXCLUDED."finish", "begun_ms" = EXCLUDED."begun_ms";
+    END IF;
+    RETURN NEXT claimed;
+    found_so_far := found_so_far + 1;
+    EXIT WHEN found_so_far >= most;
+  END LOOP;
+END $function$;
+
+-- Defined in 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION workers.observe_all(asked jsonb)
+ RETURNS jsonb
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO workers.observation (run, worker, hash, said, created_ms)
+    SELECT one->>'run', one->>'worker', one->>'hash', one->>'said', (one->>'atMs')::bigint FROM jsonb_array_elements(asked) AS one
+    ON CONFLICT DO NOTHING;
+  RETURN (
+    -- What was kept just now need not travel back.
+    SELECT jsonb_agg(jsonb_build_object(
+      'standing', CASE WHEN kept.hash <> one->>'hash' THEN jsonb_build_object('hash', kept.hash, 'said', kept.said) END,
+      'act', (SELECT max(nonce) FROM workers.act_seen s WHERE s.deployment = one->>'deployment' AND s.worker = one->>'worker' AND s.kind = 'act'),
+      'terms', (SELECT max(nonce) FROM workers.act_seen s WHERE s.deployment = one->>'deployment' AND s.worker = one->>'worker' AND s.kind = 'terms')
+    ) ORDER BY n)
+    FROM jsonb_array_elements(asked) WITH ORDINALITY AS given(one, n)
+    JOIN workers.observation kept ON kept.run = one->>'run' AND kept.worker = one->>'worker'
+  );
+END $function$;
+
+-- Defined in 20261220170000_driven_runs
+CREATE OR REPLACE FUNCTION workers.sign_all(asked jsonb)
+ RETURNS jsonb
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO workers.worker_bind (run, worker, set_hash, created_ms)
+    SELECT one->>'run', one->>'worker', one->>'setHash', (one->>'atMs')::bigint FROM jsonb_array_elements(asked) AS one
+    ON CONFLICT DO NOTHING;
+  INSERT INTO workers.attestation (run, worker, slot, digest, signature, created_ms)
+    SELECT one->>'run', one->>'worker', (s->>'slot')::int, s->>'digest', s->>'signature', (one->>'atMs')::bigint
+    FROM jsonb_array_elements(asked) AS one
+    JOIN workers.worker_bind bound ON bound.run = one->>'run' AND bound.worker = one->>'worker' AND bound.set_hash = one->>'setHash'
+    CROSS JOIN jsonb_array_elements(one->'signed') AS s
+    ON CONFLICT DO NOTHING;
+  RETURN (
+    SELECT jsonb_agg(jsonb_build_object('bound', bound.set_hash, 'standing', (
+      SELECT COALESCE(jsonb_agg(jsonb_build_object('slot', slot, 'digest', digest, 'signature', signature) ORDER BY slot), '[]')
+      FROM workers.attestation kept WHERE kept.run = one->>'run' AND kept.worker = one->>'worker')) ORDER BY n)
+    FROM jsonb_array_elements(asked) WITH ORDINALITY AS given(one, n)
+    JOIN workers.worker_bind bound ON bound.run = one->>'run' AND bound.worker = one->>'worker'
+  );
+END $function$;
+
+-- Defined in 20261225061500_counters
+CREATE TRIGGER event_end_count AFTER INSERT ON public.event FOR EACH ROW WHEN ((new.type = 'run.ended'::text)) EXECUTE FUNCTION count_end();
+
+-- Defined in 20261220183000_failing
+CREATE TRIGGER event_failing AFTER INSERT ON public.event FOR EACH ROW WHEN ((new.type = 'run.ended'::text)) EXECUTE FUNCTION count_failing();
+
+-- Defined in 20261221060000_gas_budgets
+CREATE TRIGGER nonce_fee_update AFTER UPDATE ON public.nonce FOR EACH ROW WHEN ((old.fee_wei IS DISTINCT FROM new.fee_wei)) EXECUTE FUNCTION count_fee();
+
+-- Defined in 20261218011500_lists_over_history
+CREATE TRIGGER settlement_spending_insert AFTER INSERT ON public.settlement FOR EACH ROW WHEN ((new.gas_used IS NOT NULL)) EXECUTE FUNCTION count_spending();
+
+-- Defined in 20261218011500_lists_over_history
+CREATE TRIGGER settlement_spending_update AFTER UPDATE ON public.settlement FOR EACH ROW WHEN (((old.gas_used IS DISTINCT FROM new.gas_used) OR (old.gas_price_wei IS DISTINCT FROM new.gas_price_wei))) EXECUTE FUNCTION count_spending();
