@@ -1,4 +1,5 @@
 import { Fault } from '../../bricks/kit/fault'
+import packageJson from '../../package.json'
 import { addKeptVariables } from '../start/kept-variables'
 import type { Command } from './command'
 import { EXIT, UsageError } from './command'
@@ -31,7 +32,13 @@ const ON_INSTALLATION = ['start', 'setup', 'admin', 'funds', 'secrets', 'engine'
 function usage(): string {
   const width = Math.max(...Object.keys(COMMANDS).map((name) => name.length))
   const lines = Object.entries(COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(width)}  ${summary}`)
-  return ['Usage: phat <command> [options]', '', ...lines, '', '“phat <command> --help” explains one command.'].join('\n')
+  return [
+    'Usage: phat <command> [options]',
+    '',
+    ...lines,
+    '',
+    '“phat <command> --help” explains one command. “phat --version” prints the version.',
+  ].join('\n')
 }
 
 /** Runs one command line and gives its exit code: 0 ok, 1 diagnostics or a difference, 2 usage, 3 refused. */
@@ -42,6 +49,10 @@ async function runCommand(argv: readonly string[]): Promise<number> {
   if (name === undefined || name === '--help' || name === '-h' || name === 'help') {
     console.log(usage())
     return name === undefined ? EXIT.usage : EXIT.ok
+  }
+  if (name === '--version') {
+    console.log(packageJson.version)
+    return EXIT.ok
   }
   const entry = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
   if (!entry) {
