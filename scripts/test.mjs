@@ -3,10 +3,10 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { add, countPlaywright, countVitest, inWords } from './checks/count.mjs'
-import { playwrightFailures, tellFailures, vitestFailures } from './checks/failures.mjs'
 import { report, run, runChecks } from './checks/list.mjs'
-import { changedSince, touchedBy } from './checks/since.mjs'
+import { add, countPlaywright, countVitest, inWords } from './test-runner/count.mjs'
+import { playwrightFailures, tellFailures, vitestFailures } from './test-runner/failures.mjs'
+import { changedSince, touchedBy } from './test-runner/since.mjs'
 
 const VITEST = 'node_modules/vitest/vitest.mjs'
 const { since } = parseArgs({ options: { since: { type: 'string' } } }).values
