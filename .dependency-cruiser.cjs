@@ -1,6 +1,6 @@
 // The import rules of ARCHITECTURE.md. Tests may reach further: they start real servers, databases and chains.
 const TEST = '\\.(test|fixture)\\.(tsx?|mjs)$|/test-[^/]+\\.tsx?$|^engine/bench/'
-// In the order of the road: a folder of engine/ is one of these stages or one of the rooms below.
+// The pure stages, in pipeline order. Every folder of engine/ is listed here or in NON_STAGES.
 const STAGES = [
   'graph',
   'compile',
@@ -18,7 +18,7 @@ const STAGES = [
   'record',
   'dry-run',
 ]
-const ROOMS = [
+const NON_STAGES = [
   'supervisor',
   'start',
   'backup',
@@ -71,7 +71,7 @@ module.exports = {
     },
     {
       name: 'stage-is-pure',
-      comment: 'Stages and the browser door take values and return values; only the runtime touches the world.',
+      comment: 'Stages and the browser entry point take values and return values; they do no I/O.',
       severity: 'error',
       from: { path: [stages(STAGES), '^engine/core\\.ts$'], pathNot: TEST },
       to: { path: ['^engine/(supervisor|start|backup|adapters|runtime|telemetry|cli)/', '^engine/server\\.ts$', '^prisma/', '^app/'] },
@@ -91,9 +91,9 @@ module.exports = {
     })),
     {
       name: 'stage-in-order',
-      comment: 'A new folder of engine/ is named among the stages, or among the rooms.',
+      comment: 'A new folder of engine/ must be listed in STAGES or NON_STAGES.',
       severity: 'error',
-      from: { path: '^engine/[^/]+/', pathNot: [stages([...STAGES, ...ROOMS]), TEST] },
+      from: { path: '^engine/[^/]+/', pathNot: [stages([...STAGES, ...NON_STAGES]), TEST] },
       to: {},
     },
     {
@@ -117,9 +117,9 @@ module.exports = {
     },
     { name: 'engine-without-app', severity: 'error', from: { path: '^(engine|bricks)/', pathNot: TEST }, to: { path: '^app/' } },
     {
-      name: 'app-by-the-doors',
+      name: 'app-uses-entry-points',
       comment:
-        'The app enters by engine/core, engine/server, the catalogue and the kit. Statuses have their own door, which loads zod alone.',
+        'The app enters by engine/core, engine/server, the catalogue and the kit. Statuses have their own entry point, which loads only zod.',
       severity: 'error',
       from: { path: '^app/', pathNot: TEST },
       to: {
@@ -128,7 +128,7 @@ module.exports = {
       },
     },
     {
-      name: 'schemas-by-the-door',
+      name: 'schemas-from-index',
       comment:
         'Schemas and their types come from app/_schemas itself. operations.ts says where the API is, and brings no schema to a page.',
       severity: 'error',

@@ -1,8 +1,12 @@
-// Checks the import rules, and that they saw the sources: a cruiser that cannot read TypeScript finds no module and no fault.
+// Checks the import rules of .dependency-cruiser.cjs, and that there are no cycles between folders.
+// It also fails when too few modules were seen: a dependency-cruiser that cannot parse TypeScript reports no violations.
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
+import { findFolderCycles } from './folder-cycles.mjs'
 
 const MODULE_FLOOR = 300
+/** The subfolders of each of these may not import each other in a cycle. */
+const ACYCLIC_FOLDERS = ['engine/runtime', 'app/_server']
 const SEEN = ['bricks', 'engine', 'app', 'e2e', 'next.config.ts', 'playwright.config.ts', 'prisma.config.ts', 'vitest.config.ts']
 
 /**
@@ -21,6 +25,7 @@ export function findFaults(root, seen = SEEN, floor = MODULE_FLOOR) {
     (/** @type {{ rule: { name: string }, from: string, to: string, cycle?: { name: string }[] }} */ { rule, from, to, cycle }) =>
       `${rule.name}: ${from} → ${cycle === undefined ? to : cycle.map(({ name }) => name).join(' → ')}`,
   )
+  faults.push(...ACYCLIC_FOLDERS.flatMap((parent) => findFolderCycles(modules, parent)))
   if (own < floor) faults.push(`Only ${own} modules were seen, fewer than ${floor}: the rules were not really checked.`)
   return faults
 }

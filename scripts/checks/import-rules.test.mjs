@@ -20,7 +20,7 @@ function put(files) {
   }
 }
 
-test('each way round the rooms is a fault', () => {
+test('each forbidden import is reported', () => {
   put({
     'bricks/kit/index.ts': 'export const kit = 1',
     'bricks/one/index.ts': `import '../two'; import 'node:fs'; import '../kit'`,
@@ -48,10 +48,10 @@ test('each way round the rooms is a fault', () => {
       'stage-is-pure: engine/graph/index.ts → engine/adapters/left/index.ts',
       'adapters-apart: engine/adapters/left/index.ts → engine/adapters/right/index.ts',
       'no-cycle: engine/agree/a.ts → engine/agree/b.ts → engine/agree/a.ts',
-      'app-by-the-doors: app/_server/deep.ts → engine/compile/index.ts',
+      'app-uses-entry-points: app/_server/deep.ts → engine/compile/index.ts',
       'browser-without-server: app/_ui/button.ts → app/_server/deep.ts',
       'ui-knows-no-product: app/_ui/button.ts → app/_server/deep.ts',
-      'schemas-by-the-door: app/_runs/page.ts → app/_schemas/runs.ts',
+      'schemas-from-index: app/_runs/page.ts → app/_schemas/runs.ts',
       'schemas-at-the-server: app/_runs/page.ts → app/_schemas/index.ts',
       'prisma-client-at-home: engine/runtime/run.ts → prisma/client/client.ts',
     ].sort(),
@@ -77,6 +77,22 @@ test('a new folder falls under the rules by itself', () => {
     'record-looks-back-only: engine/record/index.ts → engine/dry-run/index.ts',
     'stage-in-order: engine/brand-new/index.ts → engine/record/index.ts',
     'stage-is-pure: engine/dry-run/index.ts → engine/adapters/left/index.ts',
+  ])
+})
+
+test('folders that import each other in a cycle are reported, although no file is in a cycle; tests may import anything', () => {
+  put({
+    'engine/runtime/runs/load.ts': 'export const load = 1',
+    'engine/runtime/runs/finish.ts': `import '../relayer/fee'`,
+    'engine/runtime/relayer/fee.ts': 'export const fee = 1',
+    'engine/runtime/relayer/relay.ts': `import '../scheduler/tick'`,
+    'engine/runtime/scheduler/tick.ts': `import '../runs/load'`,
+    'app/_server/http/body.ts': 'export const body = 1',
+    'app/_server/http/body.test.ts': `import '../routing/handle'`,
+    'app/_server/routing/handle.ts': `import '../http/body'`,
+  })
+  expect(findFaults(root, ['engine', 'app'], 1)).toEqual([
+    'no-folder-cycle in engine/runtime: relayer/relay.ts → scheduler/tick.ts, scheduler/tick.ts → runs/load.ts, runs/finish.ts → relayer/fee.ts',
   ])
 })
 
