@@ -23,7 +23,7 @@ export default defineConfig({
   test: {
     projects:
       process.env.PHAT_TEST_LONG === '1'
-        ? [project('long', 30 * 60_000)]
+        ? [unit, project('long', 30 * 60_000)]
         : [unit, project('integration', 60_000), project('system', 10 * 60_000)],
     globalSetup: ['scripts/prisma/vitest-setup.mjs'],
     setupFiles: ['scripts/test-worker.mjs'],

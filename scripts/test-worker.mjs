@@ -1,6 +1,10 @@
-// Test files share a process. Whichever loads a part of Next.js first decides whether the others have what it looks for here, as its server does.
+// Vitest runs this before every test file.
 import { AsyncLocalStorage } from 'node:async_hooks'
+import fc from 'fast-check'
 
+// Next.js reads this global once, when it is first imported, and test files share a process. Its own server sets the global too.
 Object.assign(globalThis, { AsyncLocalStorage })
-// Tests ask no exchange what a coin costs.
+// Tests must not request coin prices from real exchanges.
 process.env.PHAT_COIN_PRICES ??= 'off'
+// Property tests generate the same inputs in every run. `npm run test:long` sets a random seed; a failure prints it.
+fc.configureGlobal({ seed: Number(process.env.PHAT_TEST_SEED ?? 1) })

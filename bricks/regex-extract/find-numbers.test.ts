@@ -51,8 +51,9 @@ it('finds each of several, in order', () => {
 it.each(['1 234 '.repeat(50_000), '1.'.repeat(100_000), '- '.repeat(100_000), '1,234 567'.repeat(30_000), '('.repeat(200_000)])(
   'takes time by the length of the text only: %.8s…',
   (text) => {
-    const before = performance.now()
+    // CPU time does not depend on the machine's load. Quadratic backtracking over these texts would take minutes.
+    const before = process.cpuUsage()
     findNumbers(text)
-    expect(performance.now() - before).toBeLessThan(5000)
+    expect(process.cpuUsage(before).user / 1000).toBeLessThan(5000)
   },
 )

@@ -48,8 +48,8 @@ describe('script', () => {
   it('has the same chance for every worker and another one in each run', async () => {
     const seen: ScriptRequest[] = []
     const spy: Host['script'] = { run: async (request) => ({ value: seen.push(request), gasUsed: 1 }) }
-    for (const trigger of [{ dueMs: 1 }, { dueMs: 1 }, { dueMs: 2 }])
-      await runBrick(script, { inputs: { value: null }, trigger, nowMs: Math.random(), script: spy })
+    for (const [nowMs, trigger] of [{ dueMs: 1 }, { dueMs: 1 }, { dueMs: 2 }].entries())
+      await runBrick(script, { inputs: { value: null }, trigger, nowMs, script: spy })
     const [first, same, other] = seen.map(({ seed }) => seed)
     expect(first).toBe(same)
     expect(first).not.toBe(other)
