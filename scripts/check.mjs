@@ -1,5 +1,7 @@
-// npm run check: everything npm test checks that needs no database, chain or browser.
-import { runChecks } from './checks/list.mjs'
+// npm run check: lint, types and the other checks of `npm test` that need no database, chain or browser.
+import { CHECKS } from './checks/list.mjs'
+import { checkPhase } from './test-runner/phases.mjs'
+import { finish, runPhases } from './test-runner/run-phases.mjs'
 
-const outcomes = await runChecks()
-process.exitCode = outcomes.every(({ code }) => code === 0) ? 0 : 1
+const phases = CHECKS.map(checkPhase)
+finish(await runPhases([0, 1].map((lane) => phases.filter((_, index) => index % 2 === lane))))

@@ -1,68 +1,29 @@
-// npm test: every check, the unit and integration tests, the journeys in a real browser. A failing part does not keep the next from running.
-// npm test -- --since REV leaves out the tests that no change since then can touch.
-import { mkdirSync, rmSync } from 'node:fs'
-import path from 'node:path'
+// npm test: the checks, the unit and integration tests, the build, and the journeys in a real browser.
+// npm test -- --since REV skips the tests that no change since that revision can affect.
 import { parseArgs } from 'node:util'
-import { report, run, runChecks } from './checks/list.mjs'
-import { add, countPlaywright, countVitest, inWords } from './test-runner/count.mjs'
-import { playwrightFailures, tellFailures, vitestFailures } from './test-runner/failures.mjs'
+import { CHECKS } from './checks/list.mjs'
+import { buildPhase, checkPhase, playwrightPhase, VITEST, vitestPhase } from './test-runner/phases.mjs'
+import { finish, runPhases } from './test-runner/run-phases.mjs'
+import { runProgram } from './test-runner/run-program.mjs'
 import { changedSince, touchedBy } from './test-runner/since.mjs'
 
-const VITEST = 'node_modules/vitest/vitest.mjs'
-const { since } = parseArgs({ options: { since: { type: 'string' } } }).values
-const touched = since === undefined ? undefined : touchedBy(changedSince(since))
-
-/** Which test files to run; all where none is named. @returns {Promise<string[]>} */
-async function chooseTests() {
-  if (since === undefined || touched === undefined) return []
-  const { output } = await run({ name: 'list', args: [VITEST, 'list', '--changed', since, '--filesOnly'] })
-  return [...output.split('\n').filter((line) => /\.test\.\w+$/.test(line)), ...touched.tests]
+/** The arguments that limit Vitest and Playwright to the tests that a change can affect. @param {string} revision */
+async function filtersSince(revision) {
+  const touched = touchedBy(changedSince(revision))
+  const { output } = await runProgram({ name: 'list', args: [VITEST, 'list', '--changed', revision, '--filesOnly'] })
+  const importing = output.split('\n').flatMap((line) => /\S+\.test\.\w+$/.exec(line) ?? [])
+  return {
+    vitest: ['--passWithNoTests', ...importing, ...touched.tests, 'scripts/checks'],
+    playwright: touched.journeys === 'changed' ? [`--only-changed=${revision}`, '--pass-with-no-tests'] : [],
+  }
 }
 
-const results = path.resolve(import.meta.dirname, '../test-results')
-const unitReport = path.join(results, 'unit.json')
-const journeyReport = path.join(results, 'journeys.json')
-rmSync(results, { recursive: true, force: true })
-mkdirSync(results, { recursive: true })
+const { since } = parseArgs({ options: { since: { type: 'string' } } }).values
+const filters = since === undefined ? undefined : await filtersSince(since)
 
-const checks = await runChecks()
-const failedChecks = checks.filter(({ code }) => code !== 0).length
-
-// The journeys install what this builds, and say so when it fails. The tests wait for processes and chains, and leave time for it.
-const built = run({ name: 'build', args: ['scripts/build/build.mjs'] }, { behind: true })
-const unit = await run(
-  {
-    name: 'tests',
-    args: [
-      ...[VITEST, 'run', '--reporter=dot', '--reporter=json', `--outputFile.json=${unitReport}`],
-      // A revision that touches none is no failure, and neither is it all of them.
-      ...(since === undefined ? [] : ['--passWithNoTests', ...(await chooseTests()), 'scripts/checks']),
-    ],
-  },
-  { show: true },
-)
-const units = countVitest(unitReport, unit.code)
-await built
-
-const journey = await run(
-  {
-    name: 'journeys',
-    args: [
-      'node_modules/@playwright/test/cli.js',
-      'test',
-      '--reporter=list,json',
-      ...(touched?.journeys === 'changed' ? [`--only-changed=${since}`, '--pass-with-no-tests'] : []),
-    ],
-  },
-  { show: true, env: { PLAYWRIGHT_JSON_OUTPUT_NAME: journeyReport, CI: process.env.CI ?? '1' } },
-)
-const journeys = countPlaywright(journeyReport, journey.code)
-
-console.log(`\n${tellFailures([...vitestFailures(unitReport), ...playwrightFailures(journeyReport)])}`)
-for (const { name, code, seconds } of checks) report(name, code === 0 ? 'passed' : 'FAILED', seconds)
-report('tests', inWords(units), unit.seconds)
-report('journeys', inWords(journeys), journey.seconds)
-
-const total = add([{ passed: checks.length - failedChecks, failed: failedChecks, skipped: 0 }, units, journeys])
-console.log(`\n${inWords(total)}`)
-process.exitCode = total.failed === 0 ? 0 : 1
+// Integration tests and journeys spend much of their time waiting, so each lane fills the other's idle time.
+const lanes = [
+  [buildPhase, playwrightPhase('journeys', 'journeys', filters?.playwright)],
+  [...CHECKS.map(checkPhase), vitestPhase('integration', filters?.vitest), vitestPhase('unit', filters?.vitest)],
+]
+finish(await runPhases(lanes))

@@ -1,15 +1,6 @@
-import { readFileSync } from 'node:fs'
+import { readReport } from './read-report.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Count */
-
-/** @param {string} file */
-function readReport(file) {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8'))
-  } catch {
-    return undefined
-  }
-}
 
 /**
  * A runner that ended badly with no failed test to show for it counts as one: it crashed, or a file did not even load.
@@ -49,6 +40,6 @@ export function add(counts) {
 }
 
 /** The closing line. @param {Count} count */
-export function inWords({ passed, failed, skipped }) {
+export function formatCount({ passed, failed, skipped }) {
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { add, countPlaywright, countVitest, inWords } from './count.mjs'
+import { add, countPlaywright, countVitest, formatCount } from './count.mjs'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-count-'))
 const file = path.join(folder, 'report.json')
@@ -47,12 +47,12 @@ test('a journey that passes at the second try failed', () => {
 
 test('the closing line names skipped tests only where there are any', () => {
   expect(
-    inWords(
+    formatCount(
       add([
         { passed: 2, failed: 0, skipped: 0 },
         { passed: 1, failed: 1, skipped: 0 },
       ]),
     ),
   ).toBe('3 passed, 1 failed')
-  expect(inWords({ passed: 3, failed: 0, skipped: 1 })).toBe('3 passed, 0 failed, 1 skipped')
+  expect(formatCount({ passed: 3, failed: 0, skipped: 1 })).toBe('3 passed, 0 failed, 1 skipped')
 })

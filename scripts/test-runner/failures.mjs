@@ -1,19 +1,10 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
+import { readReport } from './read-report.mjs'
 
 /** @typedef {{ title: string, why: string }} Failure */
 
 const LONGEST = 1_500
-
-/** @param {string} file */
-function readReport(file) {
-  try {
-    return JSON.parse(readFileSync(file, 'utf8'))
-  } catch {
-    return undefined
-  }
-}
 
 /** @param {string} place @param {string} title @param {string | undefined} why @returns {Failure} */
 const failure = (place, title, why) => ({
@@ -49,4 +40,4 @@ export function playwrightFailures(file) {
 }
 
 /** The failures once more where a log ends, which is all that some keep of it. @param {Failure[]} failures */
-export const tellFailures = (failures) => failures.map(({ title, why }) => `FAILED ${title}\n${why.replaceAll(/^/gm, '  ')}\n`).join('\n')
+export const formatFailures = (failures) => failures.map(({ title, why }) => `FAILED ${title}\n${why.replaceAll(/^/gm, '  ')}\n`).join('\n')

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { playwrightFailures, tellFailures, vitestFailures } from './failures.mjs'
+import { formatFailures, playwrightFailures, vitestFailures } from './failures.mjs'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-failures-'))
 const file = path.join(folder, 'report.json')
@@ -25,7 +25,7 @@ test('failed tests are named with their reason, and files that did not load', ()
     { title: 'a.test.ts › adds', why: 'expected 1 to be 2' },
     { title: 'b.test.ts › the file', why: 'Cannot find module' },
   ])
-  expect(tellFailures(failures)).toContain('FAILED a.test.ts › adds\n  expected 1 to be 2')
+  expect(formatFailures(failures)).toContain('FAILED a.test.ts › adds\n  expected 1 to be 2')
 })
 
 test('journeys are found however deep they stand', () => {

@@ -1,0 +1,65 @@
+import { add, formatCount } from './count.mjs'
+import { formatFailures } from './failures.mjs'
+import { printRow, runProgram } from './run-program.mjs'
+import { formatSlowest } from './slowest.mjs'
+
+/** @typedef {import('./phases.mjs').Phase} Phase @typedef {import('./phases.mjs').Outcome & import('./phases.mjs').Results} Finished */
+
+const PROGRESS_INTERVAL_MS = 15_000
+const SLOWEST_FILES = 20
+
+/** @param {number} seconds */
+const formatMinutes = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
+
+/**
+ * Runs lanes concurrently, and the phases of each lane in order. A failed phase does not stop the others.
+ * Prints the progress meanwhile, then the slowest files, the failures and each phase's time.
+ * @param {Phase[][]} lanes @returns {Promise<import('./count.mjs').Count>} the total over all phases
+ */
+export async function runPhases(lanes) {
+  const startMs = performance.now()
+  const elapsed = () => (performance.now() - startMs) / 1000
+  /** The running phases, each with its last `done/total`. @type {Map<string, string>} */
+  const running = new Map()
+  /** @type {Finished[]} */
+  const finished = []
+
+  /** @param {Phase} phase */
+  async function runPhase(phase) {
+    running.set(phase.name, '')
+    const outcome = await runProgram(phase, (text) => {
+      const progress = [...text.matchAll(/\[(\d+\/\d+)\]/g)].at(-1)?.[1]
+      if (progress !== undefined) running.set(phase.name, progress)
+    })
+    running.delete(phase.name)
+    const results = phase.read(outcome)
+    if (results.count.failed > 0) console.log(outcome.output.replaceAll(/^.*\[\d+\/\d+\].*\n/gm, '').trimEnd())
+    printRow(phase.name, formatCount(results.count), outcome.seconds)
+    finished.push({ ...outcome, ...results })
+  }
+
+  const timer = setInterval(() => {
+    const phases = [...running].map(([name, progress]) => `${name} ${progress}`.trim())
+    console.log(`  ${formatMinutes(elapsed())} running: ${phases.join(', ')}`)
+  }, PROGRESS_INTERVAL_MS)
+  await Promise.all(
+    lanes.map(async (lane) => {
+      for (const phase of lane) await runPhase(phase)
+    }),
+  )
+  clearInterval(timer)
+
+  for (const { name, times } of finished)
+    if (times.length > 0) console.log(`\nSlowest files of ${name}:\n${formatSlowest(times, SLOWEST_FILES)}`)
+  // Failures are repeated near the end, because some CI systems keep only the end of a log.
+  console.log(`\n${formatFailures(finished.flatMap(({ failures }) => failures))}`)
+  for (const { name, count, seconds } of finished) printRow(name, formatCount(count), seconds)
+  printRow('wall time', formatMinutes(elapsed()), elapsed())
+  return add(finished.map(({ count }) => count))
+}
+
+/** Prints the closing line and sets the exit code. @param {import('./count.mjs').Count} total */
+export function finish(total) {
+  console.log(`\n${formatCount(total)}`)
+  process.exitCode = total.failed === 0 ? 0 : 1
+}
