@@ -1,3 +1,5 @@
+import path from 'node:path'
+import { providePrismaClient } from '../prisma/client.mjs'
 import { add, formatCount } from './count.mjs'
 import { formatFailures } from './failures.mjs'
 import { printRow, runProgram } from './run-program.mjs'
@@ -18,6 +20,8 @@ const formatMinutes = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.fl
  */
 export async function runPhases(lanes) {
   const startMs = performance.now()
+  // The checks read the generated client, and cannot generate it themselves.
+  providePrismaClient(path.resolve(import.meta.dirname, '../..'))
   const elapsed = () => (performance.now() - startMs) / 1000
   /** The running phases, each with its last `done/total`. @type {Map<string, string>} */
   const running = new Map()
