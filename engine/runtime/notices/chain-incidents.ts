@@ -1,47 +1,52 @@
 import type { ChainCursor, Incident, Store } from '../../world'
 import type { PassedOver } from '../../world/notice-store'
 
-/** A node that is away for less is made up for without a word. */
-const AWAY_MS = 300_000
-/** So long what was missed stays a trouble. */
-const MISSED_MS = 3_600_000
-/** No brick’s id begins so, as the subjects of sources do. */
-const SUBJECT = '(chain) '
+/** An RPC outage shorter than this is backfilled without notifying the owner. */
+const MIN_OUTAGE_MS = 300_000
+/** How long an incident about omitted blocks or expired sightings stays open. */
+const MISSED_INCIDENT_MS = 3_600_000
+/** The prefix of these incidents’ subjects. It cannot collide with the subject of a data source, which starts with a brick’s id. */
+const SUBJECT_PREFIX = '(chain) '
 
-const OVER: Readonly<Record<string, string>> = {
+const RESOLVED_TEXTS: Readonly<Record<string, string>> = {
   blocks_left_out: 'No more blocks are left out. Those that were are not made up for.',
   sighting_too_old: 'Nothing waits too long any more. What did is not made up for.',
 }
 
-/** Whether a trouble is one with the chain that wakes a deployment. */
-export const isOfChain = ({ subject }: Incident): boolean => subject.startsWith(SUBJECT)
+/** Whether an incident concerns the chain that triggers a deployment. */
+export const isOfChain = ({ subject }: Incident): boolean => subject.startsWith(SUBJECT_PREFIX)
 
-/** What deployments miss of the chains that wake them. A chain on which nothing happens is no trouble. */
+/**
+ * Finds incidents of chain triggers: a chain that cannot be polled, and blocks or events that were skipped. A quiet chain is no incident.
+ */
 export async function chainIncidents(
   store: Pick<Store, 'followedChains' | 'chainCursors' | 'passedOver'>,
   nowMs: number,
 ): Promise<Incident[]> {
-  const troubles = (await store.passedOver(nowMs - MISSED_MS)).flatMap((passed) => missed(passed, nowMs))
+  const incidents = (await store.passedOver(nowMs - MISSED_INCIDENT_MS)).flatMap((passed) => skipIncidents(passed, nowMs))
   for (const chain of await store.followedChains())
-    troubles.push(...(await store.chainCursors(chain)).flatMap((cursor) => notFollowed(cursor, nowMs)))
-  return troubles
+    incidents.push(...(await store.chainCursors(chain)).flatMap((cursor) => outageIncidents(cursor, nowMs)))
+  return incidents
 }
 
-function notFollowed({ deployment, problem }: ChainCursor, nowMs: number): Incident[] {
-  if (!problem || nowMs - problem.sinceMs < AWAY_MS) return []
+function outageIncidents({ deployment, problem }: ChainCursor, nowMs: number): Incident[] {
+  if (!problem || nowMs - problem.sinceMs < MIN_OUTAGE_MS) return []
   const { message, remedy, sinceMs } = problem
-  const words = {
+  const texts = {
     text: `Its chain cannot be followed, so nothing there starts a run. ${message}`,
     overText: 'Its chain is followed again.',
   }
-  return [{ deploymentId: deployment, subject: `${SUBJECT}following`, code: 'chain_not_followed', ...words, remedy, mend: null, sinceMs }]
+  return [
+    { deploymentId: deployment, subject: `${SUBJECT_PREFIX}following`, code: 'chain_not_followed', ...texts, remedy, mend: null, sinceMs },
+  ]
 }
 
-function missed({ deployment, code, reason, remedy, atMs }: PassedOver, nowMs: number): Incident[] {
-  const trouble = { deploymentId: deployment, code, remedy, mend: null, sinceMs: atMs }
-  const overText = OVER[code]
-  if (overText) return nowMs - atMs > MISSED_MS ? [] : [{ ...trouble, subject: `${SUBJECT}${code}`, text: reason, overText }]
-  // Time does not mend a wrong signature.
+function skipIncidents({ deployment, code, reason, remedy, atMs }: PassedOver, nowMs: number): Incident[] {
+  const incident = { deploymentId: deployment, code, remedy, mend: null, sinceMs: atMs }
+  const overText = RESOLVED_TEXTS[code]
+  if (overText)
+    return nowMs - atMs > MISSED_INCIDENT_MS ? [] : [{ ...incident, subject: `${SUBJECT_PREFIX}${code}`, text: reason, overText }]
+  // An undecodable event means that the trigger’s event signature is wrong, so this incident has no time limit here.
   const text = `An event could not be read, and its run was skipped. ${reason}`
-  return [{ ...trouble, subject: `${SUBJECT}reading`, text, overText: 'No more events are skipped as unreadable.' }]
+  return [{ ...incident, subject: `${SUBJECT_PREFIX}reading`, text, overText: 'No more events are skipped as unreadable.' }]
 }

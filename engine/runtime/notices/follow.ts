@@ -1,31 +1,34 @@
 import type { Incident, NoticeRecord } from '../../world'
 
-/** What comes back sooner is told no sooner: a source that is there one minute and gone the next would fill a mailbox. */
+/** The minimum time before an incident that recurs is reported again. It keeps a flapping source from flooding the owner with messages. */
 export const REST_MS = 3_600_000
 const FIRST_RETRY_MS = 60_000
-/** That a trouble is over is old news after a day of attempts. */
+/** A message that an incident is resolved is dropped after this many attempts, which take about a day. */
 const MAX_TRIES = 24
 
-/** A notice as a trouble that is there, or is not, leaves it; null when there is nothing left to say of it. */
-export function follow(before: NoticeRecord | undefined, trouble: Incident | undefined, nowMs: number): NoticeRecord | null {
-  if (trouble) {
-    if (!before) return { ...trouble, state: 'new', toldMs: null, tries: 0, nextMs: nowMs, problem: null }
-    // That it was over was told to nobody yet: it goes on.
+/**
+ * The state machine of a notice. Returns the next record, given the stored one and the current incident, or null to delete the notice. The
+ * states are `new` (alert to be sent), `told` (alert sent), `over` (resolution to be sent) and `rest` (cooldown, see `REST_MS`).
+ */
+export function follow(before: NoticeRecord | undefined, incident: Incident | undefined, nowMs: number): NoticeRecord | null {
+  if (incident) {
+    if (!before) return { ...incident, state: 'new', toldMs: null, tries: 0, nextMs: nowMs, problem: null }
+    // If the incident returns before its resolution was sent, the notice goes back to `told` and no message is needed.
     if (before.state !== 'rest')
-      return { ...before, ...trouble, sinceMs: before.sinceMs, state: before.state === 'over' ? 'told' : before.state }
-    return { ...before, ...trouble, state: 'new', tries: 0, nextMs: Math.max(nowMs, (before.toldMs ?? 0) + REST_MS) }
+      return { ...before, ...incident, sinceMs: before.sinceMs, state: before.state === 'over' ? 'told' : before.state }
+    return { ...before, ...incident, state: 'new', tries: 0, nextMs: Math.max(nowMs, (before.toldMs ?? 0) + REST_MS) }
   }
   if (!before) return null
   if (before.state === 'told') return { ...before, state: 'over', tries: 0, nextMs: nowMs, problem: null }
   if (before.state === 'over') return before
-  const isFresh = before.toldMs !== null && nowMs < before.toldMs + REST_MS
-  return isFresh ? { ...before, state: 'rest', problem: null } : null
+  const isCoolingDown = before.toldMs !== null && nowMs < before.toldMs + REST_MS
+  return isCoolingDown ? { ...before, state: 'rest', problem: null } : null
 }
 
-/** Whether a message is due. */
+/** Whether a message for this notice should be sent now. */
 export const isDue = ({ state, nextMs }: NoticeRecord, nowMs: number): boolean => (state === 'new' || state === 'over') && nowMs >= nextMs
 
-/** A notice whose message was taken. */
+/** Returns the notice after its message was delivered. */
 export const told = (notice: NoticeRecord, nowMs: number): NoticeRecord => ({
   ...notice,
   state: notice.state === 'new' ? 'told' : 'rest',
@@ -34,7 +37,7 @@ export const told = (notice: NoticeRecord, nowMs: number): NoticeRecord => ({
   problem: null,
 })
 
-/** A notice whose message was not taken: it is tried again, ever more seldom. */
+/** Returns the notice after a failed delivery, with a retry scheduled by exponential backoff. */
 export function notTold(notice: NoticeRecord, problem: string, nowMs: number): NoticeRecord {
   const tries = notice.tries + 1
   if (notice.state === 'over' && tries >= MAX_TRIES) return { ...notice, state: 'rest', tries, problem }

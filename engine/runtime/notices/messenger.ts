@@ -7,16 +7,16 @@ import { hashOf } from '../../observe/witness'
 import type { Clock, NoticeRecord, SecretRecord, SecretVault, Store } from '../../world'
 import { isPlace, placeName } from './places'
 
-/** Settings that say how a message travels; what it says is not among them. */
+/** The settings of a notification destination, called a place: the Notify brick’s configuration without the message and subject. */
 export type PlaceSettings = Readonly<Record<string, unknown>>
 const placeSchema = z.record(z.string(), z.json())
-/** Those that may hold what nobody else should read. */
-const PRIVATE = ['url', 'token', 'password', 'authValue']
+/** The settings that may contain credentials, and are therefore redacted from error messages. */
+const SENSITIVE_SETTINGS = ['url', 'token', 'password', 'authValue']
 
-/** So many names fit into the shortest message. */
-const MAX_NAMED = 20
+/** The maximum number of deployments listed in a digest, chosen to fit the channel with the shortest message limit. */
+const MAX_DIGEST_LINES = 20
 
-/** What sends messages, and where it looks up to whom. */
+/** The dependencies for looking up destinations and sending notifications. */
 export interface MessengerWorld {
   store: Pick<Store, 'secrets'>
   catalogue: Catalogue
@@ -26,23 +26,26 @@ export interface MessengerWorld {
   mail: Host['mail']
 }
 
-/** One message: what it is about, and its text. */
+/** One notification about a deployment. */
 export interface Message {
   deployment: Hex
   subject: string
   text: string
-  /** The same at every attempt. */
+  /** The idempotency key, which is the same for every attempt. */
   key: Hex
 }
 
-/** The brick that tells people things, which sends these messages too. */
+/** Returns the Notify brick, whose effect is reused to send notices. */
 function messageBrick(catalogue: Catalogue): Brick {
   const brick = newestBrick(catalogue, 'notify')
   if (brick?.effect) return brick
   throw new Fault('brick_unknown', 'This installation has no brick Notify, which sends messages.', { remedy: 'Install Phat Bricks again.' })
 }
 
-/** Settings of a place with what is said there, complete and checked. @throws {Fault} `notify_incomplete`, with the setting that is wrong. */
+/**
+ * Validates a destination’s settings and completes them to a Notify configuration.
+ * @throws {Fault} `notify_incomplete`, naming the invalid setting.
+ */
 export function readPlace(catalogue: Catalogue, settings: PlaceSettings): { brick: Brick; config: Record<string, unknown>; host: string } {
   const brick = messageBrick(catalogue)
   const parsed = brick.config.safeParse({ ...settings, message: '{{text}}', subject: '{{subject}}' })
@@ -50,18 +53,18 @@ export function readPlace(catalogue: Catalogue, settings: PlaceSettings): { bric
     const [issue] = parsed.error.issues
     throw incomplete(issue?.path.join('.') ?? '', issue?.message ?? 'It cannot be read.')
   }
-  // A key needs no place of its own: all of this is sealed.
-  const wrong = brick
+  // Ignore other diagnostics, such as a key written inline instead of as a secret: these settings are stored encrypted as a whole.
+  const diagnostic = brick
     .check?.({ config: parsed.data, inputs: {} })
     .find(({ code }) => code === 'notify_incomplete' || code === 'credentials_in_url')
-  if (wrong) throw incomplete(wrong.path ?? '', wrong.message)
+  if (diagnostic) throw incomplete(diagnostic.path ?? '', diagnostic.message)
   return { brick, config: parsed.data, host: brick.permissions?.(parsed.data).hosts?.[0] ?? '' }
 }
 
 const incomplete = (path: string, message: string): Fault =>
   new Fault('notify_incomplete', `${path === '' ? '' : `“${path}”: `}${message}`, { remedy: 'Fill the field in that is named.' })
 
-/** Sends a message to a place. @throws {Fault} why it was not taken, without what is private of the place. */
+/** Sends a message to one destination. @throws {Fault} if delivery fails, with the destination’s credentials redacted. */
 async function sendTo(
   { catalogue, clock, http, mail }: Omit<MessengerWorld, 'store' | 'secrets'>,
   settings: PlaceSettings,
@@ -69,7 +72,7 @@ async function sendTo(
   secrets: readonly OpenSecret[],
 ): Promise<void> {
   const { brick, config } = readPlace(catalogue, settings)
-  const hidden = PRIVATE.flatMap((name) => {
+  const hidden = SENSITIVE_SETTINGS.flatMap((name) => {
     const value = config[name]
     const part = typeof value === 'string' && URL.canParse(value) ? value.slice(new URL(value).origin.length + 1) : value
     return typeof part === 'string' && part.length >= 4 ? [part] : []
@@ -88,20 +91,20 @@ async function sendTo(
     const { code, message, remedy } = Fault.from(error)
     throw new Fault(
       code,
-      hidden.reduce((words, part) => words.replaceAll(part, '…'), message),
+      hidden.reduce((redacted, part) => redacted.replaceAll(part, '…'), message),
       { remedy },
     )
   }
 }
 
-/** Whom a message is for, and what it is about. */
+/** The owner that a message is for, and optionally the deployment that it is about. */
 export interface Addressee {
   owner: Hex
-  /** Whose place comes before that of all deployments. */
+  /** If this deployment has its own destination, that takes precedence over the owner’s default. */
   deployment?: Hex | undefined
 }
 
-/** Where an owner wants a message; undefined where no place is named. */
+/** Returns the encrypted destination for a message, or undefined if the owner has configured none. */
 export async function findPlace(
   { store }: Pick<MessengerWorld, 'store'>,
   { owner, deployment }: Addressee,
@@ -110,11 +113,11 @@ export async function findPlace(
   return places.find(({ name }) => name !== placeName()) ?? places[0]
 }
 
-/** Sends a message to where its owner wants it; false where no place is named. @throws {Fault} why it was not taken. */
+/** Sends a message to the owner’s destination. Returns false if none is configured. @throws {Fault} if delivery fails. */
 export async function send(world: MessengerWorld, to: Addressee, message: Message): Promise<boolean> {
-  const sealed = await findPlace(world, to)
-  if (!sealed) return false
-  const settings = placeSchema.parse(JSON.parse(world.secrets.open(sealed)))
+  const encrypted = await findPlace(world, to)
+  if (!encrypted) return false
+  const settings = placeSchema.parse(JSON.parse(world.secrets.open(encrypted)))
   const text = JSON.stringify(settings)
   const open = (one: SecretRecord): OpenSecret => ({ name: one.name, hosts: one.hosts, value: world.secrets.open(one) })
   const used = (await world.store.secrets(to.owner)).filter((one) => !isPlace(one) && text.includes(`{secret:${one.name}}`))
@@ -122,23 +125,23 @@ export async function send(world: MessengerWorld, to: Addressee, message: Messag
   return true
 }
 
-/** What an owner is told of a deployment. */
+/** Builds the message for a notice: an alert, or its resolution. `name` is the deployment’s name. */
 export function messageOf(
   name: string,
   { deploymentId: deployment, subject, state, text, remedy, overText, sinceMs }: NoticeRecord,
 ): Message {
-  const isOver = state === 'over'
+  const isResolved = state === 'over'
   return {
     deployment,
-    subject: isOver ? `${name} is well again` : `${name} needs you`,
-    text: `${name}: ${isOver ? overText : `${text} ${remedy}`.trim()}\nDeployment ${deployment}`,
-    key: hashOf('phat.notice/1', { deployment, subject, sinceMs, isOver }),
+    subject: isResolved ? `${name} is well again` : `${name} needs you`,
+    text: `${name}: ${isResolved ? overText : `${text} ${remedy}`.trim()}\nDeployment ${deployment}`,
+    key: hashOf('phat.notice/1', { deployment, subject, sinceMs, isOver: isResolved }),
   }
 }
 
-/** Many messages as one, which names what each is about. */
+/** Combines several messages into one digest that lists their subjects. */
 export function messageOfMany(messages: readonly Message[]): Message {
-  const lines = messages.slice(0, MAX_NAMED).map(({ subject }) => `- ${subject}`)
+  const lines = messages.slice(0, MAX_DIGEST_LINES).map(({ subject }) => `- ${subject}`)
   const more = messages.length - lines.length
   return {
     deployment: messages[0]?.deployment ?? '0x',

@@ -1,21 +1,25 @@
 import type { Hex } from 'viem'
 import type { NoticeRecord } from '../../world'
 
-const PLACE = '@notices'
+const NAME_PREFIX = '@notices'
 
 /**
- * Where an owner’s messages go is sealed among the owner’s secrets, under a name that no secret of a workflow can have: for one deployment, or for all
- * that have none of their own.
+ * Returns the secret name under which a notification destination (a place) is stored: that of one deployment, or the owner’s default.
+ * Destinations are encrypted along with the owner’s secrets, under a prefix that a workflow’s secret cannot have.
  */
-export const placeName = (deployment?: Hex): string => (deployment === undefined ? PLACE : `${PLACE}:${deployment}`)
+export const placeName = (deployment?: Hex): string => (deployment === undefined ? NAME_PREFIX : `${NAME_PREFIX}:${deployment}`)
 
-/** Whether a sealed value is such a place. */
-export const isPlace = ({ name }: { name: string }): boolean => name.startsWith(PLACE)
+/** Whether a stored secret is a notification destination. */
+export const isPlace = ({ name }: { name: string }): boolean => name.startsWith(NAME_PREFIX)
 
-/** The deployment that a place is for; null for all. */
-export const deploymentOf = ({ name }: { name: string }): Hex | null => (name === PLACE ? null : `0x${name.slice(PLACE.length + 3)}`)
+/** Returns the deployment that a destination belongs to, or null for the owner’s default. */
+export const deploymentOf = ({ name }: { name: string }): Hex | null =>
+  name === NAME_PREFIX ? null : `0x${name.slice(NAME_PREFIX.length + 3)}`
 
-/** The first message to a place, by which its owner sees that it is right. It is kept under the owner’s key and the place’s name. */
+/**
+ * Builds the notice for the test message that a new destination gets. It is stored with the owner as its `deploymentId` and the
+ * destination’s name as its `subject`.
+ */
 export const greeting = (owner: Hex, place: string, atMs: number): NoticeRecord => ({
   deploymentId: owner,
   subject: place,
@@ -31,5 +35,5 @@ export const greeting = (owner: Hex, place: string, atMs: number): NoticeRecord 
   nextMs: atMs,
   problem: null,
 })
-/** Whether a notice is such a message. */
+/** Whether a notice is a destination’s test message. */
 export const isGreeting = ({ subject }: Pick<NoticeRecord, 'subject'>): boolean => isPlace({ name: subject })

@@ -1,13 +1,13 @@
 import type { Incident, Stopped } from '../../world'
 import { operatorStopped } from '../runs/operator-stop'
 
-/** For so long an owner who could not be told that the operator closed a deployment still is. */
+/** How long to keep trying to notify an owner that the operator closed a deployment. */
 export const CLOSED_NEWS_MS = 7 * 86_400_000
 
-/** Whether a trouble is a stop by the operator. */
+/** Whether an incident is a pause or close by the operator. */
 export const isStop = ({ code }: Incident): boolean => code === 'operator_stopped'
 
-/** The operator’s stop as a trouble. Each is a subject of its own, so that a close is told though the pause before it was. */
+/** Returns the operator’s stop of a deployment as an incident. Each stop has its own subject, so a close is reported even after a pause. */
 export function incidentsOfStop({ id, stop }: Stopped): Incident[] {
   if (!stop) return []
   const { code, message: text, remedy } = operatorStopped(stop)
@@ -15,6 +15,6 @@ export function incidentsOfStop({ id, stop }: Stopped): Incident[] {
   return [{ deploymentId: id, subject: `${stop.status} at ${stop.atMs}`, code, text, remedy, overText, mend: null, sinceMs: stop.atMs }]
 }
 
-/** Whether a notice of a deployment that does not run is followed on: the stop that stands, or the end of one where none stands. */
-export const isNews = ({ stop }: Stopped, known: Incident | undefined, trouble: Incident | undefined): boolean =>
-  trouble !== undefined || (stop === null && known !== undefined && isStop(known))
+/** Whether to keep processing a notice of a stopped deployment: only that of the current operator stop, or of one that has been lifted. */
+export const isNews = ({ stop }: Stopped, known: Incident | undefined, incident: Incident | undefined): boolean =>
+  incident !== undefined || (stop === null && known !== undefined && isStop(known))

@@ -4,31 +4,31 @@ import type { Catalogue } from '../../compile/resolve'
 import type { Incident, Store, Watched } from '../../world'
 import { goneSources } from './gone-sources'
 
-/** A source is looked at this seldom, and is gone once it was so at two runs this far apart. */
-const apartMs = 600_000
-/** Replies are long: with many deployments each waits for its turn. */
-const maxBatchSize = 30
+/** The interval between checks of a deployment’s sources. A source counts as gone once it has failed in two runs this far apart. */
+const CHECK_INTERVAL_MS = 600_000
+/** The maximum number of deployments checked per pass, because each check loads large HTTP responses. */
+const MAX_BATCH_SIZE = 30
 
-/** Looks now and then at what the sources of deployments answer. */
+/** Creates a monitor that periodically inspects the responses recorded in each deployment’s runs, to find data sources that are gone. */
 export function watchSources({ store, catalogue }: { store: Store; catalogue: Catalogue }) {
-  const seen = new Map<Hex, { atMs: number; troubles: Incident[] }>()
+  const results = new Map<Hex, { atMs: number; troubles: Incident[] }>()
 
-  async function look(one: Watched): Promise<Incident[]> {
-    const runs = await store.answersOf(one.id, apartMs)
+  async function checkSources(one: Watched): Promise<Incident[]> {
+    const runs = await store.answersOf(one.id, CHECK_INTERVAL_MS)
     if (runs.length < 2) return []
     const { content } = readBundle(await store.bundleText(one.bundleId), one.bundleId)
     return goneSources(one, content, catalogue, runs)
   }
 
   return {
-    /** The sources that are gone, by what is known now; undefined for a deployment that this engine has not looked at yet. */
-    of: (id: Hex): Incident[] | undefined => seen.get(id)?.troubles,
+    /** Returns the incidents found by the deployment’s last check, or undefined if this engine has not checked it yet. */
+    of: (id: Hex): Incident[] | undefined => results.get(id)?.troubles,
     async look(watched: readonly Watched[], nowMs: number): Promise<void> {
       const ids = new Set(watched.map(({ id }) => id))
-      for (const id of seen.keys()) if (!ids.has(id)) seen.delete(id)
-      const lookedMs = ({ id }: Watched) => seen.get(id)?.atMs ?? 0
-      const due = watched.filter((one) => nowMs - lookedMs(one) >= apartMs).sort((a, b) => lookedMs(a) - lookedMs(b))
-      for (const one of due.slice(0, maxBatchSize)) seen.set(one.id, { atMs: nowMs, troubles: await look(one) })
+      for (const id of results.keys()) if (!ids.has(id)) results.delete(id)
+      const checkedMs = ({ id }: Watched) => results.get(id)?.atMs ?? 0
+      const due = watched.filter((one) => nowMs - checkedMs(one) >= CHECK_INTERVAL_MS).sort((a, b) => checkedMs(a) - checkedMs(b))
+      for (const one of due.slice(0, MAX_BATCH_SIZE)) results.set(one.id, { atMs: nowMs, troubles: await checkSources(one) })
     },
   }
 }
