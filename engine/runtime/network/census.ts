@@ -7,10 +7,13 @@ const headSchema = z.object({ block: z.int(), blocksADay: z.number(), lengths: z
 
 const bytesOf = ({ buffer, byteOffset, byteLength }: ArrayBufferView) => new Uint8Array(buffer, byteOffset, byteLength)
 
-/** A column back from its bytes. They are copied: numbers of more than a byte must begin at a multiple of their size. */
+/** Restores a typed array from its bytes. The bytes are copied, because a typed array must be aligned to the size of its elements. */
 const columnOf = <Column>(Kind: new (buffer: ArrayBuffer) => Column, bytes: Uint8Array): Column => new Kind(new Uint8Array(bytes).buffer)
 
-/** A census as it is stored: a line that says how long each column is, then the columns. */
+/**
+ * Serializes a census, the columnar snapshot of all simulated workers: a JSON header line with each column’s length, then the columns, all
+ * deflated. The columns that are kept as history are also returned uncompressed, in `past`.
+ */
 export function packCensus(census: Census): PackedCensus {
   const { block, blocksADay, ...columns } = census
   const { mark, value, earned, down, price } = columns
@@ -23,18 +26,18 @@ export function packCensus(census: Census): PackedCensus {
   }
 }
 
-/** A census back from {@link packCensus}. */
+/** Deserializes a census that {@link packCensus} wrote. */
 export function unpackCensus(content: Uint8Array): Census {
   const all = inflateRawSync(content)
   const end = all.indexOf('\n')
   const { lengths, block, blocksADay } = headSchema.parse(JSON.parse(all.toString('utf8', 0, end)))
-  const places = new Map<string, Uint8Array>()
+  const slices = new Map<string, Uint8Array>()
   let at = end + 1
   for (const [name, length] of Object.entries(lengths)) {
-    places.set(name, all.subarray(at, at + length))
+    slices.set(name, all.subarray(at, at + length))
     at += length
   }
-  const bytes = (name: keyof typeof censusColumns) => places.get(name) ?? new Uint8Array()
+  const bytes = (name: keyof typeof censusColumns) => slices.get(name) ?? new Uint8Array()
   return {
     ...momentFrom(block, {
       mark: bytes('mark'),
@@ -58,7 +61,7 @@ export function unpackCensus(content: Uint8Array): Census {
   }
 }
 
-/** The columns that are looked back on. */
+/** Restores the history columns of an earlier census from their bytes. */
 export const momentFrom = (block: number, { mark, value, earned, down, price }: PastColumns): Moment => ({
   block,
   mark: columnOf(censusColumns.mark, mark),

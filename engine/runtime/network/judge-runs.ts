@@ -5,37 +5,38 @@ import type { Strike } from '../../network/offences/strike'
 import type { ObservationBody } from '../../observe/observation'
 import type { JudgedRun, NetworkWork, RunToJudge, WorkerRecordStore } from '../../world'
 
-/** Few at a time: reading agreements must not hold up the runs under way. */
-const runsAStep = 50
+/** Runs are judged in small batches, so that loading their agreements does not slow down active runs. */
+const BATCH_SIZE = 50
 
-/** Works a run out again from its evidence, and says who did wrong in it. */
+/** Replays a run from its evidence and returns the offences found. */
 export type WorkOut = (run: Hex) => Promise<Strike[]>
 
-/** One look at the runs that have ended. */
-interface Look {
-  /** The network’s block, in which it hears of them. */
+/** The options of one pass over the runs that have ended. */
+interface JudgeOptions {
+  /** The simulated network’s current block, at which the results take effect. */
   block: number
   nowMs: number
-  /** How long it may go on while there are more. */
+  /** The time budget of the pass, in ms. */
   withinMs: number
-  /** Whether this engine must write nothing more. */
+  /** Whether this engine must stop writing. */
   isOver(): boolean
   log(message: string, about?: { run: Hex }): void
 }
 
 /**
- * Who took part in a run, who was late and who was wrong; nobody where the details are cleared. Whoever was too far off
- * is only wrong when that does not follow from what its sources told it: as if everybody appealed. What cannot be worked out convicts nobody.
+ * Determines which members of a run were late and which were wrong. A run whose details were pruned yields no members. An outlier only
+ * counts as wrong if a replay shows that its value does not follow from its recorded responses, as if every member appealed. If the replay
+ * fails, no member counts as wrong.
  */
-async function judgeRun(run: RunToJudge, workOut: WorkOut, log: Look['log']): Promise<JudgedRun> {
+async function judgeRun(run: RunToJudge, replay: WorkOut, log: JudgeOptions['log']): Promise<JudgedRun> {
   const { id, epoch, members, agreement } = run
-  if (run.refusal) return judgeRefused(run, run.refusal, workOut, log)
+  if (run.refusal) return judgeRefused(run, run.refusal, replay, log)
   if (!agreement) return { id, epoch, members: [] }
-  const basis = basisOf(agreement.set.map(({ body }) => body))
+  const basis = majorityBasis(agreement.set.map(({ body }) => body))
   const addresses = members.map(({ address }) => address)
   const strikes = new Map(judgeAgreement(agreement, addresses, basis).map((strike) => [strike.worker, strike]))
   const isSuspect = [...strikes.values()].some(({ kind }) => kind === 'outside')
-  const disproved = isSuspect ? await disprovedIn(id, workOut, log) : new Map<Hex, Strike>()
+  const disproved = isSuspect ? await replayOffences(id, replay, log) : new Map<Hex, Strike>()
   return {
     id,
     epoch,
@@ -49,16 +50,16 @@ async function judgeRun(run: RunToJudge, workOut: WorkOut, log: Look['log']): Pr
 }
 
 /**
- * Who took part in a run without an agreement. Nobody knows there how far off a member was, so only those are wrong who stated something else than
- * they had recorded.
+ * Judges a run that reached no agreement. Without an agreed value there are no outliers, so a member is only wrong if a replay of its
+ * recorded responses contradicts its observation.
  */
 async function judgeRefused(
   { id, epoch, members }: RunToJudge,
   { heard, isDisputed }: NonNullable<RunToJudge['refusal']>,
-  workOut: WorkOut,
-  log: Look['log'],
+  replay: WorkOut,
+  log: JudgeOptions['log'],
 ): Promise<JudgedRun> {
-  const disproved = isDisputed ? await disprovedIn(id, workOut, log) : new Map<Hex, Strike>()
+  const disproved = isDisputed ? await replayOffences(id, replay, log) : new Map<Hex, Strike>()
   return {
     id,
     epoch,
@@ -70,17 +71,17 @@ async function judgeRefused(
   }
 }
 
-/** What working a run out again shows, by worker; nothing where that fails. */
-async function disprovedIn(run: Hex, workOut: WorkOut, log: Look['log']): Promise<Map<Hex, Strike>> {
-  const found = await workOut(run).catch((error: unknown) => {
+/** Replays a run and returns the offences by worker. If the replay fails, it logs the error and returns none. */
+async function replayOffences(run: Hex, replay: WorkOut, log: JudgeOptions['log']): Promise<Map<Hex, Strike>> {
+  const found = await replay(run).catch((error: unknown) => {
     log(`Run ${run} convicts nobody: ${Fault.from(error).message}`, { run })
     return []
   })
   return new Map(found.map((strike) => [strike.worker, strike]))
 }
 
-/** What most members worked with: a quorum shares it, or there were no agreement. */
-function basisOf(bodies: readonly ObservationBody[]): Basis {
+/** Returns the input, state and bundle hashes that most observations share. A run with an agreement has a quorum that shares them. */
+function majorityBasis(bodies: readonly ObservationBody[]): Basis {
   const counts = new Map<string, { basis: Basis; times: number }>()
   for (const { inputHash, stateHash, bundle = '' } of bodies) {
     const key = `${inputHash}/${stateHash}/${bundle}`
@@ -93,28 +94,28 @@ function basisOf(bodies: readonly ObservationBody[]): Basis {
 }
 
 /**
- * Writes down what workers did in the runs that have ended since the last look, each run once, and hands the network what follows for them.
- * What is left over when the time is up comes with the next look.
+ * Records how each worker behaved in the runs that ended since the last pass, each run exactly once, and returns the work and offences to
+ * apply to the simulated network. Runs that do not fit into the time budget are left for the next pass.
  */
 export async function judgeRuns(
   store: WorkerRecordStore,
-  workOut: WorkOut,
-  { block, nowMs, withinMs, isOver, log }: Look,
+  replay: WorkOut,
+  { block, nowMs, withinMs, isOver, log }: JudgeOptions,
 ): Promise<NetworkWork[]> {
   const signedTwice = await store.hearSignedTwice(block)
   const works: NetworkWork[] = signedTwice ? [signedTwice] : []
   const untilMs = performance.now() + withinMs
   const isDone = () => isOver() || performance.now() >= untilMs
   do {
-    const runs = await store.runsToJudge(runsAStep)
+    const runs = await store.runsToJudge(BATCH_SIZE)
     const judged: JudgedRun[] = []
     for (const run of runs) {
-      judged.push(await judgeRun(run, workOut, log))
+      judged.push(await judgeRun(run, replay, log))
       if (isDone()) break
     }
     if (judged.length === 0 || isOver()) break
     works.push(await store.saveJudged(judged, block, nowMs))
-    if (runs.length < runsAStep) break
+    if (runs.length < BATCH_SIZE) break
   } while (!isDone())
   return works
 }

@@ -1,15 +1,15 @@
 import type { NetworkRecord } from '../../world'
 
-/** A block of the network takes this long, unless a setting says otherwise. */
+/** The default block time of the simulated network. */
 export const usualBlockMs = 12_000
-/** Between two looks the network is still: what it does in a few blocks follows from the block before them, and costs least in one go. */
-const blocksALook = 5
-const minLookMs = 1_000
+/** The simulation advances this many blocks per step. Blocks follow deterministically from the previous state, and a batch is cheaper. */
+const BLOCKS_PER_STEP = 5
+const MIN_STEP_MS = 1_000
 
-/** How many blocks are played in one go. */
-export const lookBlocks = (blockMs: number): number => Math.max(blocksALook, Math.ceil(minLookMs / blockMs))
+/** Returns the number of blocks simulated per step: at least `BLOCKS_PER_STEP`, and enough to fill `MIN_STEP_MS`. */
+export const lookBlocks = (blockMs: number): number => Math.max(BLOCKS_PER_STEP, Math.ceil(MIN_STEP_MS / blockMs))
 
-/** The block that the network is in, of which it was last written down how far it was. Without an engine it stands still. */
+/** Extrapolates the simulated network’s current block from its stored record, by at most one step, so it stops when no engine runs. */
 export function blockAt({ blocks, blockMs, atMs }: NetworkRecord, nowMs: number): number {
   const since = Math.max(0, Math.floor((nowMs - atMs) / blockMs))
   return blocks + Math.min(since, lookBlocks(blockMs))

@@ -9,7 +9,7 @@ import type { NetworkFigures, NetworkPlayer, NetworkWork, Slash } from '../../wo
 import { packCensus } from './census'
 import { packRoster, rosterNow } from './roster'
 
-/** Plays a network in this thread, which others wait for meanwhile. */
+/** Creates a `NetworkPlayer` that runs the network simulation on the calling thread, which is blocked during each call. */
 export function playNetwork(): Omit<NetworkPlayer, 'stop'> {
   let open: Network | undefined
   const network = () => {
@@ -25,13 +25,13 @@ export function playNetwork(): Omit<NetworkPlayer, 'stop'> {
       const slashes: Slash[] = []
       for (const work of works) {
         open.run(work.block - open.block)
-        slashes.push(...takeIn(open, work))
+        slashes.push(...applyWork(open, work))
       }
       open.run(block - open.block)
       return { figures: figuresOf(open), slashes }
     },
     async play(blocks, works) {
-      const slashes = works.flatMap((work) => takeIn(network(), work))
+      const slashes = works.flatMap((work) => applyWork(network(), work))
       network().run(blocks)
       return { figures: figuresOf(network()), slashes }
     },
@@ -44,15 +44,18 @@ export function playNetwork(): Omit<NetworkPlayer, 'stop'> {
   }
 }
 
-/** Who ran something counts as computing until demand and supply next meet; who did wrong loses a part of its V. */
-function takeIn({ parts: { economy }, demand }: Network, { worked, offences }: NetworkWork): Slash[] {
+/**
+ * Applies the results of real runs to the simulation. Workers that took part count as busy until the next market clearing, and offenders
+ * are slashed: they lose part of their value score V.
+ */
+function applyWork({ parts: { economy }, demand }: Network, { worked, offences }: NetworkWork): Slash[] {
   for (const worker of worked) demand.ran(worker)
   return offences.map((offence) => ({ ...offence, pha: economy.slash(offence.worker, (value) => slashOf(offence.level, value)) }))
 }
 
 function resume(state: Uint8Array): Network {
   try {
-    // A later Node reads what an earlier one has serialized.
+    // V8’s serialization format is backward compatible, so this still works after an upgrade of Node.js.
     return resumeStored(deserialize(inflateRawSync(state)))
   } catch (cause) {
     throw new Fault('network_damaged', 'Its stored state cannot be read.', { remedy: 'It begins anew. Runs do not depend on it.', cause })

@@ -9,11 +9,11 @@ import { isOnline } from '../../network/machine/workers'
 import { Random } from '../../network/random'
 import type { RosterEntry } from '../../network/roster'
 
-/** The workers of a network that are online. */
+/** Returns the roster of the simulated network’s workers that are currently online. */
 export const rosterNow = ({ parts: { workers, machines } }: Network): RosterEntry[] =>
   rosterWhere({ workers, machines }, (index) => isOnline(workers.state[index]))
 
-/** The workers with which a network begins. */
+/** Returns the roster with which a simulated network starts, generated from its seed. */
 export function firstRoster({ seed, size }: { seed: string; size: number }): RosterEntry[] {
   const settings = { ...ordinaryNetwork, seed, workers: size }
   const random = new Random('phat.network/1', seed)
@@ -38,13 +38,13 @@ function rosterWhere({ workers, machines }: Pick<Parts, 'workers' | 'machines'>,
 
 const rowsSchema = z.array(z.tuple([z.int(), z.string(), z.string(), z.int(), z.int()]))
 
-/** A roster as it is stored: some 100 kB for 23,000 workers. */
+/** Serializes and compresses a roster for storage. 23,000 workers take about 100 kB. */
 export const packRoster = (entries: readonly RosterEntry[]): Uint8Array =>
   deflateRawSync(
     JSON.stringify(entries.map(({ index, city, region, stakePha, confidence }) => [index, city, region, stakePha, confidence])),
   )
 
-/** A roster back from {@link packRoster}. */
+/** Deserializes a roster that {@link packRoster} wrote. */
 export const unpackRoster = (packed: Uint8Array): RosterEntry[] =>
   rowsSchema
     .parse(JSON.parse(inflateRawSync(packed).toString()))

@@ -4,35 +4,35 @@ import type { NetworkStore, Signer } from '../../world'
 
 const SIGNATURE_BYTES = 65
 
-function signatureOf({ sign }: Signer, what: string, content: Uint8Array): Uint8Array {
-  const digest = createHash('sha256').update(`phat.network/1 ${what}\n`).update(content).digest('hex')
+function signatureOf({ sign }: Signer, label: string, content: Uint8Array): Uint8Array {
+  const digest = createHash('sha256').update(`phat.network/1 ${label}\n`).update(content).digest('hex')
   return hexToBytes(sign(`0x${digest}`))
 }
 
 /**
- * The stored network, in which an engine takes only what an engine of this installation wrote: committees are drawn from it, and whoever can write to
- * the database must not choose them. What anybody else wrote counts as missing. The signature stands behind the packed bytes, where unpacking leaves
- * it out.
+ * Wraps the network store so that the state and the roster are signed on write and verified on read. Committees are drawn from the roster,
+ * so write access to the database must not be enough to change it. Data without a valid signature is treated as missing. The signature is
+ * appended to the compressed bytes, where decompression ignores it.
  */
 export function vouchedNetwork(
   store: Pick<NetworkStore, 'networkState' | 'networkRoster' | 'saveNetwork'>,
   [gatekeeper]: readonly Signer[],
 ): Pick<NetworkStore, 'networkState' | 'networkRoster' | 'saveNetwork'> {
   if (!gatekeeper) throw new Error('No gatekeeper signs for the network.')
-  const vouch = (what: string, content: Uint8Array) => Buffer.concat([content, signatureOf(gatekeeper, what, content)])
-  const take = (what: string, written: Uint8Array | null | undefined): Uint8Array | null => {
+  const appendSignature = (label: string, content: Uint8Array) => Buffer.concat([content, signatureOf(gatekeeper, label, content)])
+  const verify = (label: string, written: Uint8Array | null | undefined): Uint8Array | null => {
     if (!written || written.length <= SIGNATURE_BYTES) return null
     const content = written.subarray(0, -SIGNATURE_BYTES)
-    return signatureOf(gatekeeper, what, content).every((byte, at) => byte === written[content.length + at]) ? content : null
+    return signatureOf(gatekeeper, label, content).every((byte, at) => byte === written[content.length + at]) ? content : null
   }
   return {
     async networkState() {
       const stored = await store.networkState()
-      const state = take('state', stored?.state)
+      const state = verify('state', stored?.state)
       return stored && state ? { block: stored.block, state } : null
     },
-    networkRoster: async () => take('roster', await store.networkRoster()),
+    networkRoster: async () => verify('roster', await store.networkRoster()),
     saveNetwork: (record, saved) =>
-      store.saveNetwork(record, saved && { state: vouch('state', saved.state), roster: vouch('roster', saved.roster) }),
+      store.saveNetwork(record, saved && { state: appendSignature('state', saved.state), roster: appendSignature('roster', saved.roster) }),
   }
 }

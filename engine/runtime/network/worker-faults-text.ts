@@ -3,13 +3,15 @@ import type { SealedWorkerFaults, SecretVault } from '../../world'
 
 const claimOf = (text: string): string => `phat.worker-faults/1\n${text}`
 
-/** Closes the operator’s setting with a code, so that workers take it from nobody else. Undefined without a key. */
+/**
+ * Adds a message authentication code (MAC) to the operator’s fault setting, so that workers can reject forgeries. Undefined without a key.
+ */
 export function sealWorkerFaults(faults: WorkerFaults, vault: Pick<SecretVault, 'authenticate'>): SealedWorkerFaults | undefined {
   const text = JSON.stringify(faults)
   const [code] = vault.authenticate(claimOf(text))
   return code === undefined ? undefined : { text, code }
 }
 
-/** The setting as it was closed; null when somebody else wrote it. */
+/** Verifies the MAC of a stored fault setting and parses it. Returns null if the MAC is invalid. */
 export const openWorkerFaults = ({ text, code }: SealedWorkerFaults, vault: Pick<SecretVault, 'authenticate'>): WorkerFaults | null =>
   vault.authenticate(claimOf(text)).includes(code) ? workerFaultsSchema.parse(JSON.parse(text)) : null
