@@ -8,19 +8,19 @@ import { type ActWorld, admitAct, apply, checkName, notRunning, ownDeployment } 
 import { press, requireRoom } from './manual-run'
 import { nextDue } from './version-start'
 
-/** What an act did. `run` is there when it started one. */
+/** The result of an owner’s act. `run` is set if the act started a run. */
 export interface ActResult {
   deployment: Hex
   run?: Hex
 }
 
 /**
- * Pauses, resumes or closes a deployment, or starts a run of it, as its owner signed.
+ * Executes an owner’s signed act: pauses, resumes or closes a deployment, or starts a manual run.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
  * `too_many_runs`, `deployment_unknown`, `operator_stopped`.
  */
 export async function act(world: ActWorld, signed: SignedAct): Promise<ActResult> {
-  // Asked before the signature is checked, which takes longer.
+  // Check the rate limit first, because verifying the signature is more expensive.
   if (signed.act.action === 'run') requireRoom(world, signed.act, world.clock.nowMs())
   const { act: wanted } = await admitAct(world, signed)
   if ('terms' in wanted) throw new Fault('act_unfit', 'This act sets terms.', { remedy: 'Send it as a deployment, with its bundle.' })
@@ -43,7 +43,9 @@ export async function act(world: ActWorld, signed: SignedAct): Promise<ActResult
 
 type State = Pick<DeploymentRecord, 'status' | 'operatorStop'>
 
-/** What the operator has paused, its owner may pause too or close, but not resume. */
+/**
+ * Returns a deployment’s state after an owner’s act. An owner may pause or close a deployment that the operator paused, but not resume it.
+ */
 function stateAfter(action: 'pause' | 'resume' | 'close', { status, operatorStop }: State): State {
   if (action === 'close') return { status: 'closed', operatorStop: null }
   if (action === 'pause') {

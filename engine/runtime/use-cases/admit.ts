@@ -6,24 +6,27 @@ import type { KnownDeployments } from './known-deployments'
 import type { RunGate } from './run-gate'
 import type { CaseWorld } from './world'
 
-/** What owners’ acts reach. */
+/** The dependencies of the use cases that execute owners’ acts. */
 export type ActWorld = CaseWorld & { known: KnownDeployments; runs: RunGate }
 
-/** Checks that an act is its owner’s, for this installation, and in time. A used nonce shows when it is applied. */
+/** Verifies that an act is signed by its owner, is meant for this installation and has not expired. `apply` detects a reused nonce. */
 export async function admitAct(world: CaseWorld, signed: SignedAct): Promise<SignedAct> {
   const { id } = await world.instance()
   await verifyAct(signed, { instance: id, nowMs: world.clock.nowMs(), recover: world.recover })
   return signed
 }
 
-/** An act on a deployment that exists. */
+/** An act on an existing deployment, which is any act except `deploy`. */
 export type DeploymentAct = Exclude<OwnerAct, { action: 'deploy' }>
 
-/** The deployment that an act names, when it belongs to who signed. */
+/** Loads the deployment that an act names, and checks it with `requireOwn`. */
 export const ownDeployment = async ({ store }: CaseWorld, act: DeploymentAct): Promise<DeploymentRecord> =>
   requireOwn(await store.deployment(act.deployment), act)
 
-/** @throws {Fault} `deployment_unknown`, `act_foreign`, `not_running` when it is closed. */
+/**
+ * Returns the deployment if it exists, belongs to the act’s signer and is not closed.
+ * @throws {Fault} `deployment_unknown`, `act_foreign`, `not_running`.
+ */
 export function requireOwn(found: DeploymentRecord | null, act: DeploymentAct): DeploymentRecord {
   if (!found) {
     throw new Fault('deployment_unknown', `There is no deployment ${act.deployment}.`, { remedy: 'Look at the list of deployments.' })
@@ -37,7 +40,10 @@ export function requireOwn(found: DeploymentRecord | null, act: DeploymentAct): 
   return found
 }
 
-/** What a signed text calls a deployment is what it is called: its reader knows it by that. An act without such a text names none. */
+/**
+ * Checks that the name in the text that the owner signed is the deployment’s name, because the signer identified the deployment by that
+ * name. An act without a text passes.
+ */
 export function checkName({ text }: OwnerAct, name: string): void {
   if (!text || text.name === name) return
   throw new Fault('act_unfit', `The text was signed for “${text.name}”, and this is “${name}”.`, {
@@ -45,7 +51,10 @@ export function checkName({ text }: OwnerAct, name: string): void {
   })
 }
 
-/** Writes an act down with what it changes, once. False when the deployment has changed meanwhile: the act is then to be judged again. */
+/**
+ * Stores an act and its changes atomically, with optimistic concurrency. Returns false if the deployment has changed since it was read; the
+ * caller must then evaluate the act again.
+ */
 export async function apply({ store, known }: ActWorld, change: ActChange): Promise<boolean> {
   const outcome = await store.applyAct(change)
   const { act } = change.signed
@@ -61,15 +70,15 @@ export async function apply({ store, known }: ActWorld, change: ActChange): Prom
       remedy: 'Stake less, or close a deployment to get its stake back.',
     })
   }
-  // Other processes hear of it from the store.
+  // Invalidate this process’s cache. The store notifies the other processes.
   known.forget(change.deployment.id)
   return outcome === 'applied'
 }
 
-/** The refusal of an act whose nonce was used. */
+/** Builds the fault for an act whose nonce has already been used. */
 export const replayed = ({ nonce }: OwnerAct): Fault =>
   new Fault('act_replayed', `The owner’s nonce ${nonce} was used before.`, { remedy: 'Reload the page and sign again.' })
 
-/** The refusal of an act that does not fit the state of its deployment. */
+/** Builds the fault for an act that is not allowed in the deployment’s current state. */
 export const notRunning = (message: string): Fault =>
   new Fault('not_running', message, { remedy: 'Reload the page: it shows the state it is in.' })

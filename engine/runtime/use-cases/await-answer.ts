@@ -6,14 +6,14 @@ import { outcomeOf } from '../runs/outcome'
 import { type EventBell, streamEvents } from './stream-events'
 import type { CaseWorld } from './world'
 
-/** Waits for what a run answers the sender of its message. Null when it ends without an answer, or takes too long. */
+/** Waits for the response that a run gives to its webhook caller. Returns null if the run ends without one or `withinMs` passes. */
 export async function awaitAnswer(world: CaseWorld, bell: EventBell, run: Hex, withinMs: number): Promise<CallerAnswer | null> {
   for await (const { type } of streamEvents(world.store, bell, { run, afterSeq: 0, signal: AbortSignal.timeout(withinMs) }))
     if (type === 'effect.done' || type === 'run.ended') break
   return answerOf(world, run)
 }
 
-/** A run’s effects are written down together, once a quorum has signed for them. */
+/** Computes a run’s response, if it has one. Effects are stored together once a quorum has signed, so a stored effect is attested. */
 async function answerOf(world: CaseWorld, id: Hex): Promise<CallerAnswer | null> {
   const due = new Set((await world.store.effects(id)).map(({ step }) => step))
   const run = await world.store.run(id)

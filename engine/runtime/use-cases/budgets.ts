@@ -3,25 +3,25 @@ import type { SpentRecord } from '../../world'
 import { judgeSpender } from '../runs/budget'
 import type { CaseWorld } from './world'
 
-/** The budgets of a chain, and what was spent there today. */
+/** The gas budgets of a chain and today’s spending on it. */
 export interface BudgetsView {
   budgets: GasBudget[]
   spentWei: bigint
-  /** Those that spent most. */
+  /** The biggest spenders today. */
   spenders: SpentRecord[]
 }
 
-/** Budgets for gas, as use-cases. */
+/** The use cases for gas budgets. */
 export interface BudgetCases {
   viewBudgets(chain: string): Promise<BudgetsView>
   saveBudget(budget: GasBudget): Promise<void>
   deleteBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
-  /** Why runs of a spender would be skipped today; undefined when they would not. */
+  /** Returns the reason why a spender’s runs would be skipped today, or undefined if they would not be. */
   whyNoBudget(spender: Spender): ReturnType<typeof judgeSpender>
 }
 
-const maxSpenders = 10
-const nobody = '0x'
+const MAX_SPENDERS = 10
+const NO_ADDRESS = '0x'
 
 export function budgetCases(world: Pick<CaseWorld, 'store' | 'clock' | 'chains'>): BudgetCases {
   const { store, clock } = world
@@ -30,8 +30,8 @@ export function budgetCases(world: Pick<CaseWorld, 'store' | 'clock' | 'chains'>
       const day = dayOf(clock.nowMs())
       const [budgets, { all }, spenders] = await Promise.all([
         store.gasBudgets(),
-        store.spentOn(day, { chain, owner: nobody, deployment: nobody }),
-        store.spendersOn(day, chain, maxSpenders),
+        store.spentOn(day, { chain, owner: NO_ADDRESS, deployment: NO_ADDRESS }),
+        store.spendersOn(day, chain, MAX_SPENDERS),
       ])
       return { budgets: budgets.filter((budget) => budget.chain === chain), spentWei: all, spenders }
     },

@@ -7,7 +7,7 @@ import type { CaseWorld } from './world'
 const reason = 'Its owner cancelled it.'
 
 /**
- * Ends a run of which nothing has left for a chain. An engine that drives it finds it ended, and does nothing more for it.
+ * Cancels a run that has not started settling. An engine that is executing it stops at its next write, which finds the run ended.
  * @throws {Fault} `run_unknown`, `act_foreign`, `run_ended`, `run_on_its_way`.
  */
 export async function cancelRun(world: Pick<CaseWorld, 'store' | 'clock'>, owner: Hex, id: Hex): Promise<void> {

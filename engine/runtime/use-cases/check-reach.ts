@@ -2,12 +2,13 @@ import { Fault, isInnerHost } from '../../../bricks/kit'
 import type { Bundle } from '../../bundle/bundle'
 import { type Catalogue, findBrick } from '../../compile/resolve'
 
-/** Whether the operator lets workers reach a host and port that are not public. */
+/** Whether the operator allows workers to connect to a private host and port (`PHAT_ALLOW_HOSTS`). */
 export type MayReach = (host: string, port: number) => boolean
 
 /**
- * Refuses a bundle whose sources stand where no worker may go: every run of it would fail, with the owner’s stake locked. What is only told to such
- * an address after a run leaves the run alone. @throws {Fault} `http_refused_address`.
+ * Refuses to deploy a bundle with a data source on a private address, which the workers’ SSRF protection would block. Every run would fail
+ * while the owner’s stake is locked. Effects are not checked, because a blocked effect does not fail the run’s settlement.
+ * @throws {Fault} `http_refused_address`.
  */
 export function checkReach({ content }: Pick<Bundle, 'content'>, catalogue: Catalogue, mayReach: MayReach): void {
   for (const { id, kind, brick, version, config } of content.plan.steps) {
@@ -20,7 +21,7 @@ export function checkReach({ content }: Pick<Bundle, 'content'>, catalogue: Cata
   }
 }
 
-/** A host without a port stands for its scheme’s own. */
+/** Whether a private host is allowed. A host without a port is allowed if port 80 or 443 is. */
 function isAllowed(host: string, mayReach: MayReach): boolean {
   const { hostname, port } = new URL(`http://${host}`)
   const name = hostname.replace(/^\[|\]$/g, '')

@@ -4,7 +4,10 @@ import { secretNeeds } from '../../bundle/secret-needs'
 import { secretHost, secretMissing } from '../../observe/secrets'
 import type { CaseWorld } from './world'
 
-/** The owner has every secret that the bundle sends, bound to where it sends it. @throws {Fault} `secret_missing`, `secret_host`. */
+/**
+ * Checks that the owner has every secret that the bundle uses, and that each is allowed for the hosts it is sent to.
+ * @throws {Fault} `secret_missing`, `secret_host`.
+ */
 export async function checkSecrets({ store, catalogue }: CaseWorld, { content }: Bundle, owner: Hex): Promise<void> {
   const needs = secretNeeds(content, catalogue)
   if (needs.length === 0) return

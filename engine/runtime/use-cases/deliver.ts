@@ -8,52 +8,52 @@ import type { MessageGate } from './message-gate'
 import type { RunGate } from './run-gate'
 import type { CaseWorld } from './world'
 
-/** A message as it comes in. */
+/** An incoming webhook request. */
 export interface Incoming extends Pick<Delivery, 'headers' | 'query'> {
-  /** Its text, or what reads it up to a size: the body of a message that is refused for its number or type is not read. */
+  /** The body, or a function that reads it up to a size limit. A request refused for its rate or content type is then never read. */
   body: string | ((maxBytes: number) => Promise<string>)
 }
 
-/** What became of a message that starts a run. */
+/** The result of a webhook request that was accepted. */
 export interface Delivered {
   run: Hex
-  /** The same message came before, and this is the run that it started then. */
+  /** Whether the request is a duplicate. `run` is then the run that the first request started. */
   repeated: boolean
-  /** Its run ended where it began, as another was under way. */
+  /** Whether the run was skipped because another run of the deployment was active. */
   skipped: boolean
-  /** `answerMs`: how long to wait for the run’s own answer first, where it may give one. */
+  /** The reply to the caller. If the workflow can respond itself, `answerMs` is how long to wait for that response first. */
   receipt: Receipt & { answerMs?: number }
 }
 
-/** What a gateway reaches. */
+/** The dependencies of the webhook gateway. */
 export type GatewayWorld = Pick<CaseWorld, 'store' | 'clock'> & { gate: MessageGate; runs: RunGate; known: KnownDeployments }
 
 /**
- * Takes a message for a deployment and starts its run, once for each message; when this returns, the run is stored. One that only asks whether
- * somebody is there is greeted. Messages beyond the limit are refused from memory. What the gateway finds here, workers check again, as far as
- * they can.
- * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `message_type`, `message_too_large`,
- * `secret_missing`, and the trigger’s own.
+ * Handles a webhook request for a deployment and starts one run per distinct message. The run is stored before this returns. A provider’s
+ * handshake gets a `Greeting` and no run. Requests over the rate limit are refused without a database query. Workers repeat the gateway’s
+ * checks as far as they can.
+ * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `message_type`,
+ * `message_too_large`, `secret_missing`, and the trigger’s own faults.
  */
 export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming): Promise<Delivered | Greeting> {
   const { store, clock, gate, runs, known } = world
-  const { deployment, brick, delivery, exclusive, answerMs, secret } = openHook(await known.find(id), id)
+  const { deployment, brick, delivery, exclusive, answerMs, secret } = requireWebhook(await known.find(id), id)
   const sender = { deployment: id, owner: deployment.owner, messagesPerMinute: delivery.perMinute }
   gate.look(sender, clock.nowMs())
   checkType(incoming, delivery)
-  const message = await read(incoming, delivery)
-  const opened = await secret()
+  const message = await readBody(incoming, delivery)
+  const secretValue = await secret()
   const atMs = clock.nowMs()
-  const greeting = delivery.greet(message, atMs, opened)
+  const greeting = delivery.greet(message, atMs, secretValue)
   if (greeting) return greeting
-  const input = delivery.admit(message, atMs, opened)
+  const input = delivery.admit(message, atMs, secretValue)
   const triggerKey = deliveryKey(brick, delivery.verify(input, atMs))
   const run = runIdOf(id, triggerKey)
 
-  const full = runs.refusal(sender, atMs)
+  const limitFault = runs.refusal(sender, atMs)
   const start = { deployment: id, version: deployment.version, triggerKey, input, dueMs: atMs, atMs }
-  // When no run may start any more, a repeat is still told its own.
-  const outcome = full
+  // At the run limit, still look for an existing run, so that a duplicate gets its run id instead of a refusal.
+  const outcome = limitFault
     ? 'exists'
     : await runs.count(sender, atMs, () => store.startRun(newRun({ ...start, exclusive }), skippedRun(start, underWay)))
   if (outcome === 'stale') {
@@ -63,15 +63,15 @@ export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming):
   const receipt = { ...delivery.receipt(message), ...(answerMs > 0 ? { answerMs } : {}) }
   if (outcome !== 'exists') return { run, repeated: false, skipped: outcome === 'skipped', receipt }
   const before = await store.run(run)
-  if (!before) throw full ?? new Error(`Run ${run} exists and is not found.`)
+  if (!before) throw limitFault ?? new Error(`Run ${run} exists and is not found.`)
   return { run, repeated: true, skipped: before.status === 'skipped', receipt }
 }
 
-/** @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`. */
-function openHook(found: KnownDeployment | null, id: Hex): KnownDeployment & { brick: string; delivery: DeliveryGate } {
+/** Checks that a deployment is running and has a webhook trigger. @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`. */
+function requireWebhook(found: KnownDeployment | null, id: Hex): KnownDeployment & { brick: string; delivery: DeliveryGate } {
   if (!found) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the address of the message.' })
   const { status, operatorStop } = found.deployment
-  // Anybody may send a message, so the operator’s reason is not told here.
+  // The caller is unauthenticated, so the operator’s reason for a stop is not revealed.
   if (status !== 'running') {
     throw new Fault('not_running', `The deployment is ${status}.`, {
       remedy:
@@ -94,13 +94,13 @@ function checkType({ headers }: Incoming, { contentTypes }: DeliveryGate) {
   })
 }
 
-async function read({ body, ...rest }: Incoming, { maxBytes }: DeliveryGate): Promise<Delivery> {
+async function readBody({ body, ...rest }: Incoming, { maxBytes }: DeliveryGate): Promise<Delivery> {
   const text = typeof body === 'string' ? body : await body(maxBytes)
   if (new TextEncoder().encode(text).length > maxBytes) throw messageTooLarge(maxBytes)
   return { ...rest, body: text }
 }
 
-/** The refusal of a message that is longer than may be. */
+/** Builds the fault for a request body that exceeds the trigger’s size limit. */
 export const messageTooLarge = (maxBytes: number): Fault =>
   new Fault('message_too_large', `The message is larger than ${maxBytes} bytes.`, {
     remedy: 'Send less, or raise the trigger’s largest message and deploy again.',

@@ -17,23 +17,23 @@ import { checkSecrets } from './check-secrets'
 import { viewRoster } from './view-roster'
 import type { CaseWorld } from './world'
 
-/** A signed deployment with what the signature only names. */
+/** A signed deploy or upgrade act, with the bundle that the act refers to by hash, and metadata. */
 export interface DeployRequest {
   signed: SignedAct
   bundleText: string
   name: string
   workflowId?: string | null
-  /** The workflow’s revision that was compiled. */
+  /** The revision of the workflow that was compiled. */
   revision?: number | null
-  /** What the bundle was compiled from; kept with the version. */
+  /** The graph that the bundle was compiled from. It is stored with the version. */
   drawing?: Graph
 }
 
 /**
- * Starts a deployment, or gives one a new version, as its owner signed.
- * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `bad_signature`, `act_replayed`, `act_unfit`, `stake_short`, `bundle_altered`, `brick_unknown`,
- * `no_settle`, `trigger_unsupported`, `target_missing`, `chain_unknown`, `target_no_feed`, `committee_too_small`, `not_running`,
- * `secret_missing`, `secret_host`, `http_refused_address`.
+ * Creates a deployment, or a new version of one, from an owner’s signed act.
+ * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `bad_signature`, `act_replayed`, `act_unfit`, `stake_short`,
+ * `bundle_altered`, `brick_unknown`, `no_settle`, `trigger_unsupported`, `target_missing`, `chain_unknown`, `target_no_feed`,
+ * `committee_too_small`, `not_running`, `secret_missing`, `secret_host`, `http_refused_address`.
  */
 export async function deploy(
   world: ActWorld & { mayReach: MayReach },
@@ -85,7 +85,7 @@ async function checkTerms(world: CaseWorld, bundle: Bundle, terms: DeploymentTer
     })
   }
   resolveTargets(bundle.content, terms, deployment, world.chains)
-  // Whether enough workers are eligible does not depend on what is drawn.
+  // A trial draw throws if too few workers are eligible. That does not depend on the randomness, so any value will do.
   drawCommittee({ roster: await viewRoster(world), policy: terms.committee, deployment, epoch: 0, randomness: '0x' })
 }
 

@@ -11,8 +11,8 @@ import { detailsCleared } from './retention'
 import type { CaseWorld } from './world'
 
 /**
- * Everything about one run that a replay needs, in one file.
- * @throws {Fault} `run_unknown`; `details_cleared`; `no_evidence` while its committee is not drawn, or for a run that ended before.
+ * Builds a run’s evidence file, which holds everything needed to replay the run.
+ * @throws {Fault} `run_unknown`; `details_cleared`; `no_evidence` if no committee has been drawn for the run.
  */
 export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence> {
   const { store } = world
@@ -27,9 +27,9 @@ export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence
       retry: true,
     })
   }
-  const { deployment, version: made } = version
-  const { act } = made.signedAct
-  if (!('terms' in act)) throw new Error(`Version ${made.n} of ${deployment.id} was made by an act without terms.`)
+  const { deployment, version: versionRecord } = version
+  const { act } = versionRecord.signedAct
+  if (!('terms' in act)) throw new Error(`Version ${versionRecord.n} of ${deployment.id} was made by an act without terms.`)
   const [{ rosterSeed, rosterSize }, seal, observations, agreement, attestations, settlements, state] = await Promise.all([
     world.instance(),
     store.epoch(run.epoch, prepared.randomness),
@@ -39,7 +39,7 @@ export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence
     store.settlements(id),
     store.state(deployment.id, prepared.stateVersion),
   ])
-  const bundle = readBundle(made.bundleText, made.bundleId)
+  const bundle = readBundle(versionRecord.bundleText, versionRecord.bundleId)
   const snapshot = { version: state.version, values: state.values }
   const outcome =
     agreement &&
@@ -64,17 +64,17 @@ export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence
     seal?.roster && seal.randomness === prepared.randomness
       ? drawIn({ store, roster: { seed: rosterSeed, size: rosterSize } }, seal, act.terms.committee, deployment.id).draw
       : undefined
-  const isFirst = draw === undefined && observations.every(({ body }) => body.bundle === undefined)
+  const isFormat1 = draw === undefined && observations.every(({ body }) => body.bundle === undefined)
   const parts = {
-    format: isFirst ? 'phat.evidence/1' : 'phat.evidence/2',
+    format: isFormat1 ? 'phat.evidence/1' : 'phat.evidence/2',
     bundle: { id: bundle.id, text: bundle.text },
     deployment: {
       id: deployment.id,
       name: deployment.name,
       owner: deployment.owner,
       nonce: deployment.nonce,
-      version: made.n,
-      signedAct: made.signedAct,
+      version: versionRecord.n,
+      signedAct: versionRecord.signedAct,
     },
     run: { id: runId, number, triggerKey, dueMs, input, act: run.act, end: end.success ? end.data : null, reason },
     committee: {

@@ -6,54 +6,54 @@ import type { SecretCases } from './secrets'
 import { type VersionStart, versionStart } from './version-start'
 import type { CaseWorld } from './world'
 
-/** What it takes to start a run of a deployment. */
+/** A deployment with everything needed to start one of its runs. */
 export interface KnownDeployment extends VersionStart {
   deployment: DeploymentRecord
-  /** The owner’s secret that messages are checked with. @throws {Fault} `secret_missing`. */
+  /** Decrypts the owner’s secret with which webhook requests are verified. @throws {Fault} `secret_missing`. */
   secret(): Promise<string | undefined>
 }
 
-/** Deployments that somebody wants to run, remembered in this process, so that who is refused costs no query. */
+/** An in-process cache of deployments for webhooks and manual runs, so that a refused request costs no database query. */
 export interface KnownDeployments {
-  /** A deployment as it was a moment ago; null when there is none. */
+  /** Returns a deployment, possibly from the cache, or null if it does not exist. */
   find(id: Hex): Promise<KnownDeployment | null>
-  /** Forgets a deployment that has changed, or all, in this process. An owner’s act is heard of by every process. */
+  /** Invalidates one deployment, or all, in this process. After an owner’s act, every process does this on a database notification. */
   forget(id?: Hex): void
-  /** Forgets all, in every process: for what no owner’s act changes, such as a secret. */
+  /** Invalidates all deployments in every process. Use it for changes that are not an owner’s act, such as a replaced secret. */
   forgetEverywhere(): Promise<void>
   close(): Promise<void>
 }
 
-type KnownWorld = Pick<CaseWorld, 'store' | 'catalogue' | 'clock'> & Pick<SecretCases, 'openSecrets'>
+type CacheWorld = Pick<CaseWorld, 'store' | 'catalogue' | 'clock'> & Pick<SecretCases, 'openSecrets'>
 
-/** Changes are told; this is how long one may go unnoticed when its notification was lost. */
-const knownMs = 10_000
-const maxKnown = 10_000
+/** The lifetime of a cache entry. Notifications normally invalidate entries; this bounds the staleness if one is lost. */
+const CACHE_TTL_MS = 10_000
+const MAX_CACHE_ENTRIES = 10_000
 
 interface Entry {
   found: Promise<KnownDeployment | null>
   readMs: number
 }
 
-/** Remembers deployments, and listens for their changes from the first one on. */
-export function createKnownDeployments(world: KnownWorld): KnownDeployments {
+/** Creates the deployment cache. It subscribes to change notifications at the first lookup. */
+export function createKnownDeployments(world: CacheWorld): KnownDeployments {
   const { store, clock } = world
-  const read = createReader(store)
-  const known = createLruCache<Entry>(maxKnown)
-  // Apart, so that made-up addresses push out no deployment.
-  const missing = createLruCache<Entry>(maxKnown)
+  const read = createBatchLoader(store)
+  const known = createLruCache<Entry>(MAX_CACHE_ENTRIES)
+  // Unknown ids have their own cache, so that requests for made-up ids cannot evict real deployments.
+  const missing = createLruCache<Entry>(MAX_CACHE_ENTRIES)
   let listening: Promise<() => Promise<void>> | undefined
   const forget = (id?: Hex) => {
-    for (const memory of [known, missing]) {
-      if (id === undefined) memory.clear()
-      else memory.delete(id)
+    for (const cache of [known, missing]) {
+      if (id === undefined) cache.clear()
+      else cache.delete(id)
     }
   }
-  /** Reads a deployment once its changes are heard of, so that none falls between. */
-  const readHeard = async (id: Hex) => {
+  /** Reads a deployment only after subscribing to changes, so that no change between the two is missed. */
+  const subscribeAndRead = async (id: Hex) => {
     listening ??= store.listen('phat_deployments', (changed) => forget(changed === '' ? undefined : (changed as Hex)))
     await listening.catch(() => {
-      // Without it, what is known ends by its age.
+      // Without a subscription, entries expire by `CACHE_TTL_MS`. The next read tries to subscribe again.
       listening = undefined
     })
     return read(id)
@@ -62,14 +62,14 @@ export function createKnownDeployments(world: KnownWorld): KnownDeployments {
     forget,
     async forgetEverywhere() {
       forget()
-      // Where this does not come through, what is known ends by its age.
+      // If the notification fails, the other processes’ entries expire by `CACHE_TTL_MS`.
       await store.notify('phat_deployments', '').catch(() => {})
     },
     find(id) {
       const before = known.get(id) ?? missing.get(id)
-      // A clock that went back makes nothing young again.
-      if (before && Math.abs(clock.nowMs() - before.readMs) < knownMs) return before.found
-      const entry: Entry = { found: open(world, readHeard(id)), readMs: clock.nowMs() }
+      // Use the absolute difference, so that setting the clock back does not extend an entry’s life.
+      if (before && Math.abs(clock.nowMs() - before.readMs) < CACHE_TTL_MS) return before.found
+      const entry: Entry = { found: toKnownDeployment(world, subscribeAndRead(id)), readMs: clock.nowMs() }
       known.set(id, entry)
       const settle = (found: KnownDeployment | null | undefined) => {
         if (found || known.get(id) !== entry) return
@@ -85,7 +85,7 @@ export function createKnownDeployments(world: KnownWorld): KnownDeployments {
   }
 }
 
-async function open(world: KnownWorld, read: Promise<DeploymentRecord | undefined>): Promise<KnownDeployment | null> {
+async function toKnownDeployment(world: CacheWorld, read: Promise<DeploymentRecord | undefined>): Promise<KnownDeployment | null> {
   const deployment = await read
   if (!deployment) return null
   const start = await versionStart(world, deployment.id, deployment.version)
@@ -93,7 +93,7 @@ async function open(world: KnownWorld, read: Promise<DeploymentRecord | undefine
   let secret: Promise<string> | undefined
   const openSecret = async (wanted: string) => {
     const [found] = await world.openSecrets(deployment.owner, [wanted])
-    if (!found) throw uncheckable()
+    if (!found) throw webhookSecretMissing()
     return found.value
   }
   return {
@@ -103,7 +103,7 @@ async function open(world: KnownWorld, read: Promise<DeploymentRecord | undefine
       if (name === undefined) return undefined
       if (!secret) {
         secret = openSecret(name)
-        // It may be there at the next message.
+        // Do not cache a failure: the owner may have added the secret by the next request.
         secret.catch(() => {
           secret = undefined
         })
@@ -113,8 +113,11 @@ async function open(world: KnownWorld, read: Promise<DeploymentRecord | undefine
   }
 }
 
-/** Reads deployments by one query at a time, for all that are asked for meanwhile: however many addresses are made up, they hold one connection. */
-function createReader(store: Pick<Store, 'deployments'>): (id: Hex) => Promise<DeploymentRecord | undefined> {
+/**
+ * Creates a batching loader: one query runs at a time, and ids requested in the meantime go into the next. A flood of made-up ids therefore
+ * uses only one database connection.
+ */
+function createBatchLoader(store: Pick<Store, 'deployments'>): (id: Hex) => Promise<DeploymentRecord | undefined> {
   let last: Promise<unknown> = Promise.resolve()
   let next: { ids: Set<Hex>; found: Promise<Map<Hex, DeploymentRecord>> } | undefined
   const readAll = async (ids: ReadonlySet<Hex>, before: Promise<unknown>) => {
@@ -133,8 +136,8 @@ function createReader(store: Pick<Store, 'deployments'>): (id: Hex) => Promise<D
   }
 }
 
-/** Anybody may send a message, so the secret is not named. */
-const uncheckable = (): Fault =>
+/** Builds the fault for a missing webhook secret. The caller is unauthenticated, so the secret’s name is not revealed. */
+const webhookSecretMissing = (): Fault =>
   new Fault('secret_missing', 'Messages for this deployment cannot be checked.', {
     remedy: 'Its owner adds the secret that its trigger names, under Settings, Secrets.',
   })

@@ -10,9 +10,9 @@ import { type ActWorld, checkName, type DeploymentAct, notRunning, replayed, req
 import type { KnownDeployment } from './known-deployments'
 
 /**
- * Starts a run as its owner signed, in one statement.
- * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`, `act_replayed`, `run_under_way`,
- * `too_many_runs`, `operator_stopped`.
+ * Starts a manual run from an owner’s signed `run` act. The act and the run are stored in one SQL statement.
+ * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`, `act_replayed`,
+ * `run_under_way`, `too_many_runs`, `operator_stopped`.
  */
 export async function press(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(world, wanted.deployment)
@@ -53,13 +53,13 @@ export async function press(world: ActWorld, signed: SignedAct, wanted: Deployme
   return press(world, signed, wanted)
 }
 
-/** @throws {Fault} `too_many_runs`. */
+/** Checks the per-minute run limits of the deployment and its owner. @throws {Fault} `too_many_runs`. */
 export function requireRoom({ runs }: Pick<ActWorld, 'runs'>, { deployment, owner }: DeploymentAct, atMs: number): void {
-  const full = runs.refusal({ deployment, owner }, atMs)
-  if (full) throw full
+  const limitFault = runs.refusal({ deployment, owner }, atMs)
+  if (limitFault) throw limitFault
 }
 
-/** What is remembered may be old: a deployment that does not run is looked up again before its owner is refused. */
+/** Looks a deployment up in the cache. If it is not running there, it is reloaded, so that a stale entry never causes a refusal. */
 async function find({ known }: ActWorld, id: Hex): Promise<KnownDeployment | null> {
   const found = await known.find(id)
   if (found?.deployment.status === 'running') return found

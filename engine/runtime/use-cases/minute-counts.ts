@@ -1,21 +1,21 @@
-const minuteMs = 60_000
+const MINUTE_MS = 60_000
 
-/** Counts by the minute; what is older is forgotten. */
+/** Fixed-window counters for rate limits: all counts reset at the start of each minute. */
 export interface MinuteCounts {
   of(key: string, atMs: number): number
   add(key: string, atMs: number): void
-  /** Takes back one that was counted at a time. */
+  /** Reverts one `add` made at `atMs`, unless that minute has passed. */
   undo(key: string, atMs: number): void
 }
 
-/** How long the minute goes on. */
-export const restOfMinuteMs = (atMs: number): number => minuteMs - (atMs % minuteMs)
+/** Returns the time until the next minute starts, in ms. */
+export const restOfMinuteMs = (atMs: number): number => MINUTE_MS - (atMs % MINUTE_MS)
 
 export function createMinuteCounts(): MinuteCounts {
   let minute = 0
   const counts = new Map<string, number>()
   const at = (atMs: number) => {
-    const now = Math.floor(atMs / minuteMs)
+    const now = Math.floor(atMs / MINUTE_MS)
     if (now !== minute) counts.clear()
     minute = now
     return counts
@@ -24,7 +24,7 @@ export function createMinuteCounts(): MinuteCounts {
     of: (key, atMs) => at(atMs).get(key) ?? 0,
     add: (key, atMs) => at(atMs).set(key, (at(atMs).get(key) ?? 0) + 1),
     undo(key, atMs) {
-      if (Math.floor(atMs / minuteMs) === minute) counts.set(key, Math.max(0, (counts.get(key) ?? 0) - 1))
+      if (Math.floor(atMs / MINUTE_MS) === minute) counts.set(key, Math.max(0, (counts.get(key) ?? 0) - 1))
     },
   }
 }

@@ -6,10 +6,10 @@ import type { Http, SecretVault } from '../../world'
 import { createLruCache } from '../async/lru-cache'
 import type { CaseWorld } from './world'
 
-/** Sealed under no key that could sign in, like the addresses of nodes. */
-const PLACE = { owner: '0x', name: 'model' } as const
-/** A model that fails is not waited for again at each answer to a question, ms. */
-const FAILURE_KEPT_MS = 60_000
+/** The secret under which the model’s endpoint is stored. Its owner `0x` is no account, so no user can sign in and list it. */
+const MODEL_SECRET = { owner: '0x', name: 'model' } as const
+/** How long a failed request is cached, so that a broken model does not delay every repeat of that request. */
+const FAILURE_TTL_MS = 60_000
 
 const endpointSchema = z.object({ url: z.string(), model: z.string(), key: z.string() })
 const contentSchema = z.union([
@@ -21,30 +21,33 @@ const completionSchema = z.object({ choices: z.array(z.object({ message: z.objec
 type Endpoint = z.output<typeof endpointSchema>
 type Messages = readonly { role: 'system' | 'user'; content: string }[]
 
-/** The language model that helps with sentences, as use-cases. Its key goes in and never comes out. */
+/** The use cases for the language model that helps to turn a description into a workflow. Its API key is write-only. */
 export interface ModelCases {
   viewModel(): Promise<{ url: string; model: string; hasKey: boolean } | null>
-  /** Keeps an endpoint once it has answered. Without `key` the one before stays, for the same origin only. @throws {Fault} `model_failed`. */
+  /**
+   * Tests an endpoint and stores it if it responds. Without `key`, the stored key is kept, but only for the same origin.
+   * @throws {Fault} `model_failed`.
+   */
   saveModel(endpoint: Omit<Endpoint, 'key'> & { key?: string | undefined }): Promise<void>
   deleteModel(): Promise<void>
-  /** What it says; the same again for the same messages. Null when none is set. @throws {Fault} `model_failed`. */
+  /** Returns the model’s completion, cached by messages. Null if no model is configured. @throws {Fault} `model_failed`. */
   askModel(messages: Messages): Promise<string | null>
 }
 
-/** An OpenAI-compatible endpoint over a store and the vault that seals it. */
+/** Implements `ModelCases` for an OpenAI-compatible endpoint, whose settings are stored encrypted. */
 export function modelCases(
   { store, clock }: Pick<CaseWorld, 'store' | 'clock'>,
   vault: SecretVault,
   openHttp: () => Http & { close(): Promise<void> },
 ): ModelCases {
-  const said = createLruCache<{ answer: Promise<string>; untilMs: number }>(500)
+  const completions = createLruCache<{ answer: Promise<string>; untilMs: number }>(500)
 
   async function stored(): Promise<Endpoint | null> {
-    const [sealed] = await store.secrets(PLACE.owner, [PLACE.name])
-    return sealed ? endpointSchema.parse(JSON.parse(vault.open(sealed))) : null
+    const [encrypted] = await store.secrets(MODEL_SECRET.owner, [MODEL_SECRET.name])
+    return encrypted ? endpointSchema.parse(JSON.parse(vault.open(encrypted))) : null
   }
 
-  async function ask({ url: base, model, key }: Endpoint, messages: Messages): Promise<string> {
+  async function requestCompletion({ url: base, model, key }: Endpoint, messages: Messages): Promise<string> {
     const url = `${base.replace(/(\/chat\/completions)?\/*$/, '')}/chat/completions`
     const http = openHttp()
     try {
@@ -52,7 +55,7 @@ export function modelCases(
         method: 'POST',
         url,
         headers: { 'content-type': 'application/json', ...(key ? { authorization: `Bearer ${secretReference('MODEL')}` } : {}) },
-        // Nothing else: some models refuse a temperature, a format or either name for the most tokens.
+        // Send no other options: some models reject `temperature`, `response_format`, or either name of the token limit.
         body: JSON.stringify({ model, messages, stream: false }),
         rawBody: true,
         timeoutMs: 25_000,
@@ -84,22 +87,22 @@ export function modelCases(
     async saveModel({ url, model, key }) {
       const before = key === undefined ? await stored() : null
       const endpoint = { url, model, key: key ?? (before && new URL(before.url).origin === new URL(url).origin ? before.key : '') }
-      await ask(endpoint, [{ role: 'user', content: 'Answer with the word ok.' }])
-      await store.putSecret(vault.seal(JSON.stringify(endpoint), { ...PLACE, hosts: [hostOf(url)] }), clock.nowMs())
-      said.clear()
+      await requestCompletion(endpoint, [{ role: 'user', content: 'Answer with the word ok.' }])
+      await store.putSecret(vault.seal(JSON.stringify(endpoint), { ...MODEL_SECRET, hosts: [hostOf(url)] }), clock.nowMs())
+      completions.clear()
     },
-    deleteModel: async () => void (await store.deleteSecret(PLACE.owner, PLACE.name)),
+    deleteModel: async () => void (await store.deleteSecret(MODEL_SECRET.owner, MODEL_SECRET.name)),
     async askModel(messages) {
       const endpoint = await stored()
       if (!endpoint) return null
       const name = createHash('sha256')
         .update(JSON.stringify([endpoint, messages]))
         .digest('hex')
-      const known = said.get(name)
+      const known = completions.get(name)
       if (known && clock.nowMs() < known.untilMs) return known.answer
-      const answer = ask(endpoint, messages)
-      said.set(name, { answer, untilMs: Number.POSITIVE_INFINITY })
-      answer.catch(() => said.set(name, { answer, untilMs: clock.nowMs() + FAILURE_KEPT_MS }))
+      const answer = requestCompletion(endpoint, messages)
+      completions.set(name, { answer, untilMs: Number.POSITIVE_INFINITY })
+      answer.catch(() => completions.set(name, { answer, untilMs: clock.nowMs() + FAILURE_TTL_MS }))
       return answer
     },
   }

@@ -5,30 +5,30 @@ import { type PlaceSettings, readPlace } from '../notices/messenger'
 import { deploymentOf, greeting, isPlace, placeName } from '../notices/places'
 import type { CaseWorld } from './world'
 
-/** Where messages go, without what is private of it. */
+/** A notification destination (a place), without its credentials. */
 export interface NoticePlace {
-  /** The deployment that has this place of its own; null for all others. */
+  /** The deployment that this destination is for, or null for the owner’s default. */
   deployment: Hex | null
   host: string
   updatedMs: number
-  /** When a message was last taken there; null for none yet. */
+  /** When the destination’s test message was delivered; null if it has not been. */
   sentMs: number | null
-  /** Why the first message could not be sent. */
+  /** Why the test message could not be sent. */
   problem: string | null
 }
 
-/** Where owners are told of trouble, as use-cases. The settings of a place go in and never come out. */
+/** The use cases for notices and their destinations. A destination’s settings are write-only. */
 export interface NoticeCases {
-  /** What the owner of a deployment is told of it. */
+  /** Lists a deployment’s notices. */
   listNotices(deployment: Hex): Promise<NoticeRecord[]>
   listPlaces(owner: Hex): Promise<NoticePlace[]>
-  /** Names a place, and has the engine say so there. @throws {Fault} `notify_incomplete`, `deployment_unknown`, `act_foreign`. */
+  /** Stores a destination and queues a test message to it. @throws {Fault} `notify_incomplete`, `deployment_unknown`, `act_foreign`. */
   putPlace(owner: Hex, deployment: Hex | null, settings: PlaceSettings): Promise<NoticePlace>
-  /** False when there was none. */
+  /** Deletes a destination. Returns false if it did not exist. */
   deletePlace(owner: Hex, deployment: Hex | null): Promise<boolean>
 }
 
-/** Places over a store and the vault that seals them. */
+/** Implements `NoticeCases`. Destinations are stored as secrets, encrypted by `vault`. */
 export function noticeCases(
   { store, clock, catalogue }: Pick<CaseWorld, 'store' | 'clock' | 'catalogue'>,
   vault: SecretVault,

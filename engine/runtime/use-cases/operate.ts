@@ -5,19 +5,19 @@ import { operatorStopped } from '../runs/operator-stop'
 import { type ActWorld, notRunning } from './admit'
 import { nextDue } from './version-start'
 
-/** What the operator does to a deployment. */
+/** An operator’s command for a deployment. */
 export type OperatorOrder = { action: 'pause' | 'close'; reason: string } | { action: 'resume' }
 
 type State = Pick<DeploymentRecord, 'status' | 'operatorStop'>
 
-/** How the operator left a deployment. */
+/** A deployment’s state after an operator’s command, and the number of runs that were cancelled. */
 export interface Operated extends State {
   cancelledRuns: number
 }
 
 /**
- * Pauses or closes a deployment without its owner’s key, or takes such a pause back. The coordinator only declines to run it, as it always may:
- * nothing is signed, and what workers are shown stays the owner’s newest act.
+ * Lets the operator pause or close a deployment without the owner’s key, or lift such a pause. This needs no signature: the coordinator
+ * merely stops starting runs, which it can always do. Workers still see the owner’s newest act.
  * @throws {Fault} `deployment_unknown`, `not_running`.
  */
 export async function operate(world: Omit<ActWorld, 'runs'>, id: Hex, order: OperatorOrder): Promise<Operated> {

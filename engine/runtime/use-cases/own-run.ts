@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { RunRecord } from '../../world'
 import type { CaseWorld } from './world'
 
-/** A run of one of the owner’s deployments, whatever has become of the deployment since. @throws {Fault} `run_unknown`, `act_foreign`. */
+/** Loads a run and checks that `owner` owns its deployment, which may be paused or closed. @throws {Fault} `run_unknown`, `act_foreign`. */
 export async function ownRun({ store }: Pick<CaseWorld, 'store'>, owner: Hex, id: Hex): Promise<RunRecord> {
   const run = await store.run(id)
   const deployment = run && (await store.deployment(run.deploymentId))
@@ -14,6 +14,6 @@ export async function ownRun({ store }: Pick<CaseWorld, 'store'>, owner: Hex, id
   })
 }
 
-/** The refusal of an id that no run has. */
+/** Builds the fault for a run id that does not exist. */
 export const runUnknown = (id: Hex): Fault =>
   new Fault('run_unknown', `There is no run ${id}.`, { remedy: 'Look at the deployment’s list of runs.' })

@@ -6,8 +6,9 @@ import { buildEvidence } from './evidence'
 import type { CaseWorld } from './world'
 
 /**
- * What proves that a worker did wrong in a run, in one file that anybody can check: two answers that it signed, or the run’s evidence.
- * @throws {Fault} `offence_unknown`; `run_unknown`; `details_cleared`.
+ * Builds a file with which anyone can verify a worker’s offence in a run. For level 4 (equivocation) it holds two conflicting signed
+ * statements, and for level 3 (wrong work) the run’s evidence.
+ * @throws {Fault} `offence_unknown`, `run_unknown`, `details_cleared`.
  */
 export async function proveOffence(world: CaseWorld, run: Hex, worker: number, level: 3 | 4): Promise<OffenceFile> {
   const unknown = new Fault('offence_unknown', `Worker ${worker} is not known to have done such wrong in run ${run}.`, {

@@ -6,11 +6,11 @@ import { operatorStopped } from '../runs/operator-stop'
 import { ownRun } from './own-run'
 import type { CaseWorld } from './world'
 
-const short: readonly RunStatus[] = ['partly_settled', 'failed']
+const INCOMPLETE_STATUSES: readonly RunStatus[] = ['partly_settled', 'failed']
 
 /**
- * Takes a run up again that ended before all its reports had reached their chains, while those are good. The engine then sends what is missing,
- * and nothing that has landed.
+ * Reopens a run that ended before all of its reports were settled, as long as those are still valid. The engine then sends only the missing
+ * reports.
  * @throws {Fault} `run_unknown`, `act_foreign`, `nothing_missing`, `settlement_expired`, `operator_stopped`.
  */
 export async function resendReports(world: Pick<CaseWorld, 'store' | 'clock'>, owner: Hex, id: Hex): Promise<void> {
@@ -34,12 +34,12 @@ export async function resendReports(world: Pick<CaseWorld, 'store' | 'clock'>, o
         remedy: 'Run the deployment anew: that run carries fresh reports.',
       },
     )
-  // Given up as expired, by a clock that was ahead. Each then gets a nonce of its own again.
+  // A valid report is only `abandoned` if a clock was ahead. Marking it `reverted` makes the engine send it again with a new nonce.
   for (const { slot } of settlements.filter(({ slot, status }) => status === 'abandoned' && missing.slots.includes(slot)))
-    await store.advance({ run: id, from: short, atMs, settlement: { slot, from: ['abandoned'], status: 'reverted' } })
+    await store.advance({ run: id, from: INCOMPLETE_STATUSES, atMs, settlement: { slot, from: ['abandoned'], status: 'reverted' } })
   const done = await store.advance({
     run: id,
-    from: short,
+    from: INCOMPLETE_STATUSES,
     to: 'settling',
     endedMs: null,
     wakeMs: atMs,

@@ -4,27 +4,27 @@ import type { RetentionRule, RunRecord, StorageFigures } from '../../world'
 import { ownRun, runUnknown } from './own-run'
 import type { CaseWorld } from './world'
 
-/** The rule in force, and what the database takes. */
+/** The current retention rule and the database’s storage use. */
 export interface RetentionView {
   rule: RetentionRule
-  /** Set by the operator’s variable, so that it cannot be changed here. */
+  /** Whether `PHAT_KEEP_DETAILS` sets the rule, in which case `saveRetention` cannot change it. */
   isFixed: boolean
   storage: StorageFigures
 }
 
-/** How long runs stay whole, as use-cases. */
+/** The use cases for the retention setting and for pinning runs. The pruning of old runs itself is in `runtime/maintenance/`. */
 export interface RetentionCases {
-  /** `rule` asks what another rule would clear. */
+  /** Returns the current rule. Pass `rule` to preview how much a different rule would prune. */
   viewRetention(rule?: RetentionRule): Promise<RetentionView>
-  /** @throws {Fault} `setting_fixed`, `not_set_up`. */
+  /** Stores the retention rule. @throws {Fault} `setting_fixed`, `not_set_up`. */
   saveRetention(rule: RetentionRule): Promise<void>
-  /** Keeps a run whole for good. @throws {Fault} `run_unknown`, `details_cleared`. */
+  /** Exempts a run from pruning. @throws {Fault} `run_unknown`, `details_cleared`. */
   pinRun(id: Hex): Promise<void>
-  /** Lets the details of a run of the owner go in their time. @throws {Fault} `run_unknown`, `act_foreign`, `details_cleared`. */
+  /** Makes one of the owner’s runs subject to pruning again. @throws {Fault} `run_unknown`, `act_foreign`, `details_cleared`. */
   unpinRun(owner: Hex, id: Hex): Promise<void>
 }
 
-/** The refusal of what a run’s details would be needed for. */
+/** Builds the fault for a request that needs the details of a run that has been pruned. */
 export const detailsCleared = ({ clearedMs }: Pick<RunRecord, 'clearedMs'>): Fault =>
   new Fault(
     'details_cleared',
@@ -32,7 +32,7 @@ export const detailsCleared = ({ clearedMs }: Pick<RunRecord, 'clearedMs'>): Fau
     { remedy: 'Pin a run, or download its evidence, before it is as old as Settings say.' },
   )
 
-/** Retention over a store; `fixed` is the rule of the operator’s variable. */
+/** Implements `RetentionCases`. `fixed` is the rule from `PHAT_KEEP_DETAILS`, if that is set. */
 export function retentionCases(
   { store, clock, instance }: Pick<CaseWorld, 'store' | 'clock' | 'instance'>,
   fixed: RetentionRule | undefined,
@@ -44,16 +44,16 @@ export function retentionCases(
     if (done !== 'done') throw runUnknown(id)
   }
   return {
-    async viewRetention(asked) {
+    async viewRetention(preview) {
       const rule = fixed ?? (await store.retention())
-      return { rule, isFixed: fixed !== undefined, storage: await store.storageFigures(asked ?? rule, clock.nowMs()) }
+      return { rule, isFixed: fixed !== undefined, storage: await store.storageFigures(preview ?? rule, clock.nowMs()) }
     },
     async saveRetention(rule) {
       if (fixed)
         throw new Fault('setting_fixed', 'How long runs keep their details is set by PHAT_KEEP_DETAILS.', {
           remedy: 'Change the variable where Phat Bricks is started, or unset it to decide here.',
         })
-      // The rule is written down beside it.
+      // The rule is stored with the installation’s record, so fail with `not_set_up` if there is none.
       await instance()
       await store.saveRetention(rule)
     },

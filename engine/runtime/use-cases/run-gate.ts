@@ -3,27 +3,27 @@ import { Fault } from '../../../bricks/kit'
 import type { PressOutcome, StartOutcome } from '../../world'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
 
-/** How many runs a minute messages and owners’ acts may start. Those of schedules are not counted. */
+/** How many runs per minute webhooks and owners’ acts may start. Scheduled runs are not counted. */
 export interface RunLimits {
   perDeployment: number
   perOwner: number
 }
 
-/** For whom a run is to start. */
+/** The deployment and the owner against whose limits a run is counted. */
 export interface Starter {
   deployment: Hex
   owner: Hex
-  /** The trigger’s own limit, where a message starts the run. */
+  /** The trigger’s own limit, if a webhook request starts the run. */
   messagesPerMinute?: number
 }
 
 type Outcome = StartOutcome | PressOutcome
 
-/** Keeps one deployment or owner from taking the installation from the others. Counted in this process. */
+/** A per-process rate limiter for starting runs, so that one deployment or owner cannot monopolize the installation. */
 export interface RunGate {
-  /** Why no further run may start in this minute; undefined while one may. */
+  /** Returns the fault if a limit has been reached for the current minute, else undefined. */
   refusal(starter: Starter, atMs: number): Fault | undefined
-  /** Counts a run while it is started, and takes it back when none was. */
+  /** Counts a run before calling `start`, and reverts the count if no run was stored. */
   count<Started extends Outcome>(starter: Starter, atMs: number, start: () => Promise<Started>): Promise<Started>
 }
 
@@ -33,7 +33,7 @@ interface Limit {
   refuse(most: number, retryAfterMs: number): Fault
 }
 
-/** Opens the gate; without limits only triggers’ own count. */
+/** Creates the rate limiter. Without `RunLimits`, only the triggers’ own limits apply. */
 export function createRunGate({ perDeployment, perOwner }: RunLimits = { perDeployment: Infinity, perOwner: Infinity }): RunGate {
   const counts = createMinuteCounts()
   const limitsOf = ({ deployment, owner, messagesPerMinute = Infinity }: Starter): Limit[] => [
@@ -61,7 +61,7 @@ export function createRunGate({ perDeployment, perOwner }: RunLimits = { perDepl
   }
 }
 
-/** The refusal of messages beyond what their trigger takes. */
+/** Builds the fault for a webhook request that exceeds its trigger’s rate limit. */
 export const tooManyMessages = (most: number, retryAfterMs: number): Fault =>
   new Fault('too_many_messages', `The deployment takes ${most} messages a minute, and this is one more.`, {
     remedy: 'Send it again in the next minute, or raise the trigger’s limit and deploy again.',

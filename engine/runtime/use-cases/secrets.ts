@@ -4,18 +4,18 @@ import type { SecretPlace, SecretRecord, SecretVault } from '../../world'
 import { isPlace } from '../notices/places'
 import type { CaseWorld } from './world'
 
-/** Owners’ secrets, as use-cases. Values go in and never come out, but to be sent. */
+/** The use cases for owners’ secrets. Values are write-only: they are only decrypted to be sent in a request. */
 export interface SecretCases {
   listSecrets(owner: Hex): Promise<SecretRecord[]>
-  /** Adds a secret or replaces it whole: value and hosts are sealed together. */
+  /** Adds or replaces a secret. There is no partial update, because the encryption binds the value to its allowed hosts. */
   putSecret(secret: SecretPlace & { value: string }): Promise<SecretRecord>
-  /** False when there was none. */
+  /** Deletes a secret. Returns false if it did not exist. */
   deleteSecret(owner: Hex, name: string): Promise<boolean>
-  /** Opens an owner’s secrets for requests that this process makes itself, as in dry runs. */
+  /** Decrypts an owner’s secrets for requests that this process makes itself, as in a dry run. */
   openSecrets(owner: Hex, names: readonly string[]): Promise<OpenSecret[]>
 }
 
-/** Secrets over a store and the vault that seals them. */
+/** Implements `SecretCases`, with `vault` for encryption. */
 export function secretCases({ store, clock }: Pick<CaseWorld, 'store' | 'clock'>, vault: SecretVault): SecretCases {
   return {
     listSecrets: async (owner) => (await store.secrets(owner)).filter((secret) => !isPlace(secret)),

@@ -2,34 +2,34 @@ import type { Hex } from 'viem'
 import type { RunEvent } from '../../record/events'
 import type { Store } from '../../world'
 
-/** Wakes readers of runs; one LISTEN serves all readers of a process. */
+/** Notifies subscribers of new run events. One Postgres `LISTEN` serves all subscribers in a process. */
 export interface EventBell {
-  /** Calls back whenever the run may have new events. */
-  onRun(run: Hex, ring: () => void): () => void
+  /** Calls back whenever the run may have new events. Returns a function that unsubscribes. */
+  onRun(run: Hex, notify: () => void): () => void
   close(): Promise<void>
 }
 
-/** Opens the bell at its first reader. */
+/** Creates an `EventBell`. It starts listening when the first subscriber arrives. */
 export function createEventBell(store: Pick<Store, 'listen'>): EventBell {
-  const readers = new Map<string, Set<() => void>>()
+  const subscribers = new Map<string, Set<() => void>>()
   let listening: Promise<() => Promise<void>> | undefined
-  const ring = (id: string) => {
-    // After a lost connection nobody knows which runs went on.
-    const woken = id === '' ? [...readers.values()] : [readers.get(id) ?? new Set()]
+  const notify = (id: string) => {
+    // An empty id signals a reconnect. Notifications may have been missed, so every subscriber is woken.
+    const woken = id === '' ? [...subscribers.values()] : [subscribers.get(id) ?? new Set()]
     for (const set of woken) for (const wake of set) wake()
   }
   return {
     onRun(run, wake) {
-      listening ??= store.listen('phat_events', ring)
-      // A database that is away shows when events are read.
+      listening ??= store.listen('phat_events', notify)
+      // Let the next subscriber retry. A database outage is reported when the events are read.
       listening.catch(() => {
         listening = undefined
       })
-      const set = readers.get(run) ?? new Set()
-      readers.set(run, set.add(wake))
+      const set = subscribers.get(run) ?? new Set()
+      subscribers.set(run, set.add(wake))
       return () => {
         set.delete(wake)
-        if (set.size === 0) readers.delete(run)
+        if (set.size === 0) subscribers.delete(run)
       }
     },
     async close() {
@@ -38,34 +38,34 @@ export function createEventBell(store: Pick<Store, 'listen'>): EventBell {
   }
 }
 
-const lookAgainMs = 5_000
+const POLL_INTERVAL_MS = 5_000
 
-/** A run’s events after `afterSeq`, then each new one as it comes, until the signal ends it. */
+/** Yields a run’s events after `afterSeq`, then each new one as it is stored, until `signal` aborts. */
 export async function* streamEvents(
   store: Pick<Store, 'events'>,
   bell: EventBell,
   { run, afterSeq, signal }: { run: Hex; afterSeq: number; signal: AbortSignal },
 ): AsyncGenerator<RunEvent> {
   let seq = afterSeq
-  let isRung = true
+  let isNotified = true
   let wake = () => {}
-  const leave = bell.onRun(run, () => {
-    isRung = true
+  const unsubscribe = bell.onRun(run, () => {
+    isNotified = true
     wake()
   })
   const onAbort = () => wake()
   signal.addEventListener('abort', onAbort)
   try {
     while (!signal.aborted) {
-      isRung = false
+      isNotified = false
       for (const event of await store.events(run, seq)) {
         seq = event.seq
         yield event
       }
-      if (isRung || signal.aborted) continue
-      // A notification can be lost with its connection, so it is looked now and then anyway.
+      if (isNotified || signal.aborted) continue
+      // Also poll at intervals, because a notification can be lost when the connection drops.
       await new Promise<void>((resolve) => {
-        const timer = setTimeout(resolve, lookAgainMs)
+        const timer = setTimeout(resolve, POLL_INTERVAL_MS)
         wake = () => {
           clearTimeout(timer)
           resolve()
@@ -73,7 +73,7 @@ export async function* streamEvents(
       })
     }
   } finally {
-    leave()
+    unsubscribe()
     signal.removeEventListener('abort', onAbort)
   }
 }

@@ -4,15 +4,15 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { type BundleStart, readStart, requireTrigger } from '../runs/bundle-start'
 import type { CaseWorld } from './world'
 
-/** What starts the runs of a version, and whether they follow one another. */
+/** The properties of a deployment version that are needed to start its runs, including its trigger. */
 export interface VersionStart extends Omit<BundleStart, 'triggerFor'> {
-  /** Null when this installation lacks its brick. */
+  /** Null if this installation lacks the trigger’s brick. */
   trigger: Trigger | null
 }
 
 const starts = createLruCachePerWorld<Promise<VersionStart>>(10_000)
 
-/** How a version’s runs start. Its bundle is read and parsed once. */
+/** Loads a version’s `VersionStart`. The result is cached, so that the bundle is read and parsed only once. */
 export const versionStart = ({ store, catalogue }: Pick<CaseWorld, 'store' | 'catalogue'>, id: Hex, n: number): Promise<VersionStart> =>
   starts(store).once(`${id}/${n}`, async () => {
     const found = await store.version(id, n)
@@ -21,7 +21,7 @@ export const versionStart = ({ store, catalogue }: Pick<CaseWorld, 'store' | 'ca
     return { ...start, trigger: triggerFor(id) }
   })
 
-/** When a version is due next if it runs from now on, Unix ms; null without a schedule. */
+/** Returns the next due time of a version after now, in Unix ms, or null if its trigger has no schedule. */
 export async function nextDue(world: Pick<CaseWorld, 'store' | 'catalogue' | 'clock'>, id: Hex, n: number): Promise<number | null> {
   return requireTrigger((await versionStart(world, id, n)).trigger).next(world.clock.nowMs())
 }

@@ -2,30 +2,30 @@ import { Fault } from '../../../bricks/kit'
 import type { DatabaseProblem } from '../../world'
 import type { CaseWorld } from './world'
 
-/** Whether the parts answer. */
+/** The health of the database, the engines and the chains. */
 export interface HealthView {
   database: boolean
-  /** What is wrong with it, also when it answers but takes no writes. */
+  /** The database’s problem, if any. It is also set when the database responds but rejects writes. */
   databaseProblem?: DatabaseProblem
-  /** Engine processes alive; 0 also while the database, which tells, does not answer. */
+  /** The number of live engine processes. It is read from the database, so it is 0 while the database is unreachable. */
   engines: number
-  /** The installation’s id; null before the engine’s first start. */
+  /** The installation’s id, or null before the engine’s first start. */
   instance: string | null
   chains: { id: string; name: string; local: boolean; head: number | null; problem?: string }[]
 }
 
-const withinMs = 3_000
+const TIMEOUT_MS = 3_000
 
-/** Asks each part once, and waits for none that hangs. */
+/** Probes the database and every chain once, concurrently and with a timeout. */
 export async function viewHealth({ store, chains }: Pick<CaseWorld, 'store' | 'chains'>): Promise<HealthView> {
-  const [trouble, engines, instance, heads] = await Promise.all([
+  const [databaseProblem, engines, instance, heads] = await Promise.all([
     store.trouble(),
-    soon('The database', store.engines()).catch(() => null),
-    soon('The database', store.instance()).catch(() => null),
+    withTimeout('The database', store.engines()).catch(() => null),
+    withTimeout('The database', store.instance()).catch(() => null),
     Promise.all(
       [...chains.values()].map(async ({ settings: { id, name, local }, head }) => {
         try {
-          return { id, name, local, head: Number((await soon(name, head())).number) }
+          return { id, name, local, head: Number((await withTimeout(name, head())).number) }
         } catch (error) {
           return { id, name, local, head: null, problem: Fault.from(error).message }
         }
@@ -33,29 +33,29 @@ export async function viewHealth({ store, chains }: Pick<CaseWorld, 'store' | 'c
     ),
   ])
   return {
-    database: engines !== null && trouble?.answers !== false,
-    ...(trouble === undefined ? {} : { databaseProblem: trouble }),
+    database: engines !== null && databaseProblem?.answers !== false,
+    ...(databaseProblem === undefined ? {} : { databaseProblem: databaseProblem }),
     engines: engines ?? 0,
     instance: instance?.id ?? null,
     chains: heads,
   }
 }
 
-/** What a part answers, unless it takes too long. */
-async function soon<Answer>(who: string, answer: Promise<Answer>): Promise<Answer> {
+/** Rejects if `answer` does not settle within `TIMEOUT_MS`. `component` is the name used in the error. */
+async function withTimeout<Answer>(component: string, answer: Promise<Answer>): Promise<Answer> {
   let timer: NodeJS.Timeout | undefined
-  const over = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(noAnswer(who)), withinMs)
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(timeoutFault(component)), TIMEOUT_MS)
   })
   try {
-    return await Promise.race([answer, over])
+    return await Promise.race([answer, timeout])
   } finally {
     clearTimeout(timer)
   }
 }
 
-const noAnswer = (who: string): Fault =>
-  new Fault('chain_unreachable', `${who} does not answer within ${withinMs / 1_000} s.`, {
+const timeoutFault = (component: string): Fault =>
+  new Fault('chain_unreachable', `${component} does not answer within ${TIMEOUT_MS / 1_000} s.`, {
     remedy: 'Look whether it runs, and at its log.',
     retry: true,
   })

@@ -3,31 +3,31 @@ import type { NetworkFigures, OffenceRecord, WorkerEpoch } from '../../world'
 import { blockAt } from '../network/pace'
 import type { CaseWorld } from './world'
 
-/** The simulated network as it stands. */
+/** The current summary of the simulated network. */
 export interface NetworkView extends Omit<NetworkFigures, 'blocks'> {
   block: number
   blockMs: number
-  /** When the figures were written down. */
+  /** When the figures were stored. */
   atMs: number
 }
 
-/** What a worker did in runs, newest first. */
+/** A worker’s record in runs, newest first. */
 export interface WorkerView {
   epochs: WorkerEpoch[]
   offences: OffenceRecord[]
 }
 
-/** So many offences are listed. */
-const maxOffences = 100
+/** The maximum number of offences in a list. */
+const MAX_OFFENCES = 100
 
-export const viewOffences = ({ store }: Pick<CaseWorld, 'store'>): Promise<OffenceRecord[]> => store.offences({ limit: maxOffences })
+export const viewOffences = ({ store }: Pick<CaseWorld, 'store'>): Promise<OffenceRecord[]> => store.offences({ limit: MAX_OFFENCES })
 
 export async function viewWorker({ store }: Pick<CaseWorld, 'store'>, worker: number): Promise<WorkerView> {
-  const [epochs, offences] = await Promise.all([store.workerEpochs(worker), store.offences({ worker, limit: maxOffences })])
+  const [epochs, offences] = await Promise.all([store.workerEpochs(worker), store.offences({ worker, limit: MAX_OFFENCES })])
   return { epochs, offences }
 }
 
-/** What the simulated network has come to; null before it began. */
+/** Returns the simulated network’s summary, or null if the simulation has not started. */
 export async function viewNetwork({ store, clock }: Pick<CaseWorld, 'store' | 'clock'>): Promise<NetworkView | null> {
   const record = await store.network()
   if (!record) return null
@@ -35,13 +35,13 @@ export async function viewNetwork({ store, clock }: Pick<CaseWorld, 'store' | 'c
   return { block: blockAt(record, clock.nowMs()), ...rest }
 }
 
-/** The rules of the simulated network as they were at a time, in which block that was, and how the network goes on since. */
+/** The simulated network’s governance as stored at `atMs`, with the current block and the block time. */
 export interface StoredGovernance extends GovernanceView {
   atMs: number
   blockMs: number
 }
 
-/** How the rules change; null before the network began. */
+/** Returns the simulated network’s governance, which changes its rules, or null if the simulation has not started. */
 export async function viewGovernance({ store, clock }: Pick<CaseWorld, 'store' | 'clock'>): Promise<StoredGovernance | null> {
   const [record, stored] = await Promise.all([store.network(), store.governance()])
   if (!record || !stored) return null

@@ -6,44 +6,44 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { momentFrom, unpackCensus } from '../network/census'
 import type { CaseWorld } from './world'
 
-/** A worker of a census with its place in words. */
+/** A worker from a census, with the names of its city and region. */
 export interface PlacedWorker extends Omit<CountedWorker, 'city'> {
   city: string
   region: string
 }
 
-/** Everybody in the simulated network as last counted. */
+/** All workers and pools of the simulated network, as of the latest census. */
 export interface PeopleView {
   block: number
   blocksADay: number
-  /** When they were counted. */
+  /** When the census was taken. */
   atMs: number
-  /** Every operator with its pool. What is said of the last day is so since `sinceMs`; null before anything was kept. */
+  /** Each operator’s pool. Its figures for the last day cover the time since `sinceMs`, which is null if there is no earlier census. */
   pools: PoolRow[]
   sinceMs: number | null
   worker(worker: number): PlacedWorker | undefined
   membersOf(pool: number): PlacedWorker[]
 }
 
-/** What pages say of one worker besides how it stands. */
+/** The history of one worker. */
 export interface WorkerPast {
-  /** Of its key; null while it was in no run. */
+  /** The worker’s signing address, or null if it has not taken part in a run. */
   address: Hex | null
   past: PastWorkerRecord[]
   committees: CommitteeRecord[]
 }
 
 const DAY_MS = 86_400_000
-const maxCommittees = 50
+const MAX_COMMITTEES = 50
 
-type Known = Pick<CaseWorld, 'store'>
-const people = createLruCachePerWorld<Promise<PeopleView>>(1)
+type StoreWorld = Pick<CaseWorld, 'store'>
+const views = createLruCachePerWorld<Promise<PeopleView>>(1)
 
-/** Everybody in the network; null before its first block. Unpacking takes a while, so it is done once for each census. */
-export async function viewPeople({ store }: Known): Promise<PeopleView | null> {
+/** Returns the network’s workers and pools, or null before the first census. Unpacking a census is slow, so the result is cached. */
+export async function viewPeople({ store }: StoreWorld): Promise<PeopleView | null> {
   const counted = await store.censusBlock()
   if (!counted) return null
-  return people(store).once(`${counted.block}/${counted.atMs}`, async () => {
+  return views(store).once(`${counted.block}/${counted.atMs}`, async () => {
     const newest = await store.census()
     if (!newest) throw new Error('A census that was there is gone.')
     const { atMs } = newest
@@ -54,24 +54,25 @@ export async function viewPeople({ store }: Known): Promise<PeopleView | null> {
       ...{ block: census.block, blocksADay: census.blocksADay, atMs },
       pools: poolsOf(census, isBefore ? momentFrom(before.block, before.past) : undefined),
       sinceMs: isBefore ? before.atMs : null,
-      worker: (worker) => placed(workerOf(census, worker)),
+      worker: (worker) => withPlaceNames(workerOf(census, worker)),
       membersOf: (pool) => membersIn(census, pool),
     }
   })
 }
 
-export async function viewWorkerPast({ store }: Known, worker: number): Promise<WorkerPast> {
-  const [past, committees] = await Promise.all([store.pastWorker(worker), store.committeesOf(worker, maxCommittees)])
+export async function viewWorkerPast({ store }: StoreWorld, worker: number): Promise<WorkerPast> {
+  const [past, committees] = await Promise.all([store.pastWorker(worker), store.committeesOf(worker, MAX_COMMITTEES)])
   const [newest] = committees
   return { address: newest ? await store.addressIn(newest.lastRun, worker) : null, past, committees }
 }
 
-/** What the workers of an operator did in runs; those that were in none are left out. */
-export const viewWorkRecords = ({ store }: Known, workers: readonly number[]): Promise<WorkRecord[]> => store.workRecords(workers)
+/** Returns the given workers’ records in runs. Workers that took part in no run are omitted. */
+export const viewWorkRecords = ({ store }: StoreWorld, workers: readonly number[]): Promise<WorkRecord[]> => store.workRecords(workers)
 
-const membersIn = (census: Census, pool: number): PlacedWorker[] => membersOf(census, pool).flatMap((worker) => placed(worker) ?? [])
+const membersIn = (census: Census, pool: number): PlacedWorker[] =>
+  membersOf(census, pool).flatMap((worker) => withPlaceNames(worker) ?? [])
 
-function placed(worker: CountedWorker | undefined): PlacedWorker | undefined {
+function withPlaceNames(worker: CountedWorker | undefined): PlacedWorker | undefined {
   const place = worker && cities[worker.city]
   return place && { ...worker, city: place.name, region: place.region }
 }

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { CaseWorld } from './world'
 
-/** An account that pays gas; `balanceWei` is null while its chain does not answer. */
+/** A relayer account, which pays for gas. `balanceWei` is null if its chain does not respond. */
 export interface RelayerView {
   chain: string
   name: string
@@ -9,7 +9,7 @@ export interface RelayerView {
   balanceWei: bigint | null
 }
 
-/** The account that pays on each chain, with its balance. */
+/** Returns the current relayer of each chain, with its balance. */
 export async function viewRelayers(world: Pick<CaseWorld, 'store' | 'chains'>): Promise<RelayerView[]> {
   const accounts = await world.store.accounts()
   return Promise.all(

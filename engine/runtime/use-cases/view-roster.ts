@@ -8,7 +8,7 @@ type Roster = ReturnType<typeof rosterOf>
 
 const rosters = createLruCachePerWorld<Roster>(3)
 
-/** Who may be drawn into committees today; before the day’s first block, who would be. */
+/** Returns the workers that can be drawn into committees in the current epoch, or the expected roster if the epoch is not sealed yet. */
 export async function viewRoster({ store, clock, instance }: Pick<CaseWorld, 'store' | 'clock' | 'instance'>): Promise<Roster> {
   const n = epochOf(clock.nowMs())
   const [{ rosterSeed: seed, rosterSize: size }, seal] = await Promise.all([instance(), store.epoch(n)])
@@ -18,5 +18,5 @@ export async function viewRoster({ store, clock, instance }: Pick<CaseWorld, 'st
   return packed ? staked(unpackRoster(packed)) : rosters(store).once('first', () => staked(firstRoster({ seed, size })))
 }
 
-/** Nobody is drawn without a stake. */
+/** Removes workers without stake, which are never drawn. */
 const staked = (roster: Roster): Roster => roster.filter(({ stakePha }) => stakePha > 0)

@@ -4,18 +4,18 @@ import type { SecretVault } from '../../world'
 import { openWorkerFaults, sealWorkerFaults } from '../network/worker-faults-text'
 import type { CaseWorld } from './world'
 
-/** Which workers misbehave, as use-cases. */
+/** The use cases for fault injection, which makes a share of the workers misbehave. */
 export interface WorkerFaultCases {
-  /** The setting in force. `isFixed`: by the operator’s variable, so that it cannot be changed here. */
+  /** Returns the current setting. `isFixed` means that `PHAT_WORKER_FAULTS` sets it, so `saveWorkerFaults` cannot change it. */
   viewWorkerFaults(): Promise<WorkerFaults & { isFixed: boolean }>
-  /** Holds for runs that are due from now on. @throws {Fault} `setting_fixed`, `not_set_up`, `vault_missing`. */
+  /** Stores the setting, which applies to runs that are due from now on. @throws {Fault} `setting_fixed`, `not_set_up`, `vault_missing`. */
   saveWorkerFaults(faults: Omit<WorkerFaults, 'sinceMs'>): Promise<void>
 }
 
-/** What a variable says holds for all runs. */
+/** Builds the setting for faults that an environment variable configures. It applies to all owners and all runs. */
 export const fixedFaults = (parts: FaultParts): WorkerFaults => ({ parts, seed: '1', owner: null, sinceMs: 0 })
 
-/** Faults of workers over a store; `fixed` is what the operator’s variable says. */
+/** Implements `WorkerFaultCases`. `fixed` holds the faults from `PHAT_WORKER_FAULTS`, if that is set. */
 export function workerFaultCases(
   { store, clock, instance }: Pick<CaseWorld, 'store' | 'clock' | 'instance'>,
   vault: Pick<SecretVault, 'authenticate'>,
