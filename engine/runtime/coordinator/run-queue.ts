@@ -1,3 +1,5 @@
+// This file is where runs are claimed: `startRunQueue` takes due runs from the queue in the database and executes them with `drive`.
+
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'

@@ -6,10 +6,7 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { openWorkerFaults } from '../network/worker-faults-text'
 import type { MemberWorld } from './world'
 
-/**
- * Fault injection: returns the misbehaviour that this member simulates in this run, if any. Only member code calls it, so the coordinator
- * cannot know which members are faulty.
- */
+/** Fault injection: returns the misbehaviour that this member simulates in this run, if any. Only the member’s own code calls it. */
 export function faultOf(task: MemberTask, world: MemberWorld): FaultProfile | undefined {
   const { run, prepared, worker } = task
   const members = prepared.committee.members.map(({ address }) => address)

@@ -1,3 +1,5 @@
+// This file is where fees are raised: `raiseFee` replaces a stuck transaction with one that has the same nonce and higher fees.
+
 import { type Hex, parseTransaction } from 'viem'
 import type { BlockRef, Chain, ChainCall, NonceRecord, SettlementRecord, TxRecord } from '../../world'
 import { advance } from '../runs/advance'

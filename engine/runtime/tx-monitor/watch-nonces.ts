@@ -1,3 +1,5 @@
+// This file tracks the relayer’s pending transactions until they are mined, and decides when to rebroadcast one or to call `raiseFee`.
+
 import type { Hex } from 'viem'
 import { decodeEventLog, decodeFunctionResult, encodeFunctionData } from 'viem'
 import { Fault } from '../../../bricks/kit'

@@ -1,3 +1,5 @@
+// This file reads and changes the retention setting. Old runs are pruned by `runtime/maintenance/retention.ts`.
+
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { RetentionRule, RunRecord, StorageFigures } from '../../world'
@@ -12,7 +14,7 @@ export interface RetentionView {
   storage: StorageFigures
 }
 
-/** The use cases for the retention setting and for pinning runs. The pruning of old runs itself is in `runtime/maintenance/`. */
+/** The use cases for the retention setting and for pinning runs. */
 export interface RetentionCases {
   /** Returns the current rule. Pass `rule` to preview how much a different rule would prune. */
   viewRetention(rule?: RetentionRule): Promise<RetentionView>
