@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { commands } from '@/app/_editor/commands'
 import type { Command } from '@/app/_editor/commands/define-command'
 import { keysOf } from '@/app/_editor/commands/keys'
-import { look, situations, type Walk, walks } from './command-walks.fixture'
+import { look, situations, type Walk, walks } from './command-cases.fixture'
 import { templateText } from './editor.fixture'
 import { test } from './test.fixture'
 

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
+import { findSeriousViolations } from '../accessibility'
 import { dropFile, FEED_JOB, FEED_SENTENCE, withoutLiveSources } from '../drafts'
-import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { brick, bricksCalled, openEmpty, pasteText, savedGraph, templateText } from './editor.fixture'
 import { test } from './test.fixture'
@@ -57,7 +57,7 @@ test.describe('by keyboard, at 390 px', () => {
     await tabTo(draft.getByRole('textbox', { name: 'Your answer' }))
     await page.keyboard.type('many\n')
     await expect(draft.getByRole('alert')).toBeVisible()
-    expect(await seriousOn(page)).toEqual([])
+    expect(await findSeriousViolations(page)).toEqual([])
     await page.keyboard.press('ControlOrMeta+A')
     await page.keyboard.type('6\n')
     await expect(button(draft, '6 decimals')).toBeVisible()
@@ -71,7 +71,7 @@ test.describe('by keyboard, at 390 px', () => {
     const draft = windowOf(page)
     await expect(button(draft, 'Ask exchanges without it')).toBeFocused(SLOW)
     await expect(draft.getByRole('group', { name: 'Not converted' })).toContainText('contractAddress')
-    expect(await seriousOn(page)).toEqual([])
+    expect(await findSeriousViolations(page)).toEqual([])
     await page.keyboard.press('1')
     await expect(draft.getByTestId('question')).toHaveCount(0)
     await deployDraft(page)
@@ -86,7 +86,7 @@ test('a job that is pasted on a drawing is added to it, with what is open as not
   const drawn = (await savedGraph(page))?.nodes ?? []
   await pasteText(page, FEED_JOB)
   await expect(windowOf(page)).toContainText('One open question goes along as a note.', SLOW)
-  expect(await seriousOn(page)).toEqual([])
+  expect(await findSeriousViolations(page)).toEqual([])
   await button(page, 'Add to this one').click()
   await expect(bricksCalled(page, 'Feed write')).toHaveCount(2)
   await expect.poll(async () => JSON.stringify(await savedGraph(page))).toMatch(/Open question.*house-prices.*contractAddress/)

@@ -7,9 +7,9 @@ import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
 import { type Anvil, startAnvil } from '@/engine/adapters/evm/anvil'
 import { fundLocal } from '@/engine/adapters/evm/deploy'
+import { findSeriousViolations } from '../accessibility'
 import { freePort } from '../global-setup'
 import { type Instance, startInstance } from '../instance'
-import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { savedGraph } from './editor.fixture'
@@ -114,7 +114,7 @@ test('an event of a sample contract starts a run that writes back within two blo
     const past = page.getByRole('dialog', { name: 'Try a past event' })
     await answer(page, 'Try a past event')
     await expect(past.getByRole('listitem')).toHaveText([/value 4321/])
-    expect(await seriousOn(page)).toEqual([])
+    expect(await findSeriousViolations(page)).toEqual([])
     await past.getByRole('textbox').fill(`https://explorer.example/tx/${small.transactionHash}`)
     await past.getByRole('button', { name: /value 12.*does not pass/ }).click()
     await expect(page.getByText(`Started with an event of block ${small.blockNumber}. The event does not pass`)).toBeVisible()

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { seriousOn } from '../serious-on'
+import { findSeriousViolations } from '../accessibility'
 import { brick } from './editor.fixture'
 import { test } from './test.fixture'
 
@@ -82,6 +82,6 @@ test('no state of the editor has a serious accessibility fault', async ({ page }
     await test.step(name, async () => {
       await go(page)
       await expect(shows(page)).toBeVisible({ timeout: 30_000 })
-      expect.soft(await seriousOn(page), name).toEqual([])
+      expect.soft(await findSeriousViolations(page), name).toEqual([])
     })
 })

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { seriousOn } from '../serious-on'
+import { findSeriousViolations } from '../accessibility'
 import { test } from './test.fixture'
 
 test('a region that is cut off goes dark, is noticed, and comes back', async ({ page }) => {
@@ -30,10 +30,10 @@ test('a region that is cut off goes dark, is noticed, and comes back', async ({ 
   const worker = page.getByRole('slider', { name: 'Workers, one by one' })
   await worker.press('ArrowRight')
   await expect(worker).toHaveAttribute('aria-valuetext', /^\d{5} Amsterdam/)
-  expect(await seriousOn(page)).toEqual([])
+  expect(await findSeriousViolations(page)).toEqual([])
   await page.getByRole('radio', { name: 'Numbers' }).click()
   await expect(page.getByRole('table', { name: 'History' })).toContainText('7,200')
-  expect(await seriousOn(page)).toEqual([])
+  expect(await findSeriousViolations(page)).toEqual([])
 })
 
 test('whoever watches votes on a rule, which comes into force, and proposes another', async ({ page }) => {
@@ -53,7 +53,7 @@ test('whoever watches votes on a rule, which comes into force, and proposes anot
   await page.getByLabel('New value').fill('12')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('listitem').filter({ hasText: 'Treasury’s part' })).toContainText('20 → 12')
-  expect(await seriousOn(page)).toEqual([])
+  expect(await findSeriousViolations(page)).toEqual([])
 
   await page.getByRole('button', { name: 'Run', exact: true }).click()
   const decided = page.getByRole('table', { name: 'Decided' }).getByRole('row').filter({ hasText: 'Smallest stake, k' })

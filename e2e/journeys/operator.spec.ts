@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { seriousOn } from '../serious-on'
+import { findSeriousViolations } from '../accessibility'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { test } from './test.fixture'
@@ -56,7 +56,7 @@ test('the operator stops a deployment whose owner’s key is lost, and its stake
     const oracle = page.getByRole('region', { name: 'Bricks of version 1' }).getByRole('button', { name: /^Price oracle/ })
     await oracle.click()
     await expect(page.getByRole('region', { name: 'Settings of Price oracle' })).toContainText('ETH/USD')
-    expect(await seriousOn(page)).toEqual([])
+    expect(await findSeriousViolations(page)).toEqual([])
     await page.goto(`/runs/${(await ask(`deployments/${id}`)).lastRun.id}`)
     await expect(oracle).toBeVisible()
   })

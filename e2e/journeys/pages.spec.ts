@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
+import { findSeriousViolations } from '../accessibility'
 import { LIMITS_KB, pageWeightKb } from '../page-weight'
-import { seriousOn } from '../serious-on'
 import { test } from './test.fixture'
 
 const pages = [
@@ -41,7 +41,7 @@ test('no page has a serious accessibility fault', async ({ page }) => {
     await page.goto(path)
     await expect(page.locator('main')).toBeVisible()
     await expect(page.locator('[aria-busy="true"]')).toHaveCount(0)
-    expect(await seriousOn(page), path).toEqual([])
+    expect(await findSeriousViolations(page), path).toEqual([])
   }
 })
 

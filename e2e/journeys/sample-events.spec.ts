@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { expect } from '@playwright/test'
-import { seriousOn } from '../serious-on'
+import { findSeriousViolations } from '../accessibility'
 import { deployOnToken } from './sample-events.fixture'
 import { test } from './test.fixture'
 
@@ -17,7 +17,7 @@ test('a button has the sample token emit an event, whose run says what woke it',
   await form.getByLabel('Tokens to mint').fill('much')
   await form.getByRole('button', { name: 'Emit Transfer' }).click()
   await expect(form.getByRole('alert')).toContainText('Write an amount')
-  expect(await seriousOn(page)).toEqual([])
+  expect(await findSeriousViolations(page)).toEqual([])
   await form.getByLabel('Tokens to mint').fill('0.125')
   await form.getByRole('button', { name: 'Emit Transfer' }).click()
 

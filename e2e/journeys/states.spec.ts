@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { seriousOn } from '../serious-on'
+import { findSeriousViolations } from '../accessibility'
 import { test } from './test.fixture'
 
 /** The lists: where each is, what feeds it, an empty answer, and what then is offered. */
@@ -154,7 +154,7 @@ test('a run, its deployment and the chain have no serious accessibility fault', 
   ] as const) {
     await page.goto(path)
     await expect(shown).toBeVisible()
-    expect(await seriousOn(page), path).toEqual([])
+    expect(await findSeriousViolations(page), path).toEqual([])
   }
 })
 

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { type Browser, expect, type Page } from '@playwright/test'
+import { findSeriousViolations } from '../accessibility'
 import { type Instance, startInstance } from '../instance'
-import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { brick, waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
@@ -59,7 +59,7 @@ async function invite(guest: Page, name: string, role: string) {
 test('who has the access token makes an account, and invites a viewer and an editor', async () => {
   await ada.goto('/team')
   await ada.getByLabel('Access token').fill(TOKEN)
-  expect(await seriousOn(ada)).toEqual([])
+  expect(await findSeriousViolations(ada)).toEqual([])
   await press(ada, 'Sign in')
   await ada.getByRole('textbox', { name: 'Your name' }).fill('Ada')
   for (const button of ['Make your account', 'Join', 'Connect wallet', 'Link wallet']) await press(ada, button)
@@ -69,7 +69,7 @@ test('who has the access token makes an account, and invites a viewer and an edi
   await invite(ed, 'Ed', 'Editor')
   await ada.reload()
   await expect(ada.getByRole('combobox', { name: 'Role of Vic' })).toHaveText('Viewer')
-  expect(await seriousOn(ada)).toEqual([])
+  expect(await findSeriousViolations(ada)).toEqual([])
 })
 
 test('the editor changes a workflow, the viewer cannot by page or API, and the log shows both', async () => {

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { type Installed, installProduct } from '../install'
 import { type Instance, startInstance } from '../instance'
 import { resolveBrowser } from '../resolve-browser'
+import { checkApi, checkLiveRun, checkPages, submitAccessToken, TOKEN, visit } from './checks.fixture'
 import { isInstalled, startProxy } from './start-proxy.fixture'
-import { giveToken, TOKEN, visit, walkApi, walkLiveRun, walkPages } from './walks.fixture'
 
 const log = path.resolve(import.meta.dirname, '../../test-results/proxy.log')
 let browser: Browser
@@ -40,16 +40,16 @@ describe('the installed package under a path', () => {
     test.runIf(name === 'nginx' || isInstalled(name))(`behind ${name} with TLS one signs in, deploys and watches a run`, async () => {
       const url = await behind(name, instance.url)
       await visit(browser, url, async (page) => {
-        await walkLiveRun(page, url, instance.home)
-        await walkPages(page, url)
-        await walkApi(page, url)
+        await checkLiveRun(page, url, instance.home)
+        await checkPages(page, url)
+        await checkApi(page, url)
       })
     })
 
   test.each(['', 'proxy_set_header Host $host;'])('with "%s" for the Host of nginx, the login names the right line', async (wrong) => {
     const right = 'proxy_set_header Host $http_host;'
     const page = await browser.newPage({ ignoreHTTPSErrors: true })
-    await giveToken(page, await behind('nginx', instance.url, (text) => text.replace(right, wrong)))
+    await submitAccessToken(page, await behind('nginx', instance.url, (text) => text.replace(right, wrong)))
     expect(await page.getByText('its request arrived with').innerText()).toContain(right)
     await page.close()
   })
@@ -64,7 +64,7 @@ test('a clone gets a path, another one, and none', async () => {
     const instance = await startInstance({ log, home, env: { BASE_PATH, PHAT_ACCESS_TOKEN: TOKEN } })
     try {
       const url = await behind('nginx', instance.url, (text) => text.replace('^/phat', `^${BASE_PATH}`))
-      await visit(browser, url, (page) => walkPages(page, url).then(() => walkApi(page, url)))
+      await visit(browser, url, (page) => checkPages(page, url).then(() => checkApi(page, url)))
     } finally {
       await instance.stop()
     }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect as asked, type Browser, type Page } from '@playwright/test'
-import { noteViolations } from '../policy-violations'
+import { recordCspViolations } from '../policy-violations'
 import { installTestWallet } from '../wallet/install-test-wallet'
 
 const expect = asked.configure({ timeout: 60_000 })
@@ -10,7 +10,7 @@ const expect = asked.configure({ timeout: 60_000 })
 export const TOKEN = 'a-token-for-the-walks'
 
 /** Opens the app at `url`, is led to the login, and sends the token. */
-export async function giveToken(page: Page, url: string): Promise<void> {
+export async function submitAccessToken(page: Page, url: string): Promise<void> {
   await page.goto(url)
   await expect(page).toHaveURL(`${url}/login?next=%2F`)
   // The page hears no key before its code is there.
@@ -23,26 +23,26 @@ export async function giveToken(page: Page, url: string): Promise<void> {
 }
 
 /** Signs in at `url` and walks on. Fails where a page throws, asks for anything beside the app, misses a file or breaks the policy. */
-export async function visit(browser: Browser, url: string, walk: (page: Page) => Promise<void>): Promise<void> {
+export async function visit(browser: Browser, url: string, check: (page: Page) => Promise<void>): Promise<void> {
   const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1440, height: 900 } })
   context.setDefaultTimeout(60_000)
-  const troubles: string[] = []
-  noteViolations(context, troubles)
-  context.on('weberror', (error) => troubles.push(error.error().message))
+  const problems: string[] = []
+  recordCspViolations(context, problems)
+  context.on('weberror', (error) => problems.push(error.error().message))
   context.on('response', (response) => {
     const address = response.url()
     const isMissing = response.status() === 404 && !address.includes('/api/')
-    if (!address.startsWith(url) || isMissing) troubles.push(`${response.status()} ${address}`)
+    if (!address.startsWith(url) || isMissing) problems.push(`${response.status()} ${address}`)
   })
   try {
     await installTestWallet(context)
     const page = await context.newPage()
-    await giveToken(page, url)
+    await submitAccessToken(page, url)
     await expect(page).toHaveURL(url)
     const { pathname, protocol } = new URL(url)
     expect(await context.cookies()).toMatchObject([{ path: pathname, secure: protocol === 'https:' }])
-    await walk(page)
-    expect(troubles).toEqual([])
+    await check(page)
+    expect(problems).toEqual([])
   } finally {
     await context.close()
   }
@@ -60,7 +60,7 @@ async function openTemplate(page: Page, url: string): Promise<void> {
 }
 
 /** Meets each way in which pages make an address: router, worker, share link, WebAssembly, the docs’ search. */
-export async function walkPages(page: Page, url: string): Promise<void> {
+export async function checkPages(page: Page, url: string): Promise<void> {
   await openTemplate(page, url)
   await page.getByRole('button', { name: /^Dry run/ }).click()
   await expect(page.getByText('Agreed on').first()).toBeVisible()
@@ -80,7 +80,7 @@ export async function walkPages(page: Page, url: string): Promise<void> {
 }
 
 /** Asks as programs do, and as a cache would. */
-export async function walkApi({ request }: Page, url: string): Promise<void> {
+export async function checkApi({ request }: Page, url: string): Promise<void> {
   const { pathname } = new URL(url)
   expect((await (await request.get(`${url}/api/v1/openapi.json`)).json()).servers).toEqual([{ url: pathname }])
   for (const page of ['', '/runs', '/docs/search.gz', '/api/v1/openapi.json'])
@@ -93,7 +93,7 @@ export async function walkApi({ request }: Page, url: string): Promise<void> {
 }
 
 /** Deploys, and watches a run from before its first step: the engine of the installation in `home` rests until the page listens. */
-export async function walkLiveRun(page: Page, url: string, home: string): Promise<void> {
+export async function checkLiveRun(page: Page, url: string, home: string): Promise<void> {
   await openTemplate(page, url)
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
   const sheet = page.getByRole('dialog')

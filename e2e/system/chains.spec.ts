@@ -5,11 +5,11 @@ import { type Address, createPublicClient, getAddress, http, parseAbi, parseEthe
 import { fundLocal } from '@/engine/adapters/evm/deploy'
 import { legacyAnswers, type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
 import type { Graph } from '@/engine/core'
+import { findSeriousViolations } from '../accessibility'
+import { test } from '../csp-test.fixture'
 import { type Instance, startInstance } from '../instance'
-import { seriousOn } from '../serious-on'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
-import { test } from './test.fixture'
 
 /** Much here waits for blocks. */
 const expect = asked.configure({ timeout: 150_000 })
@@ -54,7 +54,7 @@ async function addAndFund(page: Page, chain: Chain, fees: string): Promise<Addre
   const card = page.locator('section').filter({ has: addingOf(page, chain) })
   const accounts = card.getByRole('listitem').filter({ has: page.getByRole('img', { name: /^Payment to the/ }) })
   await expect(accounts).toHaveCount(2)
-  if (chain === onDemand) expect(await seriousOn(page)).toEqual([])
+  if (chain === onDemand) expect(await findSeriousViolations(page)).toEqual([])
   const read = async (index: number) => ({
     address: getAddress(
       (await accounts

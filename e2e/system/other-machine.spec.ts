@@ -5,8 +5,8 @@ import { startAnvil } from '../../engine/adapters/evm'
 import { startLoopback } from '../../engine/adapters/http/loopback.fixture'
 import { bundleOf, createOwner, feedGraph, termsOf } from '../../engine/runtime/testing/installation.fixture'
 import { startPostgres } from '../../engine/supervisor/postgres/start-postgres.mjs'
+import { test } from '../csp-test.fixture'
 import { openShells, type Typed } from '../shells'
-import { test } from './test.fixture'
 
 test.describe.configure({ timeout: 600_000 })
 

@@ -1,9 +1,9 @@
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { test } from '../csp-test.fixture'
 import { installProduct } from '../install'
 import { startInstance } from '../instance'
 import { walkTheRoad } from './road.fixture'
-import { test } from './test.fixture'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
