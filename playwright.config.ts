@@ -9,23 +9,27 @@ const launchOptions = {
 }
 
 export default defineConfig({
-  testDir: 'e2e/journeys',
   globalSetup: './e2e/global-setup.ts',
-  outputDir: 'test-results/journeys',
-  // Journeys wait for blocks and processes: on two cores, a third finds time.
+  projects: [
+    // `npm test`: user journeys against one shared instance of this clone's build.
+    { name: 'journeys', testDir: 'e2e/journeys', outputDir: 'test-results/journeys', timeout: 300_000 },
+    // `npm run test:system`: tests that need an install, minutes of real time or several machines' worth of processes.
+    { name: 'system', testDir: 'e2e/system', outputDir: 'test-results/system', timeout: 600_000, fullyParallel: true },
+  ],
+  // Tests often wait for blocks and processes, so three workers keep two cores busy.
   workers: 3,
   forbidOnly: process.env.CI !== undefined,
-  timeout: 120_000,
-  expect: { timeout: 15_000 },
+  // Timeouts only detect hangs. They are generous so that tests also pass on an overloaded machine.
+  expect: { timeout: 90_000 },
   reporter: [['list']],
   use: {
     ...devices['Desktop Chrome'],
     // Set by the global setup, which runs before the workers that read this.
     ...(process.env.PHAT_E2E_URL === undefined ? {} : { baseURL: process.env.PHAT_E2E_URL }),
     viewport: { width: 1440, height: 900 },
-    // Says what could not be clicked, long before the journey’s own time is up.
-    actionTimeout: 45_000,
-    // A trace takes nearly as long as its journey: `npm run test:e2e -- NAME --trace on` makes one.
+    // Shorter than the test timeout, so that a failure names the action that could not be done.
+    actionTimeout: 90_000,
+    // Tracing nearly doubles the time of a test. To record a trace: `npm run test:e2e -- NAME --trace on`.
     trace: 'off',
     screenshot: 'only-on-failure',
     launchOptions,

@@ -1,8 +1,8 @@
-import { expect, test as plain } from '@playwright/test'
+import { test as base, expect } from '@playwright/test'
 import { recordCspViolations } from './policy-violations'
 
-/** A journey, which also fails where the content security policy blocks anything in any of its browser’s contexts. */
-export const test = plain.extend<{ keepsPolicy: undefined }, { violations: string[] }>({
+/** Playwright's `test`, which also fails if the content security policy blocks anything in any context of the browser. */
+export const test = base.extend<{ checkCsp: undefined }, { violations: string[] }>({
   violations: [
     async ({ browser }, use) => {
       const found: string[] = []
@@ -11,7 +11,7 @@ export const test = plain.extend<{ keepsPolicy: undefined }, { violations: strin
     },
     { scope: 'worker', auto: true },
   ],
-  keepsPolicy: [
+  checkCsp: [
     async ({ violations }, use) => {
       await use(undefined)
       expect(violations.splice(0), 'blocked by the content security policy').toEqual([])

@@ -1,50 +1,40 @@
-import { createServer } from 'node:http'
 import path from 'node:path'
-import { text } from 'node:stream/consumers'
-import { expect as asked, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { createWalletClient, type Hex, http, parseAbi, parseEther, publicActions } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { foundry } from 'viem/chains'
 import { type Anvil, startAnvil } from '@/engine/adapters/evm/anvil'
 import { fundLocal } from '@/engine/adapters/evm/deploy'
 import { findSeriousViolations } from '../accessibility'
-import { freePort } from '../global-setup'
 import { type Instance, startInstance } from '../instance'
+import { messagesAt, startReceiver } from '../receiver'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { savedGraph } from './editor.fixture'
 import { test } from './test.fixture'
 
-const expect = asked.configure({ timeout: 60_000 })
 const abi = parseAbi(['function approve(address spender, uint256 value)', 'event PriceSet(address indexed caller, uint256 price)'])
-const alerts: string[] = []
-const receiver = createServer(async (request, response) => {
-  alerts.push(await text(request))
-  response.end()
-})
-let receiverHost: string
+let receiver: Awaited<ReturnType<typeof startReceiver>>
 let anvil: Anvil
 let instance: Instance
 
-test.describe.configure({ timeout: 300_000 })
+test.describe.configure({ mode: 'default' })
 
-// On a chain of their own that mines for transactions alone, a count of blocks says what the product needs, and not how busy the machine is.
+// These tests count blocks, so they get their own instance on a chain that mines only for transactions. The count then depends on the
+// product and not on the machine's load.
 test.beforeAll(async () => {
-  test.setTimeout(300_000)
-  const port = await freePort()
-  receiver.listen(port, '127.0.0.1')
-  receiverHost = `127.0.0.1:${port}`
+  receiver = await startReceiver()
   anvil = await startAnvil({})
   instance = await startInstance({
     log: path.resolve(import.meta.dirname, '../../test-results/drawn-chain-triggers.log'),
-    env: { CHAIN_RPC_URL: anvil.url, PHAT_ALLOW_HOSTS: receiverHost },
+    env: { CHAIN_RPC_URL: anvil.url, PHAT_ALLOW_HOSTS: receiver.host },
   })
 })
 
 test.afterAll(async () => {
   await instance?.stop()
   await anvil?.stop()
-  receiver.close()
+  receiver?.close()
 })
 
 test.beforeEach(async ({ page, context }) => {
@@ -65,7 +55,7 @@ async function pick(page: Page, field: string, option: RegExp) {
   await page.getByRole('option', { name: option }).click()
 }
 
-/** Signs what the open sheet says, and gives a way to ask the API for the deployment. */
+/** Signs in the open deploy sheet. Returns a function that fetches the deployment from the API. */
 async function sign(page: Page) {
   await page.getByRole('button', { name: 'Sign and deploy' }).click()
   await page.getByRole('link', { name: 'Open the deployment' }).click()
@@ -158,23 +148,23 @@ test('a threshold on a balance alerts once, and again only after it was left', a
     await answer(page, 'Try the value now')
     await expect(page.getByRole('button', { name: /value 20\.5.*not beyond/ })).toBeVisible()
     await answer(page, 'Nothing more', 'Always', 'A message')
-    await settingsOf(page).getByRole('textbox', { name: 'Address' }).fill(`http://${receiverHost}/low`)
+    await settingsOf(page).getByRole('textbox', { name: 'Address' }).fill(`http://${receiver.host}/low`)
   })
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
   const deployment = await sign(page)
   const seen = ({ blockNumber }: { blockNumber: bigint }) =>
     expect.poll(async () => (await deployment()).watch.looked?.block ?? -1).toBeGreaterThanOrEqual(Number(blockNumber))
-  const told = () => alerts.map((alert) => /value is (\d+)\./.exec(alert)?.[1])
+  const alerted = async () => (await messagesAt(`http://${receiver.host}/low`)).map(({ body }) => /value is (\d+)\./.exec(body)?.[1])
   await expect.poll(async () => (await deployment()).watch.threshold).toBe('armed')
 
   await watched.pay(bank.address, '12')
-  await expect.poll(told).toEqual(['8'])
+  await expect.poll(alerted).toEqual(['8'])
   await test.step('over the line and under it again, short of where it re-arms', async () => {
     await seen(await bank.pay(watched.address, '3'))
     await seen(await watched.pay(bank.address, '5'))
   })
   await seen(await bank.pay(watched.address, '10'))
   await watched.pay(bank.address, '13')
-  await expect.poll(told).toEqual(['8', '3'])
+  await expect.poll(alerted).toEqual(['8', '3'])
   await expect.poll(deployment).toMatchObject({ runs: 2, watch: { waiting: 0, threshold: 'crossed' } })
 })

@@ -1,9 +1,9 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { expect, request } from '@playwright/test'
-import { freePort } from '../global-setup'
 
 const manual = readFileSync(path.resolve(import.meta.dirname, '../../docs/proxy.md'), 'utf8')
 // Debian keeps nginx where only root looks.
@@ -80,4 +80,15 @@ export async function startProxy(name: Name, url: string, change = (text: string
     await client.dispose()
   }
   return { url: outside, stop }
+}
+
+/** Finds an unused port, because a proxy's configuration file has to name one. */
+function freePort(): Promise<number> {
+  return new Promise((resolve, reject) => {
+    const server = createServer().once('error', reject)
+    server.listen(0, '127.0.0.1', () => {
+      const address = server.address()
+      server.close(() => resolve(typeof address === 'object' && address ? address.port : 0))
+    })
+  })
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect as asked, type Page } from '@playwright/test'
+import { expect as baseExpect, type Page } from '@playwright/test'
 import { type Address, createPublicClient, getAddress, http, parseAbi, parseEther } from 'viem'
 import { fundLocal } from '@/engine/adapters/evm/deploy'
 import { legacyAnswers, type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
@@ -11,21 +11,21 @@ import { type Instance, startInstance } from '../instance'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 
-/** Much here waits for blocks. */
-const expect = asked.configure({ timeout: 150_000 })
+/** Many assertions here wait for blocks or for an RPC timeout. */
+const expect = baseExpect.configure({ timeout: 150_000 })
 const aggregator = parseAbi(['function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)'])
 const KEY = 'a-secret-key'
+/** More blocks than the legacy chain produces by itself during the test, so its transaction stays unconfirmed until the test mines them. */
+const CONFIRMATIONS = 300
 
 type Chain = PublicNode & { id: string; name: string }
 let slow: Chain
 let legacy: Chain
 let onDemand: Chain
-// Of its own: other journeys must not meet a chain that hangs.
 let instance: Instance
 
 test.beforeAll(async () => {
-  test.setTimeout(300_000)
-  slow = { id: 'eip155:7331', name: 'Slow chain', ...(await startPublicNode({ chainId: 7_331, blockTimeSeconds: 12 })) }
+  slow = { id: 'eip155:7331', name: 'Slow chain', ...(await startPublicNode({ chainId: 7_331, blockTimeSeconds: 1 })) }
   legacy = { id: 'eip155:7332', name: 'Legacy chain', ...(await startPublicNode({ chainId: 7_332, blockTimeSeconds: 1 }, legacyAnswers)) }
   onDemand = { id: 'eip155:7333', name: 'Quiet chain', ...(await startPublicNode({ chainId: 7_333 })) }
   instance = await startInstance({
@@ -39,9 +39,13 @@ test.afterAll(async () => {
   await Promise.all([slow, legacy, onDemand].map((chain) => chain?.close()))
 })
 
+/** Calls a method that only Anvil has, bypassing the public node. */
+const control = ({ anvil }: Chain, method: string, ...params: unknown[]) =>
+  http(anvil.url, { timeout: 60_000 })({}).request({ method, params })
+
 const addingOf = (page: Page, { name }: Chain) => page.getByRole('heading', { name: new RegExp(`^Adding ${name}`) })
 
-/** Adds a chain, and gives each account that the page names the sum that it names, and no more. Returns the relayer. */
+/** Adds a chain and funds each account with exactly the amount that the page requests. Returns the relayer's address. */
 async function addAndFund(page: Page, chain: Chain, fees: string): Promise<Address> {
   await page.getByRole('button', { name: 'Add a chain' }).click()
   const dialog = page.getByRole('dialog')
@@ -80,7 +84,7 @@ async function openWhenReady(page: Page, chain: Chain): Promise<void> {
   expect(await page.content()).not.toContain(KEY)
 }
 
-/** Deploys the demo feed, started by hand and written each time, and opens its deployment. */
+/** Deploys the demo feed with a manual trigger and without its deviation check, and opens the deployment's page. */
 async function deployTo(page: Page, chains: readonly Chain[]): Promise<void> {
   const demo: Graph = JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8'))
   const graph: Graph = {
@@ -129,11 +133,9 @@ test('chains behind public nodes are added on the page and funded as it says, an
   page,
   context,
 }) => {
-  test.setTimeout(900_000)
   await installTestWallet(context, { uris: ['//Alice'], policy: 'approve' })
   await signIn(page, instance.url)
   await page.goto(`${instance.url}/chain`)
-  // The slow one is set up while the others are used.
   await addAndFund(page, slow, 'base fee and tip')
   const relayer = await addAndFund(page, legacy, 'gas price')
   await addAndFund(page, onDemand, 'base fee and tip')
@@ -144,9 +146,9 @@ test('chains behind public nodes are added on the page and funded as it says, an
     await page.getByRole('button', { name: 'Settings' }).click()
     await page.getByRole('combobox', { name: 'Final once' }).click()
     await page.getByRole('option', { name: 'newest' }).click()
-    await page.getByLabel('Blocks on top of it').fill('20')
+    await page.getByLabel('Blocks on top of it').fill(String(CONFIRMATIONS))
     await page.getByRole('button', { name: 'Save' }).click()
-    await expect(page.getByText('20 confirmations')).toBeVisible()
+    await expect(page.getByText(`${CONFIRMATIONS} confirmations`)).toBeVisible()
     await deployTo(page, [legacy])
     await fundLocal(legacy.anvil.url, relayer, 0n)
     await runNow(page)
@@ -155,25 +157,23 @@ test('chains behind public nodes are added on the page and funded as it says, an
   })
 
   await test.step('a reorg of five blocks or more', async () => {
-    await expect(page.getByText(/of 20 confirmations/).first()).toBeVisible()
+    await expect(page.getByText(`of ${CONFIRMATIONS} confirmations`).first()).toBeVisible()
     await expect(notice).toBeHidden()
     const miner = createPublicClient({ transport: http(legacy.anvil.url) })
     const { settlements } = await (await page.request.get(`${instance.url}/api/v1${new URL(page.url()).pathname}`)).json()
     const { blockNumber } = await miner.getTransactionReceipt({ hash: settlements[0].txHash })
     const depth = Math.max(5, Number((await miner.getBlockNumber()) - blockNumber) + 3)
-    await miner.request<{ Method: 'anvil_reorg'; Parameters: [number, []]; ReturnType: null }>({
-      method: 'anvil_reorg',
-      params: [depth, []],
-    })
-    // Money that was set, not sent, may have gone with the blocks.
+    await control(legacy, 'anvil_reorg', depth, [])
+    // The reorg may have reverted the balance, which was set directly and not by a transaction.
     await fundLocal(legacy.anvil.url, relayer)
     await expect(page.getByText('Its block was replaced once; it was sent again.')).toBeVisible()
   })
 
-  await test.step('a node that hangs for half a minute', async () => {
+  await test.step('a node that hangs until requests time out', async () => {
     legacy.freeze(true)
-    await Promise.all([page.waitForTimeout(30_000), expect(notice).toContainText(/Legacy chain cannot be reached.*did not answer in time/)])
+    await expect(notice).toContainText(/Legacy chain cannot be reached.*did not answer in time/)
     legacy.freeze(false)
+    await control(legacy, 'anvil_mine', CONFIRMATIONS, 0)
     await expectWritten(page, [legacy])
     await expect(notice).toBeHidden()
   })
@@ -182,9 +182,13 @@ test('chains behind public nodes are added on the page and funded as it says, an
     await openWhenReady(page, onDemand)
     await openWhenReady(page, slow)
     await deployTo(page, [slow, onDemand])
+    // The slow chain includes transactions but builds nothing on top of them, so they cannot become final.
+    await control(slow, 'evm_setIntervalMining', 0)
+    await control(slow, 'evm_setAutomine', true)
     await runNow(page)
     await expect(stateOn(page, onDemand)).toContainText('Final')
     await expect(stateOn(page, slow)).toContainText('In a block, not finalized yet')
+    await control(slow, 'evm_setIntervalMining', 1)
     await expectWritten(page, [slow, onDemand])
     await expect(page.getByText('2 of 2 final')).toBeVisible()
   })

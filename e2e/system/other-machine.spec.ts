@@ -8,14 +8,12 @@ import { startPostgres } from '../../engine/supervisor/postgres/start-postgres.m
 import { test } from '../csp-test.fixture'
 import { openShells, type Typed } from '../shells'
 
-test.describe.configure({ timeout: 600_000 })
-
-const ends: (() => Promise<unknown>)[] = []
+const cleanups: (() => Promise<unknown>)[] = []
 test.afterEach(async () => {
-  for (const end of ends.splice(0).reverse()) await end()
+  for (const cleanup of cleanups.splice(0).reverse()) await cleanup()
 })
 
-/** The blocks of commands from a heading of the manual on. */
+/** Returns the shell code blocks that follow a heading in a docs page. */
 function commandsOf(page: string, heading: string): string[] {
   const text = readFileSync(path.resolve(import.meta.dirname, `../../docs/${page}.md`), 'utf8')
   return [...text.slice(text.indexOf(`# ${heading}\n`)).matchAll(/```sh\n(.*?)```/gs)].map(([, commands = '']) => commands)
@@ -24,7 +22,7 @@ function commandsOf(page: string, heading: string): string[] {
 async function open() {
   const source = await startLoopback((_, response) => response.writeHead(200, { 'content-type': 'application/json' }).end('{"price":"7"}'))
   const shells = openShells()
-  ends.push(source.close, shells.close)
+  cleanups.push(source.close, shells.close)
   return { ...shells, graph: feedGraph(source.origin), allow: { PHAT_ALLOW_HOSTS: source.host } }
 }
 
@@ -40,7 +38,7 @@ async function apiOf(start: Typed) {
 }
 type Api = Awaited<ReturnType<typeof apiOf>>
 
-/** Deploys a graph; gives what starts a run of it and waits until that has settled. */
+/** Deploys a graph. Returns a function that starts a run and waits until the run has settled. */
 async function deploy(first: Api, graph: ReturnType<typeof feedGraph>) {
   const owner = createOwner((await first('health')).instance)
   await first('deployments', { graph, signed: owner.deploy(termsOf(bundleOf(graph), 4)) })
@@ -94,7 +92,7 @@ test('by the manual: an engine in a second folder settles a run, and the web app
     startPostgres({ dir: servers.at('postgres') }),
     startAnvil({ stateFile: servers.at('chain', 'state.json'), blockTimeSeconds: 1, mixedMining: true }),
   ])
-  ends.push(servers.close, postgres.stop, chain.stop)
+  cleanups.push(servers.close, postgres.stop, chain.stop)
   const { at, type, graph, allow } = await open()
   const [start = '', pack = '', run = ''] = commandsOf('operating', 'Engine on another machine')
   const web = type('web', start.replace(/postgresql:\S+/, postgres.url).replace(/https:\S+/, chain.url), allow)

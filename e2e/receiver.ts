@@ -1,0 +1,29 @@
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { text } from 'node:stream/consumers'
+
+/** A request that a workflow sent to the receiver. */
+export interface ReceivedMessage {
+  path: string
+  idempotencyKey: string
+  body: string
+}
+
+/** Starts a loopback server that records the messages of workflows. A GET returns the messages that were posted to its path. */
+export async function startReceiver(): Promise<{ host: string; close(): void }> {
+  const messages: ReceivedMessage[] = []
+  const server = createServer(async (request, response) => {
+    const { method, url: path = '', headers } = request
+    const body = await text(request).catch(() => undefined)
+    if (method !== 'GET' && body !== undefined) messages.push({ path, idempotencyKey: String(headers['idempotency-key']), body })
+    const reply = method === 'GET' ? messages.filter((message) => message.path === path) : {}
+    response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(reply))
+  })
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening')
+  const address = server.address()
+  if (address === null || typeof address === 'string') throw new Error('The receiver is not listening on a port.')
+  return { host: `127.0.0.1:${address.port}`, close: () => void server.close() }
+}
+
+/** Fetches the messages that were posted to `url` on a receiver, which may run in another process. */
+export const messagesAt = async (url: string): Promise<ReceivedMessage[]> => (await fetch(url)).json()

@@ -1,0 +1,63 @@
+import { execFile } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+import { type Browser, expect } from '@playwright/test'
+import { callApi, settleDemoRun } from '../api.fixture'
+import { test } from '../csp-test.fixture'
+import { type Installed, installProduct } from '../install'
+import { startInstance } from '../instance'
+import { checkApi, checkPages, TOKEN, visit } from '../proxy/checks.fixture'
+
+const root = path.resolve(import.meta.dirname, '../..')
+
+/** Starts an installed package, settles a run through its API, and has its web app and its command line verify the run. */
+async function expectRunToSettle(browser: Browser, { phat }: Installed): Promise<void> {
+  const instance = await startInstance({ log: test.info().outputPath('instance.log'), phat })
+  try {
+    const page = await browser.newPage({ baseURL: instance.url })
+    const { runId } = await settleDemoRun(page.request)
+    await page.goto(`/runs/${runId}`)
+    await expect(page.getByText(/signatures verified in this browser/)).toBeVisible()
+    const file = test.info().outputPath('evidence.json')
+    await writeFile(file, JSON.stringify(await callApi(page.request, `runs/${runId}/evidence`)))
+    const { stdout } = await promisify(execFile)(process.execPath, [phat, 'verify', file])
+    expect(stdout).toContain('A quorum signed every report')
+    await page.close()
+  } finally {
+    await instance.stop()
+  }
+}
+
+test('installed from a git URL, the product starts and settles a run', async ({ browser }) => {
+  // npm installs every development dependency and builds the web app, unless the build cache has these sources.
+  test.setTimeout(1_200_000)
+  const installed = installProduct(`git+${pathToFileURL(root)}`)
+  await expectRunToSettle(browser, installed).finally(installed.remove)
+})
+
+test.describe('installed from a tarball', () => {
+  test.describe.configure({ mode: 'default' })
+  let installed: Installed
+
+  test.beforeAll(() => {
+    installed = installProduct()
+  })
+  test.afterAll(() => installed?.remove())
+
+  test('the product starts and settles a run', ({ browser }) => expectRunToSettle(browser, installed))
+
+  test('the same package serves a second installation under a base path', async ({ browser }, info) => {
+    const env = { BASE_PATH: '/tools/phat', PHAT_ACCESS_TOKEN: TOKEN }
+    const { url, stop } = await startInstance({ log: info.outputPath('instance.log'), env, phat: installed.phat })
+    try {
+      expect(new URL(url).pathname).toBe('/tools/phat')
+      await visit(browser, url, (page) => checkPages(page, url).then(() => checkApi(page, url)))
+      const outside = await fetch(new URL('/api/v1/workflows', url))
+      expect([outside.status, await outside.text()]).toEqual([404, expect.stringContaining('is at /tools/phat')])
+    } finally {
+      await stop()
+    }
+  })
+})
