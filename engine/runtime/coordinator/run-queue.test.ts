@@ -31,7 +31,7 @@ test('while requests queue up a handful of runs is begun, and behind slow ones t
     end = () => reject(new Error('over'))
   })
   const store = new Proxy({}, { get: () => () => slow })
-  const world = { store, clock: { nowMs: () => 0 }, log: () => {}, strain: () => 'turns' } as unknown as RuntimeWorld
+  const world = { store, clock: { nowMs: () => 0 }, log: () => {}, overload: () => 'turns' } as unknown as RuntimeWorld
   const begun: number[] = []
   async function take(most: number) {
     if (most > 0) begun.push(most)
