@@ -1,4 +1,4 @@
-/** The server’s door to the engine: opens an installation, runs it, and serves its use-cases. */
+/** The engine’s entry point for server code. `openEngine` opens an installation, exposes its use cases, and can run its deployments. */
 
 import type { Hex } from 'viem'
 import { generatePrivateKey } from 'viem/accounts'
@@ -91,7 +91,7 @@ export { pricesAreOn } from './start/prices-are-on'
 export { type EngineSettings, settingsFromEnv } from './start/settings'
 export type { Chain, NoticeRecord, SecretRecord } from './world'
 
-/** An installation: its use-cases, and the engine when this process is to run it. */
+/** An open installation: its use cases, and `start` for the process that runs the deployments. */
 export interface Engine
   extends SecretCases,
     RetentionCases,
@@ -102,78 +102,84 @@ export interface Engine
     ChainCases,
     SampleCases {
   readonly settings: EngineSettings
-  /** Target chains, for reading; they come and go with the settings. */
+  /** The target chains, for reading only. Entries are added and removed as the chain settings change. */
   readonly chains: ReadonlyMap<string, Chain>
-  /** Reads which chains are set up, and follows what changes about them. Until then there are those that this process was started with. */
+  /** Loads the chains from the database and subscribes to changes. Until then `chains` holds only those in the start-up settings. */
   followChains(): Promise<void>
-  /** Lets requests of bricks read the chains, beside what `http` reaches. */
+  /** Wraps `http` so that bricks can also read the installation’s chains through `chain:` URLs. */
   withChainReads<Base extends Http>(http: Base, clock: Clock): Base
   /** Runs deployments in this process. @throws {Fault} `chain_replaced`, `instance_replaced`. */
   start(): Promise<RunningEngine>
-  /** Ends what is open; the engine too. */
+  /** Stops the engine if it is running, and closes all connections. */
   close(): Promise<void>
-  /** @throws {Fault} `not_set_up` before the first start. */
+  /** Returns the installation’s identity. @throws {Fault} `not_set_up` before the first start. */
   instance(): Promise<InstanceRecord>
   deploy(request: DeployRequest): Promise<{ deployment: Hex; version: number }>
-  /** Refuses a bundle whose sources no worker may reach. @throws {Fault} `http_refused_address`. */
+  /** Rejects a bundle with a source address that workers are not allowed to reach. @throws {Fault} `http_refused_address`. */
   checkReach(bundle: Pick<Bundle, 'content'>): void
   act(signed: SignedAct): Promise<ActResult>
-  /** Pauses or closes a deployment without its owner’s key, or takes such a pause back. */
+  /** Lets the operator pause or close a deployment without its owner’s key, or lift such a pause. */
   operate(deployment: Hex, order: OperatorOrder): Promise<Operated>
-  /** Adds some runs that have ended to the figures of usage; false while more wait. */
+  /** Adds a batch of ended runs to the usage statistics. Returns false if more runs remain. */
   countUsage(): Promise<boolean>
-  /** Takes a message from outside for a deployment that messages start. */
+  /** Delivers an incoming message, such as a webhook call, to a deployment that is triggered by messages. */
   deliver(deployment: Hex, message: Incoming): Promise<Delivered | Greeting>
-  /** Waits for what a run answers the sender of its message; null when it gives none in time. */
+  /** Waits for a run’s response to the sender of its message. Returns null if there is none within `withinMs`. */
   awaitAnswer(run: Hex, withinMs: number): Promise<CallerAnswer | null>
   owner(owner: Hex): Promise<OwnerAccount>
-  /** Ends a run of the owner that has not left for a chain. */
+  /** Cancels one of the owner’s runs, provided that it has not sent anything to a chain yet. */
   cancelRun(owner: Hex, id: Hex): Promise<void>
-  /** Sends those reports of a run of the owner again that did not reach their chain. */
+  /** Resends the reports of one of the owner’s runs that did not reach their chain. */
   resendReports(owner: Hex, id: Hex): Promise<void>
-  /** Has an engine send a waiting transaction again, raise its fee, or cancel it. @throws {Fault} `transaction_over`, `engine_down`. */
+  /**
+   * Requests that an engine rebroadcast a pending transaction, raise its fee, or cancel it.
+   * @throws {Fault} `transaction_over`, `engine_down`.
+   */
   pushTransaction(push: Push): Promise<void>
-  /** How the nodes of chains answered this process in the last minute. */
+  /** Returns statistics on this process’s requests to RPC nodes in the last minute. */
   nodeFigures(): Promise<NodeFigures[]>
-  /** Events after `afterSeq`, then new ones as they come, until the signal ends it. */
+  /** Streams a run’s stored events after `afterSeq`, and then new events as they occur, until `signal` aborts. */
   streamEvents(options: { run: Hex; afterSeq: number; signal: AbortSignal }): AsyncGenerator<RunEvent>
   getEvidence(id: Hex): Promise<Evidence>
   relayers(): Promise<RelayerView[]>
   health(): Promise<HealthView>
-  /** One small question, answered within seconds. */
+  /** Whether the database responds to a trivial query. Returns within seconds. */
   databaseAnswers(): Promise<boolean>
   tallies(): Promise<Tallies>
-  /** The simulated network as it stands; null before it began. */
+  /** Returns the current state of the simulated network, or null if the simulation has not begun. */
   network(): Promise<NetworkView | null>
-  /** Its rules, and how they change; null before it began. */
+  /** Returns the simulated network’s rules and the proposals to change them, or null if the simulation has not begun. */
   governance(): Promise<StoredGovernance | null>
-  /** What one of its workers did in runs. */
+  /** Returns one worker’s track record in runs. */
   networkWorker(worker: number): Promise<WorkerView>
-  /** Everybody in it as last counted; null before it began. */
+  /** Returns the newest census of the simulated network, or null if the simulation has not begun. */
   people(): Promise<PeopleView | null>
-  /** How one of its workers stood before, and the committees that it served in. */
+  /** Returns one worker’s history, and the committees that it served in. */
   workerPast(worker: number): Promise<WorkerPast>
-  /** What some of them did in all their runs. */
+  /** Returns the given workers’ totals over all of their runs. */
   workRecords(workers: readonly number[]): Promise<WorkRecord[]>
-  /** The newest offences of all workers. */
+  /** Returns the newest offences of all workers. */
   offences(): Promise<OffenceRecord[]>
-  /** The proof of an offence. @throws {Fault} `offence_unknown`, and what {@link getEvidence} throws. */
+  /** Builds the proof of an offence. @throws {Fault} `offence_unknown`, and the faults of {@link getEvidence}. */
   offenceProof(run: Hex, worker: number, level: 3 | 4): Promise<OffenceFile>
-  /** Who may be drawn into committees today. */
+  /** Returns the roster from which today’s committees are drawn. */
   roster(): ReturnType<typeof viewRoster>
-  /** Codes that prove a text to be this installation’s. */
+  /** Computes HMACs that prove that this installation issued `text`: one with the current key, then one with each older key. */
   authenticate(text: string): string[]
 }
 
-/** How an installation is opened. */
+/** Options of `openEngine`. */
 export interface OpenOptions {
-  /** The most connections to the database. */
+  /** The maximum size of the main database connection pool. */
   connections?: number
-  /** What `start` runs; absent in a process that only serves use-cases, which then loads no worker or key. */
+  /** The implementation of `start`. A process that only serves use cases omits it, and then loads no worker code or signing key. */
   run?: (settings: EngineSettings, cases: CaseWorld, access: ChainAccess) => Promise<RunningEngine>
 }
 
-/** Opens an installation. Nothing runs until `start`; a process that only serves the web app never calls it, and needs no key but that of secrets. */
+/**
+ * Opens an installation. No deployment runs until `start` is called. A process that only serves the web app never calls it, and needs only
+ * the key for secrets.
+ */
 export function openEngine(settings: EngineSettings, { connections = 10, run }: OpenOptions = {}): Engine {
   const store = createStore(settings.databaseUrl, { connections })
   const clock = { nowMs: () => Date.now() }
@@ -186,7 +192,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
   const followed = followChains(settings, store, vault)
   const nodes = createNodeFetch(settings.allow)
   const chains = new Map<string, Chain>()
-  // Whoever does not run the engine only reads chains; the key pays for nothing.
+  // These chains are only used for reading, so they get a throwaway relayer key that never pays for anything.
   const relayerKey = generatePrivateKey()
   const setChains = ({ chains: wanted, readable }: KnownChains) => {
     nodes.know(readable)
@@ -195,10 +201,10 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
   setChains(followed.now())
   followed.tell(setChains)
   let running: Promise<RunningEngine> | undefined
-  let standing: InstanceRecord | null = null
+  let cachedInstance: InstanceRecord | null = null
   const instance = async () => {
-    standing ??= await store.instance()
-    if (standing) return standing
+    cachedInstance ??= await store.instance()
+    if (cachedInstance) return cachedInstance
     throw new Fault('not_set_up', 'The engine has not been started on this database yet.', {
       remedy: 'Start it with npx phat start.',
       retry: true,
@@ -214,7 +220,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
     withChainReads: (http, time) => withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: nodes.fetch }),
     instance,
     start() {
-      running ??= run ? run(settings, cases, { followed, nodes }) : Promise.reject(notHere())
+      running ??= run ? run(settings, cases, { followed, nodes }) : Promise.reject(engineElsewhereFault())
       return running
     },
     async close() {
@@ -265,7 +271,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, run }: 
   }
 }
 
-const notHere = () =>
+const engineElsewhereFault = () =>
   new Fault('engine_elsewhere', 'This process does not run the engine.', { remedy: 'Start it with npx phat start, or phat engine.' })
 
 export { DEMO_HOST } from './network/market'

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { GasBudget, Spender, Spent } from '../settle/budget'
 
-/** What a deployment spent on gas on a day. */
+/** The amount that one deployment spent on gas on one day. */
 export interface SpentRecord {
   deployment: Hex
   name: string
@@ -9,14 +9,14 @@ export interface SpentRecord {
   wei: bigint
 }
 
-/** Budgets for gas, and what is spent. */
+/** Stores daily gas budgets and the spending that counts against them. A `day` is a UTC day, counted from the Unix epoch. */
 export interface BudgetStore {
   gasBudgets(): Promise<GasBudget[]>
-  /** Sets one in place of what its subject had; every process hears of it. */
+  /** Creates or replaces a budget, and notifies all processes. */
   saveGasBudget(budget: GasBudget, atMs: number): Promise<void>
   deleteGasBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
-  /** What a spender, its owner and everybody together spent on a day. */
+  /** Returns a day’s spending on one chain: by the spender’s deployment, by its owner, and by the whole installation. */
   spentOn(day: number, spender: Spender): Promise<Spent>
-  /** Who spent most on a day. */
+  /** Returns the deployments that spent the most on a chain on a day, highest first. */
   spendersOn(day: number, chain: string, limit: number): Promise<SpentRecord[]>
 }

@@ -1,6 +1,9 @@
 import type { Hex } from 'viem'
 
-/** Columns that pages look back on, each with a number for every worker or pool; little-endian. */
+/**
+ * The census columns that are kept as history for charts, as little-endian arrays. `price` has one number per stake pool, the others one
+ * per worker. `censusColumns` in network/view/census.ts defines each column.
+ */
 export interface PastColumns {
   mark: Uint8Array
   value: Uint8Array
@@ -9,14 +12,14 @@ export interface PastColumns {
   price: Uint8Array
 }
 
-/** Everybody in the simulated network in one block. */
+/** A census: a packed snapshot of all workers and stake pools of the simulated network at one block. */
 export interface PackedCensus {
   block: number
   content: Uint8Array
   past: PastColumns
 }
 
-/** One worker as it was counted. */
+/** One worker’s values in a past census. */
 export interface PastWorkerRecord {
   block: number
   atMs: number
@@ -26,7 +29,7 @@ export interface PastWorkerRecord {
   down: number
 }
 
-/** A committee that a worker served in. */
+/** A worker’s record in one deployment’s committee for one epoch: its runs, and in how many of them it was late or wrong. */
 export interface CommitteeRecord {
   epoch: number
   deployment: Hex
@@ -36,7 +39,7 @@ export interface CommitteeRecord {
   lastRun: Hex
 }
 
-/** What a worker did in all its runs. */
+/** A worker’s totals over all of its runs. */
 export interface WorkRecord {
   worker: number
   runs: number
@@ -44,20 +47,20 @@ export interface WorkRecord {
   wrong: number
 }
 
-/** What pages say of the workers of the simulated network. */
+/** Stores the censuses of the simulated network and reads workers’ histories, for the network pages. */
 export interface CensusStore {
   saveCensus(census: PackedCensus, atMs: number): Promise<void>
-  /** Of which block the newest is, and when it was taken; null before the first. */
+  /** Returns the block and time of the newest census, or null if there is none yet. */
   censusBlock(): Promise<{ block: number; atMs: number } | null>
   census(): Promise<{ block: number; atMs: number; content: Uint8Array } | null>
-  /** The first that was kept after a time; null when there is none. */
+  /** Returns the first historical census taken at or after `atMs`, or null if there is none. */
   censusAfter(atMs: number): Promise<{ block: number; atMs: number; past: PastColumns } | null>
-  /** One worker as it was every hour of the last day, and every day of the last month; oldest first. */
+  /** Returns one worker’s history, oldest first: hourly for the last day, and daily for the last month. */
   pastWorker(worker: number): Promise<PastWorkerRecord[]>
-  /** The address with which a worker took part in a run; null where its details are cleared. */
+  /** Returns the address that a worker used in a run. Null if it was not a member, or the run’s details have been pruned. */
   addressIn(run: Hex, worker: number): Promise<Hex | null>
-  /** The committees that a worker served in, newest first. */
+  /** Returns the committees that a worker served in, newest first. */
   committeesOf(worker: number, limit: number): Promise<CommitteeRecord[]>
-  /** Those of the given workers that were in a run. */
+  /** Returns the totals of the given workers. Workers that have never been in a run are left out. */
   workRecords(workers: readonly number[]): Promise<WorkRecord[]>
 }

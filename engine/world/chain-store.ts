@@ -1,26 +1,29 @@
 import type { Json } from '../../bricks/kit'
 import type { ChainId } from './chain'
 
-/** `adding` until its contracts stand and were tried; `reading`: workflows may read it, and nothing is written there. */
+/**
+ * The state of a chain’s setup. It is `adding` until its contracts are deployed and tested, and then `ready`. `reading` means read-only:
+ * workflows may read the chain, but nothing is written to it.
+ */
 export type ChainState = 'adding' | 'ready' | 'reading' | 'removed'
 
-/** A chain as the database has it; its RPC addresses are sealed among the secrets. */
+/** A chain’s row. Its RPC URLs are not part of it: they are stored encrypted, as secrets. */
 export interface ChainRecord {
   id: ChainId
   state: ChainState
   settings: Json
-  /** Digest of the entry of a settings file that was taken over last; null for one that no file names. */
+  /** The digest of the settings-file entry that was last imported into this row. Null for a chain that is in no settings file. */
   takenFrom: string | null
-  /** How far an engine has come with setting it up. */
+  /** The progress of the engine that is setting the chain up. */
   setup: Json
 }
 
-/** Chains that are set up while engines run. */
+/** Stores chain settings, which can change while engines are running. */
 export interface ChainStore {
-  /** All of them, those that were removed too. */
+  /** Returns all chains, including removed ones. */
   chainRecords(): Promise<ChainRecord[]>
-  /** Writes a chain down whole, and tells every process. */
+  /** Creates or replaces a chain’s row, and notifies all processes. */
   saveChain(chain: ChainRecord, atMs: number): Promise<void>
-  /** Changes a chain that is still in a state, and tells every process; false when it is not. */
+  /** Updates a chain if it is still in state `from`, and notifies all processes. Returns false if it is in another state. */
   changeChain(id: ChainId, from: ChainState, change: Partial<Omit<ChainRecord, 'id' | 'takenFrom'>>, atMs: number): Promise<boolean>
 }

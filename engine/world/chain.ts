@@ -1,9 +1,9 @@
 import type { Address, Hex } from 'viem'
 
-/** A chain’s name in CAIP-2 form, such as `eip155:31337`. */
+/** A chain’s id in CAIP-2 form, such as `eip155:31337`. */
 export type ChainId = string
 
-/** A block as the engine names it: height, hash and time (Unix ms). */
+/** A reference to a block: its height, its hash, its parent’s hash and its time in Unix ms. */
 export interface BlockRef {
   number: bigint
   hash: Hex
@@ -15,18 +15,18 @@ export interface BlockRef {
 export interface ChainCall {
   to: Address
   data: Hex
-  /** Gas limit; estimated when absent. */
+  /** The gas limit. It is estimated when absent. */
   gas?: bigint
-  /** The chain’s coin that goes with it. */
+  /** The amount of the chain’s native coin to send with the call. */
   valueWei?: bigint
-  /** The most that value and gas may come to together: the value gives way. */
+  /** An upper limit on the value plus the maximum gas cost. The value is reduced to fit. */
   withinWei?: bigint
 }
 
-/** What a simulation said: gas it would use, or why it would revert. */
+/** The result of simulating a call: the gas it would use, or the reason it would revert. */
 export type SimulationResult = { ok: true; gas: bigint } | { ok: false; reason: string; data: Hex }
 
-/** A signed transaction, stored before it is sent. */
+/** A signed transaction. It is always stored before it is broadcast. */
 export interface SignedTransaction {
   hash: Hex
   raw: Hex
@@ -36,11 +36,11 @@ export interface SignedTransaction {
   gas: bigint
 }
 
-/** What a transaction that is signed now offers. */
+/** The fee that a transaction would offer if it were signed now. */
 export interface GasOffer {
-  /** The newest block. */
+  /** The head block at which the fee was computed. */
   head: BlockRef
-  /** The most it may pay for a unit of gas: its account must have so much, whatever it pays in the end. */
+  /** The maximum fee per unit of gas. The sender’s balance must cover this rate, even though the final price is usually lower. */
   maxFeePerGasWei: bigint
 }
 
@@ -51,67 +51,76 @@ export interface Receipt {
   blockHash: Hex
   status: 'success' | 'reverted'
   gasUsed: bigint
-  /** All that was paid, for a unit of gas. */
+  /** The total cost divided by the gas used. It includes the L1 data fee on chains that charge one. */
   effectiveGasPriceWei: bigint
   logs: { address: Address; topics: Hex[]; data: Hex }[]
 }
 
-/** When a settlement counts as done on one chain. */
+/** When a block counts as final on a chain: once `tag` has reached it and it has `confirmations` blocks on top of it. */
 export interface FinalityPolicy {
   tag: 'latest' | 'safe' | 'finalized'
   confirmations: number
-  /** Runs say so when nothing has become final for so long. Only on a local chain is the newest block final then. */
+  /** If no block becomes final for this long, the chain is reported as stalled. On a local chain the head block counts as final instead. */
   timeoutMs: number
 }
 
-/** One target chain, as settings. */
+/** The settings of one target chain. */
 export interface ChainSettings {
   id: ChainId
   name: string
   rpcUrls: string[]
-  /** Those of them that were typed on a page: they may lead to public addresses alone. */
+  /** The subset of `rpcUrls` that was entered in the web app. The SSRF guard applies to these URLs. */
   typedUrls?: string[]
   blockTimeMs: number
   finality: FinalityPolicy
   fees: { kind: 'eip1559' | 'legacy'; multiplier: number; capWei: bigint }
-  /** `deliveryMultiplier`: how much more gas than on Ethereum a delivery gets, where a chain counts in a unit of its own; 1 when absent. */
+  /** `deliveryMultiplier` scales the gas for delivering a report, on chains whose gas unit differs from Ethereum’s. It defaults to 1. */
   gas: { estimateMultiplier: number; deliveryMultiplier?: number }
   anchor: Address
   feedFactory: Address
   /** True for a chain that this installation runs itself. */
   local: boolean
-  /** Contracts to try reads and writes with, on a local chain. */
+  /** The sample contracts with which users can try reads and writes. Only a local chain has them. */
   samples?: { token: Address; receiver: Address }
 }
 
-/** One target chain. Every method may throw a `Fault` with code `chain_unreachable` (retry: true). */
+/** The engine’s interface to one target chain. Every method may throw a retryable `Fault` with code `chain_unreachable`. */
 export interface Chain {
   readonly settings: ChainSettings
-  /** The account that pays gas here. */
+  /** The account that pays for gas on this chain. */
   readonly relayer: Address
   genesis(): Promise<Hex>
   head(): Promise<BlockRef>
-  /** The newest block that the finality policy calls final. `head`: the newest of all, where it is known. */
+  /** Returns the newest block that is final under the finality policy. Pass the `head` block, if known, to save a request. */
   final(head?: BlockRef): Promise<BlockRef>
   block(number: bigint): Promise<BlockRef | null>
-  /** The newest final block whose time is at or before `timeMs`. */
+  /** Returns the newest final block whose time is at or before `timeMs`. */
   finalAt(timeMs: number): Promise<BlockRef>
-  /** `eth_call`, at a block when given; null when the contract has no code there. @throws a Fault `call_reverted`. */
+  /**
+   * Runs `eth_call` at block `at`, or at the head. Returns null if the address has no code at that block.
+   * @throws {Fault} `call_reverted`.
+   */
   call(call: ChainCall, at?: BlockRef): Promise<Hex | null>
-  /** `codes`: what is taken to stand at addresses, whatever does; a node that cannot do so refuses with `chain_refused`. */
+  /**
+   * Estimates a call’s gas without sending it. `codes` is a state override that replaces the code at the given addresses. A node that does
+   * not support overrides causes `chain_refused`.
+   */
   simulate(call: ChainCall, from?: Address, codes?: Readonly<Record<Address, Hex>>): Promise<SimulationResult>
   balanceWei(account: Address): Promise<bigint>
-  /** Transactions of `account` that are mined (`latest`) or mined and pending (`pending`). */
+  /** Returns the transaction count of `account`: mined transactions for `latest`, mined and pending ones for `pending`. */
   nonce(account: Address, tag: 'latest' | 'pending'): Promise<number>
-  /** Signs, and sends nothing. `bumpOf` raises both fees by at least 12.5 % over an earlier transaction with the same nonce. */
+  /**
+   * Signs a transaction without sending it. Pass `bumpOf` to replace an earlier transaction with the same nonce: both fees are then raised
+   * by at least 12.5 %.
+   */
   sign(call: ChainCall, nonce: number, bumpOf?: SignedTransaction): Promise<SignedTransaction>
-  /** Sends stored bytes; sending the same bytes again is not an error. */
+  /** Broadcasts a signed transaction. It is idempotent: sending the same bytes again is not an error. */
   broadcast(raw: Hex): Promise<void>
   receipt(hash: Hex): Promise<Receipt | null>
-  /** The calldata of the first transaction that caused such an event within these blocks. */
+  /** Returns the calldata of the first transaction that emitted a matching event in blocks `from` to `to`, or null if there is none. */
   callThatLogged(event: { address: Address; topics: (Hex | Hex[] | null)[]; from: bigint; to: bigint }): Promise<Hex | null>
-  /** What `sign` would offer now. @throws a Fault `fee_above_cap`. */
+  /** Returns the fee that `sign` would offer now. @throws {Fault} `fee_above_cap`. */
   offer(): Promise<GasOffer>
-  /** What a unit of gas probably costs now, for estimates. */
+  /** Returns the expected price per unit of gas (base fee plus tip), for cost estimates. */
   gasPriceWei(): Promise<bigint>
 }

@@ -4,20 +4,20 @@ import type { Graph } from '../graph/graph'
 import type { DeploymentStatus, OperatorStop, SetStatus } from '../record/statuses'
 import type { EpochSeal, NewRun } from './run-store'
 
-/** A deployment as stored. */
+/** A deployment’s row. */
 export interface DeploymentRecord {
   id: Hex
   owner: Hex
-  /** Nonce of the act that started it. */
+  /** The nonce of the owner’s act that created the deployment. */
   nonce: number
   name: string
   workflowId: string | null
   status: DeploymentStatus
   operatorStop: OperatorStop | null
   stakePha: number
-  /** The newest version’s number. */
+  /** The number of the deployment’s newest version. */
   version: number
-  /** When it is due next, Unix ms; null without a schedule or while it does not run. */
+  /** The next scheduled time, in Unix ms. Null if the deployment has no schedule or is not running. */
   nextMs: number | null
   createdMs: number
   updatedMs: number
@@ -34,13 +34,13 @@ export interface VersionRecord {
   createdMs: number
 }
 
-/** A deployment together with one of its versions: what workers verify. */
+/** A deployment together with one of its versions. Workers verify both before they run it. */
 export interface DeploymentVersion {
   deployment: DeploymentRecord
   version: VersionRecord
 }
 
-/** A committee registered, or to be registered, on one anchor. */
+/** A signer set: a committee that is registered, or waiting to be registered, on one chain’s anchor. */
 export interface SignerSetRecord {
   chain: string
   anchor: Hex
@@ -51,7 +51,7 @@ export interface SignerSetRecord {
   status: SetStatus
 }
 
-/** An owner’s test PHA. */
+/** An owner’s balance of test PHA, and the amount locked as stake. */
 export interface OwnerAccount {
   owner: Hex
   balancePha: number
@@ -60,14 +60,14 @@ export interface OwnerAccount {
   nextNonce: number
 }
 
-/** What an owner’s act changes, verified before. */
+/** The changes that an owner’s act causes. The caller has already verified the act. */
 export interface ActChange {
   signed: SignedAct
   message: string
   atMs: number
-  /** PHA that the owner’s balance changes by; negative locks. */
+  /** The change to the owner’s balance, in PHA. It is negative when stake is locked. */
   balancePha: number
-  /** The deployment that the change was worked out from; null for a new one. */
+  /** The deployment as it was read when the change was computed, for optimistic concurrency. Null for a new deployment. */
   seen: DeploymentRecord | null
   deployment: {
     id: Hex
@@ -76,68 +76,91 @@ export interface ActChange {
     status: DeploymentStatus
     operatorStop: OperatorStop | null
     stakePha: number
-    /** A new version. */
+    /** The new version, if the act creates one. */
     version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
-    /** The chain that wakes the new version, and by which trigger. */
+    /** The chain and the trigger brick that start the new version’s runs, if it has a chain trigger. */
     wokenBy?: { chain: string; brick: string } | null
-    /** When it is due next; null never. */
+    /** The next scheduled time, or null for none. */
     nextMs: number | null
   }
 }
 
-/** What the operator changes about a deployment. Closing it gives its stake back to its owner. */
+/** The operator’s change to a deployment: a pause, its reversal, or closing. Closing returns the stake to the owner. */
 export interface StopChange extends Pick<DeploymentRecord, 'status' | 'operatorStop' | 'nextMs'> {
-  /** The deployment that the change was worked out from. */
+  /** The deployment as it was read when the change was computed, for optimistic concurrency. */
   seen: DeploymentRecord
-  /** Why its runs end of which nothing has left for a chain; null leaves them. */
+  /** If set, runs that have not yet sent anything to a chain are cancelled with this reason. If null, they continue. */
   cancel: { code: string; reason: string; remedy: string } | null
   atMs: number
 }
 
 /**
- * What became of a run that a message was to start. `exists`: the message came before. `skipped`: runs follow one another, and one has not ended.
- * `stale`: the deployment does not run that version any more.
+ * The outcome of starting a run for an incoming message.
+ * - `exists`: the message is a duplicate.
+ * - `skipped`: the deployment allows only one run at a time, and another has not ended.
+ * - `stale`: the deployment is no longer running that version.
  */
 export type StartOutcome = 'created' | 'exists' | 'skipped' | 'stale'
 
-/** What became of a run that an owner’s act was to start. `replayed`: the act’s nonce was used. `busy`: runs follow one another, and one has not ended. */
+/**
+ * The outcome of starting a manual run from an owner’s act.
+ * - `replayed`: the act’s nonce was already used.
+ * - `busy`: the deployment allows only one run at a time, and another has not ended.
+ * - `stale`: the deployment is no longer running that version.
+ */
 export type PressOutcome = 'created' | 'replayed' | 'busy' | 'stale'
 
-/** Deployments, owners, epochs and signer sets. */
+/** Stores deployments, owners, epochs and signer sets. */
 export interface DeploymentStore {
-  /** The owner’s account, as it would be if absent. */
+  /** Returns an owner’s account. An unknown owner gets the values that a new account would have. */
   owner(owner: Hex): Promise<OwnerAccount>
   /**
-   * Applies an act once. `replayed`: its nonce was used. `overtaken`: a newer act about the deployment came first. `short`: the balance does not
-   * cover it. `stale`: the deployment is no longer as it was seen.
+   * Applies an owner’s act at most once. Every outcome other than `applied` changes nothing.
+   * - `replayed`: the act’s nonce was already used.
+   * - `overtaken`: a newer act on the same deployment was applied first.
+   * - `short`: the owner’s balance is too low.
+   * - `stale`: the deployment has changed since `change.seen` was read.
    */
   applyAct(change: ActChange): Promise<'applied' | 'replayed' | 'overtaken' | 'short' | 'stale'>
-  /** Applies what the operator does, which is no act of the owner; gives how many runs it cancelled. */
+  /**
+   * Applies the operator’s change, which needs no act of the owner. Returns the number of cancelled runs, or `stale` if the deployment has
+   * changed since `change.seen` was read.
+   */
   applyStop(change: StopChange): Promise<number | 'stale'>
-  /** Starts a run with the owner’s act that it carries, once; `message` is what was signed. Only `created` uses the act’s nonce. */
+  /** Starts a manual run at most once per act. `message` is the text that the owner signed. Only `created` consumes the act’s nonce. */
   pressRun(run: NewRun & { act: SignedAct }, message: string): Promise<PressOutcome>
-  /** Starts a run of a deployment that runs its version; `skipped` is kept in its place when it is exclusive and meets another. */
+  /**
+   * Starts a run if the deployment is still running the run’s version. If the run is exclusive and another has not ended, the `skipped` run
+   * is stored instead.
+   */
   startRun(run: NewRun, skipped: NewRun): Promise<StartOutcome>
   deployment(id: Hex): Promise<DeploymentRecord | null>
   deployments(filter?: { owner?: Hex; ids?: readonly Hex[] }): Promise<DeploymentRecord[]>
   versions(id: Hex): Promise<VersionRecord[]>
   version(id: Hex, n: number): Promise<DeploymentVersion | null>
-  /** The owner’s newest act about a deployment, whole; acts that start runs aside. */
+  /** Returns the owner’s newest act on a deployment, with its signature. Acts that only start a run do not count. */
   newestAct(id: Hex): Promise<SignedAct | null>
-  /** The act that an owner used a nonce for. */
+  /** Returns the act for which an owner used a nonce. */
   act(owner: Hex, nonce: number): Promise<OwnerAct | null>
-  /** The seal that stands; or the one that gave a randomness, where it is kept, though another has taken its place. */
+  /** Returns the current seal of epoch `n`. If `randomness` belongs to an earlier seal that was replaced, returns that seal instead. */
   epoch(n: number, randomness?: Hex): Promise<EpochSeal | null>
-  /** Writes an epoch once, or in the place of the one with the block `instead`, which is kept; returns the one that stands. */
+  /**
+   * Stores an epoch’s seal unless it already has one, and returns the seal in effect. After a reorg, pass the old seal’s block hash as
+   * `instead` to replace that seal; the old one is archived.
+   */
   sealEpoch(seal: EpochSeal, atMs: number, instead?: Hex): Promise<EpochSeal>
-  /** The versions of an epoch’s set, by chain; the next number where it is new. @throws {Fault} `epoch_over` when a newer epoch’s set exists. */
+  /**
+   * Finds or creates the signer set of an epoch’s committee on each anchor, and returns its version by chain. A new set gets the next
+   * version number.
+   * @throws {Fault} `epoch_over` when a set of a newer epoch already exists.
+   */
   ensureSignerSets(
     set: Omit<SignerSetRecord, 'version' | 'chain' | 'anchor' | 'status'>,
-    /** `lost`: the anchor’s newest set, where it has one that is not stored. Those before it are no longer used. */
+    /** `lost` is the anchor’s newest set if the database lacks it, as after a restore. Stored sets up to that version are not reused. */
     anchors: { chain: string; anchor: Hex; lost?: { version: number; epoch: number } | null }[],
     atMs: number,
   ): Promise<Record<string, number>>
-  /** Sets of a deployment up to a version, oldest first, on one anchor. */
+  /** Returns a deployment’s signer sets on one anchor up to version `upTo`, oldest first. */
   signerSets(at: { chain: string; anchor: Hex; deploymentId: Hex; upTo: number }): Promise<SignerSetRecord[]>
   markRegistered(set: Pick<SignerSetRecord, 'chain' | 'anchor' | 'deploymentId' | 'version'>): Promise<void>
 }

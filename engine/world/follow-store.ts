@@ -4,14 +4,17 @@ import type { WatchCursor } from '../chain-watch/place'
 import type { ChainId } from './chain'
 import type { NewRun } from './run-store'
 
-/** Which version of a deployment follows a chain, and since when without a pause. What was found for another is not kept. */
+/**
+ * Identifies one uninterrupted period in which a deployment version follows a chain. It serves as a fencing token: results that were found
+ * for another version, or before a pause, are discarded.
+ */
 export interface Following {
   deployment: Hex
   version: number
   sinceMs: number
 }
 
-/** What keeps a chain from being followed. */
+/** An error that prevents a deployment from following its chain. */
 export interface FollowProblem {
   code: string
   message: string
@@ -19,59 +22,63 @@ export interface FollowProblem {
   sinceMs: number
 }
 
-/** A running deployment that a chain wakes. */
+/** The position of a running deployment with a chain trigger in the chain that it follows. */
 export interface ChainCursor extends Following {
-  /** When its owner or the operator last changed it. */
+  /** When the owner or the operator last changed the deployment. */
   changedMs: number
-  /** Null before the first look. */
+  /** How far the chain has been scanned. Null before the first poll. */
   place: WatchCursor | null
   problem: FollowProblem | null
 }
 
-/** Something that is to start a run. */
+/** A sighting that is queued to start a run. */
 export interface Sighted {
-  /** Of its run. */
+  /** The trigger key that its run will have. */
   key: string
+  /** Identifies the on-chain occurrence. It stays the same if a reorg moves the occurrence to another block. */
   name: string
   sighting: Sighting
-  /** Where it stands in its block. */
+  /** Its position within its block, which orders the queue. */
   position: readonly number[]
-  /** Later than this it is too old to run, Unix ms. */
+  /** After this time, in Unix ms, the sighting is too old and its run is skipped. */
   untilMs: number
 }
 
-/** What a look found. */
+/** The result of one poll of a chain for one deployment. */
 export interface CursorChange extends Following {
   sighted: readonly Sighted[]
-  /** Absent where blocks were only searched again. */
+  /** The cursor’s new state. Absent when blocks that were already scanned were only scanned again. */
   moved?: Pick<ChainCursor, 'place' | 'problem'>
-  /** A skipped run that tells of blocks that were left out. */
+  /** A skipped run which records that some blocks were not scanned. */
   gap?: NewRun | undefined
 }
 
-/** The first in a deployment’s queue. */
+/** The sighting at the front of a deployment’s queue. */
 export interface NextSighted extends Following, Omit<Sighted, 'position'> {
-  /** An engine still has something to do for an earlier run. */
+  /** An engine still has work to do on an earlier run of the deployment. */
   isDriven: boolean
-  /** An earlier run has not ended. */
+  /** An earlier run of the deployment has not ended. */
   isBusy: boolean
-  /** It was run when it stood in another block. */
+  /** The same occurrence already had a run that was agreed or cancelled, for example in another block before a reorg. */
   isRepeat: boolean
-  /** So many wait that no more should be looked for. */
+  /** The queue is full, so scanning should pause (backpressure). */
   isFull: boolean
 }
 
-/** How far deployments have followed their chains, and what waits for its run. */
+/** Stores the state of chain triggers: each deployment’s cursor in its chain, and its queue of sightings that wait for a run. */
 export interface FollowStore {
   followedChains(): Promise<ChainId[]>
   chainCursors(chain: ChainId): Promise<ChainCursor[]>
-  /** Queues what is new and moves cursors, together. Returns whose changes were kept. */
+  /** Queues new sightings and moves cursors in one transaction. Returns the deployments whose changes were applied. */
   keepSighted(changes: readonly CursorChange[]): Promise<Hex[]>
   nextSighted(chain: ChainId): Promise<NextSighted[]>
-  /** Takes one out of its queue and starts its run, together; it stays while the deployment is busy, or has changed. True when it is out. */
+  /**
+   * Dequeues a sighting and starts its `run`, if given, in one transaction. Returns false, and leaves the sighting queued, if the
+   * deployment is busy or has changed.
+   */
   runSighted(next: NextSighted, run: NewRun | null): Promise<boolean>
-  /** Forgets one that waits, so that it can be found again. */
+  /** Deletes a queued sighting, so that a later scan can find it again. */
   dropSighted(next: NextSighted): Promise<void>
-  /** Forgets those that were too old already at a time. */
+  /** Prunes dequeued sightings whose `untilMs` is before `atMs`. Until then they are kept to detect duplicates. */
   forgetSighted(atMs: number): Promise<void>
 }

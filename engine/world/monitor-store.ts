@@ -1,24 +1,25 @@
 import type { Hex } from 'viem'
 import type { RunEventType } from '../record/events'
 
-/** An installation in numbers. Times are Unix ms. */
+/** The installation’s metrics, as read from the database. Times are Unix ms. */
 export interface Tallies {
-  /** How often runs ended so; `code` is empty where they had none. */
+  /** The number of ended runs by status and error code. `code` is empty for runs without one. */
   ends: { status: string; code: string; count: number }[]
+  /** The number of runs that have not ended, by status. */
   underWay: { status: string; count: number }[]
-  /** Since when the run that has waited longest could have begun. */
+  /** The time at which the longest-waiting run became ready to start. */
   oldestWaitMs: number | null
-  /** Schedules that are due and have no run yet. */
+  /** Schedules that are due but have no run yet. */
   overdue: { count: number; oldestMs: number | null }
   deployments: { status: string; count: number }[]
-  /** Running deployments whose last runs failed. */
+  /** The number of running deployments whose latest runs all failed. */
   failing: number
-  /** Sums that never fall. */
+  /** Cumulative spending by chain. These counters never decrease. */
   spent: { chain: string; settlements: number; gas: number; wei: number }[]
   unfinished: { chain: string; status: string; count: number; oldestMs: number }[]
 }
 
-/** When something happened to a run, without anything that a source or an owner said. */
+/** The type and time of a run’s event, for tracing. It contains no data from sources or owners. */
 export interface RunMark {
   run: Hex
   type: RunEventType
@@ -29,12 +30,12 @@ export interface RunMark {
   hash: string | null
 }
 
-/** What monitoring reads. Each answers or throws within seconds, and waits behind no run. */
+/** Read-only queries for monitoring. Each one returns or throws within seconds, and never queues behind the queries of runs. */
 export interface MonitorStore {
-  /** Whether the database answers, with its tables. */
+  /** Whether the database responds and has its tables. */
   answers(): Promise<boolean>
-  /** Reads no run that has ended. A deployment is failing from `leastFailing` runs in a row on. */
-  tallies(nowMs: number, leastFailing: number): Promise<Tallies>
-  /** Those of each run in order. */
+  /** Reads the metrics without scanning ended runs. A deployment counts as failing after `minFailingRuns` consecutive failed runs. */
+  tallies(nowMs: number, minFailingRuns: number): Promise<Tallies>
+  /** Returns the marks of the given runs, in event order within each run. */
   marks(runs: readonly Hex[]): Promise<RunMark[]>
 }

@@ -1,11 +1,11 @@
 import type { PackedCensus } from './census-store'
 import type { NetworkWork, Slash } from './worker-record-store'
 
-/** What the simulated network has come to. Money in its PHA, which are worth nothing. */
+/** Totals of the simulated network. Amounts are in simulated PHA, which has no real value. */
 export interface NetworkFigures {
-  /** Blocks since it began. */
+  /** The number of blocks since the simulation began. */
   blocks: number
-  /** Machines that are registered and not given up. */
+  /** The number of machines that are benchmarking, ready or staked. */
   workers: number
   online: number
   totalV: number
@@ -14,52 +14,55 @@ export interface NetworkFigures {
   slashed: number
 }
 
-/** The network as last written down. */
+/** The most recently stored totals of the simulated network. */
 export interface NetworkRecord extends NetworkFigures {
-  /** How long a block takes here. */
+  /** The real time that one simulated block takes in this installation. */
   blockMs: number
-  /** When it had come to this. */
+  /** When the simulation reached these totals. */
   atMs: number
 }
 
-/** A whole state of the network, and who is online in it. */
+/** A checkpoint of the simulation: its full serialized state, and the packed roster of online workers. */
 export interface SavedNetwork {
   state: Uint8Array
   roster: Uint8Array
 }
 
-/** The simulated network, written down by whichever engine plays it. */
+/** Stores the simulated network. The engine that currently runs the simulation writes it. */
 export interface NetworkStore {
-  /** Null before it began. */
+  /** Returns the stored totals, or null if the simulation has not begun. */
   network(): Promise<NetworkRecord | null>
-  /** The newest whole state, and the block it is of; null while there is none. */
+  /** Returns the state of the newest checkpoint and its block, or null if there is none. */
   networkState(): Promise<{ block: number; state: Uint8Array } | null>
-  /** Who was online when the newest state was written down, packed; null while there is none. */
+  /** Returns the packed roster of the newest checkpoint, or null if there is none. */
   networkRoster(): Promise<Uint8Array | null>
-  /** Writes down how far it is; with a state, from which all after it follows, when there is a new one. */
+  /** Stores the simulation’s progress and, if given, a new checkpoint. Blocks after the checkpoint are replayed after a restart. */
   saveNetwork(record: NetworkRecord, saved?: SavedNetwork): Promise<void>
-  /** Its rules and the proposals to change them, as the JSON that a player gave, and when; null before it began. */
+  /** Returns the network’s rules and proposals as the JSON from `NetworkPlayer.govern`, with its time. Null if none is stored yet. */
   governance(): Promise<{ atMs: number; content: string } | null>
   saveGovernance(content: string, atMs: number): Promise<void>
 }
 
-/** How far the network is, and what offences cost on the way. */
+/** The result of advancing the simulation: the new totals, and the slashes that offences caused along the way. */
 export interface Played {
   figures: NetworkFigures
   slashes: Slash[]
 }
 
-/** Plays the network where nobody waits for it. */
+/** Runs the network simulation in the background, off the engine’s event loop. */
 export interface NetworkPlayer {
-  /** Begins it, or goes on from a state, and plays until a block, with what followed from runs meanwhile. */
+  /**
+   * Starts the simulation from its seed, or resumes it from a checkpoint’s `state`, and advances it to `block`. `works` are the results of
+   * runs since that checkpoint, which are replayed.
+   */
   open(from: { seed: string; size: number; state: Uint8Array | null; block: number; works: readonly NetworkWork[] }): Promise<Played>
-  /** Takes in what follows from runs, and goes on. */
+  /** Applies the results of runs in `works` and advances the simulation by `blocks`. */
   play(blocks: number, works: readonly NetworkWork[]): Promise<Played>
-  /** Everybody in it, for those who look. */
+  /** Takes a census of all workers and stake pools, for the network pages. */
   count(): Promise<PackedCensus>
-  /** Its rules and the proposals to change them, as JSON. */
+  /** Returns the network’s rules and the proposals to change them, as JSON. */
   govern(): Promise<string>
-  /** All that it needs to go on later. */
+  /** Returns a checkpoint from which `open` can resume. */
   save(): Promise<SavedNetwork>
   stop(): Promise<void>
 }

@@ -2,65 +2,68 @@ import type { Hex } from 'viem'
 import type { Exchange } from '../observe/observation'
 import type { OperatorStop } from '../record/statuses'
 
-/** One click that mends a trouble: settings of a brick that change, `null` for one that goes. */
+/** A one-click fix for an incident: new values for settings of the brick `node`. A `null` value removes the setting. */
 export interface NoticeFix {
   title: string
   node: string
   settings: Readonly<Record<string, unknown>>
 }
 
-/** Something that an owner is told of. */
+/** A problem with a deployment of which its owner is notified. */
 export interface Incident {
   deploymentId: Hex
-  /** Empty for the deployment itself; else the brick and the source meant. */
+  /** The brick and source concerned, or an empty string for the deployment as a whole. */
   subject: string
   code: string
   text: string
   remedy: string
-  /** What is said once it is over. */
+  /** The text of the notification that is sent when the incident is resolved. */
   overText: string
   mend: NoticeFix | null
   sinceMs: number
 }
 
 /**
- * A trouble, and what its owner knows of it. `new`: nothing yet. `told`: that it began. `over`: that it began, but not that it is over. `rest`: all;
- * it is kept for a while, so that what comes and goes is not told each time.
+ * An incident and the state of its notifications.
+ * - `new`: the owner has not been notified yet.
+ * - `told`: the owner was notified that it began.
+ * - `over`: it is resolved, and the owner has not been notified of that yet.
+ * - `rest`: nothing is left to send. The record is kept for a while, so that a flapping incident does not notify every time.
  */
 export interface NoticeRecord extends Incident {
   state: 'new' | 'told' | 'over' | 'rest'
-  /** When a message about it was last taken. */
+  /** When a notification about the incident was last delivered. */
   toldMs: number | null
-  /** Attempts in a row that failed. */
+  /** The number of consecutive failed delivery attempts. */
   tries: number
-  /** When the next message or attempt may follow. */
+  /** The earliest time for the next notification or retry. */
   nextMs: number
-  /** Why the last message could not be sent. */
+  /** The error of the last failed delivery attempt. */
   problem: string | null
 }
 
-/** A deployment that runs, with what its troubles follow from. */
+/** A running deployment, with the facts from which its incidents are detected. */
 export interface Watched {
   id: Hex
   owner: Hex
   name: string
   bundleId: string
-  /** When it was last deployed, resumed or changed. */
+  /** When the deployment was last deployed, resumed or changed. */
   sinceMs: number
-  /** When the newest run ended that wrote something; null for none. */
+  /** The end time of the newest run that wrote to a chain, or null if there is none. */
   writtenMs: number | null
-  /** The newest run that ended. */
+  /** The newest run that has ended. */
   lastRun: { id: Hex; reason: string } | null
   failing: { runs: number; code: string; reason: string; remedy: string; sinceMs: number } | null
 }
 
-/** A deployment that does not run, whose owner may not know why. */
+/** A paused or closed deployment whose owner may need to be notified of the operator’s stop. */
 export interface Stopped extends Pick<Watched, 'id' | 'owner' | 'name'> {
-  /** Null when the operator has let it go on, and its owner’s own pause is left. */
+  /** The operator’s stop. Null if the operator has lifted it and only the owner’s own pause remains. */
   stop: OperatorStop | null
 }
 
-/** The newest run with one code that tells of something on a chain which a running version did not act on. */
+/** A skipped run which shows that a running version did not act on something on its chain. Only the newest run per code is reported. */
 export interface PassedOver {
   deployment: Hex
   code: string
@@ -69,14 +72,17 @@ export interface PassedOver {
   atMs: number
 }
 
-/** What owners are told of their deployments. */
+/** Stores notices to owners, and reads the facts from which incidents are detected. */
 export interface NoticeStore {
   watched(): Promise<Watched[]>
-  /** Among the runs since a time, and each deployment’s last one. */
+  /** Searches the runs since `sinceMs`, and each deployment’s last run, for chain occurrences that were not acted on. */
   passedOver(sinceMs: number): Promise<PassedOver[]>
-  /** What the operator has paused, or closed since a time. */
+  /** Returns the deployments that the operator has paused, or has closed since `closedSinceMs`. */
   stopped(closedSinceMs: number): Promise<Stopped[]>
-  /** What members were answered in the newest run that ended, and in the newest that did so `apartMs` before it. */
+  /**
+   * Returns each member’s recorded HTTP exchanges from two runs: the newest that ended, and the newest that ended at least `apartMs` before
+   * that one.
+   */
   answersOf(deployment: Hex, apartMs: number): Promise<{ endedMs: number; answers: Exchange[][] }[]>
   notices(deployment?: Hex): Promise<NoticeRecord[]>
   saveNotice(notice: NoticeRecord): Promise<void>

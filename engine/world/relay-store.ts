@@ -5,7 +5,7 @@ import type { NonceStatus } from '../record/statuses'
 import type { SignedTransaction } from './chain'
 import type { RunChange, SettlementStatus } from './run-store'
 
-/** What a nonce is spent on. */
+/** The kind of transaction that a relayer’s nonce is used for. */
 export type Purpose = 'settlement' | 'signer_set' | 'feed' | 'epoch' | 'withdrawal'
 
 /** A relayer account on one chain. */
@@ -16,7 +16,7 @@ export interface AccountRecord {
   genesis: Hex
 }
 
-/** A nonce and what it was spent on. */
+/** A reserved nonce and the call that it is used for. `purpose` and `ref` together are its idempotency key on a chain. */
 export interface NonceRecord {
   chain: string
   address: Hex
@@ -31,14 +31,14 @@ export interface NonceRecord {
   blockHash: Hex | null
 }
 
-/** A stored transaction. */
+/** A stored transaction. A nonce has several if its fee was raised. */
 export interface TxRecord extends SignedTransaction {
   chain: string
   address: Hex
   signedAtBlock: bigint
 }
 
-/** A report on its way to one target. */
+/** The delivery of one report to one target, and its current status. */
 export interface SettlementRecord {
   run: Hex
   slot: number
@@ -60,7 +60,7 @@ export interface SettlementRecord {
   validUntilMs: number
 }
 
-/** A call about to get a nonce. `settlement` and `event` go in the same transaction as the signed bytes. */
+/** A request to reserve a nonce for a call. `settlement` and `events` are stored in the same database transaction as the signed bytes. */
 export interface Reservation {
   chain: string
   address: Hex
@@ -70,51 +70,54 @@ export interface Reservation {
   data: Hex
   atMs: number
   signedAtBlock: bigint
-  /** Signs for the nonce that is next; again, should another process take that one first. */
+  /** Signs the call with the given nonce. It is called again if another process reserves that nonce first. */
   sign(nonce: number): Promise<SignedTransaction>
   settlement?: Pick<SettlementRecord, 'run' | 'slot' | 'anchor' | 'receiver' | 'payload' | 'report' | 'validUntilMs'>
   events?(tx: SignedTransaction): NewRunEvent[]
-  /** What else becomes of the run together with it; by default it stays as it is, settling. */
+  /** A change to the run that is applied in the same database transaction. By default the run stays in `settling`. */
   change?: Omit<RunChange, 'run' | 'atMs'>
 }
 
-/** What became of a nonce. `feeWei`: what it cost, unless its settlement says that. */
+/** An update to a nonce’s status. `feeWei` is the transaction’s cost, for nonces that have no settlement to record it. */
 export type NonceMark = Pick<NonceRecord, 'chain' | 'address' | 'nonce' | 'status' | 'txHash' | 'blockNumber' | 'blockHash'> & {
   feeWei?: bigint | null
 }
 
-/** Nonces, transactions and settlements. */
+/** Stores the relayer’s accounts, nonces, transactions and settlements. */
 export interface RelayStore {
   account(chain: string, address: Hex): Promise<AccountRecord | null>
-  /** `isFormer`: another account pays on its chain now. */
+  /** Returns all relayer accounts. `isFormer` is true if another account has since become the chain’s relayer. */
   accounts(): Promise<(AccountRecord & { isFormer: boolean })[]>
-  /** Makes this the account that pays on a chain, and all others there former ones. */
+  /** Makes this account the chain’s relayer, and marks all other accounts on that chain as former relayers. */
   appointRelayer(chain: string, address: Hex): Promise<void>
-  /** Creates the row, or raises its nonce to `nextNonce` when it is of the same chain. */
+  /** Creates the account’s row if it is missing. An existing row with the same genesis hash has its nonce raised to `nextNonce`. */
   openAccount(account: AccountRecord): Promise<AccountRecord>
-  /** True while no nonce was taken on a chain and no signer set registered. */
+  /** Whether no nonce has been reserved and no signer set has been registered on a chain. */
   isUntouched(chain: string): Promise<boolean>
-  /** Gives an account another first block than the `mistaken` one; false when another process did. */
+  /** Replaces an account’s `mistaken` genesis hash with `account.genesis`. Returns false if another process already did. */
   correctGenesis(account: AccountRecord, mistaken: Hex): Promise<boolean>
   /**
-   * Takes back what waits behind a nonce that was never given out, for a chain that counts up to `mined`: it would wait for ever. Settlements
-   * among it are sent anew. Returns how many nonces were taken back.
+   * Repairs a nonce gap. `mined` is the account’s transaction count on the chain. Transactions after a nonce that was never reserved can
+   * never be mined, so they are deleted and their settlements are sent again. Returns the number of nonces released.
    */
   closeGap(account: Pick<AccountRecord, 'chain' | 'address'>, mined: number): Promise<number>
-  /** Signs for the next nonce and stores both together; null when purpose and ref have a nonce already, or the slot a settlement that did not revert. */
+  /**
+   * Reserves the next nonce, signs the call with it and stores both atomically. Returns null if this `purpose` and `ref` already have a
+   * nonce, or if the slot already has a settlement that did not revert.
+   */
   reserve(reservation: Reservation): Promise<TxRecord | null>
   nonceFor(chain: string, purpose: Purpose, ref: string): Promise<NonceRecord | null>
-  /** Nonces not known to be mined, in order. */
+  /** Returns the nonces that are not known to be mined, in ascending order. */
   openNonces(chain: string, address: Hex): Promise<NonceRecord[]>
-  /** Mined nonces, newest first. */
+  /** Returns mined nonces, newest first. */
   minedNonces(chain: string, address: Hex, limit: number, belowNonce?: number): Promise<NonceRecord[]>
   markNonce(at: NonceMark): Promise<void>
   transactions(chain: string, address: Hex, nonces: readonly number[]): Promise<TxRecord[]>
   addTransaction(tx: TxRecord, atMs: number): Promise<void>
   settlements(run: Hex): Promise<SettlementRecord[]>
   settlementByNonce(chain: string, account: Hex, nonce: number): Promise<SettlementRecord | null>
-  /** Gives up the report that a nonce carries: it is good until now only. */
+  /** Abandons the unmined settlement that uses a nonce, by setting its expiry to `atMs`. */
   expireSettlement(chain: string, account: Hex, nonce: number, atMs: number): Promise<void>
-  /** Settlements that wait for the chain. */
+  /** Returns the settlements that are still waiting to be mined or to become final. */
   openSettlements(chain: string): Promise<SettlementRecord[]>
 }

@@ -1,48 +1,50 @@
 import type { Hex } from 'viem'
 
-/** How long runs stay whole: a run keeps its details while it is within each limit. `null` sets none, and two of them keep everything. */
+/** The retention policy. A run’s details are pruned once it exceeds either limit. `null` disables a limit, so two nulls keep everything. */
 export interface RetentionRule {
-  /** Days since the run ended. */
+  /** The number of days after its end for which a run keeps its details. */
   days: number | null
-  /** The newest runs of each deployment. */
+  /** The number of newest runs of each deployment that keep their details. */
   runs: number | null
 }
 
-/** What the database takes. Sizes are in bytes and, like counts, estimated where reading them through would take long. */
+/** The database’s disk usage. Sizes are in bytes. Sizes and counts are estimates where exact figures would need a full scan. */
 export interface StorageFigures {
   databaseBytes: number
-  /** Of what clearing removes: observations, events and signatures, with the room that cleared ones left for new ones. */
+  /** The size of the prunable details (observations, events and signatures), including space that pruning has freed for reuse. */
   detailBytes: number
-  /** Rows of the same. */
+  /** The number of rows of those details. */
   detailRows: number
   runs: number
-  /** What 30 days add at the pace of the last day. */
+  /** The projected growth over 30 days, at the rate of the last day. */
   monthBytes: number
-  /** What a rule would clear now. */
+  /** How much the given rule would prune now. */
   clears: { runs: number; bytes: number }
 }
 
-/** How long runs stay whole, and what becomes of them then. */
+/** Stores the retention policy, and prunes the details of old runs. */
 export interface RetentionStore {
-  /** The operator’s rule. */
+  /** Returns the rule that the operator has set. */
   retention(): Promise<RetentionRule>
   saveRetention(rule: RetentionRule): Promise<void>
   /**
-   * Clears up to `limit` runs that a rule lets go, in one transaction: result, reason and settlements stay. Returns how many; 0 too while
-   * another process does so.
+   * Prunes the details of up to `limit` runs that are past the rule’s limits, in one transaction. A run’s result, reason and settlements
+   * are kept. Returns the number of runs pruned, which is also 0 while another process is pruning.
    */
   clearRuns(rule: RetentionRule, nowMs: number, limit: number): Promise<number>
   /**
-   * Forgets up to `limit` of the observations that workers keep to say the same when asked again, of runs that ended, from before a time. That
-   * they spoke stays, with the hash of what they said, so that they still say nothing else. Returns how many.
+   * Prunes up to `limit` observations from the workers’ journal that are older than `beforeMs` and whose runs have ended. Workers store
+   * these to return the same observation on a retry. The row and its hash are kept, so a worker still cannot return a different one.
+   * Returns the number pruned.
    */
   forgetFirstWords(beforeMs: number, limit: number): Promise<number>
   /**
-   * Forgets up to `limit` of the signatures that workers keep to hand out the same when asked again, from before a time. The set that each is
-   * bound to stays, so that it still signs for no other, and so do the signatures that runs and states are proven by. Returns how many.
+   * Prunes up to `limit` signatures from the workers’ journal that are older than `beforeMs`. Workers store these to return the same
+   * signatures on a retry. Each worker’s binding to its observation set is kept, so it still signs for no other set, and so are the runs’
+   * own attestations, which prove runs and states. Returns the number pruned.
    */
   forgetSignatures(beforeMs: number, limit: number): Promise<number>
-  /** Keeps a run whole for good, or no longer. `cleared`: too late. */
+  /** Pins a run so that it is never pruned, or unpins it. Returns `cleared` if its details have already been pruned. */
   pinRun(run: Hex, pinned: boolean): Promise<'done' | 'cleared' | 'unknown'>
   storageFigures(rule: RetentionRule, nowMs: number): Promise<StorageFigures>
 }

@@ -11,36 +11,36 @@ import type { EffectStatus, RunStatus, SettlementStatus } from '../record/status
 
 export type { EffectStatus, RunStatus, SettlementStatus } from '../record/statuses'
 
-/** An epoch: the block that fixes its randomness, and who may be drawn in it. */
+/** An epoch’s seal: the block that determines its randomness, and the roster from which its committees are drawn. */
 export interface EpochSeal {
   n: number
   randomness: Hex
   blockNumber: bigint
   blockHash: Hex
-  /** Packed; null for an epoch that began before rosters were sealed. */
+  /** The packed roster. Null for epochs of early releases, which sealed no roster. */
   roster: Uint8Array | null
-  /** Who signed roster and randomness; none in such an epoch. */
+  /** The signatures over the roster and the randomness. Empty when `roster` is null. */
   gatekeepers: { address: Hex; signature: Hex }[]
 }
 
-/** What is fixed for a run before its first observation. */
+/** The parameters that are fixed for a run before its first observation. */
 export interface Prepared {
   committee: Committee
   randomness: Hex
-  /** Decimal string. */
+  /** The number of the epoch’s block, as a decimal string. */
   epochBlock: string
-  /** Settle step → its targets, each with the version of the committee’s signer set there. */
+  /** The targets of each settle step, each with the version of the committee’s signer set on its anchor. */
   targets: Record<string, ResolvedTarget[]>
-  /** Version of the state snapshot; 0 is empty. */
+  /** The version of the state snapshot that the run starts from. Version 0 is the empty state. */
   stateVersion: number
-  /** Said beside the reason in which the run ends, such as due times missed before it. */
+  /** A remark that is added to the run’s final reason, for example about scheduled times that were missed before it. */
   note: string
 }
 
-/** A run as stored. Times are Unix ms. */
+/** A run’s row. Times are Unix ms. */
 export interface RunRecord {
   id: Hex
-  /** Counts the deployment’s runs from 1. */
+  /** The run’s sequence number within its deployment, starting at 1. */
   number: number
   deploymentId: Hex
   version: number
@@ -50,19 +50,19 @@ export interface RunRecord {
   epoch: number
   status: RunStatus
   reason: string
-  /** The owner’s signed act of a manual run. */
+  /** The owner’s signed act, if the run was started manually. */
   act: SignedAct | null
   prepared: Prepared | null
   deadlineMs: number | null
-  /** From when on an engine had something to do for it, when it was read. */
+  /** The time from which an engine should claim the run, as of this read. Null if there is nothing to do for it. */
   wakeMs: number | null
   createdMs: number
   endedMs: number | null
-  /** When its details were cleared: what prepared it, its events but the last ones, observations and signatures are gone. */
+  /** When the run was pruned. Pruning removes `prepared`, the observations, the signatures and all but the final events. */
   clearedMs: number | null
 }
 
-/** A run about to start. */
+/** The data of a run that is to be created. */
 export interface NewRun {
   run: Hex
   deployment: Hex
@@ -76,21 +76,21 @@ export interface NewRun {
   act?: SignedAct
   atMs: number
   endedMs?: number
-  /** Refuse while another run of the deployment has not ended. */
+  /** If true, the run is not created while another run of the deployment has not ended. */
   exclusive: boolean
   events: NewRunEvent[]
-  /** Not to be driven before this time; `atMs` when absent. */
+  /** The earliest time at which an engine may claim the run. Defaults to `atMs`. */
   wakeMs?: number
 }
 
-/** An observation with what came with it. */
+/** An observation together with its hash, its recorded HTTP exchanges and its step trace. */
 export interface ObservationRecord extends Observation {
   hash: Hex
   exchanges: Exchange[]
   trace: Record<string, StepTrace>
 }
 
-/** New facts about one settlement; applied only in the states named. */
+/** An update to one settlement. It applies only if the settlement’s status is one of `from`. */
 export interface SettlementChange {
   slot: number
   from: readonly SettlementStatus[]
@@ -101,11 +101,11 @@ export interface SettlementChange {
   gasUsed?: string
   gasPriceWei?: string
   delivered?: boolean | null
-  /** What became of its nonce with it. */
+  /** The new status of the settlement’s nonce, which is updated in the same transaction. */
   nonceStatus?: 'mined' | 'reverted'
 }
 
-/** One change of a run: rows and events, all or nothing, and only from the states named. */
+/** One atomic change to a run, with its rows and events. It applies only if the run’s status is one of `from`. */
 export interface RunChange {
   run: Hex
   from: readonly RunStatus[]
@@ -116,27 +116,33 @@ export interface RunChange {
   endedMs?: number | null
   atMs: number
   events?: NewRunEvent[]
-  /** From when on an engine has something to do for the run; null when nothing. A run that ends, its effects too, has nothing left. */
+  /**
+   * The time from which an engine should claim the run again, or null for never. If absent, it is reset to null once the run has ended and
+   * has no pending effects.
+   */
   wakeMs?: number | null
-  /** The `wakeMs` that the run was claimed with: where it has changed since, the earlier of the two stands. */
+  /**
+   * The `wakeMs` that the run had when it was claimed. If another process has changed it since, the earlier of the stored value and the new
+   * `wakeMs` is kept, so that no wake-up is lost.
+   */
   seenWakeMs?: number | null
   observations?: (ObservationRecord & { worker: Hex })[]
   agreement?: Agreement
   attestations?: Attestation[]
   states?: { step: string; version: number; value: Value }[]
   settlement?: SettlementChange
-  /** Refused, with all else of the change, when every effect named is done or given up already. */
+  /** Updates to the run’s effects. If none of these effects is still pending, the whole change is rejected. */
   effects?: EffectChange[]
 }
 
-/** New facts about one effect. */
+/** An update to one effect. */
 export interface EffectChange {
   step: string
   status: EffectStatus
-  /** Attempts that failed. */
+  /** The number of failed attempts. */
   tries?: number
   worker?: Hex
-  /** What came of it, in words. */
+  /** The effect’s result, as a text for users. */
   detail?: string
 }
 
@@ -150,28 +156,28 @@ export interface EffectRecord {
   updatedMs: number
 }
 
-/** A state snapshot with the run that made it; version 0 is empty. */
+/** A snapshot of a deployment’s state, with the run that produced it. Version 0 is the empty state. */
 export interface StateSnapshot {
   version: number
   values: Record<string, Value>
   run: Hex | null
 }
 
-/** Runs and what belongs to them. */
+/** Stores runs and their events, observations, agreements, attestations, effects and state snapshots. */
 export interface RunStore {
-  /** False, and nothing changed, when the run is in another state or the row is there already. */
+  /** Applies a change to a run. Returns false, without applying it, if the run’s status is not in `from` or the change was already made. */
   advance(change: RunChange): Promise<boolean>
   run(id: Hex): Promise<RunRecord | null>
   runs(filter: { deployment?: Hex; before?: number; limit: number }): Promise<RunRecord[]>
   events(run: Hex, afterSeq: number): Promise<RunEvent[]>
-  /** Signed observations, without what came with them. */
+  /** Returns a run’s signed observations, without their exchanges and traces. */
   observations(run: Hex): Promise<Observation[]>
   observationRecords(run: Hex): Promise<ObservationRecord[]>
   agreement(run: Hex): Promise<Agreement | null>
   attestations(run: Hex): Promise<Attestation[]>
   effects(run: Hex): Promise<EffectRecord[]>
-  /** The newest snapshot, or the one of a version. */
+  /** Returns the snapshot of the given version, or the newest one. */
   state(deployment: Hex, version?: number): Promise<StateSnapshot>
-  /** Has engines look at every run that is settling. */
+  /** Makes every run in `settling` claimable, so that engines check it again. */
   wakeSettling(atMs: number): Promise<void>
 }

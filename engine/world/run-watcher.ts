@@ -9,7 +9,7 @@ export interface EndedRun {
   atMs: number
 }
 
-/** Hears what becomes of runs. It neither waits nor throws. */
+/** An observer of runs’ phase durations and ends, for metrics and tracing. Its methods must neither block nor throw. */
 export interface RunWatcher {
   took(phase: 'wait' | 'observe' | 'attest', ms: number): void
   ended(run: EndedRun): void

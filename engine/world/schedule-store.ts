@@ -2,63 +2,67 @@ import type { Hex } from 'viem'
 import type { Value } from '../../bricks/kit'
 import type { NewRun } from './run-store'
 
-/** Where the schedule of a deployment stands. */
+/** A deployment’s schedule cursor, with the facts that the scheduler needs to decide whether to start a run. */
 export interface DueCursor {
   deployment: Hex
-  /** The newest version, and its bundle. */
+  /** The deployment’s newest version. `bundleId` is that version’s bundle. */
   version: number
   bundleId: string
   stakePha: number
-  /** Its place in the fair queue: the smallest comes first. */
+  /** The deployment’s start tag in the fair queue (start-time fair queueing). The smallest tag is served first. */
   startTag: number
-  /** A run of it has not ended. */
+  /** Whether a run of the deployment has not ended. */
   isBusy: boolean
-  /** When it was last looked at, Unix ms. */
+  /** When the cursor was last updated, in Unix ms. */
   lastMs: number
-  /** The due time that nobody has handled yet, Unix ms. */
+  /** The next scheduled time that has not been handled yet, in Unix ms. */
   nextMs: number
-  /** Since when it is due and waits for room; null when it does not. */
+  /** Since when the due run has been waiting for capacity, or null if it is not waiting. */
   waitsMs: number | null
-  /** What a trigger that only wakes remembered at its last check; null at first, and after a new version. */
+  /** The state that a polling trigger saved at its last check. Null before the first check and after a new version. */
   wakeState: Value
 }
 
-/** What became of a due time. */
+/** The scheduler’s decision about one due time: where the cursor moves, and which run starts. */
 export interface CursorMove {
   deployment: Hex
-  /** What was seen; a cursor that has changed since then stays where it is. */
+  /** For optimistic concurrency: the move applies only if the deployment still has this version and the cursor is still at `seenMs`. */
   version: number
   seenMs: number
-  /** When it is due next; null never. */
+  /** The next scheduled time, or null for none. */
   nextMs: number | null
-  /** Since when it waits for room; absent when it does not any more. */
+  /** Since when the run has been waiting for capacity. Absent if it is no longer waiting. */
   waitsMs?: number | null
-  /** The first that may start does; while none may, the cursor stays. */
+  /** Candidate runs. The first one that another run does not block is created. If all are blocked, the cursor does not move. */
   runs: NewRun[]
 }
 
-/** What a wake-up’s check at `dueMs` found. */
+/** The result of a polling trigger’s check at `dueMs`. */
 export interface WakeChange {
   deployment: Hex
   version: number
   dueMs: number
   state: Value
-  /** The run that it starts. */
+  /** The run to start, or null if the trigger did not fire. */
   run: NewRun | null
 }
 
-/** When deployments are due. */
+/** Stores the schedule cursors, which record when each deployment is next due. */
 export interface ScheduleStore {
-  /** What is due now, the longest waiting first, when the next is due after now, and how many runs are under way. */
+  /** Returns the cursors that are due (earliest first), the next due time after `nowMs`, and the number of scheduled runs in progress. */
   due(nowMs: number, limit: number): Promise<{ cursors: DueCursor[]; nextMs: number | null; underWay: number }>
-  /** Cursors that were moved after a time, which is possible only by a clock that was ahead of it. */
+  /** Returns the cursors that were last moved after `atMs`. With a future `atMs`, this finds cursors written by a clock that was ahead. */
   movedAfter(atMs: number, limit: number): Promise<DueCursor[]>
   bundleText(id: string): Promise<string>
-  /** Moves cursors and starts their runs in one transaction; returns whose moved. What another process is changing is left to it. */
+  /**
+   * Moves cursors and creates their runs in one transaction. Returns the deployments whose cursors moved. A cursor that another process has
+   * locked is skipped.
+   */
   moveCursors(moves: readonly CursorMove[], atMs: number): Promise<Hex[]>
   /**
-   * Keeps what a check remembers and starts its run, together. `stale`: the deployment does not run that version any more, or a later check
-   * was kept. `busy`: an exclusive run met another, and nothing is kept.
+   * Saves a polling trigger’s state and creates its run in one transaction. Every outcome other than `kept` changes nothing.
+   * - `stale`: the deployment is no longer running that version, or this or a later check was already saved.
+   * - `busy`: the run is exclusive, and another has not ended.
    */
   keepWake(change: WakeChange): Promise<'kept' | 'stale' | 'busy'>
 }

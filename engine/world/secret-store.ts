@@ -5,18 +5,18 @@ import type { SealedSecret } from './vault'
 export interface SecretRecord extends SealedSecret {
   createdMs: number
   updatedMs: number
-  /** When a run last began that may send it; null never. */
+  /** The start time of the last run that was allowed to send the secret, or null if there was none. */
   lastUsedMs: number | null
 }
 
-/** Owners’ secrets, sealed. */
+/** Stores owners’ secrets. The store only ever sees them encrypted. */
 export interface SecretStore {
-  /** An owner’s secrets by name; only those named, when names are given. */
+  /** Returns an owner’s secrets sorted by name. If `names` is given, returns only those. */
   secrets(owner: Hex, names?: readonly string[]): Promise<SecretRecord[]>
   putSecret(secret: SealedSecret, atMs: number): Promise<SecretRecord>
-  /** False when there was none. */
+  /** Deletes a secret. Returns false if it did not exist. */
   deleteSecret(owner: Hex, name: string): Promise<boolean>
   markSecretsUsed(owner: Hex, names: readonly string[], atMs: number): Promise<void>
-  /** Replaces every row for which `reseal` gives another, all in one transaction; how many. */
+  /** Re-encrypts secrets in one transaction. A secret for which `reseal` returns null is left as it is. Returns the number replaced. */
   resealSecrets(reseal: (secret: SealedSecret) => SealedSecret | null): Promise<number>
 }

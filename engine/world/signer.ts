@@ -1,10 +1,10 @@
 import type { Hex } from 'viem'
 
-/** A secp256k1 key that signs 32-byte digests: 65 bytes r‖s‖v, low s, v 27 or 28. */
+/** Signs 32-byte digests with a secp256k1 key. A signature is 65 bytes, r‖s‖v, with a low s and a v of 27 or 28. */
 export interface Signer {
   readonly address: Hex
   sign(digest: Hex): Hex
 }
 
-/** Who signed a digest, in lower case; null when the signature is malformed. */
+/** Recovers the lower-case address that signed a digest. Returns null if the signature is malformed. */
 export type RecoverSigner = (digest: Hex, signature: Hex) => Hex | null

@@ -16,33 +16,33 @@ import type { UsageStore } from './usage-store'
 import type { WorkerFaultsStore } from './worker-faults-store'
 import type { WorkerRecordStore } from './worker-record-store'
 
-/** What an installation is, as everybody may know. */
+/** The public identity of an installation. */
 export interface InstanceRecord {
   id: string
   rosterSeed: Hex
   rosterSize: number
 }
 
-/** What keeps a database from working; `answers` when it only takes no writes. */
+/** A failed database health check. `answers` is true if the database responds but rejects writes. */
 export interface DatabaseProblem {
   answers: boolean
   problem: string
   remedy: string
 }
 
-/** The runs that one engine holds. They are free again at once when its process dies. */
+/** One engine’s claims on runs. A run is claimed by one engine at a time, and its claim is released immediately if that process dies. */
 export interface Claims {
   /**
-   * Takes up to `most` runs that something is to be done for and that no other engine holds. Where more wait, each deployment’s share of worker
-   * time follows its stake.
+   * Claims up to `limit` runs that have work to do and that no other engine has claimed. When more runs are waiting than that, weighted
+   * fair queueing gives each deployment a share of worker time in proportion to its stake.
    */
-  take(most: number, nowMs: number): Promise<RunRecord[]>
-  /** Lets go of a run, at the next `take`; `spent` is what its deployment had of the workers. */
+  take(limit: number, nowMs: number): Promise<RunRecord[]>
+  /** Releases a run’s claim at the next `take`. `spent` is the worker time that the run used, which the fair queue accounts for. */
   leave(run: Hex, spent?: { deployment: Hex; workerMs: number }): void
   close(): Promise<void>
 }
 
-/** Everything durable. Each method is one transaction. */
+/** All of the engine’s persistent state. Each method is one transaction. */
 export interface Store
   extends RunStore,
     DeploymentStore,
@@ -60,23 +60,26 @@ export interface Store
     WorkerFaultsStore,
     ChainStore,
     BudgetStore {
-  /** What this database belongs to; null before the first start. */
+  /** Returns the installation that this database belongs to, or null before the first start. */
   instance(): Promise<InstanceRecord | null>
-  /** Writes it down once; returns what stands. */
+  /** Stores the installation’s identity unless one is already stored, and returns the identity in effect. */
   saveInstance(instance: InstanceRecord, atMs: number): Promise<InstanceRecord>
-  /** How many engine processes are alive. */
+  /** Returns the number of engine processes that are connected to the database. */
   engines(): Promise<number>
-  /** What is wrong with the database, within seconds also when it hangs; undefined when it takes writes. */
+  /** Checks the database’s health, within seconds even if the database hangs. Returns undefined if it accepts writes. */
   trouble(): Promise<DatabaseProblem | undefined>
-  /** Takes a lock that lasts until released or the process ends; null while another holds it. */
+  /**
+   * Tries to take the leader lock `name`, and returns null if another process holds it. The lock is held until it is released or the
+   * process ends. `lost` resolves when it is no longer held.
+   */
   tryLead(name: string): Promise<{ release(): Promise<void>; lost: Promise<void> } | null>
-  /** Calls back with an id at each notification on a channel, until stopped. */
+  /** Calls `onId` with the payload of each notification on a channel. Returns a function that stops listening. */
   listen(
     channel: 'phat_events' | 'phat_chains' | 'phat_deployments' | 'phat_runs' | 'phat_chain_settings' | 'phat_pushes',
     onId: (id: string) => void,
   ): Promise<() => Promise<void>>
   notify(channel: 'phat_chains' | 'phat_deployments' | 'phat_runs' | 'phat_pushes', id: string): Promise<void>
-  /** Takes part as an engine, until closed or the process ends. */
+  /** Registers this process as an engine so that it can claim runs, until the `Claims` are closed or the process ends. */
   join(): Promise<Claims>
   close(): Promise<void>
 }

@@ -1,7 +1,7 @@
-/** What deployments use, and why their runs did not settle. */
+/** Maintains usage statistics: the resources that each deployment uses, and the reasons why its runs did not settle. */
 export interface UsageStore {
-  /** Counts some runs that have ended, each once whoever asks; false while more wait. */
+  /** Adds a batch of ended runs to the statistics, each exactly once across all processes. Returns false if more runs remain. */
   countUsage(): Promise<boolean>
-  /** Forgets the days that were over before a time. */
+  /** Prunes the statistics of days that ended before `beforeMs`. */
   forgetUsage(beforeMs: number): Promise<void>
 }

@@ -1,53 +1,56 @@
 import type { Hex } from 'viem'
 import type { Signer } from './signer'
 
-/** The time from a backup to the first start of its copy, Unix ms: the database knows nothing of it. */
+/**
+ * The period from a backup to the first start of its restored copy, in Unix ms. The original installation may have kept running during this
+ * period, and the restored database has no record of what it did.
+ */
 export interface Gap {
   fromMs: number
   toMs: number
-  /** By deployment, the nonce of the owner’s newest terms at the backup. */
+  /** For each deployment, the nonce of the owner’s act that set the newest terms at the time of the backup. */
   terms: Record<string, number>
 }
 
-/** The installation’s secrets. Worker code alone asks for workers’ keys. */
+/** The installation’s keys. Only worker code may call `worker`. */
 export interface Vault {
-  /** Names this installation in every owner’s act. */
+  /** The installation’s id, which is part of every act that an owner signs. */
   readonly instance: string
-  /** Seed of the simulated roster; public. */
+  /** The seed of the simulated roster. It is public. */
   readonly rosterSeed: Hex
   readonly rosterSize: number
-  /** One for each restore, oldest first. */
+  /** One gap for each restore from a backup, oldest first. */
   readonly gaps?: readonly Gap[] | undefined
-  /** Vouch for a deployment’s first signer set; a majority signs. */
+  /** Returns the keys that attest a deployment’s first signer set. A majority of them must sign. */
   registrars(): Signer[]
-  /** Pays gas. */
+  /** Returns the private key of the account that pays for gas. */
   relayerKey(): Hex
-  /** The key of one worker of the roster. */
+  /** Returns the key of the worker at `index` in the roster. */
   worker(index: number): Signer
   readonly secrets: SecretVault
 }
 
-/** Whose a secret is, what it is called, and where it may be sent. */
+/** A secret’s owner, its name, and the hosts that it may be sent to. */
 export interface SecretPlace {
   owner: Hex
   name: string
   hosts: readonly string[]
 }
 
-/** A secret as the database holds it and as tasks carry it. */
+/** An encrypted secret, as it is stored in the database and passed to workers. */
 export interface SealedSecret extends SecretPlace {
   keyId: string
-  /** Base64. */
+  /** The ciphertext, in Base64. */
   sealed: string
 }
 
-/** The part of the vault that seals and opens secrets. */
+/** The part of the vault that encrypts (`seal`) and decrypts (`open`) owners’ secrets. */
 export interface SecretVault {
   seal(value: string, place: SecretPlace): SealedSecret
-  /** @throws {Fault} `secret_sealed` when its key is not here or it was altered. */
+  /** Decrypts a secret. @throws {Fault} `secret_sealed` when its key is missing or the secret was tampered with. */
   open(secret: SealedSecret): string
-  /** False for what an older key sealed. */
+  /** Whether a secret is encrypted with the current key rather than an older one. */
   isCurrent(secret: Pick<SealedSecret, 'keyId'>): boolean
-  /** Codes that prove a text to be this installation’s: by the key in use first, then by older ones. */
+  /** Computes HMACs that prove that this installation issued `text`: one with the current key, then one with each older key. */
   authenticate(text: string): string[]
 }

@@ -1,11 +1,11 @@
-/** Which workers misbehave, as a text that only this installation can have written. */
+/** The fault-injection setting for workers, authenticated so that only this installation can have written it. */
 export interface SealedWorkerFaults {
   text: string
-  /** Proves who wrote it. */
+  /** The HMAC of `text`, from `SecretVault.authenticate`. */
   code: string
 }
 
-/** Faults of simulated workers, as the operator sets them. */
+/** Stores the faults that the operator injects into simulated workers. */
 export interface WorkerFaultsStore {
   workerFaults(): Promise<SealedWorkerFaults | null>
   saveWorkerFaults(faults: SealedWorkerFaults): Promise<void>

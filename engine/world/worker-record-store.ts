@@ -1,58 +1,61 @@
 import type { Hex } from 'viem'
 import type { Agreement } from '../agree/agreement'
 
-/** A run that has ended and whose members nobody has judged yet. */
+/** An ended run whose members have not yet been judged as late or wrong. */
 export interface RunToJudge {
   id: Hex
   epoch: number
   members: { index: number; address: Hex }[]
-  /** Null when its details were cleared, and for a refused run. */
+  /** Null if the run was refused, or if its details have been pruned. */
   agreement: Agreement | null
-  /** For a run that was refused: who had answered, and whether some of them were further apart than they may be. */
+  /** Set for a refused run: the members that responded, and whether their values differed by more than the allowed tolerance. */
   refusal: { heard: string[]; isDisputed: boolean } | null
 }
 
-/** What each member of a run did. */
+/** The verdict on each member of a run: whether it was late, and whether its value was wrong. */
 export interface JudgedRun {
   id: Hex
   epoch: number
   members: { index: number; address: Hex; isLate: boolean; wrong: { node: string; offPercent: string | null } | null }[]
 }
 
-/** What follows from runs for the network, in the block in which it heard of them. */
+/** The results of real runs as an input to the network simulation, which applies them at `block`. */
 export interface NetworkWork {
   block: number
-  /** Workers that ran something. */
+  /** The roster indexes of the workers that took part in a run. */
   worked: number[]
-  /** Whoever did wrong, once for each run and level. */
+  /** The offences, at most one for each worker, run and level. */
   offences: Misdeed[]
 }
 
-/** Who did wrong in a run: 3 by its value, 4 by signing two answers. */
+/** A worker’s offence in a run. Level 3 is a wrong value. Level 4 is equivocation: signing two conflicting results. */
 export interface Misdeed {
   run: Hex
   worker: number
   level: 3 | 4
 }
 
-/** What an offence has cost. */
+/** An offence with the amount that was slashed for it. */
 export interface Slash extends Misdeed {
   pha: number
 }
 
-/** A worker that did wrong in a run. */
+/** An offence’s row. */
 export interface OffenceRecord extends Misdeed {
   address: Hex
-  /** The brick at which it showed: the agree brick, or the write of which it signed two reports; empty where it signed two ends of the run. */
+  /**
+   * The brick at which the offence showed: the agree brick, or the write for which the worker signed two reports. Empty if the worker
+   * signed two different outcomes of the run.
+   */
   node: string
-  /** How far off it was; null where that cannot be said. */
+  /** The deviation of the worker’s value, in percent. Null if it cannot be measured. */
   offPercent: string | null
   atMs: number
-  /** What it lost of its V, PHA; null until the network has heard of it. */
+  /** The amount slashed from the worker’s value V, in PHA. Null until the network simulation has processed the offence. */
   slashedPha: number | null
 }
 
-/** What a worker did in an epoch’s runs. */
+/** A worker’s totals for one epoch: its runs, and in how many of them it was late or wrong. */
 export interface WorkerEpoch {
   epoch: number
   runs: number
@@ -60,23 +63,26 @@ export interface WorkerEpoch {
   wrong: number
 }
 
-/** What workers did in runs. */
+/** Stores workers’ track records: their participation in runs, and their offences. */
 export interface WorkerRecordStore {
-  /** Runs that have ended and whose members are not judged yet: those with an agreement, the oldest first, then refused ones. */
+  /** Returns ended runs whose members have not been judged: first those with an agreement, oldest first, and then refused ones. */
   runsToJudge(limit: number): Promise<RunToJudge[]>
-  /** Writes down what members did, and what follows for the network in a block. Throws, and writes nothing, when one of the runs is judged already. */
+  /**
+   * Stores the verdicts on members, and returns the resulting input to the network simulation at `block`. Throws, and stores nothing, if
+   * any of the runs has already been judged.
+   */
   saveJudged(runs: readonly JudgedRun[], block: number, atMs: number): Promise<NetworkWork>
-  /** What followed from runs since the network’s newest state, in the order in which it did. */
+  /** Returns the simulation inputs that were stored since the newest checkpoint, in order, for replay. */
   networkWorks(): Promise<NetworkWork[]>
-  /** Keeps the proof that a worker signed two answers in a run, once. */
+  /** Stores the proof of a worker’s equivocation in a run. A second proof for the same worker and run is ignored. */
   saveSignedTwice(offence: Pick<OffenceRecord, 'run' | 'worker' | 'address' | 'node' | 'atMs'>, proof: object): Promise<void>
-  /** What follows in a block for those who signed two answers since the last call; null when nobody did. */
+  /** Turns the equivocations stored since the last call into a simulation input at `block`. Returns null if there are none. */
   hearSignedTwice(block: number): Promise<NetworkWork | null>
-  /** The proof that a worker signed two answers in a run; null where there is none. */
+  /** Returns the proof of a worker’s equivocation in a run, or null if there is none. */
   signedTwice(run: Hex, worker: number): Promise<unknown>
   saveSlashes(slashes: readonly Slash[]): Promise<void>
-  /** A worker’s epochs, newest first. */
+  /** Returns a worker’s totals by epoch, newest first. */
   workerEpochs(worker: number): Promise<WorkerEpoch[]>
-  /** The newest offences, of one worker or of all. */
+  /** Returns the newest offences of one worker, or of all workers. */
   offences(filter: { worker?: number; limit: number }): Promise<OffenceRecord[]>
 }

@@ -10,81 +10,81 @@ import type { ObservationRecord, Prepared, RunRecord, StateSnapshot } from './ru
 import type { SealedSecret } from './vault'
 import type { SealedWorkerFaults } from './worker-faults-store'
 
-/** A run as the coordinator shows it to a member, who believes none of it unchecked. */
+/** The data about a run that the coordinator sends to a member. The member does not trust the coordinator and verifies all of it. */
 export interface MemberTask {
   run: Pick<RunRecord, 'id' | 'triggerKey' | 'input' | 'dueMs' | 'epoch' | 'act'>
   deployment: { id: Hex; owner: Hex; nonce: number }
   /** The owner’s act whose terms the run follows. */
   signedAct: SignedAct
-  /** The owner’s newest act about the deployment: workers run nothing that it paused or closed. */
+  /** The owner’s newest act on the deployment. Workers refuse the run if this act paused or closed the deployment. */
   newestAct: SignedAct
   bundleText: string
   prepared: Prepared
-  /** What the committee is drawn from again. */
+  /** The inputs from which the member repeats the committee draw to verify it. */
   draw: SealedDraw
   state: StateProof
-  /** The owner’s secrets that the bundle names, sealed; the worker’s host opens them. */
+  /** The owner’s secrets that the bundle refers to, encrypted. The worker’s host decrypts them. */
   secrets: SealedSecret[]
-  /** Which part of the workers the operator wants to misbehave; each finds out for itself whether it is meant. */
+  /** The operator’s fault-injection setting. Each worker determines for itself whether the setting applies to it. */
   faults: SealedWorkerFaults | null
-  /** Which member of the committee it is asked of. */
+  /** The committee member that this task is for. */
   worker: WorkerCard
 }
 
-/** An effect to perform, with what shows that its run was attested. */
+/** An effect to perform, with the agreement and attestations which prove that a quorum attested its run. */
 export interface EffectTask {
   step: string
   agreement: Agreement
   attestations: Attestation[]
 }
 
-/** A state snapshot with the signatures of the committee that made it; version 0 needs none. */
+/** A state snapshot with the signatures of the committee that produced it. The empty state, version 0, needs no proof. */
 export interface StateProof extends StateSnapshot {
   proof: StateWitness | null
 }
 
-/** Who made a snapshot: the run’s committee can be drawn again from this. */
+/** The proof of a state snapshot: the attestations of the run that produced it, and the inputs to repeat that run’s committee draw. */
 export interface StateWitness {
   run: Hex
-  /** The version that it ran. */
+  /** The owner’s act for the deployment version that the run executed. */
   signedAct: SignedAct
   kind: 'settle' | 'skip' | 'fail'
   epoch: number
   randomness: Hex
   epochBlock: string
   draw: SealedDraw
-  /** What the run’s effects were signed with; null where the plan has none. */
+  /** The `effectsHash` that is part of the outcome which the members signed. Null if the plan has no effects. */
   effects: Hex | null
   attestations: Attestation[]
 }
 
-/** A member’s observation, with how long its head took. */
+/** A member’s observation, with the time that it took to evaluate the workflow’s head. */
 export type MemberObservation = ObservationRecord & { worker: Hex; tookMs: number }
 
-/** A signature as a member hands it out. An honest one signs only what follows from the set, so it need not say what that is. */
+/** An attestation as a member returns it. An honest member signs only what follows from the observation set, so it omits `of`. */
 export type MemberAttestation = Attestation & {
-  /** What it signed where that is something else, whole. */
+  /** The full content that the member signed, if it differs from what the observation set implies. */
   of?: unknown
 }
 
-/** A committee as the coordinator claims that it was drawn, with what it can be drawn from again. */
+/** A committee as the coordinator claims it was drawn, with the inputs that a member needs to repeat the draw. */
 export interface DrawnSet {
-  /** Its number among the deployment’s sets on one anchor. */
+  /** The set’s version number among the deployment’s signer sets on one anchor. */
   version: number
   epoch: number
   randomness: Hex
-  /** Decimal string. */
+  /** The number of the epoch’s block, as a decimal string. */
   epochBlock: string
   draw: SealedDraw
-  /** The owner’s act whose terms it was drawn by. */
+  /** The owner’s act whose terms the draw followed. */
   signedAct: SignedAct
   members: { index: number; address: Hex }[]
 }
 
-/** A set that was registered between a backup and its restore: the chain has its members, and nobody what they were drawn from. */
+/** A signer set that was registered between a backup and its restore. The chain has its members, but the inputs of its draw are lost. */
 export type LostSet = Pick<DrawnSet, 'version' | 'members'>
 
-/** A signer set that a member of the outgoing one is asked to vouch for, on one anchor. */
+/** A request to a member of the outgoing signer set to sign the handover to the next set on one anchor. */
 export interface SignSetTask {
   deployment: MemberTask['deployment']
   chain: ChainId
@@ -94,35 +94,39 @@ export interface SignSetTask {
   worker: { index: number; address: Hex }
 }
 
-/** One version of a deployment’s signers on one anchor. */
+/** Identifies one version of a deployment’s signer set on one anchor. */
 export type SetPlace = Pick<SignerSetRecord, 'chain' | 'anchor' | 'deploymentId' | 'version'>
 
-/** The workers’ side. Each call acts as one worker; a fault means that it does not answer. */
+/** The coordinator’s interface to workers. Each call acts as one worker. If a call throws a Fault, that worker has not responded. */
 export interface Workers {
-  /** Addresses of workers by their position in the roster. */
+  /** Returns the addresses of the workers at the given roster indexes. */
   addresses(indexes: readonly number[]): Promise<Hex[]>
   observe(task: MemberTask): Promise<MemberObservation>
   attest(task: MemberTask, agreement: Agreement): Promise<MemberAttestation[]>
-  /** Performs one effect of a run that a quorum attested; resolves with one line for people. */
+  /** Performs one effect of a run that a quorum attested. Returns a one-line result for users. */
   perform(task: MemberTask, effect: EffectTask): Promise<string>
   signSet(task: SignSetTask): Promise<Hex>
   stop(): Promise<void>
 }
 
-/** Nonces of the newest act about a deployment, and of the newest that sets its terms. */
+/** The nonces of the newest acts on a deployment that a worker has seen: the newest of any kind, and the newest that sets terms. */
 export interface SeenActs {
   act: number
   terms: number
 }
 
-/** A worker’s own durable storage. */
+/** The workers’ own append-only storage. It keeps a worker from contradicting itself across retries and restarts. */
 export interface Journal {
   /**
-   * Keeps a worker’s first observation of a run; returns the one that stands, now or from before, and the newest acts about the deployment that the
-   * worker was ever shown. `said` is null once it was long ago.
+   * Stores a worker’s observation of a run unless it already has one, so that the coordinator cannot retry until it gets a value it
+   * prefers. `said` is the first observation, or null if that has been pruned. `seen` holds the newest acts on the deployment that the
+   * worker has seen.
    */
   observe(deployment: Hex, observation: MemberObservation, atMs: number): Promise<{ said: MemberObservation | null; seen: SeenActs }>
-  /** Binds a worker to one set for a run and keeps its signatures for it, together; returns the set that it is bound to and what stands. */
+  /**
+   * Binds a worker to one observation set for a run and stores its signatures, atomically. The first binding wins: `bound` is the hash of
+   * the set that the worker is bound to, and `standing` holds its stored signatures for that set.
+   */
   sign(
     run: Hex,
     worker: Hex,
@@ -130,9 +134,9 @@ export interface Journal {
     signed: readonly Pick<Attestation, 'slot' | 'digest' | 'signature'>[],
     atMs: number,
   ): Promise<{ bound: Hex; standing: Attestation[] }>
-  /** Remembers that a worker was shown acts of a deployment; returns the newest nonces that it ever was. */
+  /** Records that a worker has seen acts on a deployment, and returns the highest nonces that it has ever seen. */
   see(deployment: Hex, worker: Hex, shown: SeenActs, atMs: number): Promise<SeenActs>
-  /** Remembers which set a worker vouched for as a version; returns the hash of the one that it vouched for, now or from before. */
+  /** Records the signer set whose handover a worker signs for a version. The first record wins, and its hash is returned. */
   vouch(place: SetPlace, worker: Hex, signersHash: Hex, atMs: number): Promise<Hex>
   close(): Promise<void>
 }
