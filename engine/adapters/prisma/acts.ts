@@ -4,20 +4,21 @@ import { type Database, Prisma, type Transaction } from './client'
 import { followAnew, followVersion } from './follow-store'
 import { deploymentUnchanged } from './optimistic-check'
 
-/** What a new owner gets, in test PHA. */
+/** The balance that a new owner starts with, in test PHA. */
 export const startingBalancePha = 10_000
 
 type Outcome = 'applied' | 'replayed' | 'overtaken' | 'short' | 'stale'
 
 const lockedSchema = z.array(z.object({ act_nonce: z.int(), as_seen: z.boolean() })).max(1)
 
+/** Thrown inside the transaction to roll it back, carrying the outcome to return. */
 class Refused extends Error {
   constructor(readonly outcome: Exclude<Outcome, 'applied'>) {
     super(outcome)
   }
 }
 
-/** Applies an owner’s act: nonce, balance, deployment, version and cursor in one transaction. */
+/** Implements `DeploymentStore.applyAct`: updates the nonce, balance, deployment, version and cursors in one transaction. */
 export async function applyAct(db: Database, change: ActChange): Promise<Outcome> {
   try {
     await db.$transaction((tx) => applyIn(tx, change))
@@ -31,7 +32,7 @@ export async function applyAct(db: Database, change: ActChange): Promise<Outcome
 async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, seen, deployment }: ActChange) {
   const { act, signature } = signed
   await tx.owner.createMany({ data: [{ key: act.owner, balancePha: startingBalancePha, createdMs: atMs }], skipDuplicates: true })
-  // The owner’s row is locked by the update, so that two acts never both spend the same PHA.
+  // This update locks the owner’s row, so that two concurrent acts cannot spend the same PHA.
   const paid = await tx.owner.updateMany({
     where: { key: act.owner, balancePha: { gte: -balancePha } },
     data: { balancePha: { increment: balancePha } },
@@ -56,12 +57,12 @@ async function saveDeployment(
   if (version) {
     await tx.bundle.createMany({ data: [{ cid: version.bundleId, text: version.bundleText, createdMs: atMs }], skipDuplicates: true })
   }
-  const [standing] = lockedSchema.parse(
+  const [existing] = lockedSchema.parse(
     await tx.$queryRaw`select act_nonce, ${seen ? deploymentUnchanged(seen) : Prisma.sql`true`} as as_seen from deployment where id = ${id} for update`,
   )
-  // What an owner signed later counts, in whatever order it arrives: workers take no older act either.
-  if (standing && nonce < standing.act_nonce) throw new Refused('overtaken')
-  if (standing && !standing.as_seen) throw new Refused('stale')
+  // The act with the higher nonce wins, regardless of the order of arrival. Workers reject older acts too.
+  if (existing && nonce < existing.act_nonce) throw new Refused('overtaken')
+  if (existing && !existing.as_seen) throw new Refused('stale')
   const common = {
     status,
     operatorStop: operatorStop ?? Prisma.DbNull,
@@ -91,7 +92,7 @@ async function saveDeployment(
   }
   await tx.triggerCursor.upsert({
     where: { deploymentId: id },
-    // What a trigger remembers belongs to the version that remembered it.
+    // A trigger’s saved state belongs to one version, so a new version resets it.
     update: { lastMs: atMs, nextMs, ...(version ? { wakeState: Prisma.DbNull, wakeMs: null } : {}) },
     create: { deploymentId: id, lastMs: atMs, nextMs },
   })

@@ -1,14 +1,14 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { openDatabase } from './client'
 
-/** The link is good for so long. */
-const ADMIN_LINK_MS = 3_600_000
+/** How long an admin’s sign-in link is valid. */
+const ADMIN_LINK_TTL_MS = 3_600_000
 
 const newId = () => randomBytes(10).toString('hex')
 
 /**
- * Makes the secret of an invitation that signs in as an admin: as the member of this name, or as a new one. With `reset` that member’s wallet,
- * sessions, tokens and links let nobody in any more.
+ * Creates an invitation that signs in as an admin, and returns its secret. The invitation is for the member called `name`, or for a new
+ * member if there is none. With `reset`, that member’s wallet, sessions, tokens and links are revoked first.
  */
 export async function makeAdminLink(databaseUrl: string, name: string, { reset }: { reset: boolean }) {
   const db = openDatabase(databaseUrl, 1)
@@ -29,12 +29,12 @@ export async function makeAdminLink(databaseUrl: string, name: string, { reset }
         await tx.member.update({ where: { id: member.id }, data: { wallet: null, address: null } })
       }
       const hash = createHash('sha256').update(secret).digest('hex')
-      const whose = { name: member?.name ?? name, memberId: member?.id ?? null, role: 'admin' }
+      const invitee = { name: member?.name ?? name, memberId: member?.id ?? null, role: 'admin' }
       await tx.pass.create({
-        data: { id: newId(), kind: 'invitation', hash, ...whose, createdMs: nowMs, expiresMs: nowMs + ADMIN_LINK_MS },
+        data: { id: newId(), kind: 'invitation', hash, ...invitee, createdMs: nowMs, expiresMs: nowMs + ADMIN_LINK_TTL_MS },
       })
       const act = { action: 'makeSignInLink', title: 'Make a sign-in link', detail: reset ? 'as admin, after a reset' : 'as admin' }
-      await tx.auditEntry.create({ data: { id: newId(), atMs: nowMs, who: 'The command line', via: '', name: whose.name, ...act } })
+      await tx.auditEntry.create({ data: { id: newId(), atMs: nowMs, who: 'The command line', via: '', name: invitee.name, ...act } })
       return { secret, names, isNew: !member }
     })
   } finally {

@@ -7,10 +7,10 @@ import type { Sql } from './sql'
 
 const kindSchema = z.enum(BUDGET_KINDS)
 
-/** Budgets are few, so whoever hears of this reads them all again. */
-const tell = (tx: Transaction) => tx.$queryRaw`select pg_notify('phat_deployments', '')::text`
+/** Notifies all processes of a budget change. The payload is empty: there are few budgets, so listeners reload all of them. */
+const notifyChange = (tx: Transaction) => tx.$queryRaw`select pg_notify('phat_deployments', '')::text`
 
-/** Budgets for gas in Postgres. */
+/** Implements `BudgetStore` in Postgres. */
 export function createBudgetStore(db: Database, sql: Sql): BudgetStore {
   return {
     async gasBudgets() {
@@ -25,13 +25,13 @@ export function createBudgetStore(db: Database, sql: Sql): BudgetStore {
       await db.$transaction(async (tx) => {
         const where = { chain_kind_subject: { chain, kind, subject } }
         await tx.gasBudget.upsert({ where, create: { chain, kind, subject, ...data }, update: data })
-        await tell(tx)
+        await notifyChange(tx)
       })
     },
     async deleteGasBudget({ chain, kind, subject }) {
       await db.$transaction(async (tx) => {
         await tx.gasBudget.deleteMany({ where: { chain, kind, subject } })
-        await tell(tx)
+        await notifyChange(tx)
       })
     },
     async spentOn(day, { chain, owner, deployment }) {

@@ -5,9 +5,9 @@ import { toHex } from './rows'
 import { hex } from './shapes'
 
 const HOUR_MS = 3_600_000
-/** How long every hour is kept, and how long the first of each day, in hours. */
-const HOURS = 25
-const DAYS = 31 * 24
+/** Retention of the census history, in hours: one census per hour for about a day, and the first of each day for a month. */
+const HOURLY_RETENTION_HOURS = 25
+const DAILY_RETENTION_HOURS = 31 * 24
 
 const bytes = z.instanceof(Uint8Array)
 const float = bytes.transform((four) => new DataView(four.buffer, four.byteOffset, 4).getFloat32(0, true))
@@ -17,24 +17,30 @@ const pastSchema = z.array(
 
 const addressSchema = z.array(z.object({ address: hex }))
 const id = 1
-/** Prisma takes no view of a part of a buffer. */
-const whole = (column: Uint8Array) => Uint8Array.from(column)
+/** Copies a column into its own buffer, because Prisma does not accept a view into part of a larger buffer. */
+const copyBytes = (column: Uint8Array) => Uint8Array.from(column)
 
-/** The counted workers of the simulated network, in Postgres. */
+/** Implements `CensusStore` in Postgres. */
 export function createCensusStore(db: Database): CensusStore {
   return {
     async saveCensus({ block, content, past }, atMs) {
       const hour = Math.floor(atMs / HOUR_MS)
-      const now = { block, atMs, content: whole(content) }
+      const now = { block, atMs, content: copyBytes(content) }
       const { mark, value, earned, down, price } = past
-      const columns = { mark: whole(mark), value: whole(value), earned: whole(earned), down: whole(down), price: whole(price) }
-      // A network that began anew has not the past of the one before.
+      const columns = {
+        mark: copyBytes(mark),
+        value: copyBytes(value),
+        earned: copyBytes(earned),
+        down: copyBytes(down),
+        price: copyBytes(price),
+      }
+      // History with a higher block number belongs to an earlier simulation that has since been restarted from the beginning.
       await db.pastCensus.deleteMany({ where: { block: { gt: block } } })
       await db.census.upsert({ where: { id }, create: now, update: now })
       const { count } = await db.pastCensus.createMany({ data: [{ hour, block, atMs, ...columns }], skipDuplicates: true })
       if (count === 0) return
-      await db.$executeRaw`delete from past_census p where hour < ${hour - DAYS}
-        or hour < ${hour - HOURS} and exists(select from past_census earlier where earlier.hour / 24 = p.hour / 24 and earlier.hour < p.hour)`
+      await db.$executeRaw`delete from past_census p where hour < ${hour - DAILY_RETENTION_HOURS}
+        or hour < ${hour - HOURLY_RETENTION_HOURS} and exists(select from past_census earlier where earlier.hour / 24 = p.hour / 24 and earlier.hour < p.hour)`
     },
     async censusBlock() {
       const row = await db.census.findUnique({ where: { id }, select: { block: true, atMs: true } })

@@ -17,10 +17,10 @@ const toRecord = ({ id, state, settings, takenFrom, setup }: Chain): ChainRecord
 const objectSchema = z.record(z.string(), z.json())
 const orNull = (json: ChainRecord['setup']) => (json === null ? Prisma.DbNull : objectSchema.parse(json))
 
-/** With the change and not after it: whoever listens then finds it. */
-const tell = (tx: Transaction, id: string) => tx.$queryRaw`select pg_notify('phat_chain_settings', ${id})::text`
+/** Notifies all processes inside the transaction. Postgres delivers the notification on commit, so listeners always see the change. */
+const notifyChange = (tx: Transaction, id: string) => tx.$queryRaw`select pg_notify('phat_chain_settings', ${id})::text`
 
-/** Chains in Postgres. */
+/** Implements `ChainStore` in Postgres. */
 export function createChainStore(db: Database): ChainStore {
   return {
     chainRecords: async () => (await db.chain.findMany({ orderBy: [{ createdMs: 'asc' }, { id: 'asc' }] })).map(toRecord),
@@ -28,7 +28,7 @@ export function createChainStore(db: Database): ChainStore {
       const data = { ...rest, settings: objectSchema.parse(settings), setup: orNull(setup), updatedMs: atMs }
       await db.$transaction(async (tx) => {
         await tx.chain.upsert({ where: { id }, create: { ...data, id, createdMs: atMs }, update: data })
-        await tell(tx, id)
+        await notifyChange(tx, id)
       })
     },
     changeChain: (id, from, { state, settings, setup }, atMs) =>
@@ -42,7 +42,7 @@ export function createChainStore(db: Database): ChainStore {
             ...(setup === undefined ? {} : { setup: orNull(setup) }),
           },
         })
-        if (count > 0) await tell(tx, id)
+        if (count > 0) await notifyChange(tx, id)
         return count > 0
       }),
   }

@@ -1,7 +1,7 @@
 import type { Client } from 'pg'
 import { type CreatedName, createdNames } from './created-names'
 
-/** A database that cannot be used as it is, with what to do. */
+/** An error for a database that cannot be used in its current state, with the remedy for the operator. */
 export class UnfitDatabase extends Error {
   constructor(
     readonly problem: string,
@@ -11,8 +11,8 @@ export class UnfitDatabase extends Error {
   }
 }
 
-/** Names are quoted where SQL needs that. */
-interface Place {
+/** The current session’s database, role, schema and privileges. The names are quoted as SQL identifiers where necessary. */
+interface SessionInfo {
   database: string
   role: string
   schema: string
@@ -21,24 +21,24 @@ interface Place {
   isReadOnly: boolean
 }
 
-const PLACE = `select quote_ident(current_database()) as database, quote_ident(current_user) as role,
+const SESSION_INFO_SQL = `select quote_ident(current_database()) as database, quote_ident(current_user) as role,
   quote_ident(coalesce(current_schema(), 'public')) as schema,
   has_database_privilege(current_database(), 'create') as "mayMakeSchemas",
   coalesce(has_schema_privilege(current_schema(), 'create'), false) as "mayMakeTables",
   current_setting('transaction_read_only')::boolean as "isReadOnly"`
 
-const WANTED = `jsonb_to_recordset($1::jsonb) as w (kind text, schema text, name text)
+const WANTED_NAMES_SQL = `jsonb_to_recordset($1::jsonb) as w (kind text, schema text, name text)
   join pg_namespace n on n.nspname = case w.kind when 'schema' then w.name else coalesce(w.schema, current_schema()) end`
 
-// A table also takes its name as that of a type.
-const TAKEN = `select distinct w.kind || ' ' || concat_ws('.', w.schema, w.name) as what from ${WANTED} where case w.kind
+// Finds the wanted names that already exist. Types are checked too, because creating a table also creates a type of the same name.
+const TAKEN_NAMES_SQL = `select distinct w.kind || ' ' || concat_ws('.', w.schema, w.name) as what from ${WANTED_NAMES_SQL} where case w.kind
   when 'schema' then true
   when 'function' then exists (select from pg_proc where pronamespace = n.oid and proname = w.name)
   else exists (select from pg_class where relnamespace = n.oid and relname = w.name)
     or exists (select from pg_type where typnamespace = n.oid and typname = w.name) end order by 1`
 
-// Only its owner may alter a table.
-const CLOSED = `select distinct concat_ws('.', w.schema, w.name) as name, c.relowner::regrole::text as owner from ${WANTED}
+// Finds the tables that the role cannot use or, if $2 is true, cannot alter. Only a table’s owner may alter it.
+const INACCESSIBLE_TABLES_SQL = `select distinct concat_ws('.', w.schema, w.name) as name, c.relowner::regrole::text as owner from ${WANTED_NAMES_SQL}
   join pg_class c on c.relnamespace = n.oid and c.relname = w.name
   where w.kind = 'table' and not pg_has_role(c.relowner, 'usage') and ($2 or not has_table_privilege(c.oid, 'select')
     or w.schema is null and w.name <> '_prisma_migrations' and not has_table_privilege(c.oid, 'insert')) order by 1`
@@ -51,33 +51,33 @@ const AS_ADMINISTRATOR = 'Nothing was changed. As the database’s administrator
 const OWN_DATABASE =
   'Nothing was changed. Give Phat Bricks a database of its own: put another name at the end of DATABASE_URL. It is made where it is missing.'
 
-/** Looks whether migrations can be applied and used, and changes nothing. @throws {UnfitDatabase} */
+/** Checks, without changing anything, that the migrations can be applied and their tables used. @throws {UnfitDatabase} */
 export async function checkDatabase(client: Client, migrations: readonly { name: string; sql: string }[]): Promise<void> {
-  const [place] = (await client.query<Place>(PLACE)).rows
-  if (!place) throw new Error('The database does not say who asks.')
-  if (place.isReadOnly)
+  const [session] = (await client.query<SessionInfo>(SESSION_INFO_SQL)).rows
+  if (!session) throw new Error('The database does not say who asks.')
+  if (session.isReadOnly)
     throw new UnfitDatabase(
-      `The database ${place.database} is read-only for the role ${place.role}.`,
+      `The database ${session.database} is read-only for the role ${session.role}.`,
       'Let DATABASE_URL name the server that takes writes, or turn default_transaction_read_only off.',
     )
-  await checkTables(client, place, [{ kind: 'table', schema: null, name: '_prisma_migrations' }], false)
+  await checkTables(client, session, [{ kind: 'table', schema: null, name: '_prisma_migrations' }], false)
   const history = await appliedNames(client)
   const done = migrations.filter(({ name }) => history.includes(name))
   if (history.length > 0 && done.length === 0)
-    throw new UnfitDatabase(`The database ${place.database} holds migrations of another program: ${listOf(history)}.`, OWN_DATABASE)
+    throw new UnfitDatabase(`The database ${session.database} holds migrations of another program: ${listOf(history)}.`, OWN_DATABASE)
   const ours = createdNames(done)
   const wanted = createdNames(migrations).filter((one) => !ours.some(({ schema, name }) => schema === one.schema && name === one.name))
-  const taken = (await client.query<{ what: string }>(TAKEN, [JSON.stringify(wanted)])).rows.map(({ what }) => what)
+  const taken = (await client.query<{ what: string }>(TAKEN_NAMES_SQL, [JSON.stringify(wanted)])).rows.map(({ what }) => what)
   if (taken.length > 0)
     throw new UnfitDatabase(
-      `Names that Phat Bricks needs are taken in the database ${place.database}: ${listOf(taken)}.`,
+      `Names that Phat Bricks needs are taken in the database ${session.database}: ${listOf(taken)}.`,
       done.length === 0 ? OWN_DATABASE : 'Nothing was changed. Rename these, or move them to another schema.',
     )
-  await checkTables(client, place, ours, done.length < migrations.length)
-  checkRights(place, wanted)
+  await checkTables(client, session, ours, done.length < migrations.length)
+  checkPrivileges(session, wanted)
 }
 
-/** The migrations that a database has, oldest first; none where it was never migrated. */
+/** Returns the names of the applied migrations, oldest first. The list is empty for a database that was never migrated. */
 export async function appliedNames(client: Client): Promise<string[]> {
   const { rowCount } = await client.query(`select from pg_tables where schemaname = current_schema() and tablename = '_prisma_migrations'`)
   if (rowCount === 0) return []
@@ -87,8 +87,8 @@ export async function appliedNames(client: Client): Promise<string[]> {
   return rows.map(({ name }) => name).sort()
 }
 
-async function checkTables(client: Client, { role, database }: Place, names: readonly CreatedName[], isToAlter: boolean) {
-  const { rows } = await client.query<{ name: string; owner: string }>(CLOSED, [JSON.stringify(names), isToAlter])
+async function checkTables(client: Client, { role, database }: SessionInfo, names: readonly CreatedName[], isToAlter: boolean) {
+  const { rows } = await client.query<{ name: string; owner: string }>(INACCESSIBLE_TABLES_SQL, [JSON.stringify(names), isToAlter])
   if (rows.length === 0) return
   const owners = [...new Set(rows.map(({ owner }) => owner))].join(', ')
   throw new UnfitDatabase(
@@ -97,7 +97,7 @@ async function checkTables(client: Client, { role, database }: Place, names: rea
   )
 }
 
-function checkRights({ role, database, schema, mayMakeSchemas, mayMakeTables }: Place, wanted: readonly CreatedName[]) {
+function checkPrivileges({ role, database, schema, mayMakeSchemas, mayMakeTables }: SessionInfo, wanted: readonly CreatedName[]) {
   const schemas = wanted.filter(({ kind }) => kind === 'schema').map(({ name }) => name)
   const lacks = [
     ...(mayMakeTables ? [] : [{ what: `tables in the schema ${schema}`, grant: `USAGE, CREATE ON SCHEMA ${schema}` }]),

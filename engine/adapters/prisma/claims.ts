@@ -6,53 +6,56 @@ import { connectAlive } from './connect'
 import { RUN_COLUMNS, toRun } from './rows'
 import { bigints } from './sql'
 
-/** Held by every engine: how many hold it is how many there are. */
+/** The key of an advisory lock that every engine holds in shared mode. Counting its holders counts the running engines. */
 export const ENGINE_LOCK = 5_108_114
 
 /**
- * Joins the engines of a database with a session whose locks are this process’s claims. When the session is lost another takes its place; who
- * else takes a run meanwhile changes nothing: each of its steps is written once.
+ * Implements `Claims`: this is where an engine claims runs. Each claim is a Postgres advisory lock on a dedicated session, so it is
+ * released when the process dies. The SQL function `take_runs` picks the runs by fair queueing and takes the locks.
+ *
+ * A lost session is replaced at the next `take`. Another engine may claim the same runs in the meantime, which is safe because each step of
+ * a run can be written only once.
  */
 export async function joinEngines(databaseUrl: string): Promise<Claims> {
   let held = new Set<Hex>()
-  let done: ({ run: Hex } & Partial<Parameters<Claims['leave']>[1]>)[] = []
+  let toRelease: ({ run: Hex } & Partial<Parameters<Claims['leave']>[1]>)[] = []
   let session: Client | undefined = await open()
 
   async function open(): Promise<Client> {
     const client = await connectAlive(databaseUrl)
     client.once('end', () => {
-      // Its locks are gone.
-      done = []
+      // The session’s locks ended with it, so there is nothing left to release.
+      toRelease = []
     })
     await client.query('select pg_advisory_lock_shared($1::bigint)', [ENGINE_LOCK])
     return client
   }
 
   return {
-    async take(most, nowMs) {
-      const left = done
-      done = []
-      const ask = {
+    async take(limit, nowMs) {
+      const released = toRelease
+      toRelease = []
+      const query = {
         name: 'take_runs',
         text: `select ${RUN_COLUMNS} from take_runs($1, $2, $3, $4::jsonb)`,
-        values: [most, nowMs, [...held], JSON.stringify(left)],
+        values: [limit, nowMs, [...held], JSON.stringify(released)],
         types: bigints,
       }
-      const asked = session ?? (await open())
-      session = asked
+      const current = session ?? (await open())
+      session = current
       try {
-        const runs = (await asked.query<Run>(ask)).rows.map(toRun)
+        const runs = (await current.query<Run>(query)).rows.map(toRun)
         for (const { id } of runs) held.add(id)
         return runs
       } catch (error) {
         session = undefined
-        await asked.end().catch(() => {})
+        await current.end().catch(() => {})
         throw error
       }
     },
     leave(run, spent) {
       held.delete(run)
-      done.push({ run, ...spent })
+      toRelease.push({ run, ...spent })
     },
     async close() {
       held = new Set()

@@ -3,15 +3,16 @@ import { PrismaClient } from '../../../prisma/client/client'
 
 export { Prisma } from '../../../prisma/client/client'
 
-/** Prisma’s client, and what it is inside an interactive transaction. */
+/** The Prisma client. `Transaction` is the client that an interactive transaction receives. */
 export type Database = PrismaClient
 export type Transaction = Parameters<Parameters<PrismaClient['$transaction']>[0]>[0]
 
-/** Opens a pool of connections to the database. */
+/** Creates a Prisma client with a pool of up to `connections` connections. */
 export function openDatabase(databaseUrl: string, connections = 10): Database {
   return new PrismaClient({
     adapter: new PrismaPg({ connectionString: databaseUrl, max: connections }),
-    // On a busy machine a few statements take this long, or wait so long for a row; undone, they would only be made again.
+    // The timeouts are long because a busy machine can be this slow to run statements or get a row lock. A rollback would only cause a
+    // retry.
     transactionOptions: { maxWait: 60_000, timeout: 60_000 },
   })
 }

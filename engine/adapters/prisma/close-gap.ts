@@ -1,7 +1,10 @@
 import type { AccountRecord } from '../../world/relay-store'
 import type { Database } from './client'
 
-/** See `RelayStore.closeGap`. The account’s row is locked, as by whoever takes a nonce, so that none is taken meanwhile. */
+/**
+ * Implements `RelayStore.closeGap`, which repairs a nonce gap by deleting the transactions stranded after it. It locks the account’s row,
+ * as `reserve_nonces` does, so that no nonce is reserved concurrently.
+ */
 export function closeGap(db: Database, { chain, address }: Pick<AccountRecord, 'chain' | 'address'>, mined: number): Promise<number> {
   return db.$transaction(async (tx) => {
     await tx.$queryRaw`select 1 from account where chain = ${chain} and address = ${address} for update`
@@ -12,7 +15,7 @@ export function closeGap(db: Database, { chain, address }: Pick<AccountRecord, '
     })
     const next = taken.reduce((free, { nonce }) => (nonce === free ? free + 1 : free), mined)
     const stranded = taken.filter(({ nonce }) => nonce > next)
-    // What was mined beyond it shows that the chain has gone on: the node only lags behind.
+    // If a nonce after the gap was mined, there is no real gap: the node that reported `mined` is lagging.
     if (stranded.some(({ status }) => status !== 'open')) return 0
     await tx.account.updateMany({ where: { chain, address, nextNonce: { gt: next } }, data: { nextNonce: next } })
     if (stranded.length === 0) return 0
@@ -24,7 +27,7 @@ export function closeGap(db: Database, { chain, address }: Pick<AccountRecord, '
     })
     const lowest = (await tx.settlement.aggregate({ where: { chain, account: address }, _min: { nonce: true } }))._min.nonce ?? 0
     for (const [index, at] of waiting.entries()) {
-      // Its nonce is another’s from now on; a number that no chain counts keeps the row its own.
+      // The settlement’s nonce will be reused. A unique negative placeholder satisfies the unique key and matches no real nonce.
       const data = { status: 'reverted', nonce: Math.min(lowest, 0) - 1 - index }
       await tx.settlement.update({ where: { runId_slot: at }, data })
     }

@@ -1,9 +1,12 @@
 import { Client, type ClientConfig } from 'pg'
 
-/** Opens one direct connection, for what needs a session of its own: locks, DDL, LISTEN. A refused one says where it was tried. */
+/**
+ * Opens one unpooled connection, for work that needs its own session: advisory locks, DDL and LISTEN. If the connection is refused, the
+ * error names the host and port.
+ */
 export async function connect(databaseUrl: string, options: Pick<ClientConfig, 'query_timeout'> = {}): Promise<Client> {
   const client = new Client({ connectionString: databaseUrl, connectionTimeoutMillis: 10_000, keepAlive: true, ...options })
-  // A connection lost while idle shows at the next query; without a listener it would end the process.
+  // Without a listener, an error on an idle connection would crash the process. The next query reports the error instead.
   client.on('error', () => {})
   try {
     await client.connect()
@@ -18,15 +21,17 @@ export async function connect(databaseUrl: string, options: Pick<ClientConfig, '
   }
 }
 
-/** A session that holds locks and is not heard of for so long is ended by the database, and by who waits for an answer of it. */
-const silentMs = 10_000
+/**
+ * The timeout of a lock-holding session, in both directions: Postgres ends it after this much idle time, and the client abandons a query.
+ */
+const SESSION_TIMEOUT_MS = 10_000
 
 /**
- * Opens a session for locks that others wait for. It must ask something every few seconds: one whose process hangs, or whose machine is gone, loses its
- * locks soon, and not only when the network notices.
+ * Opens a session for advisory locks that other processes wait for. The caller must send a query every few seconds as a heartbeat. If its
+ * process hangs or its machine disappears, Postgres then releases the locks quickly, without waiting for a TCP timeout.
  */
 export async function connectAlive(databaseUrl: string): Promise<Client> {
-  const client = await connect(databaseUrl, { query_timeout: silentMs })
-  await client.query(`set idle_session_timeout = ${silentMs}`)
+  const client = await connect(databaseUrl, { query_timeout: SESSION_TIMEOUT_MS })
+  await client.query(`set idle_session_timeout = ${SESSION_TIMEOUT_MS}`)
   return client
 }

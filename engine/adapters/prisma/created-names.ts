@@ -1,15 +1,15 @@
-/** Something that a migration makes. Without `schema` it goes where the role makes things, as a rule `public`. */
+/** A database object that a migration creates. If `schema` is null, it goes into the role’s default schema, usually `public`. */
 export interface CreatedName {
   kind: string
   schema: string | null
   name: string
 }
 
-const CREATED =
+const CREATE_STATEMENT =
   /^create (?:or replace |unique |unlogged )?(schema|table|index|view|sequence|type|function) (?:if not exists )?(?:"?(\w+)"?\.)?"?(\w+)/gim
 
-/** What migrations make, by their statements that begin a line. */
+/** Lists the objects that migrations create, by matching the CREATE statements that start at the beginning of a line. */
 export const createdNames = (migrations: readonly { sql: string }[]): CreatedName[] =>
   migrations.flatMap(({ sql }) =>
-    [...sql.matchAll(CREATED)].map(([, kind = '', schema = null, name = '']) => ({ kind: kind.toLowerCase(), schema, name })),
+    [...sql.matchAll(CREATE_STATEMENT)].map(([, kind = '', schema = null, name = '']) => ({ kind: kind.toLowerCase(), schema, name })),
   )

@@ -44,13 +44,13 @@ const toSeal = ({ n, randomness, blockNumber, blockHash, roster, gatekeepers }: 
   gatekeepers: gatekeepersSchema.parse(gatekeepers),
 })
 
-// Sets follow one another in time: an outgoing committee vouches for none that was drawn before it.
+// Signer sets must be in epoch order: an outgoing committee does not sign a handover to a committee that was drawn before it.
 const epochOver = (epoch: number, chain: string) =>
   new Fault('epoch_over', `The committee of epoch ${epoch} was never registered on ${chain}, and a newer one has taken its place.`, {
     remedy: 'Nothing: the next run has the newer committee.',
   })
 
-/** Deployments, owners, epochs and signer sets in Postgres. */
+/** Implements `DeploymentStore` in Postgres. */
 export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
   const newestAct = groupCommit<Hex, SignedAct | null>({
     async write(ids) {
@@ -65,7 +65,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
     },
     orderOf: (id) => id,
   })
-  const newest = { deployment: { include: { cursor: true } }, bundle: true } as const
+  const versionRelations = { deployment: { include: { cursor: true } }, bundle: true } as const
   return {
     async owner(owner) {
       const [row, last, locked] = await Promise.all([
@@ -100,7 +100,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       return rows.map(toVersion)
     },
     async version(id, n) {
-      const row = await db.deploymentVersion.findUnique({ where: { deploymentId_n: { deploymentId: id, n } }, include: newest })
+      const row = await db.deploymentVersion.findUnique({ where: { deploymentId_n: { deploymentId: id, n } }, include: versionRelations })
       return row && { deployment: toDeployment(row.deployment), version: toVersion(row) }
     },
     newestAct,
@@ -132,9 +132,9 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       const lostOn = (id: string) => anchors.find(({ chain }) => chain === id)?.lost?.version ?? 0
       const versionsIn = async (from: Transaction | Database) => {
         const rows = await from.signerSet.findMany({ where: { deploymentId, epoch }, orderBy: { version: 'asc' } })
-        // A new version of the deployment may have drawn another committee in the same epoch.
-        const alike = rows.filter((row) => row.version > lostOn(row.chain) && canonicalJson(toSet(row).members) === wanted)
-        return new Map(alike.map(({ chain, version }) => [chain, version]))
+        // Members are compared too, because a new version of the deployment may have drawn a different committee in the same epoch.
+        const matching = rows.filter((row) => row.version > lostOn(row.chain) && canonicalJson(toSet(row).members) === wanted)
+        return new Map(matching.map(({ chain, version }) => [chain, version]))
       }
       const found = await versionsIn(db)
       if (anchors.every(({ chain }) => found.has(chain))) return Object.fromEntries(found)

@@ -5,7 +5,7 @@ import { hex } from './shapes'
 
 const heardSchema = z.array(z.object({ run: hex, worker: z.int(), level: z.literal(4) }))
 
-/** Who signed two answers to one question, in Postgres. */
+/** Implements the `WorkerRecordStore` methods for equivocation, where a worker signed two conflicting results in one run. */
 export function createSignedTwiceStore(db: Database): Pick<WorkerRecordStore, 'saveSignedTwice' | 'hearSignedTwice' | 'signedTwice'> {
   return {
     async saveSignedTwice({ run, worker, address, node, atMs }, proof) {

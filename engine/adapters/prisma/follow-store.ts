@@ -6,8 +6,8 @@ import type { ActChange, FollowStore } from '../../world'
 import type { Database, Transaction } from './client'
 import { hex } from './shapes'
 
-/** So many may wait for one deployment before the chain itself is its queue. */
-const MAX_WAITING = 1_000
+/** The maximum length of a deployment’s queue of sightings. Beyond it, scanning pauses and the backlog stays on the chain. */
+const MAX_QUEUE_LENGTH = 1_000
 
 const ms = z.bigint().transform(Number)
 const following = { deployment: hex, version: z.int(), sinceMs: ms }
@@ -30,7 +30,7 @@ const chainsSchema = z.array(z.object({ chain: z.string() }))
 const keptSchema = z.array(z.object({ deployment: hex }))
 const outSchema = z.tuple([z.object({ out: z.boolean() })])
 
-/** Cursors on chains and their queues, in Postgres. */
+/** Implements `FollowStore` in Postgres. A row of `sighting` is queued while its `input` is not null. */
 export const createFollowStore = (db: Database): FollowStore => ({
   async followedChains() {
     const rows =
@@ -54,7 +54,7 @@ export const createFollowStore = (db: Database): FollowStore => ({
           exists (select 1 from sighting o join run r on r.deployment_id = o.deployment_id and r.trigger_key = o.key
             where o.deployment_id = d.id and o.name = s.name
               and (r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id))) as "isRepeat",
-          exists (select 1 from sighting where deployment_id = d.id and input is not null offset ${MAX_WAITING}) as "isFull"
+          exists (select 1 from sighting where deployment_id = d.id and input is not null offset ${MAX_QUEUE_LENGTH}) as "isFull"
         from chain_cursor c join deployment d on d.id = c.deployment_id
           cross join lateral (select * from sighting where deployment_id = d.id and input is not null order by position, key limit 1) as s
         where c.chain = ${chain} and d.status = 'running'`,
@@ -71,19 +71,20 @@ export const createFollowStore = (db: Database): FollowStore => ({
   },
 })
 
-/** Has a deployment follow its chain from now on only: what happens during a pause starts no run. */
+/** Resets a deployment’s chain cursor to `atMs` and empties its queue, so that nothing that happened during a pause starts a run. */
 export async function followAnew(tx: Transaction, id: string, atMs: number): Promise<void> {
   await tx.$executeRaw`with dropped as (delete from sighting where deployment_id = ${id} and input is not null)
     update chain_cursor set since_ms = ${atMs}, place = null, problem = null where deployment_id = ${id}`
 }
 
-/** A new version goes on where the last one stood, if the same kind of thing on the same chain wakes it. */
+/** Updates the chain cursor for a new version. The cursor is kept if the chain and the trigger brick are the same, and reset otherwise. */
 export async function followVersion(tx: Transaction, { id, version, wokenBy }: ActChange['deployment'], atMs: number): Promise<void> {
   const where = { deploymentId: id }
-  const standing = await tx.chainCursor.findUnique({ where })
-  if (!standing && !wokenBy) return
-  if (standing?.chain === wokenBy?.chain && standing?.brick === wokenBy?.brick) {
-    // Members may refuse the run under way now. It is queued again, and is a repeat if they agree on it all the same.
+  const existing = await tx.chainCursor.findUnique({ where })
+  if (!existing && !wokenBy) return
+  if (existing?.chain === wokenBy?.chain && existing?.brick === wokenBy?.brick) {
+    // Members may now refuse a run of the old version that is in progress, so its sighting is queued again for the new version. If they
+    // agree on the old run after all, the new entry is dropped as a repeat.
     await tx.$executeRaw`insert into sighting (deployment_id, key, name, position, input, until_ms)
       select s.deployment_id, regexp_replace(s.key, ':v[0-9]+$', '') || ${`:v${version?.n}`}, s.name, s.position, r.input, s.until_ms
       from run r join sighting s on s.deployment_id = r.deployment_id and s.key = r.trigger_key

@@ -1,63 +1,64 @@
 import { createPace } from './pace'
 import { wasRefused } from './sql'
 
-interface Waiting<Item, Result> {
+interface PendingItem<Item, Result> {
   item: Item
   resolve(result: Result): void
   reject(error: unknown): void
 }
 
-/** How items are written together. */
+/** Options of `groupCommit`. */
 export interface GroupOptions<Item, Result> {
-  /** Writes them in one transaction; gives a result for each, in their order. */
+  /** Writes a batch in one transaction, and returns one result per item in the same order. */
   write(items: Item[]): Promise<Result[]>
-  /** All processes write in one order, so that two transactions never wait for each other. */
+  /** The sort key within a batch. All processes lock rows in this order, which prevents deadlocks. */
   orderOf(item: Item): string
-  /** Transactions on their way at once. */
+  /** The maximum number of concurrent transactions. Defaults to 2. */
   concurrency?: number
 }
 
-const most = 64
+const MAX_BATCH_SIZE = 64
 
 /**
- * Group commit: while some are on their way to the disk, the next gather, and share a transaction. An item that Postgres refuses fails alone.
- * One whose answer is lost may have been written or not, and fails too: who asked for it has to look.
+ * Group commit: items that arrive while earlier transactions are in flight are batched into one transaction. If Postgres rejects a batch,
+ * its items are retried one by one, so that only the bad item fails. If the response is lost, all items fail although they may have been
+ * written, and their callers must check.
  */
 export function groupCommit<Item, Result>({
   write,
   orderOf,
-  concurrency: atOnce = 2,
+  concurrency = 2,
 }: GroupOptions<Item, Result>): (item: Item) => Promise<Result> {
-  let waiting: Waiting<Item, Result>[] = []
-  let flying = 0
-  let isAsked = false
+  let waiting: PendingItem<Item, Result>[] = []
+  let inFlight = 0
+  let isFlushScheduled = false
   const pace = createPace()
 
-  const send = async (batch: Waiting<Item, Result>[]): Promise<void> => {
+  const send = async (batch: PendingItem<Item, Result>[]): Promise<void> => {
     try {
       const results = await write(batch.map(({ item }) => item))
-      for (const [place, { resolve }] of batch.entries()) resolve(results[place] as Result)
+      for (const [index, { resolve }] of batch.entries()) resolve(results[index] as Result)
     } catch (error) {
       if (batch.length > 1 && wasRefused(error)) for (const one of batch) await send([one])
       else for (const { reject } of batch) reject(error)
     }
   }
   const flush = async () => {
-    isAsked = false
-    if (flying >= atOnce || waiting.length === 0) return
-    const batch = waiting.slice(0, most)
-    waiting = waiting.slice(most)
-    flying++
+    isFlushScheduled = false
+    if (inFlight >= concurrency || waiting.length === 0) return
+    const batch = waiting.slice(0, MAX_BATCH_SIZE)
+    waiting = waiting.slice(MAX_BATCH_SIZE)
+    inFlight++
     await send(batch.sort((a, b) => compare(orderOf(a.item), orderOf(b.item))))
-    flying--
+    inFlight--
     void flush()
   }
   return (item) =>
     new Promise((resolve, reject) => {
       waiting.push({ item, resolve, reject })
       pace.count()
-      if (isAsked) return
-      isAsked = true
+      if (isFlushScheduled) return
+      isFlushScheduled = true
       const waitMs = pace.waitMs()
       if (waitMs > 0) setTimeout(() => void flush(), waitMs)
       else setImmediate(() => void flush())

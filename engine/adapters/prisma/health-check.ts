@@ -1,34 +1,34 @@
 import { Pool } from 'pg'
 import type { DatabaseProblem } from '../../world/store'
 
-/** Asks a database again and again whether it works. */
+/** A reusable database health check. Results are cached for one second. */
 export interface HealthCheck {
-  /** What is wrong with it, within seconds also when it hangs; undefined when it takes writes. */
+  /** Returns the database’s problem, within seconds even if the database hangs. Returns undefined if it accepts writes. */
   find(): Promise<DatabaseProblem | undefined>
   close(): Promise<void>
 }
 
-const withinMs = 3_000
-const rememberMs = 1_000
+const TIMEOUT_MS = 3_000
+const CACHE_TTL_MS = 1_000
 
-// A full disk is met by what makes a file grow, so a table is begun. Nothing of it stays.
-const TRY = 'begin; create temp table phat_room (n int) on commit drop; insert into phat_room values (1); rollback'
+// A full disk only shows when a file has to grow, so the probe creates a temporary table. The transaction is rolled back.
+const WRITE_PROBE_SQL = 'begin; create temp table phat_room (n int) on commit drop; insert into phat_room values (1); rollback'
 
-const MAKE_ROOM = 'Make room on the disk that holds it. What is under way goes on by itself then.'
-const LOOK = 'Look at the log of phat start, or at the server that DATABASE_URL names.'
+const DISK_FULL_REMEDY = 'Make room on the disk that holds it. What is under way goes on by itself then.'
+const CHECK_LOG_REMEDY = 'Look at the log of phat start, or at the server that DATABASE_URL names.'
 
-/** A connection of its own, so that a pool that waits for a dead database keeps nobody from hearing so. */
+/** Opens a health check on its own connection, so that it still reports when the main pool is stuck waiting for a dead database. */
 export function openHealthCheck(databaseUrl: string): HealthCheck {
-  const pool = new Pool({ connectionString: databaseUrl, max: 1, connectionTimeoutMillis: withinMs, query_timeout: withinMs })
+  const pool = new Pool({ connectionString: databaseUrl, max: 1, connectionTimeoutMillis: TIMEOUT_MS, query_timeout: TIMEOUT_MS })
   pool.on('error', () => {})
   pool.on('connect', (client) => client.on('error', () => {}))
-  let asked: { untilMs: number; answer: Promise<DatabaseProblem | undefined> } | undefined
+  let cached: { untilMs: number; answer: Promise<DatabaseProblem | undefined> } | undefined
 
-  async function look(): Promise<DatabaseProblem | undefined> {
+  async function probe(): Promise<DatabaseProblem | undefined> {
     try {
       const client = await pool.connect()
       try {
-        await client.query(TRY)
+        await client.query(WRITE_PROBE_SQL)
         client.release()
       } catch (error) {
         client.release(true)
@@ -42,43 +42,45 @@ export function openHealthCheck(databaseUrl: string): HealthCheck {
 
   return {
     find() {
-      // Also for those who ask while it hangs.
-      if (asked === undefined || Date.now() > asked.untilMs) {
-        const mine = { untilMs: Number.POSITIVE_INFINITY, answer: look() }
-        asked = mine
-        void mine.answer.finally(() => {
-          mine.untilMs = Date.now() + rememberMs
+      // A probe that is in progress does not expire, so concurrent callers share it even while it hangs.
+      if (cached === undefined || Date.now() > cached.untilMs) {
+        const entry = { untilMs: Number.POSITIVE_INFINITY, answer: probe() }
+        cached = entry
+        void entry.answer.finally(() => {
+          entry.untilMs = Date.now() + CACHE_TTL_MS
         })
       }
-      return asked.answer
+      return cached.answer
     },
     close: () => pool.end(),
   }
 }
 
-/** Asks a database once. */
+/** Runs a single health check. */
 export async function checkDatabaseHealth(databaseUrl: string): Promise<DatabaseProblem | undefined> {
-  const finder = openHealthCheck(databaseUrl)
+  const healthCheck = openHealthCheck(databaseUrl)
   try {
-    return await finder.find()
+    return await healthCheck.find()
   } finally {
-    void finder.close()
+    void healthCheck.close()
   }
 }
 
 function describe(error: unknown): DatabaseProblem | undefined {
   const { code = '', routine = '', message = '' } = error as { code?: string; routine?: string; message?: string }
-  if (code === '53100') return { answers: true, problem: 'The database refuses writes: its disk is full.', remedy: MAKE_ROOM }
+  if (code === '53100') return { answers: true, problem: 'The database refuses writes: its disk is full.', remedy: DISK_FULL_REMEDY }
   if (code === '25006')
     return {
       answers: true,
       problem: 'The database refuses writes: it is read-only.',
       remedy: 'Let it be written, or let DATABASE_URL name the server that can be.',
     }
-  // Whoever may make no temporary table may still write all that there is.
+  // The role may not create temporary tables. That is not a problem, because it can still write to the existing tables.
   if (routine === 'InitTempTableNamespace') return undefined
-  if (code === '57P03') return { answers: false, problem: 'The database does not answer yet: it is starting or recovering.', remedy: LOOK }
-  if (/^(08|57P|E[A-Z])/.test(code) || code === '') return { answers: false, problem: 'The database does not answer.', remedy: LOOK }
-  if (/^(28|3D|53)/.test(code)) return { answers: false, problem: `The database lets nobody in: ${message}.`, remedy: LOOK }
-  return { answers: true, problem: `The database refuses writes: ${message}.`, remedy: LOOK }
+  if (code === '57P03')
+    return { answers: false, problem: 'The database does not answer yet: it is starting or recovering.', remedy: CHECK_LOG_REMEDY }
+  if (/^(08|57P|E[A-Z])/.test(code) || code === '')
+    return { answers: false, problem: 'The database does not answer.', remedy: CHECK_LOG_REMEDY }
+  if (/^(28|3D|53)/.test(code)) return { answers: false, problem: `The database lets nobody in: ${message}.`, remedy: CHECK_LOG_REMEDY }
+  return { answers: true, problem: `The database refuses writes: ${message}.`, remedy: CHECK_LOG_REMEDY }
 }

@@ -5,7 +5,10 @@ import { groupCommit } from './group-commit'
 import { toHex } from './rows'
 import { openSql } from './sql'
 
-/** What stands of an observation where it is another, and the newest acts that the worker was shown. */
+/**
+ * A result of `workers.observe_all`. `standing` is the worker’s earlier observation if it differs from the new one, and null otherwise.
+ * `act` and `terms` are the nonces of the newest acts that the worker has seen.
+ */
 interface Observed {
   standing: { said: string | null } | null
   act: number | null
@@ -14,30 +17,35 @@ interface Observed {
 
 type Signed = Awaited<ReturnType<Journal['sign']>>
 
-interface Asked {
+interface JournalRequest {
   run: Hex
   worker: Hex
   atMs: number
 }
 
-const orderOf = ({ run, worker }: Asked): string => run + worker
+const orderOf = ({ run, worker }: JournalRequest): string => run + worker
 
-/** The workers’ own storage, reached through a role that may only read and insert. Members of one machine share transactions. */
+/**
+ * Implements the workers’ `Journal` in the `workers` schema, through a database role that may only select and insert. Writes of different
+ * members are batched by group commit.
+ */
 export function createJournal(workersUrl: string, connections = 2): Journal {
   const sql = openSql(workersUrl, connections)
-  const askAll = async <Answer>(what: 'observe_all' | 'sign_all', asked: readonly Asked[]): Promise<Answer[]> => {
-    const [row] = await sql.ask<{ said: Answer[] }>(what, `select workers.${what}($1::jsonb) as said`, [JSON.stringify(asked)])
+  const callBatch = async <Result>(sqlFunction: 'observe_all' | 'sign_all', requests: readonly JournalRequest[]): Promise<Result[]> => {
+    const [row] = await sql.ask<{ said: Result[] }>(sqlFunction, `select workers.${sqlFunction}($1::jsonb) as said`, [
+      JSON.stringify(requests),
+    ])
     return row?.said ?? []
   }
-  const observe = groupCommit<Asked & { deployment: Hex; hash: Hex; said: string }, Observed>({
-    write: (asked) => askAll('observe_all', asked),
+  const observe = groupCommit<JournalRequest & { deployment: Hex; hash: Hex; said: string }, Observed>({
+    write: (requests) => callBatch('observe_all', requests),
     orderOf,
   })
-  const sign = groupCommit<Asked & { setHash: Hex; signed: Parameters<Journal['sign']>[3] }, Signed>({
-    async write(asked) {
-      const said = await askAll<{ bound: string; standing: { slot: number; digest: string; signature: string }[] }>('sign_all', asked)
+  const sign = groupCommit<JournalRequest & { setHash: Hex; signed: Parameters<Journal['sign']>[3] }, Signed>({
+    async write(requests) {
+      const said = await callBatch<{ bound: string; standing: { slot: number; digest: string; signature: string }[] }>('sign_all', requests)
       return said.map(({ bound, standing }, place) => {
-        const { run = '0x', worker = '0x' } = asked[place] ?? {}
+        const { run = '0x', worker = '0x' } = requests[place] ?? {}
         const toAttestation = ({ slot, digest, signature }: (typeof standing)[number]): Attestation => ({
           ...{ run, worker, slot },
           digest: toHex(digest),

@@ -2,9 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from 'pg'
 import { connect } from './connect'
 
-const retryMs = 500
+const RECONNECT_DELAY_MS = 500
 
-/** Listens on a connection of its own and opens another when it is lost; what was missed meanwhile is the reader’s to look up. */
+/**
+ * Runs LISTEN on a dedicated connection, and reconnects when it is lost. Notifications sent in between are lost, so `onId` is called with
+ * an empty id after a reconnect, and the caller must then reload its state.
+ */
 export async function listen(databaseUrl: string, channel: string, onId: (id: string) => void): Promise<() => Promise<void>> {
   let stopped = false
   let session: Client | undefined
@@ -20,14 +23,14 @@ export async function listen(databaseUrl: string, channel: string, onId: (id: st
   }
   const reopen = async () => {
     while (!stopped) {
-      await sleep(retryMs)
+      await sleep(RECONNECT_DELAY_MS)
       try {
         await open()
-        // Something may have happened while nobody listened.
+        // The empty id signals that notifications may have been missed.
         onId('')
         return
       } catch {
-        // The database is still away; the next attempt follows.
+        // The database is still unreachable, so the loop tries again.
       }
     }
   }

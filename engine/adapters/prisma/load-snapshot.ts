@@ -7,27 +7,31 @@ import { connectOrCreate } from './open-connection'
 import type { Layout } from './snapshot'
 import { columnList, listRelations, prepareForCopy } from './tables'
 
-/** A database that is being filled, in one transaction: without `commit` it stays as it was. */
+/** A restore in progress. It runs in one transaction, so the database is unchanged unless `commit` is called. */
 export interface Loading {
-  /** Tables of the snapshot that no migration makes: another program’s. Their rows are passed over. */
+  /** Tables in the snapshot that no migration creates. They belong to another program, and their rows are skipped. */
   foreign: string[]
-  /** Columns in our tables that no migration makes. They come back as text. */
+  /** Columns of this product’s tables that are in the snapshot but that no migration creates. They are restored with type text. */
   added: string[]
-  /** Takes whole lines of COPY’s text. */
+  /** Loads rows into a table. `text` must consist of complete lines in COPY’s text format. */
   add(table: string, text: Uint8Array): Promise<void>
   commit(): Promise<void>
   close(): Promise<void>
 }
 
-// Rows come in any order, and hold what triggers have counted. An owner may do this; `session_replication_role` takes a superuser.
-const RULES = `select format('alter table %s drop constraint %I', conrelid::regclass, conname) as off,
+// Generates the statements that turn foreign keys and triggers off and on again. Rows arrive in any order, and already include the counts
+// that triggers maintain. A table’s owner may run these statements, whereas `session_replication_role` needs a superuser.
+const TOGGLE_CONSTRAINTS_SQL = `select format('alter table %s drop constraint %I', conrelid::regclass, conname) as off,
     format('alter table %s add constraint %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid)) as on
   from pg_constraint where contype = 'f' and conrelid = any ($1::regclass[])
   union all select format('alter table %s disable trigger %I', tgrelid::regclass, tgname),
     format('alter table %s enable trigger %I', tgrelid::regclass, tgname)
   from pg_trigger where not tgisinternal and tgenabled = 'O' and tgrelid = any ($1::regclass[])`
 
-/** Makes the tables as `migrations` had them, in a database that has none of ours. @throws {UnfitDatabase} */
+/**
+ * Begins restoring a snapshot into a database that holds no installation, by creating the tables as of `migrations`.
+ * @throws {UnfitDatabase}
+ */
 export async function beginLoading(databaseUrl: string, layout: Layout, migrations: readonly Migration[]): Promise<Loading> {
   const client = await connectOrCreate(databaseUrl)
   try {
@@ -54,9 +58,9 @@ async function begin(client: Client, layout: Layout, migrations: readonly Migrat
   const made = (await listRelations(client)).filter(({ name }) => !others.has(name))
   const sqlOf = new Map(made.map(({ name, sql }) => [name, sql]))
   const tables = made.filter(({ kind }) => kind === 'table').map(({ sql }) => sql)
-  const { rows: rules } = await client.query<{ off: string; on: string }>(RULES, [tables])
-  for (const { off } of rules) await client.query(off)
-  // What a migration puts in is in the snapshot too.
+  const { rows: toggles } = await client.query<{ off: string; on: string }>(TOGGLE_CONSTRAINTS_SQL, [tables])
+  for (const { off } of toggles) await client.query(off)
+  // Rows that migrations insert are in the snapshot too, and would otherwise be duplicated.
   await client.query(`truncate ${tables.join(', ')}`)
   const added: string[] = []
   for (const { name, sql, columns } of made)
@@ -73,7 +77,7 @@ async function begin(client: Client, layout: Layout, migrations: readonly Migrat
       if (sqlOf.has(table)) await pipeline([text], client.query(copyFrom(`copy ${sqlOf.get(table)} (${columnList(columns)}) from stdin`)))
     },
     async commit() {
-      for (const { on } of rules) await client.query(on)
+      for (const { on } of toggles) await client.query(on)
       for (const { name, value, isCalled } of layout.sequences)
         if (sqlOf.has(name)) await client.query('select setval($1, $2, $3)', [sqlOf.get(name), value, isCalled])
       await client.query(`analyze ${tables.join(', ')}`)

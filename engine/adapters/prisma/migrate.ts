@@ -5,7 +5,7 @@ import type { Client } from 'pg'
 import { checkDatabase } from './check-database'
 import { connectOrCreate } from './open-connection'
 
-// The lock of Prisma's own schema engine, so that its CLI and this wait for each other.
+// The advisory lock that Prisma’s schema engine uses, so that the Prisma CLI and this migration runner exclude each other.
 export const MIGRATION_LOCK = 72_707_369
 
 export const HISTORY = `create table if not exists _prisma_migrations (
@@ -38,7 +38,7 @@ export async function readMigrations(folder: string): Promise<Migration[]> {
   return Promise.all(
     names.sort().map(async (name) => ({
       name,
-      // Windows checkouts may carry CRLF; the checksum is of what was committed.
+      // Windows checkouts may have CRLF line endings, but the checksum is of the committed text.
       sql: (await readFile(path.join(folder, name, 'migration.sql'), 'utf8')).replaceAll('\r\n', '\n'),
     })),
   )
@@ -64,11 +64,11 @@ function checkHistory(migrations: readonly Migration[], applied: readonly Applie
   }
 }
 
-/** Others were in the way, a resource ran out, or the server was stopped: by the first two digits of Postgres’ codes. */
-const isPassing = (cause: unknown): boolean =>
+/** Whether a Postgres error is transient, by its SQLSTATE class: a conflict (40), exhausted resources (53) or a shutdown (57). */
+const isTransient = (cause: unknown): boolean =>
   cause instanceof Error && 'code' in cause && typeof cause.code === 'string' && /^(40|53|57)/.test(cause.code)
 
-/** Runs a migration and writes it into the history, within the caller’s transaction. */
+/** Runs a migration and records it in `_prisma_migrations`, within the caller’s transaction. */
 export async function runMigration(client: Client, { name, sql }: Migration): Promise<void> {
   await client.query(sql)
   await client.query(
@@ -84,26 +84,29 @@ async function apply(client: Client, { name, sql }: Migration) {
     await runMigration(client, { name, sql })
     await client.query('commit')
   } catch (cause) {
-    const isCutOff = await client.query('rollback').then(
+    const isDisconnected = await client.query('rollback').then(
       () => false,
       () => true,
     )
     const reason = cause instanceof Error ? cause.message : String(cause)
     const remedy =
-      isCutOff || isPassing(cause) ? 'Start again: it begins anew, and nothing was lost.' : `Mend prisma/migrations/${name}/migration.sql.`
+      isDisconnected || isTransient(cause)
+        ? 'Start again: it begins anew, and nothing was lost.'
+        : `Mend prisma/migrations/${name}/migration.sql.`
     throw new Error(`Migration ${name} failed and was undone: ${reason}. ${remedy}`, { cause })
   }
 }
 
 /**
- * Brings a database up to date. Each migration is one transaction, so it must hold no statement that Postgres forbids in one. Rows and lock are those of Prisma's migrate, whose CLI may take over at any time.
- * @returns the names of the migrations applied now, oldest first.
+ * Applies all pending migrations. Each runs in its own transaction, so it must not contain a statement that Postgres forbids in one. The
+ * history table and the lock are those of Prisma Migrate, so the Prisma CLI can be used on the same database at any time.
+ * @returns the names of the migrations that this call applied, oldest first.
  */
 export async function applyMigrations(databaseUrl: string, { migrationsDir }: { migrationsDir: string }): Promise<string[]> {
   const migrations = await readMigrations(migrationsDir)
   const client = await connectOrCreate(databaseUrl)
   try {
-    // A migration whose process was ended stops too, and holds up no next start. Not every system can tell.
+    // Makes Postgres abort a migration whose client has died, so that it does not block the next start. Not every platform supports this.
     await client.query('set client_connection_check_interval = 1000').catch(() => {})
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])
     await checkDatabase(client, migrations)

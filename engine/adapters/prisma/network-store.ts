@@ -13,7 +13,7 @@ const figuresSchema: z.ZodType<NetworkFigures> = z.object({
 })
 const id = 1
 
-/** The simulated network in Postgres. */
+/** Implements `NetworkStore` in Postgres. */
 export function createNetworkStore(db: Database): NetworkStore {
   return {
     async network() {
@@ -33,17 +33,17 @@ export function createNetworkStore(db: Database): NetworkStore {
       return row && { atMs: Number(row.atMs), content: row.content }
     },
     async saveGovernance(content, atMs) {
-      const now = { atMs, content }
-      await db.networkGovernance.upsert({ where: { id }, create: now, update: now })
+      const data = { atMs, content }
+      await db.networkGovernance.upsert({ where: { id }, create: data, update: data })
     },
     async saveNetwork({ blockMs, atMs, ...record }, saved) {
-      const now = {
+      const data = {
         ...{ blockMs, atMs, figures: { ...figuresSchema.parse(record) } },
         ...(saved ? { state: Uint8Array.from(saved.state), roster: Uint8Array.from(saved.roster), stateBlock: record.blocks } : {}),
       }
-      // All that followed from runs is in the state.
-      const forget = saved ? [db.networkWork.deleteMany()] : []
-      await db.$transaction([db.network.upsert({ where: { id }, create: { stateBlock: 0, ...now }, update: now }), ...forget])
+      // A checkpoint includes the effects of all stored run results, so those are no longer needed for replay.
+      const prune = saved ? [db.networkWork.deleteMany()] : []
+      await db.$transaction([db.network.upsert({ where: { id }, create: { stateBlock: 0, ...data }, update: data }), ...prune])
     },
   }
 }

@@ -54,7 +54,7 @@ const toNotice = ({ deploymentId, state, mend, sinceMs, toldMs, nextMs, ...row }
   nextMs: Number(nextMs),
 })
 
-/** Notices in Postgres. */
+/** Implements `NoticeStore` in Postgres. */
 export function createNoticeStore(db: Database): NoticeStore {
   return {
     async watched() {
@@ -76,7 +76,7 @@ export function createNoticeStore(db: Database): NoticeStore {
       )
     },
     async passedOver(sinceMs) {
-      // A run of two events ended where it began: no brick of the workflow chose to skip it.
+      // A skipped run with only two events (`last_seq = 2`) was skipped when it was created, not by a brick of the workflow.
       return passedSchema.parse(
         await db.$queryRaw`select d.id as deployment, passed.* from chain_cursor c join deployment d on d.id = c.deployment_id
           cross join lateral (

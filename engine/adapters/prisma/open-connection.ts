@@ -2,8 +2,8 @@ import { type Client, escapeIdentifier } from 'pg'
 import { UnfitDatabase } from './check-database'
 import { connect } from './connect'
 
-const MISSING = '3D000'
-const FORBIDDEN = '42501'
+const DATABASE_MISSING = '3D000'
+const INSUFFICIENT_PRIVILEGE = '42501'
 
 const codeOf = (error: unknown) => (error instanceof Error && 'code' in error ? String(error.code) : '')
 
@@ -12,8 +12,8 @@ function namesIn(databaseUrl: string) {
   return { database: escapeIdentifier(decodeURIComponent(pathname.slice(1))), role: escapeIdentifier(decodeURIComponent(username)) }
 }
 
-/** Why somebody was not let in, without the password. */
-function refusal(error: unknown, databaseUrl: string, variable: string): UnfitDatabase {
+/** Converts a connection error to an `UnfitDatabase` with a remedy. The message never contains the password. */
+function explainConnectError(error: unknown, databaseUrl: string, variable: string): UnfitDatabase {
   if (!URL.canParse(databaseUrl) || !/^postgres(ql)?:/.test(databaseUrl))
     return new UnfitDatabase(
       `${variable} is no address of a database.`,
@@ -22,7 +22,7 @@ function refusal(error: unknown, databaseUrl: string, variable: string): UnfitDa
   const { database, role } = namesIn(databaseUrl)
   const { hostname, port } = new URL(databaseUrl)
   const at = `${hostname}:${port || 5432}`
-  if (codeOf(error) === FORBIDDEN)
+  if (codeOf(error) === INSUFFICIENT_PRIVILEGE)
     return new UnfitDatabase(
       `The role ${role} may not connect to the database ${database}.`,
       `As the database’s administrator, run:\n  GRANT CONNECT ON DATABASE ${database} TO ${role};`,
@@ -35,16 +35,16 @@ function refusal(error: unknown, databaseUrl: string, variable: string): UnfitDa
   )
 }
 
-/** Connects to a database that somebody named in `variable`. @throws {UnfitDatabase} */
+/** Connects to a database. `variable` is the environment variable that the URL came from, for error messages. @throws {UnfitDatabase} */
 export const connectOrExplain = (databaseUrl: string, variable = 'DATABASE_URL'): Promise<Client> =>
-  connect(databaseUrl).catch((error: unknown) => Promise.reject(refusal(error, databaseUrl, variable)))
+  connect(databaseUrl).catch((error: unknown) => Promise.reject(explainConnectError(error, databaseUrl, variable)))
 
-/** The same, and makes the database where it is missing. @throws {UnfitDatabase} */
+/** Connects to the database of `DATABASE_URL`, creating it first if it does not exist. @throws {UnfitDatabase} */
 export async function connectOrCreate(databaseUrl: string): Promise<Client> {
   try {
     return await connect(databaseUrl)
   } catch (error) {
-    if (codeOf(error) !== MISSING) throw refusal(error, databaseUrl, 'DATABASE_URL')
+    if (codeOf(error) !== DATABASE_MISSING) throw explainConnectError(error, databaseUrl, 'DATABASE_URL')
   }
   await createDatabase(databaseUrl)
   return connectOrExplain(databaseUrl)
@@ -58,9 +58,9 @@ async function createDatabase(databaseUrl: string) {
     const admin = await connect(url.toString())
     await admin.query(`create database ${database}`).finally(() => admin.end())
   } catch (error) {
-    // Another process created it, before or in the same moment.
+    // Another process created the database, either earlier (42P04) or concurrently (23505).
     if (['42P04', '23505'].includes(codeOf(error))) return
-    if (![FORBIDDEN, MISSING, '28000'].includes(codeOf(error))) throw error
+    if (![INSUFFICIENT_PRIVILEGE, DATABASE_MISSING, '28000'].includes(codeOf(error))) throw error
     throw new UnfitDatabase(
       `There is no database ${database}, and the role ${role} may not create it.`,
       `Correct its name in DATABASE_URL, or as the server’s administrator, run:\n  CREATE DATABASE ${database} OWNER ${role};`,

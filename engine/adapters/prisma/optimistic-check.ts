@@ -1,6 +1,9 @@
 import type { DeploymentRecord } from '../../world/deployment-store'
 import { Prisma } from './client'
 
-/** That a row of `deployment` still is what a change was worked out from. Its stake changes only with its version. */
+/**
+ * SQL condition for optimistic concurrency: the deployment’s status, version and operator stop are unchanged since it was read. The stake
+ * needs no check, because it only changes together with the version.
+ */
 export const deploymentUnchanged = ({ status, version, operatorStop }: DeploymentRecord): Prisma.Sql =>
   Prisma.sql`(status = ${status} and version = ${version} and coalesce(operator_stop, 'null') @> ${JSON.stringify(operatorStop)}::jsonb)`

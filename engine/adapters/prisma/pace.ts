@@ -1,23 +1,23 @@
-const withinMs = 500
-const many = 10
-const apartMs = 80
+const WINDOW_MS = 500
+const BUSY_WRITES_PER_WINDOW = 10
+const BATCH_DELAY_MS = 80
 
 /**
- * How long to wait before the next transaction, ms. A single run never waits; where many are under way, transactions begin further apart, and each
- * takes more of what they write.
+ * An adaptive batching delay for database writes. Under light load `waitMs` is 0, so a single run is never delayed. When many writes arrive
+ * in a short window, it returns a delay so that each transaction collects a larger batch.
  */
 export function createPace(): { count(): void; waitMs(): number } {
   const times: number[] = []
   return {
-    /** Counts one more thing to write. */
+    /** Records the arrival of one write. */
     count() {
       times.push(performance.now())
-      if (times.length > many) times.shift()
+      if (times.length > BUSY_WRITES_PER_WINDOW) times.shift()
     },
     waitMs() {
       const nowMs = performance.now()
       const [oldest = 0] = times
-      return times.length === many && nowMs - oldest < withinMs ? apartMs : 0
+      return times.length === BUSY_WRITES_PER_WINDOW && nowMs - oldest < WINDOW_MS ? BATCH_DELAY_MS : 0
     },
   }
 }

@@ -37,7 +37,7 @@ const toTx = (row: Tx): TxRecord => ({
   signedAtBlock: row.signedAtBlock,
 })
 
-/** Nonces, transactions and settlements in Postgres. */
+/** Implements `RelayStore` in Postgres. */
 export function createRelayStore(db: Database, sql: Sql): RelayStore {
   const markNonce = groupCommit<NonceMark, void>({
     async write(marks) {

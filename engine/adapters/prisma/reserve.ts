@@ -6,74 +6,76 @@ import { createPace } from './pace'
 import { reportToJson } from './shapes'
 import { type Sql, wasRefused } from './sql'
 
-interface Waiting {
+interface PendingReservation {
   reservation: Reservation
   resolve(tx: TxRecord | null): void
   reject(error: unknown): void
 }
 
-interface Said {
+/** The result of the SQL function `reserve_nonces`. */
+interface ReserveResult {
   done?: true
-  /** The nonce that is next; null where there is no such account. */
+  /** The account’s next free nonce, or null if the account does not exist. */
   next?: number | null
-  /** The place of a call that has a nonce already. */
+  /** The index of a call in the batch that already has a nonce. Nothing was stored in that case. */
   taken?: number
 }
 
-const most = 32
+const MAX_BATCH_SIZE = 32
 
 /**
- * Gives nonces to calls. Those that wait for one account are signed for the nonces that are next, and then stored with them in one statement,
- * which alone holds the account’s lock: signing takes a while, and other engines want nonces too. What is sent is always stored before.
+ * Implements `RelayStore.reserve`, which assigns nonces in batches per account. The calls are signed optimistically with the next nonces
+ * and then stored in one statement, and are signed again if another engine took those nonces first. Only that statement locks the account,
+ * because signing is slow and other engines need nonces too. A transaction is always stored before it is broadcast.
  */
 export function createReserve(sql: Sql): (reservation: Reservation) => Promise<TxRecord | null> {
-  const accounts = new Map<string, (waiting: Waiting) => void>()
+  const accounts = new Map<string, (waiting: PendingReservation) => void>()
   return (reservation) => {
     const { chain, address } = reservation
     const key = `${chain}/${address}`
-    const join = accounts.get(key) ?? openAccount(sql, chain, address)
-    accounts.set(key, join)
-    return new Promise((resolve, reject) => join({ reservation, resolve, reject }))
+    const enqueue = accounts.get(key) ?? createAccountQueue(sql, chain, address)
+    accounts.set(key, enqueue)
+    return new Promise((resolve, reject) => enqueue({ reservation, resolve, reject }))
   }
 }
 
-const orderOf = ({ reservation: { settlement, ref } }: Waiting): string => settlement?.run ?? ref
+const orderOf = ({ reservation: { settlement, ref } }: PendingReservation): string => settlement?.run ?? ref
 
-function openAccount(sql: Sql, chain: string, address: Reservation['address']): (one: Waiting) => void {
-  let waiting: Waiting[] = []
+function createAccountQueue(sql: Sql, chain: string, address: Reservation['address']): (one: PendingReservation) => void {
+  let waiting: PendingReservation[] = []
   let isBusy = false
   let next: number | undefined
   const pace = createPace()
 
-  async function work() {
+  async function drainQueue() {
     while (waiting.length > 0) {
-      // In one order everywhere, like all changes of several runs.
-      const batch = waiting.slice(0, most).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
-      waiting = waiting.slice(most)
+      // Sort by run, as every change to several runs does, so that all processes lock rows in the same order.
+      const batch = waiting.slice(0, MAX_BATCH_SIZE).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+      waiting = waiting.slice(MAX_BATCH_SIZE)
       await reserveTogether(batch)
     }
     isBusy = false
   }
 
-  async function reserveTogether(batch: Waiting[]): Promise<void> {
+  async function reserveTogether(batch: PendingReservation[]): Promise<void> {
     const all = [...batch]
     try {
       await reserveAll(batch)
     } catch (error) {
-      // Another engine may have taken some of these nonces, or the answer was lost.
+      // Forget the cached nonce: another engine may have taken some of these, or the response was lost.
       next = undefined
-      // One that Postgres refuses fails alone.
+      // If Postgres rejected the batch, retry the calls one by one so that only the bad one fails.
       if (all.length > 1 && wasRefused(error)) for (const one of all) await reserveTogether([one])
       else for (const { reject } of all) reject(error)
     }
   }
 
-  async function reserveAll(batch: Waiting[]) {
+  async function reserveAll(batch: PendingReservation[]) {
     while (batch.length > 0) {
       const first = next ?? (await readNext())
-      const signed = await Promise.all(batch.map(({ reservation }, place) => reservation.sign(first + place)))
-      const calls = batch.map(({ reservation }, place) => toCall(reservation, signed[place]))
-      const [row] = await sql.ask<{ said: Said }>('reserve_nonces', 'select reserve_nonces($1, $2, $3, $4::jsonb) as said', [
+      const signed = await Promise.all(batch.map(({ reservation }, index) => reservation.sign(first + index)))
+      const calls = batch.map(({ reservation }, index) => toCall(reservation, signed[index]))
+      const [row] = await sql.ask<{ said: ReserveResult }>('reserve_nonces', 'select reserve_nonces($1, $2, $3, $4::jsonb) as said', [
         chain,
         address,
         first,
@@ -86,8 +88,8 @@ function openAccount(sql: Sql, chain: string, address: Reservation['address']): 
       }
       next = upcoming ?? undefined
       if (!done) continue
-      batch.forEach(({ resolve, reservation: { signedAtBlock } }, place) => {
-        const tx = signed[place]
+      batch.forEach(({ resolve, reservation: { signedAtBlock } }, index) => {
+        const tx = signed[index]
         resolve(tx ? { ...tx, chain, address: address, signedAtBlock } : null)
       })
       return
@@ -110,12 +112,12 @@ function openAccount(sql: Sql, chain: string, address: Reservation['address']): 
     if (isBusy) return
     isBusy = true
     const waitMs = pace.waitMs()
-    if (waitMs > 0) setTimeout(() => void work(), waitMs)
-    else setImmediate(() => void work())
+    if (waitMs > 0) setTimeout(() => void drainQueue(), waitMs)
+    else setImmediate(() => void drainQueue())
   }
 }
 
-/** A signed call as `reserve_nonces` takes it. */
+/** Converts a signed call to the JSON that `reserve_nonces` expects. */
 function toCall(
   { purpose, ref, to, data, atMs, signedAtBlock, settlement, events, change }: Reservation,
   tx: SignedTransaction | undefined,

@@ -9,17 +9,17 @@ const idsSchema = z.array(z.object({ id: z.string() }))
 const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
 
 /**
- * That a run may still begin from state `s` of deployment `d`, go on from it, or be taken up again and go on from it: members take it only with the
- * signatures of who made it.
+ * SQL condition: state snapshot `s` of deployment `d` is still needed, because a run may start from it, is using it, or may be reopened and
+ * use it again. The run that produced such a snapshot must not be pruned: members accept a snapshot only with that run’s attestations.
  */
-const isInUse = (nowMs: number) => Prisma.sql`(
+const isStateInUse = (nowMs: number) => Prisma.sql`(
   s.version >= (select newest.version from state newest where newest.deployment_id = d.id order by newest.version desc limit 1) - 1
   or exists (select from state after join run maker on maker.id = after.run_id
     where after.deployment_id = d.id and after.version = s.version + 1 and maker.ended_ms >= ${nowMs - surelyOverMs})
   or exists (select from run begun where begun.deployment_id = d.id and (begun.ended_ms is null or begun.wake_ms is not null)
     and (begun.prepared->>'stateVersion')::int = s.version))`
 
-/** Retention in Postgres. */
+/** Implements `RetentionStore` in Postgres: this is where old runs are pruned. `isPrunable` defines which runs qualify. */
 export function createRetentionStore(db: Database): RetentionStore {
   return {
     async retention() {
@@ -31,8 +31,8 @@ export function createRetentionStore(db: Database): RetentionStore {
     },
     clearRuns: (rule, nowMs, limit) =>
       db.$transaction(async (tx) => {
-        const ids = await findOver(tx, rule, nowMs, limit)
-        if (ids.length > 0) await resizeRuns(tx, ids, () => clear(tx, ids, nowMs))
+        const ids = await lockPrunableRuns(tx, rule, nowMs, limit)
+        if (ids.length > 0) await resizeRuns(tx, ids, () => pruneDetails(tx, ids, nowMs))
         return ids.length
       }),
     forgetFirstWords: (beforeMs, limit) => db.$executeRaw`update workers.observation set said = null where (run, worker) in (
@@ -50,21 +50,22 @@ export function createRetentionStore(db: Database): RetentionStore {
   }
 }
 
-/** Runs to clear, their rows locked; none while another process clears. */
-async function findOver(tx: Transaction, rule: RetentionRule, nowMs: number, limit: number): Promise<string[]> {
+/** Selects and locks the runs to prune. Returns none while another process holds the advisory lock for pruning. */
+async function lockPrunableRuns(tx: Transaction, rule: RetentionRule, nowMs: number, limit: number): Promise<string[]> {
   const [lock] = lockSchema.parse(await tx.$queryRaw`select pg_try_advisory_xact_lock(hashtextextended('retention', 0)) as held`)
   if (!lock?.held) return []
   const rows = await tx.$queryRaw`select gone.id from deployment d cross join lateral (
       select r.id from run r
       where ${isPrunable(rule, nowMs)} and r.wake_ms is null
-        and not exists (select from state s where s.deployment_id = d.id and s.run_id = r.id and ${isInUse(nowMs)})
+        and not exists (select from state s where s.deployment_id = d.id and s.run_id = r.id and ${isStateInUse(nowMs)})
       order by r.ended_ms limit ${limit} for update of r skip locked
     ) as gone limit ${limit}`
   return idsSchema.parse(rows).map(({ id }) => id)
 }
 
-async function clear(tx: Transaction, ids: readonly string[], nowMs: number): Promise<void> {
-  // Lists and charts show the agreed values; the last events say what became of transactions and effects.
+async function pruneDetails(tx: Transaction, ids: readonly string[], nowMs: number): Promise<void> {
+  // The agreed values are kept for lists and charts, and so are the events that record the outcome of the run, its settlements and its
+  // effects.
   await tx.$executeRaw`with observations as (delete from observation where run_id = any(${ids})),
       attestations as (delete from attestation where run_id = any(${ids})),
       events as (delete from event where run_id = any(${ids}) and type !~ '^(settlement|effect)[.]' and type <> 'run.ended'),

@@ -7,17 +7,17 @@ import type { SettlementRecord, TxRecord } from '../../world/relay-store'
 import type { RunRecord } from '../../world/run-store'
 import { hex, preparedSchema, reportFromJson } from './shapes'
 
-/** A 0x-hex column. */
+/** Parses a column that holds 0x-hex. */
 export const toHex = (text: string): `0x${string}` => hex.parse(text)
-/** A nullable 0x-hex column. */
+/** Parses a nullable column that holds 0x-hex. */
 export const toHexOrNull = (text: string | null): `0x${string}` | null => (text === null ? null : toHex(text))
 
-/** The columns of `run` as {@link toRun} takes them, for plain SQL. */
+/** The select list for raw SQL queries on `run`, with the column aliases that {@link toRun} expects. */
 export const RUN_COLUMNS = `id, number, deployment_id as "deploymentId", version, trigger_key as "triggerKey", input, due_ms as "dueMs", epoch, status,
   reason, act, prepared, last_seq as "lastSeq", wake_ms as "wakeMs", deadline_ms as "deadlineMs", created_ms as "createdMs", ended_ms as "endedMs",
   pinned, cleared_ms as "clearedMs"`
 
-/** A row of `run`. */
+/** Converts a row of `run` to a `RunRecord`. */
 export function toRun(row: Run): RunRecord {
   return {
     id: toHex(row.id),
@@ -40,7 +40,7 @@ export function toRun(row: Run): RunRecord {
   }
 }
 
-/** A row of `deployment` with its cursor. */
+/** Converts a row of `deployment` and its schedule cursor to a `DeploymentRecord`. */
 export function toDeployment(row: Deployment & { cursor: TriggerCursor | null }): DeploymentRecord {
   const next = row.status === 'running' ? (row.cursor?.nextMs ?? null) : null
   return {
@@ -59,7 +59,7 @@ export function toDeployment(row: Deployment & { cursor: TriggerCursor | null })
   }
 }
 
-/** A row of `deployment_version` with its bundle’s text. */
+/** Converts a row of `deployment_version` and its bundle’s text to a `VersionRecord`. */
 export function toVersion(row: DeploymentVersion & { bundle: { text: string } }): VersionRecord {
   return {
     deploymentId: toHex(row.deploymentId),
@@ -72,7 +72,7 @@ export function toVersion(row: DeploymentVersion & { bundle: { text: string } })
   }
 }
 
-/** A row of `settlement`. */
+/** Converts a row of `settlement` to a `SettlementRecord`. */
 export function toSettlement(row: Settlement): SettlementRecord {
   return {
     run: toHex(row.runId),
@@ -96,7 +96,7 @@ export function toSettlement(row: Settlement): SettlementRecord {
   }
 }
 
-/** A transaction as its row. */
+/** Converts a `TxRecord` to a row of `tx`. */
 export const fromTx = (tx: TxRecord, atMs: number): Tx => ({
   hash: tx.hash,
   chain: tx.chain,

@@ -14,7 +14,7 @@ import { agreementRest } from './shapes'
 import type { Sql } from './sql'
 
 const createdSchema = z.array(z.object({ outcome: z.enum(['created', 'exists', 'busy']) })).length(1)
-/** The column `agreement.agreement` while the run has its details. */
+/** The schema of the column `agreement.agreement` for a run that has not been pruned. */
 export const agreementSchema = agreementRest.extend({
   set: z.array(observationSchema),
   settled: z.record(z.string(), settledReadSchema),
@@ -29,18 +29,21 @@ const runEventSchema = z.object({
 const isRunEvent = (event: unknown): event is RunEvent => runEventSchema.safeParse(event).success
 const isTrace = (value: unknown): value is Record<string, StepTrace> => typeof value === 'object' && value !== null
 
-/** Starts a run in the transaction given. `exists`: its trigger was handled before. `busy`: an exclusive run met one that has not ended. */
+/**
+ * Creates a run within the given transaction. Returns `exists` if its trigger key already has a run, and `busy` if it is exclusive and
+ * another run has not ended.
+ */
 export async function createRunIn(tx: Transaction, run: NewRun): Promise<'created' | 'exists' | 'busy'> {
   const [row] = createdSchema.parse(await tx.$queryRaw`select create_run(${JSON.stringify(run)}::jsonb) as outcome`)
   return row?.outcome ?? 'exists'
 }
 
-/** Asked for as the first row of an index: Prisma’s `_max` reads every row. */
+/** Returns a deployment’s newest state version. It reads the first row of an index, because Prisma’s `_max` scans every row. */
 async function newestState(db: Database, deploymentId: string): Promise<number> {
   return (await db.state.findFirst({ where: { deploymentId }, select: { version: true }, orderBy: { version: 'desc' } }))?.version ?? 0
 }
 
-/** Runs in Postgres. */
+/** Implements `RunStore` in Postgres. The SQL function `advance_run` applies each change to a run. */
 export function createRunStore(db: Database, sql: Sql): RunStore {
   const advance = groupCommit<RunChange, boolean>({
     async write(changes) {
@@ -49,7 +52,7 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     },
     orderOf: ({ run }) => run,
   })
-  // Runs asked for in one moment are read at once.
+  // `groupCommit` batches reads here: runs that are requested concurrently are loaded with one query.
   const run = groupCommit<Hex, RunRecord | null>({
     async write(ids) {
       const rows = await sql.ask<Run>('runs', `select ${RUN_COLUMNS} from run where id = any($1)`, [ids])
@@ -64,7 +67,8 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     async runs({ deployment, before, limit }) {
       const rows = await db.run.findMany({
         where: { ...(deployment ? { deploymentId: deployment } : {}), ...(before === undefined ? {} : { createdMs: { lt: before } }) },
-        // Numbers follow time within a deployment, and only its own index has them: no run of another is looked at.
+        // Within a deployment, run numbers follow time. Ordering by number uses the per-deployment index, so no other deployment’s runs are
+        // scanned.
         orderBy: deployment ? [{ number: 'desc' }] : [{ createdMs: 'desc' }, { number: 'desc' }],
         take: limit,
       })

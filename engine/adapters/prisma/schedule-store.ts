@@ -22,7 +22,7 @@ const dueSchema = z.array(z.object({ cursors: cursorsSchema, nextMs: z.bigint().
 const aheadSchema = z.array(z.object({ cursors: cursorsSchema })).length(1)
 const movedSchema = z.array(z.object({ deployment: hex }))
 
-/** Cursors of deployments that run, the earliest first, as one value. */
+/** A subquery that returns the matching cursors of running deployments as one JSON array, earliest first. */
 const cursors = (where: Prisma.Sql, limit: number) => Prisma.sql`
   (select coalesce(jsonb_agg(found), '[]') from (
     select d.id as deployment, d.version, v.bundle_cid as "bundleId", d.stake_pha as "stakePha",
@@ -35,13 +35,14 @@ const cursors = (where: Prisma.Sql, limit: number) => Prisma.sql`
   ) as found) as cursors`
 
 /**
- * Runs of schedules that need workers. Those that are settling wait for their chain, which may be away for hours; those that messages start are not
- * held back, so that many of them must not close the door to schedules.
+ * A subquery that counts the scheduled runs that need workers, for the concurrency limit. Settling runs are excluded because they wait for
+ * their chain, which may be down for hours. Runs started by messages are excluded because the limit does not apply to them, and a flood of
+ * them must not starve schedules.
  */
-const underWay = Prisma.sql`(select count(*) from run r join trigger_cursor c on c.deployment_id = r.deployment_id
+const activeRunCount = Prisma.sql`(select count(*) from run r join trigger_cursor c on c.deployment_id = r.deployment_id
   where r.ended_ms is null and r.status in ('due', 'observing', 'attesting') and c.next_ms is not null)`
 
-/** Due times in Postgres. */
+/** Implements `ScheduleStore` in Postgres. */
 export function createScheduleStore(db: Database): ScheduleStore {
   return {
     async due(nowMs, limit) {
@@ -49,7 +50,7 @@ export function createScheduleStore(db: Database): ScheduleStore {
         await db.$queryRaw`select ${cursors(Prisma.sql`c.next_ms <= ${nowMs}`, limit)},
           (select c.next_ms from trigger_cursor c join deployment d on d.id = c.deployment_id
             where c.next_ms > ${nowMs} and d.status = 'running' order by c.next_ms limit 1) as "nextMs",
-          case when exists (select 1 from trigger_cursor where next_ms <= ${nowMs}) then ${underWay} end as "underWay"`,
+          case when exists (select 1 from trigger_cursor where next_ms <= ${nowMs}) then ${activeRunCount} end as "underWay"`,
       )
       return {
         cursors: found?.cursors ?? [],

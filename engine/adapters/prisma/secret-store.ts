@@ -19,7 +19,7 @@ const toSecret = ({ owner, name, sealed, keyId, hosts, createdMs, updatedMs, las
 
 const bytesOf = (base64: string): Uint8Array<ArrayBuffer> => new Uint8Array(Buffer.from(base64, 'base64'))
 
-/** Secrets in Postgres, sealed before they come here. */
+/** Implements `SecretStore` in Postgres. Secrets are encrypted before they reach this store. */
 export function createSecretStore(db: Database): SecretStore {
   return {
     async secrets(owner, names) {
@@ -37,7 +37,7 @@ export function createSecretStore(db: Database): SecretStore {
     },
     resealSecrets: (reseal) =>
       db.$transaction(async (tx) => {
-        // Whoever replaces a secret meanwhile waits, and then writes with the key of that time.
+        // The table lock makes a concurrent `putSecret` wait until re-encryption is done, so that its new value is not overwritten.
         await tx.$executeRaw`lock table "secret" in share row exclusive mode`
         let count = 0
         for (const row of await tx.secret.findMany()) {

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { ReportBody } from '../../attest/report-digest'
 
-/** 0x-hex in a column. */
+/** The schema of a 0x-hex string in a column. */
 export const hex = z.templateLiteral(['0x', z.string()])
 
 const workerCard = z.object({
@@ -13,7 +13,7 @@ const workerCard = z.object({
   confidence: z.int(),
 })
 
-/** The column `run.prepared`. */
+/** The schema of the JSON column `run.prepared`. */
 export const preparedSchema = z.object({
   committee: z.object({ n: z.int(), f: z.int(), q: z.int(), epoch: z.int(), members: z.array(workerCard) }),
   randomness: hex,
@@ -31,23 +31,23 @@ export const preparedSchema = z.object({
   note: z.string(),
 })
 
-const whole = z.string().transform((text) => BigInt(text))
+const bigintString = z.string().transform((text) => BigInt(text))
 
 const reportSchema = z.object({
   deployment: hex,
   bundle: hex,
-  setVersion: whole,
+  setVersion: bigintString,
   run: hex,
   slot: z.int(),
   receiver: hex,
   payloadHash: hex,
   deliveryGas: z.int(),
   setHash: hex,
-  observedAt: whole,
-  validUntil: whole,
+  observedAt: bigintString,
+  validUntil: bigintString,
 })
 
-/** A report as JSON: whole numbers of 64 bits as decimal strings. */
+/** Converts a report to JSON, with its 64-bit integers as decimal strings. */
 export const reportToJson = (report: ReportBody) => ({
   ...report,
   setVersion: String(report.setVersion),
@@ -55,12 +55,12 @@ export const reportToJson = (report: ReportBody) => ({
   validUntil: String(report.validUntil),
 })
 
-/** A report back from {@link reportToJson}. */
+/** Parses a report that {@link reportToJson} produced. */
 export const reportFromJson = (json: unknown): ReportBody => reportSchema.parse(json)
 
 const judgement = z.object({ worker: z.string(), inlier: z.boolean(), offPercent: z.string().nullable() })
 
-/** The column `agreement.agreement` beside its set. */
+/** The schema of the JSON column `agreement.agreement`, without the fields `set` and `settled`. */
 export const agreementRest = z.object({
   run: z.string(),
   setHash: hex,

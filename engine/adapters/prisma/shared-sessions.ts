@@ -2,8 +2,8 @@ import type { Client } from 'pg'
 import { connect } from './connect'
 
 /**
- * Whether connections to a database take turns in its sessions, as behind a pooler in transaction mode: locks and notifications then belong to nobody.
- * Such a pooler gives two connections the same session, or one connection another each time.
+ * Detects a connection pooler in transaction mode, such as PgBouncer, behind which advisory locks and LISTEN do not work. Such a pooler
+ * gives two connections the same backend process, or gives one connection a different backend for each query.
  */
 export async function sharesSessions(databaseUrl: string, open: (url: string) => Promise<Client> = connect): Promise<boolean> {
   const clients: Client[] = []

@@ -1,15 +1,18 @@
 import type { Client } from 'pg'
 
-/** What a backup must know of its rows. */
+/** The facts that a backup needs from the database, in addition to the table data. */
 export interface Facts {
   secrets: { name: string; keyId: string }[]
-  /** Who pays on the chain that was last written to: one that is no longer used keeps the relayer of its time. */
+  /**
+   * The current relayers of the chain that was most recently written to. Other chains are left out, because a chain that is no longer used
+   * still lists its old relayer.
+   */
   relayers: { chain: string; address: string }[]
-  /** By deployment, the nonce of the owner’s newest terms. */
+  /** For each deployment, the nonce of the owner’s act that set the newest terms. */
   terms: Record<string, number>
 }
 
-// These are asked of every released layout; the first has neither `is_former` nor `act_seen`.
+// These queries must work on the schema of every release. The first release has neither `is_former` nor `act_seen`.
 const RELAYERS = `select chain, address from account a where to_jsonb(a) ->> 'is_former' is distinct from 'true'
   and chain = coalesce((select chain from nonce order by created_ms desc limit 1), chain)`
 

@@ -6,31 +6,31 @@ import { connectOrExplain } from './open-connection'
 import { type Facts, readFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'
 
-/** A database without its rows. */
+/** The structure of a database: its applied migrations, its tables’ columns and its sequences’ values. */
 export interface Layout {
   migrations: string[]
   tables: { name: string; columns: string[] }[]
   sequences: { name: string; value: string; isCalled: boolean }[]
 }
 
-/** A database as it was at one moment, while others go on writing. */
+/** A consistent, read-only view of the database for a backup. Other sessions can keep writing while it is open. */
 export interface Snapshot {
   layout: Layout
   facts: Facts
-  /** Each table’s rows as text of COPY; one is read to its end before the next. */
+  /** Yields each table’s rows in COPY’s text format. Each stream must be read to its end before the next one is requested. */
   tables(): Iterable<{ name: string; text: AsyncIterable<Buffer> }>
   close(): Promise<void>
 }
 
-/** @throws {UnfitDatabase} */
+/** Opens a snapshot in a repeatable-read transaction. @throws {UnfitDatabase} */
 export async function openSnapshot(databaseUrl: string, migrationsDir: string): Promise<Snapshot> {
   const client = await connectOrExplain(databaseUrl)
   try {
     await prepareForCopy(client)
-    // No migration comes between the list of tables and their locks; afterwards only one that alters them waits.
+    // Block migrations between listing the tables and locking them. After that, only a migration that alters these tables has to wait.
     await client.query('select pg_advisory_lock_shared($1)', [MIGRATION_LOCK])
     await client.query('begin isolation level repeatable read, read only')
-    const relations = await readable(await listRelations(client), migrationsDir)
+    const relations = await filterReadable(await listRelations(client), migrationsDir)
     const tables = relations.filter(({ kind }) => kind === 'table')
     await client.query(`lock table ${tables.map(({ sql }) => sql).join(', ')} in access share mode`)
     await client.query('select pg_advisory_unlock_shared($1)', [MIGRATION_LOCK])
@@ -42,7 +42,7 @@ export async function openSnapshot(databaseUrl: string, migrationsDir: string): 
       facts: await readFacts(client, tables),
       *tables() {
         for (const { name, sql, columns } of tables) {
-          // Who stops reading halfway no longer listens when the connection ends.
+          // A reader that stops halfway has no error listener left when the connection closes, and the error would crash the process.
           const text = client.query(copyTo(`copy ${sql} (${columnList(columns)}) to stdout`)).on('error', () => {})
           yield { name, text }
         }
@@ -55,12 +55,15 @@ export async function openSnapshot(databaseUrl: string, migrationsDir: string): 
   }
 }
 
-/** What another program keeps closed in the same schema is left out; nothing of ours is. */
-async function readable(relations: readonly Relation[], migrationsDir: string): Promise<Relation[]> {
+/** Drops unreadable relations that belong to another program in the same schema. Throws if one of this product’s own is unreadable. */
+async function filterReadable(relations: readonly Relation[], migrationsDir: string): Promise<Relation[]> {
   const ours = createdNames(await readMigrations(migrationsDir)).map(({ schema, name }) => (schema ? `${schema}.${name}` : name))
   const isOurs = ({ kind, name }: Relation) => ours.some((own) => name === own || (kind === 'sequence' && name.startsWith(`${own}_`)))
-  const closed = relations.filter((one) => !one.isReadable && isOurs(one)).map(({ name }) => name)
-  if (closed.length > 0)
-    throw new UnfitDatabase(`The role of DATABASE_URL may not read ${closed.join(', ')}.`, 'Name the role that the installation runs with.')
+  const unreadable = relations.filter((one) => !one.isReadable && isOurs(one)).map(({ name }) => name)
+  if (unreadable.length > 0)
+    throw new UnfitDatabase(
+      `The role of DATABASE_URL may not read ${unreadable.join(', ')}.`,
+      'Name the role that the installation runs with.',
+    )
   return relations.filter(({ isReadable }) => isReadable)
 }

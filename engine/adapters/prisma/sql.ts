@@ -1,21 +1,21 @@
 import { Pool, types } from 'pg'
 import { Fault } from '../../../bricks/kit'
 
-/** Asks in plain SQL, for what every run needs. A named statement is planned once for each connection. */
+/** Runs raw SQL as named prepared statements, which Postgres plans once per connection. It is used for the queries that every run needs. */
 export interface Sql {
   ask<Row extends object>(name: string, text: string, values: readonly unknown[]): Promise<Row[]>
   close(): Promise<void>
 }
 
-/** Reads BIGINT as Prisma does. */
+/** Type parsers for `pg` that return BIGINT columns as `bigint`, as Prisma does. */
 export const bigints = {
   getTypeParser: ((oid: number, format?: 'text' | 'binary') =>
     oid === types.builtins.INT8 ? BigInt : types.getTypeParser(oid, format)) as typeof types.getTypeParser,
 }
 
 /**
- * Opens a pool of few connections, kept for a while: a new one plans every statement and compiles every function again. One that goes silent, as when
- * a firewall forgets it, is given up.
+ * Opens a small pool of long-lived connections, because a new connection has to plan every statement and compile every function again. A
+ * connection that stops responding, for example because a firewall dropped it, is discarded after the query timeout.
  */
 export function openSql(databaseUrl: string, connections: number): Sql {
   const pool = new Pool({
@@ -26,7 +26,7 @@ export function openSql(databaseUrl: string, connections: number): Sql {
     keepAlive: true,
     query_timeout: 30_000,
   })
-  // A connection lost while idle shows at the next query; without listeners it would end the process.
+  // Without listeners, an error on an idle connection would crash the process. The next query reports the error instead.
   pool.on('error', () => {})
   pool.on('connect', (client) => client.on('error', () => {}))
   let closed: Promise<void> | undefined
@@ -35,10 +35,10 @@ export function openSql(databaseUrl: string, connections: number): Sql {
       try {
         return (await pool.query<Row>({ name, text, values: [...values] })).rows
       } catch (error) {
-        throw wasRefused(error) ? refused(error) : unanswered(error)
+        throw wasRefused(error) ? refusedFault(error) : databaseDownFault(error)
       }
     },
-    // Who closes twice waits twice; the pool itself would throw.
+    // Closing is idempotent, whereas a second `pool.end()` would throw.
     close() {
       closed ??= pool.end()
       return closed
@@ -46,22 +46,25 @@ export function openSql(databaseUrl: string, connections: number): Sql {
   }
 }
 
-/** Whether Postgres said no before anything was kept: bad data, a broken rule, a deadlock, a function’s own refusal. */
+/**
+ * Whether Postgres rejected a statement, so that nothing was written: invalid data (SQLSTATE class 22), a constraint violation (23), a
+ * deadlock or serialization failure (40), a syntax or access error (42), or an exception raised by a function (P0).
+ */
 export const wasRefused = (error: unknown): boolean =>
   error instanceof Error && (wasRefused(error.cause) || ('code' in error && /^(22|23|40|42|P0)/.test(String(error.code))))
 
-/** What two transactions refuse each other goes through another time; anything else never does. */
-const refused = (cause: unknown): Fault =>
+/** The Fault for a rejected statement. Only a conflict between transactions (class 40) is retryable; anything else would fail again. */
+const refusedFault = (cause: unknown): Fault =>
   new Fault('database_refused', `The database refuses what it is given: ${cause instanceof Error ? cause.message : String(cause)}.`, {
     remedy: 'Report this: it is a defect.',
     retry: cause instanceof Error && 'code' in cause && String(cause.code).startsWith('40'),
     cause,
   })
 
-/** The database went away, or has no room: what was asked may have been done or not. */
-function unanswered(cause: unknown): Fault {
-  const said = cause instanceof Error ? cause.message : String(cause)
-  return new Fault('database_down', `The database does not answer: ${said}.`, {
+/** The Fault for a database that is unreachable or out of disk space. The statement may or may not have been committed. */
+function databaseDownFault(cause: unknown): Fault {
+  const reason = cause instanceof Error ? cause.message : String(cause)
+  return new Fault('database_down', `The database does not answer: ${reason}.`, {
     remedy: 'It is asked again. If this goes on, look at its log.',
     retry: true,
     cause,

@@ -4,13 +4,19 @@ import type { DeploymentStore, NewRun } from '../../world'
 import { groupCommit } from './group-commit'
 import type { Sql } from './sql'
 
-/** A run that is to start: by an owner’s act with the message that was signed, or by another’s message with what is noted when it is skipped. */
+/**
+ * A request to start a run. A manual run comes with the `message` that its owner signed. A run for an incoming message comes with
+ * `otherwise`, the skipped run to store if the deployment is busy.
+ */
 type Start = { run: NewRun; message: string } | { run: NewRun; otherwise: NewRun }
 
 const startedSchema = z.enum(['created', 'exists', 'skipped', 'stale'])
 const pressedSchema = z.enum(['created', 'replayed', 'busy', 'stale'])
 
-/** Starts runs. Those that are asked for in one moment share a transaction, and however many there are, they hold two connections. */
+/**
+ * Implements `startRun` and `pressRun` of `DeploymentStore`. Concurrent requests are batched by group commit, so they use at most two
+ * connections under any load.
+ */
 export function createStarts(sql: Sql): Pick<DeploymentStore, 'startRun' | 'pressRun'> {
   const start = groupCommit<Start, string>({
     async write(starts) {

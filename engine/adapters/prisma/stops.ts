@@ -9,11 +9,12 @@ import { deploymentUnchanged } from './optimistic-check'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])
 
-/** Applies what the operator does to a deployment: state, stake, schedule and waiting runs in one transaction. */
+/** Implements `DeploymentStore.applyStop`: updates the status, stake, schedule and cancellable runs in one transaction. */
 export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, cancel, atMs }: StopChange): Promise<number | 'stale'> =>
   db.$transaction(async (tx) => {
     const { id, owner, stakePha } = seen
-    // The same order of locks as an owner’s act. Whoever starts a run locks the deployment too, so none slips in behind.
+    // Lock the owner and then the deployment, in the same order as `applyAct`, to avoid deadlocks. Creating a run also locks the
+    // deployment, so no run can be created concurrently.
     await tx.$queryRaw`select 1 from owner where key = ${owner} for update`
     const changed = await tx.$executeRaw`update deployment
       set status = ${status}, operator_stop = nullif(${toStorableJson(operatorStop)}::jsonb, 'null'), updated_ms = ${atMs}
@@ -35,7 +36,7 @@ async function cancelRuns(tx: Transaction, deployment: string, why: NonNullable<
     atMs,
     events: [{ type: 'run.ended', data: { end: 'cancelled', ...why } }],
   }
-  // In one order everywhere, like all changes of several runs.
+  // Runs are locked in id order, as in every change to several runs, to avoid deadlocks.
   const [{ runs }] = countSchema.parse(
     await tx.$queryRaw`select count(*) filter (where advance_run(${toStorableJson(change)}::jsonb || jsonb_build_object('run', id)))::int as runs
       from (select id from run where deployment_id = ${deployment} and ended_ms is null and status = any(${[...CANCELLABLE]})

@@ -26,12 +26,12 @@ import { createWorkerRecordStore } from './worker-record-store'
 
 const countSchema = z.array(z.object({ n: z.bigint() }))
 
-/** Everything durable, in Postgres. */
+/** Implements `Store` in Postgres, from the stores in this folder. `joinEngines` claims runs, and `createRetentionStore` prunes them. */
 export function createStore(databaseUrl: string, { connections = 10 }: { connections?: number } = {}): Store {
   const db = openDatabase(databaseUrl, connections)
   const sql = openSql(databaseUrl, Math.min(connections, 4))
-  const finder = openHealthCheck(databaseUrl)
-  const leads = createLeaderLocks(databaseUrl)
+  const healthCheck = openHealthCheck(databaseUrl)
+  const leaderLocks = createLeaderLocks(databaseUrl)
   const monitor = openMonitorStore(databaseUrl)
   let closing: Promise<unknown> | undefined
   return {
@@ -56,8 +56,8 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
       return row && { id: row.id, rosterSeed: toHex(row.rosterSeed), rosterSize: row.rosterSize }
     },
     async saveInstance(instance, atMs) {
-      const standing = await this.instance()
-      if (standing) return standing
+      const existing = await this.instance()
+      if (existing) return existing
       await db.instance.createMany({ data: [{ ...instance, createdMs: atMs }], skipDuplicates: true })
       return instance
     },
@@ -68,15 +68,15 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
       )
       return Number(row?.n ?? 0n)
     },
-    tryLead: leads.tryLead,
+    tryLead: leaderLocks.tryLead,
     listen: (channel, onId) => listen(databaseUrl, channel, onId),
     join: () => joinEngines(databaseUrl),
     async notify(channel, id) {
       await db.$queryRaw`select pg_notify(${channel}, ${id})::text`
     },
-    trouble: finder.find,
+    trouble: healthCheck.find,
     async close() {
-      closing ??= Promise.all([db.$disconnect(), sql.close(), finder.close(), leads.close(), monitor.close()])
+      closing ??= Promise.all([db.$disconnect(), sql.close(), healthCheck.close(), leaderLocks.close(), monitor.close()])
       await closing
     },
   }

@@ -5,7 +5,7 @@ import { connect } from './connect'
 import { applyMigrations } from './migrate'
 import { provideWorkersRole } from './workers-role'
 
-/** One test's own database: its URL, the workers' URL, and its end. */
+/** A database that belongs to one test: its URL, its URL for the workers’ role, and a function that drops it. */
 export interface TestDatabase {
   url: string
   workersUrl: string
@@ -13,10 +13,10 @@ export interface TestDatabase {
 }
 
 const migrationsDir = path.resolve(import.meta.dirname, '../../../prisma/migrations')
-// Any number does, as long as every test process uses the same.
+// The key of an advisory lock. Its value is arbitrary, but must be the same in every test process.
 const TEMPLATE_LOCK = 5_108_113
 
-/** The address of the test run's Postgres, as its administrator. */
+/** Returns the administrator URL of the test run’s Postgres server. */
 export function testDatabaseServer(): string {
   const url = process.env.PHAT_TEST_DATABASE_URL
   if (url === undefined) throw new Error('PHAT_TEST_DATABASE_URL is not set: run this through vitest, whose global setup starts Postgres.')
@@ -37,7 +37,7 @@ function templateName(): string {
   return `template_${hash.digest('hex').slice(0, 16)}`
 }
 
-/** Makes a fresh, migrated database in milliseconds, as a copy of a template that the first caller migrates. */
+/** Creates a fresh, migrated database in milliseconds by copying a template. The first caller creates and migrates the template. */
 export async function createTestDatabase(server = testDatabaseServer()): Promise<TestDatabase> {
   const at = on(server)
   const template = templateName()
@@ -47,7 +47,7 @@ export async function createTestDatabase(server = testDatabaseServer()): Promise
     await admin.query('select pg_advisory_lock($1)', [TEMPLATE_LOCK])
     const { rowCount } = await admin.query('select 1 from pg_database where datname = $1', [template])
     if (rowCount === 0) {
-      // Renamed once whole: a killed first caller leaves no half-migrated template.
+      // Migrate under a temporary name and then rename, so that a killed process cannot leave a half-migrated template.
       const fresh = `fresh_${name}`
       await applyMigrations(at(fresh), { migrationsDir })
       await admin.query(`alter database ${fresh} rename to ${template}`)

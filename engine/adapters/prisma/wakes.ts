@@ -3,13 +3,14 @@ import type { WakeChange } from '../../world/schedule-store'
 import { type Database, Prisma } from './client'
 import { createRunIn } from './run-store'
 
+/** Thrown inside the transaction to roll it back when the run is exclusive and another has not ended. */
 class Busy extends Error {}
 
-/** Keeps what a wake-up’s check remembers and starts its run in one transaction, each due time once. */
+/** Implements `ScheduleStore.keepWake`: saves a polling trigger’s state and creates its run in one transaction, once per due time. */
 export async function keepWake(db: Database, { deployment, version, dueMs, state, run }: WakeChange): Promise<'kept' | 'stale' | 'busy'> {
   try {
     return await db.$transaction(async (tx) => {
-      // The same order of locks as an owner’s act.
+      // Lock the deployment before its cursor, in the same order as `applyAct`, to avoid deadlocks.
       await tx.$queryRaw`select 1 from deployment where id = ${deployment} for update`
       const kept = await tx.triggerCursor.updateMany({
         where: {

@@ -1,6 +1,6 @@
 import type { Transaction } from './client'
 
-/** Adds runs that have ended to what their deployments did. Called once for each run. */
+/** Adds ended runs to their deployments’ totals: runs by status, and writes and gas by chain. It must be called only once for each run. */
 export async function tallyWork(tx: Transaction, runs: readonly string[]): Promise<void> {
   const ids = [...runs]
   await tx.$executeRaw`insert into run_tally (deployment_id, status, runs)

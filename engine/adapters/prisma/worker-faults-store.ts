@@ -2,21 +2,22 @@ import type { SealedWorkerFaults, WorkerFaultsStore } from '../../world/worker-f
 import type { Database } from './client'
 import type { Sql } from './sql'
 
-/** Faults of simulated workers, in Postgres. */
+/** Implements `WorkerFaultsStore` in Postgres. */
 export function createWorkerFaultsStore(db: Database, sql: Sql): WorkerFaultsStore {
-  const ask = async () => {
+  const query = async () => {
     const [row] = await sql.ask<{ faults: SealedWorkerFaults | null }>('worker_faults', 'select worker_faults as faults from instance', [])
     return row?.faults ?? null
   }
   let reading: Promise<unknown> = Promise.resolve()
   let next: Promise<SealedWorkerFaults | null> | undefined
-  // Every run asks. Those that do while one is answered share the next answer, so that none is older than its question.
+  // Every run reads this setting, so reads are coalesced. Callers that arrive during a query share the next query, which ensures that no
+  // result is older than its request.
   const read = () => {
     next ??= reading.then(() => {
       next = undefined
-      const answer = ask()
-      reading = answer.catch(() => {})
-      return answer
+      const result = query()
+      reading = result.catch(() => {})
+      return result
     })
     return next
   }

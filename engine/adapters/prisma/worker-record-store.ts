@@ -10,11 +10,11 @@ import { tallyWork } from './work-tally'
 const runSchema = z.object({ id: hex, epoch: z.int(), members: z.array(z.object({ index: z.int(), address: hex })).nullable() })
 const agreedSchema = z.array(runSchema.extend({ agreement: agreementSchema.nullable() }))
 const refusedSchema = z.array(runSchema.extend({ heard: z.array(z.string()), isDisputed: z.boolean() }))
-// Before workers were struck for what they sign, all were for what they said.
+// Rows from releases before equivocation was punished have no level. All of those are level 3, a wrong value.
 const misdeedSchema = z.object({ run: hex, worker: z.int(), level: z.literal([3, 4]).default(3) })
 const workSchema = z.object({ worked: z.array(z.int()), offences: z.array(misdeedSchema) })
 
-/** What workers did in runs, in Postgres. */
+/** Implements `WorkerRecordStore` in Postgres. */
 export function createWorkerRecordStore(db: Database): WorkerRecordStore {
   return {
     ...createSignedTwiceStore(db),
@@ -43,7 +43,7 @@ export function createWorkerRecordStore(db: Database): WorkerRecordStore {
       }))
       const ids = runs.map(({ id }) => id)
       await db.$transaction(async (tx) => {
-        // First of all: another engine that judges them too waits here, and then finds them judged.
+        // Mark the runs first: another engine that judges the same runs blocks on these row locks, and then finds them already judged.
         const marked = await tx.$executeRaw`update agreement set judged = true where run_id = any(${ids}) and not judged`
         const refused = await tx.$executeRaw`update run set judged = true where id = any(${ids}) and status = 'refused' and not judged`
         if (marked + refused !== ids.length) throw new Error('Another engine has judged the same runs.')
@@ -92,7 +92,7 @@ export function createWorkerRecordStore(db: Database): WorkerRecordStore {
   }
 }
 
-/** Runs that were refused, with who had answered. */
+/** Returns refused runs that have not been judged yet, with the members that responded. */
 async function refusedToJudge(db: Database, limit: number): Promise<RunToJudge[]> {
   const rows = await db.$queryRaw`select r.id, r.epoch, r.prepared->'committee'->'members' as members,
       (select coalesce(jsonb_agg(o.worker), '[]') from observation o where o.run_id = r.id) as heard,

@@ -2,12 +2,12 @@ import { UnfitDatabase } from './check-database'
 import { connect } from './connect'
 import { connectOrExplain } from './open-connection'
 
-const FORBIDDEN = '42501'
+const INSUFFICIENT_PRIVILEGE = '42501'
 
 /**
- * Gives the workers a database role of their own that sees schema `workers` alone and can neither change nor remove a row there: a bind once
- * written stands. Named after the database; safe to repeat.
- * @returns the workers' URL, or undefined when the database's user may not create roles.
+ * Creates the workers’ database role, or updates it if it exists. The role is named after the database. It can only select and insert in
+ * the `workers` schema, so a journal entry can never be changed or deleted through it.
+ * @returns the workers’ database URL, or undefined if the current user may not create roles.
  */
 export async function provideWorkersRole(databaseUrl: string, password: string): Promise<string | undefined> {
   const url = new URL(databaseUrl)
@@ -22,7 +22,7 @@ export async function provideWorkersRole(databaseUrl: string, password: string):
     await client.query(`grant select, insert on all tables in schema workers to ${role}`)
     await client.query(`grant usage on all sequences in schema workers to ${role}`)
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === FORBIDDEN) return undefined
+    if (error instanceof Error && 'code' in error && error.code === INSUFFICIENT_PRIVILEGE) return undefined
     throw error
   } finally {
     await client.end()
@@ -30,7 +30,7 @@ export async function provideWorkersRole(databaseUrl: string, password: string):
   return workersUrlOf(databaseUrl, password)
 }
 
-/** The address of a database under the role that is made for its workers. */
+/** Returns the database URL with the credentials of the workers’ role. */
 export function workersUrlOf(databaseUrl: string, password: string): string {
   const url = new URL(databaseUrl)
   url.username = encodeURIComponent(`${decodeURIComponent(url.pathname.slice(1))}_workers`)
@@ -38,31 +38,32 @@ export function workersUrlOf(databaseUrl: string, password: string): string {
   return url.toString()
 }
 
-const RIGHTS = `select quote_ident(current_user) as role, 'workers.' || c.relname as name,
+const PRIVILEGES_SQL = `select quote_ident(current_user) as role, 'workers.' || c.relname as name,
     has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and has_table_privilege(c.oid, 'insert') as "isOpen"
   from pg_class c join pg_namespace n on n.oid = c.relnamespace where n.nspname = 'workers' and c.relkind = 'r' order by 2`
 
 /**
- * Looks whether a role that somebody made for the workers may do their work: without that every run would be refused. One that has some of their
- * tables is given the newer ones through `ownerUrl`, where that may. @throws {UnfitDatabase}
+ * Checks that a workers’ role supplied by the operator has the privileges it needs, without which every run would be refused. If the role
+ * can use only some of the tables, as after an upgrade, this tries to grant it the rest through `ownerUrl`.
+ * @throws {UnfitDatabase}
  */
 export async function checkWorkersRole(workersUrl: string, ownerUrl?: string): Promise<void> {
   const client = await connectOrExplain(workersUrl, 'WORKERS_DATABASE_URL')
-  const { rows } = await client.query<{ role: string; name: string; isOpen: boolean }>(RIGHTS).finally(() => client.end())
+  const { rows } = await client.query<{ role: string; name: string; isOpen: boolean }>(PRIVILEGES_SQL).finally(() => client.end())
   const role = rows[0]?.role
   if (role === undefined)
     throw new UnfitDatabase('The database of WORKERS_DATABASE_URL has no tables of workers.', 'Name the same database as in DATABASE_URL.')
-  const closed = rows.filter(({ isOpen }) => !isOpen).map(({ name }) => name)
-  if (ownerUrl !== undefined && closed.length > 0 && closed.length < rows.length) {
+  const inaccessible = rows.filter(({ isOpen }) => !isOpen).map(({ name }) => name)
+  if (ownerUrl !== undefined && inaccessible.length > 0 && inaccessible.length < rows.length) {
     const owner = await connect(ownerUrl)
-    // Where this fails, the second look says what to run.
+    // If the grant fails, the repeated check throws an error that lists the statements to run.
     await owner.query(`grant select, insert on all tables in schema workers to ${role}`).catch(() => {})
     await owner.end()
     return checkWorkersRole(workersUrl)
   }
-  if (closed.length > 0)
+  if (inaccessible.length > 0)
     throw new UnfitDatabase(
-      `The role ${role} of WORKERS_DATABASE_URL may not read and add to ${closed.join(', ')}.`,
+      `The role ${role} of WORKERS_DATABASE_URL may not read and add to ${inaccessible.join(', ')}.`,
       `As their owner, run:\n  GRANT USAGE ON SCHEMA workers TO ${role};\n  GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA workers TO ${role};`,
     )
 }
