@@ -4,6 +4,7 @@ import type { Hex } from 'viem'
 import { generatePrivateKey } from 'viem/accounts'
 import { bricks } from '../bricks'
 import { type CallerAnswer, Fault, type Greeting } from '../bricks/kit'
+import { systemClock } from './adapters/clock/system-clock'
 import { createEvmChain, withChainReads } from './adapters/evm'
 import { createHttp } from './adapters/http'
 import { createStore } from './adapters/prisma/store'
@@ -60,7 +61,7 @@ import { type SampleCases, sampleCases } from './start/chains/sample-cases'
 import { shownChain } from './start/chains/shown-chain'
 import type { KnownChains } from './start/chains/stored-chains'
 import type { EngineSettings } from './start/settings'
-import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, Tallies, WorkRecord } from './world'
+import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, Tallies, WallClock, WorkRecord } from './world'
 
 export { createHttp, createRateLimitBuffer } from './adapters/http'
 export { placeSchema as chainPlaceSchema, type WatchCursor as ChainPlace } from './chain-watch/place'
@@ -107,7 +108,7 @@ export interface Engine
   /** Loads the chains from the database and subscribes to changes. Until then `chains` holds only those in the start-up settings. */
   followChains(): Promise<void>
   /** Wraps `http` so that bricks can also read the installation’s chains through `chain:` URLs. */
-  withChainReads<Base extends Http>(http: Base, clock: Clock): Base
+  withChainReads<Base extends Http>(http: Base, clock: WallClock): Base
   /** Runs deployments in this process. @throws {Fault} `chain_replaced`, `instance_replaced`. */
   start(): Promise<RunningEngine>
   /** Stops the engine if it is running, and closes all connections. */
@@ -172,6 +173,8 @@ export interface Engine
 export interface OpenOptions {
   /** The maximum size of the main database connection pool. */
   connections?: number
+  /** The source of time and timers. The default is the machine’s. */
+  clock?: Clock
   /** The implementation of `start`. A process that only serves use cases omits it, and then loads no worker code or signing key. */
   run?: (settings: EngineSettings, cases: CaseWorld, access: ChainAccess) => Promise<RunningEngine>
 }
@@ -180,9 +183,8 @@ export interface OpenOptions {
  * Opens an installation. No deployment runs until `start` is called. A process that only serves the web app never calls it, and needs only
  * the key for secrets.
  */
-export function openEngine(settings: EngineSettings, { connections = 10, run }: OpenOptions = {}): Engine {
+export function openEngine(settings: EngineSettings, { connections = 10, clock = systemClock, run }: OpenOptions = {}): Engine {
   const store = createStore(settings.databaseUrl, { connections })
-  const clock = { nowMs: () => Date.now() }
   const catalogue = catalogueOf(bricks)
   const bell = createEventBell(store)
   const mayReach = letThrough(settings.allow)

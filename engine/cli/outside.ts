@@ -1,12 +1,12 @@
 import { withChainReads } from '../adapters/evm'
 import { type ClosableHttp, createHttp } from '../adapters/http'
 import { allowedAddresses, letThrough } from '../start/allowed-addresses'
-import type { Clock } from '../world/clock'
+import type { WallClock } from '../world/clock'
 import type { Http } from '../world/http'
 import { chainNodes } from './chain-nodes'
 
 /** The internet, the demo market and the chains this machine knows, for one command’s work. */
-export async function withOutside<T>(clock: Clock, work: (http: Http) => Promise<T>): Promise<T> {
+export async function withOutside<T>(clock: WallClock, work: (http: Http) => Promise<T>): Promise<T> {
   const http: ClosableHttp = createHttp({ clock, demoMarket: true, allow: letThrough(allowedAddresses()) })
   try {
     return await work(withChainReads(http, { nodes: await chainNodes(), clock }))

@@ -5,7 +5,7 @@ import type { Catalogue } from '../compile/resolve'
 import type { Graph } from '../graph/graph'
 import type { FaultPlan } from '../network/faults'
 import type { Hex } from '../observe/witness'
-import type { Clock } from '../world/clock'
+import type { WallClock } from '../world/clock'
 import type { DryOptions } from './dry-options'
 
 /** A member of a dry run’s committee: its card, and its signing. */
@@ -26,7 +26,7 @@ export interface DryRunInput extends DryOptions {
   faults?: FaultPlan
   /** Per-member HTTP; a replay hands each member its own recording. */
   httpOf(worker: string): { request(request: HttpRequest): Promise<HttpReply> }
-  clock: Clock
+  clock: WallClock
   tick: () => number
   /** How long members are waited for, ms. A lagging member counts as late without anyone waiting for it. */
   deadlineMs?: number

@@ -5,7 +5,7 @@ import { createEvmChain, withChainReads } from '../adapters/evm'
 import { createHttp, createRateLimitBuffer, guardedSocket, longestWaitMs } from '../adapters/http'
 import { createMail } from '../adapters/mail'
 import { openVault, recoverSigner } from '../adapters/vault'
-import { createNetworkPlayer, createWorkers } from '../adapters/worker-threads'
+import { createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../adapters/worker-threads'
 import { judgeEvidence } from '../network/offences/judge-evidence'
 import { startSimulationLoop } from '../runtime/network/simulation-loop'
 import { vouchedNetwork } from '../runtime/network/vouched'
@@ -16,7 +16,7 @@ import { fixedFaults } from '../runtime/use-cases/worker-faults'
 import type { CaseWorld } from '../runtime/use-cases/world'
 import { warn } from '../telemetry/log'
 import { watchRuns } from '../telemetry/watch-runs'
-import type { Chain, RunWatcher } from '../world'
+import type { Chain, Clock, RunWatcher } from '../world'
 import { letThrough } from './allowed-addresses'
 import { type ChainAccess, keepOpen } from './chains/follow-chains'
 import type { NodeFigures } from './chains/node-fetch'
@@ -32,12 +32,23 @@ import type { EngineSettings } from './settings'
 // Built beside this program; tests, which run the sources, have it from the last build.
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)
 
+/** Starts the workers that serve on committees. Tests replace it to run them without threads. */
+export type StartWorkers = (settings: MemberSettings, threads: number, clock: Clock) => ThreadedWorkers
+
+/**
+ * Starts the workers in threads. The heartbeat (`pulseMs`) detects a thread that hangs. The call timeout is generous because it terminates the
+ * whole thread, and one slow call on a busy machine must not fail all the others.
+ */
+const startWorkerThreads: StartWorkers = (settings, threads) =>
+  createWorkers({ entry: program('member'), settings, threads, callTimeoutMs: 300_000, pulseMs: 20_000 })
+
 /** Runs the deployments of an installation in this process. @throws {Fault} `instance_replaced`, `chain_replaced`, and what `probeChain` finds. */
 export async function startEngine(
   settings: EngineSettings,
   cases: CaseWorld,
   { followed, nodes }: ChainAccess,
   metrics?: RunWatcher,
+  startWorkers: StartWorkers = startWorkerThreads,
 ): Promise<RunningEngine> {
   // On a machine with much memory V8 lets each thread’s heap grow to four times what it holds before it collects.
   setFlagsFromString('--heap-growing-percent=70')
@@ -57,14 +68,7 @@ export async function startEngine(
   const place = { settings, vault, store, clock, log, chains, fetch: nodes.fetch }
   const watcher = await watchRuns(store, metrics)
   const turns = createRateLimitBuffer()
-  // A thread that hangs shows by its pulse. One call that takes long on a busy machine must not end all the others on its thread.
-  const workers = createWorkers({
-    entry: program('member'),
-    settings: memberSettings(settings, atStart, turns),
-    threads,
-    callTimeoutMs: 300_000,
-    pulseMs: 20_000,
-  })
+  const workers = startWorkers(memberSettings(settings, atStart, turns), threads, clock)
   const http = createHttp({ clock, demoMarket, turns, allow: letThrough(allow) })
   const readingOf = ({ readable }: KnownChains) => withChainReads(http, { nodes: readable, clock, fetch: nodes.fetch })
   let reading = readingOf(atStart)

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { Fault, type Json, parseLossless } from '../../../bricks/kit'
 import { chainAsked } from '../../observe/chain-reads'
 import type { ChainId } from '../../world/chain'
-import type { Clock } from '../../world/clock'
+import type { WallClock } from '../../world/clock'
 import type { Http, HttpReply, HttpRequest } from '../../world/http'
 import { isOwnLimit, limitsRequests, turnsAway } from './node-limits'
 import { hostOf, otherChain } from './served-chain'
@@ -18,7 +18,7 @@ export interface ChainNode {
 /** Options of `withChainReads`: the chains that bricks may read, and how to reach their nodes. */
 export interface ChainReadOptions {
   nodes: readonly ChainNode[]
-  clock: Clock
+  clock: WallClock
   /** Replaces the global `fetch`. */
   fetch?: typeof globalThis.fetch
 }

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Agent } from 'undici'
 import { Fault } from '../../../bricks/kit'
 import { answerDemo, DEFAULT_DEMO_SEED, DEMO_HOST, isDemoUrl } from '../../network/market'
-import type { Clock } from '../../world/clock'
+import type { WallClock } from '../../world/clock'
 import type { Http } from '../../world/http'
 import { type Exemption, guardedConnector, type Resolve } from './connector'
 import { exchange } from './exchange'
@@ -17,7 +17,7 @@ export interface HttpLimits {
 
 /** The installation’s settings for outgoing HTTP requests. A workflow cannot change any of them. */
 export interface HttpOptions {
-  clock: Clock
+  clock: WallClock
   /** Exempts private hosts and ports from the SSRF guard: those in `PHAT_ALLOW_HOSTS`, or a test’s own server. */
   allow?: Exemption
   /** Serves the reserved demo host in-process, with the given seed or the default one. If absent or false, requests to that host fail. */

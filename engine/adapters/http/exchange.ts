@@ -1,13 +1,13 @@
 import { type Dispatcher, errors, request as send } from 'undici'
 import { Fault } from '../../../bricks/kit'
 import { timedOut } from '../../observe/timed-out'
-import type { Clock } from '../../world/clock'
+import type { WallClock } from '../../world/clock'
 import type { HttpReply, HttpRequest } from '../../world/http'
 import { readableCodings, readBody } from './read-body'
 
 interface ExchangeOptions {
   agent: Dispatcher
-  clock: Clock
+  clock: WallClock
   maxRedirects: number
 }
 

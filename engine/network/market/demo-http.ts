@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import type { Clock } from '../../world/clock'
+import type { WallClock } from '../../world/clock'
 import type { Http, HttpReply, HttpRequest } from '../../world/http'
 import { DEMO_HOST, isDemoUrl } from './demo-host'
 import { DEFAULT_DEMO_SEED, demoReply } from './reply'
@@ -11,7 +11,7 @@ export const answerDemo = (request: HttpRequest, seed: string, nowMs: number): H
 })
 
 /** An Http that reaches only the demo market: for browsers, where nothing else may be reached, and for offline use. */
-export function createDemoHttp({ clock, seed = DEFAULT_DEMO_SEED }: { clock: Clock; seed?: string }): Http {
+export function createDemoHttp({ clock, seed = DEFAULT_DEMO_SEED }: { clock: WallClock; seed?: string }): Http {
   return {
     async request(request) {
       if (isDemoUrl(request.url)) return answerDemo(request, seed, clock.nowMs())

@@ -1,8 +1,11 @@
 import type { Clock } from '../../world'
 
-/** A clock for what is waited for: while it is used it never goes back, though the machine’s may be set back. */
-export function monotonicClock({ nowMs }: Clock): () => number {
-  const begunMs = nowMs()
-  const from = performance.now()
-  return () => Math.max(nowMs(), Math.floor(begunMs + performance.now() - from))
+/**
+ * Returns a source of Unix time for deadlines. If the machine’s clock is set back, the returned time keeps advancing at the monotonic rate
+ * from when this function was called, so a wait is not prolonged.
+ */
+export function monotonicClock({ nowMs, monotonicMs }: Clock): () => number {
+  const startMs = nowMs()
+  const originMs = monotonicMs()
+  return () => Math.max(nowMs(), Math.floor(startMs + monotonicMs() - originMs))
 }

@@ -1,29 +1,30 @@
-/** A pause that can be ended early. */
+import type { Clock } from '../../world'
+
+/** An interruptible sleep that one caller takes repeatedly. */
 export interface Pause {
-  /** Ends the pause under way, or the next one at once. */
+  /** Interrupts the current pause. If none is in progress, the next `take` returns immediately, so that no wake-up is lost. */
   end(): void
-  /** Resolves after a time, or once it is ended. */
+  /** Resolves after `ms`, or earlier when `end` is called. */
   take(ms: number): Promise<void>
 }
 
-/** Makes a pause that one loop takes again and again. */
-export function createPause(): Pause {
+/** Creates a pause. `loop` is the stop signal of the loop that takes it: once that is aborted, every pause ends immediately. */
+export function createPause(clock: Clock, loop?: AbortSignal): Pause {
   let isEnded = false
-  let resume = () => {}
+  let current: AbortController | undefined
+  function end() {
+    isEnded = true
+    // Passing a reason saves building a DOMException with its stack trace for every wake-up.
+    current?.abort('ended')
+  }
+  loop?.addEventListener('abort', end)
   return {
-    end() {
-      isEnded = true
-      resume()
-    },
+    end,
     async take(ms) {
-      if (!isEnded)
-        await new Promise<void>((resolve) => {
-          const timer = setTimeout(resolve, Math.min(ms, 2 ** 31 - 1))
-          resume = () => {
-            clearTimeout(timer)
-            resolve()
-          }
-        })
+      if (!isEnded && !loop?.aborted) {
+        current = new AbortController()
+        await clock.sleep(ms, { signal: current.signal, loop })
+      }
       isEnded = false
     },
   }

@@ -1,24 +1,58 @@
 import { Fault } from '../../../bricks/kit'
+import type { Clock } from '../../world'
 import { createPause } from './pause'
 
-/** Something that is done again and again. */
+/** A background loop that is running. */
 export interface PollLoop {
-  /** Ends its rest. */
+  /** Starts the next poll immediately, or right after the poll in progress. */
   kick(): void
+  /** Stops the loop, and resolves once the poll in progress has returned. */
   stop(): Promise<void>
 }
 
-/** Repeats a turn, which says how long to rest after it, ms. What fails is said, and followed by a rest of `failedMs`. */
-export function startPollLoop(turn: (signal: AbortSignal) => Promise<number>, say: (message: string) => void, failedMs = 2_000): PollLoop {
+/** What the loop passes to each poll. */
+export interface PollContext {
+  /** Aborted when the loop is stopped. */
+  signal: AbortSignal
+  /** Waits within a poll. Both `kick` and `stop` end the wait early. */
+  pause(ms: number): Promise<void>
+  /** Waits within a poll. Only `stop` ends the wait early. */
+  sleep(ms: number): Promise<void>
+}
+
+/** Options of {@link startPollLoop}. */
+export interface PollOptions {
+  clock: Clock
+  /** Receives the message of an error that a poll throws, unless the loop is already stopping. */
+  onError(message: string): void
+  /** The delay after a poll that threw. The default is two seconds. */
+  retryMs?: number
+  /** The delay before the first poll. The default is none. */
+  initialDelayMs?: number
+}
+
+/**
+ * Calls `poll` repeatedly until the loop is stopped. Each poll returns the delay before the next one, in milliseconds. Polls never overlap.
+ * @example
+ * const loop = startPollLoop({ clock, onError: log }, async () => ((await store.countUsage()) ? 60_000 : 0))
+ * await loop.stop()
+ */
+export function startPollLoop(
+  { clock, onError, retryMs = 2_000, initialDelayMs = 0 }: PollOptions,
+  poll: (context: PollContext) => Promise<number>,
+): PollLoop {
   const stopping = new AbortController()
-  const pause = createPause()
+  const { signal } = stopping
+  const pause = createPause(clock, signal)
+  const context: PollContext = { signal, pause: pause.take, sleep: (ms) => clock.sleep(ms, { signal, loop: signal }) }
   async function run() {
-    while (!stopping.signal.aborted) {
-      const restMs = await turn(stopping.signal).catch((error: unknown) => {
-        if (!stopping.signal.aborted) say(Fault.from(error).message)
-        return failedMs
+    await pause.take(initialDelayMs)
+    while (!signal.aborted) {
+      const delayMs = await poll(context).catch((error: unknown) => {
+        if (!signal.aborted) onError(Fault.from(error).message)
+        return retryMs
       })
-      await pause.take(restMs)
+      await pause.take(delayMs)
     }
   }
   const done = run()
@@ -26,7 +60,6 @@ export function startPollLoop(turn: (signal: AbortSignal) => Promise<number>, sa
     kick: pause.end,
     stop() {
       stopping.abort()
-      pause.end()
       return done
     },
   }

@@ -1,76 +1,79 @@
 import type { Hex } from 'viem'
 import type { ChainReader } from '../../chain-watch/reader'
-import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { type PollLoop, type PollOptions, startPollLoop } from '../async/poll-loop'
 import { createLookout } from './poll-chain'
 import { createSecondSearch } from './search-again'
 import { createStarter } from './start-runs'
 import { createTrail } from './trail'
 import type { FollowWorld } from './world'
 
-const LEAD_AGAIN_MS = 700
-const SEARCH_AGAIN_MS = 120_000
-/** A chain is looked at once a block, within these bounds. */
-const LOOK_MS = { least: 1_000, most: 15_000 }
-/** The local chain mines on demand and charges nothing: it is asked for its height this often. */
-const LOCAL_MS = 150
-/** While something waits, queues are looked at ever more seldom up to `most`; else only for what another engine has found. */
-const START_MS = { least: 25, most: 1_000, idle: 10_000 }
+/** How often an engine that is not the leader tries to take the leader lock. */
+const LEADER_RETRY_MS = 700
+const RESCAN_INTERVAL_MS = 120_000
+/** A chain is polled once per block, but within these bounds. */
+const POLL_MS = { min: 1_000, max: 15_000 }
+/** The local chain mines on demand and its requests are free, so its block height is polled this often. */
+const LOCAL_POLL_MS = 150
+/**
+ * While sightings are queued, their queues are polled with exponential backoff from `min` to `max`. Empty queues are polled every `idle` ms,
+ * which only serves to find sightings that another engine has queued.
+ */
+const QUEUE_POLL_MS = { min: 25, max: 1_000, idle: 10_000 }
 
 /**
- * Follows one chain for all deployments that it wakes. One engine leads: it looks and starts runs, and when it dies another takes over. Each
- * searches again behind it. A kick says that deployments have changed.
+ * Follows one chain for all deployments that it triggers. The engine that holds the leader lock polls the chain and starts runs, and another
+ * takes over when it dies. Every engine also rescans the blocks that the leader has passed. Call `kick` when deployments have changed.
  */
 export function followChain(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): PollLoop {
-  const say = (message: string) => world.log(`Following ${chain}: ${message}`, { chain })
-  let leading: PollLoop | undefined
+  const options: PollOptions = { clock: world.clock, onError: (message) => world.log(`Following ${chain}: ${message}`, { chain }) }
+  let leader: PollLoop | undefined
 
-  const leads = startPollLoop(async (signal) => {
+  const election: PollLoop = startPollLoop(options, async ({ signal, pause }) => {
     const lease = await world.store.tryLead(`follow:${chain}`)
-    if (!lease) return LEAD_AGAIN_MS
-    leading = lead(world, readerOn, chain, say)
-    await new Promise<void>((resolve) => {
-      signal.onabort = () => resolve()
-      void lease.lost.then(resolve)
-      if (signal.aborted) resolve()
+    if (!lease) return LEADER_RETRY_MS
+    let isLost = false
+    void lease.lost.then(() => {
+      isLost = true
+      election.kick()
     })
-    await leading.stop()
+    leader = startLeader(world, readerOn, chain, options)
+    while (!isLost && !signal.aborted) await pause(Number.POSITIVE_INFINITY)
+    await leader.stop()
     await lease.release().catch(() => {})
     return 0
-  }, say)
+  })
 
   const searchAgain = createSecondSearch(world, readerOn(chain))
-  const searches = startPollLoop(
-    (signal) =>
-      searchAgain(signal).then(() => {
-        leading?.kick()
-        return SEARCH_AGAIN_MS
-      }),
-    say,
-    SEARCH_AGAIN_MS / 4,
-  )
+  const rescans = startPollLoop({ ...options, retryMs: RESCAN_INTERVAL_MS / 4 }, async ({ signal }) => {
+    await searchAgain(signal)
+    leader?.kick()
+    return RESCAN_INTERVAL_MS
+  })
 
-  return { kick: () => leading?.kick(), stop: async () => void (await Promise.all([leads.stop(), searches.stop()])) }
+  return { kick: () => leader?.kick(), stop: async () => void (await Promise.all([election.stop(), rescans.stop()])) }
 }
 
-function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string, say: (message: string) => void): PollLoop {
+/** Starts the leader’s two loops: one polls the chain and queues sightings, the other starts runs for queued sightings. */
+function startLeader(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string, options: PollOptions): PollLoop {
+  const { clock } = world
   const trail = createTrail(readerOn(chain))
   const lookout = createLookout(world, trail)
   const startNext = createStarter(world, readerOn, chain)
-  let full: ReadonlySet<Hex> = new Set()
-  let restMs = START_MS.least
+  let fullQueues: ReadonlySet<Hex> = new Set()
+  let queueDelayMs = QUEUE_POLL_MS.min
   let last = { height: -1, atMs: Number.NEGATIVE_INFINITY, isBehind: false }
 
-  const starts = startPollLoop(async () => {
+  const queueLoop = startPollLoop(options, async () => {
     const started = await startNext()
-    full = started.full
-    restMs = started.hasMoved ? START_MS.least : Math.min(1.5 * restMs, START_MS.most)
-    return started.isWaiting ? restMs : START_MS.idle
-  }, say)
+    fullQueues = started.full
+    queueDelayMs = started.hasMoved ? QUEUE_POLL_MS.min : Math.min(1.5 * queueDelayMs, QUEUE_POLL_MS.max)
+    return started.isWaiting ? queueDelayMs : QUEUE_POLL_MS.idle
+  })
 
-  const looks = startPollLoop(async () => {
-    const atMs = performance.now()
+  const chainLoop = startPollLoop(options, async () => {
+    const atMs = clock.monotonicMs()
     const settings = world.chains.get(chain)?.settings
-    const everyMs = Math.min(Math.max(settings?.blockTimeMs ?? trail.blockMs, LOOK_MS.least), LOOK_MS.most)
+    const everyMs = Math.min(Math.max(settings?.blockTimeMs ?? trail.blockMs, POLL_MS.min), POLL_MS.max)
     const height = settings?.local ? await trail.height().catch(() => last.height) : last.height
     const isDue = height !== last.height || atMs - last.atMs >= (settings?.local ? 2 * everyMs : everyMs)
     if (isDue) {
@@ -78,19 +81,19 @@ function lead(world: FollowWorld, readerOn: (chain: string) => ChainReader, chai
       last = { ...last, height, atMs }
     }
     if (isDue || last.isBehind) {
-      const { hasFound, isBehind } = await lookout.look(full)
+      const { hasFound, isBehind } = await lookout.look(fullQueues)
       last.isBehind = isBehind
-      if (hasFound) starts.kick()
+      if (hasFound) queueLoop.kick()
     }
     if (last.isBehind) return 0
-    return settings?.local ? LOCAL_MS : Math.max(1, last.atMs + everyMs - performance.now())
-  }, say)
+    return settings?.local ? LOCAL_POLL_MS : Math.max(1, last.atMs + everyMs - clock.monotonicMs())
+  })
 
   return {
     kick() {
       lookout.reload()
-      starts.kick()
+      queueLoop.kick()
     },
-    stop: async () => void (await Promise.all([starts.stop(), looks.stop()])),
+    stop: async () => void (await Promise.all([queueLoop.stop(), chainLoop.stop()])),
   }
 }

@@ -52,7 +52,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
     const { code, message, remedy } = Fault.from(error)
     const sinceMs = cursor.problem?.sinceMs ?? nowMs
     if (!cursor.problem) world.log(`Following ${trail.chain}: ${message}`, { chain: trail.chain, deployment: cursor.deployment })
-    if (isOwn) backoffUntil.set(cursor, performance.now() + Math.min(nowMs - sinceMs, MAX_BACKOFF_MS))
+    if (isOwn) backoffUntil.set(cursor, world.clock.monotonicMs() + Math.min(nowMs - sinceMs, MAX_BACKOFF_MS))
     return { ...cursorKey(cursor), sighted: [], moved: { place: cursor.place, problem: { code, message, remedy, sinceMs } } }
   }
 
@@ -84,8 +84,8 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
   }
 
   async function saveChanges(changes: readonly Change[]) {
-    const isFlushDue = performance.now() - writtenMs > WRITE_EVERY_MS
-    if (isFlushDue) writtenMs = performance.now()
+    const isFlushDue = world.clock.monotonicMs() - writtenMs > WRITE_EVERY_MS
+    if (isFlushDue) writtenMs = world.clock.monotonicMs()
     const move = ({ deployment, moved }: Change) => Object.assign(cursors.get(deployment) ?? {}, moved)
     const written = new Set(changes.filter((change) => isFlushDue || mustSaveNow(change, cursors.get(change.deployment))))
     for (const change of changes) if (!written.has(change)) move(change)
@@ -104,7 +104,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
       if (!isLoaded) await load()
       const nowMs = world.clock.nowMs()
       const due = [...cursors.values()].filter(
-        (cursor) => !full.has(cursor.deployment) && (backoffUntil.get(cursor) ?? 0) <= performance.now(),
+        (cursor) => !full.has(cursor.deployment) && (backoffUntil.get(cursor) ?? 0) <= world.clock.monotonicMs(),
       )
       const { stepped, failures } = await stepAll(due, nowMs)
       await saveChanges([...stepped.map((one) => changeOf(one, nowMs)), ...failures])

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { EventWatch } from '../../../bricks/kit'
 import { blockBefore, finalBlock, needBlock } from '../../chain-watch/blocks'
 import type { ChainReader } from '../../chain-watch/reader'
@@ -58,7 +57,7 @@ export function createSecondSearch(world: FollowWorld, reader: ChainReader): (si
         step.place = place
         Object.assign(marks.get(keyOf(step.cursor)) ?? {}, { done: Math.min(place.block.number, endOf(step)) })
       }
-      await sleep(PAUSE_MS, undefined, { signal }).catch(() => {})
+      await world.clock.sleep(PAUSE_MS, { signal, loop: signal })
     }
   }
 

@@ -57,12 +57,12 @@ export function createStarter(world: FollowWorld, readerOn: (chain: string) => C
     let hasMoved = false
     await mapConcurrent(waiting, async (next) => {
       const { restMs = 0, atMs = 0 } = backoffs.get(next.deployment) ?? {}
-      if (performance.now() < atMs + restMs) return
+      if (clock.monotonicMs() < atMs + restMs) return
       try {
         if (await start(next)) hasMoved = true
         backoffs.delete(next.deployment)
       } catch (error) {
-        backoffs.set(next.deployment, { restMs: Math.min(2 * restMs || BACKOFF_MS.least, BACKOFF_MS.most), atMs: performance.now() })
+        backoffs.set(next.deployment, { restMs: Math.min(2 * restMs || BACKOFF_MS.least, BACKOFF_MS.most), atMs: clock.monotonicMs() })
         world.log(`Starting a run for ${chain}: ${Fault.from(error).message}`, { chain, deployment: next.deployment })
       }
     })

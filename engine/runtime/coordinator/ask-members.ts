@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import type { WorkerCard } from '../../committee/committee'
+import type { Clock } from '../../world'
 import { createPause } from '../async/pause'
 
 const INITIAL_BACKOFF_MS = 200
@@ -39,7 +39,7 @@ export interface Asked<Answer> {
 /** Sends a request to all members concurrently, and retries transient failures with exponential backoff. A slow member delays no other. */
 export function askMembers<Answer>(
   members: readonly WorkerCard[],
-  nowMs: () => number,
+  clock: Clock,
   ask: (worker: WorkerCard) => Promise<Answer>,
 ): Asked<Answer> {
   const answers: Answered<Answer>[] = []
@@ -49,12 +49,12 @@ export function askMembers<Answer>(
   setMaxListeners(members.length, stopping.signal)
   let working = members.length
   let again = 0
-  const pause = createPause()
+  const pause = createPause(clock)
 
   async function requestWithRetry(worker: WorkerCard) {
     for (let delayMs = INITIAL_BACKOFF_MS; ; delayMs = Math.min(2 * delayMs, MAX_BACKOFF_MS)) {
       try {
-        answers.push({ answer: await ask(worker), atMs: nowMs() })
+        answers.push({ answer: await ask(worker), atMs: clock.nowMs() })
         troubles.delete(worker)
         return
       } catch (error) {
@@ -62,14 +62,14 @@ export function askMembers<Answer>(
         troubles.set(worker, fault)
         if (!fault.retry) {
           troubles.delete(worker)
-          refusals.push({ worker, fault, atMs: nowMs() })
+          refusals.push({ worker, fault, atMs: clock.nowMs() })
           return
         }
       }
       working--
       again++
       pause.end()
-      await sleep(delayMs, undefined, { signal: stopping.signal, ref: false }).catch(() => {})
+      await clock.sleep(delayMs, { signal: stopping.signal })
       again--
       working++
       if (stopping.signal.aborted) return

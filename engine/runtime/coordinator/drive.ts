@@ -52,10 +52,10 @@ async function runUntilAttested(world: RuntimeWorld, loaded: LoadedRun): Promise
   return agreed && timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting'))
 }
 
-async function timed<Result>({ watcher }: RuntimeWorld, phase: 'observe' | 'attest', work: () => Promise<Result>): Promise<Result> {
-  const beganMs = performance.now()
+async function timed<Result>({ watcher, clock }: RuntimeWorld, phase: 'observe' | 'attest', work: () => Promise<Result>): Promise<Result> {
+  const beganMs = clock.monotonicMs()
   const result = await work()
-  watcher?.took(phase, performance.now() - beganMs)
+  watcher?.took(phase, clock.monotonicMs() - beganMs)
   return result
 }
 

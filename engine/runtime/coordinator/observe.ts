@@ -41,7 +41,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
   const deadlineMs = askedMs + world.timeouts.observeMs
   const responses = askMembers(
     committee.members.filter(({ address }) => !received.has(address)),
-    nowMs,
+    { ...world.clock, nowMs },
     async (worker) => checkedObservation(await world.workers.observe({ ...task, worker }), worker.address, run, basis, world),
   )
   const progress = createProgressWriter(world, loaded, responses, { askedMs, deadlineMs })

@@ -1,7 +1,6 @@
 // This file is where runs are claimed: `startRunQueue` takes due runs from the queue in the database and executes them with `drive`.
 
 import { setMaxListeners } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import type { Claims, RunRecord } from '../../world'
 import { createPause } from '../async/pause'
@@ -48,12 +47,13 @@ export interface RunQueue {
  * as many as this process has capacity for.
  */
 export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
+  const { clock } = world
   const stopping = new AbortController()
   // Every claimed run may be in a retry backoff at the same time, and each then listens to this signal.
   setMaxListeners(MAX_CLAIMED_RUNS, stopping.signal)
   const activeRuns = new Set<Promise<void>>()
   let usedSlots = 0
-  const pause = createPause()
+  const pause = createPause(clock, stopping.signal)
 
   async function execute(run: RunRecord) {
     usedSlots++
@@ -65,17 +65,23 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
       // Wake the poll loop only when a whole batch of slots is free, so that one query claims several runs.
       if (usedSlots <= MAX_CONCURRENT_RUNS - CLAIM_BATCH_SIZE) pause.end()
     }
-    const beganMs = performance.now()
-    const slotTimer = setInterval(() => {
-      if (!world.overload?.() || performance.now() - beganMs > RELEASE_SLOT_WHEN_OVERLOADED_MS) releaseSlot()
-    }, RELEASE_SLOT_AFTER_MS)
+    const beganMs = clock.monotonicMs()
+    const driven = new AbortController()
+    const releaseSlotIfSlow = async () => {
+      while (holdsSlot) {
+        await clock.sleep(RELEASE_SLOT_AFTER_MS, { signal: driven.signal })
+        if (driven.signal.aborted) return
+        if (!world.overload?.() || clock.monotonicMs() - beganMs > RELEASE_SLOT_WHEN_OVERLOADED_MS) releaseSlot()
+      }
+    }
+    void releaseSlotIfSlow()
     await driveWithRetry(run)
-    clearInterval(slotTimer)
+    driven.abort('driven')
     const members = await loadVersion(world, run.deploymentId, run.version).then(
       ({ terms }) => terms.committee.n,
       () => 1,
     )
-    claims.leave(run.id, { deployment: run.deploymentId, workerMs: members * (performance.now() - beganMs) })
+    claims.leave(run.id, { deployment: run.deploymentId, workerMs: members * (clock.monotonicMs() - beganMs) })
     releaseSlot()
   }
 
@@ -93,7 +99,7 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
         // The problem may be specific to this process, so let another engine try.
         if (delayMs > MAX_BACKOFF_MS) return requeue(run)
       }
-      await sleep(delayMs, undefined, { signal: stopping.signal }).catch(() => {})
+      await clock.sleep(delayMs, { signal: stopping.signal })
       if (stopping.signal.aborted) return
       run = await world.store.run(first.id).catch(() => run)
     }
@@ -112,7 +118,7 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
 
   /** Postpones a run briefly, after which any engine may claim it. */
   async function requeue({ id, status }: RunRecord) {
-    const nowMs = world.clock.nowMs()
+    const nowMs = clock.nowMs()
     // If this write fails too, the run still becomes claimable when its claim is released.
     await world.store.advance({ run: id, from: [status], wakeMs: nowMs + REQUEUE_DELAY_MS, atMs: nowMs }).catch(() => false)
   }
@@ -122,9 +128,9 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
     let claimedMs = 0
     while (!stopping.signal.aborted) {
       // Under load, wait a moment so that runs announced in the meantime are claimed in one batch.
-      const waitMs = usedSlots >= BATCHING_THRESHOLD ? polledMs + MIN_POLL_GAP_MS - performance.now() : 0
-      if (waitMs > 0) await sleep(waitMs)
-      polledMs = performance.now()
+      const waitMs = usedSlots >= BATCHING_THRESHOLD ? polledMs + MIN_POLL_GAP_MS - clock.monotonicMs() : 0
+      if (waitMs > 0) await clock.sleep(waitMs, { loop: stopping.signal })
+      polledMs = clock.monotonicMs()
       const freeSlots = (world.overload?.() === 'turns' ? CLAIM_BATCH_SIZE : MAX_CONCURRENT_RUNS) - usedSlots
       // Claim one run now and then even without a free slot, so that one owner’s slow runs cannot starve the next in the queue.
       const limit = Math.min(
@@ -133,7 +139,7 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
         CLAIM_BATCH_SIZE,
       )
       try {
-        const claimed = await claims.take(limit, world.clock.nowMs())
+        const claimed = await claims.take(limit, clock.nowMs())
         if (claimed.length > 0) claimedMs = polledMs
         if (claimed.length === CLAIM_BATCH_SIZE) pause.end()
         for (const run of claimed) {
@@ -152,7 +158,6 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
     kick: pause.end,
     async stop() {
       stopping.abort()
-      pause.end()
       await loop
       await Promise.all(activeRuns)
       await claims.close()

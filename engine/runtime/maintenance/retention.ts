@@ -1,78 +1,59 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import { Fault } from '../../../bricks/kit'
-import type { RetentionRule } from '../../world'
+import type { Clock, RetentionRule } from '../../world'
+import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeWorld } from '../world'
 
-/** Some hundred rows: whoever waits for one of them hardly notices. */
-const runsAStep = 20
-const wordsAStep = 300
-const signaturesAStep = 300
-/** Nobody asks a worker again about a run that ended so long ago. */
-const wordsMs = 86_400_000
-/** Workers sign for no set that is older than its reports are valid, which is a day at most. */
-const signaturesMs = 2 * 86_400_000
-/** The operator looks back on a month at most. */
-const usageMs = 31 * 86_400_000
-const lookMs = 60_000
-const minRestMs = 50
-const steadyMs = 3_600_000
-/** A clock that is set right now and then moves by less. */
-const jumpMs = 60_000
+/** Each batch touches a few hundred rows, so that a transaction waiting for one of their locks is barely delayed. */
+const RUNS_PER_BATCH = 20
+const OBSERVATIONS_PER_BATCH = 300
+const SIGNATURES_PER_BATCH = 300
+/** A worker’s own copy of an observation is kept this long. The coordinator never requests it again for an older run. */
+const KEEP_OBSERVATIONS_MS = 86_400_000
+/** Workers sign no observation set whose reports have expired, and a report is valid for a day at most. */
+const KEEP_SIGNATURES_MS = 2 * 86_400_000
+/** The operator’s usage figures reach back a month at most. */
+const KEEP_USAGE_MS = 31 * 86_400_000
+const INTERVAL_MS = 60_000
+const MIN_BATCH_DELAY_MS = 50
+/** Pruning starts only after the wall clock has run without a jump for this long. */
+const STEADY_CLOCK_MS = 3_600_000
+/** A larger change of the wall clock counts as a jump. Routine corrections, such as NTP’s, are smaller. */
+const CLOCK_JUMP_MS = 60_000
 
-/** True for a rule that lets no run go. */
+/** Whether a retention rule keeps every run. */
 export const keepsAll = ({ days, runs }: RetentionRule): boolean => days === null && runs === null
 
 /**
- * Clears the details of runs that are let go, and what workers keep twice, in small steps, until stopped. `retention` stands in for the
- * operator’s rule.
+ * Prunes old data in small batches until stopped: the details of runs that the retention rule no longer keeps, the workers’ own copies of
+ * observations and signatures, and usage figures. `retention`, which comes from the environment, overrides the operator’s stored rule.
  */
-export function keepClearing(
-  { store, clock, log, retention }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'retention'>,
-  { everyMs = lookMs, trustMs = steadyMs } = {},
-): { stop(): Promise<void> } {
-  const stopping = new AbortController()
-  const isSteady = watchClock(clock, trustMs)
-  /** One step, and how long to rest after it. */
-  async function step(): Promise<number> {
-    if (!isSteady()) return everyMs
+export function keepClearing({ store, clock, log, retention }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'retention'>): PollLoop {
+  const isClockSteady = watchClockJumps(clock)
+  const onError = (message: string) => log(`Clearing old runs: ${message}`)
+  return startPollLoop({ clock, onError, initialDelayMs: INTERVAL_MS, retryMs: INTERVAL_MS }, async () => {
+    if (!isClockSteady()) return INTERVAL_MS
     const rule = retention ?? (await store.retention())
     const nowMs = clock.nowMs()
-    const beganMs = performance.now()
-    const words = await store.forgetFirstWords(nowMs - wordsMs, wordsAStep)
-    const signatures = await store.forgetSignatures(nowMs - signaturesMs, signaturesAStep)
-    const cleared = keepsAll(rule) ? 0 : await store.clearRuns(rule, nowMs, runsAStep)
-    if (cleared < runsAStep) await store.forgetUsage(nowMs - usageMs)
-    // A busy database is left alone for longer.
-    return words + signatures + cleared === 0 ? everyMs : Math.max(minRestMs, 3 * (performance.now() - beganMs))
-  }
-  const run = async () => {
-    let restMs = everyMs
-    while (!stopping.signal.aborted) {
-      await sleep(restMs, undefined, { signal: stopping.signal }).catch(() => {})
-      if (stopping.signal.aborted) return
-      restMs = await step().catch((error: unknown) => {
-        log(`Clearing old runs: ${Fault.from(error).message}`)
-        return everyMs
-      })
-    }
-  }
-  const done = run()
-  return {
-    stop() {
-      stopping.abort()
-      return done
-    },
-  }
+    const startMs = clock.monotonicMs()
+    const observations = await store.forgetFirstWords(nowMs - KEEP_OBSERVATIONS_MS, OBSERVATIONS_PER_BATCH)
+    const signatures = await store.forgetSignatures(nowMs - KEEP_SIGNATURES_MS, SIGNATURES_PER_BATCH)
+    const runs = keepsAll(rule) ? 0 : await store.clearRuns(rule, nowMs, RUNS_PER_BATCH)
+    if (runs < RUNS_PER_BATCH) await store.forgetUsage(nowMs - KEEP_USAGE_MS)
+    // The delay grows with the duration of the batch, so pruning backs off while the database is busy.
+    return observations + signatures + runs === 0 ? INTERVAL_MS : Math.max(MIN_BATCH_DELAY_MS, 3 * (clock.monotonicMs() - startMs))
+  })
 }
 
-/** Whether a clock has gone evenly for long enough: by one that is days ahead for a while, what is cleared would be lost for good. */
-function watchClock({ nowMs }: RuntimeWorld['clock'], trustMs: number): () => boolean {
-  let aheadMs = nowMs() - performance.now()
-  let sinceMs = performance.now()
+/**
+ * Returns a check that the wall clock has not jumped for `STEADY_CLOCK_MS`. Pruning by a clock that is briefly days ahead would permanently
+ * delete runs that should be kept.
+ */
+function watchClockJumps({ nowMs, monotonicMs }: Clock): () => boolean {
+  let lastOffsetMs = nowMs() - monotonicMs()
+  let steadySinceMs = monotonicMs()
   return () => {
-    const now = nowMs() - performance.now()
-    if (Math.abs(now - aheadMs) > jumpMs) sinceMs = performance.now()
-    aheadMs = now
-    return performance.now() - sinceMs >= trustMs
+    const offsetMs = nowMs() - monotonicMs()
+    if (Math.abs(offsetMs - lastOffsetMs) > CLOCK_JUMP_MS) steadySinceMs = monotonicMs()
+    lastOffsetMs = offsetMs
+    return monotonicMs() - steadySinceMs >= STEADY_CLOCK_MS
   }
 }

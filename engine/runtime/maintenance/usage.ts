@@ -1,34 +1,15 @@
-import { Fault } from '../../../bricks/kit'
-import { createPause } from '../async/pause'
+import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeWorld } from '../world'
 
-/** Counts what runs have used, now and then and many at once, until stopped. What has piled up is counted in steps, a fifth of the time. */
-export function startUsageCounter({ store, log }: Pick<RuntimeWorld, 'store' | 'log'>, everyMs = 60_000): { stop(): Promise<void> } {
-  const pause = createPause()
-  let isStopped = false
-  /** One step, and how long to rest after it. */
-  async function step(): Promise<number> {
-    const beganMs = performance.now()
-    try {
-      return (await store.countUsage()) ? everyMs : 4 * (performance.now() - beganMs)
-    } catch (error) {
-      log(`Counting usage: ${Fault.from(error).message}`)
-      return everyMs
-    }
-  }
-  async function run() {
-    let restMs = everyMs
-    while (!isStopped) {
-      await pause.take(restMs)
-      if (!isStopped) restMs = await step()
-    }
-  }
-  const done = run()
-  return {
-    stop() {
-      isStopped = true
-      pause.end()
-      return done
-    },
-  }
+/** While there is a backlog, the counter sleeps this many times as long as a batch took, so it works a fifth of the time. */
+const BACKLOG_SLEEP_FACTOR = 4
+
+/** Adds ended runs to the usage figures in batches, every `intervalMs`, until stopped. */
+export function startUsageCounter({ store, clock, log }: Pick<RuntimeWorld, 'store' | 'clock' | 'log'>, intervalMs = 60_000): PollLoop {
+  const onError = (message: string) => log(`Counting usage: ${message}`)
+  return startPollLoop({ clock, onError, initialDelayMs: intervalMs, retryMs: intervalMs }, async () => {
+    const startMs = clock.monotonicMs()
+    const isCaughtUp = await store.countUsage()
+    return isCaughtUp ? intervalMs : BACKLOG_SLEEP_FACTOR * (clock.monotonicMs() - startMs)
+  })
 }

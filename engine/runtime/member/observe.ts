@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import { distortAll, shiftOf } from '../../network/faults'
 import { observationBodySchema } from '../../observe/observation'
@@ -30,7 +29,7 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
   await checkActs(task, world)
   if (trigger.watch) await checkSighting(task, trigger.watch, world)
   const settled = await readSettled(bundle, prepared, run.dueMs, world)
-  const startedMs = performance.now()
+  const startedMs = world.clock.monotonicMs()
   const http = withSecrets(world.http, openSecrets(task, bundle, world), () => world.clock.nowMs())
   const observing = observe({
     bundle,
@@ -42,11 +41,11 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
     settled,
     nowMs: world.clock.nowMs(),
     http: world.cache ? world.cache.of(`${worker.address}/${task.deployment.id}`, http) : http,
-    tick: () => performance.now(),
+    tick: () => world.clock.monotonicMs(),
   })
-  const { body, exchanges, traces } = await withinTime(bundle.content.limits.timeMs, observing)
-  const tookMs = Math.round((performance.now() - startedMs) * 10) / 10
-  if (fault?.kind === 'lag') await sleep(fault.lagMs)
+  const { body, exchanges, traces } = await withinTime(world.clock, bundle.content.limits.timeMs, observing)
+  const tookMs = Math.round((world.clock.monotonicMs() - startedMs) * 10) / 10
+  if (fault?.kind === 'lag') await world.clock.sleep(fault.lagMs)
   const reportedBody =
     fault?.kind === 'lie' || fault?.kind === 'collude'
       ? observationBodySchema.parse({ ...body, values: distortAll(body.values, shiftOf(fault)) })

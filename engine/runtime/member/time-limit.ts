@@ -1,4 +1,5 @@
 import { Fault } from '../../../bricks/kit'
+import type { Clock } from '../../world'
 
 /**
  * Extra time that a workflow’s head gets beyond the limit its bricks declare. It covers the longest delays that servers may request across
@@ -11,15 +12,16 @@ export const TIME_SLACK_MS = 15_000
  * partial one, because a result that depends on timing could not be verified by a replay.
  * @throws {Fault} `time_exceeded`.
  */
-export async function withinTime<Result>(limitMs: number, work: Promise<Result>, slackMs = TIME_SLACK_MS): Promise<Result> {
-  let timer: NodeJS.Timeout | undefined
-  const timeout = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(timeExceeded(limitMs)), limitMs + slackMs)
+export async function withinTime<Result>(clock: Clock, limitMs: number, work: Promise<Result>, slackMs = TIME_SLACK_MS): Promise<Result> {
+  const finished = new AbortController()
+  const timeout = clock.sleep(limitMs + slackMs, { signal: finished.signal }).then(() => {
+    if (finished.signal.aborted) return work
+    throw timeExceeded(limitMs)
   })
   try {
     return await Promise.race([work, timeout])
   } finally {
-    clearTimeout(timer)
+    finished.abort('finished')
   }
 }
 

@@ -16,6 +16,7 @@ interface JudgeOptions {
   /** The simulated network’s current block, at which the results take effect. */
   block: number
   nowMs: number
+  monotonicMs(): number
   /** The time budget of the pass, in ms. */
   withinMs: number
   /** Whether this engine must stop writing. */
@@ -100,12 +101,12 @@ function majorityBasis(bodies: readonly ObservationBody[]): Basis {
 export async function judgeRuns(
   store: WorkerRecordStore,
   replay: WorkOut,
-  { block, nowMs, withinMs, isOver, log }: JudgeOptions,
+  { block, nowMs, monotonicMs, withinMs, isOver, log }: JudgeOptions,
 ): Promise<NetworkWork[]> {
   const signedTwice = await store.hearSignedTwice(block)
   const works: NetworkWork[] = signedTwice ? [signedTwice] : []
-  const untilMs = performance.now() + withinMs
-  const isDone = () => isOver() || performance.now() >= untilMs
+  const untilMs = monotonicMs() + withinMs
+  const isDone = () => isOver() || monotonicMs() >= untilMs
   do {
     const runs = await store.runsToJudge(BATCH_SIZE)
     const judged: JudgedRun[] = []

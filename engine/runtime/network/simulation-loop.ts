@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { Strike } from '../../network/offences/strike'
 import { epochOf } from '../../schedule/due'
 import type { NetworkPlayer } from '../../world'
-import { createPause } from '../async/pause'
+import { type PollContext, startPollLoop } from '../async/poll-loop'
 import type { RuntimeWorld } from '../world'
 import { judgeRuns, type WorkOut } from './judge-runs'
 import { blockAt, lookBlocks, usualBlockMs } from './pace'
@@ -32,8 +32,6 @@ export function startSimulationLoop(
   createPlayer: () => NetworkPlayer,
   { blockMs = usualBlockMs, afterMs = firstMs }: PlayOptions = {},
 ): { stop(): Promise<void> } {
-  const pause = createPause()
-  let isStopped = false
   let playing: NetworkPlayer | undefined
   const lookMs = lookBlocks(blockMs) * blockMs
 
@@ -51,20 +49,20 @@ export function startSimulationLoop(
   }
 
   /** Runs under way come first: after each run that is worked out again they have the engine to themselves for longer. */
-  async function workOutGently(run: Hex): Promise<Strike[]> {
-    const beganMs = performance.now()
+  async function workOutGently(run: Hex, { sleep }: PollContext): Promise<Strike[]> {
+    const beganMs = clock.monotonicMs()
     try {
       return await workOut(run)
     } finally {
-      await pause.take(restFactor * (performance.now() - beganMs))
+      await sleep(restFactor * (clock.monotonicMs() - beganMs))
     }
   }
 
-  async function play(player: NetworkPlayer, isLost: () => boolean) {
+  async function play(player: NetworkPlayer, isLost: () => boolean, context: PollContext) {
     let { figures, slashes, stateBlock } = await open(player)
-    let playedMs = performance.now()
+    let playedMs = clock.monotonicMs()
     let countedBlock = Number.NEGATIVE_INFINITY
-    const isOver = () => isStopped || isLost()
+    const isOver = () => context.signal.aborted || isLost()
     while (!isOver()) {
       await store.saveSlashes(slashes)
       const record = { ...figures, blockMs, atMs: clock.nowMs() }
@@ -81,19 +79,19 @@ export function startSimulationLoop(
         await store.saveGovernance(await player.govern(), record.atMs)
         countedBlock = figures.blocks
       }
-      await pause.take(lookMs - (performance.now() - playedMs))
+      await context.sleep(lookMs - (clock.monotonicMs() - playedMs))
       if (isOver()) return
-      const due = Math.floor((performance.now() - playedMs) / blockMs)
+      const due = Math.floor((clock.monotonicMs() - playedMs) / blockMs)
       const blocks = Math.min(due, maxLooks * lookBlocks(blockMs))
-      playedMs = due > blocks ? performance.now() : playedMs + blocks * blockMs
-      const look = { block: figures.blocks, nowMs: clock.nowMs(), withinMs: lookMs, isOver, log }
-      const works = await judgeRuns(store, workOutGently, look)
+      playedMs = due > blocks ? clock.monotonicMs() : playedMs + blocks * blockMs
+      const look = { block: figures.blocks, nowMs: clock.nowMs(), monotonicMs: clock.monotonicMs, withinMs: lookMs, isOver, log }
+      const works = await judgeRuns(store, (run) => workOutGently(run, context), look)
       if (isOver()) return
       ;({ figures, slashes } = await player.play(blocks, works))
     }
   }
 
-  async function lead() {
+  async function lead(context: PollContext) {
     const lease = await store.tryLead('network')
     if (lease === null) return
     let isLost = false
@@ -102,26 +100,20 @@ export function startSimulationLoop(
     })
     playing = createPlayer()
     try {
-      await play(playing, () => isLost)
+      await play(playing, () => isLost, context)
     } finally {
       await Promise.allSettled([playing.stop(), lease.release()])
     }
   }
 
-  async function run() {
-    await pause.take(afterMs)
-    while (!isStopped) {
-      await lead().catch((error: unknown) => {
-        if (!isStopped) log(`The simulated network: ${Fault.from(error).message}`)
-      })
-      if (!isStopped) await pause.take(leadAgainMs)
-    }
-  }
-  const done = run()
+  const onError = (message: string) => log(`The simulated network: ${message}`)
+  const loop = startPollLoop({ clock, onError, initialDelayMs: afterMs, retryMs: leadAgainMs }, async (context) => {
+    await lead(context)
+    return leadAgainMs
+  })
   return {
     async stop() {
-      isStopped = true
-      pause.end()
+      const done = loop.stop()
       // Whatever it is at follows from what is stored.
       await playing?.stop().catch(() => {})
       await done

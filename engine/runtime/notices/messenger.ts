@@ -4,7 +4,7 @@ import { type Brick, Fault, type Host } from '../../../bricks/kit'
 import { type Catalogue, newestBrick } from '../../compile/resolve'
 import { mailWithSecrets, type OpenSecret, withSecrets } from '../../observe/secrets'
 import { hashOf } from '../../observe/witness'
-import type { Clock, NoticeRecord, SecretRecord, SecretVault, Store } from '../../world'
+import type { NoticeRecord, SecretRecord, SecretVault, Store, WallClock } from '../../world'
 import { isPlace, placeName } from './places'
 
 /** The settings of a notification destination, called a place: the Notify brick’s configuration without the message and subject. */
@@ -20,7 +20,7 @@ const MAX_DIGEST_LINES = 20
 export interface MessengerWorld {
   store: Pick<Store, 'secrets'>
   catalogue: Catalogue
-  clock: Clock
+  clock: WallClock
   secrets: Pick<SecretVault, 'open'>
   http: Host['http']
   mail: Host['mail']

@@ -2,8 +2,8 @@ import { Fault } from '../../../bricks/kit'
 import { readBundle } from '../../bundle/make-bundle'
 import { hashOf } from '../../observe/witness'
 import { writeGapOf } from '../../schedule/write-gap'
-import type { Incident, NoticeRecord, Stopped, Store, Watched } from '../../world'
-import { createPause } from '../async/pause'
+import type { Clock, Incident, NoticeRecord, Stopped, Store, Watched } from '../../world'
+import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { chainIncidents, isOfChain } from './chain-incidents'
 import { incidentOf } from './find-incidents'
 import { follow, isDue, notTold, told } from './follow'
@@ -20,42 +20,27 @@ const maxBundles = 10_000
 const MAX_MESSAGES = 3
 
 /** What notices are made from. */
-export type NoticingWorld = MessengerWorld & { store: Store; log(message: string): void }
+export type NoticingWorld = MessengerWorld & { store: Store; clock: Clock; log(message: string): void }
 
 /**
  * Finds what owners should know of their deployments, and tells each thing once when it begins and once when it is over, until stopped. One engine
  * does so at a time.
  */
-export function startNoticeLoop(world: NoticingWorld): { stop(): Promise<void> } {
-  const { store, log } = world
-  const look = createLook(world)
-  const pause = createPause()
-  let isStopped = false
-  // An engine that begins first does what has waited for it.
-  let wholeMs = performance.now() + lookMs
+export function startNoticeLoop(world: NoticingWorld): PollLoop {
+  const { store, clock, log } = world
+  const scanner = createLook(world)
+  // The first full scan is delayed, so that a restarted engine can work off its backlog before late runs are reported as incidents.
+  let nextFullScanMs = clock.monotonicMs() + lookMs
 
-  async function step() {
-    const isWhole = performance.now() >= wholeMs
-    if (!isWhole && !(await look.isAwaited())) return
-    const lead = await store.tryLead('notices')
-    if (isWhole) wholeMs = performance.now() + lookMs
-    if (lead) await (isWhole ? look.atAll() : look.atGreetings()).finally(lead.release)
+  async function scan() {
+    const isFullScan = clock.monotonicMs() >= nextFullScanMs
+    if (!isFullScan && !(await scanner.isAwaited())) return
+    const lease = await store.tryLead('notices')
+    if (isFullScan) nextFullScanMs = clock.monotonicMs() + lookMs
+    if (lease) await (isFullScan ? scanner.atAll() : scanner.atGreetings()).finally(lease.release)
   }
-  async function run() {
-    for (;;) {
-      await pause.take(greetMs)
-      if (isStopped) return
-      await step().catch((error: unknown) => log(`Notices: ${Fault.from(error).message}`))
-    }
-  }
-  const done = run()
-  return {
-    stop() {
-      isStopped = true
-      pause.end()
-      return done
-    },
-  }
+  const onError = (message: string) => log(`Notices: ${message}`)
+  return startPollLoop({ clock, onError, initialDelayMs: greetMs, retryMs: greetMs }, () => scan().then(() => greetMs))
 }
 
 /** A notice as it is to be, and as it is stored. */

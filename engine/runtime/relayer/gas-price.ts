@@ -1,4 +1,4 @@
-import type { Chain, GasOffer } from '../../world'
+import type { Chain, Clock, GasOffer } from '../../world'
 
 /** The fees that a new transaction should offer on a chain right now, and the relayer’s balance there. */
 export interface GasPrice extends GasOffer {
@@ -11,8 +11,8 @@ const cacheTtlMs = ({ settings: { local, blockTimeMs } }: Chain): number => (loc
 const cache = new WeakMap<Chain, { atMs: number; market: Promise<GasPrice> }>()
 
 /** Returns the chain’s current gas price and the relayer’s balance, from a short-lived cache. */
-export function getGasPrice(chain: Chain): Promise<GasPrice> {
-  const atMs = performance.now()
+export function getGasPrice(chain: Chain, clock: Clock): Promise<GasPrice> {
+  const atMs = clock.monotonicMs()
   const cached = cache.get(chain)
   if (cached && atMs - cached.atMs < cacheTtlMs(chain)) return cached.market
   const market = fetchGasPrice(chain)

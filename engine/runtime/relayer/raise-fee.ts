@@ -29,7 +29,7 @@ const isExpired = ({ clock }: RuntimeWorld, { settlement }: Stuck): boolean =>
 export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: Stuck): Promise<boolean> {
   const { newest } = stuck
   if (isExpired(world, stuck) && parseTransaction(newest.raw).data !== undefined) return true
-  const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain)
+  const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain, world.clock)
   if (newest.gas * newest.maxFeePerGasWei >= balanceWei) return false
   // A withdrawal that exceeds the remaining balance is also replaced, by a smaller one.
   return newest.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || grossOf(newest) > balanceWei

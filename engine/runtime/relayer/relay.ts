@@ -29,7 +29,7 @@ export async function relay(
   { purpose, ref, call, followedBy = 0, ...rest }: Relayed,
 ): Promise<TxRecord | null> {
   const { settings, relayer } = chain
-  const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain)])
+  const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain, world.clock)])
   if (!simulated.ok) {
     throw new Fault('simulation_reverted', `${settings.name} would refuse the ${purpose.replace('_', ' ')}: ${simulated.reason}.`, {
       remedy: 'Nothing was sent. It is tried again until the report expires.',
@@ -74,7 +74,7 @@ export async function send(world: RuntimeWorld, chain: Chain, { hash, raw }: Pic
 const SENT_TTL_MS = 600_000
 
 /** Records when this process broadcast a transaction, and evicts entries older than `SENT_TTL_MS`. */
-export function noteSent({ sent }: RuntimeWorld, hash: Hex, atMs = performance.now()): void {
+export function noteSent({ sent, clock }: RuntimeWorld, hash: Hex, atMs = clock.monotonicMs()): void {
   sent.delete(hash)
   sent.set(hash, atMs)
   for (const [old, sentMs] of sent) {

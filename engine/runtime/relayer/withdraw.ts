@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { type Address, formatEther, parseTransaction } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { dataWei } from '../../settle/data-fee'
-import type { Chain, ChainCall, Clock, Receipt, SignedTransaction, Store } from '../../world'
+import type { Chain, ChainCall, Receipt, SignedTransaction, Store, WallClock } from '../../world'
 import { dataPriceOf } from './data-price'
 import { lower } from './relay'
 
@@ -24,7 +24,7 @@ export interface Withdrawing {
 
 interface WithdrawWorld {
   store: Pick<Store, 'accounts' | 'openNonces' | 'transactions' | 'reserve'>
-  clock: Clock
+  clock: WallClock
 }
 
 /** The size assumed for a transfer’s data fee. It is about twice the real size, in case the data price doubles. */

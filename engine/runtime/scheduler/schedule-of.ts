@@ -37,15 +37,15 @@ export async function readSchedules<T>(
   compute: (scheduled: Scheduled) => T,
 ): Promise<T[]> {
   const found: T[] = []
-  let sinceMs = performance.now()
+  let sinceMs = world.clock.monotonicMs()
   for (const batch of inBatches(cursors)) {
     // Load the bundles concurrently to fill the cache. Failures are logged in the loop below.
     await Promise.allSettled(batch.map(({ bundleId }) => startOf(world, bundleId)))
     for (const cursor of batch) {
       // Yield to the event loop, because catching up on hours of due times takes a while.
-      if (performance.now() - sinceMs > TIME_SLICE_MS) {
+      if (world.clock.monotonicMs() - sinceMs > TIME_SLICE_MS) {
         await setImmediate()
-        sinceMs = performance.now()
+        sinceMs = world.clock.monotonicMs()
       }
       const { deployment, bundleId } = cursor
       try {

@@ -1,85 +1,69 @@
-import { Fault } from '../../../bricks/kit'
 import { ON_TIME_MS } from '../../schedule/turn'
 import type { Http } from '../../world'
-import { createPause } from '../async/pause'
+import { startPollLoop } from '../async/poll-loop'
 import { repairCursors } from './repair-cursors'
 import type { ScheduleWorld } from './schedule-of'
 import { tick } from './tick'
 import { createWaker } from './wake'
 
-/** How often the clock is looked at, which may jump. */
-const longestNapMs = 1_000
-/** How often the database is asked without a reason. */
-const idleMs = 5_000
-/** How often cursors are looked for that another machine’s clock has moved too far. */
-const repairIntervalMs = 60_000
+/** The scheduler reads the wall clock at least this often, because the clock may jump while it sleeps. */
+const MAX_SLEEP_MS = 1_000
+/** The database is polled this often even when nothing is known to be due. */
+const IDLE_POLL_MS = 5_000
+/** A tick that failed is repeated this long after it began. */
+const RETRY_MS = 1_000
+/** How often the scheduler searches for cursors that an engine with a wrong clock has moved too far ahead. */
+const REPAIR_INTERVAL_MS = 60_000
 
-/** The schedule of an engine. */
+/** An engine’s running scheduler. */
 export interface Scheduler {
-  /** Something has changed: looks at once. */
+  /** Makes the scheduler tick immediately. Call it when a deployment has changed. */
   wake(): void
   stop(): Promise<void>
 }
 
-/** Starts what is due, until stopped. */
+/** Starts the runs of scheduled deployments as they become due, until stopped. */
 export function startScheduler(world: ScheduleWorld & { http: Http }): Scheduler {
+  const { clock } = world
   const waker = createWaker(world)
-  const pause = createPause()
-  let isStopped = false
-  let isAsked = false
-  let seenMs = 0
+  let isWoken = false
+  let lastAttemptMs = 0
+  let lastSuccessMs = 0
+  let nextTickMs = 0
   let nextRepairMs = 0
-  /** When it last looked at all that was due, and since when it has done so without a break. */
-  let lookedMs = 0
-  let sinceMs = 0
+  /** Since when ticks have succeeded without a gap. A due time before this was missed, rather than merely handled late. */
+  let runningSinceMs = 0
 
-  async function look(): Promise<number | null> {
-    const nowMs = world.clock.nowMs()
-    if (nowMs < seenMs) nextRepairMs = nowMs
-    seenMs = nowMs
+  async function tickAt(nowMs: number) {
+    isWoken = false
+    if (nowMs < lastAttemptMs) nextRepairMs = nowMs
+    lastAttemptMs = nowMs
+    nextTickMs = nowMs + RETRY_MS
     if (nowMs >= nextRepairMs) {
       await repairCursors(world)
-      nextRepairMs = nowMs + repairIntervalMs
+      nextRepairMs = nowMs + REPAIR_INTERVAL_MS
     }
-    // The database was away, the machine slept, or the clock was set.
-    if (nowMs < lookedMs || nowMs > lookedMs + ON_TIME_MS) sinceMs = nowMs
-    const nextMs = await tick(world, waker.add, sinceMs)
-    lookedMs = nowMs
-    return nextMs
+    // A gap means that the database was unreachable, the machine was suspended, or the clock was set.
+    if (nowMs < lastSuccessMs || nowMs > lastSuccessMs + ON_TIME_MS) runningSinceMs = nowMs
+    const nextDueMs = await tick(world, waker.add, runningSinceMs)
+    lastSuccessMs = nowMs
+    nextTickMs = Math.min(nextDueMs ?? Number.POSITIVE_INFINITY, nowMs + IDLE_POLL_MS)
   }
 
-  async function rest(untilMs: number) {
-    for (;;) {
-      const nowMs = world.clock.nowMs()
-      if (isAsked || isStopped || nowMs >= untilMs || nowMs < seenMs) return
-      await pause.take(Math.min(untilMs - nowMs, longestNapMs))
-    }
-  }
-
-  async function run() {
-    while (!isStopped) {
-      isAsked = false
-      let nextMs: number | null = null
-      try {
-        nextMs = await look()
-      } catch (error) {
-        if (!isStopped) world.log(`The schedule: ${Fault.from(error).message}`)
-        nextMs = seenMs + longestNapMs
-      }
-      await rest(Math.min(nextMs ?? Number.POSITIVE_INFINITY, seenMs + idleMs))
-    }
-  }
-  const done = run()
+  // `nextTickMs` already holds the delay after a failure, so the loop adds none.
+  const loop = startPollLoop({ clock, onError: (message) => world.log(`The schedule: ${message}`), retryMs: 0 }, async () => {
+    const nowMs = clock.nowMs()
+    if (isWoken || nowMs >= nextTickMs || nowMs < lastAttemptMs) await tickAt(nowMs)
+    return Math.min(nextTickMs - clock.nowMs(), MAX_SLEEP_MS)
+  })
 
   return {
     wake() {
-      isAsked = true
-      pause.end()
+      isWoken = true
+      loop.kick()
     },
     async stop() {
-      isStopped = true
-      pause.end()
-      await done
+      await loop.stop()
       await waker.stop()
     },
   }

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { encodeFunctionData, type Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { ResolvedTarget } from '../../attest/attestation'
@@ -132,7 +131,7 @@ async function sendOnce(world: RuntimeWorld, chain: Chain, { ref, call, ...relay
   for (
     const start = world.clock.nowMs();
     world.clock.nowMs() - start < MINING_TIMEOUT_MS;
-    await sleep(local ? LOCAL_POLL_MS : REMOTE_POLL_MS)
+    await world.clock.sleep(local ? LOCAL_POLL_MS : REMOTE_POLL_MS)
   )
     if ((await isMined()) && (await done())) return
   throw new Fault('not_mined_yet', `${name} has not mined the ${relayed.purpose.replace('_', ' ')} yet.`, {

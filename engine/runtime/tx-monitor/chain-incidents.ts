@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { BlockRef, Chain, ChainSettings, RunChange } from '../../world'
+import type { BlockRef, Chain, ChainSettings, Clock, RunChange } from '../../world'
 import { createLruCachePerWorld } from '../async/lru-cache'
 import { advance } from '../runs/advance'
 import { joinSentences } from '../runs/finish'
@@ -42,11 +42,14 @@ export const overdueOn = ({ name, local, finality }: ChainSettings, ageMs: numbe
  * Creates a stall detector, to be called after each poll with the newest block. It returns a `chain_stalled` fault once that block has not
  * changed for five block times (at least 30 s) while a transaction or settlement is pending.
  */
-export function createStandstill({ name, local, blockTimeMs }: ChainSettings): (head: BlockRef, isAwaited: boolean) => Fault | null {
+export function createStandstill(
+  { name, local, blockTimeMs }: ChainSettings,
+  clock: Clock,
+): (head: BlockRef, isAwaited: boolean) => Fault | null {
   const timeoutMs = Math.max(5 * blockTimeMs, 30_000)
   let last: { hash: Hex; atMs: number } | undefined
   return ({ hash, number }, isAwaited) => {
-    const atMs = performance.now()
+    const atMs = clock.monotonicMs()
     if (local || !isAwaited) last = undefined
     else if (last?.hash !== hash) last = { hash, atMs }
     return last && atMs - last.atMs > timeoutMs ? stalledFault(`${name} shows no block after ${number}.`) : null

@@ -1,6 +1,5 @@
-import { Fault } from '../../../bricks/kit'
 import type { Chain, ChainId } from '../../world'
-import { createPause } from '../async/pause'
+import { startPollLoop } from '../async/poll-loop'
 import { closeGap, openAccount } from '../relayer/open-account'
 import type { RuntimeWorld } from '../world'
 import { type Watcher, watchChain } from './watch'
@@ -34,26 +33,16 @@ export function watchChains(world: RuntimeWorld): ChainWatchers {
 
   /** Stands for the watcher of a chain that has not answered yet. */
   function beginSoon(chain: Chain): Watcher {
-    const pause = createPause()
-    let isStopped = false
     let watcher: Watcher | undefined
-    const run = async () => {
-      while (!isStopped && !watcher) {
-        try {
-          watcher = await begin(chain)
-        } catch (error) {
-          world.log(`Opening ${chain.settings.name}: ${Fault.from(error).message}`)
-          await pause.take(tryAgainMs)
-        }
-      }
-    }
-    const done = run()
+    const onError = (message: string) => world.log(`Opening ${chain.settings.name}: ${message}`)
+    const opening = startPollLoop({ clock: world.clock, onError, retryMs: tryAgainMs }, async () => {
+      watcher ??= await begin(chain)
+      return Number.POSITIVE_INFINITY
+    })
     return {
       kick: () => watcher?.kick(),
       async stop() {
-        isStopped = true
-        pause.end()
-        await done
+        await opening.stop()
         await watcher?.stop()
       },
     }

@@ -28,7 +28,7 @@ export async function watchFinality(
   if (included.length === 0) return { settling: open.length, finalInMs: null, overdue: null }
   const oldest = included.reduce((min, { blockNumber }) => (blockNumber !== null && blockNumber < min ? blockNumber : min), head.number)
   const nextCheck = nextFinalityCheck.get(chain)
-  const leftMs = nextCheck && nextCheck.number <= oldest ? nextCheck.atMs - performance.now() : 0
+  const leftMs = nextCheck && nextCheck.number <= oldest ? nextCheck.atMs - world.clock.monotonicMs() : 0
   if (nextCheck && leftMs > chain.settings.blockTimeMs / 2) return { settling: open.length, finalInMs: leftMs, overdue: nextCheck.overdue }
   const final = await chain.final(head)
   const hashes = new Map<bigint, Promise<string | undefined>>([[final.number, Promise.resolve(final.hash)]])
@@ -51,7 +51,7 @@ export async function watchFinality(
   if (!waits.includes(true)) return { settling, finalInMs: null, overdue: null }
   const finalInMs = nextCheckDelayMs(chain, oldest - final.number)
   const overdue = overdueOn(chain.settings, world.clock.nowMs() - final.timeMs)
-  if (!chain.settings.local) nextFinalityCheck.set(chain, { atMs: performance.now() + finalInMs, number: oldest, overdue })
+  if (!chain.settings.local) nextFinalityCheck.set(chain, { atMs: world.clock.monotonicMs() + finalInMs, number: oldest, overdue })
   return { settling, finalInMs, overdue }
 }
 

@@ -38,7 +38,7 @@ export interface Open {
 export async function watchNonces(world: RuntimeWorld, chain: Chain, head: BlockRef, { nonces: open, settlements }: Open): Promise<number> {
   const { id } = chain.settings
   const address = lower(chain.relayer)
-  if (open.length === 0 || !shouldCheckNonces(chain, head)) return open.length
+  if (open.length === 0 || !shouldCheckNonces(chain, head, world.clock.monotonicMs())) return open.length
   const [mined, transactions] = await Promise.all([
     chain.nonce(address, 'latest'),
     world.store.transactions(
@@ -80,8 +80,7 @@ const lastChecks = new WeakMap<Chain, { hash: Hex; atMs: number }>()
  * Whether checking the nonces is worthwhile. Nothing is mined without a new block, so a non-local chain is skipped until its head changes
  * or the rebroadcast interval has passed.
  */
-function shouldCheckNonces(chain: Chain, { hash }: BlockRef): boolean {
-  const atMs = performance.now()
+function shouldCheckNonces(chain: Chain, { hash }: BlockRef, atMs: number): boolean {
   const last = lastChecks.get(chain)
   if (!chain.settings.local && last?.hash === hash && atMs - last.atMs < rebroadcastIntervalMs(chain)) return false
   lastChecks.set(chain, { hash, atMs })
@@ -191,9 +190,9 @@ const keyOf = ({ chain, address, nonce }: NonceRecord): string => `${chain}/${ad
 
 async function handleMissingReceipt(world: RuntimeWorld, chain: Chain, record: NonceRecord, settlement: SettlementRecord | null) {
   const key = keyOf(record)
-  const since = missingSince.get(key) ?? performance.now()
+  const since = missingSince.get(key) ?? world.clock.monotonicMs()
   missingSince.set(key, since)
-  if (performance.now() - since < missingReceiptTimeoutMs(chain)) return
+  if (world.clock.monotonicMs() - since < missingReceiptTimeoutMs(chain)) return
   world.log(
     `Nonce ${record.nonce} of ${record.address} on ${record.chain} was spent by a transaction that is not ours. Use this key nowhere else.`,
   )
@@ -232,7 +231,7 @@ async function retryPending(
 ) {
   const newest = sent.at(-1)
   if (!newest) return
-  const nowMs = performance.now()
+  const nowMs = world.clock.monotonicMs()
   const sentMs = world.sent.get(newest.hash)
   const isOnlySigned = settlement?.status === 'signed'
   const intervalMs = rebroadcastIntervalMs(chain)

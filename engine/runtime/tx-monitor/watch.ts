@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain } from '../../world'
 import { createPause } from '../async/pause'
@@ -36,7 +35,7 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
   let isKicked = false
   /** The number of polls since the last `kick`. */
   let polls = 0
-  const pause = createPause()
+  const pause = createPause(world.clock, stopping.signal)
   const { name, local } = chain.settings
   const pace = paceOf(chain.settings)
 
@@ -47,9 +46,9 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
     await resumeSettling(world)
     let isBusy = true
     let queriedMs = 0
-    const detectStall = createStandstill(chain.settings)
+    const detectStall = createStandstill(chain.settings, world.clock)
     while (!stopping.signal.aborted && !isLost()) {
-      const fromMs = performance.now()
+      const fromMs = world.clock.monotonicMs()
       const isQuiet = local && !isBusy && !isKicked && fromMs - queriedMs < unannouncedMs
       isKicked = false
       if (!isQuiet) queriedMs = fromMs
@@ -59,8 +58,8 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
       const stallFault = detectStall(found.head, isBusy) ?? found.overdue
       await (stallFault ? incidents.meet(stallFault) : incidents.end())
       await pause.take(pace.pauseMs(found, polls++))
-      const remainingMs = pace.leastMs(found) - (performance.now() - fromMs)
-      if (remainingMs > 0) await sleep(remainingMs, undefined, { signal: stopping.signal }).catch(() => {})
+      const remainingMs = pace.leastMs(found) - (world.clock.monotonicMs() - fromMs)
+      if (remainingMs > 0) await world.clock.sleep(remainingMs, { signal: stopping.signal, loop: stopping.signal })
     }
   }
 
@@ -97,7 +96,6 @@ export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
     },
     async stop() {
       stopping.abort()
-      pause.end()
       await done
     },
   }

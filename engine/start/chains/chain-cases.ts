@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import { type ChainSurvey, probeChain, settingsFor, surveyChain } from '../../adapters/evm'
 import { warn } from '../../telemetry/log'
-import type { ChainSettings, Clock, SecretVault, Store } from '../../world'
+import type { ChainSettings, SecretVault, Store, WallClock } from '../../world'
 import { begun, type ChainSetup, chainSetupSchema } from './chain-setup'
 import { type ComparedNode, compareNodes } from './compare-nodes'
 import type { ChainAccess } from './follow-chains'
@@ -46,7 +46,7 @@ interface CaseOptions extends ChainAccess {
   first: ChainSettings | undefined
   store: Store
   vault: SecretVault
-  clock: Clock
+  clock: WallClock
 }
 
 /** Creates the use cases for chain settings. */

@@ -57,7 +57,7 @@ export function keepSettingUp(world: SetUpWorld, followed: FollowedChains): { st
     for (const { id, state } of followed.now().stored) {
       if (state !== 'adding' || inProgress.has(id) || isStopped) continue
       const find = () => (isStopped ? undefined : followed.now().stored.find((chain) => chain.id === id && chain.state === 'adding'))
-      const pause = createPause()
+      const pause = createPause(world.clock)
       const done = work(find, pause).finally(() => inProgress.delete(id))
       inProgress.set(id, { done, pause })
     }

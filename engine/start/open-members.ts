@@ -1,0 +1,59 @@
+import { generatePrivateKey } from 'viem/accounts'
+import { createEvmChain, withChainReads } from '../adapters/evm'
+import { createHttp, createHttpCache, guardedSocket } from '../adapters/http'
+import { createMail } from '../adapters/mail'
+import { createJournal } from '../adapters/prisma/journal'
+import { openVault, recoverSigner } from '../adapters/vault'
+import { createMembers } from '../runtime/member/create-members'
+import type { Chain, Clock, Http } from '../world'
+import { letThrough } from './allowed-addresses'
+import { keepOpen } from './chains/follow-chains'
+import { createNodeFetch } from './chains/node-fetch'
+import { loadBricksOf } from './load-catalogue'
+import type { MemberSettings } from './member-settings'
+
+/**
+ * Connects the committee members’ code to the workers’ keys, their journal, the network and the chains. Returns the `methods` that a worker
+ * thread serves, and `close`, which releases the connections.
+ */
+export function openMembers(settings: MemberSettings, clock: Clock) {
+  const outside = createHttp({
+    clock,
+    demoMarket: settings.demoMarket,
+    allow: letThrough(settings.allow),
+    turns: settings.turns,
+    ...(settings.hostRate ? { hostRate: settings.hostRate } : {}),
+  })
+  const { fetch, know, figures } = createNodeFetch(settings.allow)
+  const journal = createJournal(settings.workersUrl)
+  const chains = new Map<string, Chain>()
+  let http: Http = outside
+
+  function setChains({ chains: wanted, readable }: Pick<MemberSettings, 'chains' | 'readable'>) {
+    know(readable)
+    // Workers only read chains. The adapter requires a relayer key, so it gets a throwaway one.
+    keepOpen(chains, wanted, (chain) => createEvmChain({ settings: chain, relayerKey: generatePrivateKey(), fetch }))
+    http = withChainReads(outside, { nodes: readable, clock, fetch })
+  }
+  setChains(settings)
+
+  const members = createMembers({
+    vault: openVault(settings.phatDir, { create: false }),
+    http: { request: (request) => http.request(request) },
+    cache: createHttpCache(clock.nowMs),
+    mail: createMail({ open: guardedSocket(letThrough(settings.allow)) }),
+    chains,
+    homeChain: settings.homeChain,
+    clock,
+    journal,
+    recover: recoverSigner,
+    bricksOf: loadBricksOf,
+    faults: settings.faults,
+    ...(settings.lagMs === undefined ? {} : { lagMs: settings.lagMs }),
+    ...(settings.workerFaults ? { workerFaults: settings.workerFaults } : {}),
+  })
+  return {
+    methods: { ...members, setChains, nodeFigures: figures },
+    close: () => Promise.allSettled([outside.close(), journal.close()]),
+  }
+}
