@@ -1,13 +1,13 @@
 import { createTestClient, http } from 'viem'
 import { type Anvil, startAnvil, withChainReads } from '../engine/adapters/evm'
 import sampleFeed from '../engine/contracts/artifacts/SampleFeed.json' with { type: 'json' }
-import type { Clock, Http } from '../engine/world'
+import type { Http, WallClock } from '../engine/world'
 
 /** Where examples expect a feed on the local chain. */
 const FEED = `0x${'fe'.repeat(20)}` as const
 
 /** A local chain for examples that read one, started when the first asks: a feed stands on it, and its last block is a moment before now. */
-export function createExampleChain(clock: Clock) {
+export function createExampleChain(clock: WallClock) {
   let started: Promise<Anvil> | undefined
 
   async function start(): Promise<Anvil> {

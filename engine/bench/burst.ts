@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Client } from 'pg'
-import { deployGraph, feedGraph, openInstallation } from '../runtime/testing/installation.fixture'
+import { deployGraph, FULL_SIZE, feedGraph, openInstallation } from '../runtime/testing/installation.fixture'
 import { print, quantile } from './print'
 
 // Many deployments whose schedules name the same second. The first time each also makes its feed and registers its committee.
@@ -11,7 +11,7 @@ const TIMES = 2
 // PHAT_BENCH_PUNCTUAL=1 has every owner switch off that runs start apart.
 const punctual = process.env.PHAT_BENCH_PUNCTUAL === '1'
 
-const installation = await openInstallation({ threads: 2 })
+const installation = await openInstallation({ threads: 2 }, FULL_SIZE)
 const database = new Client({ connectionString: installation.settings.databaseUrl })
 try {
   const { engine, source } = installation

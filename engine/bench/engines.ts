@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Client } from 'pg'
 import type { Hex } from 'viem'
 import { startLoopback } from '../adapters/http/loopback.fixture'
-import { deployGraph, feedGraph, openInstallation } from '../runtime/testing/installation.fixture'
+import { deployGraph, FULL_SIZE, feedGraph, openInstallation } from '../runtime/testing/installation.fixture'
 import { type EngineChild, spawnEngine } from '../runtime/testing/spawn-engine.fixture'
 import { defaultTimeouts } from '../runtime/world'
 import { print, secondsOf } from './print'
@@ -21,11 +21,14 @@ const source = await startLoopback(async (_, response) => {
   await sleep(SOURCE_MS)
   response.writeHead(200, { 'content-type': 'application/json' }).end('{"price":"1999.25"}')
 })
-const installation = await openInstallation({
-  allow: [source.host],
-  requestsPerHost: 100_000,
-  timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
-})
+const installation = await openInstallation(
+  {
+    allow: [source.host],
+    requestsPerHost: 100_000,
+    timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
+  },
+  FULL_SIZE,
+)
 const { engine, owner, settings } = installation
 const database = new Client({ connectionString: settings.databaseUrl })
 const children: EngineChild[] = []

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { createStore } from '../adapters/prisma/store'
-import { deployGraph, openInstallation } from '../runtime/testing/installation.fixture'
+import { deployGraph, FULL_SIZE, openInstallation } from '../runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '../runtime/testing/webhook.fixture'
 import { print, quantile, secondsOf, whole } from './print'
 
@@ -11,7 +11,7 @@ const ACCEPTED = 1_000
 const REFUSED = 20_000
 const SENDERS = 20
 
-const installation = await openInstallation()
+const installation = await openInstallation({}, FULL_SIZE)
 try {
   const { engine, owner, settings } = installation
   const store = createStore(settings.databaseUrl)

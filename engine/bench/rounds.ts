@@ -55,12 +55,15 @@ function cpuOf(pid: number): number {
 }
 
 // A busy machine must not fail a run: how many it settles is what is asked.
-const installation = await fixture.openInstallation({
-  threads: Number(process.env.THREADS ?? 1),
-  // All runs ask one host, which is to be no limit.
-  requestsPerHost: 100_000,
-  timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
-})
+const installation = await fixture.openInstallation(
+  {
+    threads: Number(process.env.THREADS ?? 1),
+    // All runs ask one host, which is to be no limit.
+    requestsPerHost: 100_000,
+    timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
+  },
+  fixture.FULL_SIZE,
+)
 // The tests’ chain writes its whole history to disk every second, which costs more with every run. Each version gets one that does not.
 await installation.anvil.stop()
 const { stateFile } = installation

@@ -126,7 +126,7 @@ async function setDue(databaseUrl: string, deployment: string): Promise<number> 
 test('three engines share runs, one dies in the middle, the chain loses its last seconds: each slot still settles once', {
   timeout: 600_000,
 }, async () => {
-  installation = await openInstallation({ timeouts: { ...defaultTimeouts, observeMs: 15_000 } })
+  installation = await openInstallation({ timeouts: { ...defaultTimeouts, observeMs: 15_000 } }, { saveChainEveryS: 1 })
   const { engine, settings, source, anvil } = installation
   const [doomed] = await Promise.all([start(settings), start(settings), start(settings)])
   const deployment = await deployGraph(installation, feedGraph(source.origin), 4)

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { createStore } from '../adapters/prisma/store'
 import { openEngine } from '../server'
-import { startEngine } from '../start/start-engine'
+import { startEngineInProcess } from './testing/in-process-workers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
 import { openTestEngine } from './testing/test-engine.fixture'
 
@@ -29,7 +29,7 @@ test('an engine that is told to stop sends what is under way, leaves what comes 
   expect(await store.settlements(first)).toHaveLength(1)
   expect(await store.run(second)).toMatchObject({ status: 'due', prepared: null })
 
-  const next = openTestEngine(settings, { run: startEngine })
+  const next = openTestEngine(settings, { run: startEngineInProcess })
   await next.start()
   for (const run of [first, second]) {
     const { run: ended, settlements } = await untilEnded(next, run)

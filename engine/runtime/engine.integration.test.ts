@@ -6,6 +6,7 @@ import { verifyEvidence } from '../dry-run/verify-evidence'
 import {
   bundleOf,
   deployGraph,
+  FULL_SIZE,
   feedGraph,
   type Installation,
   openInstallation,
@@ -23,7 +24,7 @@ afterEach(async () => {
 })
 
 test('a manual run goes from the owner’s act to the feed, every worker fetching for itself, and its evidence replays', async () => {
-  installation = await openInstallation()
+  installation = await openInstallation({}, FULL_SIZE)
   const { engine, source } = installation
   await engine.start()
   const deployment = await deployGraph(installation, feedGraph(source.origin), 4)

@@ -4,10 +4,10 @@ import { privateKeyToAddress } from 'viem/accounts'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { fundLocal, startAnvil } from '../adapters/evm'
 import { startLoopback } from '../adapters/http/loopback.fixture'
+import { startEngineInProcess } from '../runtime/testing/in-process-workers.fixture'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from '../runtime/testing/installation.fixture'
 import { openTestEngine } from '../runtime/testing/test-engine.fixture'
 import { openRelayers } from './relayers'
-import { startEngine } from './start-engine'
 
 const key = keccak256('0x01')
 const outside = privateKeyToAddress(keccak256('0x02'))
@@ -46,7 +46,7 @@ test('a signer takes over from the key: what that had signed still settles, and 
   })
   onTestFinished(async () => void (await Promise.all([installation.close(), keeper.stop(), door.close()])))
   const { engine, anvil, source, settings } = installation
-  const before = openTestEngine(settings, { run: startEngine })
+  const before = openTestEngine(settings, { run: startEngineInProcess })
   await before.start()
   const deployment = await deployGraph(installation, feedGraph(source.origin), 4)
   await untilEnded(engine, await pressRun(installation, deployment))

@@ -59,7 +59,7 @@ let bob: TestKey
 let graph: Graph
 
 beforeAll(async () => {
-  installation = await serveInstallation()
+  installation = await serveInstallation({ rosterSize: 23_000 })
   ;[alice, bob] = await Promise.all([testKey('//Alice'), testKey('//Bob')])
   graph = feedGraph(installation.source.origin)
 })

@@ -17,7 +17,7 @@ const nowMs = Date.now()
 let installation: Awaited<ReturnType<typeof serveInstallation>>
 let store: Store
 beforeAll(async () => {
-  installation = await serveInstallation({ isRunning: false })
+  installation = await serveInstallation({ isRunning: false, rosterSize: 23_000 })
   store = createStore(installation.settings.databaseUrl)
 }, 120_000)
 afterAll(async () => {

@@ -104,7 +104,7 @@ test('a run that takes long holds up no later one, and each counts once however 
   const slow = await pressRun(installation, gold)
   await end(await pressRun(installation, gold), 'skipped', 'run_under_way')
   const logged: string[] = []
-  const engines = [1, 2, 3].map(() => startUsageCounter({ store, log: (line) => logged.push(line) }, 5))
+  const engines = [1, 2, 3].map(() => startUsageCounter({ store, clock: installation.clock, log: (line) => logged.push(line) }, 5))
   try {
     await expect.poll(counted, { timeout: 20_000 }).toBe(2)
     await end(slow, 'failed', 'http_status')

@@ -30,7 +30,7 @@ test('an owner’s work has the time of its workers though no run ever waited, a
   const running = await engine.start()
   const { events } = await untilEnded(engine, await pressRun(installation, deployment), 120_000)
   await running.stop()
-  await judgeRuns(store, async () => [], { block: 0, nowMs, withinMs: 60_000, isOver: () => false, log: () => {} })
+  await judgeRuns(store, async () => [], { block: 0, nowMs, monotonicMs: () => 0, withinMs: 60_000, isOver: () => false, log: () => {} })
 
   const timesOf = (type: string) => events.filter((event) => event.type === type).map(({ at }) => at)
   const workerMs = 4 * (Math.max(...timesOf('attestation.received')) - Math.min(...timesOf('committee.ready')))

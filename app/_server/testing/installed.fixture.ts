@@ -7,15 +7,26 @@ import { deploySamples } from '@/engine/adapters/evm'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { openVault } from '@/engine/adapters/vault'
 import { actBytes, type OwnerAct, type OwnerKey, ownerKeyOf, type SignedAct, textBytes } from '@/engine/core'
-import { type Installation, openInstallation } from '@/engine/runtime/testing/installation.fixture'
+import { type Installation, type InstallationOptions, openInstallation } from '@/engine/runtime/testing/installation.fixture'
 import { closeDatabase } from '../database'
 import { closeInstallation } from '../installation'
 
 const NAMES = ['DATABASE_URL', 'PHAT_DIR', 'CHAIN_RPC_URL', 'PHAT_ALLOW_HOSTS'] as const
 
+interface ServeOptions extends InstallationOptions {
+  isRunning?: boolean
+  hasSamples?: boolean
+  allow?: string[]
+}
+
 /** An installation that the routes of this process serve. Its engine runs, unless the test starts it itself. */
-export async function serveInstallation({ isRunning = true, hasSamples = false, allow = [] as string[] } = {}): Promise<Installation> {
-  const installation = await openInstallation()
+export async function serveInstallation({
+  isRunning = true,
+  hasSamples = false,
+  allow = [],
+  ...options
+}: ServeOptions = {}): Promise<Installation> {
+  const installation = await openInstallation({}, options)
   const { settings, anvil, source } = installation
   const [chain] = settings.chains
   const before = NAMES.map((name) => [name, process.env[name]] as const)

@@ -4,10 +4,10 @@ import { bricks } from '@/bricks'
 import { startLoopback } from '@/engine/adapters/http/loopback.fixture'
 import { catalogueOf } from '@/engine/core'
 import { createSketch } from '@/engine/draft/sketch'
+import { startEngineInProcess } from '@/engine/runtime/testing/in-process-workers.fixture'
 import { deployGraph, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { openTestEngine } from '@/engine/runtime/testing/test-engine.fixture'
 import { senderKey, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
-import { startEngine } from '@/engine/start/start-engine'
 import { serveInstallation } from '../testing/installed.fixture'
 import { receiveMessage } from './messages'
 
@@ -19,7 +19,7 @@ test('a caller gets the agreed document, which is also sent on, once; without an
   })
   const installation = await serveInstallation({ isRunning: false })
   const { settings, source } = installation
-  const engine = openTestEngine({ ...settings, allow: [source.host, receiver.host] }, { run: startEngine })
+  const engine = openTestEngine({ ...settings, allow: [source.host, receiver.host] }, { run: startEngineInProcess })
   onTestFinished(async () => {
     await engine.close()
     await Promise.all([installation.close(), receiver.close()])

@@ -1,6 +1,7 @@
 import { numberToHex } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { withChainReads } from '../../adapters/evm'
 import { refuse } from '../../adapters/evm/public-node.fixture'
 import { readerOf } from '../../chain-watch/reader'
@@ -79,7 +80,7 @@ test('blocks that become final all at once, after minutes, are no downtime', asy
   const chain = await openWatched(installation)
   const id = await chain.deploy(wokenGraph('new-block', { chain: FAR, finality: 'finalized', everyBlocks: 10 }))
   let nowMs = Date.now()
-  const clock = { nowMs: () => nowMs }
+  const clock = { ...systemClock, nowMs: () => nowMs }
   const http = withChainReads({ request: () => Promise.reject() } as Http, { nodes: [{ id: FAR, rpcUrls: [chain.node.url] }], clock })
   const trail = createTrail(readerOf(chainOver(http), FAR))
   const lookout = createLookout({ store: chain.store, clock, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} }, trail)

@@ -6,8 +6,8 @@ import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fix
 import { createStore } from '../../adapters/prisma/store'
 import { phatFeedAbi, sampleReceiverAbi } from '../../contracts/abi.gen'
 import type { Graph } from '../../graph/graph'
-import { startEngine } from '../../start/start-engine'
 import { FAR } from '../testing/far-chain.fixture'
+import { startEngineInProcess } from '../testing/in-process-workers.fixture'
 import { deployGraph, type Installation, readerOf } from '../testing/installation.fixture'
 import { openTestEngine, type TestEngine } from '../testing/test-engine.fixture'
 
@@ -100,7 +100,7 @@ export async function openWatched(installation: Installation, mining: AnvilOptio
     ...{ ...emitter, node, answers, store, runs, cursor, deploy, eventGraph },
     onEvent: (config: Config = {}) => deploy(eventGraph(config)),
     async start() {
-      const one = openTestEngine(settings, { run: startEngine, connections: 4 })
+      const one = openTestEngine(settings, { run: startEngineInProcess, connections: 4 })
       engines.push(one)
       await one.start()
       return one

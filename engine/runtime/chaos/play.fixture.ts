@@ -69,7 +69,7 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
   writeFileSync(clockFile, '0')
   const serve = (port?: number) => startPostgres({ dir, database: 'postgres', settings: { fsync: 'off' }, ...(port ? { port } : {}) })
   let postgres = await serve()
-  const installation = await openInstallation({}, postgres.url)
+  const installation = await openInstallation({}, { databaseServer: postgres.url })
   const { anvil, source, settings: plain } = installation
   const node = await startMoodyNode(anvil.url)
   const settings: EngineSettings = { ...plain, chains: plain.chains.map((chain) => ({ ...chain, rpcUrls: [node.url] })) }

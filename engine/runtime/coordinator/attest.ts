@@ -38,7 +38,7 @@ export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: Sha
   const signed = new Set(stored.map(({ worker }) => worker))
   const responses = askMembers(
     committee.members.filter(({ address }) => !signed.has(address)),
-    world.clock.nowMs,
+    world.clock,
     // Repeating this request after a crash is safe: a member returns the signatures that it gave before.
     async (worker) => {
       const answer = await world.workers.attest({ ...task, worker }, agreement)

@@ -3,8 +3,8 @@ import type { Hex } from 'viem'
 import { afterEach, expect, test } from 'vitest'
 import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
-import { startEngine } from '../../start/start-engine'
 import type { Claims, Store } from '../../world'
+import { startEngineInProcess } from '../testing/in-process-workers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { openTestEngine } from '../testing/test-engine.fixture'
 
@@ -64,7 +64,7 @@ test('an engine charges a run with the time of all its members', { timeout: 240_
     },
   })
   const engine = openTestEngine(installation.settings, {
-    run: (settings, cases, chains) => startEngine(settings, { ...cases, store: overheard(cases.store) }, chains),
+    run: (settings, cases, chains) => startEngineInProcess(settings, { ...cases, store: overheard(cases.store) }, chains),
   })
   try {
     const running = await engine.start()

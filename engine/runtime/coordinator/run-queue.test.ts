@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import type { RunRecord } from '../../world'
+import { createManualClock } from '../testing/test-clock.fixture'
 import type { RuntimeWorld } from '../world'
 import { startRunQueue } from './run-queue'
 
@@ -11,11 +11,12 @@ async function endAfter(fault: Fault): Promise<unknown> {
   const refuse = vi.fn(async () => Promise.reject(fault))
   const advance = vi.fn(async () => true)
   const store = new Proxy({}, { get: (_, name) => ({ advance, run: async () => null })[String(name)] ?? refuse })
-  const world = { store, clock: { nowMs: () => 0 }, log: () => {} } as unknown as RuntimeWorld
+  const clock = createManualClock(0)
+  const world = { store, clock, log: () => {} } as unknown as RuntimeWorld
   const runs = [run]
   const work = startRunQueue(world, { take: async () => runs.splice(0), leave: () => {}, close: async () => {} })
   await vi.waitFor(() => expect(refuse).toHaveBeenCalled())
-  await sleep(300)
+  await clock.advance(300)
   await work.stop()
   return advance.mock.calls.flat().map(({ to }) => to)
 }
@@ -31,14 +32,16 @@ test('while requests queue up a handful of runs is begun, and behind slow ones t
     end = () => reject(new Error('over'))
   })
   const store = new Proxy({}, { get: () => () => slow })
-  const world = { store, clock: { nowMs: () => 0 }, log: () => {}, overload: () => 'turns' } as unknown as RuntimeWorld
+  const clock = createManualClock(0)
+  const world = { store, clock, log: () => {}, overload: () => 'turns' } as unknown as RuntimeWorld
   const begun: number[] = []
   async function take(most: number) {
     if (most > 0) begun.push(most)
     return Array.from({ length: most }, () => ({ id: '0x01', deploymentId: '0x02', version: 1 }) as unknown as RunRecord)
   }
   const work = startRunQueue(world, { take, leave: () => {}, close: async () => {} })
-  await vi.waitUntil(() => begun.length >= 3, { timeout: 30_000 })
+  await clock.advance(0)
+  await clock.advance(2_000)
   end()
   await work.stop()
   expect(begun.slice(0, 3)).toEqual([16, 1, 1])

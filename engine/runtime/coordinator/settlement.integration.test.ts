@@ -7,7 +7,7 @@ import { openVault } from '../../adapters/vault'
 import { catalogueOf } from '../../compile/resolve'
 import { verifyEvidence } from '../../dry-run/verify-evidence'
 import { openEngine } from '../../server'
-import { startEngine } from '../../start/start-engine'
+import { startEngineInProcess } from '../testing/in-process-workers.fixture'
 import {
   deployGraph,
   feedGraph,
@@ -127,7 +127,7 @@ test('another chain under the same address is refused by its first block, before
   const other = await startAnvil()
   const stranger = openEngine(
     { ...settings, chains: settings.chains.map((chain) => ({ ...chain, rpcUrls: [other.url] })) },
-    { run: startEngine },
+    { run: startEngineInProcess },
   )
   await expect(stranger.start()).rejects.toMatchObject({ code: 'chain_replaced' })
   await stranger.close()

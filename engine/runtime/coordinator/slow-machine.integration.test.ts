@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, test } from 'vitest'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
@@ -50,8 +49,8 @@ describe('a run whose members do not answer', () => {
     world.workers.observe = never
     const observed = observeRun(coordinator, run)
     await coordinator.pass(20_000)
-    // Real time passes as well, so that who waits looks again.
-    await sleep(defaultTimeouts.observeMs + 500)
+    // The timers fire as well, so that the coordinator checks its deadline again.
+    await coordinator.clock.advance(defaultTimeouts.observeMs + 500)
     expect((await world.store.run(run))?.status).toBe('observing')
     await coordinator.pass(120_000)
     await observed

@@ -3,45 +3,52 @@ import { connect } from '../../adapters/prisma/connect'
 import { addSettledRuns } from '../../adapters/prisma/settled-runs.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { createTestDatabase } from '../../adapters/prisma/test-database'
+import { createManualClock } from '../testing/test-clock.fixture'
 import { keepClearing } from './retention'
 
 const nowMs = Date.UTC(2026, 0, 1)
-const quick = { everyMs: 5, trustMs: 0 }
+const MINUTE_MS = 60_000
+const HOUR_MS = 3_600_000
 
 test('a new installation clears what is older than 30 days, until its operator says otherwise; a variable stands in for both, and a clock that jumps for nothing', async () => {
   const database = await createTestDatabase()
   const store = createStore(database.url, { connections: 2 })
   const client = await connect(database.url)
   const whole = async () => (await client.query<{ n: number }>('select count(*)::int as n from run where cleared_ms is null')).rows[0]?.n
-  let aheadMs = 0
-  const world = { store, clock: { nowMs: () => nowMs + aheadMs }, log: (line: string) => expect(line).toBe('') }
+  // Pruning starts an hour after the loop does, and runs are a day apart: the few hours that pass move no run across a limit.
+  const clock = createManualClock(nowMs - 12 * HOUR_MS)
+  const world = { store, clock, log: (line: string) => expect(line).toBe('') }
   try {
     await addSettledRuns(client, { name: 'feed', count: 100, nowMs, stepMs: 86_400_000 })
     await client.query(`insert into workers.attestation select id, 'w', 0, '0x', '0x', created_ms from run`)
     await store.saveInstance({ id: 'phat-test', rosterSeed: '0x01', rosterSize: 1 }, 0)
     expect(await store.retention()).toEqual({ days: 30, runs: null })
 
-    const kept = keepClearing({ ...world, retention: { days: null, runs: null } }, quick)
-    await new Promise((resolve) => setTimeout(resolve, 100))
+    const kept = keepClearing({ ...world, retention: { days: null, runs: null } })
+    await clock.advance(HOUR_MS + MINUTE_MS)
     await kept.stop()
     expect(await whole()).toBe(100)
 
-    const clearing = keepClearing(world, quick)
-    await expect.poll(whole, { timeout: 20_000 }).toBe(30)
+    const clearing = keepClearing(world)
+    await clock.advance(HOUR_MS + MINUTE_MS)
+    expect(await whole()).toBe(30)
     // Nobody may ask workers for older ones.
     const signatures = async () => (await client.query('select from workers.attestation')).rowCount
-    await expect.poll(signatures, { timeout: 20_000 }).toBe(2)
+    expect(await signatures()).toBe(2)
     await store.saveRetention({ days: null, runs: 10 })
-    await expect.poll(whole, { timeout: 20_000 }).toBe(10)
+    await clock.advance(2 * MINUTE_MS)
+    expect(await whole()).toBe(10)
     await clearing.stop()
 
     await store.saveRetention({ days: 5, runs: null })
-    const wary = keepClearing(world, { everyMs: 5, trustMs: 1_000 })
-    await new Promise((resolve) => setTimeout(resolve, 500))
-    aheadMs = 365 * 86_400_000
-    await new Promise((resolve) => setTimeout(resolve, 700))
-    aheadMs = 0
-    await expect.poll(whole, { timeout: 20_000 }).toBe(5)
+    const wary = keepClearing(world)
+    await clock.advance(HOUR_MS / 2)
+    clock.shiftWallClock(365 * 86_400_000)
+    await clock.advance(0.7 * HOUR_MS)
+    expect(await whole()).toBe(10)
+    clock.shiftWallClock(-365 * 86_400_000)
+    await clock.advance(HOUR_MS + 2 * MINUTE_MS)
+    expect(await whole()).toBe(5)
     await wary.stop()
   } finally {
     await Promise.all([client.end(), store.close()])

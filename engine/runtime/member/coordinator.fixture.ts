@@ -10,6 +10,8 @@ import { loadBricksOf } from '../../start/load-catalogue'
 import { openChains } from '../../start/open-chains'
 import type { Journal, Workers } from '../../world'
 import { type Installation, openInstallation } from '../testing/installation.fixture'
+import { minerOf } from '../testing/saved-chain.fixture'
+import { createRunningClock, type TestClock } from '../testing/test-clock.fixture'
 import { defaultTimeouts, type RuntimeWorld } from '../world'
 import { createMembers } from './create-members'
 
@@ -17,6 +19,7 @@ import { createMembers } from './create-members'
 export interface TestCoordinator {
   installation: Installation
   world: RuntimeWorld
+  clock: TestClock
   members: Omit<Workers, 'stop'>
   /** The same members in another process: they know what they wrote down. */
   restart(): Omit<Workers, 'stop'>
@@ -29,10 +32,10 @@ export interface TestCoordinator {
 export async function openCoordinator(): Promise<TestCoordinator> {
   const installation = await openInstallation()
   const { settings, anvil } = installation
-  let aheadMs = 0
-  const clock = { nowMs: () => Date.now() + aheadMs }
+  // The installation’s own clock is left alone: its owner signs acts that expire by real time.
+  const clock = createRunningClock()
   const vault = openVault(settings.phatDir)
-  const store = createStore(settings.databaseUrl)
+  const store = createStore(settings.databaseUrl, { connections: 4 })
   const http = withChainReads(createHttp({ clock, allow: () => true }), { nodes: settings.chains, clock })
   const chains = openChains(settings, vault.relayerKey())
   const shared = { chains, homeChain: settings.homeChain, clock, catalogue: catalogueOf(bricks), recover: recoverSigner }
@@ -60,22 +63,17 @@ export async function openCoordinator(): Promise<TestCoordinator> {
   return {
     installation,
     world,
+    clock,
     members,
     restart,
     async pass(ms) {
-      await ask(anvil.url, 'evm_increaseTime', [Math.floor(ms / 1000)])
-      await ask(anvil.url, 'evm_mine', [])
-      aheadMs += ms
+      await minerOf(anvil.url).increaseTime({ seconds: Math.floor(ms / 1000) })
+      await minerOf(anvil.url).request({ method: 'evm_mine', params: undefined })
+      clock.shiftWallClock(ms)
     },
     async close() {
       await Promise.all([store.close(), http.close(), ...journals.map((journal) => journal.close())])
       await installation.close()
     },
   }
-}
-
-async function ask(url: string, method: string, params: unknown[]) {
-  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-  const reply = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
-  if (!reply.ok) throw new Error(`The chain answered ${method} with ${reply.status}.`)
 }

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
 import { Fault } from '../../../bricks/kit'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { createHttp, guardedSocket } from '../../adapters/http'
 import { createMail } from '../../adapters/mail'
 import { createJournal } from '../../adapters/prisma/journal'
@@ -32,7 +33,7 @@ beforeAll(async () => {
   const vault = openVault(settings.phatDir)
   const store = createStore(settings.databaseUrl)
   const journal = createJournal(settings.workersUrl)
-  const clock = { nowMs: () => Date.now() }
+  const clock = systemClock
   const http = createHttp({ clock, allow: () => true })
   const chains = openChains(settings, vault.relayerKey())
   const catalogue = catalogueOf(bricks)

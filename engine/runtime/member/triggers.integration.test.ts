@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Value } from '../../../bricks/kit'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { runIdOf } from '../../observe/witness'
 import { deliveryKey, epochOf, scheduledKey, triggerOf } from '../../schedule/due'
 import type { MemberTask } from '../../world'
@@ -71,7 +72,7 @@ describe('a message that the coordinator offers', () => {
   })
   test('is refused when it was held back for longer than ten minutes', async () => {
     const held = { ...coordinator.world.clock }
-    const later = { nowMs: () => held.nowMs() - 660_000 }
+    const later = { ...systemClock, nowMs: () => held.nowMs() - 660_000 }
     const message = signedMessage('{"price":"8"}', later.nowMs())
     const verified = triggerOf(bundleOf(messageGraph()).content, coordinator.world.catalogue)?.delivery
     const name = verified?.verify(input(message), later.nowMs()) ?? ''

@@ -10,7 +10,14 @@ import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, 
 import { judgeRuns, type WorkOut } from './judge-runs'
 import { playNetwork } from './play'
 
-const look = (block: number) => ({ block, nowMs: Date.now(), withinMs: 60_000, isOver: () => false, log: (_: string) => {} })
+const look = (block: number) => ({
+  block,
+  nowMs: Date.now(),
+  monotonicMs: () => 0,
+  withinMs: 60_000,
+  isOver: () => false,
+  log: (_: string) => {},
+})
 const roster = { seed: '0x01', size: 23_000, state: null }
 
 // Two runs of seven, two of whom lie in each.

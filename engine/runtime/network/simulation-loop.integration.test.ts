@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { createStore } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
 import { createNetworkPlayer } from '../../adapters/worker-threads'
@@ -9,7 +10,7 @@ import { playNetwork } from './play'
 import { startSimulationLoop } from './simulation-loop'
 
 const roster = { seed: '0x01', size: 200 }
-const clock = { nowMs: () => Date.now() }
+const clock = systemClock
 const play = (): NetworkPlayer => ({ ...playNetwork(), stop: async () => {} })
 
 let database: TestDatabase

@@ -9,6 +9,7 @@ import jsonSelect from '../../../bricks/json-select'
 import median from '../../../bricks/median'
 import newBlock from '../../../bricks/new-block'
 import notify from '../../../bricks/notify'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { type ClosableHttp, createHttp } from '../../adapters/http'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
 import { connect } from '../../adapters/prisma/connect'
@@ -84,7 +85,7 @@ beforeEach(async () => {
       response.writeHead(status).end('{}')
     })
   })
-  const clock = { nowMs: () => nowMs }
+  const clock = { ...systemClock, nowMs: () => nowMs }
   http = createHttp({ clock, allow: () => true })
   const mail = { send: async () => {} }
   world = { store, catalogue, clock, secrets: vault, http, mail, log: () => {} }

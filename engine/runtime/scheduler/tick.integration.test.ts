@@ -1,6 +1,7 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { beforeEach, expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { createStore } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
 import { catalogueOf } from '../../compile/resolve'
@@ -22,7 +23,7 @@ let nowMs: number
 let said: string[]
 const world = (own = store) => ({
   store: own,
-  clock: { nowMs: () => nowMs },
+  clock: { ...systemClock, nowMs: () => nowMs },
   catalogue: catalogueOf(bricks),
   log: (line: string) => said.push(line),
 })

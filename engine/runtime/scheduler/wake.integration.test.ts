@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { createHttp } from '../../adapters/http'
 import { createStore } from '../../adapters/prisma/store'
 import { catalogueOf } from '../../compile/resolve'
@@ -14,7 +15,7 @@ let installation: Installation
 let store: Store
 let http: ReturnType<typeof createHttp>
 let nowMs = Date.now()
-const clock = { nowMs: () => nowMs }
+const clock = { ...systemClock, nowMs: () => nowMs }
 const world = () => ({ store, clock, http, catalogue: catalogueOf(bricks), log: () => {} })
 
 beforeAll(async () => {

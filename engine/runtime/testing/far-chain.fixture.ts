@@ -5,9 +5,9 @@ import { type AnvilOptions, accountsToFund, deployContracts, fundLocal, settings
 import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
-import { startEngine } from '../../start/start-engine'
 import type { ChainSettings } from '../../world'
 import { lower } from '../relayer/relay'
+import { startEngineInProcess } from './in-process-workers.fixture'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './installation.fixture'
 import { openTestEngine } from './test-engine.fixture'
 
@@ -39,7 +39,7 @@ export async function openFarChain(mining: AnvilOptions, change: Partial<ChainSe
   }
   for (const { address, neededWei } of await accountsToFund(options)) await fundLocal(node.anvil.url, address, neededWei)
   const far: ChainSettings = { id: FAR, rpcUrls: [node.url], ...(await deployContracts(options)), ...(await surveyed()) }
-  const engine = openTestEngine({ ...settings, chains: [...settings.chains, far] }, { run: startEngine })
+  const engine = openTestEngine({ ...settings, chains: [...settings.chains, far] }, { run: startEngineInProcess })
   const store = createStore(settings.databaseUrl, { connections: 1 })
   onTestFinished(async () => void (await Promise.all([engine.close(), store.close()])))
   node.forget()

@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { bytesToHex, createPublicClient, type Hex, hexToBytes, http, keccak256, stringToHex } from 'viem'
-import { privateKeyToAddress } from 'viem/accounts'
 import { bricks } from '../../../bricks'
-import { type Anvil, deployContracts, fundLocal, startAnvil } from '../../adapters/evm'
+import type { Anvil } from '../../adapters/evm'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
-import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
-import { openVault } from '../../adapters/vault'
+import { createTestDatabase } from '../../adapters/prisma/test-database'
+import type { Keys } from '../../adapters/vault/file-vault'
 import type { Bundle } from '../../bundle/bundle'
 import { makeBundle } from '../../bundle/make-bundle'
 import { compile } from '../../compile/compile'
@@ -16,20 +15,26 @@ import type { DeploymentTerms, OwnerAct, SignedAct } from '../../deploy/act'
 import { actMessage } from '../../deploy/message'
 import { textBytes } from '../../deploy/verify-act'
 import type { Graph } from '../../graph/graph'
+import { defaultRosterSize } from '../../network/roster'
 import { addressOfKey, signDigest } from '../../observe/signature'
 import type { Engine, EngineSettings } from '../../server'
 import { firstChain } from '../../start/settings'
 import { startEngine } from '../../start/start-engine'
 import type { RunStatus } from '../../world'
 import { defaultTimeouts } from '../world'
+import { startEngineInProcess } from './in-process-workers.fixture'
+import { chainKeys, minerOf, startSavedChain, testKey } from './saved-chain.fixture'
+import { createRunningClock, type TestClock } from './test-clock.fixture'
 import { openTestEngine, type TestEngine } from './test-engine.fixture'
 
-/** Everything a test of the engine stands on: its own database, chain, keys and source. */
+/** A complete installation for one test: its own database, chain, key file and HTTP price source. */
 export interface Installation {
   settings: EngineSettings
   engine: TestEngine
   source: Loopback
-  /** What the source says from now on. */
+  /** The engine’s clock. It runs in real time, and a test can fast-forward it. */
+  clock: TestClock
+  /** Sets the price that the source returns from now on. */
   setPrice(next: string): void
   anvil: Anvil
   stateFile: string
@@ -37,26 +42,52 @@ export interface Installation {
   close(): Promise<void>
 }
 
-/** Starts a chain and a database of their own, on the tests’ server or another; `change` adjusts the engine’s settings. */
-export async function openInstallation(change: Partial<EngineSettings> = {}, databaseServer?: string): Promise<Installation> {
+/** How an installation differs from the cheapest one that works. */
+export interface InstallationOptions {
+  /** The Postgres server for its database. The default is the one that the test run shares. */
+  databaseServer?: string
+  /** Runs the workers in threads, with the product’s pool of database connections. By default they run in the test’s own thread. */
+  hasThreads?: boolean
+  /** The number of simulated workers. The default is far below the product’s, whose roster takes a CPU second to build and read. */
+  rosterSize?: number
+  /** Seconds between two saves of the chain to `stateFile`. By default the chain is only saved when it stops. */
+  saveChainEveryS?: number
+}
+
+/** Options for an installation that works as the product’s does, for benchmarks and smoke tests. */
+export const FULL_SIZE: InstallationOptions = { hasThreads: true, rosterSize: defaultRosterSize }
+
+let opened = 0
+
+/** Writes a key file with fixed keys. Only the instance name differs between installations, and with it every deployment’s and run’s id. */
+function writeKeys(dir: string, rosterSize: number): Keys {
+  const keys: Keys = {
+    ...chainKeys,
+    instance: `phat-${(++opened).toString(16).padStart(8, '0')}`,
+    rosterSeed: testKey('roster'),
+    rosterSize,
+    workerSeed: testKey('workers'),
+    workersPassword: testKey('workers’ password').slice(2, 50),
+    secretsKeys: [testKey(`secrets ${opened}`)],
+  }
+  writeFileSync(path.join(dir, 'keys.json'), JSON.stringify(keys), { mode: 0o600 })
+  return keys
+}
+
+/** Opens an installation whose engine is not started yet. `change` overrides the engine’s settings. */
+export async function openInstallation(
+  change: Partial<EngineSettings> = {},
+  { databaseServer, hasThreads = false, rosterSize = 1_000, saveChainEveryS = 3_600 }: InstallationOptions = {},
+): Promise<Installation> {
   const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-engine-'))
   const stateFile = path.join(dir, 'state.json')
+  const { instance } = writeKeys(dir, rosterSize)
   let price = '1999.25'
-  const [database, anvil, source] = await Promise.all([
+  const [database, { anvil, contracts }, source] = await Promise.all([
     createTestDatabase(databaseServer),
-    startAnvil({ stateFile, blockTimeSeconds: 1, mixedMining: true }),
+    startSavedChain({ stateFile, saveEveryS: saveChainEveryS, blockTimeSeconds: 1, mixedMining: true }),
     startLoopback((_, response) => response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ price }))),
   ])
-  const vault = openVault(dir)
-  const relayer = privateKeyToAddress(vault.keys.relayer)
-  await Promise.all([fundLocal(anvil.url, privateKeyToAddress(vault.keys.deployer)), fundLocal(anvil.url, relayer)])
-  const contracts = await deployContracts({
-    rpcUrl: anvil.url,
-    deployerKey: vault.keys.deployer,
-    registrars: vault.registrars().map(({ address }) => address),
-    pauser: privateKeyToAddress(vault.keys.pauser),
-    recoveryDelayS: 3_600,
-  })
   const chain = firstChain(anvil.url, { chainId: 31_337, ...contracts, local: true })
   const settings: EngineSettings = {
     databaseUrl: database.url,
@@ -71,30 +102,30 @@ export async function openInstallation(change: Partial<EngineSettings> = {}, dat
     timeouts: defaultTimeouts,
     ...change,
   }
-  const engine = openTestEngine(settings, { run: startEngine })
+  const clock = createRunningClock()
+  const engine = openTestEngine(settings, hasThreads ? { clock, run: startEngine } : { clock, run: startEngineInProcess, connections: 4 })
   const installation: Installation = {
     settings,
     engine,
     source,
+    clock,
     anvil,
     stateFile,
     setPrice(next) {
       price = next
     },
-    owner: createOwner(vault.instance),
-    // A test may have put another chain in its place.
+    owner: createOwner(instance),
+    // `installation.anvil` is read here because a test may have replaced the chain.
     async close() {
       await engine.close()
-      await Promise.all([source.close(), installation.anvil.stop(), dropDatabase(database)])
+      await Promise.all([source.close(), installation.anvil.stop(), database.drop()])
       rmSync(dir, { recursive: true, force: true })
     },
   }
   return installation
 }
 
-const dropDatabase = (database: TestDatabase) => database.drop()
-
-/** An owner with an ethereum key, who signs acts one after the other. */
+/** An owner with an Ethereum key, who signs acts with consecutive nonces. */
 export interface TestOwner {
   key: Hex
   nextNonce(): number
@@ -105,7 +136,7 @@ export interface TestOwner {
   act(action: 'run' | 'pause' | 'resume' | 'close', deployment: Hex): SignedAct
 }
 
-/** The tests’ owner in an installation. */
+/** Creates an owner whose key is derived from the installation’s instance and `name`. */
 export function createOwner(instance: string, name = 'owner'): TestOwner {
   const secret = hexToBytes(keccak256(stringToHex(`${name} of ${instance}`)))
   const key = addressOfKey(secret)
@@ -126,7 +157,7 @@ export function createOwner(instance: string, name = 'owner'): TestOwner {
 
 const position = { x: 0, y: 0 }
 
-/** manual or cron → http-fetch → json-select → median → feed-write. */
+/** A price feed: manual or cron → http-fetch → json-select → median → feed-write. */
 export function feedGraph(
   origin: string,
   trigger: Pick<Graph['nodes'][number], 'brick' | 'config'> = { brick: 'manual', config: {} },
@@ -156,7 +187,7 @@ export function feedGraph(
   }
 }
 
-/** The same with a deviation brick before the write. */
+/** {@link feedGraph} with a deviation brick before the write. */
 export function guardedGraph(origin: string, trigger?: Parameters<typeof feedGraph>[1]): Graph {
   const graph = feedGraph(origin, trigger)
   const guard = { id: 'guard', brick: 'deviation', version: 1, config: { percent: '1', heartbeatMs: 3_600_000 }, position }
@@ -172,7 +203,7 @@ export function guardedGraph(origin: string, trigger?: Parameters<typeof feedGra
   return { ...graph, nodes: [...graph.nodes, guard], wires }
 }
 
-/** Compiles a graph that must be right. */
+/** Compiles a graph into a bundle. @throws when the graph does not compile. */
 export function bundleOf(graph: Graph): Bundle {
   const { compiled, diagnostics } = compile(graph, catalogueOf(bricks))
   if (!compiled) throw new Error(`The test’s graph does not compile: ${JSON.stringify(diagnostics)}`)
@@ -188,17 +219,17 @@ export const termsOf = (bundle: Bundle, n: number, chain = 'eip155:31337'): Depl
   validityMs: 120_000,
 })
 
-/** An owner, and the engine that takes the acts. */
+/** An owner, and the engine that receives the owner’s acts. */
 type Acting = Pick<Installation, 'owner'> & { engine: Engine }
 
-/** Deploys a graph; the id of the deployment. */
+/** Deploys a graph with a committee of `n`, and returns the deployment’s id. */
 export async function deployGraph({ engine, owner }: Acting, graph: Graph, n: number, terms: Partial<DeploymentTerms> = {}): Promise<Hex> {
   const bundle = bundleOf(graph)
   const signed = owner.deploy({ ...termsOf(bundle, n), ...terms })
   return (await engine.deploy({ signed, bundleText: bundle.text, name: graph.name })).deployment
 }
 
-/** Starts a run by the owner’s act; its id. */
+/** Starts a run manually with a signed act, and returns the run’s id. */
 export async function pressRun({ engine, owner }: Acting, deployment: Hex): Promise<Hex> {
   const { run } = await engine.act(owner.act('run', deployment))
   if (!run) throw new Error('The act started no run.')
@@ -207,10 +238,20 @@ export async function pressRun({ engine, owner }: Acting, deployment: Hex): Prom
 
 const ends: readonly RunStatus[] = ['settled', 'partly_settled', 'skipped', 'refused', 'failed', 'cancelled']
 
-/** Waits until a run ended. */
+/** Mines a block on the local home chain, so that a settlement need not wait a second for its confirmation. A test may have stopped the chain. */
+async function mineConfirmation({ settings: { chains, homeChain } }: Engine): Promise<void> {
+  const url = chains.find(({ id, local }) => id === homeChain && local)?.rpcUrls[0]
+  if (url)
+    await minerOf(url)
+      .mine({ blocks: 1, interval: 0 })
+      .catch(() => {})
+}
+
+/** Waits until a run has ended, and returns it with its events and settlements. */
 export async function untilEnded(engine: TestEngine, run: Hex, withinMs = 40_000) {
-  // A run that fell out of the chain ends once more, so its state decides and not its event.
+  // A run that a reorg reopened has an old `run.ended` event, so the run’s status decides.
   for await (const { type } of engine.streamEvents({ run, afterSeq: 0, signal: AbortSignal.timeout(withinMs) })) {
+    if (type === 'settlement.included') await mineConfirmation(engine)
     if (type !== 'run.ended') continue
     const detail = await engine.getRun(run)
     if (ends.includes(detail.run.status)) return detail
@@ -219,5 +260,5 @@ export async function untilEnded(engine: TestEngine, run: Hex, withinMs = 40_000
   throw new Error(`Run ${run} is still ${last.status} (${last.reason}): ${events.map(({ type }) => type).join(' ')}`)
 }
 
-/** Reads an installation’s chain. */
+/** A client that reads an installation’s chain. */
 export const readerOf = ({ anvil }: Pick<Installation, 'anvil'>) => createPublicClient({ transport: http(anvil.url), cacheTime: 0 })

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
 import { openChains } from '../../start/open-chains'
@@ -16,7 +17,7 @@ test('blocks that a node no longer keeps, or does not have yet, are not taken fo
   const { events, settlements } = await untilEnded(engine, run)
 
   const chain = chainOf({ chains: openChains(settings, openVault(settings.phatDir).relayerKey()) }, settings.homeChain)
-  const world = { store, clock: { nowMs: Date.now }, sent: new Map(), log: () => {} } as unknown as RuntimeWorld
+  const world = { store, clock: systemClock, sent: new Map(), log: () => {} } as unknown as RuntimeWorld
   await checkChainForReorg(world, { ...chain, block: async () => null })
   const first = (await chain.block(1n)) ?? (await chain.head())
   const behind = { ...chain, settings: { ...chain.settings, local: false }, head: async () => first }

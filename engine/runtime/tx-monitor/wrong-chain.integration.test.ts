@@ -4,7 +4,7 @@ import { Client } from 'pg'
 import type { Hex } from 'viem'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { type Anvil, startAnvil } from '../../adapters/evm'
-import { startEngine } from '../../start/start-engine'
+import { startEngineInProcess } from '../testing/in-process-workers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { openTestEngine, type TestEngine } from '../testing/test-engine.fixture'
 
@@ -36,7 +36,7 @@ async function startAt(rpcUrl: string, work: (engine: TestEngine) => Promise<unk
   const { settings } = installation
   const engine = openTestEngine(
     { ...settings, chains: settings.chains.map((chain) => ({ ...chain, rpcUrls: [rpcUrl] })) },
-    { run: startEngine },
+    { run: startEngineInProcess },
   )
   try {
     await engine.start()

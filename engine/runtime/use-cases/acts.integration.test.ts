@@ -1,6 +1,7 @@
 import { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { createStore } from '../../adapters/prisma/store'
 import { catalogueOf } from '../../compile/resolve'
 import { openEngine } from '../../server'
@@ -179,7 +180,7 @@ test('due times missed while nothing ran become one run, which says how many the
   await client.query('update trigger_cursor set next_ms = $1 where deployment_id = $2', [lastMs - 3 * hour, deployment])
   await client.end()
   const store = createStore(settings.databaseUrl)
-  const world = { store, clock: { nowMs: () => Date.now() }, catalogue: catalogueOf(bricks), log: () => {} }
+  const world = { store, clock: systemClock, catalogue: catalogueOf(bricks), log: () => {} }
   await Promise.all([tick(world), tick(world), tick(world)])
   const runs = await engine.listRuns({ deployment, limit: 10 })
   expect(runs).toMatchObject([

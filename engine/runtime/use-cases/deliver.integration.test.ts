@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import { expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
 import { Fault } from '../../../bricks/kit'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { catalogueOf } from '../../compile/resolve'
 import { messageGraph, signedMessage } from '../testing/webhook.fixture'
 import { countedStore, idOf } from './counted-store.fixture'
@@ -14,7 +15,7 @@ import { createRunGate, type RunLimits } from './run-gate'
 function openGateway(perMinute: number, limits?: RunLimits) {
   const { store, ...kept } = countedStore(messageGraph({ perMinute }), 2)
   let nowMs = Math.floor(Date.now() / 60_000) * 60_000
-  const clock = { nowMs: () => nowMs }
+  const clock = { ...systemClock, nowMs: () => nowMs }
   const known = createKnownDeployments({ store, clock, catalogue: catalogueOf(bricks), openSecrets: async () => [] })
   const runs = createRunGate(limits)
   const world = { store, clock, known, runs, gate: createMessageGate(runs) }

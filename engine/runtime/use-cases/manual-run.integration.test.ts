@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { catalogueOf } from '../../compile/resolve'
 import { feedGraph } from '../testing/installation.fixture'
 import type { ActWorld } from './admit'
@@ -11,7 +12,7 @@ import { createRunGate, type RunLimits } from './run-gate'
 /** Starts runs of deployment 1 for its owner. */
 function openDeployment(limits?: RunLimits) {
   const { store, ...kept } = countedStore(feedGraph('https://example.com'), 1)
-  const clock = { nowMs: () => 1_795_357_920_000 }
+  const clock = { ...systemClock, nowMs: () => 1_795_357_920_000 }
   const catalogue = catalogueOf(bricks)
   const known = createKnownDeployments({ store, clock, catalogue, openSecrets: async () => [] })
   const world = { store, clock, catalogue, known, runs: createRunGate(limits) } as ActWorld

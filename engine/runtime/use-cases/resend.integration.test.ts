@@ -1,5 +1,6 @@
 import { decodeEventLog, parseEther } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { fundLocal } from '../../adapters/evm'
 import { connect } from '../../adapters/prisma/connect'
 import { createStore } from '../../adapters/prisma/store'
@@ -73,7 +74,7 @@ test('of a run that ended short, the owner has only the missing report sent agai
   const events = [{ type: 'settlement.final', data: final } as const, { type: 'run.ended', data: ended } as const]
   expect(await store.advance({ run, from: ['settling'], to: 'partly_settled', atMs, endedMs: atMs, events })).toBe(true)
 
-  const later = { store, clock: { nowMs: () => atMs + 120_000 } }
+  const later = { store, clock: { ...systemClock, nowMs: () => atMs + 120_000 } }
   await expect(resendReports(later, owner.key, run)).rejects.toMatchObject({ code: 'settlement_expired' })
   await expect(engine.resendReports(`0x${'ab'.repeat(20)}`, run)).rejects.toMatchObject({ code: 'act_foreign' })
 

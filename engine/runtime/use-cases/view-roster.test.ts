@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { systemClock } from '../../adapters/clock/system-clock'
 import { rosterOf } from '../../network/roster'
 import type { EpochSeal, Store } from '../../world'
 import { packRoster } from '../network/roster'
@@ -8,7 +9,7 @@ const worker = (index: number, stakePha = 5_000) => ({ index, city: 'Oslo', regi
 const view = (found: { seal?: Pick<EpochSeal, 'randomness' | 'roster'>; network?: Uint8Array }) => {
   const store = { epoch: async () => found.seal ?? null, networkRoster: async () => found.network ?? null }
   const instance = async () => ({ id: 'test', rosterSeed: '0x01' as const, rosterSize: 60 })
-  return viewRoster({ store: store as unknown as Store, clock: { nowMs: () => 0 }, instance })
+  return viewRoster({ store: store as unknown as Store, clock: { ...systemClock, nowMs: () => 0 }, instance })
 }
 
 test('those who may be drawn are on the list that the day’s epoch was sealed with', async () => {

@@ -3,6 +3,7 @@ import { bricks } from '../../../bricks'
 import { catalogueOf } from '../../compile/resolve'
 import type { Http, Store } from '../../world'
 import { bundleOf, feedGraph } from '../testing/installation.fixture'
+import { createManualClock } from '../testing/test-clock.fixture'
 import { startScheduler } from './scheduler'
 
 /** A schedule that is never due, with how often it was asked. */
@@ -14,31 +15,28 @@ function idle() {
 }
 
 test('an idle schedule asks the database every few seconds, at once when told, and looks for what a clock that went back has left', async () => {
-  vi.useFakeTimers()
   const { due, movedAfter, store } = idle()
-  let skewMs = 0
-  const clock = { nowMs: () => Date.now() + skewMs }
+  const clock = createManualClock(Date.UTC(2026, 5, 1, 12))
   const ticking = startScheduler({ store, clock, catalogue: catalogueOf([]), log: () => {}, http: {} as Http })
-  await vi.advanceTimersByTimeAsync(20_000)
+  await clock.advance(20_000)
   expect(due.mock.calls.length).toBeLessThanOrEqual(5)
   expect(movedAfter).toHaveBeenCalledTimes(1)
 
   due.mockClear()
   ticking.wake()
-  await vi.advanceTimersByTimeAsync(1)
+  await clock.advance(1)
   expect(due).toHaveBeenCalledTimes(1)
 
-  skewMs = -86_400_000
-  await vi.advanceTimersByTimeAsync(1_001)
+  clock.shiftWallClock(-86_400_000)
+  await clock.advance(1_001)
   expect(movedAfter).toHaveBeenCalledTimes(2)
   await ticking.stop()
-  vi.useRealTimers()
 })
 
 test('what came due while the machine slept was missed, and what comes due while the engine looks was not', async () => {
   const bundle = bundleOf(feedGraph('http://127.0.0.1:1', { brick: 'cron', config: { missed: 'skip' } }))
   const noon = Date.UTC(2026, 5, 1, 12)
-  let nowMs = noon
+  const clock = createManualClock(noon)
   const at = {
     deployment: '0x01',
     version: 1,
@@ -50,9 +48,10 @@ test('what came due while the machine slept was missed, and what comes due while
     waitsMs: null,
     wakeState: null,
   } as const
+  let nextMs = noon + 60_000
   const started: (string | undefined)[] = []
   const due = vi.fn(async () => ({
-    cursors: [{ ...at, nextMs: noon + 60_000 }].filter(({ nextMs }) => nextMs <= nowMs),
+    cursors: nextMs <= clock.nowMs() ? [{ ...at, nextMs }] : [],
     nextMs: null,
     underWay: 0,
   }))
@@ -62,26 +61,22 @@ test('what came due while the machine slept was missed, and what comes due while
     bundleText: async () => bundle.text,
     async moveCursors([move]) {
       started.push(move?.runs[0]?.status)
+      nextMs = move?.nextMs ?? Number.POSITIVE_INFINITY
       return []
     },
   }
   const ticking = startScheduler({
     store: store as Store,
-    clock: { nowMs: () => nowMs },
+    clock,
     catalogue: catalogueOf(bricks),
     log: () => {},
     http: {} as Http,
   })
-  const lookAt = async (atMs: number) => {
-    const before = due.mock.calls.length
-    nowMs = atMs
-    ticking.wake()
-    await vi.waitFor(() => expect(due.mock.calls.length).toBeGreaterThan(before))
-  }
-  await vi.waitFor(() => expect(due).toHaveBeenCalled())
-  for (let atMs = noon + 20_000; atMs <= noon + 60_000; atMs += 20_000) await lookAt(atMs)
-  await vi.waitFor(() => expect(started[0]).toBe('due'))
-  await lookAt(noon + 3_600_000 + 40_000)
-  await vi.waitFor(() => expect(started.at(-1)).toBe('skipped'))
+  await clock.advance(60_000)
+  expect(started[0]).toBe('due')
+  clock.shiftWallClock(3_600_000 - 20_000)
+  ticking.wake()
+  await clock.advance(0)
+  expect(started.at(-1)).toBe('skipped')
   await ticking.stop()
 })

@@ -1,0 +1,35 @@
+import { Fault } from '../../../bricks/kit'
+import type { OpenOptions } from '../../server'
+import { openMembers } from '../../start/open-members'
+import { type StartWorkers, startEngine } from '../../start/start-engine'
+
+/**
+ * Runs the real worker code in the test’s own thread, where its modules are already loaded and compiled. A new worker thread costs about a
+ * CPU second until its first run has settled. Arguments and results are cloned and errors become Faults, as they do between threads.
+ */
+const startWorkersInProcess: StartWorkers = (settings, _threads, clock) => {
+  const { methods, close } = openMembers(structuredClone(settings), clock)
+  async function call<Result>(name: string, ...args: unknown[]): Promise<Result> {
+    try {
+      return structuredClone(await Reflect.apply(Reflect.get(methods, name), methods, structuredClone(args)))
+    } catch (error) {
+      const { code, message, remedy, retry } = Fault.from(error)
+      throw new Fault(code, message, { remedy, retry })
+    }
+  }
+  return {
+    addresses: (indexes) => call('addresses', indexes),
+    observe: (task) => call('observe', task),
+    attest: (task, agreement) => call('attest', task, agreement),
+    perform: (task, effect) => call('perform', task, effect),
+    signSet: (task) => call('signSet', task),
+    tellAll: (name, changed) => call(name, changed),
+    askAll: async <Result>(name: string) => [await call<Result>(name)],
+    activeMs: () => 0,
+    stop: async () => void (await close()),
+  }
+}
+
+/** Starts an engine whose workers run without threads and share its clock. */
+export const startEngineInProcess: NonNullable<OpenOptions['run']> = (settings, cases, access) =>
+  startEngine(settings, cases, access, undefined, startWorkersInProcess)

@@ -1,0 +1,54 @@
+import { writeFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { createTestClient, type Hex, hexToBytes, http, keccak256, stringToHex } from 'viem'
+import { privateKeyToAddress } from 'viem/accounts'
+import { type Anvil, type AnvilOptions, deployContracts, fundLocal, startAnvil } from '../../adapters/evm'
+import type { DeployedContracts } from '../../adapters/evm/deploy'
+
+/** A private key or seed that is the same in every test run. */
+export const testKey = (name: string): Hex => keccak256(stringToHex(`phat test key: ${name}`))
+
+/** The keys that the saved chain knows. Its contracts trust the registrars and the pauser, and the deployer and the relayer have funds. */
+export const chainKeys = {
+  registrars: [1, 2, 3].map((n) => testKey(`registrar ${n}`)),
+  relayer: testKey('relayer'),
+  deployer: testKey('deployer'),
+  pauser: testKey('pauser'),
+}
+
+/** Controls an anvil chain: mines blocks, moves its time, takes snapshots. */
+export const minerOf = (url: string) => createTestClient({ mode: 'anvil', transport: http(url, { retryCount: 0 }), cacheTime: 0 })
+
+let saved: Promise<{ state: string; contracts: DeployedContracts }> | undefined
+
+/** Deploys the contracts on a scratch chain. Only its accounts are saved, so every test chain gets a first block with the current time. */
+async function deployAndSave() {
+  const anvil = await startAnvil({ accounts: 0 })
+  try {
+    for (const key of [chainKeys.deployer, chainKeys.relayer]) await fundLocal(anvil.url, privateKeyToAddress(key))
+    const contracts = await deployContracts({
+      rpcUrl: anvil.url,
+      deployerKey: chainKeys.deployer,
+      registrars: chainKeys.registrars.map((key) => privateKeyToAddress(key)),
+      pauser: privateKeyToAddress(chainKeys.pauser),
+      recoveryDelayS: 3_600,
+    })
+    const { accounts } = JSON.parse(gunzipSync(hexToBytes(await minerOf(anvil.url).dumpState())).toString())
+    return { state: JSON.stringify({ accounts, block: null, best_block_number: null }), contracts }
+  } finally {
+    await anvil.stop()
+  }
+}
+
+/** Starts a chain that already has the contracts. They are deployed once per test process. */
+export async function startSavedChain(
+  options: AnvilOptions & { stateFile: string },
+): Promise<{ anvil: Anvil; contracts: DeployedContracts }> {
+  saved ??= deployAndSave()
+  const { state, contracts } = await saved
+  writeFileSync(options.stateFile, state)
+  const anvil = await startAnvil(options)
+  // These blocks stand in for the two deployments, so that the contracts exist in a final block from the start.
+  await minerOf(anvil.url).mine({ blocks: 2, interval: 0 })
+  return { anvil, contracts }
+}
