@@ -6,15 +6,15 @@ import { plainKey } from './plain-key'
 import { refuseHeader } from './request-parts'
 import { secretNames } from './secret'
 
-const AUTH = ['none', 'bearer', 'basic', 'header', 'query'] as const
+const AUTH_METHODS = ['none', 'bearer', 'basic', 'header', 'query'] as const
 
 /**
- * Settings that say who asks, for bricks that call a URL; all optional, so that bricks which exist may take them too. The key is a text with
- * `{secret:NAME}`, which the worker fills in as the request leaves it.
+ * Authentication settings for bricks that call a URL. All are optional, so they can be added to an existing brick without changing its
+ * bundle ids. The credential is a `{secret:NAME}` reference, which the worker resolves when it sends the request.
  */
 export const authSettings = () => ({
   auth: z
-    .enum(AUTH)
+    .enum(AUTH_METHODS)
     .optional()
     .meta({ title: 'Sign in with', widget: 'select', placeholder: 'none', description: 'How the source learns who asks.', advanced: true }),
   authName: z.string().max(100).optional().meta({
@@ -33,18 +33,18 @@ export const authSettings = () => ({
   }),
 })
 
-/** With which choices these settings mean something: see `only` of a brick. */
+/** The `only` rules for {@link authSettings}: the `auth` choices for which the form shows each field. */
 export const authOnly = {
   authName: { auth: ['basic', 'header', 'query'] },
   authValue: { auth: ['bearer', 'basic', 'header', 'query'] },
 }
 
-/** The same with requests that an exchange wants signed. */
+/** {@link authSettings} plus the `exchange` choice, for requests that a crypto exchange requires to be signed. */
 export const signedAuthSettings = () => {
   const { auth, ...others } = authSettings()
   return {
     auth: z
-      .enum([...AUTH, 'exchange'])
+      .enum([...AUTH_METHODS, 'exchange'])
       .optional()
       .meta(auth.meta() ?? {}),
     ...others,
@@ -52,7 +52,7 @@ export const signedAuthSettings = () => {
   }
 }
 
-/** The same for {@link signedAuthSettings}. */
+/** The `only` rules for {@link signedAuthSettings}. */
 export const signedAuthOnly = {
   ...authOnly,
   authValue: { auth: [...authOnly.authValue.auth, 'exchange'] },
@@ -61,14 +61,14 @@ export const signedAuthOnly = {
   authPhrase: { auth: ['exchange'], authExchange: ['coinbase', 'okx'] },
 }
 
-/** The settings of {@link authSettings} or {@link signedAuthSettings}, as a config holds them. */
+/** The parsed values of {@link authSettings} or {@link signedAuthSettings}. */
 export interface AuthSettings extends ExchangeAuth {
-  auth?: (typeof AUTH)[number] | 'exchange' | undefined
+  auth?: (typeof AUTH_METHODS)[number] | 'exchange' | undefined
   authName?: string | undefined
   authValue?: string | undefined
 }
 
-/** The request with what signs it in; a header or query field of the same name gives way. */
+/** Returns the request with its authentication added, replacing any header or query parameter of the same name. */
 export function signIn(request: HttpRequest, settings: AuthSettings): HttpRequest {
   const { auth = 'none', authName = '', authValue = '', authExchange, authKey = '', authPhrase = '' } = settings
   switch (auth) {
@@ -92,13 +92,13 @@ export function signIn(request: HttpRequest, settings: AuthSettings): HttpReques
   }
 }
 
-/** Texts of these settings that may hold secrets. */
+/** Returns the authentication settings that may contain secret references. */
 export function authTexts({ auth = 'none', authName = '', authValue = '', authKey = '', authPhrase = '' }: AuthSettings): string[] {
   if (auth === 'none') return []
   return auth === 'exchange' ? [authKey, authValue, authPhrase] : [authName, authValue]
 }
 
-/** What is wrong with these settings. */
+/** Validates the authentication settings. */
 export function checkAuth(settings: AuthSettings): ConfigIssue[] {
   const { auth = 'none', authName = '', authValue = '' } = settings
   if (auth === 'none') return []

@@ -1,34 +1,35 @@
 import { pathText } from './fixes/json-paths'
 import { formatType, type WireType } from './types'
 
-/** A brick that can stand in a wire whose ends do not fit, and the settings with which it makes them fit. */
+/** An adapter brick that can be inserted into a wire whose two ends have incompatible types, with the config that converts the value. */
 export interface Bridge {
   brick: string
-  /** Its title, for “put a … brick between”. */
+  /** The brick’s title, for the message “put a … brick between”. */
   title: string
   config: Readonly<Record<string, string | number | boolean | Record<string, string>>>
-  /** The part of the value that it hands on, where the owner has to say which. */
+  /** The record field that the brick selects. Set when there are several candidates and the user has to choose one. */
   part?: string
 }
 
-type Make = (from: WireType, to: WireType) => Bridge[]
+type BridgeFactory = (from: WireType, to: WireType) => Bridge[]
 
 const bridge = (brick: string, title: string, config: Bridge['config'] = {}): Bridge[] => [{ brick, title, config }]
 const convert = (config: Bridge['config']): Bridge[] => bridge('convert', 'Convert', config)
 const round = (config: Bridge['config']): Bridge[] => bridge('round', 'Round', config)
 
 const unitOf = (type: WireType): string => (type.kind === 'decimal' ? (type.unit ?? '') : '')
-const named = (type: WireType): { unit?: string } => (unitOf(type) === '' ? {} : { unit: unitOf(type) })
+const unitConfig = (type: WireType): { unit?: string } => (unitOf(type) === '' ? {} : { unit: unitOf(type) })
 const scaleOf = (type: WireType): { scale?: number } => (type.kind === 'decimal' && type.scale !== undefined ? { scale: type.scale } : {})
 const encode = (config: Bridge['config']): Bridge[] => bridge('encode', 'Encode', config)
 const decode = (config: Bridge['config']): Bridge[] => bridge('decode', 'Decode', config)
 const time = (config: Bridge['config']): Bridge[] => bridge('time', 'Time', config)
-/** What a number that stands for a time counts; seconds unless its unit says otherwise. */
-const tickOf = (type: WireType): string => (['ms', 'us', 'ns'].includes(unitOf(type)) ? unitOf(type) : 's')
-const write: Make = (from) => bridge('text-template', 'Text template', { template: '{{value}}', inputs: { value: formatType(from) } })
-const select: Make = (_, to) => bridge('json-select', 'JSON select', { path: '$', as: to.kind, ...named(to), ...scaleOf(to) })
+/** The time unit of a decimal that represents a time: its own unit if that is `ms`, `us` or `ns`, and otherwise seconds. */
+const timeUnitOf = (type: WireType): string => (['ms', 'us', 'ns'].includes(unitOf(type)) ? unitOf(type) : 's')
+const toText: BridgeFactory = (from) =>
+  bridge('text-template', 'Text template', { template: '{{value}}', inputs: { value: formatType(from) } })
+const select: BridgeFactory = (_, to) => bridge('json-select', 'JSON select', { path: '$', as: to.kind, ...unitConfig(to), ...scaleOf(to) })
 
-/** One field of a record, as the type it has there; the fields whose type is no use drop out when each is tried. */
+/** Offers one JSON select bridge per field of a record. Fields of the wrong type are eliminated later, when each bridge is tried. */
 const fieldsOf = (from: WireType): Bridge[] =>
   from.kind === 'record'
     ? Object.keys(from.fields).flatMap((part) =>
@@ -36,32 +37,32 @@ const fieldsOf = (from: WireType): Bridge[] =>
       )
     : []
 
-/** Between two kinds, `from>to`. */
-const BY_KIND: Readonly<Record<string, Make>> = {
+/** Bridges between two type kinds, keyed by `from>to`. */
+const BY_KIND: Readonly<Record<string, BridgeFactory>> = {
   'json>decimal': select,
   'json>text': select,
   'json>bool': select,
   'json>time': select,
   'record>json': select,
-  'text>decimal': (_, to) => bridge('parse-number', 'Parse number', named(to)),
-  'decimal>text': write,
-  'price>text': write,
-  'bool>text': write,
+  'text>decimal': (_, to) => bridge('parse-number', 'Parse number', unitConfig(to)),
+  'decimal>text': toText,
+  'price>text': toText,
+  'bool>text': toText,
   'text>json': () => decode({ format: 'json' }),
   'text>bytes': (_, to) =>
     to.kind === 'bytes' && to.size !== undefined ? decode({ format: 'hex', size: to.size }) : encode({ format: 'utf8' }),
   'bytes>text': () => encode({ format: 'hex' }),
   'address>text': () => encode({ format: 'hex' }),
   'text>time': () => time({ mode: 'parse', from: 'iso' }),
-  'decimal>time': (from) => time({ mode: 'parse', from: tickOf(from) }),
+  'decimal>time': (from) => time({ mode: 'parse', from: timeUnitOf(from) }),
   'time>text': () => time({ mode: 'format', as: 'iso' }),
-  'time>decimal': (_, to) => time({ mode: 'format', as: tickOf(to) }),
+  'time>decimal': (_, to) => time({ mode: 'format', as: timeUnitOf(to) }),
   'price>decimal': () => convert({ to: 'amount' }),
   'decimal>price': (_, to) =>
     to.kind === 'price' && to.base !== undefined ? convert({ to: 'price', pair: `${to.base}/${to.quote}` }) : [],
 }
 
-/** Bricks that may stand between two types that differ in what `what` says, the best first; they fit by their settings, not in every case. */
+/** Returns candidate bridges for two types that differ in `what`, best first. A candidate is not guaranteed to fit in every case. */
 export function bridgesBetween(what: 'kind' | 'unit' | 'scale' | 'pair', from: WireType, to: WireType): Bridge[] {
   switch (what) {
     case 'kind':
@@ -88,7 +89,10 @@ function bridgePair(from: WireType, to: WireType): Bridge[] {
   return convert({ to: 'rate', unit: to.quote })
 }
 
-/** The Agree brick for a type: what has a middle gets a median, a record is judged field by field; undefined for a signal, which has no value. */
+/**
+ * Chooses the agree brick for a type: Median for decimals and prices, By field for records, and Identical for the rest. Returns undefined
+ * for a signal, which carries no value.
+ */
 export function agreementFor(type: WireType): Bridge | undefined {
   const [found] =
     type.kind === 'signal'

@@ -1,4 +1,7 @@
-/** Unix ms of an ISO date and time with its zone; NaN for what is none, and for a day such as 30 February, which `Date.parse` carries over to March. */
+/**
+ * Parses an ISO 8601 date and time with a time zone into Unix ms. Returns NaN for invalid input, including a nonexistent day such as 30
+ * February, which `Date.parse` would roll over into March.
+ */
 export function parseCalendar(text: string): number {
   const day = text.slice(0, 10)
   const midnight = Date.parse(`${day}T00:00:00Z`)

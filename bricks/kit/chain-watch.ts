@@ -4,65 +4,73 @@ import { type Hex, hexSchema } from './hex'
 import type { Json } from './json'
 import type { Value } from './values'
 
-/** A block counts once a tag has reached it, or once so many others stand on top of it. */
+/** When a block counts as final: once the `finalized` or `safe` tag has reached it, or after this number of confirmations. */
 export type Finality = 'finalized' | 'safe' | number
 
-interface Watching {
-  /** CAIP-2. */
+interface BaseWatch {
+  /** The chain’s CAIP-2 id. */
   chain: string
   finality: Finality
-  /** How much of the chain is made up for after nobody has looked, ms of its own time. */
+  /** How far back to catch up after downtime, in ms of block time. */
   backfillMs: number
-  /** The most runs it starts a minute; further ones wait. */
+  /** The maximum number of runs started per minute. Further runs wait. */
   perMinute: number
 }
 
-/** Events of one contract. All hex is in lower case. */
-export interface EventWatch extends Watching {
+/** Watches the events of one contract. All hex strings are lower case. */
+export interface EventWatch extends BaseWatch {
   kind: 'event'
   address: Hex
-  /** What each topic may be; null for anything. */
+  /** The allowed values of each topic, or null to allow any value. */
   topics: readonly (readonly Hex[] | null)[]
-  /** Whether an event with these topics passes the rest of the filter. @throws {Fault} when it does not fit the signature. */
+  /** Applies the rest of the filter to a log whose topics match. @throws {Fault} if the log does not fit the event’s signature. */
   passes(log: Pick<SightedLog, 'topics' | 'data'>): boolean
 }
 
-/** A number that is read every few blocks. */
-export interface StateWatch extends Watching {
+/** Watches an on-chain number against a threshold, by reading it every `everyBlocks` blocks. */
+export interface StateWatch extends BaseWatch {
   kind: 'state'
   everyBlocks: number
-  /** The question, without the block that is its last parameter. */
+  /** The JSON-RPC request, without its last parameter, which is the block. */
   read: { method: 'eth_call' | 'eth_getBalance'; params: readonly Json[] }
-  /** `beyond` the line, `back` far enough to count again, or `between` the two. A balance comes as a word of 32 bytes. @throws {Fault} */
+  /**
+   * Classifies a reading, with hysteresis: `beyond` the threshold, `back` far enough to re-arm the trigger, or `between` the two. A balance
+   * is passed as a 32-byte word.
+   * @throws {Fault}
+   */
   side(reading: Hex): 'beyond' | 'between' | 'back'
 }
 
-/** Blocks whose number is a multiple. */
-export interface BlockWatch extends Watching {
+/** Watches for blocks whose number is a multiple of `everyBlocks`. */
+export interface BlockWatch extends BaseWatch {
   kind: 'block'
   everyBlocks: number
 }
 
-/** What a trigger waits for on a chain. */
+/** The on-chain condition that a trigger waits for. */
 export type ChainWatch = EventWatch | StateWatch | BlockWatch
 
 const word = hexSchema(32)
 
-/** A block as triggers know it. */
+/** The block in which a sighting occurred. */
 export const sightedBlockSchema = z.strictObject({ number: z.int().min(0), hash: word, timeMs: z.int().min(0) })
 
 const logSchema = z.strictObject({
   transaction: word,
-  /** Which of the transaction’s events with the watched address and topics, from 0. Unlike its place in the block, that outlasts a reorganisation. */
+  /**
+   * The zero-based index among the transaction’s events that match the watched address and topics. Unlike the log index within the block,
+   * this index survives a reorg.
+   */
   nth: z.int().min(0),
   topics: z.array(word).max(4),
   data: hexSchema(),
 })
 
-/** What was seen on a chain: the input of a run, which every worker looks up again. */
+/** A sighting: something observed on a chain. It is the input of a run, and every worker fetches it again to verify it. */
 export const sightingSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('event'), block: sightedBlockSchema, log: logSchema }),
-  // `crossed`: in this very block. Else it stood beyond the line when it was first read, or nodes no longer tell since when.
+  // `crossed` is true if the value crossed the threshold in this exact block. It is false if the value was already beyond the threshold
+  // when first read, or if the nodes no longer have the state needed to find the crossing.
   z.strictObject({ kind: z.literal('state'), block: sightedBlockSchema, reading: hexSchema(), crossed: z.boolean() }),
   z.strictObject({ kind: z.literal('block'), block: sightedBlockSchema }),
 ])
@@ -71,7 +79,7 @@ export type SightedBlock = z.output<typeof sightedBlockSchema>
 export type SightedLog = z.output<typeof logSchema>
 export type Sighting<Kind extends ChainWatch['kind'] = ChainWatch['kind']> = Extract<z.output<typeof sightingSchema>, { kind: Kind }>
 
-/** A run’s input as what a trigger of this kind saw. @throws {Fault} `bad_trigger`. */
+/** Parses a run’s input as a sighting of the given kind. @throws {Fault} `bad_trigger`. */
 export function readSighting<Kind extends ChainWatch['kind']>(kind: Kind, input: Value): Sighting<Kind> {
   const { data } = sightingSchema.safeParse(input)
   const isOfKind = (one: typeof data): one is Sighting<Kind> => one?.kind === kind

@@ -5,13 +5,13 @@ import { Fault } from './fault'
 import type { Host } from './host'
 import type { Json } from './json'
 
-/** A config field that names the EVM chain to read, in CAIP-2 form. */
+/** A config field for the CAIP-2 id of the EVM chain to read. */
 export const evmChainSetting = () => z.string().regex(/^eip155:[1-9]\d{0,17}$/, 'Use a chain’s CAIP-2 id, such as eip155:1.')
 
-/** A config field that holds a 20-byte address, or nothing. */
+/** A config field for a 20-byte address. It may be empty. */
 export const evmAddressSetting = () => z.string().regex(/^(?:0x[0-9a-fA-F]{40})?$/, 'Use an address: 0x and 40 hexadecimal digits.')
 
-/** An address setting that is empty although it is needed, or whose letters’ case does not fit its checksum (EIP-55). */
+/** Reports an address setting that is required but empty, or that fails its EIP-55 checksum. */
 export function checkEvmAddress(path: string, address: string, { needed = true } = {}): ConfigIssue[] {
   if (address === '') return needed ? [{ code: 'address_missing', path, message: 'Name the contract to read.' }] : []
   if (isAddress(address)) return []
@@ -19,7 +19,7 @@ export function checkEvmAddress(path: string, address: string, { needed = true }
   return [{ code: 'address_checksum', path, message }]
 }
 
-/** How a brick asks one chain; the settings of `ioSettings` and the chain’s id. */
+/** Options for requests to one chain: the chain’s id, and the timeout, retry and size settings of `ioSettings`. */
 export interface ChainAsk {
   chain: string
   timeoutMs: number
@@ -28,7 +28,7 @@ export interface ChainAsk {
   maxBytes: number
 }
 
-/** Asks a chain one question, again when that may help. @throws {Fault} those of `host.chain`. */
+/** Sends one JSON-RPC request, and retries retryable faults with exponential backoff. @throws {Fault} the faults of `host.chain`. */
 export async function askChain(
   chain: Host['chain'],
   { chain: id, timeoutMs, retries, backoffMs, maxBytes }: ChainAsk,
@@ -45,7 +45,10 @@ export async function askChain(
   }
 }
 
-/** Asks a contract at one block, named by its hash, so that a node refuses rather than answer from another. Gives the bytes it returns. */
+/**
+ * Runs `eth_call` at one block and returns the result bytes. The block is identified by its hash (EIP-1898), so that a node without that
+ * block fails instead of using another one.
+ */
 export async function callContract(
   chain: Host['chain'],
   ask: ChainAsk,
@@ -58,5 +61,5 @@ export async function callContract(
   })
 }
 
-/** True for bytes as nodes write them. */
+/** Whether `value` is a 0x-prefixed hex string of whole bytes, in either case. */
 export const isHex = (value: unknown): value is `0x${string}` => typeof value === 'string' && /^0x(?:[0-9a-f]{2})*$/i.test(value)

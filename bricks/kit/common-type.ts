@@ -1,6 +1,9 @@
 import type { WireType } from './types'
 import { refuseWire } from './wire-fit'
 
-/** The first of several types that all the others fit, such as `decimal` for `decimal(USD)` and `decimal`; undefined when there is none. */
+/**
+ * Returns the first of `types` to which all the others are assignable, such as `decimal` for `decimal(USD)` and `decimal`. Returns
+ * undefined if there is none.
+ */
 export const commonType = (types: readonly WireType[]): WireType | undefined =>
   types.find((wanted) => types.every((type) => refuseWire(type, wanted) === undefined))

@@ -1,33 +1,36 @@
 import { Fault } from './fault'
 
-/** A canonical decimal string: no exponent, no plus sign, no trailing zeros after the point, never `-0`. This is how every decimal is stored, hashed and sent. */
+/**
+ * A canonical decimal string: no exponent, no plus sign, no trailing zeros after the point, and never `-0`. Every decimal is stored, hashed
+ * and sent in this form.
+ */
 export type DecimalString = string
 
-/** How a digit that does not fit is dropped; half-even is the default everywhere. */
+/** A rounding mode. `down` and `up` round toward and away from zero. The default everywhere is `half-even` (banker’s rounding). */
 export type Rounding = 'half-even' | 'half-up' | 'down' | 'up' | 'floor' | 'ceil'
 
-/** An exact number, `coefficient` · 10^−`scale`. */
+/** An exact decimal number, equal to `coefficient` · 10^−`scale`. */
 export interface Exact {
   readonly coefficient: bigint
   readonly scale: number
 }
 
 const LITERAL = /^([+-]?)(\d*)(?:\.(\d*))?(?:[eE]([+-]?\d{1,5}))?$/
-/** More digits than any chain or exchange writes; beyond it a number is refused rather than letting memory grow. */
+/** The maximum number of digits in a decimal. It exceeds what any chain or exchange uses, and bounds the memory that a number takes. */
 export const MAX_DIGITS = 400
 
-/** Digits kept after the point when a division does not end. */
+/** The default number of fractional digits in the result of a division. */
 export const DIVISION_SCALE = 36
 
 const MINUS = 45
 const POINT = 46
 const ZERO = 48
 const NINE = 57
-/** Digits that a double always holds exactly; numbers this short are read and written without a detour through text of any length. */
+/** A double represents any integer of this many digits exactly, so numbers this short can be parsed on a fast path. */
 const SHORT_DIGITS = 15
-const TEN_TO_400 = 10n ** BigInt(MAX_DIGITS)
+const COEFFICIENT_LIMIT = 10n ** BigInt(MAX_DIGITS)
 
-/** Reads a short plain number; undefined for everything else, which the grammar of {@link readDecimal} judges. */
+/** The fast path of {@link readDecimal}, for short numbers without an exponent. Returns undefined if the full grammar is needed. */
 function readShort(text: string): Exact | undefined {
   const { length } = text
   const negative = text.charCodeAt(0) === MINUS
@@ -44,7 +47,13 @@ function readShort(text: string): Exact | undefined {
   return { coefficient: BigInt(negative ? -digits : digits), scale: point < 0 ? 0 : length - point - 1 }
 }
 
-/** Reads any decimal literal (`1e-07`, `+1.50`, `.5`) exactly. @throws {Fault} `not_a_number`, `overflow`. */
+/**
+ * Parses any decimal literal, such as `1e-07`, `+1.50` or `.5`, without losing precision.
+ * @throws {Fault} `not_a_number`, `overflow`.
+ *
+ * @example
+ * readDecimal('3482.24') // => { coefficient: 348224n, scale: 2 }
+ */
 export function readDecimal(text: string): Exact {
   const short = readShort(text)
   if (short) return short
@@ -66,7 +75,13 @@ export function readDecimal(text: string): Exact {
   return { coefficient: found[1] === '-' ? -coefficient : coefficient, scale }
 }
 
-/** The canonical string of an exact number. @throws {Fault} `overflow` past 400 digits. */
+/**
+ * Formats an exact number as a canonical decimal string.
+ * @throws {Fault} `overflow` beyond 400 digits.
+ *
+ * @example
+ * writeDecimal({ coefficient: 1500n, scale: 3 }) // => '1.5'
+ */
 export function writeDecimal({ coefficient, scale }: Exact): DecimalString {
   if (coefficient === 0n && scale < MAX_DIGITS) return '0'
   const negative = coefficient < 0n
@@ -76,17 +91,21 @@ export function writeDecimal({ coefficient, scale }: Exact): DecimalString {
   let text = whole
   if (scale > 0) {
     let end = digits.length
-    const least = Math.max(0, digits.length - scale)
-    while (end > least && digits.charCodeAt(end - 1) === ZERO) end--
-    if (end > least) text = `${whole}.${digits.length < scale ? '0'.repeat(scale - digits.length) : ''}${digits.slice(least, end)}`
+    const fractionStart = Math.max(0, digits.length - scale)
+    while (end > fractionStart && digits.charCodeAt(end - 1) === ZERO) end--
+    if (end > fractionStart)
+      text = `${whole}.${digits.length < scale ? '0'.repeat(scale - digits.length) : ''}${digits.slice(fractionStart, end)}`
   }
   return negative ? `-${text}` : text
 }
 
-/** The same number without zeros at the end of its fraction, so that equal numbers are equal pairs. @throws {Fault} `overflow` past 400 digits. */
+/**
+ * Removes trailing zeros from the fraction, so that equal numbers have the same coefficient and scale.
+ * @throws {Fault} `overflow` beyond 400 digits.
+ */
 export function trimDecimal(value: Exact): Exact {
   let { coefficient, scale } = value
-  if (scale >= MAX_DIGITS || coefficient >= TEN_TO_400 || coefficient <= -TEN_TO_400) throw overflow()
+  if (scale >= MAX_DIGITS || coefficient >= COEFFICIENT_LIMIT || coefficient <= -COEFFICIENT_LIMIT) throw overflow()
   if (coefficient === 0n) return { coefficient, scale: 0 }
   for (let step = 16; step > 0; step >>= 1) {
     const power = 10n ** BigInt(step)
@@ -98,10 +117,16 @@ export function trimDecimal(value: Exact): Exact {
   return { coefficient, scale }
 }
 
-/** Any decimal literal in canonical form. @throws {Fault} `not_a_number`, `overflow`. */
+/**
+ * Converts any decimal literal to its canonical form.
+ * @throws {Fault} `not_a_number`, `overflow`.
+ *
+ * @example
+ * canonicalDecimal('+1.50e-3') // => '0.0015'
+ */
 export const canonicalDecimal = (text: string): DecimalString => writeDecimal(readDecimal(text))
 
-/** True for a string that already is a canonical decimal. */
+/** Whether `value` is a decimal string that is already in canonical form. */
 export function isDecimal(value: unknown): value is DecimalString {
   if (typeof value !== 'string') return false
   const { length } = value
@@ -128,52 +153,74 @@ function overflow(): Fault {
   })
 }
 
-const POWERS = Array.from({ length: 64 }, (_, exponent) => 10n ** BigInt(exponent))
-const tenTo = (exponent: number): bigint => POWERS[exponent] ?? 10n ** BigInt(exponent)
+const POWERS_OF_TEN = Array.from({ length: 64 }, (_, exponent) => 10n ** BigInt(exponent))
+const powerOfTen = (exponent: number): bigint => POWERS_OF_TEN[exponent] ?? 10n ** BigInt(exponent)
 
 const align = (a: Exact, b: Exact): [bigint, bigint, number] => {
   if (a.scale === b.scale) return [a.coefficient, b.coefficient, a.scale]
   const scale = Math.max(a.scale, b.scale)
-  return [a.coefficient * tenTo(scale - a.scale), b.coefficient * tenTo(scale - b.scale), scale]
+  return [a.coefficient * powerOfTen(scale - a.scale), b.coefficient * powerOfTen(scale - b.scale), scale]
 }
 
-/** Sum, exact. */
+/**
+ * Returns the exact sum `a + b`.
+ *
+ * @example
+ * writeDecimal(add(readDecimal('0.1'), readDecimal('0.2'))) // => '0.3'
+ */
 export function add(a: Exact, b: Exact): Exact {
   const [x, y, scale] = align(a, b)
   return { coefficient: x + y, scale }
 }
 
-/** Difference, exact. */
+/** Returns the exact difference `a − b`. */
 export const subtract = (a: Exact, b: Exact): Exact => add(a, { coefficient: -b.coefficient, scale: b.scale })
 
-/** Product, exact. */
+/**
+ * Returns the exact product `a · b`.
+ *
+ * @example
+ * writeDecimal(multiply(readDecimal('1.1'), readDecimal('3'))) // => '3.3'
+ */
 export const multiply = (a: Exact, b: Exact): Exact => ({ coefficient: a.coefficient * b.coefficient, scale: a.scale + b.scale })
 
-/** Quotient rounded to `scale` digits after the point. @throws {Fault} `division_by_zero`. */
+/**
+ * Returns `a / b`, rounded to `scale` fractional digits.
+ * @throws {Fault} `division_by_zero`.
+ *
+ * @example
+ * writeDecimal(divide(readDecimal('2'), readDecimal('3'), 4)) // => '0.6667'
+ */
 export function divide(a: Exact, b: Exact, scale = DIVISION_SCALE, rounding: Rounding = 'half-even'): Exact {
   if (b.coefficient === 0n)
     throw new Fault('division_by_zero', 'A number was divided by zero.', {
       remedy: 'Guard the divisor with a Condition, or use another source.',
     })
   const shift = scale + b.scale - a.scale
-  const numerator = shift >= 0 ? a.coefficient * tenTo(shift) : a.coefficient
-  const denominator = shift >= 0 ? b.coefficient : b.coefficient * tenTo(-shift)
+  const numerator = shift >= 0 ? a.coefficient * powerOfTen(shift) : a.coefficient
+  const denominator = shift >= 0 ? b.coefficient : b.coefficient * powerOfTen(-shift)
   return { coefficient: roundedQuotient(numerator, denominator, rounding), scale }
 }
 
-/** The number with exactly `scale` digits after the point. */
+/**
+ * Rounds or pads a number to exactly `scale` fractional digits.
+ *
+ * @example
+ * writeDecimal(rescale(readDecimal('2.345'), 2)) // => '2.34'
+ * writeDecimal(rescale(readDecimal('2.345'), 2, 'half-up')) // => '2.35'
+ */
 export function rescale(value: Exact, scale: number, rounding: Rounding = 'half-even'): Exact {
-  if (scale >= value.scale) return { coefficient: value.coefficient * tenTo(scale - value.scale), scale }
-  return { coefficient: roundedQuotient(value.coefficient, tenTo(value.scale - scale), rounding), scale }
+  if (scale >= value.scale) return { coefficient: value.coefficient * powerOfTen(scale - value.scale), scale }
+  return { coefficient: roundedQuotient(value.coefficient, powerOfTen(value.scale - scale), rounding), scale }
 }
 
 function roundedQuotient(numerator: bigint, denominator: bigint, rounding: Rounding): bigint {
   const quotient = numerator / denominator
-  const rest = numerator % denominator
-  if (rest === 0n) return quotient
+  const remainder = numerator % denominator
+  if (remainder === 0n) return quotient
   const negative = numerator < 0n !== denominator < 0n
   const away = negative ? quotient - 1n : quotient + 1n
-  const twice = 2n * (rest < 0n ? -rest : rest)
+  const twice = 2n * (remainder < 0n ? -remainder : remainder)
   const size = denominator < 0n ? -denominator : denominator
   switch (rounding) {
     case 'down':
@@ -192,16 +239,24 @@ function roundedQuotient(numerator: bigint, denominator: bigint, rounding: Round
   }
 }
 
-/** −1, 0 or 1, like a sort comparator. */
+/**
+ * Compares two numbers like a sort comparator, returning −1, 0 or 1.
+ *
+ * @example
+ * compareDecimals(readDecimal('9.5'), readDecimal('10')) // => -1
+ */
 export function compareDecimals(a: Exact, b: Exact): -1 | 0 | 1 {
   const [x, y] = align(a, b)
   return x < y ? -1 : x > y ? 1 : 0
 }
 
-/** The number without its sign. */
+/** Returns the absolute value. */
 export const absolute = (value: Exact): Exact => (value.coefficient < 0n ? { coefficient: -value.coefficient, scale: value.scale } : value)
 
-/** How far `value` is from `reference`, as a percentage with 6 digits after the point; null when that cannot be written: of zero, or too long. */
+/**
+ * Returns the signed deviation of `value` from `reference` in percent, rounded to 6 fractional digits. Returns null if the deviation is
+ * infinite (only `reference` is 0) or has too many digits.
+ */
 export function percentOff(value: Exact, reference: Exact): DecimalString | null {
   if (reference.coefficient === 0n) return value.coefficient === 0n ? '0' : null
   const difference = subtract(value, reference)
@@ -209,7 +264,13 @@ export function percentOff(value: Exact, reference: Exact): DecimalString | null
   return absolute(percent).coefficient < 10n ** BigInt(MAX_DIGITS) ? writeDecimal(percent) : null
 }
 
-/** The integer a chain stores for a value with `decimals` digits after the point. @throws {Fault} `overflow` beyond int256. */
+/**
+ * Converts a decimal to the fixed-point integer that a contract with `decimals` decimals stores.
+ * @throws {Fault} `overflow` beyond int256.
+ *
+ * @example
+ * toFixedPoint('3482.24', 8) // => 348224000000n
+ */
 export function toFixedPoint(text: DecimalString, decimals: number, rounding: Rounding = 'half-even'): bigint {
   const { coefficient } = rescale(readDecimal(text), decimals, rounding)
   if (coefficient >= 1n << 255n || coefficient < -(1n << 255n))

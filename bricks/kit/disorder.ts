@@ -1,5 +1,8 @@
-/** Where letters and digits take turns, or a capital follows a small letter and begins no word. */
-const TURN = /\d(?=[A-Za-z])|[A-Za-z](?=\d)|[a-z](?=[A-Z](?![a-z]{2}))/g
+/** Matches a switch between letters and digits, or from a lower-case letter to a capital that does not start a word. */
+const TRANSITION = /\d(?=[A-Za-z])|[A-Za-z](?=\d)|[a-z](?=[A-Z](?![a-z]{2}))/g
 
-/** How little a text looks like words, numbers and dates: those have two turns at most, a key one for every two or three signs. */
-export const disorderOf = (text: string): number => text.match(TURN)?.length ?? 0
+/**
+ * Scores how random a text looks, by counting its character-class transitions. Words, numbers and dates have at most two, while an API key
+ * has one every two or three characters.
+ */
+export const disorderOf = (text: string): number => text.match(TRANSITION)?.length ?? 0

@@ -4,7 +4,7 @@ import type { SigningExchange } from './host'
 import { plainKey } from './plain-key'
 import { secretNames } from './secret'
 
-/** What people call the exchanges whose way of signing is known. */
+/** The display names of the exchanges whose request signing is supported. */
 export const SIGNING_EXCHANGES: Readonly<Record<SigningExchange, string>> = {
   binance: 'Binance',
   bybit: 'Bybit',
@@ -13,10 +13,10 @@ export const SIGNING_EXCHANGES: Readonly<Record<SigningExchange, string>> = {
   okx: 'OKX',
 }
 
-/** Exchanges that give out a passphrase beside key and secret. */
-const WITH_PHRASE: readonly SigningExchange[] = ['coinbase', 'okx']
+/** The exchanges that issue a passphrase in addition to the API key and secret. */
+const EXCHANGES_WITH_PASSPHRASE: readonly SigningExchange[] = ['coinbase', 'okx']
 
-/** Settings for requests that an exchange wants signed, as for balances; the secret that signs stands in `authValue`. */
+/** Settings for signed exchange requests, such as balance queries. The signing secret is in `authValue`. */
 export const exchangeAuthSettings = () => ({
   authExchange: z
     .enum(['binance', 'bybit', 'coinbase', 'kraken', 'okx'] satisfies SigningExchange[])
@@ -38,7 +38,7 @@ export const exchangeAuthSettings = () => ({
   }),
 })
 
-/** The settings of {@link exchangeAuthSettings}, as a config holds them. */
+/** The parsed values of {@link exchangeAuthSettings}. */
 export interface ExchangeAuth {
   authExchange?: SigningExchange | undefined
   authKey?: string | undefined
@@ -46,13 +46,13 @@ export interface ExchangeAuth {
   authValue?: string | undefined
 }
 
-/** What is wrong with these settings. */
+/** Validates the exchange authentication settings. */
 export function checkExchangeAuth({ authExchange, authKey = '', authPhrase = '', authValue = '' }: ExchangeAuth): ConfigIssue[] {
   if (!authExchange) return [{ code: 'auth_incomplete', path: 'authExchange', message: 'Choose the exchange that is asked.' }]
   const keys = [
     { path: 'authKey', value: authKey, name: 'EXCHANGE_KEY', what: 'API key' },
     { path: 'authValue', value: authValue, name: 'EXCHANGE_SECRET', what: 'secret' },
-    ...(WITH_PHRASE.includes(authExchange)
+    ...(EXCHANGES_WITH_PASSPHRASE.includes(authExchange)
       ? [{ path: 'authPhrase', value: authPhrase, name: 'EXCHANGE_PASSPHRASE', what: 'passphrase' }]
       : []),
   ]

@@ -1,18 +1,18 @@
-/** A source that gave nothing, by the name that people know, and what it said. */
+/** A data source that returned no value: its display name and its error message. */
 export interface MissedSource {
   title: string
   message: string
 }
 
-/** Where a fault leaves the run: try again, give the source up, or reject the input. */
+/** The details of a {@link Fault} besides its code and message. */
 export interface FaultOptions {
-  /** What the owner can do, in one sentence. */
+  /** One sentence on what the workflow’s owner can do about the failure. */
   remedy: string
   /** Whether the same request may succeed later. */
   retry?: boolean
-  /** How long the same request goes on being refused, where that is known. */
+  /** How long to wait before a retry can succeed, if known. */
   retryAfterMs?: number
-  /** The sources that gave nothing, where several are asked and that is why it failed. */
+  /** The sources that failed, if the brick queries several and their failures caused this fault. */
   sources?: readonly MissedSource[]
   cause?: unknown
 }
@@ -26,11 +26,17 @@ export interface FaultData {
   sources?: readonly MissedSource[]
 }
 
-/** A text that was cut within a character ends in a mark instead of half of it, which could be neither stored nor sent. */
-const whole = (text: string): string =>
+/** Replaces lone surrogates with U+FFFD. Truncating a message can split a surrogate pair, and such text cannot be stored or sent. */
+const toWellFormed = (text: string): string =>
   /[\ud800-\udfff]/.test(text) ? text.replace(/[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g, '\ufffd') : text
 
-/** A failure while running: a stable code, what happened, what to do, and whether a retry may help. */
+/**
+ * A failure at run time, with a stable code, a message on what happened, a remedy, and whether a retry may help.
+ *
+ * @example
+ * const fault = new Fault('stale_price', 'The price is 2 hours old.', { remedy: 'Add another source.', retry: true })
+ * fault.toJSON() // => { code: 'stale_price', message: 'The price is 2 hours old.', remedy: 'Add another source.', retry: true }
+ */
 export class Fault extends Error {
   override readonly name = 'Fault'
   readonly code: string
@@ -40,7 +46,7 @@ export class Fault extends Error {
   readonly sources: readonly MissedSource[]
 
   constructor(code: string, message: string, { remedy, retry = false, retryAfterMs, sources = [], cause }: FaultOptions) {
-    super(whole(message), { cause })
+    super(toWellFormed(message), { cause })
     this.code = code
     this.remedy = remedy
     this.retry = retry
@@ -48,13 +54,18 @@ export class Fault extends Error {
     this.sources = sources
   }
 
-  /** The plain-data form, safe to store and to send. */
+  /** Returns the fault as plain data that is safe to store and send. */
   toJSON(): FaultData {
     const { code, message, remedy, retry, sources } = this
     return { code, message, remedy, retry, ...(sources.length > 0 ? { sources } : {}) }
   }
 
-  /** Any thrown thing as a Fault; an unknown error becomes `internal` and keeps its cause. */
+  /**
+   * Converts any thrown value to a Fault. Other errors get the code `internal`, with the original as `cause`.
+   *
+   * @example
+   * Fault.from(new Error('Oops')).code // => 'internal'
+   */
   static from(error: unknown): Fault {
     if (error instanceof Fault) return error
     const message = error instanceof Error ? error.message : String(error)

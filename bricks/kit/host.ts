@@ -1,18 +1,21 @@
 import type { Json } from './json'
 
-/** Exchanges whose way of signing requests is known. */
+/** The exchanges whose request signing is supported. */
 export type SigningExchange = 'binance' | 'bybit' | 'coinbase' | 'kraken' | 'okx'
 
 /**
- * What the worker adds to a request because the brick cannot: it needs the value of a secret. Texts may hold `{secret:NAME}`.
- * `basic`: RFC 7617. `aws4`: AWS Signature Version 4 of an S3-compatible store, over the whole body. `exchange`: as that exchange asks for it.
+ * Authentication that the worker computes for a request, because it needs secret values that bricks never see. The strings may contain
+ * `{secret:NAME}` references.
+ * - `basic`: HTTP Basic authentication (RFC 7617).
+ * - `aws4`: AWS Signature Version 4 for an S3-compatible store, signing the whole body.
+ * - `exchange`: the named exchange’s own signing scheme.
  */
 export type HttpSignature =
   | { kind: 'basic'; user: string; password: string }
   | { kind: 'aws4'; region: string; accessKey: string; secretKey: string }
   | { kind: 'exchange'; exchange: SigningExchange; key: string; secret: string; passphrase: string }
 
-/** A request as a brick makes it and as evidence records it. */
+/** An HTTP request, as a brick makes it and as the run’s evidence records it. */
 export interface HttpRequest {
   method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'HEAD'
   url: string
@@ -20,99 +23,104 @@ export interface HttpRequest {
   body?: string
   timeoutMs: number
   maxBytes: number
-  /** How long to wait before sending: a retry’s back-off. It also tells one attempt from the next in recorded exchanges. */
+  /** The backoff to wait before sending a retry. It also distinguishes the attempts of one request in recordings. */
   delayMs?: number
-  /** A reply that this worker got for the same request at most this long ago will do; for GET and HEAD. Absent or 0: ask anew. */
+  /** For GET and HEAD, accept this worker’s cached response if it is at most this old. Absent or 0 bypasses the cache. */
   maxAgeMs?: number
-  /** Nothing is put into the body: it holds values from outside, which must not bring in a secret by its name. */
+  /** Disables secret substitution in the body. Set it when the body holds untrusted data, which could otherwise reference a secret. */
   rawBody?: boolean
-  /** It does something, and only its status counts: no redirect is followed, and a body that cannot be read is empty. */
+  /** For requests with side effects, where only the status matters: redirects are not followed, and an unreadable body is empty. */
   statusOnly?: boolean
-  /** Added where the request leaves the worker; no recording holds it. */
+  /** The signature to add as the request leaves the worker. Recordings never contain it. */
   sign?: HttpSignature
 }
 
-/** A whole response, decoded to text. Header names are lower case. */
+/** A complete HTTP response, decoded to text. Header names are lower case. */
 export interface HttpReply {
   status: number
   headers: Record<string, string>
   body: string
-  /** When the last byte arrived, Unix ms by the worker’s clock. */
+  /** When the last byte arrived, in Unix ms by the worker’s clock. */
   receivedAtMs: number
 }
 
-/** One JSON-RPC question to a chain, such as `eth_call`. */
+/** One JSON-RPC request to a chain, such as `eth_call`. */
 export interface ChainRequest {
-  /** CAIP-2 id, such as `eip155:31337`; one of the bundle’s `chainsRead`. */
+  /** The chain’s CAIP-2 id, such as `eip155:31337`. It must be listed in the bundle’s `chainsRead`. */
   chain: string
   method: string
   params: readonly Json[]
   timeoutMs: number
   maxBytes: number
-  /** As in {@link HttpRequest}. */
+  /** The backoff to wait before sending a retry, as in {@link HttpRequest}. */
   delayMs?: number
 }
 
-/** A user’s pure function and what it is called with. */
+/** A user’s script to run in the sandbox as a pure function, with its inputs. */
 export interface ScriptRequest {
-  /** `function main(inputs) { … }`, or a body with `return`. */
+  /** Either `function main(inputs) { … }`, or a function body with `return`. */
   code: string
-  /** TypeScript loses its types first, by gas of its own. */
+  /** TypeScript is first stripped of its types, under a separate gas budget. */
   language: 'javascript' | 'typescript'
-  /** A JSON value; numbers that a double cannot hold exactly arrive as strings. */
+  /** The script’s argument. Numbers that a double cannot represent exactly arrive as strings. */
   inputs: Json
-  /** Whether their objects arrive with sorted keys, and not in the order of the source. */
+  /** Whether objects in `inputs` arrive with sorted keys instead of in source order. */
   sortKeys?: boolean
-  /** Units of metered work it may use. */
+  /** The script’s budget, in units of metered work. */
   gas: number
-  /** What its clock shows, Unix ms. */
+  /** The time on the script’s clock, in Unix ms. */
   nowMs: number
-  /** Seed of its `Math.random`, the same for every worker. */
+  /** The seed of the script’s `Math.random`. It is the same for every worker. */
   seed: string
 }
 
-/** What a script gave, and the metered work it took: both the same on every machine. */
+/** A script’s return value and the gas it used. Both are deterministic across machines. */
 export interface ScriptReply {
   value: Json
   gasUsed: number
 }
 
-/** A message by SMTP. User and password may hold `{secret:NAME}`. */
+/** An email to send by SMTP. `user` and `password` may contain `{secret:NAME}` references. */
 export interface MailRequest {
-  /** `host:port` of the server that takes it; one of the bundle’s hosts. */
+  /** The SMTP server as `host:port`. It must be one of the bundle’s permitted hosts. */
   server: string
-  /** `tls`: encrypted from the start (port 465). `starttls`: encrypted before anything is said, or not at all (587). `none`: in the clear. */
+  /** `tls`: implicit TLS (port 465). `starttls`: mandatory STARTTLS, failing if it is unavailable (port 587). `none`: unencrypted. */
   security: 'tls' | 'starttls' | 'none'
-  /** Empty for a server that asks for none. */
+  /** Empty if the server requires no authentication. */
   user: string
   password: string
   from: string
   to: readonly string[]
   subject: string
   text: string
-  /** The same for every attempt: mail programs show repeats once. */
+  /** The Message-ID. It is the same for every attempt, so mail clients can hide duplicates. */
   messageId: string
   timeoutMs: number
 }
 
-/** Everything a brick can be lent. A brick sees only what its `needs` lists. */
+/** All capabilities that can be injected into a brick. A brick receives only those listed in its `needs`. */
 export interface Host {
   /**
-   * Requests to the outside.
+   * Sends HTTP requests.
    * @throws {Fault} `http_timeout`, `http_unreachable`, `http_refused_address`, `http_too_large`, `http_truncated`, `http_redirect`,
    * `http_scheme`, `http_credentials`, `http_encoding`, `http_rate_limited_locally`.
    */
   http: { request(request: HttpRequest): Promise<HttpReply> }
   /**
-   * Reads of chains, recorded like requests to the outside. Gives the JSON-RPC `result`; of a block only its header, without its lists.
-   * @throws {Fault} `chain_unknown`, `chain_not_permitted`, `chain_method_refused`, `chain_unreachable`, `rpc_error`, and those of `http`.
+   * Reads from chains, with requests recorded like HTTP requests. Returns the JSON-RPC `result`. A block is reduced to its header, without
+   * lists such as its transactions.
+   * @throws {Fault} `chain_unknown`, `chain_not_permitted`, `chain_method_refused`, `chain_unreachable`, `rpc_error`, and the faults of
+   * `http`.
    */
   chain: { request(request: ChainRequest): Promise<Json> }
-  /** The metered sandbox. @throws {Fault} `script_gas`, `script_memory`, `script_stack`, `script_timeout`, `script_error`. */
+  /**
+   * Runs a script in the metered sandbox.
+   * @throws {Fault} `script_gas`, `script_memory`, `script_stack`, `script_timeout`, `script_error`.
+   */
   script: { run(request: ScriptRequest): Promise<ScriptReply> }
-  /** Mail, for effects. @throws {Fault} `mail_refused`, `mail_unreachable`, `http_refused_address`, `host_not_permitted`. */
+  /** Sends email, for effect bricks. @throws {Fault} `mail_refused`, `mail_unreachable`, `http_refused_address`, `host_not_permitted`. */
   mail: { send(message: MailRequest): Promise<void> }
 }
 
-/** The name of something a host can lend. */
+/** The name of a host capability. */
 export type Need = keyof Host

@@ -3,43 +3,43 @@ import type { HttpReply } from './host'
 import { storeError } from './store-error'
 
 /**
- * What a failure says of the source: `retryable` may pass by itself, `dead` will not answer this worker until somebody acts, and `invalid`
- * means that the request or the reply is wrong while the source is well.
+ * Classifies a failed request. `retryable`: the failure is transient. `dead`: the source will keep rejecting this worker until someone
+ * intervenes. `invalid`: the source is healthy, but the request or the response is wrong.
  */
 export type SourceState = 'retryable' | 'dead' | 'invalid'
 
-interface Refusal {
+interface StatusError {
   code: string
   state: SourceState
   remedy: string
 }
 
-const unauthorised: Refusal = {
+const unauthorised: StatusError = {
   code: 'http_unauthorised',
   state: 'dead',
   remedy: 'The source wants a key, or blocks this network. Check the headers, or use another source.',
 }
-const notFound: Refusal = { code: 'http_not_found', state: 'dead', remedy: 'Check the path: the source does not have it.' }
-const notReady: Refusal = {
+const notFound: StatusError = { code: 'http_not_found', state: 'dead', remedy: 'Check the path: the source does not have it.' }
+const serverError: StatusError = {
   code: 'http_server',
   state: 'retryable',
   remedy: 'The source is failing. It may pass; add a second source.',
 }
 
-const REFUSALS: Readonly<Record<number, Refusal>> = {
+const STATUS_ERRORS: Readonly<Record<number, StatusError>> = {
   401: unauthorised,
   402: { code: 'http_payment', state: 'dead', remedy: 'The source wants payment. Use another source or plan.' },
   403: unauthorised,
   404: notFound,
   407: unauthorised,
-  408: notReady,
+  408: serverError,
   410: notFound,
   418: {
     code: 'http_banned',
     state: 'dead',
     remedy: 'The source has banned this address for asking too often. Leave it out until the ban ends, and run less often.',
   },
-  425: notReady,
+  425: serverError,
   429: {
     code: 'http_rate_limited',
     state: 'retryable',
@@ -52,13 +52,13 @@ const REFUSALS: Readonly<Record<number, Refusal>> = {
   },
 }
 
-const otherwise: Refusal = { code: 'http_status', state: 'invalid', remedy: 'Check the URL, its method and headers.' }
+const otherStatus: StatusError = { code: 'http_status', state: 'invalid', remedy: 'Check the URL, its method and headers.' }
 
-const refusalOf = (status: number): Refusal => REFUSALS[status] ?? (status >= 500 ? notReady : otherwise)
+const statusErrorOf = (status: number): StatusError => STATUS_ERRORS[status] ?? (status >= 500 ? serverError : otherStatus)
 
-/** Failures that come before a status, or with a good one. */
-const STATES: Readonly<Record<string, SourceState>> = {
-  ...Object.fromEntries([...Object.values(REFUSALS), notReady, otherwise].map(({ code, state }) => [code, state])),
+/** The state for each fault code, including failures that occur before a status is received or despite a 2xx status. */
+const STATE_BY_CODE: Readonly<Record<string, SourceState>> = {
+  ...Object.fromEntries([...Object.values(STATUS_ERRORS), serverError, otherStatus].map(({ code, state }) => [code, state])),
   http_timeout: 'retryable',
   http_unreachable: 'retryable',
   http_truncated: 'retryable',
@@ -74,14 +74,14 @@ const STATES: Readonly<Record<string, SourceState>> = {
   too_deep: 'invalid',
 }
 
-/** What the code of a failed request says of its source; undefined for a failure of another kind. */
-export const sourceState = (code: string): SourceState | undefined => (Object.hasOwn(STATES, code) ? STATES[code] : undefined)
+/** Classifies the fault code of a failed request. Returns undefined for a code that is not about a request. */
+export const sourceState = (code: string): SourceState | undefined => (Object.hasOwn(STATE_BY_CODE, code) ? STATE_BY_CODE[code] : undefined)
 
-/** Why a reply’s status stops a brick; undefined for 2xx. A code of its own for each thing that an owner would do about it. */
+/** Returns the Fault for a response’s status, or undefined for 2xx. Statuses that need different remedies have different codes. */
 export function refuseStatus(url: string, reply: HttpReply): Fault | undefined {
   const { status } = reply
   if (status >= 200 && status < 300) return undefined
-  const { code, state, remedy } = refusalOf(status)
+  const { code, state, remedy } = statusErrorOf(status)
   const store = storeError(reply.body)
   const detail = store?.detail ?? (reply.body.trim().startsWith('<') ? '' : reply.body.trim().replace(/\s+/g, ' ').slice(0, 120))
   return new Fault(code, `${new URL(url).host} answered ${status}${detail ? `: “${detail}”` : ''}.`, {

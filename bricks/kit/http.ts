@@ -2,19 +2,34 @@ import { Fault } from './fault'
 import type { Host, HttpReply, HttpRequest } from './host'
 import { refuseStatus } from './http-status'
 
-/** How often a request is repeated, and how long to wait before the first repeat; each further wait is twice as long. */
+/** Exponential backoff: up to `retries` retries, the first after `backoffMs`, and each later one after twice the previous delay. */
 export interface RetryPolicy {
   retries: number
   backoffMs: number
 }
 
-/** The longest a server may ask us to wait before we give the source up. */
+/** If a server’s Retry-After is longer than this, the request fails instead of being retried. */
 const MAX_RETRY_AFTER_MS = 5000
 
-/** The host of a URL as permissions name it: with `:port` only when that is not the scheme’s own. */
+/**
+ * Returns a URL’s host in the form that permissions use: with `:port` only if the port is not the scheme’s default.
+ *
+ * @example
+ * hostOf('https://api.example.com:443/price') // => 'api.example.com'
+ */
 export const hostOf = (url: string): string => new URL(url).host
 
-/** Sends a request, repeating what may pass (timeouts, 429, 5xx); resolves with a 2xx reply. @throws {Fault} those of {@link refuseStatus} and of the host. */
+/**
+ * Sends a request and resolves with a 2xx response. Transient failures (timeouts, 429, 5xx) are retried with exponential backoff.
+ * @throws {Fault} the faults of {@link refuseStatus} and of `host.http`.
+ *
+ * @example
+ * async function fetchJson(host: Pick<Host, 'http'>, url: string) {
+ *   const request: HttpRequest = { method: 'GET', url, headers: {}, timeoutMs: 5000, maxBytes: 65_536 }
+ *   const reply = await requestWithRetries(host.http, request, { retries: 2, backoffMs: 250 })
+ *   return parseLossless(reply.body)
+ * }
+ */
 export async function requestWithRetries(http: Host['http'], request: HttpRequest, policy: RetryPolicy): Promise<HttpReply> {
   let delayMs = 0
   for (let attempt = 0; ; attempt++) {
@@ -38,11 +53,11 @@ async function attemptOnce(http: Host['http'], request: HttpRequest): Promise<Ou
   }
 }
 
-/** Reads a Retry-After header, in seconds or as an HTTP date; 0 when there is none. */
+/** Converts a Retry-After header, given in seconds or as an HTTP date, to a delay in ms. Returns 0 if there is no valid header. */
 export function retryAfterMs(reply: HttpReply): number {
   const value = reply.headers['retry-after']?.trim() ?? ''
   if (/^\d{1,9}$/.test(value)) return Number(value) * 1000
-  // The oldest form of date names no zone and means GMT, not that of the machine.
+  // The obsolete asctime date format has no time zone. It means GMT, but `Date.parse` would assume local time.
   const dated = /(?:GMT|UTC|Z|[+-]\d{2}:?\d{2})$/i.test(value) ? value : `${value} GMT`
   const dateMs = /[A-Za-z]/.test(value) ? Date.parse(dated) : Number.NaN
   return Number.isNaN(dateMs) ? 0 : Math.max(0, dateMs - reply.receivedAtMs)

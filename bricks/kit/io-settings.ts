@@ -8,7 +8,7 @@ import type { PortValues } from './values'
 
 const ON_FAILURE = ['abstain', 'value'] as const
 
-/** Where the settings of a brick with I/O begin. */
+/** A brick’s own defaults for {@link ioSettings}. */
 export interface IoDefaults {
   timeoutMs?: number
   retries?: number
@@ -16,13 +16,19 @@ export interface IoDefaults {
 }
 
 /**
- * The settings that every new brick with I/O shares: spread them into its config after the brick’s own fields,
- * `z.object({ url: …, ...ioSettings() })`. Each has a default, so they belong in new bricks; on a brick that exists, make them optional.
+ * The timeout, retry, size and fallback settings shared by bricks with I/O. Spread them into the config after the brick’s own fields. Each
+ * has a default, which would change the bundle ids of an existing brick, so make them optional when adding them to one.
  *
  * - Send with `requestWithRetries(host.http, request, config)`, and give the request `config.timeoutMs` and `config.maxBytes`.
  * - Declare `limits: (config) => ioLimits(config, requests)`.
  * - Add `...checkFallback(config, type)` to `check`.
- * - Wrap the work: `execute: (context) => orFallback(context, { value: 'decimal(USD)' }, async () => ({ value: … }))`.
+ * - Wrap the body of `execute` in {@link orFallback}.
+ *
+ * @example
+ * const config = z.object({ url: z.url(), ...ioSettings({ retries: 2 }) })
+ * const { timeoutMs, retries } = config.parse({ url: 'https://api.example.com' })
+ * timeoutMs // => 5000
+ * retries // => 2
  */
 export const ioSettings = ({ timeoutMs = 5000, retries = 1, maxBytes = 262_144 }: IoDefaults = {}) => ({
   timeoutMs: durationSetting(100, 30_000)
@@ -51,7 +57,7 @@ export const ioSettings = ({ timeoutMs = 5000, retries = 1, maxBytes = 262_144 }
     .meta({ title: 'Value if it fails', widget: 'text', description: 'Of the output’s type, such as 0 or {"a":1}.', advanced: true }),
 })
 
-/** The two settings of what happens on failure, for bricks that are older than they are: without defaults, so that no bundle changes. */
+/** The `onFailure` and `fallback` settings for bricks that predate them. They have no defaults, so existing bundle ids do not change. */
 export const failureSettings = () => {
   const { onFailure, fallback } = ioSettings()
   return {
@@ -66,24 +72,29 @@ export const failureSettings = () => {
   }
 }
 
-/** What {@link orFallback} reads of a config; optional where the brick is older than the settings. */
+/** The settings that {@link orFallback} reads. They are optional because of bricks that use {@link failureSettings}. */
 export interface FailureSettings {
   onFailure?: (typeof ON_FAILURE)[number] | undefined
   fallback?: string | undefined
 }
 
-/** The most that `requests` requests may take with these settings, one after the other or, with `inParallel`, at once. */
+/**
+ * Returns the worst-case usage of `requests` requests including retries. The requests are sequential unless `inParallel` is set.
+ *
+ * @example
+ * ioLimits({ timeoutMs: 5000, retries: 1, backoffMs: 250, maxBytes: 1000 }) // => { requests: 2, bytes: 2000, timeMs: 10_250 }
+ */
 export function ioLimits(
   { timeoutMs, retries, backoffMs, maxBytes }: Required<IoDefaults> & { backoffMs: number },
   requests = 1,
   { inParallel = false } = {},
 ): Usage {
   const attempts = requests * (retries + 1)
-  const oneMs = (retries + 1) * timeoutMs + backoffMs * (2 ** retries - 1)
-  return { requests: attempts, bytes: attempts * maxBytes, timeMs: inParallel ? oneMs : requests * oneMs }
+  const perRequestMs = (retries + 1) * timeoutMs + backoffMs * (2 ** retries - 1)
+  return { requests: attempts, bytes: attempts * maxBytes, timeMs: inParallel ? perRequestMs : requests * perRequestMs }
 }
 
-/** A fallback that is not of the output’s type (a type string), as an issue at its field. */
+/** Reports a `fallback` setting that is not a valid value of the output’s wire type, `type`. */
 export function checkFallback({ onFailure, fallback = '' }: FailureSettings, type: string): ConfigIssue[] {
   if (onFailure !== 'value') return []
   try {
@@ -95,8 +106,8 @@ export function checkFallback({ onFailure, fallback = '' }: FailureSettings, typ
   }
 }
 
-/** Refusals of the worker’s host. They say nothing about a source, so no fallback stands in for them. */
-const HOST_REFUSALS = new Set([
+/** Faults raised by the worker’s own host, such as exceeded limits. They are not failures of the source, so no fallback applies. */
+const HOST_FAULT_CODES = new Set([
   'host_not_permitted',
   'chain_not_permitted',
   'requests_exceeded',
@@ -112,8 +123,14 @@ const HOST_REFUSALS = new Set([
 ])
 
 /**
- * Runs a brick’s work; when that fails and the owner chose a value, gives this value at the ports of `types` (port → type string, mostly one)
- * and says why. The brick’s other ports then have no value. @throws {Fault} that of the work otherwise.
+ * Runs `work`. If it fails and `onFailure` is `value`, outputs the configured fallback on the ports in `types` (port name → wire type,
+ * usually one port) and records the reason with `explain`. The brick’s other ports then have no value.
+ * @throws {Fault} the fault of `work`, if no fallback applies.
+ *
+ * @example
+ * const context = { config: { onFailure: 'value', fallback: '0' } as const, nowMs: 0, explain: () => {} }
+ * const fetchPrice = () => Promise.reject(new Fault('http_timeout', 'The source timed out.', { remedy: 'Try later.' }))
+ * await orFallback(context, { value: 'decimal' }, fetchPrice) // => { value: '0' }
  */
 export async function orFallback(
   context: { config: FailureSettings; nowMs: number; explain(reason: string): void },
@@ -125,7 +142,7 @@ export async function orFallback(
   } catch (error) {
     const { config, nowMs, explain } = context
     const fault = Fault.from(error)
-    if (config.onFailure !== 'value' || HOST_REFUSALS.has(fault.code)) throw error
+    if (config.onFailure !== 'value' || HOST_FAULT_CODES.has(fault.code)) throw error
     explain(`The value set for failures is used: ${fault.message}`)
     return Object.fromEntries(Object.entries(types).map(([port, type]) => [port, readValue(parseType(type), config.fallback ?? '', nowMs)]))
   }

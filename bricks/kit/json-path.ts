@@ -5,36 +5,45 @@ import { readingsOfPath } from './fixes/json-paths'
 import { isLosslessNumber, type Json } from './json'
 import { keysOf } from './key-order'
 
-/** A JSONPath query (RFC 9535), ready to run. */
+/** A compiled JSONPath query (RFC 9535). */
 export interface CompiledPath {
-  /** The selected values in order, every number exact. @throws {Fault} `path_too_deep`, `path_too_costly`. */
+  /** Returns the selected values in order, with numbers kept exact. @throws {Fault} `path_too_deep`, `path_too_costly`. */
   select(value: Json): Json[]
-  /** The same, where wildcards take the members of an object in the order of its source, also those called “10”. */
+  /** Like `select`, but wildcards visit an object’s members in source order, even with integer-like keys such as “10”. */
   selectInOrder(value: Json): Json[]
 }
 
 const MAX_PATH_LENGTH = 2000
-/** Looks into lists and objects: some seconds of the slowest kind. It is counted, not timed, so that every worker stops at the same place. */
-const MAX_LOOKS = 2_000_000
+/**
+ * The maximum number of array and object accesses per query, which is a few seconds in the worst case. The budget is counted instead of
+ * timed, so that every worker stops at the same point.
+ */
+const MAX_ACCESSES = 2_000_000
 
-/** Compiles a JSONPath query. @throws {Fault} `bad_path` with the place of the mistake. */
+/**
+ * Compiles a JSONPath query, with caching.
+ * @throws {Fault} `bad_path`, with the position of the error.
+ *
+ * @example
+ * compilePath('$.data[*].price').select({ data: [{ price: '1.5' }, { price: '2' }] }) // => ['1.5', '2']
+ */
 export function compilePath(path: string): CompiledPath {
   if (path.length > MAX_PATH_LENGTH) throw badPath(`The path is longer than ${MAX_PATH_LENGTH} characters.`)
   const known = compiled.get(path)
   if (known) return known
-  const made = bind(path)
+  const result = bind(path)
   if (compiled.size >= 256) compiled.clear()
-  compiled.set(path, made)
-  return made
+  compiled.set(path, result)
+  return result
 }
 
 const compiled = new Map<string, CompiledPath>()
 
 function bind(path: string): CompiledPath {
   const query = parseQuery(path)
-  const mayMultiply = multiplies(path)
-  const run = (value: Json, see: (value: Json, watch?: Watch) => JSONValue): Json[] => {
-    const shadow = see(value, mayMultiply ? countLooks(path) : undefined)
+  const needsBudget = mayRevisitNodes(path)
+  const run = (value: Json, toShadow: (value: Json, wrap?: Wrapper) => JSONValue): Json[] => {
+    const shadow = toShadow(value, needsBudget ? countAccesses(path) : undefined)
     try {
       const found = query.query(shadow)
       return found.nodes.map(({ location }) => valueAt(value, location))
@@ -45,7 +54,7 @@ function bind(path: string): CompiledPath {
   }
   return {
     select: (value) => run(value, shadowOf),
-    selectInOrder: (value) => run(value, (json, watch) => shadowOf(json, watch, keysOf)),
+    selectInOrder: (value) => run(value, (json, wrap) => shadowOf(json, wrap, keysOf)),
   }
 }
 
@@ -55,66 +64,72 @@ function parseQuery(path: string) {
   } catch (cause) {
     const message = cause instanceof Error ? cause.message : String(cause)
     const at = cause instanceof JSONPathError ? cause.token.index : undefined
-    const said = at === undefined ? `“${path}”: ${message}` : `${message}\n  ${path}\n  ${' '.repeat(at)}^`
-    throw badPath(said, cause, meantBy(path))
+    const detail = at === undefined ? `“${path}”: ${message}` : `${message}\n  ${path}\n  ${' '.repeat(at)}^`
+    throw badPath(detail, cause, suggestPath(path))
   }
 }
 
-/** The path that is likely meant by one of another tool’s; undefined where there is none that can be followed. */
-function meantBy(path: string): string | undefined {
-  const [[meant] = []] = readingsOfPath(path)
-  if (typeof meant?.value !== 'string') return undefined
+/** Suggests the JSONPath equivalent of a path written in another tool’s syntax. Returns undefined if there is no valid suggestion. */
+function suggestPath(path: string): string | undefined {
+  const [[suggestion] = []] = readingsOfPath(path)
+  if (typeof suggestion?.value !== 'string') return undefined
   try {
-    environment().compile(meant.value)
-    return meant.value
+    environment().compile(suggestion.value)
+    return suggestion.value
   } catch {
     return undefined
   }
 }
 
-const badPath = (message: string, cause?: unknown, meant = 'a JSONPath such as $.data.price or $.items[0].value'): Fault =>
-  new Fault('bad_path', message, { remedy: `Write ${meant}.`, cause })
+const badPath = (message: string, cause?: unknown, suggestion = 'a JSONPath such as $.data.price or $.items[0].value'): Fault =>
+  new Fault('bad_path', message, { remedy: `Write ${suggestion}.`, cause })
 
-/** Whether a query may look at places more than once: by a query in a filter, by several descents, or by several selectors in one bracket. */
-const multiplies = (path: string): boolean => /\?.*(?:\$|\.\.|\*)/s.test(path) || /\.\..*\.\./s.test(path) || path.includes(',')
+/**
+ * Whether a query may visit a node more than once: through a subquery in a filter, several `..` segments, or several selectors in one
+ * bracket. Only such queries need an access budget.
+ */
+const mayRevisitNodes = (path: string): boolean => /\?.*(?:\$|\.\.|\*)/s.test(path) || /\.\..*\.\./s.test(path) || path.includes(',')
 
-/** Hands out what it is given, and counts the looks into it. */
-type Watch = <T extends object>(made: T) => T
+/** Wraps an array or object, so that accesses to it can be counted. */
+type Wrapper = <T extends object>(value: T) => T
 
-const asItIs: Watch = (made) => made
+const identity: Wrapper = (value) => value
 
-/** Counts the looks of one run of a query. */
-function countLooks(path: string): Watch {
-  let left = MAX_LOOKS
-  const look = () => {
+/** Returns a wrapper that counts the accesses of one query evaluation, and throws when they exceed `MAX_ACCESSES`. */
+function countAccesses(path: string): Wrapper {
+  let left = MAX_ACCESSES
+  const countAccess = () => {
     if (--left < 0)
       throw new Fault('path_too_costly', `“${path}” looks at this JSON too many times.`, {
         remedy: 'Use a narrower path: one descent (..) at most, and no query with .. or * in a filter.',
       })
   }
-  return (made) =>
-    new Proxy(made, {
+  return (value) =>
+    new Proxy(value, {
       get(target, key, receiver) {
-        look()
+        countAccess()
         return Reflect.get(target, key, receiver)
       },
       getOwnPropertyDescriptor(target, key) {
-        look()
+        countAccess()
         return Reflect.getOwnPropertyDescriptor(target, key)
       },
     })
 }
 
-/** The tree the query sees: its filters compare doubles, as RFC 9535 has it, while the caller takes the exact value at each place found. */
-function shadowOf(value: Json, watch: Watch = asItIs, keys: (value: object) => string[] = Object.keys): JSONValue {
+/**
+ * Builds the copy of `value` that the query runs on. The copy has doubles in place of lossless numbers, because RFC 9535 filters compare
+ * doubles. The caller then reads the exact values from the original, at the locations found.
+ */
+function shadowOf(value: Json, wrap: Wrapper = identity, keys: (value: object) => string[] = Object.keys): JSONValue {
   if (isLosslessNumber(value)) return Number(value.toString())
-  if (Array.isArray(value)) return watch(value.map((item) => shadowOf(item, watch, keys)))
+  if (Array.isArray(value)) return wrap(value.map((item) => shadowOf(item, wrap, keys)))
   if (typeof value !== 'object' || value === null) return value
   const copy: Record<string, JSONValue> = Object.create(null)
-  for (const [key, item] of Object.entries(value)) copy[key] = shadowOf(item, watch, keys)
+  for (const [key, item] of Object.entries(value)) copy[key] = shadowOf(item, wrap, keys)
   const order = keys(value)
   const ordered = Object.keys(copy).every((key, at) => key === order[at])
-  return watch(ordered ? copy : new Proxy(copy, { ownKeys: () => order }))
+  return wrap(ordered ? copy : new Proxy(copy, { ownKeys: () => order }))
 }
 
 function valueAt(value: Json, location: readonly (string | number)[]): Json {
@@ -131,23 +146,23 @@ function valueAt(value: Json, location: readonly (string | number)[]): Json {
   return at
 }
 
-let shared: JSONPathEnvironment | undefined
+let sharedEnvironment: JSONPathEnvironment | undefined
 
 function environment(): JSONPathEnvironment {
-  if (shared) return shared
-  shared = new JSONPathEnvironment()
-  shared.functionRegister.set(
+  if (sharedEnvironment) return sharedEnvironment
+  sharedEnvironment = new JSONPathEnvironment()
+  sharedEnvironment.functionRegister.set(
     'match',
     regexFunction((regex, text) => regex.matches(text)),
   )
-  shared.functionRegister.set(
+  sharedEnvironment.functionRegister.set(
     'search',
     regexFunction((regex, text) => regex.matcher(text).find()),
   )
-  return shared
+  return sharedEnvironment
 }
 
-/** Linear-time replacements: the library’s own use the platform’s backtracking engine, which one pattern can hang. */
+/** Implements `match` or `search` with RE2, in linear time. The library’s versions use the backtracking RegExp, which allows ReDoS. */
 function regexFunction(test: (regex: RE2JS, text: string) => boolean): FilterFunction {
   const compiled = new Map<string, RE2JS | null>()
   return {
@@ -166,7 +181,7 @@ function regexFunction(test: (regex: RE2JS, text: string) => boolean): FilterFun
   }
 }
 
-/** RFC 9535 §2.4.6: a pattern that is no I-Regexp matches nothing. */
+/** Returns null for an invalid pattern, which per RFC 9535 §2.4.6 matches nothing. */
 function compileRegex(pattern: string): RE2JS | null {
   if (pattern.length > 1000) return null
   try {
@@ -176,7 +191,7 @@ function compileRegex(pattern: string): RE2JS | null {
   }
 }
 
-/** In I-Regexp (RFC 9485) a dot outside a class excludes both line ends; RE2’s excludes only `\n`. */
+/** Rewrites `.` outside character classes for RE2. In I-Regexp (RFC 9485) it excludes both `\n` and `\r`, but in RE2 only `\n`. */
 function dotAsInIRegexp(pattern: string): string {
   let out = ''
   let inClass = false

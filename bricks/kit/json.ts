@@ -3,18 +3,21 @@ import { canonicalDecimal } from './decimal'
 import { Fault } from './fault'
 import { parseInOrder } from './key-order'
 
-/** A value of wire type `json`. Numbers that a double holds exactly are numbers; every other number keeps its literal as a {@link LosslessNumber}. */
+/**
+ * A value of wire type `json`. A number that a double represents exactly is a `number`. Any other number keeps its literal in a {@link
+ * LosslessNumber}.
+ */
 export type Json = null | boolean | number | string | LosslessNumber | Json[] | { [key: string]: Json }
 
 export { LosslessNumber }
 
-/** Narrows to a number that keeps its literal; by its class, as a reply may imitate any field. */
+/** Type guard for {@link LosslessNumber}. It checks the class, because untrusted JSON can imitate any marker property. */
 export const isLosslessNumber = (value: unknown): value is LosslessNumber => value instanceof LosslessNumber
 
-/** The most levels of a value. */
+/** The maximum nesting depth of a value. */
 export const MAX_DEPTH = 200
 
-/** A number of JSON as a double where that is exact, else with its literal. @throws {Fault} `overflow`. */
+/** Parses a JSON number as a double if that is exact, and otherwise as a {@link LosslessNumber}. @throws {Fault} `overflow`. */
 export function readNumber(literal: string): number | LosslessNumber {
   const value = Number(literal)
   if (
@@ -27,7 +30,13 @@ export function readNumber(literal: string): number | LosslessNumber {
   return new LosslessNumber(literal)
 }
 
-/** Parses JSON text without losing a digit, or the order of keys, which `keysOf` gives. A byte-order mark is ignored. @throws {Fault} `not_json`, `too_deep`. */
+/**
+ * Parses JSON without losing numeric precision or key order (see `keysOf`). A byte-order mark is ignored.
+ * @throws {Fault} `not_json`, `too_deep`.
+ *
+ * @example
+ * parseLossless('[1.5, 12345678901234567890.1]') // => [1.5, new LosslessNumber('12345678901234567890.1')]
+ */
 export function parseLossless(text: string): Json {
   const clean = text.charCodeAt(0) === 0xfeff ? text.slice(1) : text
   if (depthOf(clean) > MAX_DEPTH)
@@ -63,7 +72,7 @@ function depthOf(text: string): number {
   return deepest
 }
 
-/** The exact decimal literal of a JSON number or numeric string; undefined for anything else. */
+/** Returns the exact literal of a JSON number, or a string unchanged and unvalidated. Returns undefined for other values. */
 export function decimalLiteral(value: Json): string | undefined {
   if (typeof value === 'number') return String(value)
   if (isLosslessNumber(value)) return value.toString()

@@ -1,18 +1,21 @@
-/** Where an object keeps the order of its keys, when it is another than JavaScript’s, which moves keys such as “10” to the front. */
+/**
+ * The hidden property that stores an object’s source key order. It is set only if that order differs from JavaScript’s, which moves
+ * integer-like keys such as “10” to the front.
+ */
 const ORDER = Symbol('order of keys')
 
-/** A key that JavaScript takes for an index, in JSON text. A quote after a backslash begins no key: it stands in one. */
+/** Matches an integer-like key in JSON text. A quote after a backslash is inside a string, so it does not start a key. */
 const INDEX_KEY = /(?<!\\)"(0|[1-9]\d{0,9})"(?=\s*:)/g
 
-/** The keys of an object in the order of its source. Copies that did not pass JSON text have JavaScript’s own. */
+/** Returns an object’s keys in source order. A copy of the object does not inherit that order, and falls back to `Object.keys`. */
 export function keysOf(value: object): string[] {
   const order: unknown = Object.getOwnPropertyDescriptor(value, ORDER)?.value
   return Array.isArray(order) ? order : Object.keys(value)
 }
 
 /**
- * A value as everyone has it who agreed on it: the keys of its objects are sorted, as in the canonical form that was signed. Databases and
- * transports each have an order of their own, and must not decide what a text says.
+ * Returns a deep copy whose object keys are sorted, as in the canonical form that the committee signed. Databases and transports each
+ * reorder keys in their own way, which must not affect text generated from an agreed value.
  */
 export function inAgreedOrder<T>(value: T): T
 export function inAgreedOrder(value: unknown): unknown {
@@ -25,7 +28,10 @@ export function inAgreedOrder(value: unknown): unknown {
 const isPlainObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype
 
-/** Parses JSON text with `parse`, and keeps the order of keys in every object that has some like “10”. */
+/**
+ * Parses JSON text with `parse`, preserving key order. Integer-like keys get a temporary prefix during parsing, so that JavaScript does not
+ * move them to the front.
+ */
 export function parseInOrder(text: string, parse: (text: string) => unknown): unknown {
   INDEX_KEY.lastIndex = 0
   if (!INDEX_KEY.test(text)) return parse(text)
@@ -47,7 +53,7 @@ function restore(value: unknown, mark: string): unknown {
   )
 }
 
-/** The object itself, which from then on knows the order that its keys have in its source. */
+/** Records `order` as the source key order of `value`, for `keysOf`. Mutates and returns `value`. */
 export function withOrder<T extends object>(value: T, order: readonly string[]): T {
   if (Object.keys(value).some((key, at) => key !== order[at])) Object.defineProperty(value, ORDER, { value: order })
   return value

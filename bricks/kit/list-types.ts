@@ -1,4 +1,4 @@
-/** What a port accepts that takes a list of anything, a JSON array too. */
+/** The `accepts` list for a port that takes a list of any item type, including a JSON array. */
 export const ANY_LIST = [
   'json',
   'list<decimal>',

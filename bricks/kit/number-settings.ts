@@ -3,14 +3,14 @@ import { isDecimal, type Rounding } from './decimal'
 
 const ROUNDINGS = ['half-even', 'half-up', 'down', 'up', 'floor', 'ceil'] as const satisfies readonly Rounding[]
 
-/** A config field that chooses how digits are dropped; half-even unless told otherwise. */
+/** A config field for the rounding mode. Defaults to `half-even`. */
 export const roundingSetting = () => z.enum(ROUNDINGS).default('half-even')
 
-/** A config field that holds an exact decimal of either sign as text. */
+/** A config field for an exact decimal that may be negative, stored as a string. */
 export const signedDecimalSetting = () =>
   z.string().refine(isDecimal, 'Use a plain number such as -0.5, without an exponent or needless zeros.')
 
-/** A config field that names what a decimal counts, such as `USD`; empty for a plain number. */
+/** A config field for a decimal’s unit, such as `USD`. Empty means a number without a unit. */
 export const unitSetting = () =>
   z
     .string()

@@ -1,23 +1,23 @@
 import type { Brick } from './brick'
 
-/** The outputs from which a workflow goes on, the likeliest first. */
+/** A brick’s outputs, grouped by how the next brick would be wired to them. The most likely output comes first. */
 export interface OnwardPorts {
-  /** Those with data. */
+  /** The main data outputs. */
   values: string[]
-  /** Those that only tell of the value. */
+  /** The outputs with metadata about the value, such as its age. */
   asides: string[]
-  /** The signal on which what follows runs, for a brick that decides that. */
+  /** The signal that controls whether later bricks run. Only trigger, flow and state bricks have one. */
   gate?: string
 }
 
-/** Tells a brick’s outputs apart by what the next brick would do with them. */
+/** Groups and ranks a brick’s outputs for automatic wiring, using the hints in its `onward`. */
 export function onwardPorts(brick: Pick<Brick, 'kind' | 'onward'>, outputs: Readonly<Record<string, string>>): OnwardPorts {
   const { first, numbersFirst = false, aside = [] } = brick.onward ?? {}
   const rank = (port: string) => (port === first ? 2 : Number(numbersFirst && outputs[port] === 'decimal'))
   const names = Object.keys(outputs)
   const data = names.filter((port) => outputs[port] !== 'signal').sort((a, b) => rank(b) - rank(a))
-  const opens = brick.kind === 'trigger' || brick.kind === 'flow' || brick.kind === 'state'
-  const gate = opens ? names.find((port) => outputs[port] === 'signal' && !aside.includes(port)) : undefined
+  const canGate = brick.kind === 'trigger' || brick.kind === 'flow' || brick.kind === 'state'
+  const gate = canGate ? names.find((port) => outputs[port] === 'signal' && !aside.includes(port)) : undefined
   return {
     values: data.filter((port) => !aside.includes(port)),
     asides: data.filter((port) => aside.includes(port)),

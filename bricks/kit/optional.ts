@@ -1,16 +1,21 @@
 import type { WireType } from './types'
 import type { PortValues, Value } from './values'
 
-/** Port types that also take a value that may be missing: `['decimal']` gives `['decimal', 'decimal?']`. */
+/**
+ * Extends a port’s `accepts` list with the optional form of each type.
+ *
+ * @example
+ * orMissing(['decimal']) // => ['decimal', 'decimal?']
+ */
 export const orMissing = (accepts: readonly string[]): string[] => [...accepts, ...accepts.map((type) => `${type}?`)]
 
-/** A type without its “?”. */
+/** Unwraps an optional type: `decimal?` becomes `decimal`. */
 export const withoutOption = (type: WireType | undefined): WireType | undefined => (type?.kind === 'optional' ? type.of : type)
 
-/** An output’s type string with a “?” when the value it is made from may be missing. */
+/** Makes the type string `output` optional if `input`, the type that it is computed from, is optional. */
 export const asOptionalAs = (input: WireType | undefined, output: string): string =>
   input?.kind === 'optional' && !output.endsWith('?') ? `${output}?` : output
 
-/** What a brick gives when the value it works on is missing: every one of its ports, empty; undefined when there is a value. */
+/** Propagates a missing input: if `value` is null, returns null for each of `ports`. Returns undefined otherwise. */
 export const passMissing = (value: Value | undefined, ...ports: string[]): PortValues | undefined =>
   value === null ? Object.fromEntries(ports.map((port) => [port, null])) : undefined

@@ -5,10 +5,10 @@ import { Fault } from './fault'
 import type { Host } from './host'
 import { durationSetting } from './settings'
 
-/** How a brick chooses the one block that it reads everything at. */
+/** The ways in which a brick can choose the single block at which it makes all its reads. */
 export const BLOCK_CHOICES = ['final-at-time', 'finalized', 'safe', 'latest', 'given'] as const
 
-/** The settings by which all honest workers read at the same block; spread into the config of a brick that reads a chain. */
+/** The settings that make all honest workers read at the same block. Spread them into the config of a brick that reads a chain. */
 export const blockSettings = () => ({
   block: z.enum(BLOCK_CHOICES).default('final-at-time').meta({
     title: 'At block',
@@ -42,7 +42,7 @@ export const blockSettings = () => ({
   }),
 })
 
-/** What {@link blockSettings} parse to. */
+/** The parsed values of {@link blockSettings}. */
 export interface BlockSettings {
   block: (typeof BLOCK_CHOICES)[number]
   blockId: string
@@ -51,39 +51,42 @@ export interface BlockSettings {
   gridMs: number
 }
 
-/** A block that everything is read at. */
+/** The block at which a brick makes all its reads. */
 export interface PinnedBlock {
   number: bigint
   hash: `0x${string}`
   timeMs: number
 }
 
-/** The most blocks that are looked at to find the one of a time. */
+/** The maximum number of blocks fetched when searching for a block by time. */
 const MAX_READS = 30
 
-/** How many questions {@link pinBlock} may ask. */
+/** The maximum number of RPC requests that {@link pinBlock} makes, not counting retries. */
 export const blockReads = ({ block }: BlockSettings): number => (block === 'final-at-time' ? MAX_READS : 1)
 
-/** The largest header of a block: one without its lists. */
+/** The response size limit for a block header, which excludes lists such as the block’s transactions. */
 const HEADER_BYTES = 32_768
-const MAX_MS = 60_000
+const MAX_TIME_MS = 60_000
 
-/** The most that finding the block and asking `calls` questions at it may take; questions about blocks follow one another. */
+/**
+ * Returns the worst-case usage of finding the block and then making `calls` requests at it. Block lookups are sequential, while the calls
+ * are assumed to be concurrent.
+ */
 export function chainLimits(config: BlockSettings & Omit<ChainAsk, 'chain'>, calls: number): Usage & Limits {
   const { timeoutMs, retries, backoffMs, maxBytes } = config
   const blocks = blockReads(config)
-  const oneMs = (retries + 1) * timeoutMs + backoffMs * (2 ** retries - 1)
+  const perRequestMs = (retries + 1) * timeoutMs + backoffMs * (2 ** retries - 1)
   const attempts = retries + 1
   const shared = { requests: blocks * attempts, bytes: blocks * HEADER_BYTES * attempts }
   return {
     requests: shared.requests + calls * attempts,
     bytes: shared.bytes + calls * maxBytes * attempts,
-    timeMs: Math.min(MAX_MS, (blocks + 1) * oneMs),
+    timeMs: Math.min(MAX_TIME_MS, (blocks + 1) * perRequestMs),
     shared,
   }
 }
 
-/** Settings that name no block, or one that differs between workers. */
+/** Reports an error if `given` is chosen without a block, and a warning for `latest`, which differs between workers. */
 export function checkBlock({ block, blockId }: BlockSettings): ConfigIssue[] {
   if (block === 'given' && blockId === '')
     return [{ code: 'block_not_given', path: 'blockId', message: 'Give the number or hash of the block, or choose another.' }]
@@ -100,8 +103,8 @@ export function checkBlock({ block, blockId }: BlockSettings): ConfigIssue[] {
 }
 
 /**
- * The block that a brick reads at. `atMs` is the wired time, in Unix ms.
- * @throws {Fault} `block_missing`, `block_search`, and those of `host.chain`.
+ * Resolves the block settings to one block. `atMs` is the time wired to the brick, if any, in Unix ms.
+ * @throws {Fault} `block_missing`, `block_search`, and the faults of `host.chain`.
  */
 export async function pinBlock(
   chain: Host['chain'],
@@ -117,12 +120,12 @@ export async function pinBlock(
       await askChain(chain, header, byHash ? 'eth_getBlockByHash' : 'eth_getBlockByNumber', [name, false]),
     )
     if (found.success) return found.data
-    throw missing(`${ask.chain} has no block ${id}.`, 'Choose a block that its node keeps.')
+    throw blockMissing(`${ask.chain} has no block ${id}.`, 'Choose a block that its node keeps.')
   }
   if (settings.block === 'given') return read(/^\d+$/.test(settings.blockId) ? BigInt(settings.blockId) : settings.blockId)
   if (settings.block !== 'final-at-time') return read(settings.block)
   const timeMs = (atMs ?? Math.floor(nowMs / settings.gridMs) * settings.gridMs) - settings.behindMs
-  return newestAt(timeMs, await read(settings.finality), read, ask.chain)
+  return findBlockAtTime(timeMs, await read(settings.finality), read, ask.chain)
 }
 
 const quantity = z.string().regex(/^0x[0-9a-f]{1,16}$/i)
@@ -130,8 +133,11 @@ const headerSchema = z
   .object({ number: quantity, hash: z.templateLiteral(['0x', z.string().regex(/^[0-9a-f]{64}$/)]), timestamp: quantity })
   .transform(({ number, hash, timestamp }): PinnedBlock => ({ number: BigInt(number), hash, timeMs: Number(timestamp) * 1000 }))
 
-/** The newest block at or before a time, going back from `newest`: by the pace of the blocks seen, and by halves where that misleads. */
-async function newestAt(
+/**
+ * Finds the newest block at or before `timeMs`. Steps back from `newest` until the time is bracketed, then uses interpolation search, with
+ * a bisection step whenever the previous step failed to halve the range.
+ */
+async function findBlockAtTime(
   timeMs: number,
   newest: PinnedBlock,
   read: (number: bigint) => Promise<PinnedBlock>,
@@ -140,31 +146,34 @@ async function newestAt(
   if (newest.timeMs <= timeMs) return newest
   let after = newest
   let before: PinnedBlock | undefined
-  let halve = false
+  let bisect = false
   for (let reads = 1; ; reads++) {
     if (before && after.number - before.number === 1n) return before
-    if (after.number === 0n) throw missing(`${chain} had no block yet at ${new Date(timeMs).toISOString()}.`, 'Choose a later time.')
+    if (after.number === 0n) throw blockMissing(`${chain} had no block yet at ${new Date(timeMs).toISOString()}.`, 'Choose a later time.')
     if (reads === MAX_READS) break
     const width: bigint | undefined = before && after.number - before.number
-    const block = await read(before ? between(before, after, timeMs, halve) : stepBack(newest, after, timeMs))
+    const block = await read(before ? guessBetween(before, after, timeMs, bisect) : stepBack(newest, after, timeMs))
     if (block.timeMs <= timeMs) before = block
     else after = block
-    halve = width !== undefined && before !== undefined && 2n * (after.number - before.number) > width
+    bisect = width !== undefined && before !== undefined && 2n * (after.number - before.number) > width
   }
   throw new Fault('block_search', `No block of ${chain} at ${new Date(timeMs).toISOString()} was found with ${MAX_READS} questions.`, {
     remedy: 'Read at a time that is less far back.',
   })
 }
 
-function between(before: PinnedBlock, after: PinnedBlock, timeMs: number, halve: boolean): bigint {
+function guessBetween(before: PinnedBlock, after: PinnedBlock, timeMs: number, bisect: boolean): bigint {
   const width = after.number - before.number
-  if (halve) return before.number + width / 2n
+  if (bisect) return before.number + width / 2n
   const step = (width * BigInt(timeMs - before.timeMs)) / BigInt(after.timeMs - before.timeMs)
   const guess = before.number + (step > 0n ? step : 1n)
   return guess < after.number ? guess : after.number - 1n
 }
 
-/** The first step takes a block a second; the next ones the pace seen so far, and twice the way. */
+/**
+ * Chooses an earlier block to try. The first step assumes one block per second. Later steps use the block rate seen so far and go twice the
+ * estimated distance, in order to overshoot the target.
+ */
 function stepBack(newest: PinnedBlock, after: PinnedBlock, timeMs: number): bigint {
   const seen = newest.number - after.number
   const tookMs = BigInt(newest.timeMs - after.timeMs)
@@ -174,4 +183,4 @@ function stepBack(newest: PinnedBlock, after: PinnedBlock, timeMs: number): bigi
   return after.number > distance ? after.number - distance : 0n
 }
 
-const missing = (message: string, remedy: string): Fault => new Fault('block_missing', message, { remedy, retry: true })
+const blockMissing = (message: string, remedy: string): Fault => new Fault('block_missing', message, { remedy, retry: true })

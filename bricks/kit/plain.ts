@@ -5,15 +5,14 @@ import { isLosslessNumber, type LosslessNumber } from './json'
 import type { PortValues, Value } from './values'
 
 /**
- * The plain form of a value: what a worker signs, and what is stored, sent and replayed. It has one canonical JSON text, and structured
- * clones, databases and JSON leave it as it is.
+ * Normalizes a value to its plain form, which is what a worker signs and what is stored, sent and replayed. The plain form has exactly one
+ * canonical JSON text, and survives structured cloning, databases and JSON unchanged.
  *
- * - A number that a double holds exactly is that double, however it was written (`1.50`, `15e-1`); `-0` is 0.
- * - Every other number is text: its canonical decimal, such as `"12345678901234567890.123"`, or its literal past 400 digits. Bricks that
- *   read numbers out of JSON read such text as the same number.
- * - Fields without a value are left out, and half of a surrogate pair is U+FFFD.
+ * - A number that a double represents exactly becomes that double, however it was written (`1.50`, `15e-1`). `-0` becomes 0.
+ * - Any other number becomes a string: its canonical decimal, such as `"12345678901234567890.123"`, or its literal beyond 400 digits.
+ * - Undefined fields are dropped, and lone surrogates become U+FFFD.
  *
- * What is plain already is handed back as it is, not copied.
+ * Bricks that read numbers from JSON accept such a string as the same number. A value that is already plain is returned without copying.
  */
 export function plainValue(value: Value): Value
 export function plainValue(value: unknown): unknown
@@ -37,11 +36,14 @@ export function plainValue(value: unknown): unknown {
   return changed ? Object.fromEntries(fields) : value
 }
 
-/** The values of a brick’s ports in plain form. */
+/** Applies {@link plainValue} to the value of each port. */
 export const plainValues = (values: PortValues): PortValues =>
   Object.fromEntries(Object.entries(values).map(([port, value]) => [port, plainValue(value)]))
 
-/** {@link canonicalJson} of whatever a wire carries; what has no canonical form, such as half of a surrogate pair or −0, counts as its plain form. */
+/**
+ * Serializes any wire value with {@link canonicalJson}. A value with no canonical form, such as a lone surrogate or −0, is first normalized
+ * with {@link plainValue}.
+ */
 export function spellValue(value: Value): string {
   try {
     return canonicalJson(value)

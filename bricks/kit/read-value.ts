@@ -6,9 +6,13 @@ import { formatType, type WireType } from './types'
 import { refuseValue, type Value } from './values'
 
 /**
- * Reads what a person wrote in a setting as a value of a wire type: a decimal or (as of `nowMs`, from the source “setting”) a price from
- * `3482.24`, text as it stands, a time from Unix ms or `2026-01-31T12:00:00Z`, everything else from JSON. Empty text is a missing optional value.
+ * Parses the text of a setting as a value of a wire type. Decimals and prices are written as numbers, and a price gets the time `nowMs` and
+ * the source “setting”. Text is taken unchanged, bytes and addresses are hex, and a time is Unix ms or `2026-01-31T12:00:00Z`. All other
+ * types are JSON. For an optional type, empty text means null.
  * @throws {Fault} `bad_value`.
+ *
+ * @example
+ * readValue(parseType('decimal(USD)'), ' 3482.240 ', 0) // => '3482.24'
  */
 export function readValue(type: WireType, text: string, nowMs: number): Value {
   let value: Value
@@ -42,7 +46,7 @@ function read(type: WireType, text: string, nowMs: number): Value {
     case 'address':
       return trimmed.toLowerCase()
     case 'time':
-      // A sum with 0, so that “-0” is 0.
+      // Adding 0 turns -0 into 0.
       return ISO_TIME.test(trimmed) ? parseCalendar(trimmed) : Number(trimmed || Number.NaN) + 0
     case 'optional':
       return trimmed === '' ? null : read(type.of, text, nowMs)

@@ -5,8 +5,8 @@ import { keysInFields, keysInUrl } from './plain-key'
 import { namesSecret } from './secret'
 import type { Value } from './values'
 
-/** Headers that decide where a request goes or how long it is; no setting and no wire may set them. */
-const FIXED_HEADERS = new Set([
+/** Headers that control routing, framing or the connection. Neither a setting nor a wired value may set them. */
+const FORBIDDEN_HEADERS = new Set([
   'host',
   'content-length',
   'transfer-encoding',
@@ -19,17 +19,17 @@ const FIXED_HEADERS = new Set([
 ])
 
 const HEADER_NAME = /^[!#$%&'*+.^_`|~0-9A-Za-z-]{1,100}$/
-// Printable latin-1 and tab: a line end would start another header.
+// Only printable Latin-1 and tab are allowed, because a line break would permit header injection.
 const HEADER_VALUE = /^[\t\x20-\x7e\x80-\xff]{0,4000}$/
 
-/** Why a header may not be sent; undefined when it may. */
+/** Returns the reason why a header may not be sent, or undefined if it is allowed. */
 export function refuseHeader(name: string, value: string): string | undefined {
   if (!HEADER_NAME.test(name)) return `“${name.slice(0, 40)}” is no header name`
-  if (FIXED_HEADERS.has(name.toLowerCase())) return `“${name}” is set by the worker itself`
+  if (FORBIDDEN_HEADERS.has(name.toLowerCase())) return `“${name}” is set by the worker itself`
   return HEADER_VALUE.test(value) ? undefined : `the value of “${name}” has characters a header cannot hold`
 }
 
-/** JSON text of a value, with lossless numbers written as the literals they were. */
+/** Serializes a value as JSON, writing lossless numbers as their original literals. */
 export function writeJson(value: Value): string {
   if (isLosslessNumber(value)) return value.toString()
   if (Array.isArray(value)) return `[${value.map(writeJson).join(',')}]`
@@ -39,13 +39,17 @@ export function writeJson(value: Value): string {
     .join(',')}}`
 }
 
-/** The text wired to a port. @throws {Fault} `bad_input`. */
+/** Returns the value wired to `port`, which must be text without secret references. @throws {Fault} `bad_input`. */
 export function wiredText(port: string, value: Value): string {
   if (typeof value === 'string') return withoutSecrets(port, value)
   throw badInput(port, 'it needs text')
 }
 
-/** A wired text that becomes part of a request: names of secrets stand in settings, where the owner signs for them. @throws {Fault} `bad_input`. */
+/**
+ * Returns wired text that will be part of a request, after checking that it has no secret reference. Secrets may be referenced only in
+ * settings, which the owner signs.
+ * @throws {Fault} `bad_input`.
+ */
 export function withoutSecrets(port: string, text: string): string {
   if (!namesSecret(text)) return text
   throw new Fault('bad_input', `The value wired to ${port} names a secret, which only settings may.`, {
@@ -53,7 +57,11 @@ export function withoutSecrets(port: string, text: string): string {
   })
 }
 
-/** The names and values wired to a port as an object of texts and numbers; none when nothing is wired. @throws {Fault} `bad_input`. */
+/**
+ * Converts the object wired to `port` into name-value pairs of strings. Its values must be text, numbers or booleans. Returns no pairs if
+ * nothing is wired.
+ * @throws {Fault} `bad_input`.
+ */
 export function wiredPairs(port: string, value: Value | undefined): [string, string][] {
   if (value === undefined) return []
   if (typeof value !== 'object' || value === null || Array.isArray(value)) throw badInput(port, 'it needs an object of names and values')
@@ -65,11 +73,14 @@ export function wiredPairs(port: string, value: Value | undefined): [string, str
   })
 }
 
-/** The fault of a wired value that cannot become part of a request. */
+/** Builds the Fault for a wired value that cannot be used in a request. */
 export const badInput = (port: string, why: string): Fault =>
   new Fault('bad_input', `The value wired to ${port} cannot be used: ${why}.`, { remedy: `Check what is wired to ${port}.` })
 
-/** What is wrong with a URL in the setting `path`, where secrets may stand or not; the setting’s schema has made sure that it is one. */
+/**
+ * Checks the URL in the setting `path` for plaintext keys, credentials and unencrypted HTTP. `takesSecrets` is whether the setting supports
+ * secret references. The setting’s schema must already have validated the URL’s syntax.
+ */
 export function checkUrl(address: string, path: string, takesSecrets = true): ConfigIssue[] {
   const issues = keysInUrl(address, path, takesSecrets)
   const url = new URL(address)
@@ -90,7 +101,7 @@ export function checkUrl(address: string, path: string, takesSecrets = true): Co
   return issues
 }
 
-/** What is wrong with the headers in the setting `headers`. */
+/** Checks the `headers` setting for forbidden headers and plaintext keys. */
 export const checkHeaders = (headers: Readonly<Record<string, string>>): ConfigIssue[] => [
   ...Object.entries(headers).flatMap(([name, value]) => {
     const problem = refuseHeader(name, value)

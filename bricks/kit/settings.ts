@@ -3,29 +3,51 @@ import type { Brick } from './brick'
 import { isDecimal } from './decimal'
 import { MISSED } from './trigger'
 
-/** A config field that holds an exact, non-negative decimal as text, so that no setting passes through a float. */
+/**
+ * A config field for an exact, non-negative decimal. It is stored as a string, so that the value never passes through a float.
+ *
+ * @example
+ * const threshold = decimalSetting().default('0.5').meta({ title: 'Threshold', widget: 'number', unit: '%' })
+ * threshold.parse(undefined) // => '0.5'
+ * threshold.safeParse('-1').success // => false
+ */
 export const decimalSetting = () =>
   z.string().refine((text) => isDecimal(text) && !text.startsWith('-'), 'Use a plain number such as 0.5, without a sign or exponent.')
 
-/** A currency as markets call it: capitals and digits with a letter among them, such as `ETH`, `1INCH`, `S` or `1000000BABYDOGE`. */
+/** A currency’s ticker symbol: capitals and digits with at least one letter, such as `ETH`, `1INCH`, `S` or `1000000BABYDOGE`. */
 const SYMBOL = '(?=\\d*[A-Z])[A-Z0-9]{1,20}'
 
-/** A config field that holds a currency such as `USD`. */
+/** A config field for a currency such as `USD`. */
 export const currencySetting = () => z.string().regex(new RegExp(`^${SYMBOL}$`), 'Use a currency such as USD.')
 
-/** A config field that holds a currency pair such as `ETH/USD`. */
+/**
+ * A config field for a currency pair such as `ETH/USD`.
+ *
+ * @example
+ * const pair = pairSetting().default('ETH/USD').meta({ title: 'Pair', widget: 'pair' })
+ * splitPair(pair.parse('BTC/EUR')) // => { base: 'BTC', quote: 'EUR' }
+ */
 export const pairSetting = () => z.string().regex(new RegExp(`^${SYMBOL}/${SYMBOL}$`), 'Use a pair such as ETH/USD.')
 
-/** The two currencies of a pair setting. */
+/** Splits a pair setting into its base and quote currencies. */
 export function splitPair(pair: string): { base: string; quote: string } {
   const [base = '', quote = ''] = pair.split('/')
   return { base, quote }
 }
 
-/** A config field with a number of milliseconds. */
+/**
+ * A config field for a duration, as an integer number of milliseconds.
+ *
+ * @example
+ * const maxAgeMs = durationSetting(1000, 3_600_000).default(60_000).meta({ title: 'Maximum age', widget: 'duration' })
+ * maxAgeMs.safeParse(500).success // => false
+ */
 export const durationSetting = (minMs: number, maxMs: number) => z.int().min(minMs).max(maxMs)
 
-/** The config field of a schedule for due times that came while no engine ran. It came late: absent, a trigger keeps its bundles’ ids. */
+/**
+ * A schedule’s config field for how to handle due times missed during downtime. It has no default, so that the bundle ids of triggers that
+ * omit it do not change.
+ */
 export const missedSetting = () =>
   z.enum(MISSED).optional().meta({
     title: 'After downtime',
@@ -35,30 +57,30 @@ export const missedSetting = () =>
     advanced: true,
   })
 
-const known = new WeakMap<object, { brick: Brick; parsed: z.ZodSafeParseResult<Record<string, unknown>> }>()
+const parsedSettingsCache = new WeakMap<object, { brick: Brick; parsed: z.ZodSafeParseResult<Record<string, unknown>> }>()
 
 /**
- * Settings as a brick’s schema reads them. The same object is read once: a graph is compiled, drawn and put in words over and over, and
- * whoever edits it makes new settings instead of changing the old.
+ * Parses settings with the brick’s schema, memoized by the identity of `settings`. A graph is compiled, drawn and described many times, and
+ * the cache is safe because edits create a new settings object instead of mutating the old one.
  */
 export function readSettings(brick: Brick, settings: object): z.ZodSafeParseResult<Record<string, unknown>> {
-  const before = known.get(settings)
-  if (before?.brick === brick) return before.parsed
+  const cached = parsedSettingsCache.get(settings)
+  if (cached?.brick === brick) return cached.parsed
   const parsed = brick.config.safeParse(settings)
-  known.set(settings, { brick, parsed })
+  parsedSettingsCache.set(settings, { brick, parsed })
   return parsed
 }
 
-/** The settings a freshly dropped brick starts with; undefined when it has a field without a default. */
+/** Returns the settings that a newly added brick starts with, or undefined if a required field has no default. */
 export function defaultConfig(brick: Brick): Record<string, unknown> | undefined {
   const parsed = brick.config.safeParse({})
   return parsed.success ? parsed.data : undefined
 }
 
-/** A count with thousands by comma. By hand, since a browser takes 20 ms to make its first number in any language. */
+/** Formats a count with commas as thousands separators. It avoids `Intl.NumberFormat`, whose first use costs a browser 20 ms. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
 
-/** A duration in words: `250 ms`, `2.5 s`, `12 min`, `1 h`. */
+/** Formats a duration for display: `250 ms`, `2.5 s`, `12 min`, `1 h`. */
 export function formatDuration(ms: number): string {
   if (ms < 1000) return `${ms}\u00a0ms`
   const units = [

@@ -3,39 +3,45 @@ import type { Host } from './host'
 import type { Value } from './values'
 
 /**
- * How workers come to believe a trigger’s input. `derived`: it follows from the time. `refetched`: each fetches what it refers to. `signed`: each
- * verifies the sender’s signature. `gateway`: one machine saw it, and nobody else can check.
+ * How workers verify a trigger’s input. `derived`: it is computed from the due time. `refetched`: each worker fetches it again from its
+ * source. `signed`: each worker verifies the sender’s signature. `gateway`: only the receiving machine saw it, so workers cannot verify it.
  */
 export type TriggerWitness = 'derived' | 'refetched' | 'signed' | 'gateway'
 
-/** What becomes of due times that came while no engine ran: none of them runs, only the last, or all up to a number. */
+/** Policies for due times missed during downtime: run none, run only the last one, or run all of them up to a limit. */
 export const MISSED = ['skip', 'last', 'all'] as const
 export type Missed = (typeof MISSED)[number]
 
-/** How a trigger’s input reaches the workers, and when it is due. `deployment` is its 0x-hex id; dry runs and previews have none. */
+/**
+ * The trigger-specific part of a brick: when it is due, and how its input reaches the workers. `deployment` parameters are the deployment’s
+ * 0x-hex id, and are absent in dry runs and previews.
+ */
 export interface TriggerSpec<Config> {
   witness: TriggerWitness | ((config: Config) => TriggerWitness)
-  /** Whether the owner lets what the gateway alone saw count as agreed. */
+  /** Whether the owner has chosen to treat input that only the gateway saw as agreed. */
   trustsGateway?(config: Config): boolean
-  /** The next due time after `afterMs` (Unix ms); null for a trigger without a schedule. */
+  /** Returns the next due time after `afterMs` (Unix ms), or null for a trigger without a schedule. */
   next(config: Config, afterMs: number, deployment?: string): number | null
-  /** The trigger’s input for a run due at `dueMs`; null where a message or a chain brings it. */
+  /** Returns the input of the run due at `dueMs`, or null if the input comes from a message or a chain. */
   input(dueMs: number, deployment?: string): Value
-  /** What a dry run takes for the input, where a message or a chain brings it. */
+  /** Returns a sample input for dry runs, for a trigger whose input comes from a message or a chain. */
   sample?(config: Config, nowMs: number): Value
-  /** How old a due time may be when a worker first hears of it, ms; a week when absent, and at most. */
+  /** The maximum age of a due time when a worker first receives the run, in ms. One week is both the default and the upper limit. */
   freshMs?: number
-  /** Whether its runs start right at their due time. Else those of many deployments that are due together start a few seconds apart. */
+  /** Whether runs start exactly at their due time. Otherwise, deployments that are due together are staggered by a few seconds. */
   punctual?(config: Config): boolean
-  /** Only the last when absent. */
+  /** The policy for missed due times. Defaults to `last`. */
   missed?(config: Config): Missed
   wake?: WakeSpec<Config>
   delivery?: DeliverySpec<Config>
-  /** What it waits for on a chain. Its runs’ input is a `Sighting`, and its witness `refetched`. @throws {Fault} for settings that do not compile. */
+  /**
+   * Returns the on-chain condition that the trigger waits for. Such a trigger’s input is a `Sighting`, and its witness is `refetched`.
+   * @throws {Fault} for settings that do not compile.
+   */
   watch?(config: Config): ChainWatch
 }
 
-/** What a wake-up’s check found: whether to start a run, why, and what to remember until the next check. */
+/** The result of a wake check: whether to start a run, the reason, and the state to pass to the next check. */
 export interface WakeCheck {
   wake: boolean
   state: Value
@@ -43,69 +49,73 @@ export interface WakeCheck {
 }
 
 /**
- * Looks at due times whether a run is worth starting. The engine alone does so, and nobody has to believe it: the run’s input is the due time, and
- * the committee looks again.
+ * A pre-check at each due time that decides whether a run is worth starting. Only the engine runs the check, and its result need not be
+ * trusted: the run’s input is just the due time, and the committee fetches the data again.
  */
 export interface WakeSpec<Config> {
   check(context: { config: Config; host: Pick<Host, 'http'>; state: Value; nowMs: number }): Promise<WakeCheck>
 }
 
-/** A message as the gateway got it; header names in lower case. */
+/** An incoming message as the gateway received it. Header names are lower case. */
 export interface Delivery {
   headers: Readonly<Record<string, string>>
-  /** What stands behind the address. */
+  /** The URL’s query parameters. */
   query?: Readonly<Record<string, string>>
   body: string
 }
 
-/** The reply to a sender that only asks whether its address is right. No run starts. */
+/** The response to a handshake request, by which a sender only verifies the webhook’s URL. A handshake starts no run. */
 export interface Greeting {
   status: number
   headers: Readonly<Record<string, string>>
   body: string
-  /** For the owner, who sees that it came. */
+  /** A description of the handshake, shown to the owner. */
   what: string
 }
 
-/** How a message that started a run is answered: with the run, or with nothing where the sender shows the reply to people. */
+/** The response to a message that started a run. It describes the run, or is `empty` if the sender shows responses to its users. */
 export interface Receipt {
   status: 200 | 202
   empty: boolean
 }
 
-/** What makes one test message: its time, an id that none had before, and the secret that it is signed with. */
+/** The parameters of one test message: its time, a unique id, and the secret to sign it with. */
 export interface TestMessage {
   atMs: number
   id: string
   secret: string | undefined
 }
 
-/** A trigger that messages from outside start. */
+/** The part of a trigger that handles incoming messages, such as webhooks. */
 export interface DeliverySpec<Config> {
   maxBytes(config: Config): number
-  /** Media types that the body may have, such as `application/json`; undefined where it does not matter. */
+  /** The allowed media types of the body, such as `application/json`. Undefined allows any. */
   contentTypes(config: Config, headers: Delivery['headers']): readonly string[] | undefined
-  /** The most runs it starts a minute. */
+  /** The maximum number of runs started per minute. */
   perMinute(config: Config): number
-  /** Name of the owner’s secret that the gateway checks messages with; undefined where a public key does. */
+  /** The name of the owner’s secret that the gateway verifies messages with. Undefined if a public key verifies them. */
   secret(config: Config): string | undefined
-  /** The run’s input, once what only the gateway can check holds; `verify` is called next. @throws {Fault} */
+  /** Runs the checks that only the gateway can make, and returns the run’s input. `verify` is called next. @throws {Fault} */
   admit(config: Config, delivery: Delivery, atMs: number, secret: string | undefined): Value
-  /** Checks what every worker can of a run’s input; gives the name of its message, the same for a repeat. @throws {Fault} */
+  /**
+   * Runs the checks that every worker can make on a run’s input. Returns the message’s deduplication key, which is the same for a
+   * redelivery.
+   * @throws {Fault}
+   */
   verify(config: Config, input: Value, dueMs: number): string
-  /** The answer to a message that only asks whether somebody is there; undefined for one that starts a run. @throws {Fault} */
+  /** Returns the response to a handshake request, or undefined for a message that should start a run. @throws {Fault} */
   greet?(config: Config, delivery: Delivery, atMs: number, secret: string | undefined): Greeting | undefined
-  /** 202 with the run when absent. */
+  /** Chooses the response to a message that started a run. Defaults to 202 with a description of the run. */
   receipt?(config: Config, delivery: Delivery): Receipt
-  /** A shell command that sends a message. */
+  /** Returns an example shell command that sends a message to `url`. */
   example(config: Config, url: string): string
-  /** The sample as its sender would send it; undefined where only the sender can sign. @throws {Fault} */
+  /** Returns the sample message, signed as its sender would sign it. Undefined if only the real sender can sign. @throws {Fault} */
   signSample?(config: Config, test: TestMessage): Delivery | undefined
-  /** Who sends, how the address is entered there, and what is put behind it. */
+  /** Describes the sending service: its name, instructions for entering the webhook’s URL there, and a suffix to append to the URL. */
   sender?(config: Config): { name: string; setup: string; suffix: string } | undefined
 }
 
-/** How one config’s input is witnessed. */
+/** Resolves a trigger’s `witness` for one config. */
 export const witnessOf = <Config>({ witness }: TriggerSpec<Config>, config: Config): TriggerWitness =>
   typeof witness === 'function' ? witness(config) : witness
 

@@ -1,4 +1,4 @@
-/** A wire type, parsed. The string form is fixed by the file format: `price(ETH/USD)`, `list<decimal(USD,8)>`, `record{a:text,b:bool?}`. */
+/** A parsed wire type. Its string form is part of the file format: `price(ETH/USD)`, `list<decimal(USD,8)>`, `record{a:text,b:bool?}`. */
 export type WireType =
   | { kind: 'signal' | 'bool' | 'text' | 'json' | 'time' }
   | { kind: 'bytes'; size?: number }
@@ -9,10 +9,10 @@ export type WireType =
   | { kind: 'record'; fields: Readonly<Record<string, WireType>> }
   | { kind: 'optional'; of: WireType }
 
-/** The name of a type without its parameters; each has a glyph and a hue on the canvas. */
+/** The name of a type without its parameters. Each kind has its own glyph and colour on the canvas. */
 export type TypeKind = WireType['kind']
 
-/** A type string that does not parse, with the offset where it went wrong. */
+/** Thrown for an invalid type string. `offset` is the position of the error. */
 export class TypeSyntaxError extends Error {
   override readonly name = 'TypeSyntaxError'
   constructor(
@@ -24,7 +24,7 @@ export class TypeSyntaxError extends Error {
 }
 
 const WORD = /[A-Za-z][A-Za-z0-9_.-]*/y
-/** What a number or a price counts; markets have coins such as 1INCH. */
+/** A unit or currency symbol. It may start with digits, as the coin 1INCH does. */
 const SYMBOL = /\d*[A-Za-z][A-Za-z0-9_.-]*/y
 const INTEGER = /\d+/y
 
@@ -128,7 +128,13 @@ class TypeParser {
   }
 }
 
-/** Parses a type string. @throws {TypeSyntaxError} with the offset of the first wrong character. */
+/**
+ * Parses a wire type string.
+ * @throws {TypeSyntaxError} with the offset of the first invalid character.
+ *
+ * @example
+ * parseType('list<decimal(USD,8)>') // => { kind: 'list', of: { kind: 'decimal', unit: 'USD', scale: 8 } }
+ */
 export function parseType(text: string): WireType {
   const parser = new TypeParser(text)
   const type = parser.type()
@@ -136,7 +142,12 @@ export function parseType(text: string): WireType {
   return type
 }
 
-/** The canonical string of a type; record fields in sorted order. `parseType(formatType(t))` equals `t`. */
+/**
+ * Returns the canonical string of a type, with record fields sorted. `parseType(formatType(t))` equals `t`.
+ *
+ * @example
+ * formatType({ kind: 'price', base: 'ETH', quote: 'USD' }) // => 'price(ETH/USD)'
+ */
 export function formatType(type: WireType): string {
   switch (type.kind) {
     case 'bytes':

@@ -2,7 +2,9 @@ import { isDecimal } from './decimal'
 import { isLosslessNumber, type Json } from './json'
 import type { WireType } from './types'
 
-/** A value of wire type `price`. `amount` is what one `base` costs in `quote`; `timeMs` is Unix ms; `sources` names who said so. */
+/**
+ * A value of wire type `price`. `amount` is the cost of one `base` in `quote`, `timeMs` is Unix ms, and `sources` names the data sources.
+ */
 export type Price = {
   amount: string
   base: string
@@ -12,18 +14,18 @@ export type Price = {
 }
 
 /**
- * A value on a wire, in its JSON form: decimal = canonical string, bytes and EVM addresses = lower-case 0x-hex, time = integer Unix ms,
- * signal = true. A `json` value may hold lossless numbers.
+ * A value on a wire, in its JSON form. A decimal is a canonical string, bytes and EVM addresses are lower-case 0x-hex, a time is an integer
+ * in Unix ms, and a signal is `true`. A `json` value may contain lossless numbers.
  */
 export type Value = Json
 
-/** The values of a brick’s ports by name; a missing name is a branch not taken or a value that is absent. */
+/** The values of a brick’s ports, by port name. A missing entry means a branch that was not taken, or an absent value. */
 export type PortValues = Record<string, Value>
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isLosslessNumber(value)
 
-/** Narrows a value to a price. */
+/** Type guard for {@link Price}. */
 export const isPrice = (value: unknown): value is Price =>
   isRecord(value) &&
   isDecimal(value.amount) &&
@@ -33,13 +35,19 @@ export const isPrice = (value: unknown): value is Price =>
   Array.isArray(value.sources) &&
   value.sources.every((source) => typeof source === 'string')
 
-/** The number in a decimal or a price; undefined for other values. */
+/**
+ * Returns the amount of a decimal or a price, or undefined for other values.
+ *
+ * @example
+ * amountOf({ amount: '3482.24', base: 'ETH', quote: 'USD', timeMs: 0, sources: [] }) // => '3482.24'
+ * amountOf(true) // => undefined
+ */
 export function amountOf(value: Value | undefined): string | undefined {
   if (isDecimal(value)) return value
   return isPrice(value) ? value.amount : undefined
 }
 
-/** Why a value is not of a type; undefined when it is. */
+/** Validates a value against a wire type. Returns the reason for a mismatch, or undefined if the value is valid. */
 export function refuseValue(type: WireType, value: unknown): string | undefined {
   const wrong = (what: string) => `expected ${what}`
   switch (type.kind) {

@@ -1,29 +1,29 @@
 import { type Bridge, bridgesBetween } from './bridges'
 import { formatType, type WireType } from './types'
 
-/** How the two ends of a wire differ, in words that say what to do, and with the bricks that may stand between. */
+/** A type mismatch between the two ends of a wire: what differs, a message for the user, and the bricks that could convert the value. */
 export interface Mismatch {
   what: 'kind' | 'unit' | 'scale' | 'pair' | 'missing' | 'size' | 'chain' | 'field' | 'item'
   reason: string
   bridges: Bridge[]
 }
 
-/** Why a wire of type `from` may not enter a port of type `to`; undefined when it may. */
+/** Returns the reason why a wire of type `from` cannot connect to a port of type `to`, or undefined if it can. */
 export const refuseWire = (from: WireType, to: WireType): string | undefined => mismatchOf(from, to)?.reason
 
-/** How a wire of type `from` does not fit a port of type `to`; undefined when it does. */
+/** Checks whether the type `from` is assignable to a port of type `to`. Returns the mismatch, or undefined if it is assignable. */
 export function mismatchOf(from: WireType, to: WireType): Mismatch | undefined {
   if (to.kind === 'optional') return mismatchOf(from.kind === 'optional' ? from.of : from, to.of)
   if (from.kind === 'optional')
     return { what: 'missing', reason: `The value may be missing (${formatType(from)}), and this port needs one.`, bridges: [] }
-  const apart = (what: Mismatch['what']): Mismatch => ({ what, reason: `${formatType(from)} is not ${formatType(to)}.`, bridges: [] })
+  const mismatch = (what: Mismatch['what']): Mismatch => ({ what, reason: `${formatType(from)} is not ${formatType(to)}.`, bridges: [] })
   switch (to.kind) {
     case 'bytes':
       if (from.kind !== 'bytes') break
-      return to.size === undefined || from.size === to.size ? undefined : apart('size')
+      return to.size === undefined || from.size === to.size ? undefined : mismatch('size')
     case 'address':
       if (from.kind !== 'address') break
-      return from.chain === to.chain ? undefined : apart('chain')
+      return from.chain === to.chain ? undefined : mismatch('chain')
     case 'decimal':
       if (from.kind !== 'decimal') break
       return mismatchOfDecimals(from, to)
@@ -45,13 +45,13 @@ export function mismatchOf(from: WireType, to: WireType): Mismatch | undefined {
   return { what: 'kind', reason: `${formatType(from)} is not ${formatType(to)}${advice(bridges)}`, bridges }
 }
 
-/** The end of a sentence that says what to do: “: put a Convert or Round brick between.” */
+/** Ends a mismatch message: with a suggestion such as “: put a Convert or Round brick between.”, or with just a full stop. */
 export const advice = (bridges: readonly Bridge[]): string =>
   bridges.length === 0 ? '.' : `: put a ${[...new Set(bridges.map(({ title }) => title))].join(' or ')} brick between.`
 
-type Of<Kind extends WireType['kind']> = Extract<WireType, { kind: Kind }>
+type TypeOfKind<Kind extends WireType['kind']> = Extract<WireType, { kind: Kind }>
 
-function mismatchOfDecimals(from: Of<'decimal'>, to: Of<'decimal'>): Mismatch | undefined {
+function mismatchOfDecimals(from: TypeOfKind<'decimal'>, to: TypeOfKind<'decimal'>): Mismatch | undefined {
   if (to.unit !== undefined && from.unit !== to.unit) {
     const bridges = bridgesBetween('unit', from, to)
     const reason =
@@ -64,7 +64,7 @@ function mismatchOfDecimals(from: Of<'decimal'>, to: Of<'decimal'>): Mismatch | 
   return { what: 'scale', reason: `${formatType(from)} ${has}, this port takes ${to.scale}${advice(bridges)}`, bridges }
 }
 
-function mismatchOfPrices(from: Of<'price'>, to: Of<'price'>): Mismatch | undefined {
+function mismatchOfPrices(from: TypeOfKind<'price'>, to: TypeOfKind<'price'>): Mismatch | undefined {
   if (to.base === undefined || (from.base === to.base && from.quote === to.quote)) return undefined
   const bridges = bridgesBetween('pair', from, to)
   if (from.base === undefined)
@@ -73,7 +73,7 @@ function mismatchOfPrices(from: Of<'price'>, to: Of<'price'>): Mismatch | undefi
   return { what: 'pair', reason: `${from.base}/${from.quote} is not ${to.base}/${to.quote}${advice(bridges)}`, bridges }
 }
 
-function mismatchOfRecords(from: Of<'record'>, to: Of<'record'>): Mismatch | undefined {
+function mismatchOfRecords(from: TypeOfKind<'record'>, to: TypeOfKind<'record'>): Mismatch | undefined {
   const inField = (reason: string): Mismatch => ({ what: 'field', reason, bridges: [] })
   for (const [name, type] of Object.entries(to.fields)) {
     const field = Object.hasOwn(from.fields, name) ? from.fields[name] : undefined
