@@ -3,14 +3,17 @@ import { amountOf, Fault, type InputPort, isLosslessNumber, type PortValues, par
 import type { Named, ReadFunction } from './signature'
 import { type Decimals, decimalsFor, rangeOf, wireOf } from './values'
 
-/** The port that feeds a parameter; a parameter with a text in the settings needs no wire. */
+/** Returns the input port for a function parameter. The port is optional if `given` has a fixed value for the parameter. */
 export function portOf(named: Named, given: Readonly<Record<string, string>>): InputPort {
   const type = wireOf(named)
   const accepts = /^u?int\d*$/.test(named.type) ? ['decimal', 'price', 'time'] : [type]
   return { title: named.name, accepts, ...(Object.hasOwn(given, named.name) ? { optional: true } : {}) }
 }
 
-/** The arguments of a call in the order of its parameters. @throws {Fault} `input_missing`, `bad_input`, `overflow`. */
+/**
+ * Builds a call’s arguments in parameter order, from wired values or else from `given`.
+ * @throws {Fault} `input_missing`, `bad_input`, `overflow`.
+ */
 export function argumentsOf(
   parameters: readonly Named[],
   inputs: PortValues,
@@ -20,7 +23,7 @@ export function argumentsOf(
   return parameters.map((named) => {
     const { name } = named
     const wired = Object.hasOwn(inputs, name) ? inputs[name] : undefined
-    const value = wired === undefined ? textOf(named, Object.hasOwn(given, name) ? given[name] : undefined) : wired
+    const value = wired === undefined ? parseGivenValue(named, Object.hasOwn(given, name) ? given[name] : undefined) : wired
     const scale = decimalsFor(name, scales) ?? 0
     if (!named.type.endsWith(']')) return toAbi(named.name, named.type, value, scale)
     if (!Array.isArray(value)) throw badInput(named.name, 'it is no list')
@@ -32,7 +35,7 @@ export function argumentsOf(
   })
 }
 
-/** The call data. @throws {Fault} `input_missing`, `bad_input`, `overflow`. */
+/** Encodes the calldata of a function call. @throws {Fault} `input_missing`, `bad_input`, `overflow`. */
 export function encodeCall(
   { name, inputs: parameters }: ReadFunction,
   inputs: PortValues,
@@ -43,12 +46,12 @@ export function encodeCall(
   return encodeFunctionData({ abi, functionName: name, args: values })
 }
 
-function textOf({ name, type }: Named, text: string | undefined): Value {
+function parseGivenValue({ name, type }: Named, text: string | undefined): Value {
   if (text === undefined)
     throw new Fault('input_missing', `No value arrived at “${name}”.`, { remedy: `Wire something to ${name}, or set it.` })
   if (type.endsWith(']')) {
     const list = parseLossless(text)
-    // A number on a wire would be a time; in a setting it is itself.
+    // Convert numbers to decimal strings, because `toInteger` would treat a JavaScript number as a time.
     return Array.isArray(list) ? list.map((each) => (typeof each === 'number' ? String(each) : each)) : list
   }
   return type === 'bool' ? ({ true: true, false: false }[text.trim()] ?? text) : text
@@ -69,7 +72,7 @@ function toAbi(name: string, type: string, value: Value, scale: number): unknown
   throw badInput(name, `it does not fit ${type}`)
 }
 
-/** A decimal must become whole with its decimals; a time is given in seconds, as contracts count it. */
+/** Converts a value to an ABI integer. A decimal is scaled by 10^`scale` and must not lose digits. A time becomes Unix seconds. */
 function toInteger(name: string, type: string, range: { from: bigint; below: bigint }, value: Value, scale: number): bigint {
   const text =
     typeof value === 'number' ? String(Math.floor(value / 1000)) : isLosslessNumber(value) ? value.toString() : (amountOf(value) ?? value)

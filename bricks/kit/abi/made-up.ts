@@ -4,7 +4,10 @@ import { arrayOf, isHashed } from './values'
 
 const MAX_ITEMS = 1000
 
-/** Some value of an ABI type, for a sample. `chosen` gives those that matter, by a path such as `order.amount`. @throws {Fault} `bad_signature`. */
+/**
+ * Generates a sample value of an ABI type. `chosen` can override the value at a path such as `order.amount`.
+ * @throws {Fault} `bad_signature`.
+ */
 export function madeUp(named: Named, chosen: (path: string, named: Named) => unknown = () => undefined): unknown {
   function make(one: Named, path: string, copies: number): unknown {
     const given = chosen(path, one)

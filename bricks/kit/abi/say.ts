@@ -1,6 +1,6 @@
 import { type ConfigIssue, Fault } from '..'
 
-/** What some work with a setting throws, as a mistake in that setting. */
+/** Runs `work`, and converts any error that it throws to a config issue at the setting `path`. */
 export function attempt(path: string, work: () => unknown): ConfigIssue[] {
   try {
     work()
@@ -11,8 +11,8 @@ export function attempt(path: string, work: () => unknown): ConfigIssue[] {
   }
 }
 
-/** The name in a signature, also in one that is half written. */
+/** Extracts the function or event name from a signature, even an incomplete one. */
 export const nameIn = (text: string) => /^\s*(?:function\s+|event\s+)?([\w$]+)/.exec(text)?.[1] ?? '…'
 
-/** An address by its ends. */
+/** Abbreviates an address to its first and last characters. */
 export const short = (address: string) => (address === '' ? '…' : `${address.slice(0, 6)}…${address.slice(-4)}`)

@@ -1,17 +1,17 @@
 import { Fault, type Value, writeDecimal } from '..'
 import { LOG_FIELDS, type Named } from './signature'
 
-/** Digits after the point of integers: `all`, or what is said for a name. */
+/** How integers are scaled to decimals: by `decimals`, unless `decimalsOf` has an entry for the value’s name. */
 export interface Decimals {
   decimals: number
   decimalsOf: Readonly<Record<string, number>>
 }
 
-/** The decimals said for a name; a name such as `valueOf` is not looked up further than that. */
+/** Returns the decimals configured for `name`. Only own properties count, so a name such as `valueOf` does not hit the prototype. */
 export const decimalsFor = (name: string, { decimalsOf }: Pick<Decimals, 'decimalsOf'>): number | undefined =>
   Object.hasOwn(decimalsOf, name) ? decimalsOf[name] : undefined
 
-/** The whole numbers that an ABI type holds: at least `from`, less than `below`; undefined for a type of no number. */
+/** Returns the range of an ABI integer type, from `from` inclusive to `below` exclusive. Returns undefined for other types. */
 export function rangeOf(type: string): { from: bigint; below: bigint } | undefined {
   const integer = /^(u?)int(\d*)$/.exec(type)
   if (!integer) return undefined
@@ -19,16 +19,16 @@ export function rangeOf(type: string): { from: bigint; below: bigint } | undefin
   return integer[1] === 'u' ? { from: 0n, below: 1n << bits } : { from: -(1n << (bits - 1n)), below: 1n << (bits - 1n) }
 }
 
-/** An item of a list; undefined for anything else. */
+/** Returns the item type of an ABI array, or undefined if `named` is not an array. */
 export const arrayOf = (named: Named): Named | undefined => {
   const item = /^(.*)\[\d*\]$/.exec(named.type)?.[1]
   return item === undefined ? undefined : { ...named, type: item }
 }
 
-/** An indexed value that does not fit a topic is there as its hash only. */
+/** Whether an event parameter is logged only as its hash, as indexed strings, bytes, arrays and tuples are. */
 export const isHashed = ({ type, indexed }: Named): boolean => indexed === true && /\]$|^(?:string|bytes|tuple)$/.test(type)
 
-/** The wire type of an ABI value. */
+/** Returns the wire type of an ABI parameter. */
 export function wireOf(named: Named): string {
   if (isHashed(named)) return 'bytes(32)'
   const item = arrayOf(named)
@@ -42,14 +42,14 @@ export function wireOf(named: Named): string {
   return type === 'bytes' ? 'bytes' : `bytes(${type.slice('bytes'.length)})`
 }
 
-/** The record type of several values. */
+/** Returns the record wire type with one field for each ABI parameter. */
 export const recordOf = (all: readonly Named[]): string => `record{${all.map((named) => `${named.name}:${wireOf(named)}`).join(',')}}`
 
-/** The type of an event’s record. */
+/** Returns the record wire type of an event: its parameters and the {@link LOG_FIELDS}. */
 export const logRecordOf = (inputs: readonly Named[]): string =>
   `record{${[...inputs.map((named) => `${named.name}:${wireOf(named)}`), ...LOG_FIELDS.map((name) => `${name}:${name === 'transaction' ? 'bytes(32)' : 'decimal'}`)].join(',')}}`
 
-/** A decoded ABI value as it travels on a wire. @throws {Fault} `abi_mismatch`. */
+/** Converts a decoded ABI value to a wire value. @throws {Fault} `abi_mismatch`. */
 export function fromAbi(named: Named, decoded: unknown, scales: Decimals): Value {
   if (isHashed(named)) return lowerHex(named, decoded)
   const item = arrayOf(named)
@@ -62,7 +62,7 @@ export function fromAbi(named: Named, decoded: unknown, scales: Decimals): Value
   if (typeof decoded === 'bigint' || typeof decoded === 'number') {
     const coefficient = BigInt(decoded)
     const range = rangeOf(type)
-    // A word may hold more than its type: the contract’s type is then another.
+    // A 32-byte word can hold a value outside the declared type’s range. That means the signature does not match the contract.
     if (!range || coefficient < range.from || coefficient >= range.below) throw mismatch(named)
     return writeDecimal({ coefficient, scale: decimalsFor(name, scales) ?? scales.decimals })
   }
@@ -70,7 +70,7 @@ export function fromAbi(named: Named, decoded: unknown, scales: Decimals): Value
   return type === 'string' && typeof decoded === 'string' ? decoded.toWellFormed() : lowerHex(named, decoded)
 }
 
-/** Several decoded values as a record. @throws {Fault} `abi_mismatch`. */
+/** Converts several decoded ABI values to a record. @throws {Fault} `abi_mismatch`. */
 export function fieldsOf(all: readonly Named[], decoded: unknown, scales: Decimals): Record<string, Value> {
   const values = new Map(Object.entries(typeof decoded === 'object' && decoded !== null ? decoded : {}))
   return Object.fromEntries(all.map((named) => [named.name, fromAbi(named, values.get(named.name), scales)]))
@@ -81,7 +81,7 @@ function lowerHex(named: Named, decoded: unknown): string {
   return decoded.toLowerCase()
 }
 
-/** What came does not fit the signature. */
+/** Builds the Fault for data that does not match the signature. */
 export const mismatch = (what: { name: string }, cause?: unknown): Fault =>
   new Fault('abi_mismatch', `What “${what.name}” gave does not fit its signature.`, {
     remedy: 'Check the types in the signature against the contract’s source.',

@@ -3,38 +3,41 @@ import { isDecimal, percentOff, readDecimal, rescale, writeDecimal } from '../de
 import { amountOf, type Value } from '../values'
 import type { Stated, Strategy } from './strategy'
 
-/** q workers state the same, by the canonical JSON of the whole value. */
+/** The strategy that requires a quorum of workers to report identical values, compared by canonical JSON. */
 export const identical: Strategy = equalBy((value) => value, 'state the same')
 
-/** Settings of a mode. */
+/** The settings of the {@link mode} strategy. */
 export interface ModeSettings {
-  /** Texts that differ only in capitals A–Z and in spaces count as one, written small. */
+  /** Treats texts as equal if they differ only in ASCII case or white space. The result is in lower case. */
   ignoreCase: boolean
-  /** Numbers count as one when they are equal rounded to so many digits after the point, half-even; undefined compares them whole. */
+  /** Treats numbers as equal if they are equal when rounded half-even to this many fractional digits. Undefined compares them exactly. */
   digits?: number | undefined
 }
 
-/** The value that q workers state, after small differences are smoothed away; the result is the smoothed value, so that no liar’s spelling is taken. */
-export const mode = (settings: ModeSettings): Strategy => equalBy((value) => smooth(value, settings), 'state the most stated value')
+/**
+ * The strategy that requires a quorum of workers to report the same value after normalization. The result is the normalized value, so a
+ * dishonest worker cannot choose its spelling.
+ */
+export const mode = (settings: ModeSettings): Strategy => equalBy((value) => normalize(value, settings), 'state the most stated value')
 
-function smooth(value: Value, { ignoreCase, digits }: ModeSettings): Value {
+function normalize(value: Value, { ignoreCase, digits }: ModeSettings): Value {
   if (typeof value !== 'string') return value
   if (digits !== undefined && isDecimal(value)) return writeDecimal(rescale(readDecimal(value), digits))
   if (!ignoreCase) return value
-  // Only ASCII: what is a small letter elsewhere depends on the version of Unicode, and every machine must find the same.
+  // Lower-case only ASCII. Other case mappings depend on the Unicode version, and every machine must get the same result.
   return value
     .replace(/[ \t\r\n]+/g, ' ')
     .replace(/^ | $/g, '')
     .replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }
 
-/** Groups values that become equal; the largest group counts. q is more than half of n, so no two groups can both have it. */
-function equalBy(read: (value: Value) => Value, words: string): Strategy {
+/** Groups workers by their normalized value and picks the largest group. The quorum is a majority, so at most one group can reach it. */
+function equalBy(canonicalize: (value: Value) => Value, words: string): Strategy {
   return {
     assess(stated) {
       const groups = new Map<string, Stated[]>()
       for (const one of stated) {
-        const key = canonicalJson(read(one.value))
+        const key = canonicalJson(canonicalize(one.value))
         const group = groups.get(key)
         if (group) group.push(one)
         else groups.set(key, [one])
@@ -42,16 +45,17 @@ function equalBy(read: (value: Value) => Value, words: string): Strategy {
       const [largest] = [...groups].sort(([a, x], [b, y]) => y.length - x.length || (a < b ? -1 : 1))
       const winner = largest?.[1] ?? []
       const near = new Set(winner.map(({ worker }) => worker))
-      const middle = amountOf(winner[0] && read(winner[0].value))
+      const agreedAmount = amountOf(winner[0] && canonicalize(winner[0].value))
       const off = new Map(
         stated.map(({ worker, value }) => {
           const amount = amountOf(value)
-          const apart = amount === undefined || middle === undefined ? null : percentOff(readDecimal(amount), readDecimal(middle))
-          return [worker, near.has(worker) ? '0' : apart]
+          const deviation =
+            amount === undefined || agreedAmount === undefined ? null : percentOff(readDecimal(amount), readDecimal(agreedAmount))
+          return [worker, near.has(worker) ? '0' : deviation]
         }),
       )
       return { near, off, words }
     },
-    combine: ([first]) => first && read(first.value),
+    combine: ([first]) => first && canonicalize(first.value),
   }
 }

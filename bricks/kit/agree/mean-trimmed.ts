@@ -2,18 +2,19 @@ import { add, compareDecimals, divide, type Exact, type Rounding, readDecimal } 
 import { assessNumbers, comparable, numberValue, type Tolerance } from './numbers'
 import type { Strategy } from './strategy'
 
-/** Settings of a trimmed mean. */
+/** The settings of the {@link meanTrimmed} strategy. */
 export interface MeanTrimmedSettings extends Tolerance {
-  /** Percent of the inliers dropped at each end, a decimal. */
+  /** The percentage of inliers dropped at each end, as a decimal string. */
   trim: string
-  /** Digits after the point that the result has at least; the longest of the values kept may have more. */
+  /** The minimum number of fractional digits in the result. More are used if one of the averaged values has more. */
   digits: number
   rounding: Rounding
 }
 
 /**
- * Inliers as with the median; then the highest and the lowest are dropped, and the mean of the rest is exact but for its last digit.
- * At least f are dropped at each end, whatever the share: what is left lies between honest values, and so does its mean.
+ * The trimmed mean strategy. Inliers are chosen as for the median, then the highest and lowest are dropped and the rest averaged, with only
+ * the last digit rounded. At least f (the number of faulty workers tolerated) are dropped at each end regardless of `trim`, so the
+ * remaining values, and their mean, lie within the range of honest values.
  */
 export const meanTrimmed = (settings: MeanTrimmedSettings): Strategy => ({
   assess: (stated) => assessNumbers(stated, settings, 'lower'),
@@ -26,14 +27,14 @@ export const meanTrimmed = (settings: MeanTrimmedSettings): Strategy => ({
   },
 })
 
-/** How many of `count` are dropped at each end; one is always left. */
+/** Returns how many of `count` values to drop at each end, always leaving at least one. */
 function dropCount(count: number, trim: string, f: number): number {
   const { coefficient, scale } = readDecimal(trim)
   const share = Number((coefficient * BigInt(count)) / (100n * 10n ** BigInt(scale)))
   return Math.max(0, Math.min(Math.max(f, share), Math.floor((count - 1) / 2)))
 }
 
-/** Rounded no coarser than the values themselves, so that rounding does not leave their range. */
+/** Computes the mean with at least as many fractional digits as the values have, so that rounding cannot move it outside their range. */
 function meanOf(kept: readonly Exact[], { digits, rounding }: MeanTrimmedSettings): Exact {
   const sum = kept.reduce(add, { coefficient: 0n, scale: 0 })
   const scale = kept.reduce((longest, each) => Math.max(longest, each.scale), digits)

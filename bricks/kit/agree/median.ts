@@ -2,14 +2,15 @@ import { type MedianConvention, medianOf } from '../median'
 import { assessNumbers, comparable, numberValue, type Tolerance } from './numbers'
 import type { Strategy } from './strategy'
 
-/** Settings of a median. */
+/** The settings of the {@link median} strategy. */
 export interface MedianSettings extends Tolerance {
   convention: MedianConvention
 }
 
 /**
- * protocol.md, “Agree”: m₀ is the median of the whole set; inliers lie within max(maxDispersion·|m₀|, maxDispersionAbs) of it; fewer than q
- * refuse; the result is the median of the inliers.
+ * The median strategy. With m₀ the median of all votes, the inliers are the votes within
+ * max(maxDispersion·|m₀|, maxDispersionAbs) of m₀. The result is the median of the inliers. Agreement fails if there are fewer inliers than
+ * the quorum.
  */
 export const median = (settings: MedianSettings): Strategy => ({
   assess: (stated) => assessNumbers(stated, settings, settings.convention),

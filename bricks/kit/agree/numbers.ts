@@ -4,26 +4,27 @@ import { amountOf, isPrice, type Price, type Value } from '../values'
 import type { Assessment, Stated } from './strategy'
 
 /**
- * The most digits of a number that counts: more than any chain holds, and so few that arithmetic on what is agreed stays within its own
- * limit. A liar could otherwise state an honest value with a long tail of digits, and nobody could calculate with the median.
+ * The maximum number of digits in a vote. It exceeds what any chain stores, and keeps arithmetic on the agreed value within `MAX_DIGITS`.
+ * Otherwise a dishonest worker could append a long tail of digits to a plausible value, and later calculations on the median would
+ * overflow.
  */
 export const MAX_VOTE_DIGITS = 100
 
-/** How far from the median of all a worker may be: the larger of the two counts. Decimals. */
+/** How far a vote may be from the median of all votes. Both limits are decimal strings, and the larger one applies. */
 export interface Tolerance {
-  /** Percent of the median. */
+  /** The relative limit, in percent of the median. */
   maxDispersion: string
   maxDispersionAbs: string
 }
 
-/** A stated number: a decimal, or a price by its amount. */
+/** A worker’s numeric vote: a decimal, or the amount of a price. */
 export interface Candidate {
   worker: string
   amount: Exact
   price: Price | undefined
 }
 
-/** The values of the same kind, that of most workers: a price of another pair, or no number, cannot be compared. */
+/** Returns the largest group of mutually comparable votes: decimals, or prices of the same pair. All other votes are dropped. */
 export function comparable(stated: readonly Stated[]): Candidate[] {
   const groups = new Map<string, Candidate[]>()
   for (const { worker, value } of stated) {
@@ -37,31 +38,31 @@ export function comparable(stated: readonly Stated[]): Candidate[] {
   return ranked[0]?.[1] ?? []
 }
 
-/** Who is near the median of all: within max(maxDispersion·|m₀|, maxDispersionAbs) of it. */
+/** Finds the inliers: the votes within max(maxDispersion·|m₀|, maxDispersionAbs) of m₀, the median of all comparable votes. */
 export function assessNumbers(stated: readonly Stated[], tolerance: Tolerance, convention: MedianConvention): Assessment {
   const candidates = comparable(stated)
-  const middle = medianOf(
+  const median = medianOf(
     candidates.map(({ amount }) => amount),
     convention,
   )
-  const near = middle ? candidates.filter(({ amount }) => isNear(amount, middle, tolerance)) : []
+  const near = median ? candidates.filter(({ amount }) => isNear(amount, median, tolerance)) : []
   return {
     near: new Set(near.map(({ worker }) => worker)),
-    off: new Map(candidates.map(({ worker, amount }) => [worker, middle ? percentOff(amount, middle) : null])),
+    off: new Map(candidates.map(({ worker, amount }) => [worker, median ? percentOff(amount, median) : null])),
     words: `are within ${tolerance.maxDispersion}\u00a0% of the median`,
   }
 }
 
-function isNear(amount: Exact, middle: Exact, { maxDispersion, maxDispersionAbs }: Tolerance): boolean {
+function isNear(amount: Exact, median: Exact, { maxDispersion, maxDispersionAbs }: Tolerance): boolean {
   const percent = readDecimal(maxDispersion)
-  const relative = multiply(absolute(middle), { coefficient: percent.coefficient, scale: percent.scale + 2 })
-  const distance = absolute(subtract(amount, middle))
+  const relative = multiply(absolute(median), { coefficient: percent.coefficient, scale: percent.scale + 2 })
+  const distance = absolute(subtract(amount, median))
   return compareDecimals(distance, relative) <= 0 || compareDecimals(distance, readDecimal(maxDispersionAbs)) <= 0
 }
 
 /**
- * The agreed number as a value: of prices a price, with the median time and the sources that more workers name than may lie, so that no
- * liar adds a name.
+ * Converts the agreed number to a wire value. If the votes were prices, the result is a price with their median time. It lists only the
+ * sources named by more than `f` workers, so dishonest workers cannot add a source.
  */
 export function numberValue(agreed: Exact, near: readonly Candidate[], f: number): Value {
   const amount = writeDecimal(agreed)
@@ -69,18 +70,18 @@ export function numberValue(agreed: Exact, near: readonly Candidate[], f: number
   const first = prices[0]
   const timeMs = lowerMedian(prices.map((price) => price.timeMs))
   if (!first || timeMs === undefined) return amount
-  const named = new Map<string, number>()
-  for (const { sources } of prices) for (const source of new Set(sources)) named.set(source, (named.get(source) ?? 0) + 1)
-  const sources = [...named].filter(([, count]) => count > f).map(([source]) => source)
+  const sourceCounts = new Map<string, number>()
+  for (const { sources } of prices) for (const source of new Set(sources)) sourceCounts.set(source, (sourceCounts.get(source) ?? 0) + 1)
+  const sources = [...sourceCounts].filter(([, count]) => count > f).map(([source]) => source)
   return { amount, base: first.base, quote: first.quote, timeMs, sources: sources.sort() }
 }
 
-/** The largest of the distances, whatever its sign; null when one cannot be said. */
-export function furthest(offs: readonly (string | null)[]): string | null {
-  let most: string | null = null
-  for (const off of offs) {
-    if (off === null) return null
-    if (most === null || compareDecimals(absolute(readDecimal(off)), absolute(readDecimal(most))) > 0) most = off
+/** Returns the deviation with the largest magnitude, or null if any deviation is unknown. */
+export function furthest(deviations: readonly (string | null)[]): string | null {
+  let largest: string | null = null
+  for (const deviation of deviations) {
+    if (deviation === null) return null
+    if (largest === null || compareDecimals(absolute(readDecimal(deviation)), absolute(readDecimal(largest))) > 0) largest = deviation
   }
-  return most
+  return largest
 }

@@ -1,32 +1,35 @@
 import type { AgreeRule, QuorumPolicy } from '../brick'
 import type { Value } from '../values'
 
-/** What one worker states at one place. */
+/** The value that one worker reported for one port or field. */
 export interface Stated {
   worker: string
   value: Value
 }
 
-/** How a strategy sees one set of stated values, before anything is agreed. */
+/** A strategy’s assessment of the reported values, before they are combined. */
 export interface Assessment {
-  /** Who counts towards the quorum. */
+  /** The workers that count toward the quorum. */
   near: ReadonlySet<string>
-  /** Who is shown as an inlier, where that is fewer. */
+  /** The workers shown as inliers, if they are only a subset of `near`. */
   inliers?: ReadonlySet<string>
-  /** How far off each worker is, percent; null or absent when it cannot be said. */
+  /** Each worker’s deviation in percent. Null or absent if it cannot be computed. */
   off: ReadonlyMap<string, string | null>
-  /** What those who count have in common: a phrase after “5 of 7 workers …”. */
+  /** Describes the workers in `near`, as a phrase that completes “5 of 7 workers …”. */
   words: string
 }
 
-/** One way to make one value of many: first who counts, then what they come to. Pure, and blind to the order of its input. */
+/**
+ * A consensus strategy: `assess` picks the votes that count, and `combine` reduces them to one value. Both must be pure and independent of
+ * the order of their input.
+ */
 export interface Strategy {
   assess(stated: readonly Stated[], policy: QuorumPolicy): Assessment
-  /** The value of those who count; undefined when there is none. */
+  /** Combines the votes that count into the agreed value, or returns undefined if there is none. */
   combine(near: readonly Stated[], policy: QuorumPolicy): Value | undefined
 }
 
-/** The rule of an agree brick with one port, `value`: protocol.md, “Agree”. */
+/** Builds the rule of an agree brick with a single port, `value`, from a strategy. */
 export const agreeBy =
   <Config>(strategyOf: (config: Config) => Strategy): AgreeRule<Config> =>
   (votes, config, policy) => {

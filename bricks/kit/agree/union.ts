@@ -3,7 +3,10 @@ import { compareDecimals, divide, isDecimal, readDecimal, writeDecimal } from '.
 import type { Value } from '../values'
 import type { Stated, Strategy } from './strategy'
 
-/** The items that more workers list than may lie, each once: decimals ascending, then numbers ascending, then anything else by its canonical JSON. */
+/**
+ * The strategy for lists: returns the distinct items that more than f workers list, f being the number of faulty workers tolerated.
+ * Decimals come first in ascending order, then numbers in ascending order, then all other items ordered by their canonical JSON.
+ */
 export const union: Strategy = {
   assess(stated, { f }) {
     const lists = stated.filter(({ value }) => Array.isArray(value))
@@ -13,16 +16,16 @@ export const union: Strategy = {
     return {
       near: new Set(listed.keys()),
       inliers: new Set([...listed].filter(shares).map(([worker]) => worker)),
-      off: new Map([...listed].map(([worker, keys]) => [worker, apart(keys, agreed)])),
+      off: new Map([...listed].map(([worker, keys]) => [worker, jaccardDistancePercent(keys, agreed)])),
       words: 'state a list',
     }
   },
-  combine: (near, { f }) => [...itemsOf(near, f)].sort(inOrder).map(([, item]) => item),
+  combine: (near, { f }) => [...itemsOf(near, f)].sort(compareItems).map(([, item]) => item),
 }
 
 const keysOf = ({ value }: Stated): Set<string> => new Set(Array.isArray(value) ? value.map((item) => canonicalJson(item)) : [])
 
-/** Canonical JSON → item, of those that at least f + 1 list; so an honest worker is among them. */
+/** Returns the items that at least f + 1 workers list, and therefore at least one honest worker, keyed by canonical JSON. */
 function itemsOf(lists: readonly Stated[], f: number): Map<string, Value> {
   const items = new Map<string, Value>()
   const counts = new Map<string, number>()
@@ -37,8 +40,8 @@ function itemsOf(lists: readonly Stated[], f: number): Map<string, Value> {
   return new Map([...items].filter(([key]) => (counts.get(key) ?? 0) > f))
 }
 
-function inOrder([a, x]: [string, Value], [b, y]: [string, Value]): number {
-  // By kind first: text that is no number lies between numbers by its letters, and the order would go in a circle.
+function compareItems([a, x]: [string, Value], [b, y]: [string, Value]): number {
+  // Compare kinds first. Mixing numeric and lexicographic comparison would make the order intransitive.
   if (kindOf(x) !== kindOf(y)) return kindOf(x) - kindOf(y)
   if (isDecimal(x) && isDecimal(y)) return compareDecimals(readDecimal(x), readDecimal(y))
   if (typeof x === 'number' && typeof y === 'number') return x - y
@@ -47,11 +50,11 @@ function inOrder([a, x]: [string, Value], [b, y]: [string, Value]): number {
 
 const kindOf = (value: Value): number => (isDecimal(value) ? 0 : typeof value === 'number' ? 1 : 2)
 
-/** The percentage of all items on either side that the two do not share. */
-function apart(own: ReadonlySet<string>, agreed: ReadonlySet<string>): string {
+/** Returns the Jaccard distance of two sets in percent: the share of all their items that is in only one of them. */
+function jaccardDistancePercent(own: ReadonlySet<string>, agreed: ReadonlySet<string>): string {
   const all = new Set([...own, ...agreed])
   const shared = [...own].filter((key) => agreed.has(key)).length
   if (all.size === 0) return '0'
-  const whole = (count: number) => ({ coefficient: BigInt(count), scale: 0 })
-  return writeDecimal(divide(whole(100 * (all.size - shared)), whole(all.size), 6))
+  const toExact = (count: number) => ({ coefficient: BigInt(count), scale: 0 })
+  return writeDecimal(divide(toExact(100 * (all.size - shared)), toExact(all.size), 6))
 }

@@ -3,13 +3,13 @@ import { Fault } from '../fault'
 import type { Plain } from './plain'
 import { badTypes, type Field, MAX_TYPE_DEPTH, nameFields, type Shape } from './shape'
 
-/** A list of Solidity types, ready to encode and decode. */
+/** A parsed list of Solidity types, ready for encoding and decoding. */
 export interface AbiTypes {
   parameters: readonly AbiParameter[]
   fields: readonly Field[]
 }
 
-/** Reads types such as `uint256 price, (address who, bytes32 id)[] parts`. @throws {Fault} `bad_types`. */
+/** Parses a list of Solidity types, such as `uint256 price, (address who, bytes32 id)[] parts`. @throws {Fault} `bad_types`. */
 export function readAbiTypes(text: string): AbiTypes {
   if (text.trim() === '') throw badTypes(text, 'there is no type')
   const parameters = parse(text)
@@ -35,7 +35,7 @@ function parse(text: string): readonly AbiParameter[] {
   }
 }
 
-/** What a parameter that was read elsewhere holds; `text` names it in errors. @throws {Fault} `bad_types`. */
+/** Returns the shape of an already parsed ABI parameter. `text` is quoted in error messages. @throws {Fault} `bad_types`. */
 export const readAbiShape = (text: string, parameter: AbiParameter): Shape => shapeOf(text, parameter, 0)
 
 function shapeOf(text: string, parameter: AbiParameter, depth: number): Shape {
@@ -56,7 +56,7 @@ function shapeOf(text: string, parameter: AbiParameter, depth: number): Shape {
   return elementary(text, type)
 }
 
-/** A type named “tuple” without parts gets them from nowhere, or from what objects inherit. */
+/** Returns a tuple’s components. For a bare `tuple` type, `components` can be missing or an inherited non-array value. */
 function componentsOf(parameter: AbiParameter): readonly AbiParameter[] {
   const components: unknown = 'components' in parameter ? parameter.components : undefined
   return Array.isArray(components) ? components : []
@@ -82,13 +82,16 @@ function elementary(text: string, type: string): Shape {
   throw badTypes(text, `${type} is not supported; use numbers, bool, string, bytes, address, and lists and tuples of them`)
 }
 
-/** The encoding of `abi.encode`. Values have passed {@link toPlain}. */
+/** Encodes values like Solidity’s `abi.encode`. The values must come from {@link toPlain}. */
 export const encodeAbi = ({ parameters }: AbiTypes, values: readonly Plain[]): Hex => encodeAbiParameters(parameters, [...values])
 
-/** Reads what `abi.encode` wrote, and nothing else: whatever Solidity would write otherwise is refused. @throws {Fault} `bad_encoding`. */
+/**
+ * Strictly decodes the output of `abi.encode`: bytes that Solidity would encode differently are rejected.
+ * @throws {Fault} `bad_encoding`.
+ */
 export function decodeAbi(types: AbiTypes, data: string): Plain[] {
   if (!isHex(data)) throw badEncoding('it is not 0x-hex')
-  const { values, canonical } = attempt(() => {
+  const { values, canonical } = withEncodingFault(() => {
     const values = decodeAbiParameters(types.parameters, data).map((value, index) => plainOf(types.fields[index]?.shape, value))
     return { values, canonical: encodeAbi(types, values) }
   })
@@ -96,8 +99,8 @@ export function decodeAbi(types: AbiTypes, data: string): Plain[] {
   throw badEncoding('it says the same otherwise than Solidity would: with bytes left over, dirty padding, or text that is no UTF-8')
 }
 
-/** The library’s refusals, which it also raises for a decoded integer that its own type cannot hold. */
-function attempt<T>(work: () => T): T {
+/** Converts viem’s errors to `bad_encoding`. They include the re-encoding error for a decoded integer outside its type’s range. */
+function withEncodingFault<T>(work: () => T): T {
   try {
     return work()
   } catch (cause) {
@@ -106,7 +109,7 @@ function attempt<T>(work: () => T): T {
   }
 }
 
-/** The library gives small integers as numbers, named tuples as objects, and addresses in mixed case. */
+/** Normalizes a value decoded by viem, which returns small integers as numbers, named tuples as objects, and addresses in mixed case. */
 function plainOf(shape: Shape | undefined, value: unknown): Plain {
   if (shape?.kind === 'list' && Array.isArray(value)) return value.map((item) => plainOf(shape.of, item))
   if (shape?.kind === 'record' && typeof value === 'object' && value !== null) {

@@ -5,7 +5,7 @@ import { readAbiTypes } from './abi'
 import { readScaleTypes } from './scale-types'
 import type { Field, Shape } from './shape'
 
-/** The config fields that encoding and decoding of typed bytes share. */
+/** The config fields shared by the bricks that encode and decode ABI or SCALE bytes. */
 export const typedBytesSettings = () => ({
   types: z.string().max(2000).default('uint256 value').meta({
     title: 'Types',
@@ -25,11 +25,11 @@ export const typedBytesSettings = () => ({
     .meta({ title: 'Decimals by name', widget: 'map', description: 'Where one differs; inside a tuple as order.price.', advanced: true }),
 })
 
-/** The parts that types name. @throws {Fault} `bad_types`. */
+/** Parses a list of ABI or SCALE types into named fields. @throws {Fault} `bad_types`. */
 export const readFields = (format: 'abi' | 'scale', types: string): readonly Field[] =>
   format === 'abi' ? readAbiTypes(types).fields : readScaleTypes(types)
 
-/** Types that cannot be read, and decimals that no integer has. */
+/** Reports types that do not parse, and `decimalsOf` entries that match no integer field. */
 export function checkTypedBytes(format: 'abi' | 'scale', types: string, decimalsOf: Readonly<Record<string, number>>): ConfigIssue[] {
   let fields: readonly Field[]
   try {
@@ -49,7 +49,7 @@ export function checkTypedBytes(format: 'abi' | 'scale', types: string, decimals
     }))
 }
 
-/** The paths of the integers that a part holds, such as `order.price`. */
+/** Returns the paths of all integers within a shape, such as `order.price`. */
 export function integersIn(path: string, shape: Shape): string[] {
   switch (shape.kind) {
     case 'integer':

@@ -3,29 +3,32 @@ import { Fault } from '../fault'
 import { amountOf, type Value } from '../values'
 import type { Shape } from './shape'
 
-/** A value as encoders take it: integers are bigints, bytes 0x-hex, the fields of a record a list. */
+/** A value in the form that the encoders take: integers are bigints, bytes are 0x-hex, and a record is an array of its fields. */
 export type Plain = bigint | boolean | string | null | Plain[]
 
-/** How wire values become integers and back. */
+/** How wire values are converted to and from integers. */
 export interface NumberSettings {
-  /** Digits after the point that an integer holds. */
+  /** The number of fractional digits that an integer represents. */
   decimals: number
-  /** The same by name, or by path such as `order.price`, where one differs. */
+  /** Overrides of `decimals` by field name, or by a path such as `order.price`. */
   decimalsOf: Readonly<Record<string, number>>
-  /** What integers made of times count. */
+  /** The unit of integers that represent times. */
   timeUnit: 's' | 'ms'
-  /** `exact` refuses digits that an integer cannot hold. */
+  /** The rounding mode. `exact` throws instead of dropping digits. */
   rounding: Rounding | 'exact'
 }
 
-/** The integer that stands for a number, a price or a time at a place such as `orders[0].price`. */
+/** Converts a decimal, price or time to an integer. `where` is the value’s path, such as `orders[0].price`. */
 export type IntegerRule = (where: string, value: Value) => bigint
 
-/** A wire value for an encoder; `where` names it in errors. @throws {Fault} `bad_input`, `overflow`, and what the rule throws. */
+/**
+ * Validates a wire value against a shape and converts it for an encoder. `where` is the value’s path, for error messages.
+ * @throws {Fault} `bad_input`, `overflow`, and the faults of `rule`.
+ */
 export function toPlain(where: string, shape: Shape, value: Value, rule: IntegerRule): Plain {
   switch (shape.kind) {
     case 'integer':
-      return fitted(where, shape, rule(where, value))
+      return checkRange(where, shape, rule(where, value))
     case 'bool':
       if (typeof value !== 'boolean') throw badInput(where, 'it is not true or false')
       return value
@@ -59,21 +62,21 @@ export function toPlain(where: string, shape: Shape, value: Value, rule: Integer
   }
 }
 
-/** Digits after the point of the integer at a place such as `orders[0].price`. */
+/** Returns the number of decimals of the integer at a path such as `orders[0].price`. List indexes in the path are ignored. */
 export const decimalsAt = (where: string, { decimals, decimalsOf }: NumberSettings): number => {
   const path = where.replace(/\[\d+\]/g, '')
   return Object.hasOwn(decimalsOf, path) ? (decimalsOf[path] ?? decimals) : decimals
 }
 
-/** Integers as settings say. @throws {Fault} `digits_lost`. */
+/** Builds the {@link IntegerRule} for these settings. @throws {Fault} `digits_lost`, when the rule is applied. */
 export const integersBy =
   (settings: NumberSettings): IntegerRule =>
   (where, value) =>
-    typeof value === 'number' ? ofTime(where, value, settings) : ofAmount(where, value, settings)
+    typeof value === 'number' ? timeToInteger(where, value, settings) : amountToInteger(where, value, settings)
 
-function fitted(where: string, shape: Shape & { kind: 'integer' }, integer: bigint): bigint {
-  const [least, most] = shape.signed ? [-(1n << BigInt(shape.bits - 1)), 1n << BigInt(shape.bits - 1)] : [0n, 1n << BigInt(shape.bits)]
-  if (integer >= least && integer < most) return integer
+function checkRange(where: string, shape: Shape & { kind: 'integer' }, integer: bigint): bigint {
+  const [min, limit] = shape.signed ? [-(1n << BigInt(shape.bits - 1)), 1n << BigInt(shape.bits - 1)] : [0n, 1n << BigInt(shape.bits)]
+  if (integer >= min && integer < limit) return integer
   throw new Fault(
     'overflow',
     `${integer} at “${where}” does not fit in ${shape.signed ? 'a signed' : 'an unsigned'} integer of ${shape.bits} bits.`,
@@ -83,12 +86,12 @@ function fitted(where: string, shape: Shape & { kind: 'integer' }, integer: bigi
   )
 }
 
-function ofTime(where: string, ms: number, { timeUnit }: NumberSettings): bigint {
+function timeToInteger(where: string, ms: number, { timeUnit }: NumberSettings): bigint {
   if (!Number.isSafeInteger(ms)) throw badInput(where, 'it is no time')
   return BigInt(timeUnit === 's' ? Math.floor(ms / 1000) : ms)
 }
 
-function ofAmount(where: string, value: Value, settings: NumberSettings): bigint {
+function amountToInteger(where: string, value: Value, settings: NumberSettings): bigint {
   const amount = amountOf(value)
   if (amount === undefined) throw badInput(where, 'it is no number')
   const exact = readDecimal(amount)
@@ -100,7 +103,7 @@ function ofAmount(where: string, value: Value, settings: NumberSettings): bigint
   })
 }
 
-/** What a decoder read, as a wire value. */
+/** Converts a decoded value to a wire value. */
 export function fromPlain(where: string, shape: Shape, plain: Plain, settings: NumberSettings): Value {
   if (shape.kind === 'option') return plain === null ? null : fromPlain(where, shape.of, plain, settings)
   if (Array.isArray(plain)) {

@@ -30,7 +30,7 @@ class Parser {
     return found
   }
 
-  /** `name: type` or `type`, divided by commas, up to `end`. */
+  /** Parses comma-separated fields, each `name: type` or `type`, up to the token `end`. An empty `end` means the end of the text. */
   parts(end: string, depth: number, inside: boolean): Field[] {
     const parts: { name: string | undefined; shape: Shape }[] = []
     do {
@@ -108,5 +108,5 @@ class Parser {
 
 const isByte = (shape: Shape): boolean => shape.kind === 'integer' && shape.bits === 8 && !shape.signed && shape.compact === undefined
 
-/** Reads SCALE types such as `price: u128, note: text, parts: Vec<(AccountId, Compact<u32>)>`. @throws {Fault} `bad_types`. */
+/** Parses SCALE types such as `price: u128, note: text, parts: Vec<(AccountId, Compact<u32>)>`. @throws {Fault} `bad_types`. */
 export const readScaleTypes = (text: string): Field[] => new Parser(text).parts('', 0, false)

@@ -3,7 +3,7 @@ import { Fault } from '../fault'
 import type { Plain } from './plain'
 import type { Field, Shape } from './shape'
 
-/** The SCALE encoding of values one after the other, as 0x-hex. Values have passed {@link toPlain}. Source: the SCALE codec’s specification. */
+/** Encodes values in sequence as the SCALE codec specifies, and returns 0x-hex. The values must come from {@link toPlain}. */
 export const encodeScale = (fields: readonly Field[], values: readonly Plain[]): string =>
   `0x${bytesToHex(concatBytes(...fields.map(({ shape }, index) => encode(shape, values[index] ?? null))))}`
 
@@ -38,7 +38,10 @@ function littleEndian(value: bigint, size: number): Uint8Array {
   return bytes
 }
 
-/** The last two bits say how long it is: 1, 2 or 4 bytes with the value above them, else a count of bytes. */
+/**
+ * Encodes a SCALE compact integer. The two lowest bits select the mode: the value in the remaining bits of 1, 2 or 4 bytes, or a byte count
+ * followed by the value.
+ */
 function compact(value: bigint): Uint8Array {
   if (value < 1n << 6n) return littleEndian(value << 2n, 1)
   if (value < 1n << 14n) return littleEndian((value << 2n) | 1n, 2)
@@ -47,7 +50,7 @@ function compact(value: bigint): Uint8Array {
   return concatBytes(Uint8Array.of(((size - 4) << 2) | 3), littleEndian(value, size))
 }
 
-/** Reads what {@link encodeScale} wrote, and nothing else. @throws {Fault} `bad_encoding` with the byte where it went wrong. */
+/** Strictly decodes the output of {@link encodeScale}. @throws {Fault} `bad_encoding`, with the offset of the invalid byte. */
 export function decodeScale(fields: readonly Field[], data: string): Plain[] {
   if (!/^0x(?:[0-9a-fA-F]{2})*$/.test(data)) throw badEncoding(0, 'it is not 0x-hex')
   const reader = new Reader(hexToBytes(data.slice(2)))
@@ -88,7 +91,7 @@ class Reader {
     return this.unsigned((Number(this.unsigned(1)) >> 2) + 4)
   }
 
-  /** A count of items, of which each takes a byte at least. */
+  /** Reads a length prefix. Each item takes at least one byte, so a length above the number of remaining bytes is invalid. */
   length(): number {
     const from = this.at
     const count = this.compact()

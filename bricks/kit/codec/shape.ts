@@ -1,7 +1,7 @@
 import { Fault } from '../fault'
 import { formatType, type WireType } from '../types'
 
-/** What bytes hold, in either encoding: the common ground of ABI and SCALE types. */
+/** The type of an encoded value, in a form common to ABI and SCALE. */
 export type Shape =
   | { kind: 'integer'; signed: boolean; bits: number; compact?: true }
   | { kind: 'bool' | 'text' }
@@ -11,23 +11,23 @@ export type Shape =
   | { kind: 'record'; fields: readonly Field[] }
   | { kind: 'option'; of: Shape }
 
-/** One named part. */
+/** A named field of a record or a type list. */
 export interface Field {
   name: string
   shape: Shape
 }
 
-/** Types nested deeper than this are refused, so that no text of a setting overflows the stack. */
+/** The maximum nesting depth of types, so that a setting cannot overflow the stack. */
 export const MAX_TYPE_DEPTH = 12
 
-/** A type that cannot be read or carried. */
+/** Builds the Fault for a type that is invalid or unsupported. */
 export const badTypes = (text: string, why: string, cause?: unknown): Fault =>
   new Fault('bad_types', `“${text.slice(0, 80)}”: ${why}.`, {
     remedy: 'Write types as in Solidity (uint256 price, string note), or for SCALE price: u128, note: text.',
     cause,
   })
 
-/** The wire type that carries a shape. */
+/** Returns the wire type for values of a shape. */
 export function wireTypeOf(shape: Shape): WireType {
   switch (shape.kind) {
     case 'integer':
@@ -47,7 +47,7 @@ export function wireTypeOf(shape: Shape): WireType {
   }
 }
 
-/** The type strings a port for a shape takes; integers are also made of prices and times. */
+/** Returns the wire types that an input port for a shape accepts. An integer also accepts a price or a time. */
 export function acceptsOf(shape: Shape): string[] {
   if (shape.kind === 'integer') return ['decimal', 'price', 'time']
   if (shape.kind === 'list' && shape.of.kind === 'integer') return ['list<decimal>', 'list<price>', 'list<time>']
@@ -56,7 +56,10 @@ export function acceptsOf(shape: Shape): string[] {
 
 const FIELD_NAME = /^[A-Za-z][A-Za-z0-9_]*$/
 
-/** Names for parts that have none: one alone is `value`, several are `value0`, `value1`, …; inside others `item0`, `item1`, … */
+/**
+ * Validates field names and names the unnamed fields. At the top level these become `value`, or `value0`, `value1`, … if there are several
+ * fields. In a nested record (`inside`) they become `item0`, `item1`, …
+ */
 export function nameFields(text: string, parts: readonly { name: string | undefined; shape: Shape }[], inside = false): Field[] {
   const taken = new Set<string>(inside ? [] : ['run'])
   return parts.map(({ name, shape }, index) => {

@@ -2,20 +2,24 @@ import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 import { base64pad, base64url, base64urlpad } from 'multiformats/bases/base64'
 import { Fault } from '../fault'
 
-/** Ways to write bytes as text. */
+/** The supported text encodings of bytes. */
 export const TEXT_FORMS = ['hex', 'base64', 'base64url'] as const
 
 /** One of {@link TEXT_FORMS}. */
 export type TextForm = (typeof TEXT_FORMS)[number]
 
-/** Bytes (0x-hex) as text: hex with 0x, base64 with padding, base64url without. */
+/** Encodes bytes, given as 0x-hex, as text: hex with 0x, base64 with padding, or base64url without padding. */
 export function writeBytes(form: TextForm, hex: string): string {
   const bytes = hexToBytes(hex.slice(2))
   if (form === 'hex') return hex
   return form === 'base64' ? base64pad.baseEncode(bytes) : base64url.baseEncode(bytes)
 }
 
-/** Bytes (0x-hex) from text, only in the form that {@link writeBytes} gives: hex also without 0x or in capitals, base64url also with padding. @throws {Fault} `bad_encoding`. */
+/**
+ * Decodes text to bytes, returned as 0x-hex. Accepts only the output of {@link writeBytes}, except that hex may lack the 0x or use
+ * capitals, and base64url may be padded.
+ * @throws {Fault} `bad_encoding`.
+ */
 export function readBytes(form: TextForm, text: string): string {
   const trimmed = text.trim()
   if (form === 'hex') {
@@ -39,7 +43,7 @@ export function readBytes(form: TextForm, text: string): string {
   return `0x${bytesToHex(bytes)}`
 }
 
-/** The UTF-8 bytes (0x-hex) of text. @throws {Fault} `bad_input` for half a character. */
+/** Encodes text as UTF-8, returned as 0x-hex. @throws {Fault} `bad_input` for a lone surrogate. */
 export function utf8Bytes(text: string): string {
   if (!text.isWellFormed())
     throw new Fault('bad_input', 'The text holds half a character (a lone surrogate), which has no UTF-8 form.', {
@@ -48,7 +52,7 @@ export function utf8Bytes(text: string): string {
   return `0x${bytesToHex(utf8ToBytes(text))}`
 }
 
-/** The text whose UTF-8 bytes (0x-hex) these are. @throws {Fault} `bad_encoding`. */
+/** Decodes UTF-8 bytes, given as 0x-hex, to text. @throws {Fault} `bad_encoding`. */
 export function utf8Text(hex: string): string {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(hexToBytes(hex.slice(2)))

@@ -1,6 +1,9 @@
 import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** A market of Binance’s kind of API, for tether. Its short ticker has no bid, ask or average, so that the last price is asked for as it always was. */
+/**
+ * The parts shared by exchanges with Binance’s API, which quote in USDT. The MINI ticker has no bid, ask or VWAP, so the FULL ticker is
+ * requested only for those measures, and requests for the last price stay unchanged.
+ */
 export const binanceLike: Pick<Exchange, 'dollars' | 'market' | 'about' | 'read' | 'bidAsk' | 'vwap'> = {
   dollars: 'USDT',
   market(base, quote, measure) {
@@ -17,7 +20,7 @@ export const binanceLike: Pick<Exchange, 'dollars' | 'market' | 'about' | 'read'
   vwap: (body) => amountAt(body, 'weightedAvgPrice'),
 }
 
-/** Binance; errors come as `{code, msg}`. A minute holds a weight of 6,000, and a ticker weighs 2. */
+/** Binance. Errors have the form `{code, msg}`. The rate limit is a weight of 6,000 per minute, and a ticker request weighs 2. */
 export const binance: Exchange = {
   title: 'Binance',
   origin: 'https://api.binance.com',

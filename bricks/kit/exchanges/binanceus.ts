@@ -1,7 +1,7 @@
 import { binanceLike } from './binance'
 import type { Exchange } from './exchange'
 
-/** Binance.US, a company of its own with Binance’s software and API; its dollar pairs are asked for in tether too, where the trading is. */
+/** Binance.US, a separate company with Binance’s API. USD pairs are requested as USDT here too, because those markets have the volume. */
 export const binanceus: Exchange = {
   title: 'Binance.US',
   origin: 'https://api.binance.us',

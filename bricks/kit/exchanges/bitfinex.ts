@@ -1,6 +1,6 @@
 import { amountAt, type Exchange, member, sourceError } from './exchange'
 
-/** Bitfinex. A ticker is a list by position, an error `["error", code, message]`; it carries no time. */
+/** Bitfinex. A ticker is a positional array without a timestamp, and an error is `["error", code, message]`. */
 export const bitfinex: Exchange = {
   title: 'Bitfinex',
   origin: 'https://api-pub.bitfinex.com',
@@ -13,7 +13,7 @@ export const bitfinex: Exchange = {
   others: ['AMP', 'UDC', 'UST', 'XCH', 'YGG'],
   limit: { requests: 90, perMs: 60_000, documentation: 'https://docs.bitfinex.com/reference/rest-public-ticker' },
   market(base, quote) {
-    // Names of more than three letters are set apart by a colon.
+    // A colon separates the two symbols if either has more than three characters.
     const symbol = `t${base}${base.length > 3 || quote.length > 3 ? ':' : ''}${quote}`
     return { symbol, path: `/v2/ticker/${symbol}` }
   },

@@ -3,7 +3,7 @@ import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from 
 
 const tickerIn = (body: Json): Json | undefined => member(member(body, 'data'), 0)
 
-/** Bitget; errors come with a `code` other than "00000". */
+/** Bitget. An error response has a `code` other than "00000". */
 export const bitget: Exchange = {
   title: 'Bitget',
   origin: 'https://api.bitget.com',

@@ -1,13 +1,13 @@
 import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** Bitstamp; errors come as `{status: "error", reason}` or `{error}`. */
+/** Bitstamp. Errors have the form `{status: "error", reason}` or `{error}`. */
 export const bitstamp: Exchange = {
   title: 'Bitstamp',
   origin: 'https://www.bitstamp.net',
   documentation: 'https://www.bitstamp.net/api/#tag/Tickers/operation/GetMarketTicker',
   names: { USTC: 'UST' },
   others: ['UST'],
-  // 10,000 in 10 minutes.
+  // The published limit is 10,000 requests per 10 minutes.
   limit: { requests: 1_000, perMs: 60_000, documentation: 'https://www.bitstamp.net/api/' },
   market(base, quote) {
     const symbol = `${base}${quote}`.toLowerCase()

@@ -3,10 +3,10 @@ import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from 
 
 const tickerIn = (body: Json): Json | undefined => member(member(member(body, 'result'), 'list'), 0)
 
-/** Too many visits, and the system’s own trouble: both pass. */
-const MAY_PASS = ['10006', '10016', '10018']
+/** The `retCode`s of transient errors: rate limits and internal server errors. */
+const RETRYABLE_CODES = ['10006', '10016', '10018']
 
-/** Bybit’s spot markets; errors come with HTTP 200 and a `retCode` other than 0. The time is that of the reply. */
+/** Bybit’s spot markets. Errors have HTTP status 200 and a nonzero `retCode`. The timestamp is that of the response, not of the trade. */
 export const bybit: Exchange = {
   title: 'Bybit',
   origin: 'https://api.bybit.com',
@@ -18,7 +18,7 @@ export const bybit: Exchange = {
   read(body) {
     const code = member(body, 'retCode')
     if (code !== 0)
-      throw sourceError(`${String(member(body, 'retMsg') ?? 'No message')} (${String(code)})`, MAY_PASS.includes(String(code)))
+      throw sourceError(`${String(member(body, 'retMsg') ?? 'No message')} (${String(code)})`, RETRYABLE_CODES.includes(String(code)))
     return { amount: amountAt(tickerIn(body), 'lastPrice'), timeMs: timeAt(body, 'time', 'ms') }
   },
   bidAsk(body) {

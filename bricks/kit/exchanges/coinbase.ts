@@ -1,6 +1,6 @@
 import { amountAt, type Exchange, member, sourceError } from './exchange'
 
-/** Coinbase Exchange; errors come as `{message}`. */
+/** Coinbase Exchange. Errors have the form `{message}`. */
 export const coinbase: Exchange = {
   title: 'Coinbase',
   origin: 'https://api.exchange.coinbase.com',

@@ -1,6 +1,6 @@
 import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** CoinGecko’s ids of the assets it is asked for; a symbol alone is ambiguous there. */
+/** CoinGecko’s ids of the supported assets. Its API needs ids because ticker symbols are ambiguous. */
 const IDS: Readonly<Record<string, string>> = {
   '1INCH': '1inch',
   AAVE: 'aave',
@@ -27,10 +27,13 @@ const IDS: Readonly<Record<string, string>> = {
   XRP: 'ripple',
 }
 
-/** What CoinGecko can express prices in, of the currencies used here. */
+/** The supported quote currencies. */
 const QUOTES = new Set(['USD', 'EUR', 'GBP', 'JPY', 'CHF', 'AUD', 'CAD', 'BTC', 'ETH', 'DOT', 'SOL'])
 
-/** CoinGecko, an aggregate of many markets; errors come in `status` or `error`. Without a key it takes 5 to 15 requests a minute, by load. */
+/**
+ * CoinGecko, an aggregator of many markets. Errors are in `status` or `error`. Without an API key it allows 5 to 15 requests per minute,
+ * depending on load.
+ */
 export const coingecko: Exchange = {
   title: 'CoinGecko',
   origin: 'https://api.coingecko.com',

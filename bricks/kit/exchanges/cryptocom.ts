@@ -4,8 +4,8 @@ import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange
 const tickerIn = (body: Json): Json | undefined => member(member(member(body, 'result'), 'data'), 0)
 
 /**
- * Crypto.com Exchange, on its real dollar markets; errors come with a `code` other than 0. Fields have one letter: a is the last trade, b the
- * bid, k the ask. The traded value is in dollars whatever the pair, so no average is made of it.
+ * Crypto.com Exchange, using its real USD markets. An error response has a nonzero `code`. Ticker fields have one-letter names: `a` is the
+ * last trade, `b` the bid and `k` the ask. The traded value is in USD for every pair, so no VWAP is computed from it.
  */
 export const cryptocom: Exchange = {
   title: 'Crypto.com',

@@ -2,78 +2,78 @@ import { add, compareDecimals, divide, readDecimal, writeDecimal } from '../deci
 import { Fault } from '../fault'
 import { decimalLiteral, isLosslessNumber, type Json } from '../json'
 
-/** What an exchange allows one address to ask, as it publishes it. */
+/** An exchange’s published rate limit per IP address: `requests` per `perMs`. */
 export interface PublishedLimit {
   requests: number
   perMs: number
-  /** How many may come at once before that, where it says so. */
+  /** The allowed burst size, if the exchange publishes one. */
   burst?: number
   documentation: string
 }
 
-/** A market as an exchange names it: what people see of it, and path and query of the request. */
+/** A market on one exchange: its symbol there, which users see, and the path and query of its ticker request. */
 export interface Ticker {
   symbol: string
   path: string
 }
 
-/** A market with what it really quotes in, which may differ from what was asked. */
+/** A market with its actual quote currency, which may differ from the requested one, such as USDT for USD. */
 export interface Market extends Ticker {
   quote: string
 }
 
-/** A price as an exchange gave it, its literal untouched; `timeMs` (Unix ms) where the exchange says it. */
+/** A price from an exchange, with its literal unchanged. `timeMs` (Unix ms) is set if the exchange provides a timestamp. */
 export interface Quote {
   amount: string
   timeMs?: number
 }
 
-/** What a price can be: the last trade, the middle of bid and ask, or the average of a day by volume. */
+/** The kinds of price: the last trade, the midpoint of bid and ask, or the day’s volume-weighted average price (VWAP). */
 export const MEASURES = ['last', 'mid', 'vwap'] as const
 
 /** One of {@link MEASURES}. */
 export type Measure = (typeof MEASURES)[number]
 
-/** One exchange, as its public pages describe it: what it lists and how, how often it may be asked, and how to read its reply. */
+/** The adapter for one exchange’s public API, based on its documentation: its symbols, its rate limit and how to parse its responses. */
 export interface Exchange {
   title: string
   origin: string
-  /** The public page that describes the reply. */
+  /** The URL of the documentation of the ticker response. */
   documentation: string
-  /** Its own names of coins that everyone else calls otherwise, by everyone’s; these and `others` as the ccxt library keeps them. */
+  /** Maps a coin’s common symbol to this exchange’s symbol, where they differ. `names` and `others` follow the ccxt library. */
   names?: Readonly<Record<string, string>>
-  /** Symbols that are the names of other coins there. */
+  /** Common symbols that denote a different coin on this exchange. */
   others?: readonly string[]
-  /** What coins trade for there in place of dollars; absent where they trade for dollars. */
+  /** The stablecoin that this exchange quotes in instead of USD. Absent if it has real USD markets. */
   dollars?: 'USDT' | 'USDC'
   limit: PublishedLimit
-  /** For how long it gives a price again before it looks anew, ms. */
+  /** How long the exchange caches a price, in ms. */
   keepsMs?: number
-  /** Set where the time of its ticker is that of the last trade: bid, ask and the day’s average are as new as the reply. */
+  /** Set if the ticker’s timestamp is that of the last trade. The bid, ask and VWAP are then as recent as the response itself. */
   datesTrade?: true
-  /** The market of two coins by its own names; undefined when it surely has none. */
+  /** Returns the market for a pair, given in the exchange’s own symbols, or undefined if the market is known not to exist. */
   market(base: string, quote: string, measure: Measure): Ticker | undefined
-  /** The market that a reply says it is about; absent where none is named. */
+  /** Extracts the market’s symbol from a response, to check it against the request. Absent if responses do not include it. */
   about?(body: Json): Json | undefined
-  /** The last trade. @throws {Fault} `source_error` for an error reply, whatever its HTTP status. */
+  /** Parses the last trade’s price. @throws {Fault} `source_error` for an error response, whatever its HTTP status. */
   read(body: Json, market: Market): Quote
-  /** The best bid and ask of a reply that `read` took; absent where the ticker has none. @throws {Fault} `source_error`. */
+  /** Parses the best bid and ask from a response that `read` accepted. Absent if the ticker has none. @throws {Fault} `source_error`. */
   bidAsk?(body: Json, market: Market): { bid: string; ask: string }
-  /** The day’s average by volume, as a decimal literal; absent where the ticker has none. @throws {Fault} `source_error`. */
+  /** Parses the day’s VWAP as a decimal literal. Absent if the ticker has none. @throws {Fault} `source_error`. */
   vwap?(body: Json, market: Market): string
 }
-/** A refusal by the source itself, in its own words. */
+/** Builds the Fault for an error that the exchange reported, or for a response that is unusable. */
 export const sourceError = (message: string, retry = false): Fault =>
   new Fault('source_error', message, { remedy: 'Check that the exchange lists the pair, or leave this source out.', retry })
 
-/** The member of an object or list; undefined when there is none. */
+/** Returns an object’s own property or an array’s element, or undefined if there is none. */
 export function member(value: Json | undefined, key: string | number): Json | undefined {
   if (Array.isArray(value)) return typeof key === 'number' ? value[key] : undefined
   if (typeof value !== 'object' || value === null || isLosslessNumber(value)) return undefined
   return Object.hasOwn(value, key) ? value[key] : undefined
 }
 
-/** A field that must hold a number, as its literal. */
+/** Returns the literal of a required numeric field. */
 export function amountAt(value: Json | undefined, key: string | number): string {
   const found = member(value, key)
   const literal = found === undefined ? undefined : decimalLiteral(found)
@@ -81,21 +81,21 @@ export function amountAt(value: Json | undefined, key: string | number): string 
   return literal
 }
 
-/** A field that must hold a time in Unix seconds or ms. */
+/** Returns a required timestamp field in Unix ms. `unit` is the unit that the field uses. */
 export function timeAt(value: Json | undefined, key: string, unit: 's' | 'ms'): number {
   const time = Number(amountAt(value, key)) * (unit === 's' ? 1000 : 1)
   if (!Number.isFinite(time)) throw sourceError(`The reply has no time in “${key}”.`)
   return Math.floor(time)
 }
 
-/** Traded value over traded amount: the average price, with 18 digits after the point. */
+/** Computes the VWAP, rounded to 18 fractional digits: the field `value` (quote volume) divided by the field `amount` (base volume). */
 export function averageAt(ticker: Json | undefined, value: string | number, amount: string | number): string {
   const traded = readDecimal(amountAt(ticker, amount))
   if (traded.coefficient <= 0n) throw sourceError('Nothing was traded, so there is no average.')
   return writeDecimal(divide(readDecimal(amountAt(ticker, value)), traded, 18))
 }
 
-/** Reads a reply by the chosen measure. @throws {Fault} `source_error`, also for a bid above the ask. */
+/** Parses the price of the chosen measure from a response. @throws {Fault} `source_error`, also if the bid is above the ask. */
 export function readBy(exchange: Exchange, measure: Measure, body: Json, market: Market): Quote {
   const quote = exchange.read(body, market)
   const about = exchange.about?.(body)

@@ -16,10 +16,10 @@ import { kucoin } from './kucoin'
 import { mexc } from './mexc'
 import { okx } from './okx'
 
-/** The exchanges that the oracle began with; no source of one’s own could ever have their names. */
+/** The original set of exchanges. Their ids have always been reserved, so no user-defined source can have one of them. */
 export const FIRST_EXCHANGE_IDS = ['coinbase', 'kraken', 'bitstamp', 'okx', 'binance', 'coingecko'] as const
 
-/** Every exchange the oracle knows, in the order the form lists them. */
+/** All supported exchanges, in the order in which the form lists them. */
 export const EXCHANGE_IDS = [
   ...FIRST_EXCHANGE_IDS,
   'gemini',
@@ -34,10 +34,10 @@ export const EXCHANGE_IDS = [
   'binanceus',
 ] as const
 
-/** The name of an exchange in a graph file. */
+/** The id of an exchange in a graph file. */
 export type ExchangeId = (typeof EXCHANGE_IDS)[number]
 
-/** The exchanges by name. */
+/** The exchange adapters by id. */
 export const exchanges: Readonly<Record<ExchangeId, Exchange>> = {
   ...{ coinbase, kraken, bitstamp, okx, binance, coingecko },
   ...{ gemini, bitfinex, cryptocom, bybit, kucoin, gate, bitget, mexc, htx, binanceus },

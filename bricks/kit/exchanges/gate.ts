@@ -1,6 +1,6 @@
 import { amountAt, averageAt, type Exchange, member, sourceError } from './exchange'
 
-/** Gate; errors come as `{label, message}`. The ticker carries no time. */
+/** Gate. Errors have the form `{label, message}`. The ticker has no timestamp. */
 export const gate: Exchange = {
   title: 'Gate',
   origin: 'https://api.gateio.ws',

@@ -1,11 +1,11 @@
 import { amountAt, averageAt, type Exchange, member, sourceError } from './exchange'
 
-/** Gemini; errors come as `{result: "error", reason, message}`. Its time is that of the volume, not of the price. */
+/** Gemini. Errors have the form `{result: "error", reason, message}`. The ticker’s timestamp belongs to the volume, so it is not used. */
 export const gemini: Exchange = {
   title: 'Gemini',
   origin: 'https://api.gemini.com',
   documentation: 'https://docs.gemini.com/rest/market-data#get-ticker',
-  // 120 a minute, one after the other: more than five too early are refused.
+  // The published limit is 120 requests per minute, evenly spaced. Requests beyond a burst of five are rejected.
   limit: { requests: 1, perMs: 500, documentation: 'https://developer.gemini.com/rate-limit' },
   market(base, quote) {
     const symbol = `${base}${quote}`.toLowerCase()
@@ -23,7 +23,7 @@ export const gemini: Exchange = {
   },
   bidAsk: (body) => ({ bid: amountAt(body, 'bid'), ask: amountAt(body, 'ask') }),
   vwap(body, { symbol, quote }) {
-    // Volumes are by currency, beside a time.
+    // `volume` is keyed by currency symbol, and also holds a timestamp.
     const base = symbol.slice(0, symbol.length - quote.length).toUpperCase()
     return averageAt(member(body, 'volume'), quote, base)
   },

@@ -1,13 +1,13 @@
 import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** HTX (once Huobi), with numbers as JSON numbers; errors come with HTTP 200 and `status: "error"`. */
+/** HTX (formerly Huobi). Amounts are JSON numbers. Errors have HTTP status 200 and `status: "error"`. */
 export const htx: Exchange = {
   title: 'HTX',
   origin: 'https://api.huobi.pro',
   documentation: 'https://huobiapi.github.io/docs/spot/v1/en/#get-latest-aggregated-ticker',
   others: ['BIFI', 'GET', 'GTC', 'HIT', 'NGL', 'PNT', 'SBTC', 'SOUL'],
   dollars: 'USDT',
-  // Without a key; those who have one may ask far more often.
+  // This is the limit without an API key. The limit with a key is much higher.
   limit: { requests: 10, perMs: 1_000, documentation: 'https://huobiapi.github.io/docs/spot/v1/en/#rate-limiting-rule' },
   market(base, quote) {
     const symbol = `${base}${quote}`.toLowerCase()

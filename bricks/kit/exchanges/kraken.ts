@@ -1,7 +1,7 @@
 import { isLosslessNumber, type Json } from '../json'
 import { amountAt, type Exchange, member, sourceError } from './exchange'
 
-/** Kraken; errors come with HTTP 200 in `error`. The ticker carries no time. */
+/** Kraken. Errors have HTTP status 200 and are listed in `error`. The ticker has no timestamp. */
 export const kraken: Exchange = {
   title: 'Kraken',
   origin: 'https://api.kraken.com',
@@ -12,18 +12,18 @@ export const kraken: Exchange = {
   market: (base, quote) => ({ symbol: `${base}/${quote}`, path: `/0/public/Ticker?pair=${base}${quote}` }),
   read(body) {
     const errors = member(body, 'error')
-    if (Array.isArray(errors) && errors.length > 0) throw sourceError(errors.map(String).join(', '), errors.some(mayPass))
+    if (Array.isArray(errors) && errors.length > 0) throw sourceError(errors.map(String).join(', '), errors.some(isRetryable))
     return { amount: amountAt(member(tickerIn(body), 'c'), 0) }
   },
   bidAsk(body) {
     const ticker = tickerIn(body)
     return { bid: amountAt(member(ticker, 'b'), 0), ask: amountAt(member(ticker, 'a'), 0) }
   },
-  // The first is today’s, the second the last 24 hours’.
+  // `p[0]` is today’s VWAP, and `p[1]` is that of the last 24 hours.
   vwap: (body) => amountAt(member(tickerIn(body), 'p'), 1),
 }
 
-/** One pair was asked for, and the answer is under Kraken’s internal name of it, such as XETHZUSD. */
+/** Returns the only ticker in the response. It cannot be looked up by key, which is Kraken’s internal pair name, such as XETHZUSD. */
 function tickerIn(body: Json): Json {
   const result = member(body, 'result')
   if (typeof result !== 'object' || result === null || Array.isArray(result) || isLosslessNumber(result))
@@ -33,4 +33,4 @@ function tickerIn(body: Json): Json {
   return ticker
 }
 
-const mayPass = (error: unknown): boolean => /^(EAPI:Rate limit|EService:|EGeneral:Too many|EGeneral:Temporary)/.test(String(error))
+const isRetryable = (error: unknown): boolean => /^(EAPI:Rate limit|EService:|EGeneral:Too many|EGeneral:Temporary)/.test(String(error))

@@ -1,6 +1,6 @@
 import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** KuCoin; errors come with a `code` other than "200000", and an unknown market with nothing in its fields. */
+/** KuCoin. An error response has a `code` other than "200000". An unknown market yields a ticker with empty fields. */
 export const kucoin: Exchange = {
   title: 'KuCoin',
   origin: 'https://api.kucoin.com',
@@ -8,7 +8,7 @@ export const kucoin: Exchange = {
   names: { ALT: 'KALT', WAXP: 'WAX' },
   others: ['BIFI', 'VAI'],
   dollars: 'USDT',
-  // 30 seconds hold a weight of 2,000, and this ticker weighs 15.
+  // The rate limit is a weight of 2,000 per 30 seconds, and a ticker request weighs 15.
   limit: { requests: 133, perMs: 30_000, documentation: 'https://www.kucoin.com/docs-new/rate-limit' },
   market: (base, quote) => ({ symbol: `${base}-${quote}`, path: `/api/v1/market/stats?symbol=${base}-${quote}` }),
   about: (body) => member(member(body, 'data'), 'symbol'),

@@ -1,6 +1,6 @@
 import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** MEXC, whose API follows Binance’s; errors come as `{code, msg}`. */
+/** MEXC, whose API is modelled on Binance’s. Errors have the form `{code, msg}`. */
 export const mexc: Exchange = {
   title: 'MEXC',
   origin: 'https://api.mexc.com',
@@ -8,7 +8,7 @@ export const mexc: Exchange = {
   names: { GAS: 'GASNEO', GMT: 'STEPN' },
   others: ['BIFI', 'BYN', 'COFI', 'DFI', 'DFT', 'EGC', 'FREE', 'HERO', 'MIMO', 'PROS', 'SIN', 'SOUL'],
   dollars: 'USDT',
-  // 10 seconds hold a weight of 300, and this ticker weighs up to 25.
+  // The rate limit is a weight of 300 per 10 seconds, and a ticker request weighs up to 25.
   limit: { requests: 12, perMs: 10_000, documentation: 'https://www.mexc.com/api-docs/spot-v3/general-info#limits' },
   market: (base, quote) => ({ symbol: `${base}${quote}`, path: `/api/v3/ticker/24hr?symbol=${base}${quote}` }),
   about: (body) => member(body, 'symbol'),

@@ -1,6 +1,6 @@
 import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
-/** OKX, which moved its dollar markets to USDC on 30 September 2026; errors come with HTTP 200 and a `code` other than "0". */
+/** OKX, which moved its USD markets to USDC on 30 September 2026. Errors have HTTP status 200 and a `code` other than "0". */
 export const okx: Exchange = {
   title: 'OKX',
   origin: 'https://www.okx.com',

@@ -4,5 +4,5 @@ import { exchanges } from './exchanges'
 
 const limits: ReadonlyMap<string, PublishedLimit> = new Map(Object.values(exchanges).map(({ origin, limit }) => [hostOf(origin), limit]))
 
-/** How often one address may ask a host, as it publishes it; undefined for a host that is no exchange’s. */
+/** Returns the published rate limit of an exchange’s host, or undefined if the host is not a known exchange. */
 export const publishedLimit = (host: string): PublishedLimit | undefined => limits.get(host)

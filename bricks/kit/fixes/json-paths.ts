@@ -1,15 +1,15 @@
 import { type Attempts, oneByOne, tidy } from './reading'
 
-/** Names that a path may write after a point: JSONPath keeps the dollar sign for itself. */
-const SHORT = /^[A-Za-z_]\w*$/
+/** Keys that can be written in dot notation. `$` is excluded because JSONPath reserves it. */
+const DOT_NOTATION_KEY = /^[A-Za-z_]\w*$/
 
-/** Keys and indices as JSONPath (RFC 9535). */
+/** Formats a list of keys and indexes as a JSONPath (RFC 9535). */
 export const pathText = (keys: readonly (string | number)[]): string =>
-  `$${keys.map((key) => (typeof key === 'number' ? `[${key}]` : SHORT.test(key) ? `.${key}` : `[${quote(key)}]`)).join('')}`
+  `$${keys.map((key) => (typeof key === 'number' ? `[${key}]` : DOT_NOTATION_KEY.test(key) ? `.${key}` : `[${quote(key)}]`)).join('')}`
 
 const STEPS = /\.(?<name>[A-Za-z_]\w*)|\[(?<index>\d{1,15})\]|\[(?:'(?<single>[^'\\]*)'|"(?<double>[^"\\]*)")\]/gy
 
-/** The keys and indices of a path that leads to one place; undefined for every other. */
+/** Parses a JSONPath that addresses a single location into its keys and indexes. Returns undefined for any other path. */
 export function keysOfPath(path: string): (string | number)[] | undefined {
   const rest = path.slice(1)
   const steps = [...rest.matchAll(STEPS)]
@@ -21,31 +21,31 @@ export function keysOfPath(path: string): (string | number)[] | undefined {
 
 const quote = (key: string): string => `'${JSON.stringify(key).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`
 
-/** JSONPaths for a path as other tools write it: dotted, with commas, as a JSON Pointer, for jq or in double braces. */
+/** Suggests the JSONPath for a path in another syntax: dotted, comma-separated, JSON Pointer, jq, or a `{{ … }}` expression. */
 export function readingsOfPath(written: string): Attempts {
   const text = tidy(written)
   const bare = text.replace(/^=?\s*\{\{\s*/, '').replace(/\s*\}\}$/, '')
-  return oneByOne(written, [pointer(bare) ?? commas(bare) ?? steps(bare)])
+  return oneByOne(written, [fromJsonPointer(bare) ?? fromCommaPath(bare) ?? steps(bare)])
 }
 
-/** RFC 6901: `/data/0/price`, also as a fragment `#/data`. */
-function pointer(text: string): string | undefined {
+/** Converts a JSON Pointer (RFC 6901), such as `/data/0/price` or the fragment form `#/data`. */
+function fromJsonPointer(text: string): string | undefined {
   if (!/^#?\/[^/]/.test(text)) return undefined
   const keys = text.slice(text.indexOf('/') + 1).split('/')
   return pathText(keys.map((key) => keyOf(key.replaceAll('~1', '/').replaceAll('~0', '~'))))
 }
 
-/** `RAW,ETH,USD`, as Chainlink’s jobs write a path: a point belongs to its key. */
-const commas = (text: string): string | undefined =>
+/** Converts a comma-separated path as in Chainlink jobs, such as `RAW,ETH,USD`. A dot is part of its key. */
+const fromCommaPath = (text: string): string | undefined =>
   /^[^,[\]"'$]+(?:,[^,[\]"'$]+)+$/.test(text) ? pathText(text.split(',').map((key) => keyOf(key.trim()))) : undefined
 
 const keyOf = (key: string): string | number => (/^(?:0|[1-9]\d{0,14})$/.test(key) ? Number(key) : key)
 
-// What stands before the first key: the root of JSONPath, jq, n8n and of scripts.
+// Matches the root before the first key, as written in JSONPath, jq, n8n or scripts.
 const ROOT = /^(?:\$node\[[^\]]*\]\.json|\$\('[^']*'\)\.(?:item|first\(\))\.json|\$json|\$input\.item\.json|\$)?/
 const STEP = /\.\.|\.|\[(?<inside>(?:"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?|[^\]"'])*)\]?|(?<name>[^.[\]]+)/gy
 
-/** Dotted steps, with or without a root, read as leniently as they can be without guessing. */
+/** Converts a dotted path, with or without a root. Parsing is lenient, but returns undefined instead of guessing. */
 function steps(text: string): string | undefined {
   const root = ROOT.exec(text)?.[0] ?? ''
   const rest = text
@@ -82,7 +82,7 @@ function inBrackets(inside: string): string | undefined {
   if (last !== undefined) return `[-${last}]`
   const quoted = /^(["'])((?:[^\\]|\\.)*?)\1?$/.exec(text)
   if (quoted && !text.includes(',')) return `[${quoted[1]}${quoted[2]}${quoted[1]}]`
-  // Filters, slices, several keys and places from the end are JSONPath already.
+  // Filters, slices, lists of keys and numeric indexes are already valid JSONPath.
   if (/^[?'"]|[:,]|^-?\d+$/.test(text)) return `[${text}]`
   return pathText([text]).slice(1)
 }

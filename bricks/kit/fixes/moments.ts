@@ -3,7 +3,10 @@ import { type Attempts, oneByOne, tidy } from './reading'
 
 const DATE = /^(\d{4})[-/.](\d{1,2})[-/.](\d{1,2})(?:[T ]+(\d{1,2}:\d\d)(?::(\d\d)(?:\.\d+)?)?\s*(Z|UTC|GMT|[+-]\d\d:?\d\d)?)?$/i
 
-/** A moment in UTC such as `2026-01-01T09:00:00Z` for a date, a time with another zone, a time of day or Unix time. */
+/**
+ * Suggests a UTC timestamp such as `2026-01-01T09:00:00Z` for a date, a time in another zone, a time of day, or a Unix time. A time of day
+ * takes its date from the timestamp `standard`.
+ */
 export function readingsOfMoment(written: string | number, standard?: string): Attempts {
   const text = tidy(String(written))
   const clock = /^(\d{1,2}):([0-5]\d)$/.exec(text)

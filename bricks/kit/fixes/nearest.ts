@@ -1,34 +1,41 @@
-/** The word of a list that a misspelled one is likely to stand for; undefined where none is near. Of equally near ones, the first. */
+/**
+ * Returns the word in `known` that is closest to a misspelled `word` by edit distance, or else by prefix. Ties go to the earlier word.
+ * Returns undefined if none is close.
+ */
 export function nearest(word: string, known: readonly string[]): string | undefined {
-  const wanted = plain(word)
+  const wanted = normalize(word)
   if (wanted === '') return undefined
   const ranked = known
-    .map((candidate) => ({ candidate, off: apart(wanted, plain(candidate)) }))
-    .filter(({ candidate, off }) => off <= allowance(Math.min(wanted.length, plain(candidate).length)))
-    .sort((a, b) => a.off - b.off)
-  return (ranked[0] ?? known.map((candidate) => ({ candidate })).find(({ candidate }) => isLonger(wanted, plain(candidate))))?.candidate
+    .map((candidate) => ({ candidate, distance: editDistance(wanted, normalize(candidate)) }))
+    .filter(({ candidate, distance }) => distance <= maxEditDistance(Math.min(wanted.length, normalize(candidate).length)))
+    .sort((a, b) => a.distance - b.distance)
+  return (ranked[0] ?? known.map((candidate) => ({ candidate })).find(({ candidate }) => isPrefixMatch(wanted, normalize(candidate))))
+    ?.candidate
 }
 
-/** “ The nearest is …” for the end of a sentence about a name that does not exist; empty where none is near. */
+/** Returns the sentence “ The nearest is …” to append to an unknown-name message, or an empty string if no word is close. */
 export function sayNearest(word: string, known: readonly string[]): string {
   const near = nearest(word, known)
   return near === undefined ? '' : ` The nearest is “${near}”.`
 }
 
-/** How people write one word: `time_zone`, `Time zone`, `timeZone`. */
-const plain = (word: string): string => word.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
+/** Drops case and separators, so that `time_zone`, `Time zone` and `timeZone` compare equal. */
+const normalize = (word: string): string => word.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
 
-/** Slips that a word of this length may have and still be itself. */
-const allowance = (length: number): number => (length < 3 ? 0 : length < 6 ? 1 : 2)
+/** The maximum edit distance at which a word of this length still matches. */
+const maxEditDistance = (length: number): number => (length < 3 ? 0 : length < 6 ? 1 : 2)
 
-/** `timeout` for `timeoutMs`: one of the two is the beginning of the other. */
-const isLonger = (word: string, candidate: string): boolean => {
+/** Whether one word is a prefix of the other and has at least four characters, such as `timeout` and `timeoutMs`. */
+const isPrefixMatch = (word: string, candidate: string): boolean => {
   const [short = '', long = ''] = [word, candidate].sort((a, b) => a.length - b.length)
   return short.length >= 4 && long.startsWith(short)
 }
 
-/** Letters left out, put in, changed or swapped with the next between two words (optimal string alignment). */
-function apart(a: string, b: string): number {
+/**
+ * Returns the edit distance by optimal string alignment: insertions, deletions, substitutions and adjacent transpositions. Returns Infinity
+ * early if the lengths differ by more than 2.
+ */
+function editDistance(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > 2) return Number.POSITIVE_INFINITY
   let before: number[] = []
   let row = Array.from({ length: b.length + 1 }, (_, at) => at)

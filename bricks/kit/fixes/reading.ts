@@ -1,20 +1,20 @@
 import type { z } from 'zod'
 
-/** One thing that may have been meant by what was written. */
+/** A suggested value for an invalid setting: one interpretation of what the user wrote. */
 export interface Reading {
   value: z.core.util.JSONType
-  /** What people call it, where that is not how it is written: `5 min` for 300000. */
+  /** The label to display, if it differs from the value: `5 min` for 300000. */
   said?: string
 }
 
-/** Attempts to read what was written, the likeliest first. An attempt with several readings says that only the owner knows which. */
+/** Groups of suggestions, the most likely group first. A group with several suggestions is ambiguous, so the user must choose. */
 export type Attempts = readonly (readonly Reading[])[]
 
-/** One attempt with one reading each; what is written already, or nothing, is none. */
+/** Puts each suggestion in a group of its own, dropping duplicates, empty ones and those equal to `written`. */
 export const oneByOne = (written: unknown, readings: readonly (string | undefined)[]): Reading[][] =>
   [...new Set(readings)].flatMap((value) => (value === undefined || value === '' || value === written ? [] : [[{ value }]]))
 
-/** Text without what copying brings along: spaces around it, full-width signs, curly quotes. */
+/** Removes copy-and-paste artefacts: surrounding spaces, full-width characters, curly quotes, and unusual or zero-width spaces. */
 export const tidy = (text: string): string =>
   text
     .replace(/[\uff01-\uff5e]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) - 0xfee0))
@@ -24,5 +24,5 @@ export const tidy = (text: string): string =>
     .replace(/[\u200b-\u200d\u2060\ufeff]/g, '')
     .trim()
 
-/** Text without the quotes in which a message or a document showed it whole. */
+/** Returns the text inside a pair of surrounding quotes or backticks, or undefined if it is not quoted. */
 export const unquoted = (text: string): string | undefined => /^(["'`])((?:(?!\1).)+)\1$/s.exec(tidy(text))?.[2]?.trim()

@@ -13,33 +13,33 @@ import { readingsForSpan } from './spans'
 type Schema = z.core.$ZodType
 
 /**
- * What may be meant by a value that a setting refuses. The field’s widget and schema say in which form it is asked for; whoever asks tries the
- * readings, since only the brick knows what it takes.
+ * Suggests corrections for a value that a setting rejects, based on the field’s schema and widget. The suggestions are not validated: the
+ * caller must try each one, since only the brick knows which values it accepts.
  */
 export function readingsOf(schema: Schema, written: unknown): Attempts {
   const def = coreOf(schema)?._zod.def
-  const facts = factsOf(schema)
+  const meta = metaOf(schema)
   if (typeof written === 'number' && def?.type === 'string')
-    return facts.widget === 'chain'
+    return meta.widget === 'chain'
       ? readingsOfChain(written)
       : [...readingsOfMoment(written), [{ value: canonicalDecimal(String(written)) }]]
   if (typeof written !== 'string') return []
   switch (def?.type) {
     case 'enum':
-      return readingsOfChoice(written, Object.values(def.entries).map(String), facts.names)
+      return readingsOfChoice(written, Object.values(def.entries).map(String), meta.names)
     case 'boolean':
-      return readingsOfSwitch(written)
+      return readingsOfBoolean(written)
     case 'number':
-      return facts.widget === 'duration' ? readingsForSpan(written) : readingsForNumber(written, { unit: facts.unit, text: false })
+      return meta.widget === 'duration' ? readingsForSpan(written) : readingsForNumber(written, { unit: meta.unit, text: false })
     case 'string':
     case 'union':
-      return readingsOfText(written, facts)
+      return readingsOfText(written, meta)
     default:
       return []
   }
 }
 
-/** What may be meant by a text that is to be read as a wire type. */
+/** Suggests corrections for a text that should parse as a value of the wire type `type`. */
 export function readingsAs(type: string, written: unknown): Attempts {
   if (typeof written !== 'string') return []
   const [kind] = /^[a-z]+/.exec(type) ?? []
@@ -50,7 +50,7 @@ export function readingsAs(type: string, written: unknown): Attempts {
     case 'time':
       return readingsOfMoment(written, written)
     case 'bool':
-      return oneByOne(written, [readingsOfSwitch(written)[0]?.[0]?.value?.toString()])
+      return oneByOne(written, [readingsOfBoolean(written)[0]?.[0]?.value?.toString()])
     case 'address':
       return readingsOfAddress(written)
     default:
@@ -77,7 +77,7 @@ function readingsOfText(written: string, { widget, abi = 'write', unit, placehol
     case 'url':
       return readingsOfUrl(written)
     default:
-      // A field of plain text may ask for a moment, a type or a name: what does not fit its schema is not offered.
+      // A plain text field may expect a timestamp, a type or a name. Suggest all three; the caller drops those that the schema rejects.
       return [
         ...(/^\d{4}-\d\d-\d\dT/.test(placeholder) ? readingsOfMoment(written, placeholder) : []),
         ...oneByOne(written, [unquoted(written), tidy(written), tidy(written).toLowerCase(), tidy(written).toUpperCase()]),
@@ -89,15 +89,15 @@ function readingsOfText(written: string, { widget, abi = 'write', unit, placehol
 const ON = new Set(['true', 'yes', 'on', '1'])
 const OFF = new Set(['false', 'no', 'off', '0'])
 
-function readingsOfSwitch(written: string): Attempts {
+function readingsOfBoolean(written: string): Attempts {
   const word = tidy(written).toLowerCase()
   return ON.has(word) ? [[{ value: true }]] : OFF.has(word) ? [[{ value: false }]] : []
 }
 
-/** What a field says of itself, which may stand at any layer of its schema. */
-function factsOf(schema: Schema): z.GlobalMeta {
+/** Collects a field’s metadata, which may be attached to any wrapper layer of its schema. */
+function metaOf(schema: Schema): z.GlobalMeta {
   const own = z.globalRegistry.get(schema)
   if (own?.widget !== undefined) return own
   const def = (schema as z.core.$ZodTypes)._zod.def
-  return 'innerType' in def ? { ...factsOf(def.innerType), ...own } : (own ?? {})
+  return 'innerType' in def ? { ...metaOf(def.innerType), ...own } : (own ?? {})
 }

@@ -1,7 +1,7 @@
 import { type Attempts, oneByOne, tidy } from './reading'
 import { readingsOfSpan } from './spans'
 
-const NICKNAMES: Readonly<Record<string, string>> = {
+const CRON_ALIASES: Readonly<Record<string, string>> = {
   yearly: '0 0 1 1 *',
   annually: '0 0 1 1 *',
   monthly: '0 0 1 * *',
@@ -14,27 +14,32 @@ const NICKNAMES: Readonly<Record<string, string>> = {
   'every hour': '0 * * * *',
   'every minute': '* * * * *',
 }
-const NAMES = /\b(sun|mon|tue|wed|thu|fri|sat|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\b/gi
+const DAY_AND_MONTH_NAMES = /\b(sun|mon|tue|wed|thu|fri|sat|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\b/gi
 const YEAR = /^(?:\*|\?|(?:19|20)\d\d(?:[-,/](?:19|20)?\d+)*)$/
 
-/** Schedules of five fields for a time in words, a name such as `@daily`, or the six and seven fields of other schedulers. */
+/**
+ * Suggests a five-field cron expression for a schedule in words, a macro such as `@daily`, or the six- and seven-field formats of other
+ * schedulers.
+ */
 export function readingsOfSchedule(written: string): Attempts {
   const text = tidy(written).replace(/^["'`]+|["'`]+$/g, '')
   const words = text.toLowerCase().replace(/^@/, '')
   const inside = /^(cron|rate)\((.*)\)$/i.exec(text)
-  if (inside?.[1]?.toLowerCase() === 'cron') return oneByOne(written, [fiveOf((inside[2] ?? '').split(/\s+/).slice(0, 5))])
-  return oneByOne(written, [NICKNAMES[words] ?? timeOfDay(words) ?? spanOf(inside?.[2] ?? words) ?? fields(text.split(/\s+/))])
+  if (inside?.[1]?.toLowerCase() === 'cron') return oneByOne(written, [formatCron((inside[2] ?? '').split(/\s+/).slice(0, 5))])
+  return oneByOne(written, [
+    CRON_ALIASES[words] ?? fromTimeOfDay(words) ?? fromInterval(inside?.[2] ?? words) ?? fromCronFields(text.split(/\s+/)),
+  ])
 }
 
-function timeOfDay(words: string): string | undefined {
+function fromTimeOfDay(words: string): string | undefined {
   const [, hour, minute = '0', half] = /^(?:(?:every day|daily)\s+)?(?:at\s+)?(\d{1,2})(?::([0-5]\d))?\s*(am|pm)?$/.exec(words) ?? []
   if (hour === undefined || (half === undefined && !words.includes(':'))) return undefined
   const at = half === undefined ? Number(hour) : (Number(hour) % 12) + (half === 'pm' ? 12 : 0)
   return at > 23 ? undefined : `${Number(minute)} ${at} * * *`
 }
 
-/** A distance that divides the hour or the day evenly. */
-function spanOf(words: string): string | undefined {
+/** Converts an interval in words to cron, if the interval divides an hour or a day evenly. */
+function fromInterval(words: string): string | undefined {
   const [ms, ...others] = readingsOfSpan(words)
   const minutes = (ms ?? 0) / 60_000
   if (others.length > 0 || minutes < 1 || !Number.isInteger(minutes)) return undefined
@@ -45,18 +50,18 @@ function spanOf(words: string): string | undefined {
   return hours === 24 ? '0 0 * * *' : 24 % hours === 0 ? `0 */${hours} * * *` : undefined
 }
 
-/** Quartz puts seconds first and a year last; a line of a crontab has its command behind. */
-function fields(parts: readonly string[]): string | undefined {
+/** Reduces other cron formats to five fields. Quartz has seconds first and a year last, and a crontab line ends with a command. */
+function fromCronFields(parts: readonly string[]): string | undefined {
   const last = parts.at(-1) ?? ''
-  if (parts.length === 7 && YEAR.test(last)) return fiveOf(parts.slice(1, 6))
-  if (parts.length === 6 && YEAR.test(last) && last.length >= 4) return fiveOf(parts.slice(0, 5))
-  if (parts.length === 6 && !/[a-z]{4}|[/]\w+[/]/i.test(last)) return fiveOf(parts.slice(1))
+  if (parts.length === 7 && YEAR.test(last)) return formatCron(parts.slice(1, 6))
+  if (parts.length === 6 && YEAR.test(last) && last.length >= 4) return formatCron(parts.slice(0, 5))
+  if (parts.length === 6 && !/[a-z]{4}|[/]\w+[/]/i.test(last)) return formatCron(parts.slice(1))
   if (parts.length < 4 || parts.slice(0, 4).some((part) => !/^[\d*?/,\-a-z#]+$/i.test(part))) return undefined
-  return fiveOf(parts.length === 4 ? [...parts, '*'] : parts.slice(0, 5))
+  return formatCron(parts.length === 4 ? [...parts, '*'] : parts.slice(0, 5))
 }
 
-const fiveOf = (parts: readonly string[]): string =>
+const formatCron = (parts: readonly string[]): string =>
   parts
     .join(' ')
     .replaceAll('?', '*')
-    .replace(NAMES, (_, name: string) => name.toUpperCase())
+    .replace(DAY_AND_MONTH_NAMES, (_, name: string) => name.toUpperCase())

@@ -2,12 +2,17 @@ import type * as z from 'zod'
 
 type Schema = z.core.$ZodType
 
-/** What a schema says of the values inside it: an object’s own fields, or one schema for all entries of a list or a map. */
+/**
+ * The child schemas of a container: an object’s fields (`open` if it allows other keys), or one schema for all entries of a list or map.
+ */
 export type Inside = { fields: Readonly<Record<string, Schema>>; open: boolean } | { each: Schema }
 
-/** The schema itself, without what only says that a value may be missing or has a default; undefined for a stand-in that is no schema. */
+/**
+ * Unwraps `optional`, `default`, `pipe` and similar wrappers to the underlying schema. Returns undefined if `schema` is not a real zod
+ * schema.
+ */
 export function coreOf(schema: Schema): z.core.$ZodTypes | undefined {
-  // Zod’s documented way from any schema to those that can be told apart by `type`.
+  // This cast is zod’s documented way to get a union that can be discriminated by `type`.
   const known = schema as z.core.$ZodTypes
   const def = known._zod?.def
   switch (def?.type) {
@@ -28,7 +33,7 @@ export function coreOf(schema: Schema): z.core.$ZodTypes | undefined {
   }
 }
 
-/** What lies inside values of a schema; undefined where it says nothing of them. */
+/** Returns the child schemas of an object, array or record schema, or undefined for other schemas. */
 export function insideOf(schema: Schema): Inside | undefined {
   const def = coreOf(schema)?._zod.def
   switch (def?.type) {
@@ -43,7 +48,7 @@ export function insideOf(schema: Schema): Inside | undefined {
   }
 }
 
-/** The schema of a field at a path of keys and indices; undefined where there is none. */
+/** Returns the schema at a path of keys and indexes, or undefined if there is none. */
 export function schemaAt(schema: Schema, path: readonly PropertyKey[]): Schema | undefined {
   const [key, ...rest] = path
   if (key === undefined) return schema

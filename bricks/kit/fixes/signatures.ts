@@ -2,12 +2,12 @@ import type { AbiUse } from '../brick'
 import { readPlainJson } from '../json-text'
 import { type Attempts, tidy } from './reading'
 
-/** Words of Solidity that say nothing about what a call carries. */
-const IDLE =
+/** Solidity modifiers that do not affect a call’s ABI. */
+const SOLIDITY_MODIFIERS =
   /\b(?:external|public|internal|private|view|pure|payable|nonpayable|virtual|override|constant|memory|calldata|storage|anonymous)\b/g
 
-/** What functions return that everyone calls by name alone: of tokens, feeds and pools, each as its standard or only contract has it. */
-const WELL_KNOWN = new Map([
+/** The return types of well-known token, feed and pool functions, which users often write without `returns`. */
+const KNOWN_RETURN_TYPES = new Map([
   ['balanceOf(address)', 'uint256'],
   ['totalSupply()', 'uint256'],
   ['decimals()', 'uint8'],
@@ -18,8 +18,8 @@ const WELL_KNOWN = new Map([
 ])
 
 /**
- * Signatures for what is pasted from a contract’s source, its ABI as JSON, or a list of selectors. Of several, only the owner knows which is
- * meant.
+ * Suggests signatures for text pasted from a contract’s source, its JSON ABI or a list of selectors. All matches form one group, so the
+ * user must choose among them.
  */
 export function readingsOfSignature(written: string, use: AbiUse): Attempts {
   const text = tidy(written)
@@ -28,11 +28,13 @@ export function readingsOfSignature(written: string, use: AbiUse): Attempts {
   return readings.length === 0 ? [] : [readings.slice(0, 8)]
 }
 
-/** Each by itself. Source code writes a long one over several lines, and says where it begins; lists have one in each line. */
+/**
+ * Splits text into declarations. In source code, each starts with `function` or `event` and may span lines. Other text has one per line.
+ */
 function declarationsIn(text: string): string[] {
-  const said = text.replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')
-  if (!/^\s*(?:function|event)\s/m.test(said)) return text.split('\n')
-  return said.split(/^(?=[ \t]*(?:function|event)\s)/m).map((one) => one.replace(/[;{].*$/s, '').replace(/\s+/g, ' '))
+  const code = text.replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')
+  if (!/^\s*(?:function|event)\s/m.test(code)) return text.split('\n')
+  return code.split(/^(?=[ \t]*(?:function|event)\s)/m).map((one) => one.replace(/[;{].*$/s, '').replace(/\s+/g, ' '))
 }
 
 function fromDeclaration(declaration: string, use: AbiUse): string[] {
@@ -42,20 +44,20 @@ function fromDeclaration(declaration: string, use: AbiUse): string[] {
     .replace(/\(?\b0x[0-9a-f]{8}\b\)?\s*[:,=]?/gi, '')
     .replace(/^\s*[0-9a-f]{8}\s*:/i, '')
     .replace(/^\s*(?:function|event)\b/, '')
-    .replace(IDLE, ' ')
+    .replace(SOLIDITY_MODIFIERS, ' ')
     .replace(/[;{}]\s*$/, '')
-    // As cast writes it: balanceOf(address)(uint256).
+    // Convert the format of Foundry’s cast: balanceOf(address)(uint256).
     .replace(/^(\s*[\w$]+\([^()]*\))\s*(?=\([^()]*\)\s*$)/, '$1 returns ')
     .replace(/(?:=>|->|→|\breturns?\b|:)\s*\(?([^()]*(?:\([^()]*\)[^()]*)*)\)?\s*,?\s*$/, 'returns ($1)')
-  const signature = even(text).replace(/,$/, '')
+  const signature = normalizeSpacing(text).replace(/,$/, '')
   if (!/^[A-Za-z_$][\w$]*\(.*\)/.test(signature)) return []
   if (use !== 'read') return [signature.replace(/\)\s*returns\b.*$/, ')')]
-  const results = / returns \(/.test(signature) ? undefined : WELL_KNOWN.get(signature.replace(/\baddress \w+/g, 'address'))
+  const results = / returns \(/.test(signature) ? undefined : KNOWN_RETURN_TYPES.get(signature.replace(/\baddress \w+/g, 'address'))
   return [results === undefined ? signature : `${signature} returns (${results})`]
 }
 
-/** One space where words meet, none beside brackets. */
-const even = (text: string): string =>
+/** Normalizes the white space in a signature: single spaces between words, and none inside parentheses. */
+const normalizeSpacing = (text: string): string =>
   text
     .replace(/\s+/g, ' ')
     .replace(/\s*\(\s*/g, '(')
@@ -69,27 +71,27 @@ function fromJson(text: string, use: AbiUse): string[] {
   try {
     parsed = readPlainJson(text.replace(/,\s*$/, '')).value
   } catch {
-    // What is half pasted has no reading; the brick says what is wrong with it.
+    // Incomplete JSON yields no suggestion. The brick reports the error itself.
     return []
   }
-  // Compilers put the list into an artefact.
+  // A compiler artefact holds the ABI in its `abi` field.
   const list = isRecord(parsed) && Array.isArray(parsed.abi) ? parsed.abi : Array.isArray(parsed) ? parsed : [parsed]
   return list.flatMap((item: unknown) => {
-    // As ethers and viem write them: ["function balanceOf(address) view returns (uint256)"].
+    // A human-readable ABI, as in ethers and viem: ["function balanceOf(address) view returns (uint256)"].
     if (typeof item === 'string') return item.startsWith('event ') === (use === 'event') ? fromDeclaration(item, use) : []
     if (!isRecord(item) || item.type !== (use === 'event' ? 'event' : 'function') || typeof item.name !== 'string') return []
     const reads = item.stateMutability === 'view' || item.stateMutability === 'pure'
     if (list.length > 1 && use !== 'event' && reads !== (use === 'read')) return []
-    const returns = use === 'read' ? ` returns (${sayValues(item.outputs)})` : ''
-    return [`${item.name}(${sayValues(item.inputs)})${returns}`]
+    const returns = use === 'read' ? ` returns (${formatParameters(item.outputs)})` : ''
+    return [`${item.name}(${formatParameters(item.inputs)})${returns}`]
   })
 }
 
-const sayValues = (values: unknown): string =>
+const formatParameters = (values: unknown): string =>
   (Array.isArray(values) ? values : [])
     .filter(isRecord)
     .map(({ type, name, indexed, components }) =>
-      [String(type).replace(/^tuple/, () => `(${sayValues(components)})`), indexed === true ? 'indexed' : '', name]
+      [String(type).replace(/^tuple/, () => `(${formatParameters(components)})`), indexed === true ? 'indexed' : '', name]
         .filter(Boolean)
         .join(' '),
     )

@@ -12,7 +12,10 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
 ]
 const PART = /\s*([\d.,]+)\s*([a-z]+)\s*(?:,|and\b)?/gy
 
-/** Milliseconds for a span of time in words: `5m`, `1h 30min`, `1,5 hours`, `PT5M`; several where a comma may mean two things. */
+/**
+ * Parses a duration such as `5m`, `1h 30min`, `1,5 hours` or `PT5M` into milliseconds. Ambiguous input, such as `1:30`, has several
+ * results.
+ */
 export function readingsOfSpan(written: string): number[] {
   const text = tidy(written).toLowerCase()
   const iso = /^p(?:(\d+)d)?(?:t(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?)?$/.exec(text)
@@ -38,7 +41,7 @@ export function readingsOfSpan(written: string): number[] {
   return end > 0 && end === text.replace(/^every\s+/, '').length ? sums : []
 }
 
-/** Readings for a setting that holds milliseconds; without a unit the number is taken as it is asked for. */
+/** Suggests values for a duration setting in milliseconds. A number without a unit is taken as milliseconds. */
 export function readingsForSpan(written: string): Attempts {
   const spans = readingsOfSpan(written)
   const found = spans.length > 0 ? spans : readingsOfNumber(written, { unit: 'ms', whole: true }).map(Number)

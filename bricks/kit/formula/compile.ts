@@ -8,15 +8,15 @@ import { refusePowers } from './power-signs'
 import { refuseUnsafe } from './refuse-unsafe'
 import { takenTogether } from './together'
 
-/** What a formula gives. */
+/** The wire types that a formula can return. */
 export type FormulaResult = 'decimal' | 'bool' | 'text' | 'list<decimal>'
 
-/** A formula that has passed every check. */
+/** A formula that has been parsed, type-checked and found safe to run. */
 export interface CompiledFormula {
   result: FormulaResult
-  /** Names of inputs that must count the same thing, in groups. */
+  /** Groups of inputs that must have the same unit, because the formula adds or compares them. */
   together: readonly (readonly string[])[]
-  /** Asked before it is evaluated for each of many items. @throws {Fault} `formula_too_costly`. */
+  /** Checks the cost of evaluating the formula once for each of `count` items. @throws {Fault} `formula_too_costly`. */
   refuseItems(count: number): void
   /** @throws {Fault} `input_missing`, `division_by_zero`, `overflow`, `formula_too_costly`, `formula_failed`. */
   evaluate(inputs: PortValues): Value
@@ -31,10 +31,13 @@ const RESULTS: Readonly<Record<string, FormulaResult>> = {
 }
 
 const cache = new Map<string, CompiledFormula>()
-/** By the very object of a plan’s settings, so that a run that repeats a step spells no key. */
+/** A first-level cache keyed by the identity of `inputTypes`, so that repeated runs of a step need not build a string key. */
 const byInputs = new WeakMap<object, Map<string, CompiledFormula>>()
 
-/** Compiles a formula over named, typed inputs. @throws {Fault} `bad_formula`, its message with a caret under the mistake. */
+/**
+ * Compiles a CEL formula over named, typed inputs, with caching.
+ * @throws {Fault} `bad_formula`, with a caret under the error in its message.
+ */
 export function compileFormula(expression: string, inputTypes: Readonly<Record<string, string>>): CompiledFormula {
   let own = byInputs.get(inputTypes)
   if (!own) {

@@ -3,33 +3,33 @@ import { Fault, type PortValues, type Value, type WireType } from '..'
 import { childrenOf, nodesOf } from './literals'
 import { MACROS } from './refuse-unsafe'
 
-/** About two seconds of the slowest kind of work. It counts items and characters, which are the same on every machine, unlike time. */
+/** The work budget, about two seconds in the worst case. Work is counted in items and characters because time differs between machines. */
 const MAX_WORK = 1e7
-/** Characters that cost as much as one item of a list. */
-const CHARACTERS = 10
-/** What a power costs at most, in steps of any other kind. */
-const POWER = 500
-/** How often a list is gone through to sort it. */
-const SORTING = 12
+/** The number of characters that cost as much as one list item. */
+const CHARACTERS_PER_ITEM = 10
+/** The worst-case cost of one `pow()`, in ordinary steps. */
+const POWER_COST = 500
+/** The cost of sorting a list, in passes over the list. */
+const SORT_PASSES = 12
 
-/** Refuses inputs with which a formula would take long. @throws {Fault} `formula_too_costly`. */
+/** Rejects inputs for which a formula would exceed the work budget. @throws {Fault} `formula_too_costly`. */
 export type CheckCost = (inputs: PortValues) => void
 
 /**
- * How much a formula costs: every list and text wherever it is named, and what stands inside a list function once more for each item.
- * Undefined where no input grows.
+ * Builds a formula’s cost check. Each reference to a list or text costs its size, and the body of a list macro such as `map` costs once
+ * more per item. Returns undefined if no input is a list or text, since the cost is then constant.
  */
 export function costOf(root: ASTNode, types: ReadonlyMap<string, WireType>): CheckCost | undefined {
-  const large = new Set([...types].filter(([, { kind }]) => kind === 'list' || kind === 'text').map(([name]) => name))
-  if (large.size === 0) return undefined
-  const everywhere = namesIn([root], large)
+  const variableSized = new Set([...types].filter(([, { kind }]) => kind === 'list' || kind === 'text').map(([name]) => name))
+  if (variableSized.size === 0) return undefined
+  const references = namesIn([root], variableSized)
   const bodies = [...nodesOf(root)].flatMap(({ node }) => (node.op === 'rcall' && MACROS.has(node.args[0]) ? node.args[2].slice(1) : []))
-  const repeated = namesIn(bodies, large)
+  const repeated = namesIn(bodies, variableSized)
   const steps = bodies.reduce((count, body) => count + stepsOf(body), 0)
   return (inputs) => {
-    const sizes = new Map([...large].map((name) => [name, sizeOf(inputs[name])]))
+    const sizes = new Map([...variableSized].map((name) => [name, sizeOf(inputs[name])]))
     const sum = (names: readonly string[]) => names.reduce((total, name) => total + (sizes.get(name) ?? 0), 0)
-    const once = sum(everywhere)
+    const once = sum(references)
     const work = once + once * (steps + sum(repeated))
     if (work <= MAX_WORK) return
     throw new Fault('formula_too_costly', 'The lists or texts are too long for this formula.', {
@@ -38,11 +38,14 @@ export function costOf(root: ASTNode, types: ReadonlyMap<string, WireType>): Che
   }
 }
 
-/** The work of a formula, or of a part of it, over single values. */
+/** Returns the cost of evaluating an expression once on scalar values. */
 export const stepsOf = (root: ASTNode): number =>
-  [...nodesOf(root)].reduce((count, { node }) => count + (node.op === 'call' && node.args[0] === 'pow' ? POWER : 1), 0)
+  [...nodesOf(root)].reduce((count, { node }) => count + (node.op === 'call' && node.args[0] === 'pow' ? POWER_COST : 1), 0)
 
-/** Refuses to work a formula out for each of many items when that would take long. @throws {Fault} `formula_too_costly`. */
+/**
+ * Rejects evaluating a formula of `steps` steps for each of `items` items if that exceeds the budget.
+ * @throws {Fault} `formula_too_costly`.
+ */
 export function refuseItems(steps: number, items: number): void {
   if (steps * items <= MAX_WORK) return
   throw new Fault('formula_too_costly', `${items} items are too many for this formula.`, {
@@ -50,13 +53,13 @@ export function refuseItems(steps: number, items: number): void {
   })
 }
 
-/** The names in some nodes, each as often as it stands there; not where only one item or the length of a list is taken. */
+/** Lists every reference to one of `names` in `nodes`, with repeats. References that only index a list or take its size are free. */
 function namesIn(nodes: readonly ASTNode[], names: ReadonlySet<string>): string[] {
   return nodes.flatMap((node): string[] => {
     if (node.op === 'id') return names.has(node.args) ? [node.args] : []
     if (node.op === 'call' && node.args[0] === 'median') {
       const sorted = namesIn(node.args[1], names)
-      return Array.from({ length: SORTING }, () => sorted).flat()
+      return Array.from({ length: SORT_PASSES }, () => sorted).flat()
     }
     if (isCheap(node))
       return namesIn(
@@ -76,8 +79,8 @@ const isCheap = (node: ASTNode): boolean =>
   node.op === '[]' || node.op === '[?]' || ((node.op === 'call' || node.op === 'rcall') && node.args[0] === 'size')
 
 function sizeOf(value: Value | undefined): number {
-  if (typeof value === 'string') return value.length / CHARACTERS
+  if (typeof value === 'string') return value.length / CHARACTERS_PER_ITEM
   return Array.isArray(value)
-    ? value.reduce((total: number, item: Value) => total + 1 + (typeof item === 'string' ? item.length / CHARACTERS : 0), 0)
+    ? value.reduce((total: number, item: Value) => total + 1 + (typeof item === 'string' ? item.length / CHARACTERS_PER_ITEM : 0), 0)
     : 0
 }

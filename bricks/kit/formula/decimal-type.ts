@@ -16,7 +16,7 @@ import {
 import { medianOf } from '../median'
 import { power } from './power'
 
-/** The exact number inside a formula. Kept without trailing zeros, so that equal numbers are equal objects too. */
+/** The exact number type of formulas. Trailing zeros are trimmed, so that equal numbers are also structurally equal. */
 export class FormulaDecimal implements Exact {
   readonly coefficient: bigint
   readonly scale: number
@@ -29,8 +29,8 @@ export class FormulaDecimal implements Exact {
 }
 
 const NUMBER = 'Decimal'
-const of = (value: Exact) => new FormulaDecimal(value)
-const whole = (value: bigint | Exact): Exact => (typeof value === 'bigint' ? { coefficient: value, scale: 0 } : value)
+const toDecimal = (value: Exact) => new FormulaDecimal(value)
+const toExact = (value: bigint | Exact): Exact => (typeof value === 'bigint' ? { coefficient: value, scale: 0 } : value)
 
 type Operand = bigint | FormulaDecimal
 
@@ -50,7 +50,7 @@ const COMPARISONS: Readonly<Record<string, (order: -1 | 0 | 1) => boolean>> = {
   '==': (order) => order === 0,
 }
 
-/** What is left of `a` after taking `b` away whole times; it has the sign of `a`. */
+/** Returns the remainder of truncated division, which has the sign of `a`. */
 function remainder(a: Exact, b: Exact): Exact {
   const quotient = divide(a, b, 0, 'down')
   return subtract(a, multiply(quotient, b))
@@ -60,13 +60,13 @@ function round(value: Exact, digits: Exact, mode: 'half-even' | 'floor' | 'ceil'
   const places = Number(rescale(digits, 0, 'down').coefficient)
   if (places < 0 || places > 36)
     throw new Fault('bad_formula', `round() takes 0 to 36 digits, not ${places}.`, { remedy: 'Use a number of digits such as 2.' })
-  return of(rescale(value, places, mode))
+  return toDecimal(rescale(value, places, mode))
 }
 
-/** One number of many. @throws {Fault} `formula_failed` where there are none. */
-function ofMany(name: string, numbers: readonly Exact[], take: (numbers: readonly Exact[]) => Exact | undefined): FormulaDecimal {
-  const taken = numbers.length === 0 ? undefined : take(numbers)
-  if (taken) return of(taken)
+/** Reduces a list of numbers to one with `reduce`. @throws {Fault} `formula_failed` for an empty list. */
+function aggregate(name: string, numbers: readonly Exact[], reduce: (numbers: readonly Exact[]) => Exact | undefined): FormulaDecimal {
+  const result = numbers.length === 0 ? undefined : reduce(numbers)
+  if (result) return toDecimal(result)
   throw new Fault('formula_failed', `${name}() got an empty list.`, { remedy: 'Check what the list is made of.' })
 }
 
@@ -76,35 +76,35 @@ const meanOf = (numbers: readonly Exact[]): Exact =>
     { coefficient: BigInt(numbers.length), scale: 0 },
   )
 
-/** A formula’s language: CEL with one kind of number, exact, and functions that end quickly. */
+/** Creates the formula language: CEL with a single exact number type, and only functions whose running time is bounded. */
 export function createLanguage(): Environment {
   const language = new Environment({
     limits: { maxAstNodes: 500, maxDepth: 48, maxListElements: 64, maxMapEntries: 16, maxCallArguments: 8 },
   })
   language.registerType(NUMBER, { ctor: FormulaDecimal, fields: {} })
-  // `size()` gives CEL’s own int, so every operator also takes one on either side.
+  // `size()` returns CEL’s own int, so every operator also accepts an int on either side.
   for (const [left, right] of [
     [NUMBER, NUMBER],
     [NUMBER, 'int'],
     ['int', NUMBER],
   ] as const) {
     for (const [sign, apply] of Object.entries(ARITHMETIC))
-      language.registerOperator(`${left} ${sign} ${right}`, (a: Operand, b: Operand) => of(apply(whole(a), whole(b))))
+      language.registerOperator(`${left} ${sign} ${right}`, (a: Operand, b: Operand) => toDecimal(apply(toExact(a), toExact(b))))
     for (const [sign, holds] of Object.entries(COMPARISONS)) {
-      // The library mirrors equality itself.
+      // cel-js registers the mirrored form of `==` itself.
       if (sign === '==' && left === 'int') continue
-      language.registerOperator(`${left} ${sign} ${right}`, (a: Operand, b: Operand) => holds(compareDecimals(whole(a), whole(b))))
+      language.registerOperator(`${left} ${sign} ${right}`, (a: Operand, b: Operand) => holds(compareDecimals(toExact(a), toExact(b))))
     }
     language.registerFunction(`pow(${left}, ${right}): ${NUMBER}`, (base: Operand, exponent: Operand) =>
-      of(power(whole(base), whole(exponent))),
+      toDecimal(power(toExact(base), toExact(exponent))),
     )
   }
-  language.registerOperator(`-${NUMBER}`, (a: FormulaDecimal) => of({ coefficient: -a.coefficient, scale: a.scale }))
+  language.registerOperator(`-${NUMBER}`, (a: FormulaDecimal) => toDecimal({ coefficient: -a.coefficient, scale: a.scale }))
   const pick = (keep: (order: -1 | 0 | 1) => boolean) => (a: FormulaDecimal, b: FormulaDecimal) => (keep(compareDecimals(a, b)) ? a : b)
   return language
-    .registerFunction(`decimal(string): ${NUMBER}`, (text: string) => of(readDecimal(text)))
+    .registerFunction(`decimal(string): ${NUMBER}`, (text: string) => toDecimal(readDecimal(text)))
     .registerFunction(`string(${NUMBER}): string`, (value: FormulaDecimal) => writeDecimal(value))
-    .registerFunction(`abs(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => of(absolute(value)))
+    .registerFunction(`abs(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => toDecimal(absolute(value)))
     .registerFunction(
       `min(${NUMBER}, ${NUMBER}): ${NUMBER}`,
       pick((order) => order <= 0),
@@ -113,16 +113,16 @@ export function createLanguage(): Environment {
       `max(${NUMBER}, ${NUMBER}): ${NUMBER}`,
       pick((order) => order >= 0),
     )
-    .registerFunction(`mean(list<${NUMBER}>): ${NUMBER}`, (numbers: FormulaDecimal[]) => ofMany('mean', numbers, meanOf))
+    .registerFunction(`mean(list<${NUMBER}>): ${NUMBER}`, (numbers: FormulaDecimal[]) => aggregate('mean', numbers, meanOf))
     .registerFunction(`median(list<${NUMBER}>): ${NUMBER}`, (numbers: FormulaDecimal[]) =>
-      ofMany('median', numbers, (all) => medianOf(all, 'mean-of-two')),
+      aggregate('median', numbers, (all) => medianOf(all, 'mean-of-two')),
     )
     .registerFunction(`round(${NUMBER}, ${NUMBER}): ${NUMBER}`, (value: FormulaDecimal, digits: FormulaDecimal) =>
       round(value, digits, 'half-even'),
     )
-    .registerFunction(`floor(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => of(rescale(value, 0, 'floor')))
-    .registerFunction(`ceil(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => of(rescale(value, 0, 'ceil')))
+    .registerFunction(`floor(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => toDecimal(rescale(value, 0, 'floor')))
+    .registerFunction(`ceil(${NUMBER}): ${NUMBER}`, (value: FormulaDecimal) => toDecimal(rescale(value, 0, 'ceil')))
 }
 
-/** The name of the exact number in a formula’s types. */
+/** The name of {@link FormulaDecimal} in CEL’s type system. */
 export const NUMBER_TYPE = NUMBER

@@ -1,7 +1,7 @@
 import { Fault } from '..'
 import { NUMBER_TYPE } from './decimal-type'
 
-/** What the library says of a mistake, in our words, and where in the owner’s text. */
+/** Converts a cel-js error to a message in the product’s terms and an offset in the user’s original formula. */
 export function describeError(error: unknown, originalOffset: (offset: number) => number): [string, number] {
   if (!(error instanceof Error)) return ['The formula cannot be read', 0]
   const summary = 'summary' in error && typeof error.summary === 'string' ? error.summary : (error.message.split('\n')[0] ?? '')
@@ -10,7 +10,7 @@ export function describeError(error: unknown, originalOffset: (offset: number) =
   return [readable(summary), originalOffset(start)]
 }
 
-/** The library’s words in ours. */
+/** Rewrites the type names and messages of cel-js in the product’s terms. */
 export const readable = (text: string): string =>
   text
     .replaceAll(NUMBER_TYPE, 'number')
@@ -18,7 +18,7 @@ export const readable = (text: string): string =>
     .replace(/^no such overload: (.*)$/, 'These do not go together: $1')
     .replace(/^Unexpected token: EOF$/, 'The formula ends too early')
 
-/** A mistake in a formula, shown with a caret under it. */
+/** Builds the Fault for an error in a formula. Its message shows the line with a caret under `offset`. */
 export function badFormula(expression: string, message: string, offset: number, cause?: unknown): Fault {
   const before = expression.slice(0, offset)
   const lineStart = before.lastIndexOf('\n') + 1

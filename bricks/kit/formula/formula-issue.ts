@@ -2,7 +2,7 @@ import type { ConfigIssue } from '../brick'
 import { Fault } from '../fault'
 import { withPow } from './power-signs'
 
-/** What keeps a formula from compiling as a mistake in the setting at `path`, with the formula as it should be where that is known. */
+/** Converts a formula’s compile error to a config issue at `path`. If the formula uses `^` or `**`, the issue offers a fix with `pow()`. */
 export function formulaIssue(error: unknown, expression: string, path: string): ConfigIssue {
   const { code, message } = Fault.from(error)
   const corrected = withPow(expression)

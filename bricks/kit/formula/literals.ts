@@ -1,13 +1,13 @@
 import type { ASTNode } from '@marcbachmann/cel-js'
 
-/** A formula with its number literals made exact, and the way back from its positions to the owner’s text. */
+/** A formula rewritten with exact number literals, and the mapping from its offsets back to the original text. */
 export interface ExactFormula {
   text: string
-  /** The offset in the original text of an offset in `text`. */
+  /** Maps an offset in `text` to the offset in the original formula. */
   originalOffset(offset: number): number
 }
 
-/** The nodes right under a node, each with whether a plain int must stay one there (an index, or an argument of a text function). */
+/** Returns a node’s children. `keepsInt` marks those whose int literals must stay CEL ints: indexes and arguments of text methods. */
 export function childrenOf(node: ASTNode): { child: ASTNode; keepsInt: boolean }[] {
   const plain = (children: readonly ASTNode[]) => children.map((child) => ({ child, keepsInt: false }))
   switch (node.op) {
@@ -39,7 +39,7 @@ export function childrenOf(node: ASTNode): { child: ASTNode; keepsInt: boolean }
   }
 }
 
-/** Methods of text that a formula may call; all take time in proportion to the text. */
+/** The text methods that a formula may call. All run in time proportional to the text’s length. */
 export const TEXT_METHODS: ReadonlySet<string> = new Set([
   'startsWith',
   'endsWith',
@@ -52,18 +52,18 @@ export const TEXT_METHODS: ReadonlySet<string> = new Set([
   'indexOf',
 ])
 
-/** Every node with its depth-first parents’ choice about ints. */
+/** Yields all nodes depth-first, each with its `keepsInt` flag (see {@link childrenOf}). The flag is inherited through `+` and `-`. */
 export function* nodesOf(root: ASTNode, keepsInt = false): Generator<{ node: ASTNode; keepsInt: boolean }> {
   yield { node: root, keepsInt }
   const passesOn = keepsInt && (root.op === '+' || root.op === '-')
   for (const { child, keepsInt: keeps } of childrenOf(root)) yield* nodesOf(child, keeps || passesOn)
 }
 
-/** A number literal’s own digits: an int as CEL read it (it may be in hex), a fraction as the owner wrote it. */
+/** Returns the digits of a number literal: an int’s parsed value, since it may be written in hex, or a fraction’s source text. */
 export const digitsOf = (source: string, node: ASTNode): string =>
   typeof node.args === 'bigint' ? node.args.toString() : source.slice(node.range.start, node.range.end)
 
-/** Replaces each number literal by `decimal("…")` with the digits the owner wrote, which CEL itself would round to a float. */
+/** Rewrites each number literal as `decimal("…")` with its source digits, because CEL would round it to a float. */
 export function makeLiteralsExact(source: string, root: ASTNode): ExactFormula {
   const literals = [...nodesOf(root)]
     .filter(({ node, keepsInt }) => node.op === 'value' && (typeof node.args === 'number' || (typeof node.args === 'bigint' && !keepsInt)))

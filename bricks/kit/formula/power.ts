@@ -1,14 +1,17 @@
 import { DIVISION_SCALE, divide, type Exact, Fault, MAX_DIGITS, rescale, writeDecimal } from '..'
 
-/** The largest exponent either way: compound interest by the second, for thirty years. */
+/** The maximum magnitude of an exponent. It is enough to compound interest every second for thirty years. */
 const MAX_EXPONENT = 1_000_000_000n
-/** Leading digits that are carried along: all of an exact result, and 50 more, so that what is cut off never reaches a digit that is kept. */
-const CARRIED = MAX_DIGITS + DIVISION_SCALE + 14
+/**
+ * The significant digits kept in intermediate results: those of an exact result plus 50 guard digits, so that truncation never affects a
+ * digit of the result.
+ */
+const WORKING_DIGITS = MAX_DIGITS + DIVISION_SCALE + 14
 const ONE: Exact = { coefficient: 1n, scale: 0 }
 
 /**
- * A number to a whole power: exact where the result has at most 400 digits; else, like a quotient, with 36 digits after the point, half-even.
- * The work is bounded by the digits carried, whatever the exponent.
+ * Raises a number to an integer power. The result is exact if it has at most 400 digits, and is otherwise rounded half-even to 36
+ * fractional digits, like a quotient. Intermediate results have a fixed precision, which bounds the work for any exponent.
  * @throws {Fault} `bad_formula`, `division_by_zero`, `overflow`.
  */
 export function power(base: Exact, exponent: Exact): Exact {
@@ -19,57 +22,58 @@ export function power(base: Exact, exponent: Exact): Exact {
     })
   if (times > MAX_EXPONENT || times < -MAX_EXPONENT)
     throw new Fault('overflow', `pow() takes exponents up to a billion, not ${times}.`, { remedy: 'Check what is wired to the exponent.' })
-  if (times >= 0n) return kept(raise(base, times))
+  if (times >= 0n) return fitToMaxDigits(raise(base, times))
   if (base.coefficient === 0n) return divide(ONE, base)
   return inverse(raise(base, -times))
 }
 
-/** By squaring, from the highest bit on, with the leading digits only. */
+/** Exponentiation by squaring, from the highest bit down, truncating each intermediate result. */
 function raise(base: Exact, times: bigint): Exact {
   let result = ONE
   for (const bit of times.toString(2)) {
-    result = carried({ coefficient: result.coefficient ** 2n, scale: 2 * result.scale })
-    if (bit === '1') result = carried({ coefficient: result.coefficient * base.coefficient, scale: result.scale + base.scale })
+    result = truncate({ coefficient: result.coefficient ** 2n, scale: 2 * result.scale })
+    if (bit === '1') result = truncate({ coefficient: result.coefficient * base.coefficient, scale: result.scale + base.scale })
   }
   return result
 }
 
-/** Drops digits behind the leading ones; a scale below zero then stands for zeros before the point. */
-function carried(value: Exact): Exact {
-  const surplus = digitsOf(value) - CARRIED
-  return surplus <= 0 ? value : { coefficient: value.coefficient / tenTo(surplus), scale: value.scale - surplus }
+/** Truncates a number to `WORKING_DIGITS` significant digits. The scale may become negative, which stands for zeros before the point. */
+function truncate(value: Exact): Exact {
+  const surplus = estimateDigits(value) - WORKING_DIGITS
+  return surplus <= 0 ? value : { coefficient: value.coefficient / powerOfTen(surplus), scale: value.scale - surplus }
 }
 
-/** How many digits a number has, or one or two more: counted in 16s, which takes a fraction of the time. */
-const digitsOf = ({ coefficient }: Exact): number => Math.ceil((coefficient < 0n ? -coefficient : coefficient).toString(16).length * LOG_16)
+/** Estimates a number’s digit count, at most two too high. It counts hex digits, which is much faster than converting to decimal. */
+const estimateDigits = ({ coefficient }: Exact): number =>
+  Math.ceil((coefficient < 0n ? -coefficient : coefficient).toString(16).length * LOG_16)
 const LOG_16 = 1.204_119_982_655_925
 
-const tens: bigint[] = []
-const tenTo = (exponent: number): bigint => {
-  const known = tens[exponent] ?? 10n ** BigInt(exponent)
-  tens[exponent] = known
+const powersOfTen: bigint[] = []
+const powerOfTen = (exponent: number): bigint => {
+  const known = powersOfTen[exponent] ?? 10n ** BigInt(exponent)
+  powersOfTen[exponent] = known
   return known
 }
 
-/** The number within 400 digits. */
-function kept(value: Exact): Exact {
+/** Fits a result into `MAX_DIGITS` digits, by rounding its fraction if necessary. Throws if its integer part is too long. */
+function fitToMaxDigits(value: Exact): Exact {
   const { coefficient, scale } = value
-  const before = digitsOf(value) - scale
-  if (before > MAX_DIGITS + 2) throw tooLarge()
-  if (scale < 0) return { coefficient: coefficient * tenTo(-scale), scale: 0 }
-  if (scale < MAX_DIGITS && (coefficient < 0n ? -coefficient : coefficient) < tenTo(MAX_DIGITS)) return value
-  return -before > DIVISION_SCALE ? { coefficient: 0n, scale: 0 } : rescale(value, DIVISION_SCALE)
+  const integerDigits = estimateDigits(value) - scale
+  if (integerDigits > MAX_DIGITS + 2) throw tooLarge()
+  if (scale < 0) return { coefficient: coefficient * powerOfTen(-scale), scale: 0 }
+  if (scale < MAX_DIGITS && (coefficient < 0n ? -coefficient : coefficient) < powerOfTen(MAX_DIGITS)) return value
+  return -integerDigits > DIVISION_SCALE ? { coefficient: 0n, scale: 0 } : rescale(value, DIVISION_SCALE)
 }
 
-/** One over a number: exact where that ends, as it does for every power of ten. */
+/** Returns 1 / `value`. The result is exact if its expansion terminates, as it does for every power of ten. */
 function inverse(value: Exact): Exact {
-  const before = digitsOf(value) - value.scale
-  if (-before > MAX_DIGITS) throw tooLarge()
-  if (before > MAX_DIGITS + 2) return { coefficient: 0n, scale: 0 }
+  const integerDigits = estimateDigits(value) - value.scale
+  if (-integerDigits > MAX_DIGITS) throw tooLarge()
+  if (integerDigits > MAX_DIGITS + 2) return { coefficient: 0n, scale: 0 }
   const scale = MAX_DIGITS - 1 - value.scale
-  if (tenTo(MAX_DIGITS - 1) % value.coefficient !== 0n) return kept(divide(ONE, value))
-  const coefficient = tenTo(MAX_DIGITS - 1) / value.coefficient
-  return scale >= 0 ? { coefficient, scale } : { coefficient: coefficient * tenTo(-scale), scale: 0 }
+  if (powerOfTen(MAX_DIGITS - 1) % value.coefficient !== 0n) return fitToMaxDigits(divide(ONE, value))
+  const coefficient = powerOfTen(MAX_DIGITS - 1) / value.coefficient
+  return scale >= 0 ? { coefficient, scale } : { coefficient: coefficient * powerOfTen(-scale), scale: 0 }
 }
 
 const tooLarge = (): Fault =>

@@ -17,10 +17,10 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   'ceil',
   'pow',
 ])
-/** Functions that work through a list. */
+/** The CEL macros that iterate over a list. */
 export const MACROS: ReadonlySet<string> = new Set(['map', 'filter', 'all', 'exists', 'exists_one'])
 
-/** Refuses whatever could run long or lose digits. @throws {Fault} `bad_formula`. */
+/** Rejects constructs that could run for a long time or lose precision. @throws {Fault} `bad_formula`. */
 export function refuseUnsafe(expression: string, root: ASTNode): void {
   for (const { node } of nodesOf(root)) {
     if (node.op === 'value' && typeof node.args === 'object' && node.args !== null)

@@ -1,11 +1,14 @@
 import { placeIn, TextFault } from './place'
 
-// No line of JSON begins like this: within its texts, line ends are written as \n.
+// Matches a Markdown code fence. No line of JSON can start like one, because JSON strings escape their line breaks.
 const FENCE = /^[ \t]*(?:```|~~~).*$/gm
 const ASSIGNMENT =
   /(?:export\s+default\s|(?:(?:export\s+)?(?:const|let|var)\s+)?[\p{L}_$][\p{L}\d_$.]*\s*(?::\s*[\w$.<>[\],\s]{1,80}?)?=(?!=))/uy
 
-/** Where the JSON stands in a text that was copied from a chat or a document: within its one block of code. @throws {TextFault} `not_json`. */
+/**
+ * Locates the JSON in pasted text: the content of its single Markdown code block, or the whole text if it has none.
+ * @throws {TextFault} `not_json` if there are several code blocks.
+ */
 export function blockIn(text: string): { from: number; to: number } {
   const [open, close, more] = [...text.matchAll(FENCE)]
   if (!open) return { from: 0, to: text.length }
@@ -17,7 +20,7 @@ export function blockIn(text: string): { from: number; to: number } {
   return { from: open.index + open[0].length, to: close?.index ?? text.length }
 }
 
-/** Where the value begins after `const x =` and the like; `from` when nothing is assigned. */
+/** Returns the offset after a leading `const x =`, `export default` or similar, or `from` if there is none. */
 export function afterAssignment(text: string, from: number): number {
   ASSIGNMENT.lastIndex = from
   return ASSIGNMENT.test(text) ? ASSIGNMENT.lastIndex : from

@@ -9,36 +9,36 @@ export { TextFault, type TextPlace } from './place'
 export { textOfBytes } from './text-of-bytes'
 
 /**
- * Reads JSON as people write, save and paste it: also with comments, trailing commas, names without quotes, single or curly quotes, within
- * a block of code or after `const x =`. What is read is what the clean text says, every digit kept; all else is refused with its place.
- * Replies of sources are no such texts: {@link parseLossless} reads them, by the letter.
+ * Leniently parses JSON that a person wrote or pasted. It accepts comments, trailing commas, unquoted keys, single or curly quotes, a
+ * surrounding code block and a leading `const x =`. The result equals that of the cleaned-up text, with numbers kept exact, and any other
+ * error is reported with its position. Use the strict {@link parseLossless} for responses from data sources.
  * @throws {TextFault} `not_json`, `too_deep`.
  */
 export const readJsonText = (text: string): Json =>
   read(text, {
     number: exactNumber,
     repeated: (name, at, values) => {
-      const doubt = repeatedName(text, name, at, values)
-      if (doubt) throw doubt
+      const fault = duplicateKeyFault(text, name, at, values)
+      if (fault) throw fault
     },
     maxDepth: MAX_DEPTH,
   })
 
-/** As many losses of a kind as are named: nobody reads more, and to find the place of each takes a look through the text before it. */
+/** The maximum number of losses reported per kind. More would not be read, and locating each one takes a scan of the text before it. */
 const MAX_LOSSES = 20
 
 /**
- * {@link readJsonText} for what holds plain numbers, such as a graph: the value is that of `JSON.parse`. `losses` name what such a reading
- * loses without a word: a number’s last digits (`rounded_number`), and the first of two fields with one name (`repeated_name`).
+ * Like {@link readJsonText}, but returns ordinary numbers as `JSON.parse` does, for documents such as graphs. `losses` reports what
+ * `JSON.parse` would drop silently: a number’s last digits (`rounded_number`), and the first value of a duplicate key (`repeated_name`).
  * @throws {TextFault} `not_json`, `too_deep`.
  */
 export function readPlainJson(text: string): { value: unknown; losses: TextFault[] } {
   const losses: TextFault[] = []
-  const isEnough = (code: string) => losses.filter((loss) => loss.code === code).length >= MAX_LOSSES
+  const isAtLimit = (code: string) => losses.filter((loss) => loss.code === code).length >= MAX_LOSSES
   const value = read(text, {
     number(literal, at) {
       const number = Number(literal)
-      if (!isExactly(number, literal) && !isEnough('rounded_number'))
+      if (!isExactly(number, literal) && !isAtLimit('rounded_number'))
         losses.push(
           new TextFault('rounded_number', placeIn(text, at), {
             what: `${literal} has more digits than a number keeps here, and counts as ${number}.`,
@@ -48,9 +48,9 @@ export function readPlainJson(text: string): { value: unknown; losses: TextFault
       return number
     },
     repeated(name, at, values) {
-      if (isEnough('repeated_name')) return
-      const doubt = repeatedName(text, name, at, values)
-      if (doubt) losses.push(doubt)
+      if (isAtLimit('repeated_name')) return
+      const fault = duplicateKeyFault(text, name, at, values)
+      if (fault) losses.push(fault)
     },
     maxDepth: Number.POSITIVE_INFINITY,
   })
@@ -72,7 +72,7 @@ const exactNumber = (literal: string): Json => {
   try {
     return readNumber(literal)
   } catch (error) {
-    // More digits than any value may have: the brick that uses it says so.
+    // The number has more than `MAX_DIGITS` digits. Keep its literal; the brick that uses it reports the overflow.
     if (error instanceof Fault) return new LosslessNumber(literal)
     throw error
   }
@@ -87,22 +87,22 @@ function isExactly(number: number, literal: string): boolean {
   }
 }
 
-/** Undefined when both say the same, so that nothing is lost. */
-function repeatedName(text: string, name: string, at: number, [first, second]: readonly [Json, Json]): TextFault | undefined {
-  if (isSame(first, second)) return undefined
+/** Returns the Fault for a duplicate key, or undefined if both values are equal and nothing is lost. */
+function duplicateKeyFault(text: string, name: string, at: number, [first, second]: readonly [Json, Json]): TextFault | undefined {
+  if (isDeepEqual(first, second)) return undefined
   return new TextFault('repeated_name', placeIn(text, at), {
     what: `“${name}” stands twice in one object, with two values.`,
     remedy: 'Keep the one that is meant.',
   })
 }
 
-/** Stops at the first difference, so that names which repeat at every level cost no more than the text is long. */
-function isSame(a: Json | undefined, b: Json | undefined): boolean {
+/** Deep equality. It stops at the first difference, so duplicate keys at every level still cost only time linear in the text. */
+function isDeepEqual(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   if (isLosslessNumber(a) || isLosslessNumber(b)) return String(a) === String(b)
   if (Array.isArray(a) || Array.isArray(b))
-    return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, at) => isSame(item, b[at]))
+    return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, at) => isDeepEqual(item, b[at]))
   const names = Object.keys(a)
-  return names.length === Object.keys(b).length && names.every((name) => Object.hasOwn(b, name) && isSame(a[name], b[name]))
+  return names.length === Object.keys(b).length && names.every((name) => Object.hasOwn(b, name) && isDeepEqual(a[name], b[name]))
 }

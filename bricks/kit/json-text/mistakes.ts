@@ -1,4 +1,4 @@
-/** What is wrong at a place of a text, and what to do. */
+/** The description of a JSON syntax error, and its remedy. */
 export interface Mistake {
   what: string
   remedy: string
@@ -7,8 +7,8 @@ export interface Mistake {
 const WORD = /[-+]?[\p{L}\d_$.][\p{L}\d_$.+-]*(?:\/[\p{L}]+)?/uy
 const TEXTS_IN_QUOTES = 'Put names and texts in double quotes.'
 
-/** The word or character at a place, for a message. */
-function pieceAt(text: string, at: number): string {
+/** Returns the word or character at an offset, to quote in a message. An invisible character is shown as its code point. */
+function tokenAt(text: string, at: number): string {
   WORD.lastIndex = at
   const word = WORD.exec(text)?.[0]
   if (word !== undefined) return word.length > 40 ? `${word.slice(0, 40)}…` : word
@@ -16,7 +16,7 @@ function pieceAt(text: string, at: number): string {
   return /[\p{C}\p{Z}]/u.test(char) ? `U+${(char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}` : char
 }
 
-/** Why a text cannot begin as it does. */
+/** Diagnoses a text that is empty, or is HTML or XML. Returns undefined for any other text. */
 export function mistakeAtStart(text: string, at: number): Mistake | undefined {
   if (text[at] === undefined) return { what: 'there is nothing here: the text is empty.', remedy: 'Save or copy it again, whole.' }
   if (text[at] !== '<') return undefined
@@ -24,9 +24,9 @@ export function mistakeAtStart(text: string, at: number): Mistake | undefined {
   return { what: `this is ${is}, not JSON.`, remedy: 'Save the JSON itself: a page may ask for a login first.' }
 }
 
-/** Why no value begins here. */
+/** Diagnoses an offset where a value was expected. */
 export function mistakeInValue(text: string, at: number): Mistake {
-  const piece = pieceAt(text, at)
+  const piece = tokenAt(text, at)
   if (text[at] === ',') return { what: 'a value is missing before this comma.', remedy: 'Write the value, or take the comma out.' }
   if (text[at] === '}' || text[at] === ']') return { what: `a value is missing before “${piece}”.`, remedy: 'Write the value.' }
   if (/^[-+]?(?:nan|inf|infinity)$/i.test(piece))
@@ -35,31 +35,31 @@ export function mistakeInValue(text: string, at: number): Mistake {
   return mistakeInNumber(piece) ?? { what: `“${piece}” is no value in JSON.`, remedy: TEXTS_IN_QUOTES }
 }
 
-/** Why a word that begins like a number is none, with the number that it may stand for. */
+/** Diagnoses an invalid number literal and suggests a valid one. Returns undefined if `piece` does not look like a number. */
 export function mistakeInNumber(piece: string): Mistake | undefined {
-  const not = (remedy: string): Mistake => ({ what: `${piece} is no number in JSON.`, remedy })
+  const invalidNumber = (remedy: string): Mistake => ({ what: `${piece} is no number in JSON.`, remedy })
   const digits = piece.replaceAll('_', '')
   if (/^[-+]?0[xob][\da-f]+$/i.test(digits)) {
     const value = BigInt(digits.replace(/^[-+]/, ''))
-    return not(`Write ${digits.startsWith('-') ? '-' : ''}${value}, or “${piece}” in quotes if a text is meant.`)
+    return invalidNumber(`Write ${digits.startsWith('-') ? '-' : ''}${value}, or “${piece}” in quotes if a text is meant.`)
   }
   const plain = /^([-+]?)(\d*)(?:\.(\d*))?(e[-+]?\d+)?n?$/i.exec(digits)
   if (!plain || digits.search(/\d/) < 0)
-    return /^[-+.]?\d/.test(piece) ? not('Write it in digits, or in quotes if a text is meant.') : undefined
+    return /^[-+.]?\d/.test(piece) ? invalidNumber('Write it in digits, or in quotes if a text is meant.') : undefined
   const [, sign, whole = '', fraction = '', exponent = ''] = plain
   const number = `${sign === '-' ? '-' : ''}${whole.replace(/^0+(?=\d)/, '') || '0'}${fraction === '' ? '' : `.${fraction}`}${exponent}`
-  return not(`Write ${number}${/^[-+]?0\d/.test(piece) ? `, or “${piece}” in quotes if it is an id` : ''}.`)
+  return invalidNumber(`Write ${number}${/^[-+]?0\d/.test(piece) ? `, or “${piece}” in quotes if it is an id` : ''}.`)
 }
 
-/** Why no name of a field begins here. */
+/** Diagnoses an offset where an object key was expected. */
 export function mistakeInName(text: string, at: number): Mistake {
   const comma = decimalComma(text, at)
   if (comma) return comma
   if (text[at] === ',') return { what: 'there is one comma too many.', remedy: 'Take it out.' }
-  return { what: `the name of a field is expected, not “${pieceAt(text, at)}”.`, remedy: TEXTS_IN_QUOTES }
+  return { what: `the name of a field is expected, not “${tokenAt(text, at)}”.`, remedy: TEXTS_IN_QUOTES }
 }
 
-/** A number such as `1,5` that was taken apart at its comma, of which `at` is the part after it. */
+/** Diagnoses a number with a decimal comma, such as `1,5`. `at` is the offset after the comma. */
 export function decimalComma(text: string, at: number): Mistake | undefined {
   const before = /-?\d[\d.]*,$/.exec(text.slice(Math.max(0, at - 40), at))?.[0]
   const after = /^\d+/.exec(text.slice(at, at + 40))?.[0]
@@ -69,9 +69,9 @@ export function decimalComma(text: string, at: number): Mistake | undefined {
   return { what: `${before}${after} is no number in JSON.`, remedy: `Write ${whole}.${after}${thousands}: a comma ends a value.` }
 }
 
-/** Why what follows a value or a name does not. */
+/** Diagnoses an offset where the colon after a key, or the comma after a value, was expected. */
 export function mistakeAfter(text: string, at: number, expected: 'colon' | 'comma'): Mistake {
-  const piece = pieceAt(text, at)
+  const piece = tokenAt(text, at)
   if (expected === 'colon') return { what: `a colon is missing before “${piece}”.`, remedy: 'Write "name": value.' }
   if (text[at] === ':') return { what: 'this colon follows no name.', remedy: TEXTS_IN_QUOTES }
   if (text[at] === '}' || text[at] === ']')
@@ -82,7 +82,7 @@ export function mistakeAfter(text: string, at: number, expected: 'colon' | 'comm
   }
 }
 
-/** Why a text goes on after its value. */
+/** Diagnoses content that follows the top-level value. */
 export function mistakeAtEnd(text: string, at: number): Mistake {
   const comma = text[at] === ',' ? decimalComma(text, at + 1) : undefined
   if (comma) return comma
@@ -90,5 +90,5 @@ export function mistakeAtEnd(text: string, at: number): Mistake {
     return { what: 'a second JSON text begins here, as in JSON Lines.', remedy: 'Give one only, or make them one list: [ …, … ].' }
   if (text[at] === ':' || text[at] === ',')
     return { what: 'the braces around the fields are missing.', remedy: 'Write { before them and } after.' }
-  return { what: `the JSON has ended before “${pieceAt(text, at)}”.`, remedy: 'Take away what follows it.' }
+  return { what: `the JSON has ended before “${tokenAt(text, at)}”.`, remedy: 'Take away what follows it.' }
 }

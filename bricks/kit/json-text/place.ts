@@ -1,13 +1,13 @@
 import { Fault } from '../fault'
 
-/** A place in a text as editors count it: lines and columns from 1; `at` is in characters from the start. */
+/** A position in a text. `line` and `column` start at 1, as in editors, and `at` is the zero-based character offset. */
 export interface TextPlace {
   at: number
   line: number
   column: number
 }
 
-/** Where the character `at` stands. */
+/** Converts a character offset to a line and column. */
 export function placeIn(text: string, at: number): TextPlace {
   let line = 1
   let start = 0
@@ -19,10 +19,10 @@ export function placeIn(text: string, at: number): TextPlace {
   return { at, line, column: at - start + 1 }
 }
 
-/** A text that cannot be read, or not for certain, with the place that says why. */
+/** A Fault for a text that is invalid or ambiguous, with the position of the problem. */
 export class TextFault extends Fault {
   readonly place: TextPlace
-  /** The message without the place. */
+  /** The message without its line and column. */
   readonly what: string
 
   constructor(code: string, place: TextPlace, { what, remedy }: { what: string; remedy: string }) {

@@ -14,30 +14,30 @@ import {
 import { placeIn, TextFault } from './place'
 import { closersOf, straightQuote } from './quotes'
 
-/** What a reading makes of numbers and of names that stand twice in one object with two values. */
+/** How the parser handles number literals, duplicate keys and nesting depth. */
 export interface JsonRules {
   number(literal: string, at: number): Json
   repeated(name: string, at: number, values: readonly [Json, Json]): void
   maxDepth: number
 }
 
-// White space of any kind, and what documents put between words without showing it.
+// Matches any Unicode white space, and the invisible formatting characters that documents insert.
 const BLANK = /[\s\u0085\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]*/y
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\p{L}\d_$.])/uy
 const WORD = /[\p{L}_$][\p{L}\d_$-]*/uy
 const LONG_NUMBER = /[-+]?[\d.][\p{L}\d_$.]*(?:(?<=[eE])[+-]\d+)?/uy
-const WORDS = new Map<string, Json>([
+const KEYWORDS = new Map<string, Json>([
   ['true', true],
   ['false', false],
   ['null', null],
-  // As Python prints them.
+  // Python’s spellings of the same literals.
   ['True', true],
   ['False', false],
   ['None', null],
 ])
 const ESCAPES: Readonly<Record<string, string>> = { '\\': '\\', '/': '/', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
 
-/** Reads one JSON text from its first character to its last. */
+/** A lenient recursive-descent parser for one complete JSON text. */
 export class JsonReader {
   private at = 0
   private depth = 0
@@ -75,7 +75,7 @@ export class JsonReader {
     return this.at < this.end ? this.text[this.at] : undefined
   }
 
-  /** To the next character that is neither blank nor in a comment. */
+  /** Skips white space and comments. */
   private skip(): void {
     for (;;) {
       const code = this.text.charCodeAt(this.at)
@@ -100,7 +100,7 @@ export class JsonReader {
     return end + 2
   }
 
-  /** `opener` is the bracket that is open, for a text that ends too early. */
+  /** Parses a value. `opener` is the offset of the enclosing bracket, for the error message if the text ends early. */
   private value(opener: number): Json {
     const char = this.char()
     if (char === undefined) return this.cutOff(opener)
@@ -113,7 +113,7 @@ export class JsonReader {
       return this.rules.number(number, this.at - number.length)
     }
     const word = this.match(WORD)
-    const known = word === undefined ? undefined : WORDS.get(word)
+    const known = word === undefined ? undefined : KEYWORDS.get(word)
     if (word === undefined || known === undefined) {
       const long = this.match(LONG_NUMBER)
       return this.fail((long === undefined ? undefined : mistakeInNumber(long)) ?? mistakeInValue(this.text, this.at))
@@ -190,7 +190,7 @@ export class JsonReader {
     return true
   }
 
-  /** Past the comma after an item; the closing bracket is left to be read. */
+  /** Consumes the comma after an item. A closing bracket is accepted instead, but not consumed. */
   private comma(bracket: string, opener: number): void {
     this.skip()
     const char = this.char()
@@ -210,7 +210,7 @@ export class JsonReader {
   private string(): string {
     const start = this.at
     const closers = closersOf(this.char()) ?? ''
-    const curled = closers.length > 1
+    const isCurly = closers.length > 1
     let read = ''
     let from = ++this.at
     for (;;) {
@@ -224,7 +224,7 @@ export class JsonReader {
         read += this.text.slice(from, this.at++)
         return read
       }
-      const straight = curled ? straightQuote(char) : undefined
+      const straight = isCurly ? straightQuote(char) : undefined
       if (char === '\\' || straight !== undefined) {
         read += this.text.slice(from, this.at) + (straight ?? this.escape())
         from = ++this.at
@@ -238,7 +238,7 @@ export class JsonReader {
     }
   }
 
-  /** The character that an escape stands for; leaves its last character to be passed. */
+  /** Decodes an escape sequence, leaving `at` on its last character for the caller to skip. */
   private escape(): string {
     const char = this.text[this.at + 1] ?? ''
     const code = /^u[\da-fA-F]{4}/.exec(this.text.slice(this.at + 1, this.at + 6))?.[0]

@@ -1,8 +1,8 @@
 import { Fault } from '../fault'
 import { placeIn, TextFault } from './place'
 
-/** What is taken for a text file by mistake, by its first bytes in Latin-1. */
-const OTHERS: readonly { start: string; is: string; remedy: string }[] = [
+/** The magic bytes, as Latin-1 strings, of file formats that users may supply by mistake instead of text. */
+const OTHER_FORMATS: readonly { start: string; is: string; remedy: string }[] = [
   { start: 'PK\x03\x04', is: 'a ZIP archive', remedy: 'Unpack it first, then give the file inside.' },
   { start: '\x1f\x8b', is: 'compressed with gzip', remedy: 'Unpack it first, then give the file inside.' },
   { start: '(\xb5/\xfd', is: 'compressed with Zstandard', remedy: 'Unpack it first, then give the file inside.' },
@@ -17,12 +17,13 @@ const OTHERS: readonly { start: string; is: string; remedy: string }[] = [
 ]
 
 /**
- * The text of a file in UTF-8 or UTF-16, with a byte-order mark or without. Nothing is guessed: another encoding is named, for read as
- * UTF-8 its letters would be lost. @throws {Fault} `not_text`.
+ * Decodes a UTF-8 or UTF-16 file, with or without a byte-order mark. Any other encoding is reported instead of guessed, because decoding it
+ * as UTF-8 would corrupt its characters.
+ * @throws {Fault} `not_text`.
  */
 export function textOfBytes(bytes: Uint8Array): string {
   const start = String.fromCharCode(...bytes.subarray(0, 8))
-  const other = OTHERS.find((each) => start.startsWith(each.start))
+  const other = OTHER_FORMATS.find((each) => start.startsWith(each.start))
   if (other) throw new Fault('not_text', `This is no text: it is ${other.is}.`, { remedy: other.remedy })
   if (bytes.length > 0 && bytes.every((byte) => byte === 0))
     throw new Fault('not_text', 'The file holds nothing but zeros, as one that was never written to its end.', {
@@ -32,18 +33,18 @@ export function textOfBytes(bytes: Uint8Array): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes)
   } catch {
-    return refuse(new TextDecoder(encoding).decode(bytes), encoding)
+    return throwDecodingFault(new TextDecoder(encoding).decode(bytes), encoding)
   }
 }
 
-/** JSON begins with a character of ASCII, so that a zero beside it says UTF-16 where no mark does. */
+/** Detects the encoding from the byte-order mark. Without one, a zero in the first two bytes means UTF-16, as JSON starts with ASCII. */
 function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le'
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be'
   return 'utf-8'
 }
 
-function refuse(text: string, encoding: string): never {
+function throwDecodingFault(text: string, encoding: string): never {
   const place = placeIn(text, Math.max(text.indexOf('\ufffd'), 0))
   const before = text.slice(place.at - Math.min(place.column - 1, 20), place.at).trimStart()
   const after = before === '' ? '' : ` after “${before}”`

@@ -8,18 +8,19 @@ import { formatType, type WireType } from '../types'
 import { amountOf, refuseValue, type Value } from '../values'
 import { fitInteger, type TimeUnit, timeToInteger } from './abi-integer'
 
-/** What a type does not say by itself. */
+/** ABI encoding options that a wire type does not determine. */
 export interface AbiOptions {
-  /** Digits after the point of decimals whose type has no scale, and of prices. */
+  /** The fixed-point decimals for prices, and for decimals whose type has no scale. */
   decimals?: number
-  /** Times are whole seconds unless told otherwise, as contracts count them; milliseconds are dropped. */
+  /** The unit of times. Defaults to whole seconds, as is usual in contracts, which drops the milliseconds. */
   timeUnit?: TimeUnit
 }
 
 /**
- * The ABI type of a wire type: signal and bool → `bool`, text and JSON → `string`, time → `uint64`, bytes → `bytes` or `bytes1`…`bytes32`,
- * EVM address → `address`, Substrate account → `bytes32`, decimal and price → `int256` in fixed point, list → array, record → tuple in
- * sorted field order, `T?` → tuple of `present` and `value`. @throws {Fault} `bad_input` for an empty record, which Solidity lacks.
+ * Maps a wire type to its ABI type: signal and bool → `bool`, text and JSON → `string`, time → `uint64`, bytes → `bytes` or
+ * `bytes1`…`bytes32`, EVM address → `address`, Substrate account → `bytes32`, decimal and price → fixed-point `int256`, list → array,
+ * record → tuple in sorted field order, `T?` → tuple of `present` and `value`.
+ * @throws {Fault} `bad_input` for an empty record, because Solidity has no empty struct.
  */
 export function abiTypeOf(type: WireType, name = ''): AbiParameter {
   switch (type.kind) {
@@ -32,7 +33,7 @@ export function abiTypeOf(type: WireType, name = ''): AbiParameter {
     case 'time':
       return { name, type: 'uint64' }
     case 'bytes':
-      return { name, type: isWord(type) ? `bytes${type.size}` : 'bytes' }
+      return { name, type: isFixedBytes(type) ? `bytes${type.size}` : 'bytes' }
     case 'address':
       return { name, type: type.chain === 'evm' ? 'address' : 'bytes32' }
     case 'decimal':
@@ -54,27 +55,27 @@ export function abiTypeOf(type: WireType, name = ''): AbiParameter {
 }
 
 /**
- * The ABI encoding of one value, as `abi.encode` makes it. Numbers are rounded half-even to their decimals; of a price only the amount goes.
- * @throws {Fault} `scale_unknown` where nothing says how many decimals, `overflow`, `bad_input`.
+ * Encodes one value like Solidity’s `abi.encode`. Numbers are rounded half-even to their decimals, and only a price’s amount is encoded.
+ * @throws {Fault} `scale_unknown` if neither the type nor `options` gives the decimals, `overflow`, `bad_input`.
  */
 export function encodeAbi(type: WireType, value: Value | undefined, options: AbiOptions = {}): Hex {
   return encodeAbiParameters([abiTypeOf(type)], [toAbi(type, plainValue(value ?? null), options)])
 }
 
-/** The value of an ABI encoding; a price comes back as its amount. @throws {Fault} `scale_unknown`, `bad_input`. */
+/** Decodes one ABI-encoded value. A price is decoded as just its amount. @throws {Fault} `scale_unknown`, `bad_input`. */
 export function decodeAbi(type: WireType, data: Hex, options: AbiOptions = {}): Value {
   const parameter = abiTypeOf(type)
   return fromAbi(
     type,
-    attempt(type, () => decodeAbiParameters([parameter], data)[0]),
+    withBadValueFault(type, () => decodeAbiParameters([parameter], data)[0]),
     options,
   )
 }
 
-type Of<Kind extends WireType['kind']> = Extract<WireType, { kind: Kind }>
+type TypeOfKind<Kind extends WireType['kind']> = Extract<WireType, { kind: Kind }>
 
-const isWord = ({ size }: Of<'bytes'>): boolean => size !== undefined && size >= 1 && size <= 32
-const fieldsOf = ({ fields }: Of<'record'>): [string, WireType][] => Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))
+const isFixedBytes = ({ size }: TypeOfKind<'bytes'>): boolean => size !== undefined && size >= 1 && size <= 32
+const fieldsOf = ({ fields }: TypeOfKind<'record'>): [string, WireType][] => Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))
 
 function toAbi(type: WireType, value: Value, options: AbiOptions): unknown {
   switch (type.kind) {
@@ -135,7 +136,7 @@ function fromAbi(type: WireType, value: unknown, options: AbiOptions): Value {
   }
 }
 
-/** What stands for a value that is missing. */
+/** Returns a type’s zero value, which is encoded in place of a missing optional value. */
 function zeroOf(type: WireType): unknown {
   switch (type.kind) {
     case 'signal':
@@ -149,7 +150,7 @@ function zeroOf(type: WireType): unknown {
     case 'price':
       return 0n
     case 'bytes':
-      return isWord(type) ? `0x${'00'.repeat(type.size ?? 0)}` : '0x'
+      return isFixedBytes(type) ? `0x${'00'.repeat(type.size ?? 0)}` : '0x'
     case 'address':
       return `0x${'00'.repeat(type.chain === 'evm' ? 20 : 32)}`
     case 'list':
@@ -161,7 +162,7 @@ function zeroOf(type: WireType): unknown {
   }
 }
 
-function scaleOf(type: Of<'decimal' | 'price'>, { decimals }: AbiOptions): number {
+function scaleOf(type: TypeOfKind<'decimal' | 'price'>, { decimals }: AbiOptions): number {
   const scale = type.kind === 'decimal' ? (type.scale ?? decimals) : decimals
   if (scale !== undefined) return scale
   throw new Fault('scale_unknown', `Nothing says how many decimals a ${formatType(type)} has on the chain.`, {
@@ -177,7 +178,7 @@ function fieldIn(type: WireType, value: Value, name: string): Value {
   return plainValue((memberOf(value, name) ?? null) as Value)
 }
 
-function attempt<T>(type: WireType, work: () => T): T {
+function withBadValueFault<T>(type: WireType, work: () => T): T {
   try {
     return work()
   } catch (cause) {

@@ -6,8 +6,9 @@ import { formatType, type WireType } from '../types'
 import { refuseValue, type Value } from '../values'
 
 /**
- * The bytes that stand for a value when it is hashed: the UTF-8 of the RFC 8785 text of its plain JSON form. Equal values have equal bytes;
- * a value of an optional type that is missing is `null`. @throws {Fault} `bad_input` for a value of another type.
+ * Encodes a value for hashing: the UTF-8 bytes of the RFC 8785 JSON of its plain form. Equal values have equal bytes, and a missing
+ * optional value is `null`.
+ * @throws {Fault} `bad_input` if the value is not of `type`.
  */
 export function encodeCanonical(type: WireType, value: Value | undefined): Uint8Array {
   const plain = plainValue(value ?? null)
@@ -15,7 +16,7 @@ export function encodeCanonical(type: WireType, value: Value | undefined): Uint8
   return new TextEncoder().encode(canonicalJson(plain))
 }
 
-/** The plain value that bytes stand for. @throws {Fault} `bad_input` when they are not its only encoding, `not_json`. */
+/** The inverse of {@link encodeCanonical}. @throws {Fault} `not_json`, or `bad_input` if the bytes are not a canonical value of `type`. */
 export function decodeCanonical(type: WireType, bytes: Uint8Array): Value {
   const text = decodeText(bytes)
   const value = plainValue(parseLossless(text))

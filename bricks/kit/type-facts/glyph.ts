@@ -1,16 +1,16 @@
 import { parseType, type TypeKind, type WireType } from '../types'
 
-/** The kinds that have a shape of their own; lists and optionals borrow the shape of what they hold. */
+/** The type kinds that have their own shape. Lists and optionals use the shape of their inner type. */
 export type GlyphKind = Exclude<TypeKind, 'list' | 'optional'>
 
-/** How a type is drawn: its shape, whether twice (a list), whether hollow (may be missing). Colour says nothing that this does not. */
+/** The icon of a wire type: its shape, doubled for a list, and hollow if optional. Colour adds no information beyond the glyph. */
 export interface Glyph {
   kind: GlyphKind
   twice: boolean
   hollow: boolean
 }
 
-/** A stroke of a glyph in a 14-unit box: `solid` is filled with ink, `outline` drawn with it. */
+/** One SVG element of a glyph, in a 14 × 14 box. `solid` is filled, and `outline` is only stroked. */
 export type GlyphStroke = { ink: 'solid' | 'outline'; dash?: string } & (
   | { shape: 'path'; d: string }
   | { shape: 'circle'; r: number }
@@ -26,7 +26,7 @@ const plain = (stroke: Outline): Record<'solid' | 'hollow', readonly GlyphStroke
 const ring = (dash?: string): GlyphStroke => ({ ink: 'outline', shape: 'circle', r: 4.3, ...(dash === undefined ? {} : { dash }) })
 const hands: GlyphStroke = { ink: 'outline', shape: 'path', d: 'M7 4.6V7l1.7 1.1' }
 
-/** The strokes of each glyph, whole and hollow. Circles stand in the middle of the box. */
+/** The SVG elements of each glyph, in its solid and hollow variants. Circles are centred in the box. */
 export const GLYPH_STROKES: Readonly<Record<GlyphKind, Readonly<Record<'solid' | 'hollow', readonly GlyphStroke[]>>>> = {
   signal: plain({ shape: 'path', d: 'M2.2 3.5h9.6L7 11.3z' }),
   price: plain({ shape: 'path', d: 'M7 1.6 12.4 7 7 12.4 1.6 7z' }),
@@ -46,14 +46,14 @@ export const GLYPH_STROKES: Readonly<Record<GlyphKind, Readonly<Record<'solid' |
   record: plain({ shape: 'path', d: 'M3.6 2.7h4.2l3.5 3.5v4.2a.9.9 0 0 1-.9.9H3.6a.9.9 0 0 1-.9-.9V3.6a.9.9 0 0 1 .9-.9z' }),
 }
 
-/** The glyph of a wire type. Nested lists and optionals show as one. */
+/** Returns the glyph of a wire type. Nested lists or optionals are drawn like a single level. */
 export function glyphOf(type: WireType): Glyph {
   if (type.kind === 'list') return { ...glyphOf(type.of), twice: true }
   if (type.kind === 'optional') return { ...glyphOf(type.of), hollow: true }
   return { kind: type.kind, twice: false, hollow: false }
 }
 
-/** The glyph of a type string; one that does not parse is drawn as json, so a newer file still opens. */
+/** Returns the glyph of a type string. A type that does not parse is drawn as `json`, so that files from newer versions still open. */
 export function glyphOfText(type: string): Glyph {
   try {
     return glyphOf(parseType(type))

@@ -2,7 +2,7 @@ import { isLosslessNumber } from '../json'
 import type { WireType } from '../types'
 import { isPrice } from '../values'
 
-/** What a type is called among people: `price of ETH in USD`, `list of numbers in USD`. */
+/** Returns a type’s display name, such as `price of ETH in USD` or `list of numbers in USD`. `many` selects the plural. */
 export function titleOf(type: WireType, many = false): string {
   const plural = (one: string, several = `${one}s`) => (many ? several : one)
   switch (type.kind) {
@@ -38,15 +38,15 @@ export function titleOf(type: WireType, many = false): string {
 }
 
 /**
- * A value on one line for people: a price as its amount, a time as a UTC clock, lists and records by their size. `short` is for places with
- * little room. The type may be unknown; what does not look like it is shown as it is.
+ * Formats a value on one line for display: a price as its amount, a time as the UTC time of day, and a list or record as its size. `short`
+ * truncates it for narrow spaces. If `type` is unknown or does not match, the value is formatted by its own JSON type.
  */
 export function formatValue(type: WireType | undefined, value: unknown, { short = false }: { short?: boolean } = {}): string {
   if (type?.kind === 'optional') return formatValue(type.of, value, { short })
   if (value === undefined) return '—'
   if (isPrice(value)) return short ? shortAmount(value.amount) : value.amount
   if (typeof value === 'boolean') return type?.kind === 'signal' ? 'run' : String(value)
-  if (type?.kind === 'time' && Number.isSafeInteger(value)) return clock(Number(value))
+  if (type?.kind === 'time' && Number.isSafeInteger(value)) return formatTimeOfDay(Number(value))
   if (value === null) return 'null'
   if (typeof value === 'number') return String(value)
   if (isLosslessNumber(value)) return value.toString()
@@ -55,19 +55,19 @@ export function formatValue(type: WireType | undefined, value: unknown, { short 
     if (/^0x[0-9a-f]{20,}$/i.test(value)) return `${value.slice(0, 8)}…${value.slice(-4)}`
     return short && value.length > 16 ? `${value.slice(0, 15)}…` : value
   }
-  if (Array.isArray(value)) return counted(value.length, 'item')
-  return typeof value === 'object' ? counted(Object.keys(value).length, 'field') : ''
+  if (Array.isArray(value)) return pluralize(value.length, 'item')
+  return typeof value === 'object' ? pluralize(Object.keys(value).length, 'field') : ''
 }
 
-const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`
+const pluralize = (count: number, what: string): string => `${count} ${what}${count === 1 ? '' : 's'}`
 
-/** The time of day in UTC of a time that a calendar holds. */
-function clock(ms: number): string {
+/** Formats Unix ms as HH:MM:SS in UTC, or as a plain number if it is outside the range of `Date`. */
+function formatTimeOfDay(ms: number): string {
   const date = new Date(ms)
   return Number.isNaN(date.getTime()) ? String(ms) : date.toISOString().slice(-13, -5)
 }
 
-/** At most six significant digits after the leading ones; never rounded up past what was seen. */
+/** Truncates an amount for display, never rounding up: to six significant digits but at least two decimals, or four digits if below 1. */
 function shortAmount(amount: string): string {
   const [whole = '0', fraction = ''] = amount.split('.')
   if (fraction === '') return whole

@@ -1,17 +1,17 @@
 import type { SightedBlock } from '..'
 
-/** The outputs that tell of the block in which something was seen. */
+/** The output ports that describe the block of a sighting. */
 export const BLOCK_PORTS = { block: 'decimal', time: 'time', hash: 'bytes(32)' }
 
-/** The values at those outputs. */
+/** Returns the values for {@link BLOCK_PORTS}. */
 export const blockValues = ({ number, timeMs, hash }: SightedBlock) => ({ block: String(number), time: timeMs, hash })
 
-/** A block that no chain has, for a sample. */
+/** Returns a fake block for sample inputs. */
 export const madeUpBlock = (nowMs: number, number = 1): SightedBlock => ({
   number,
   hash: `0x${'0'.repeat(64)}`,
   timeMs: nowMs - (nowMs % 1000),
 })
 
-/** The part of a trigger that blocks start, and no clock. */
+/** The `TriggerSpec` fields shared by triggers that are started by a chain instead of a schedule. */
 export const BY_BLOCKS = { witness: 'refetched', next: () => null, input: () => null } as const

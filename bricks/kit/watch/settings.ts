@@ -1,17 +1,17 @@
 import * as z from 'zod'
 import { type BrickRow, type ConfigIssue, durationSetting, evmChainSetting, type Finality } from '..'
 
-/** The chain that comes with an installation: it replaces no block. */
+/** The installation’s built-in local chain, which never has reorgs. */
 const LOCAL_CHAIN = 'eip155:31337'
 
-/** Fewer confirmations are warned of. Polygon has replaced longer stretches than other chains. */
-const enoughOn = (chain: string): number => (chain === 'eip155:137' ? 32 : 3)
+/** The number of confirmations below which a warning is shown. Polygon has had deeper reorgs than other chains. */
+const minConfirmationsOn = (chain: string): number => (chain === 'eip155:137' ? 32 : 3)
 
-/** The config field of the chain that a trigger watches. */
+/** The config field for the chain that a trigger watches. */
 export const watchedChainSetting = () =>
   evmChainSetting().default(LOCAL_CHAIN).meta({ title: 'Chain', widget: 'chain', placeholder: 'eip155:1' })
 
-/** The config fields that say how soon and how often a chain starts runs. */
+/** The config fields for a chain trigger’s finality and rate limit. */
 export const paceSettings = () => ({
   finality: z
     .enum(['usual', 'finalized', 'safe', 'confirmations'])
@@ -36,7 +36,7 @@ export const paceSettings = () => ({
     .meta({ title: 'Runs a minute', widget: 'number', description: 'At most; further ones wait.', advanced: true }),
 })
 
-/** The config field for what happened while no engine ran. */
+/** The config field for how far back a chain trigger catches up after downtime. */
 export const backfillSetting = (usualMs: number) =>
   durationSetting(0, 6 * 86_400_000)
     .default(usualMs)
@@ -47,10 +47,10 @@ export const backfillSetting = (usualMs: number) =>
       advanced: true,
     })
 
-/** A config field with a distance in blocks. */
+/** A config field for an interval in blocks. */
 export const everyBlocksSetting = () => z.int().min(1).max(1_000_000)
 
-/** What the settings of all triggers of chains have. */
+/** The settings common to all chain triggers. */
 export type Watched = { chain: string } & z.output<z.ZodObject<ReturnType<typeof paceSettings>>>
 
 function finalityOf({ chain, finality, confirmations }: Watched): Finality {
@@ -58,26 +58,26 @@ function finalityOf({ chain, finality, confirmations }: Watched): Finality {
   return finality === 'confirmations' ? confirmations : finality
 }
 
-/** Their part of a watch. */
+/** Converts the common settings to the corresponding fields of a `ChainWatch`. */
 export const watching = (config: Watched) => ({ chain: config.chain, finality: finalityOf(config), perMinute: config.perMinute })
 
-/** Warns of acting on what a public chain may take back. */
+/** Warns if a trigger on a public chain waits for so few confirmations that a reorg could undo what it acts on. */
 export function checkFinality(config: Watched): ConfigIssue[] {
   const finality = finalityOf(config)
-  const enough = enoughOn(config.chain)
-  if (config.chain === LOCAL_CHAIN || typeof finality === 'string' || finality >= enough) return []
+  const minConfirmations = minConfirmationsOn(config.chain)
+  if (config.chain === LOCAL_CHAIN || typeof finality === 'string' || finality >= minConfirmations) return []
   return [
     {
       code: 'few_confirmations',
       severity: 'warning',
       path: 'confirmations',
       message: 'The chain may still replace so new a block. What a run has written or sent by then is not taken back.',
-      fix: { title: `Wait for ${enough}`, path: 'confirmations', value: enough },
+      fix: { title: `Wait for ${minConfirmations}`, path: 'confirmations', value: minConfirmations },
     },
   ]
 }
 
-/** The rows of a card: the chain, the trigger’s own, and what it waits for. */
+/** Returns the rows of a chain trigger’s canvas card: the chain, the trigger’s `own` rows, and the finality that it waits for. */
 export function watchRows(config: Watched, own: readonly BrickRow[]): BrickRow[] {
   const finality = finalityOf(config)
   const waits = typeof finality === 'string' ? `a ${finality} block` : `${finality} confirmation${finality === 1 ? '' : 's'}`
