@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { ConfigIssue } from './brick'
+import type { ConfigIssue } from './definition/config-issue'
 import { checkExchangeAuth, type ExchangeAuth, exchangeAuthSettings } from './exchange-auth'
 import type { HttpRequest } from './host'
 import { plainKey } from './plain-key'

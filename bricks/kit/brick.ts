@@ -1,116 +1,18 @@
 import type { z } from 'zod'
-import type { Fault, FaultData } from './fault'
-import type { Host, Need } from './host'
+import type { AgreeRule } from './definition/agree'
+import type { ConfigIssue } from './definition/config-issue'
+import type { EffectSpec } from './definition/effect'
+import type { ExecuteContext } from './definition/execute'
+import type { Limits, Permissions } from './definition/permissions'
+import type { InputPort, InputTypes, Onward, OutputTypes } from './definition/ports'
+import type { SettleSpec } from './definition/settle'
+import type { Need } from './host'
 import type { Json } from './json'
 import type { TriggerSpec } from './trigger'
-import type { WireType } from './types'
-import type { PortValues, Value } from './values'
+import type { PortValues } from './values'
 
 /** Where a brick runs: triggers start a run, heads run per worker, agree bricks are the frontier, the rest follows. */
 export type BrickKind = 'trigger' | 'observe' | 'transform' | 'state' | 'flow' | 'agree' | 'settle' | 'effect'
-
-/** The closed set of form widgets, owned by the app; named in a config field’s `.meta({ widget })`. */
-export type Widget =
-  | 'text'
-  | 'url'
-  | 'pair'
-  | 'cron'
-  | 'duration'
-  | 'code'
-  | 'formula'
-  | 'path'
-  | 'chain'
-  | 'contract'
-  | 'abi-function'
-  | 'headers'
-  | 'secret'
-  | 'select'
-  | 'toggle'
-  | 'number'
-  | 'list'
-  | 'map'
-
-/** Languages that fields with the widget `code` may hold. A `javascript` field beside a setting `language` of `typescript` holds that. */
-export type CodeLanguage = 'javascript' | 'json' | 'template' | 'graphql'
-
-/** What a brick does with an item of a contract’s ABI. */
-export type AbiUse = 'read' | 'write' | 'event'
-
-declare module 'zod' {
-  interface GlobalMeta {
-    widget?: Widget
-    unit?: string
-    placeholder?: string
-    /** Shown behind “More settings”. */
-    advanced?: boolean
-    /** What is written in a field with the widget `code`. */
-    language?: CodeLanguage
-    /** The names that a formula sees, where they are not the brick’s inputs. */
-    variables?: readonly string[]
-    /** What the values of a map are, where they are no plain text. */
-    values?: 'types'
-    /** What people call the choices of an enum whose codes are not their names. */
-    names?: Readonly<Record<string, string>>
-    /** Which names are suggested in a field with the widget `text`. */
-    suggest?: 'time-zones'
-    /** What a field with the widget `abi-function` names: a function that is read, one that is called to write, or an event. */
-    abi?: AbiUse
-  }
-}
-
-/** An input port. `accepts` lists type strings; `['any']` takes every value but a signal. */
-export interface InputPort {
-  title: string
-  accepts: readonly string[]
-  optional?: boolean
-  /**
-   * What happens when the wire brings nothing: the brick is skipped with its source (the default), or it runs without the value, and
-   * `failures` says whether the source failed. A brick with a wired `omit` port rejoins branches.
-   */
-  absent?: 'skip' | 'omit'
-}
-
-/** An output port: its wire type as a string. */
-export type OutputTypes = Record<string, string>
-
-/** The types that reach a brick’s wired inputs. */
-export type InputTypes = Record<string, WireType>
-
-/** A mistake in a brick’s settings, found when compiling. `path` names the config field. */
-export interface ConfigIssue {
-  code: string
-  message: string
-  severity?: 'error' | 'warning'
-  path?: string
-  port?: string
-  /** The wire type as which the text at `path` is read, where the field does not say it: what is written is then read as people write that type. */
-  wants?: string
-  /** One click that repairs it: the config field and its new value, or the part of its text to be kept as a secret and the name for that. */
-  fix?: { title: string; path: string } & ({ value: z.core.util.JSONType } | { secret: { from: number; to: number; name: string } })
-}
-
-/** What a brick may reach and how often, per worker and run. */
-export interface Permissions {
-  /** Host names, with `:port` when it is not the scheme’s own; one entry for each request of a run without retries, so that requests can be counted. */
-  hosts?: readonly string[]
-  chainsRead?: readonly string[]
-  gatewayTrust?: boolean
-  /** Names of secrets it sends; see {@link secretNames}. */
-  secrets?: readonly string[]
-}
-
-/** The most a brick may use, per worker and run. */
-export interface Limits extends Partial<Usage> {
-  /** The part of it that a loop needs once for all its items, because they ask a chain the same; the rest counts for each. */
-  shared?: Pick<Usage, 'requests' | 'bytes'>
-}
-
-/** Requests, bytes of replies and time. */
-export interface Usage {
-  requests: number
-  bytes: number
-  timeMs: number
-}
 
 /**
  * An end of a loop, between which every brick runs once for each item of a list. What `execute` of the end that opens it gives at a port is a
@@ -118,133 +20,10 @@ export interface Usage {
  */
 export type LoopEnd<Config> = { end: 'opens'; mostItems(config: Config): number } | { end: 'closes' }
 
-/** What the target’s feed said last; `amount` is a canonical decimal. */
-export interface SettledValue {
-  amount: string
-  updatedAtMs: number
-}
-
-/** What `execute` is handed. */
-export interface ExecuteContext<Config, Needs extends Need> {
-  config: Config
-  inputs: PortValues
-  /** Input port → the failure that left it empty, for ports whose `absent` is `omit`; a branch not taken leaves no failure. */
-  failures: Readonly<Record<string, FaultData>>
-  host: Pick<Host, Needs>
-  /** In the head the worker’s clock when it began; in the tail the median of the set. Unix ms. */
-  nowMs: number
-  /** The trigger’s input, for bricks of kind trigger. */
-  trigger: Value
-  /** What this brick remembered in the last run that settled or was skipped; null at first. Only for bricks with `stateful`. */
-  state: Value
-  /** Keeps a value for the next run. */
-  remember(state: Value): void
-  /** Last settled values of the feeds this brick guards; null when there is none to read, so that state decides. Only with `reads: 'settled'`. */
-  settled: readonly SettledValue[] | null
-  /** Says in words why a branch was or was not taken, or what else is worth knowing. All that is said stands together. */
-  explain(reason: string): void
-  /** Says what one choice of its settings gave, such as the price of a market by its id. Shown beside that choice; no value of the run. */
-  note(choice: string, said: string): void
-}
-
 /** A row of the brick’s body on the canvas. */
 export interface BrickRow {
   label: string
   value: string
-}
-
-/** What one member saw at an agree brick. */
-export interface Vote {
-  worker: string
-  inputs: PortValues
-}
-
-/** Committee size, faults tolerated, quorum. */
-export interface QuorumPolicy {
-  n: number
-  f: number
-  q: number
-}
-
-/** How an agree brick judged one member; `offPercent` is null when it cannot be said. */
-export interface Judgement {
-  worker: string
-  inlier: boolean
-  offPercent: string | null
-}
-
-/** An agree brick’s verdict over one set of votes. */
-export type AgreeOutcome =
-  | { ok: true; outputs: PortValues; judgements: Judgement[] }
-  | { ok: false; message: string; got: number; need: number; judgements: Judgement[] }
-
-/** The agree brick’s rule; pure, and the same for coordinator and workers. `inputTypes` are those of its wires, which the votes fit. */
-export type AgreeRule<Config> = (votes: readonly Vote[], config: Config, policy: QuorumPolicy, inputTypes?: InputTypes) => AgreeOutcome
-
-/** What a settle brick is told when it encodes its call. */
-export interface SettleContext<Config> {
-  config: Config
-  inputs: PortValues
-  inputTypes: InputTypes
-  /** Median observation time of the set, Unix ms. */
-  nowMs: number
-  /** 32-byte ids in 0x-hex. */
-  deployment: `0x${string}`
-  bundle: `0x${string}`
-  run: `0x${string}`
-}
-
-/** A call as the forwarder makes it on the target. */
-export interface SettleCall {
-  data: `0x${string}`
-  deliveryGas: number
-  /** Why it must not be made: the target’s decimals make another value of one that arrived. Said beside the call, as runs before this rule made it. */
-  refused?: Fault
-}
-
-/** The on-chain side of a settle brick. */
-export interface SettleSpec<Config> {
-  /** The function it calls, such as `write(int256,uint64)`: part of the bundle. */
-  interface(config: Config): string
-  /** The same with the names of its parameters, for people. */
-  signature(config: Config): string
-  /** What its last argument encodes, where that is bytes of several values: their types, such as `int256 price`. */
-  inside?(config: Config): string | undefined
-  /** Set when the target is a feed of the factory, which this brick reads back as the last settled value. */
-  feed?(config: Config, inputTypes: InputTypes): { decimals: number; description: string }
-  /** With how many decimals it makes integers of the numbers at its inputs. */
-  decimals(config: Config): Readonly<Record<string, number>>
-  call(context: SettleContext<Config>): SettleCall
-}
-
-/** What the member elected for an effect is handed, after the committee has agreed. */
-export interface EffectContext<Config, Needs extends Need> {
-  config: Config
-  /** The agreed values at its inputs. */
-  inputs: PortValues
-  host: Pick<Host, Needs>
-  /** 32-byte ids in 0x-hex. */
-  deployment: `0x${string}`
-  run: `0x${string}`
-  /** The same at every attempt and every member: effects happen at least once, so receivers drop repeats by it. */
-  idempotencyKey: string
-  /** Median observation time of the set, Unix ms. */
-  nowMs: number
-}
-
-/** The outside of an effect brick. Its `execute`, if any, is pure and runs at every member; `perform` runs at one. */
-export interface EffectSpec<Config, Needs extends Need> {
-  /** Resolves with one line for people, such as “sent to hooks.example.com”. */
-  perform(context: EffectContext<Config, Needs>): Promise<string>
-  /** There when it answers the sender of the run’s message, who is kept waiting so long for that. */
-  answer?: { withinMs(config: Config): number; of(config: Config, inputs: PortValues): CallerAnswer }
-}
-
-/** What the sender of a message is told. */
-export interface CallerAnswer {
-  status: number
-  contentType: string
-  body: string
 }
 
 /** What a code that a brick’s Faults or diagnostics carry means, for the page of errors. */
@@ -263,18 +42,6 @@ export interface Replaced<Config> {
   differs(config: Config, settings: Readonly<Record<string, unknown>>): string | undefined
   /** The settings that the newest version needs, from those in the graph; without it they stay as they are. */
   upgrade?(settings: Readonly<Record<string, unknown>>): Record<string, unknown>
-}
-
-/** Which outputs the next brick takes, where their order and kinds do not say. */
-export interface Onward {
-  /** The one that it takes before all others. */
-  first?: string
-  /** Of the others it takes numbers first: their order is not the brick’s own. */
-  numbersFirst?: true
-  /** Those that only tell of the value, such as its age, or that open another road: they are taken when somebody asks for them. */
-  aside?: readonly string[]
-  /** It hands its value on also when its signal does not come, so that only what waits for the signal heeds what it decides. */
-  always?: true
 }
 
 /** A brick, as its folder defines it. Config fields carry `title`, `widget` and defaults in their schema. */

@@ -1,6 +1,6 @@
 import { isAddress } from 'viem'
 import * as z from 'zod'
-import type { ConfigIssue } from './brick'
+import type { ConfigIssue } from './definition/config-issue'
 import { Fault } from './fault'
 import type { Host } from './host'
 import type { Json } from './json'

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { ConfigIssue } from './brick'
+import type { ConfigIssue } from './definition/config-issue'
 import type { SigningExchange } from './host'
 import { plainKey } from './plain-key'
 import { secretNames } from './secret'

@@ -1,5 +1,6 @@
 import * as z from 'zod'
-import type { ConfigIssue, Usage } from './brick'
+import type { ConfigIssue } from './definition/config-issue'
+import type { Usage } from './definition/permissions'
 import { Fault } from './fault'
 import { readValue } from './read-value'
 import { durationSetting } from './settings'

@@ -1,6 +1,7 @@
 import * as z from 'zod'
-import type { ConfigIssue, Limits, Usage } from './brick'
 import { askChain, type ChainAsk } from './chain'
+import type { ConfigIssue } from './definition/config-issue'
+import type { Limits, Usage } from './definition/permissions'
 import { Fault } from './fault'
 import type { Host } from './host'
 import { durationSetting } from './settings'

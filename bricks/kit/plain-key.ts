@@ -1,4 +1,4 @@
-import type { ConfigIssue } from './brick'
+import type { ConfigIssue } from './definition/config-issue'
 import { namesSecret } from './secret'
 
 /** The position of an API key in a text, as character offsets. */

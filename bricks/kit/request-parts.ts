@@ -1,4 +1,4 @@
-import type { ConfigIssue } from './brick'
+import type { ConfigIssue } from './definition/config-issue'
 import { Fault } from './fault'
 import { isLosslessNumber } from './json'
 import { keysInFields, keysInUrl } from './plain-key'

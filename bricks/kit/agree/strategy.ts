@@ -1,4 +1,4 @@
-import type { AgreeRule, QuorumPolicy } from '../brick'
+import type { AgreeRule, QuorumPolicy } from '../definition/agree'
 import type { Value } from '../values'
 
 /** The value that one worker reported for one port or field. */

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import type { AgreeOutcome, Brick, QuorumPolicy, Vote } from '../brick'
+import type { Brick } from '../brick'
+import type { AgreeOutcome, QuorumPolicy, Vote } from '../definition/agree'
 import { parseType } from '../types'
 import type { Value } from '../values'
 

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { ConfigIssue } from '../brick'
+import type { ConfigIssue } from '../definition/config-issue'
 import { Fault } from '../fault'
 import { readAbiTypes } from './abi'
 import { readScaleTypes } from './scale-types'

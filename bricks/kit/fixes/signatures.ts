@@ -1,4 +1,4 @@
-import type { AbiUse } from '../brick'
+import type { AbiUse } from '../definition/field-meta'
 import { readPlainJson } from '../json-text'
 import { type Attempts, tidy } from './reading'
 

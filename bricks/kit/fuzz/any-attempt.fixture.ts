@@ -1,5 +1,6 @@
 import fc from 'fast-check'
-import { type Brick, type InputPort, type InputTypes, inputPorts } from '../brick'
+import { type Brick, inputPorts } from '../brick'
+import type { InputPort, InputTypes } from '../definition/ports'
 import { Fault, type FaultData } from '../fault'
 import type { WireType } from '../types'
 import type { PortValues, Value } from '../values'
