@@ -11,127 +11,173 @@ import type { Json } from './json'
 import type { TriggerSpec } from './trigger'
 import type { PortValues } from './values'
 
-/** Where a brick runs: triggers start a run, heads run per worker, agree bricks are the frontier, the rest follows. */
+/**
+ * A brick’s role in a run. A `trigger` starts the run. Bricks before an `agree` brick (the head) run on each worker independently. The
+ * `agree` bricks (the frontier) combine the workers’ values, and the bricks after them (the tail) work on the agreed values.
+ */
 export type BrickKind = 'trigger' | 'observe' | 'transform' | 'state' | 'flow' | 'agree' | 'settle' | 'effect'
 
 /**
- * An end of a loop, between which every brick runs once for each item of a list. What `execute` of the end that opens it gives at a port is a
- * list, of which each item gets one entry. The one that closes it takes at each port the list of what the items gave.
+ * Marks a brick as the start or the end of a loop. The bricks in between run once for each item of a list. Each output of the opening brick
+ * is a list with one entry per item. Each input of the closing brick receives the list of the items’ results.
  */
 export type LoopEnd<Config> = { end: 'opens'; mostItems(config: Config): number } | { end: 'closes' }
 
-/** A row of the brick’s body on the canvas. */
+/** A label and value shown on the brick’s card on the canvas. */
 export interface BrickRow {
   label: string
   value: string
 }
 
-/** What a code that a brick’s Faults or diagnostics carry means, for the page of errors. */
+/** The documentation of one Fault or diagnostic code, shown on the errors page. */
 export interface CodeEntry {
   title: string
   cause: string
   remedy: string
 }
 
-/** What became of a version that a newer one replaced. Graphs made with it keep it, and are told where the newer one would do otherwise. */
+/**
+ * Describes how an old version of a brick differs from the newest one. Graphs keep the version they were made with, and show a warning
+ * where the newest version would behave differently.
+ */
 export interface Replaced<Config> {
   /**
-   * What the newest version does otherwise with these settings, as one sentence; undefined where it does the same. `settings` are those in
-   * the graph, without the defaults.
+   * Returns one sentence on how the newest version behaves differently with this config, or undefined if it behaves the same. `settings`
+   * are the raw settings in the graph, without defaults.
    */
   differs(config: Config, settings: Readonly<Record<string, unknown>>): string | undefined
-  /** The settings that the newest version needs, from those in the graph; without it they stay as they are. */
+  /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
   upgrade?(settings: Readonly<Record<string, unknown>>): Record<string, unknown>
 }
 
-/** A brick, as its folder defines it. Config fields carry `title`, `widget` and defaults in their schema. */
+/**
+ * The definition of a brick, as exported by its folder. The `config` schema also holds each field’s `title`, `widget` and default. Where a
+ * method returns a `path`, that names the config field responsible.
+ */
 export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs extends Need = Need> {
-  /** Equals the folder’s name. */
+  /** Must equal the name of the brick’s folder. */
   id: string
   version: number
-  /** The versions before this one, which graphs that name them go on using. Each says in `replaced` what became of it. */
+  /** Older versions, still used by the graphs that refer to them. Each describes its differences in `replaced`. */
   earlier?: readonly Brick[]
   replaced?: Replaced<z.output<Schema>>
   kind: BrickKind
   title: string
   summary: string
-  /** What people look for when they mean it, in lower case, where title and summary do not say it. */
+  /** Lower-case search terms that are not already in the title or summary. */
   keywords?: readonly string[]
-  /** A lucide icon’s kebab-case name. */
+  /** The kebab-case name of a Lucide icon. */
   icon: string
+  /** The host capabilities that the brick uses. Its `host` contains only these. */
   needs: readonly Needs[]
   config: Schema
-  /** Setting → the choices of another with which it means something. Forms leave it out with any other. */
+  /**
+   * Conditional settings, as `{ setting: { otherSetting: [values] } }`. Forms show a setting only while the other has one of the values.
+   */
   only?: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>
   inputs: Record<string, InputPort> | ((config: z.output<Schema>) => Record<string, InputPort>)
   /**
-   * May throw a Fault for settings that fit no type; the compiler reports it at this brick. Those with data come in the order in which the next
-   * brick would like them; what follows a flow or state brick runs on its first signal.
+   * The wire type of each output. List data outputs in order of preference for automatic wiring. Bricks added after a flow or state brick
+   * are wired to its first signal. The function form may throw a Fault if the config yields no valid type, which the compiler reports at
+   * this brick.
    */
   outputs: OutputTypes | ((context: { config: z.output<Schema>; inputs: InputTypes }) => OutputTypes)
+  /** Validates the config against the input types at compile time. */
   check?(context: { config: z.output<Schema>; inputs: InputTypes }): ConfigIssue[]
   permissions?(config: z.output<Schema>): Permissions
   limits?(config: z.output<Schema>): Limits
   onward?: Onward
   /**
-   * The sources it asks, by URL, where they say more than the hosts of its permissions. `title` is what people call one, and `id` what a setting
-   * does that lists them. `read` throws `source_error` for a reply by which the source itself says that it has no answer.
+   * The data sources that the brick requests, if their URLs give more detail than the hosts in `permissions`. `title` is a source’s display
+   * name, and `id` identifies it in a setting that lists sources. `read` throws `source_error` if a response is the source’s own error
+   * message.
    */
   asks?(config: z.output<Schema>): readonly { url: string; title?: string; id?: string; read?(body: Json): unknown }[]
-  /** One phrase for the “In words” card, such as “read ETH/USD from 5 markets”. */
+  /** A phrase for the “In words” card, such as “read ETH/USD from 5 markets”. */
   words?(config: z.output<Schema>): string
   /** The line under the title on the canvas. */
   subtitle?(config: z.output<Schema>): string
-  /** At most five rows of the canvas card. */
+  /** The rows of the brick’s card on the canvas, at most five. */
   rows?(config: z.output<Schema>): BrickRow[]
-  /** The codes that only this brick raises; those it shares with others are explained in the app. */
+  /** Documentation of the codes that only this brick raises. Codes shared by several bricks are documented in the app. */
   codes?: Readonly<Record<string, CodeEntry>>
+  /** Set to receive the last settled values in the `settled` field of the execute context. */
   reads?: 'settled'
+  /** Set to keep state between runs, through `state` and `remember` in the execute context. */
   stateful?: boolean
   loop?: LoopEnd<z.output<Schema>>
-  /** The time after which it lets a value pass although nothing happened, and the setting that says so. */
+  /** The interval after which the brick lets a value pass even though nothing has changed. */
   heartbeat?(config: z.output<Schema>): { everyMs: number; path: string }
-  /** How far back one run looks for events, ms; undefined where it looks for none. Runs that are further apart miss some. */
+  /** How far back one run searches for events, or undefined if it does not search. Runs spaced further apart would miss events. */
   looksBack?(config: z.output<Schema>): { forMs: number; path: string } | undefined
-  /** Within which time it compares the values of runs, and the setting that says so. */
+  /** The time window within which the brick compares values from different runs. */
   compares?(config: z.output<Schema>): { withinMs: number; path: string }
-  /** By how many percent a value must differ from the one written last to pass: a decimal. */
+  /** The deviation threshold, as a decimal string: the percentage by which a value must differ from the last written one to pass. */
   band?(config: z.output<Schema>): string
-  /** The setting by which it draws lots, where these settings do: the draw follows from the trigger’s input alone. */
+  /**
+   * Returns the setting that makes the brick use randomness, or undefined if this config uses none. The random values are derived from the
+   * trigger’s input, so the compiler warns if that input is predictable.
+   */
   draws?(config: z.output<Schema>): string | undefined
   /**
-   * By how many places it moves the point of its number to the right: 0 where it hands the number on, undefined where it may give any other.
-   * `without` is the setting with which it moves nothing. Asked of transforms only.
+   * By how many places a transform brick shifts its number’s decimal point to the right: 0 if it preserves the scale, or undefined if its
+   * result is arbitrary. `without` is the setting and value that would disable the shift. Other kinds of brick are not queried.
    */
   shifts?(config: z.output<Schema>): { places: number; without?: { path: string; value: string } } | undefined
-  /** When it runs, nothing settles: the run ends as skipped, for the reason it explains. At a worker alone, before any agreement, that worker abstains. */
+  /**
+   * Set if running this brick stops the run: nothing settles, and the run is skipped with the reason given to `explain`. If the brick runs
+   * before agreement, only that worker abstains.
+   */
   stops?: boolean
   trigger?: TriggerSpec<z.output<Schema>>
   agree?: AgreeRule<z.output<Schema>>
   settle?: SettleSpec<z.output<Schema>>
   effect?: EffectSpec<z.output<Schema>, Needs>
-  /** Absent for agree and settle bricks, which are judged and encoded instead. */
+  /** Computes the outputs from the inputs. Absent for agree and settle bricks, which implement `agree` and `settle` instead. */
   execute?(context: ExecuteContext<z.output<Schema>, Needs>): PortValues | Promise<PortValues>
 }
 
-/** A brick whose config type has been forgotten; the catalogue holds these, and `config` has passed its schema. */
+/** A brick with its config type erased, as the catalogue holds it. Its methods must be called with a config that passed its schema. */
 // biome-ignore lint/suspicious/noExplicitAny: one catalogue holds bricks of every config type; the compiler parses each config with the brick’s own schema before any of its functions sees it
 export type Brick = BrickDefinition<any, any>
 
-/** Types a brick’s definition by its own config schema and needs. */
+/**
+ * Defines a brick. It returns the definition unchanged, and exists to infer the types of `config` and `host` in the brick’s methods from
+ * the `config` schema and `needs`.
+ *
+ * @example
+ * const scale = defineBrick({
+ *   id: 'scale',
+ *   version: 1,
+ *   kind: 'transform',
+ *   title: 'Scale',
+ *   summary: 'Multiplies a number by a factor.',
+ *   icon: 'calculator',
+ *   needs: [],
+ *   config: z.object({ factor: decimalSetting().default('2').meta({ title: 'Factor', widget: 'number' }) }),
+ *   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
+ *   outputs: { value: 'decimal' },
+ *   execute({ config, inputs }) {
+ *     const amount = amountOf(inputs.value)
+ *     if (amount === undefined) throw new Fault('bad_input', 'The input is not a number.', { remedy: 'Wire a number to Value.' })
+ *     return { value: writeDecimal(multiply(readDecimal(amount), readDecimal(config.factor))) }
+ *   },
+ * })
+ * defaultConfig(scale) // => { factor: '2' }
+ */
 export function defineBrick<Schema extends z.ZodObject, const Needs extends Need = never>(
   definition: BrickDefinition<Schema, Needs>,
 ): BrickDefinition<Schema, Needs> {
   return definition
 }
 
-/** The input ports of a brick for one config, with the `run` signal that every brick but a trigger has. */
+/** Returns a brick’s input ports for one config, including the optional `run` signal that every brick except a trigger has. */
 export function inputPorts(brick: Brick, config: unknown): Record<string, InputPort> {
   const own: Record<string, InputPort> = typeof brick.inputs === 'function' ? brick.inputs(config) : brick.inputs
   return brick.kind === 'trigger' ? own : { run: { title: 'Run', accepts: ['signal'], optional: true }, ...own }
 }
 
-/** The output types of a brick for one config and the types at its inputs. @throws {Fault} when the config fits no type. */
+/** Returns a brick’s output types for one config and the types at its inputs. @throws {Fault} if the config yields no valid type. */
 export function outputTypes(brick: Brick, config: unknown, inputs: InputTypes): OutputTypes {
   return typeof brick.outputs === 'function' ? brick.outputs({ config, inputs }) : brick.outputs
 }

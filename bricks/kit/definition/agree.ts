@@ -1,30 +1,33 @@
 import type { PortValues } from '../values'
 import type { InputTypes } from './ports'
 
-/** What one member saw at an agree brick. */
+/** The values that one committee member had at the inputs of an agree brick. */
 export interface Vote {
   worker: string
   inputs: PortValues
 }
 
-/** Committee size, faults tolerated, quorum. */
+/** The committee size `n`, the number of faulty members tolerated `f`, and the quorum `q`. */
 export interface QuorumPolicy {
   n: number
   f: number
   q: number
 }
 
-/** How an agree brick judged one member; `offPercent` is null when it cannot be said. */
+/** An agree brick’s assessment of one member’s vote. `offPercent` is its deviation, or null if that cannot be computed. */
 export interface Judgement {
   worker: string
   inlier: boolean
   offPercent: string | null
 }
 
-/** An agree brick’s verdict over one set of votes. */
+/** The result of applying an agree brick to a set of votes: the agreed outputs, or why no quorum was reached. */
 export type AgreeOutcome =
   | { ok: true; outputs: PortValues; judgements: Judgement[] }
   | { ok: false; message: string; got: number; need: number; judgements: Judgement[] }
 
-/** The agree brick’s rule; pure, and the same for coordinator and workers. `inputTypes` are those of its wires, which the votes fit. */
+/**
+ * An agree brick’s consensus function. It must be pure, because the coordinator and the workers each evaluate it. `inputTypes` are the
+ * types of the brick’s wires, and the votes are valid values of them.
+ */
 export type AgreeRule<Config> = (votes: readonly Vote[], config: Config, policy: QuorumPolicy, inputTypes?: InputTypes) => AgreeOutcome

@@ -1,14 +1,17 @@
 import type { z } from 'zod'
 
-/** A mistake in a brick’s settings, found when compiling. `path` names the config field. */
+/** An error or warning about a brick’s settings, found at compile time. `path` names the config field. */
 export interface ConfigIssue {
   code: string
   message: string
   severity?: 'error' | 'warning'
   path?: string
   port?: string
-  /** The wire type as which the text at `path` is read, where the field does not say it: what is written is then read as people write that type. */
+  /** The wire type that the text at `path` must parse as, if the field’s schema does not imply it. Used to suggest corrections. */
   wants?: string
-  /** One click that repairs it: the config field and its new value, or the part of its text to be kept as a secret and the name for that. */
+  /**
+   * A one-click fix for the config field `path`: either a new `value`, or the range of its text to move into a `secret` with the given
+   * name.
+   */
   fix?: { title: string; path: string } & ({ value: z.core.util.JSONType } | { secret: { from: number; to: number; name: string } })
 }

@@ -1,30 +1,33 @@
 import type { Host, Need } from '../host'
 import type { PortValues } from '../values'
 
-/** What the member elected for an effect is handed, after the committee has agreed. */
+/** The argument of `perform`, which runs on the member elected to perform the effect after the committee has agreed. */
 export interface EffectContext<Config, Needs extends Need> {
   config: Config
-  /** The agreed values at its inputs. */
+  /** The agreed values at the brick’s inputs. */
   inputs: PortValues
   host: Pick<Host, Needs>
-  /** 32-byte ids in 0x-hex. */
+  /** `deployment` and `run` are 32-byte ids in 0x-hex. */
   deployment: `0x${string}`
   run: `0x${string}`
-  /** The same at every attempt and every member: effects happen at least once, so receivers drop repeats by it. */
+  /** The same for every attempt and every member. Effects are delivered at least once, so receivers use this key to drop duplicates. */
   idempotencyKey: string
-  /** Median observation time of the set, Unix ms. */
+  /** The median observation time of the agreed set of observations, in Unix ms. */
   nowMs: number
 }
 
-/** The outside of an effect brick. Its `execute`, if any, is pure and runs at every member; `perform` runs at one. */
+/** The side effect of an effect brick. `perform` runs on one member only. The brick’s `execute`, if any, is pure and runs on all. */
 export interface EffectSpec<Config, Needs extends Need> {
-  /** Resolves with one line for people, such as “sent to hooks.example.com”. */
+  /** Performs the effect, and resolves with a one-line summary for the user, such as “sent to hooks.example.com”. */
   perform(context: EffectContext<Config, Needs>): Promise<string>
-  /** There when it answers the sender of the run’s message, who is kept waiting so long for that. */
+  /**
+   * Set if the brick responds to the message that started the run. The sender’s request is held open for up to `withinMs`, and `of` builds
+   * the response.
+   */
   answer?: { withinMs(config: Config): number; of(config: Config, inputs: PortValues): CallerAnswer }
 }
 
-/** What the sender of a message is told. */
+/** The HTTP response to the sender of the message that started a run. */
 export interface CallerAnswer {
   status: number
   contentType: string

@@ -2,31 +2,42 @@ import type { FaultData } from '../fault'
 import type { Host, Need } from '../host'
 import type { PortValues, Value } from '../values'
 
-/** What the target’s feed said last; `amount` is a canonical decimal. */
+/** The last value settled on a target’s feed. `amount` is a canonical decimal. */
 export interface SettledValue {
   amount: string
   updatedAtMs: number
 }
 
-/** What `execute` is handed. */
+/** The argument of a brick’s `execute`. */
 export interface ExecuteContext<Config, Needs extends Need> {
   config: Config
   inputs: PortValues
-  /** Input port → the failure that left it empty, for ports whose `absent` is `omit`; a branch not taken leaves no failure. */
+  /** For each empty input port with `absent: 'omit'`, the fault that left it empty. A branch that was not taken has no entry. */
   failures: Readonly<Record<string, FaultData>>
   host: Pick<Host, Needs>
-  /** In the head the worker’s clock when it began; in the tail the median of the set. Unix ms. */
+  /**
+   * The time in Unix ms. Before agreement, this is the worker’s clock when it began the run. After agreement, it is the median time of the
+   * agreed observations.
+   */
   nowMs: number
   /** The trigger’s input, for bricks of kind trigger. */
   trigger: Value
-  /** What this brick remembered in the last run that settled or was skipped; null at first. Only for bricks with `stateful`. */
+  /** The value passed to `remember` in the last run that settled or was skipped, or null at first. Only for `stateful` bricks. */
   state: Value
-  /** Keeps a value for the next run. */
+  /** Stores a value as the next run’s `state`. */
   remember(state: Value): void
-  /** Last settled values of the feeds this brick guards; null when there is none to read, so that state decides. Only with `reads: 'settled'`. */
+  /**
+   * The last settled values of the feeds that this brick guards. Null if there is no feed to read, in which case the brick relies on
+   * `state`. Only for bricks with `reads: 'settled'`.
+   */
   settled: readonly SettledValue[] | null
-  /** Says in words why a branch was or was not taken, or what else is worth knowing. All that is said stands together. */
+  /**
+   * Records an explanation for the user, such as why a branch was or was not taken. The explanations of several calls are shown together.
+   */
   explain(reason: string): void
-  /** Says what one choice of its settings gave, such as the price of a market by its id. Shown beside that choice; no value of the run. */
+  /**
+   * Records the result for one choice in the brick’s settings, such as one market’s price under that market’s id. The note is shown beside
+   * that choice, and is not one of the run’s values.
+   */
   note(choice: string, said: string): void
 }

@@ -1,4 +1,4 @@
-/** The closed set of form widgets, owned by the app; named in a config field’s `.meta({ widget })`. */
+/** The form widgets that the app implements. A config field selects one with `.meta({ widget })`. */
 export type Widget =
   | 'text'
   | 'url'
@@ -19,30 +19,31 @@ export type Widget =
   | 'list'
   | 'map'
 
-/** Languages that fields with the widget `code` may hold. A `javascript` field beside a setting `language` of `typescript` holds that. */
+/** The languages of the `code` widget. A `javascript` field holds TypeScript if the brick’s `language` setting is `typescript`. */
 export type CodeLanguage = 'javascript' | 'json' | 'template' | 'graphql'
 
-/** What a brick does with an item of a contract’s ABI. */
+/** How a brick uses an item of a contract’s ABI: it reads from a function, writes through a function, or listens for an event. */
 export type AbiUse = 'read' | 'write' | 'event'
 
+/** Adds the form metadata of config fields to the type of zod’s `.meta()`. */
 declare module 'zod' {
   interface GlobalMeta {
     widget?: Widget
     unit?: string
     placeholder?: string
-    /** Shown behind “More settings”. */
+    /** Puts the field under “More settings”. */
     advanced?: boolean
-    /** What is written in a field with the widget `code`. */
+    /** The language of a field with the `code` widget. */
     language?: CodeLanguage
-    /** The names that a formula sees, where they are not the brick’s inputs. */
+    /** The variables available in a formula field, if they are not the brick’s inputs. */
     variables?: readonly string[]
-    /** What the values of a map are, where they are no plain text. */
+    /** Set to `types` if the values of a map field are wire types instead of plain text. */
     values?: 'types'
-    /** What people call the choices of an enum whose codes are not their names. */
+    /** Display names for an enum’s values. */
     names?: Readonly<Record<string, string>>
-    /** Which names are suggested in a field with the widget `text`. */
+    /** The autocomplete list for a field with the `text` widget. */
     suggest?: 'time-zones'
-    /** What a field with the widget `abi-function` names: a function that is read, one that is called to write, or an event. */
+    /** The kind of ABI item that a field with the `abi-function` widget refers to. */
     abi?: AbiUse
   }
 }

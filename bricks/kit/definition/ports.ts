@@ -1,31 +1,41 @@
 import type { WireType } from '../types'
 
-/** An input port. `accepts` lists type strings; `['any']` takes every value but a signal. */
+/**
+ * An input port. `accepts` lists wire type strings, and `['any']` accepts every value except a signal.
+ *
+ * @example
+ * const inputs: Record<string, InputPort> = {
+ *   price: { title: 'Price', accepts: ['price(ETH/USD)'] },
+ *   limit: { title: 'Limit', accepts: ['decimal'], optional: true },
+ * }
+ */
 export interface InputPort {
   title: string
   accepts: readonly string[]
   optional?: boolean
   /**
-   * What happens when the wire brings nothing: the brick is skipped with its source (the default), or it runs without the value, and
-   * `failures` says whether the source failed. A brick with a wired `omit` port rejoins branches.
+   * What happens if the wire delivers no value. `skip`, the default: the brick is skipped along with its source. `omit`: the brick runs
+   * without the value, and `failures` shows whether the source failed. A brick with a wired `omit` port can therefore rejoin branches.
    */
   absent?: 'skip' | 'omit'
 }
 
-/** An output port: its wire type as a string. */
+/** A brick’s output ports: the wire type string of each, by port name. */
 export type OutputTypes = Record<string, string>
 
-/** The types that reach a brick’s wired inputs. */
+/** The wire types connected to a brick’s inputs, by port name. */
 export type InputTypes = Record<string, WireType>
 
-/** Which outputs the next brick takes, where their order and kinds do not say. */
+/** Hints for wiring the next brick automatically, for a brick whose outputs’ order and types are not enough. */
 export interface Onward {
-  /** The one that it takes before all others. */
+  /** The output to prefer over all others. */
   first?: string
-  /** Of the others it takes numbers first: their order is not the brick’s own. */
+  /** Prefers decimals among the remaining outputs. For bricks that do not control the order of their outputs. */
   numbersFirst?: true
-  /** Those that only tell of the value, such as its age, or that open another road: they are taken when somebody asks for them. */
+  /** Outputs that are wired only on request: metadata such as the value’s age, or signals for alternative branches. */
   aside?: readonly string[]
-  /** It hands its value on also when its signal does not come, so that only what waits for the signal heeds what it decides. */
+  /**
+   * Set if the brick outputs its value even when its signal does not fire, so that its decision affects only bricks wired to the signal.
+   */
   always?: true
 }

@@ -2,38 +2,41 @@ import type { Fault } from '../fault'
 import type { PortValues } from '../values'
 import type { InputTypes } from './ports'
 
-/** What a settle brick is told when it encodes its call. */
+/** The argument of a settle brick’s `call`. */
 export interface SettleContext<Config> {
   config: Config
   inputs: PortValues
   inputTypes: InputTypes
-  /** Median observation time of the set, Unix ms. */
+  /** The median observation time of the agreed set of observations, in Unix ms. */
   nowMs: number
-  /** 32-byte ids in 0x-hex. */
+  /** `deployment`, `bundle` and `run` are 32-byte ids in 0x-hex. */
   deployment: `0x${string}`
   bundle: `0x${string}`
   run: `0x${string}`
 }
 
-/** A call as the forwarder makes it on the target. */
+/** The call that the forwarder contract makes on the target. */
 export interface SettleCall {
   data: `0x${string}`
   deliveryGas: number
-  /** Why it must not be made: the target’s decimals make another value of one that arrived. Said beside the call, as runs before this rule made it. */
+  /**
+   * Set if the call must not be made, because rounding to the target’s decimals would distort a value. The fault is returned instead of
+   * thrown, because runs signed by earlier releases contain such calls and must still be verifiable.
+   */
   refused?: Fault
 }
 
 /** The on-chain side of a settle brick. */
 export interface SettleSpec<Config> {
-  /** The function it calls, such as `write(int256,uint64)`: part of the bundle. */
+  /** The signature of the function called, such as `write(int256,uint64)`. It is part of the bundle. */
   interface(config: Config): string
-  /** The same with the names of its parameters, for people. */
+  /** The function’s signature with parameter names, for display. */
   signature(config: Config): string
-  /** What its last argument encodes, where that is bytes of several values: their types, such as `int256 price`. */
+  /** If the last argument is `bytes` that encode several values, returns their types, such as `int256 price`. */
   inside?(config: Config): string | undefined
-  /** Set when the target is a feed of the factory, which this brick reads back as the last settled value. */
+  /** Set if the target is a feed created by the feed factory. The feed’s last settled value can then be read back. */
   feed?(config: Config, inputTypes: InputTypes): { decimals: number; description: string }
-  /** With how many decimals it makes integers of the numbers at its inputs. */
+  /** Returns, for each numeric input, the number of decimals with which it is converted to an integer. */
   decimals(config: Config): Readonly<Record<string, number>>
   call(context: SettleContext<Config>): SettleCall
 }
