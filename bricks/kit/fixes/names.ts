@@ -8,7 +8,7 @@ export function readingsOfPair(written: string): Attempts {
   const text = tidy(written).toUpperCase()
   const [base = '', quote, ...more] = text.split(/\s*[-_/:|\s]\s*/)
   if (quote !== undefined) return more.length === 0 ? oneByOne(written, [`${base}/${quote}`]) : []
-  const end = QUOTES.find((toWireType) => text.endsWith(toWireType) && text.length > toWireType.length + 1)
+  const end = QUOTES.find((symbol) => text.endsWith(symbol) && text.length > symbol.length + 1)
   return end === undefined ? [] : oneByOne(written, [`${text.slice(0, -end.length)}/${end}`])
 }
 
