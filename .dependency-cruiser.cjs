@@ -115,6 +115,27 @@ module.exports = {
       from: { path: '^engine/world/', pathNot: TEST },
       to: { path: '^engine/(adapters|runtime|cli|network)/|^app/|^prisma/' },
     },
+    {
+      name: 'supervisor-for-commands',
+      comment: 'Only the command line and backups start or inspect processes.',
+      severity: 'error',
+      from: { path: '^engine/', pathNot: `^engine/(supervisor|cli|backup)/|${TEST}` },
+      to: { path: '^engine/supervisor/' },
+    },
+    {
+      name: 'product-without-scripts',
+      comment: 'The one exception is the supervisor, which builds the web app of a clone with scripts/build.',
+      severity: 'error',
+      from: { path: '^(app|bricks|engine)/', pathNot: `^engine/supervisor/|${TEST}` },
+      to: { path: '^scripts/' },
+    },
+    {
+      name: 'build-without-product',
+      comment: 'The build scripts run on plain Node.js, before any TypeScript is compiled.',
+      severity: 'error',
+      from: { path: '^scripts/build/', pathNot: TEST },
+      to: { path: '^(app|bricks|engine)/' },
+    },
     { name: 'engine-without-app', severity: 'error', from: { path: '^(engine|bricks)/', pathNot: TEST }, to: { path: '^app/' } },
     {
       name: 'app-uses-entry-points',

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { NextConfig } from 'next'
-import { BASE_MARK } from './scripts/build/base-path/mark.mjs'
+import { BASE_PATH_PLACEHOLDER } from './scripts/build/base-path/placeholder.mjs'
 
 const isDev = process.env.NODE_ENV === 'development'
 
@@ -12,7 +12,7 @@ const config: NextConfig = {
   // The build brings what it needs to run, and runs without the packages around it.
   output: 'standalone',
   // Next.js fixes the path when it builds, so a build gets a mark in its place: see scripts/build/base-path.
-  basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_MARK,
+  basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_PATH_PLACEHOLDER,
   // It finds its native code beside itself.
   serverExternalPackages: ['secp256k1'],
   turbopack: {

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { startPostgres } from '../engine/supervisor/postgres/start-postgres.mjs'
+import { startPostgres } from '../engine/supervisor/postgres/start-postgres'
 import { provideBenchPrograms, provideTestPrograms } from './build/test-programs.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')

@@ -1,9 +1,9 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { readServer } from '../engine/supervisor/postgres/pid-file.mjs'
-import { startPostgres } from '../engine/supervisor/postgres/start-postgres.mjs'
-import { isAlive } from '../engine/supervisor/processes.mjs'
+import { readServer } from '../engine/supervisor/postgres/pid-file'
+import { startPostgres } from '../engine/supervisor/postgres/start-postgres'
+import { isAlive } from '../engine/supervisor/processes'
 import { providePrograms } from './build/programs.mjs'
 import { provideTestPrograms } from './build/test-programs.mjs'
 

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test'
 import { startAnvil } from '../../engine/adapters/evm'
 import { startLoopback } from '../../engine/adapters/http/loopback.fixture'
 import { bundleOf, createOwner, feedGraph, termsOf } from '../../engine/runtime/testing/installation.fixture'
-import { startPostgres } from '../../engine/supervisor/postgres/start-postgres.mjs'
+import { startPostgres } from '../../engine/supervisor/postgres/start-postgres'
 import { test } from '../csp-test.fixture'
 import { openShells, type Typed } from '../shells'
 

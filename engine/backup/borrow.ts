@@ -1,7 +1,7 @@
 import path from 'node:path'
-import { rememberPorts, takeLock } from '../supervisor/data-dir.mjs'
-import { startPostgres } from '../supervisor/postgres/start-postgres.mjs'
-import { endNow } from '../supervisor/processes.mjs'
+import { rememberPorts, takeLock } from '../supervisor/data-dir'
+import { startPostgres } from '../supervisor/postgres/start-postgres'
+import { endNow } from '../supervisor/processes'
 
 /** Keeps others from a data folder during some work, which may start its embedded database. However the process ends, both are let go. */
 export async function borrowFolder<T>(home: string, task: string, work: (startDatabase: () => Promise<string>) => Promise<T>): Promise<T> {
@@ -15,11 +15,11 @@ export async function borrowFolder<T>(home: string, task: string, work: (startDa
   process.once('exit', letGo)
   try {
     return await work(async () => {
-      const note = (started: number | undefined) => {
+      const onPid = (started: number | undefined) => {
         pid = started
       }
       const port = await rememberPorts(home)('postgres')
-      const server = await startPostgres({ dir: path.join(home, 'postgres'), port, note })
+      const server = await startPostgres({ dir: path.join(home, 'postgres'), port, onPid })
       // One that a killed start left may still serve its engine.
       if (!server.reused || task === 'restore') stop = server.stop
       return server.url

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { Fault } from '../../bricks/kit/fault'
-import { CHAIN_FILES } from '../supervisor/chain/copy.mjs'
+import { CHAIN_FILES } from '../supervisor/chain/copy'
 import type { Entry } from './sealed-file'
 
 export const FORMAT = 'phat.backup/1'

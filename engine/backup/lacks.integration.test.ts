@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { startLoopback } from '../adapters/http/loopback.fixture'
 import { keyIdOf, signerOf } from '../adapters/vault'
 import { EXIT } from '../cli/command'
-import { noteEngineVariables, noteVariables } from '../supervisor/required-variables.mjs'
+import { noteEngineVariables, noteVariables } from '../supervisor/required-variables'
 import { ask, backUpTo, original, seal } from './backup.fixture'
 
 const [key, older] = ['ab'.repeat(32), 'cd'.repeat(32)]

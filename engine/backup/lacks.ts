@@ -3,7 +3,7 @@ import { hexToBytes } from 'viem'
 import type { Facts } from '../adapters/prisma/snapshot-facts'
 import { keyIdOf, openVault, relayerKeyFromEnv, secretKeysFromEnv } from '../adapters/vault'
 import { openRelayers } from '../start/relayers'
-import { readJson } from '../supervisor/json-file.mjs'
+import { readJson } from '../supervisor/json-file'
 import type { ChainId } from '../world'
 
 /** Something of an installation that a backup would not hold. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } 
 import { open } from 'node:fs/promises'
 import path from 'node:path'
 import { Fault } from '../../bricks/kit/fault'
-import { isAlive } from '../supervisor/processes.mjs'
+import { isAlive } from '../supervisor/processes'
 import { checkSealed } from './sealed-file'
 
 const HALF = /\.phat-(\d+)\.part$/

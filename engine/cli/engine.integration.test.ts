@@ -5,7 +5,7 @@ import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { startMoodyNode } from '../runtime/chaos/moody-node.fixture'
 import { openInstallation } from '../runtime/testing/installation.fixture'
-import { missingVariables } from '../supervisor/required-variables.mjs'
+import { missingVariables } from '../supervisor/required-variables'
 
 test('an engine whose first chain does not answer says so, and starts once it does', { timeout: 180_000 }, async () => {
   const { settings, anvil, close } = await openInstallation()

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
-import { findPostgres } from '../supervisor/postgres/connection-url.mjs'
+import { findPostgres } from '../supervisor/postgres/connection-url'
 
 const port = z.int().min(1).max(65_535).optional()
 const portsSchema = z.object({ chain: port, postgres: port })

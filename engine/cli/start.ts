@@ -1,8 +1,6 @@
 import path from 'node:path'
-import { checkDatabaseHealth } from '../adapters/prisma/health-check'
-import { hasMembers, occupantsOf } from '../adapters/prisma/occupants'
-import { provideDatabase } from '../start/provide-database'
-import { supervise } from '../supervisor/supervise.mjs'
+import { ArgumentError } from '../supervisor/errors'
+import { supervise } from '../supervisor/supervise'
 import { checkLogSettings } from '../telemetry/log'
 import { type Command, EXIT, UsageError } from './command'
 
@@ -28,10 +26,10 @@ export const command: Command = {
     const root = path.resolve(import.meta.dirname, '..')
     checkLogSettings()
     try {
-      await supervise({ argv, env: process.env, root, provideDatabase, databaseTrouble: checkDatabaseHealth, occupantsOf, hasMembers })
+      await supervise(argv, process.env, root)
       return EXIT.ok
     } catch (error) {
-      if (error instanceof Error && error.name === 'Misuse') throw new UsageError(error.message)
+      if (error instanceof ArgumentError) throw new UsageError(error.message)
       console.error(error instanceof Error && !process.env.PHAT_DEBUG ? `\n${error.message}\n` : error)
       process.exit(1)
     }

@@ -2,14 +2,14 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { BASE_MARK } from '../../scripts/build/base-path/mark.mjs'
-import { takeOutMark } from '../../scripts/build/base-path/take-out.mjs'
-import { placeWeb } from './base-path.mjs'
+import { BASE_PATH_PLACEHOLDER } from '../../scripts/build/base-path/placeholder.mjs'
+import { removePlaceholder } from '../../scripts/build/base-path/remove-placeholder.mjs'
+import { applyBasePath } from './base-path'
 
 let folder
 const at = (file) => path.join(folder, file)
 const read = (file) => readFileSync(at(file), 'utf8')
-const place = (basePath) => placeWeb(at('built'), at('copy'), basePath)
+const place = (basePath) => applyBasePath(at('built'), at('copy'), basePath)
 
 function put(file, text) {
   mkdirSync(path.dirname(at(file)), { recursive: true })
@@ -29,8 +29,9 @@ const filesFor = (base) => ({
 const filesIn = (name) => Object.fromEntries(Object.keys(filesFor('')).map((file) => [file, read(`${name}/${file}`)]))
 
 function build(more = {}) {
-  for (const [file, text] of Object.entries({ '.next/BUILD_ID': 'one', ...filesFor(BASE_MARK), ...more })) put(`built/${file}`, text)
-  takeOutMark(at('built'))
+  for (const [file, text] of Object.entries({ '.next/BUILD_ID': 'one', ...filesFor(BASE_PATH_PLACEHOLDER), ...more }))
+    put(`built/${file}`, text)
+  removePlaceholder(at('built'))
 }
 
 beforeEach(() => {
@@ -75,12 +76,12 @@ test('somebody else’s folder of that name is left alone', async () => {
 })
 
 test('a mark is found where a page’s data was cut through it', async () => {
-  build({ '.next/cut.html': piece(BASE_MARK.slice(0, 5)) + piece(`${BASE_MARK.slice(5)}/a.js`) })
+  build({ '.next/cut.html': piece(BASE_PATH_PLACEHOLDER.slice(0, 5)) + piece(`${BASE_PATH_PLACEHOLDER.slice(5)}/a.js`) })
   await place('/phat')
   expect(read('copy/.next/cut.html')).toBe(piece('/phat/a.js'))
 })
 
 test.each([
-  ['.next/counted.rsc', `1:T${BASE_MARK.length.toString(16)},${BASE_MARK}`],
-  ['.next/encoded.js', encodeURIComponent(BASE_MARK)],
+  ['.next/counted.rsc', `1:T${BASE_PATH_PLACEHOLDER.length.toString(16)},${BASE_PATH_PLACEHOLDER}`],
+  ['.next/encoded.js', encodeURIComponent(BASE_PATH_PLACEHOLDER)],
 ])('a mark that cannot be replaced fails the build: %s', (file, text) => expect(() => build({ [file]: text })).toThrow(file))

@@ -5,8 +5,8 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { prepareHome, rememberPorts, rememberProcesses, takeLock } from './data-dir.mjs'
-import { commandOf, isAlive } from './processes.mjs'
+import { openProcessRegistry, prepareHome, rememberPorts, takeLock } from './data-dir'
+import { commandOf, isAlive } from './processes'
 
 let folder
 
@@ -69,7 +69,7 @@ test('after a reboot another installation with the numbers of this one is left a
     put('instance.json', JSON.stringify(noted))
     put('processes.json', JSON.stringify({ engine: { ...noted, mark: 'start.mjs' } }))
     takeLock(folder).release()
-    expect(await rememberProcesses(folder).endLeftovers()).toEqual([])
+    expect(await openProcessRegistry(folder).stopOrphans()).toEqual([])
     expect(isAlive(other.pid)).toBe(true)
   } finally {
     other.kill('SIGKILL')
@@ -103,9 +103,9 @@ test('parts asked for at the same moment get different ports', async () => {
 
 test('what runs is known also while it cannot be written down, and written down once it can be', async () => {
   const home = at('home')
-  const processes = rememberProcesses(home)
-  processes.note('engine', process.pid, 'node')
-  processes.note('web', process.pid, 'node')
+  const processes = openProcessRegistry(home)
+  processes.set('engine', process.pid, 'node')
+  processes.set('web', process.pid, 'node')
   expect(await rememberPorts(home)('chain')).toBeGreaterThan(0)
   mkdirSync(home)
   while (!existsSync(at('home/processes.json'))) await sleep(20)
@@ -116,10 +116,10 @@ test('what a killed start left is ended, and a stranger with its number is not',
   const left = await idle('engine.mjs')
   const stranger = await idle('stranger.mjs')
   try {
-    const processes = rememberProcesses(folder)
-    processes.note('engine', left.pid, 'engine.mjs')
-    processes.note('chain', stranger.pid, 'anvil')
-    expect(await processes.endLeftovers()).toEqual(['engine'])
+    const processes = openProcessRegistry(folder)
+    processes.set('engine', left.pid, 'engine.mjs')
+    processes.set('chain', stranger.pid, 'anvil')
+    expect(await processes.stopOrphans()).toEqual(['engine'])
     expect(isAlive(left.pid)).toBe(false)
     expect(isAlive(stranger.pid)).toBe(true)
   } finally {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { watchElsewhere } from './external-engine.mjs'
+import { watchExternalEngines } from './external-engine'
 
 test('a web app whose keys are not those of the database is not called ready', async () => {
   const home = mkdtempSync(path.join(os.tmpdir(), 'phat-supervisor-'))
@@ -11,7 +11,7 @@ test('a web app whose keys are not those of the database is not called ready', a
   writeFileSync(path.join(home, 'chains.json'), '[]')
   const said = []
   const lackWith = (instance) =>
-    watchElsewhere({ options: { home }, env: {}, say: (_, line) => said.push(line) }, async () => ({ instance, engines: 1 }))
+    watchExternalEngines({ options: { home }, env: {}, log: (_, line) => said.push(line) }, async () => ({ instance, engines: 1 }))
   expect([await lackWith(null), await lackWith('phat-a')]).toEqual([undefined, undefined])
   expect(await lackWith('phat-b')).toContain('another installation')
   expect(said.join()).toContain('are of phat-a, and the database is of phat-b')

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { startChild } from './child.mjs'
-import { openOutput } from './log-format.mjs'
+import { startChild } from './child'
+import { createOutput } from './log-format'
 
 const line = (level, message) => JSON.stringify({ time: 'now', level, message, run: '0x1' })
 const LINES = [line('error', 'No room.\u001b[2J'), ...Array(20).fill(line('info', 'A run ended.')), '{"time": cut off']
@@ -13,15 +13,15 @@ test('a part’s log is JSON throughout, and its last words are sentences that n
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   const log = path.join(cwd, 'part.log')
   const args = ['-p', JSON.stringify(LINES.join('\n'))]
-  const part = startChild({ name: 'part', file: process.execPath, args, env: {}, cwd, log, isStructured: true })
+  const part = startChild({ name: 'part', file: process.execPath, args, env: {}, cwd, logFile: log, isStructured: true })
   await part.exited
-  expect(part.lastWords()).toBe('No room.\\u001b[2J\n{"time": cut off')
+  expect(part.lastOutput()).toBe('No room.\\u001b[2J\n{"time": cut off')
   expect(readFileSync(log, 'utf8').trim().split('\n').map(JSON.parse)).toHaveLength(LINES.length)
 })
 
 function printed(env) {
   const lines = []
-  const output = openOutput(env, (text) => lines.push(text))
+  const output = createOutput(env, (text) => lines.push(text))
   for (const one of LINES.slice(0, 2)) output.echo('engine', one)
   output.announce('Open it')
   return lines

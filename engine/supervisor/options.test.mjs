@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { whyTooOld } from '../../scripts/node-version.mjs'
-import { Misuse } from './errors.mjs'
-import { readOptions } from './options.mjs'
+import { ArgumentError } from './errors'
+import { readOptions } from './options'
 
 const read = (argv, env) => readOptions(argv, env, '/checkout')
 
@@ -35,8 +35,8 @@ test.each(['abc', '-1', '65536', '3000.5'])('%s is not a port', (port) => {
 })
 
 test('a wrong argument is told from a wrong variable', () => {
-  for (const argv of [['--prot', '3'], ['--port', 'abc'], ['more']]) expect(() => read(argv, {})).toThrow(Misuse)
-  expect(() => read([], { PORT: 'abc' })).not.toThrow(Misuse)
+  for (const argv of [['--prot', '3'], ['--port', 'abc'], ['more']]) expect(() => read(argv, {})).toThrow(ArgumentError)
+  expect(() => read([], { PORT: 'abc' })).not.toThrow(ArgumentError)
 })
 
 test('a misspelt ENGINE is refused rather than taken for the default', () => {

@@ -3,9 +3,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { Stuck, startChild, untilEnded, untilReady } from './child.mjs'
-import { isAlive } from './processes.mjs'
-import { keepUp, pauseBefore } from './restart.mjs'
+import { StalledError, startChild, waitForExit, waitUntilReady } from './child'
+import { isAlive } from './processes'
+import { keepAlive, restartDelayMs } from './restart'
 
 let folder
 
@@ -26,24 +26,24 @@ function child(script, echo) {
     args: [at('part.mjs')],
     env: process.env,
     cwd: folder,
-    log: at('part.log'),
+    logFile: at('part.log'),
     echo,
   })
 }
 
 test('a part that ends while starting is said with the end of its log', async () => {
   const part = child(`console.error('no disk left'); process.exit(3)`)
-  await expect(untilReady(part, async () => false)).rejects.toThrow(/ended while starting \(exit code 3\).*no disk left/s)
+  await expect(waitUntilReady(part, async () => false)).rejects.toThrow(/ended while starting \(exit code 3\).*no disk left/s)
 })
 
 test('a part that works is waited for beyond any patience, and one that stands still is named with its log', async () => {
   const patience = { timeoutMs: 1_500 }
   const busy = child(`const end = Date.now() + 4_000; while (Date.now() < end); process.exit(7)`)
-  expect(await untilEnded(busy, patience)).toBe('exit code 7')
+  expect(await waitForExit(busy, patience)).toBe('exit code 7')
 
   const stuck = child(`console.log('waiting for a lock'); setInterval(() => {}, 1_000)`)
-  const waiting = untilReady(stuck, async () => false, patience)
-  await expect(waiting).rejects.toThrow(Stuck)
+  const waiting = waitUntilReady(stuck, async () => false, patience)
+  await expect(waiting).rejects.toThrow(StalledError)
   await expect(waiting).rejects.toThrow(/^part is stuck: it did nothing for \d+ s\. Its log .*part\.log ends with:\n.*waiting for a lock$/s)
   expect(isAlive(stuck.pid)).toBe(false)
 })
@@ -58,7 +58,7 @@ test('a part that does not end when asked is ended by force, with what it starte
      setInterval(() => {}, 1000)`,
     (line) => lines.push(line),
   )
-  await untilReady(part, async () => lines.length === 2)
+  await waitUntilReady(part, async () => lines.length === 2)
   const below = Number(lines.find((line) => line.startsWith('below')).slice(6))
   await part.stop()
   expect(isAlive(part.pid)).toBe(false)
@@ -77,7 +77,7 @@ test('a part that ends is started again, and a part that was stopped is not', as
     return { pid: undefined, exited, stop: async () => end('stopped') }
   }
   const said = []
-  const part = keepUp({ name: 'part', start, pidOf: () => undefined, say: (line) => said.push(line), giveUp: () => {} })
+  const part = keepAlive({ name: 'part', start, pidOf: () => undefined, log: (line) => said.push(line), giveUp: () => {} })
   await part.ready
   started[0]('SIGKILL')
   while (started.length < 2) await sleep(10)
@@ -91,11 +91,11 @@ test('a part that gets stuck while starting is started again, which takes nothin
   let starts = 0
   const start = async () => {
     starts += 1
-    if (starts < 3) throw new Stuck('part is stuck')
+    if (starts < 3) throw new StalledError('part is stuck')
     return { pid: undefined, exited: new Promise(() => {}), stop: async () => {} }
   }
   const said = []
-  const part = keepUp({ name: 'part', start, pidOf: () => undefined, say: (line) => said.push(line), giveUp: () => {} })
+  const part = keepAlive({ name: 'part', start, pidOf: () => undefined, log: (line) => said.push(line), giveUp: () => {} })
   await part.ready
   expect(said).toEqual(Array(2).fill('part is stuck\nStarting it again.'))
 })
@@ -108,7 +108,7 @@ test('a part that ends again and again is given up with the last reason', async 
     return { pid: undefined, exited: Promise.resolve('exit code 1'), stop: async () => {} }
   }
   const reason = await new Promise((giveUp) => {
-    keepUp({ name: 'part', start, pidOf: () => undefined, say: () => {}, giveUp, wait: async () => {} })
+    keepAlive({ name: 'part', start, pidOf: () => undefined, log: () => {}, giveUp, wait: async () => {} })
   })
   expect(reason.message).toMatch(/^part ended 9 times, lately within a minute\. its port is gone$/)
 })
@@ -127,13 +127,13 @@ test('a part that cannot work for want of something else is not given up, and go
   }
   const said = []
   let waits = 0
-  const part = keepUp({
+  const part = keepAlive({
     name: 'part',
     start,
     pidOf: () => undefined,
-    say: (line) => said.push(line),
+    log: (line) => said.push(line),
     giveUp: (reason) => said.push(`given up: ${reason}`),
-    inTheWay: async () => (isFull ? 'The disk is full.' : undefined),
+    findBlocker: async () => (isFull ? 'The disk is full.' : undefined),
     wait: async () => {
       waits += 1
       if (waits === 50) isFull = false
@@ -149,7 +149,7 @@ test('a part that cannot work for want of something else is not given up, and go
 
 test('a part waits longer before each start, and anew once it held for a minute', () => {
   const ends = [0, 1, 2, 3, 4, 5, 6, 7]
-  expect(ends.map((_, index) => pauseBefore(ends.slice(0, index + 1), 10))).toEqual([250, 500, 1000, 2000, 4000, 5000, 5000, 5000])
-  expect(pauseBefore([...ends, 8], 10)).toBeUndefined()
-  expect(pauseBefore([...ends, 100_000], 100_000)).toBe(250)
+  expect(ends.map((_, index) => restartDelayMs(ends.slice(0, index + 1), 10))).toEqual([250, 500, 1000, 2000, 4000, 5000, 5000, 5000])
+  expect(restartDelayMs([...ends, 8], 10)).toBeUndefined()
+  expect(restartDelayMs([...ends, 100_000], 100_000)).toBe(250)
 })

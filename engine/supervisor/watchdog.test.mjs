@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { watchProgress } from './watchdog.mjs'
+import { createWatchdog } from './watchdog'
 
-/** A process watched over `seconds`, of which it got `share` of a processor in each; gives what was found, and what was said. */
+/** Simulates a process that uses `share` of a CPU for `seconds`. Returns the stall that the watchdog found, and its messages. */
 function watch({ seconds, share = 0, lineEveryS = Number.POSITIVE_INFINITY, sleepsAtS }) {
   let atS = 0
   let sleptS = 0
   const said = []
-  const progress = watchProgress(() => ({ lines: Math.floor(atS / lineEveryS), busyMs: atS * share * 1000 }), {
-    say: (line) => said.push(line),
+  const watchdog = createWatchdog(() => ({ output: Math.floor(atS / lineEveryS), cpuMs: atS * share * 1000 }), {
+    log: (line) => said.push(line),
     now: () => (atS + sleptS) * 1000,
   })
   for (; atS < seconds; atS++) {
     if (atS === sleepsAtS) sleptS += 8 * 3600
-    const found = progress.look()
+    const found = watchdog.check()
     if (found !== undefined) return { found, atS, said }
   }
   return { said }

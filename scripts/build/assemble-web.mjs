@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { BASE_MARK } from './base-path/mark.mjs'
-import { takeOutMark } from './base-path/take-out.mjs'
+import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
+import { removePlaceholder } from './base-path/remove-placeholder.mjs'
 
 // Next.js traces what it might need for pictures and fonts; the app has none that a server changes.
 const UNUSED = /[\\/]node_modules[\\/](sharp|@img|detect-libc|semver)([\\/]|$)|capsize-font-metrics\.json$/
@@ -36,7 +36,7 @@ export function assembleWeb(root) {
   writeFileSync(path.join(half, 'server.js'), `import './${DOOR}'\n${readFileSync(path.join(half, 'server.js'), 'utf8')}`)
   addFront(root, half)
   // Last: it notes places in the files as they are now.
-  takeOutMark(half)
+  removePlaceholder(half)
   rmSync(to, { recursive: true, force: true })
   renameSync(half, to)
 }
@@ -45,6 +45,6 @@ export function assembleWeb(root) {
 function addFront(root, web) {
   cpSync(path.join(root, 'scripts/build/front'), path.join(web, 'front'), { recursive: true })
   const server = path.join(web, 'server.js')
-  const call = `import { standInFront } from './front/front.mjs'\nstandInFront(import.meta.dirname, '${BASE_MARK}')`
+  const call = `import { standInFront } from './front/front.mjs'\nstandInFront(import.meta.dirname, '${BASE_PATH_PLACEHOLDER}')`
   writeFileSync(server, `${call}\n${readFileSync(server, 'utf8')}`)
 }

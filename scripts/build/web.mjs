@@ -14,8 +14,8 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { commandOf, isAlive } from '../../engine/supervisor/processes.mjs'
 import { cacheFolder } from './cache-folder.mjs'
+import { commandOf, isAlive } from './process-info.mjs'
 
 const FOLDERS = ['app', 'bricks', 'docs', 'engine', 'public', 'scripts/build']
 const FILES = [

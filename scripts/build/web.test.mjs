@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { commandOf } from '../../engine/supervisor/processes.mjs'
+import { commandOf } from './process-info.mjs'
 import { hashSources, buildIfChanged as provideWeb } from './web.mjs'
 
 let folder

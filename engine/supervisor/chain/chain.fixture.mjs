@@ -1,62 +1,61 @@
 import { spawn } from 'node:child_process'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { freePort } from '../ports.mjs'
-import { ask } from './anvil.mjs'
-import { startChain } from './start-chain.mjs'
+import { rpc } from './rpc'
+import { startChain } from './start-chain'
 
-/** Starts a chain in `dir` whose parts are listed in `pids` and whose words in `said`. */
+/** Starts a local chain in `dir`. `pids` lists its anvil processes, and `logged` collects its messages. */
 export async function openChain(dir, options = {}) {
   const pids = new Map()
-  const said = []
+  const logged = []
   const chain = await startChain({
     dir,
-    port: await freePort(),
-    log: `${dir}.log`,
-    note: (part, pid) => (pid === undefined ? pids.delete(part) : pids.set(part, pid)),
-    say: (line) => said.push(line),
+    port: 0,
+    logFile: `${dir}.log`,
+    onPid: (part, pid) => (pid === undefined ? pids.delete(part) : pids.set(part, pid)),
+    log: (line) => logged.push(line),
     ...options,
   })
-  return Object.assign(chain, { pids, said, ask: (method, params) => ask(chain.detail, method, params) })
+  return Object.assign(chain, { pids, logged, rpc: (method, params) => rpc(chain.url, method, params) })
 }
 
 /** Sends one transaction from the first account and waits for its receipt. */
 export async function send(url, transaction = {}) {
-  const [from] = await ask(url, 'eth_accounts')
+  const [from] = await rpc(url, 'eth_accounts')
   const to = '0x00000000000000000000000000000000000000bb'
-  const hash = await ask(url, 'eth_sendTransaction', [{ from, to, value: '0x1', gas: '0x7a120', ...transaction }])
+  const hash = await rpc(url, 'eth_sendTransaction', [{ from, to, value: '0x1', gas: '0x7a120', ...transaction }])
   for (;;) {
-    const receipt = await ask(url, 'eth_getTransactionReceipt', [hash])
+    const receipt = await rpc(url, 'eth_getTransactionReceipt', [hash])
     if (receipt !== null) return receipt
   }
 }
 
-/** A chain kept by a process of its own, to be killed with all that it started. */
-export async function openChainApart(dir, options = {}) {
-  const module = pathToFileURL(path.join(import.meta.dirname, 'start-chain.mjs'))
-  const given = JSON.stringify({ dir, port: await freePort(), log: `${dir}.log`, ...options })
+/** Starts a local chain from a subprocess, so that a test can kill that process together with its anvil nodes. */
+export async function openChainInSubprocess(dir, options = {}) {
+  const module = pathToFileURL(path.join(import.meta.dirname, 'start-chain.ts'))
+  const given = JSON.stringify({ dir, port: 0, logFile: `${dir}.log`, ...options })
   const script = `
     import { startChain } from '${module}'
-    const note = (part, pid) => console.log(JSON.stringify({ part, pid }))
-    const chain = await startChain({ ...${given}, note, say: (line) => console.error(line) })
-    console.log(JSON.stringify({ url: chain.detail }))`
-  const keeper = spawn(process.execPath, ['--input-type=module', '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] })
-  const pids = new Map([['keeper', keeper.pid]])
+    const onPid = (part, pid) => console.log(JSON.stringify({ part, pid }))
+    const chain = await startChain({ ...${given}, onPid, log: (line) => console.error(line) })
+    console.log(JSON.stringify({ url: chain.url }))`
+  const parent = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const pids = new Map([['parent', parent.pid]])
   const url = await new Promise((resolve, reject) => {
-    keeper.once('close', (code) => reject(new Error(`It ended with ${code}.`)))
-    keeper.stdout.on('data', (chunk) => {
+    parent.once('close', (code) => reject(new Error(`It ended with ${code}.`)))
+    parent.stdout.on('data', (chunk) => {
       for (const line of chunk.toString().trim().split('\n')) {
-        const told = JSON.parse(line)
-        if (told.url) resolve(told.url)
-        else if (told.pid === undefined) pids.delete(told.part)
-        else pids.set(told.part, told.pid)
+        const message = JSON.parse(line)
+        if (message.url) resolve(message.url)
+        else if (message.pid === undefined) pids.delete(message.part)
+        else pids.set(message.part, message.pid)
       }
     })
   })
   return {
     url,
     async kill() {
-      const ended = new Promise((resolve) => keeper.once('close', resolve))
+      const ended = new Promise((resolve) => parent.once('close', resolve))
       for (const pid of pids.values()) process.kill(pid, 'SIGKILL')
       await ended
     },

@@ -2,11 +2,11 @@ import http from 'node:http'
 import net from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freePort } from '../ports.mjs'
-import { openFront } from './rpc-proxy.mjs'
+import { freePort } from '../ports'
+import { startRpcProxy } from './rpc-proxy'
 
 let target
-let front
+let proxy
 let port
 let asked
 let heard
@@ -27,16 +27,16 @@ beforeEach(async () => {
   target.on('upgrade', (_, socket) => socket.end('HTTP/1.1 101 Switching Protocols\r\n\r\nhello'))
   await new Promise((resolve) => target.listen(0, '127.0.0.1', resolve))
   port = await freePort()
-  front = await openFront({
+  proxy = await startRpcProxy({
     port,
     target: `http://127.0.0.1:${target.address().port}`,
-    onSent: () => heard.push('sent'),
-    onUntold: () => heard.push('untold'),
+    onTransaction: () => heard.push('sent'),
+    onCheatCode: () => heard.push('untold'),
   })
 })
 
 afterEach(() => {
-  front.close()
+  proxy.close()
   target.close()
 })
 
@@ -85,7 +85,7 @@ test('requests wait while somebody is alone with the chain, who waits for those 
   const first = ask('eth_first')
   while (asked.length === 0) await sleep(1)
   let second
-  await front.alone(async () => {
+  await proxy.exclusive(async () => {
     expect(answered).toBe(1)
     second = ask('eth_second')
     await sleep(100)
@@ -97,7 +97,7 @@ test('requests wait while somebody is alone with the chain, who waits for those 
 })
 
 test('nobody waits for a caller who left while requests were held', async () => {
-  await front.alone(async () => {
+  await proxy.exclusive(async () => {
     const request = http.request({ port, host: '127.0.0.1', method: 'POST' })
     request.on('error', () => {})
     request.end('{}')
@@ -106,7 +106,7 @@ test('nobody waits for a caller who left while requests were held', async () => 
     await sleep(100)
   })
   await sleep(50)
-  expect(await front.alone(async () => 'alone')).toBe('alone')
+  expect(await proxy.exclusive(async () => 'alone')).toBe('alone')
   expect(await ask('eth_chainId')).toMatchObject({ status: 200 })
 })
 

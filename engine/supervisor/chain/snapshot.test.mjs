@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { pack, readState, saveState, withoutOldBlocks } from './snapshot.mjs'
+import { createSnapshot, readSnapshot, withoutOldBlocks, writeSnapshot } from './snapshot'
 
 let folder
 
@@ -48,7 +48,7 @@ test('the first block of each day stays, and the one before it, however often th
     blocks: Array.from({ length: blocks + 1 }, (_, number) => ({ header: { number, timestamp: 1_000 + number * 60 }, transactions: [] })),
   })
   const kept = withoutOldBlocks({ ...withoutOldBlocks(longDays(6_000)), best_block_number: 9_000 })
-  // A day has 1,440 of them, and begins 1,000 s before the first.
+  // A day has 1,440 blocks, and block 0 is mined 1,000 s after midnight.
   expect(kept.blocks.map(({ header }) => header.number)).toEqual([0, 1_423, 1_424, 2_863, 2_864, 4_303, 4_304, 5_743, 5_744])
 })
 
@@ -69,15 +69,15 @@ test('a state with more transactions than there is room for keeps the newest, an
 test('of several first blocks the eldest stays, and no digit of the rest is lost', () => {
   const firsts = ['0xfff', '0xffe'].map((timestamp) => ({ header: { number: '0x0', timestamp }, transactions: [] }))
   const text = JSON.stringify({ ...state(3), blocks: [firsts[0], ...state(3).blocks, firsts[1]] })
-  const packed = pack(text.replace('"0xffffffffffffffffffffffff"', '123456789012345678901234567890'))
+  const packed = createSnapshot(text.replace('"0xffffffffffffffffffffffff"', '123456789012345678901234567890'))
   expect(unpack(packed).blocks).toEqual(state(3).blocks)
   expect(gunzipSync(packed.packed).toString()).toContain(':123456789012345678901234567890')
   expect(packed.about).toMatchObject({ number: 3, lastS: 103 })
 })
 
 test('what is saved is read back', () => {
-  saveState(folder, pack(JSON.stringify(state(7))))
-  const saved = readState(folder)
+  writeSnapshot(folder, createSnapshot(JSON.stringify(state(7))))
+  const saved = readSnapshot(folder)
   expect(saved.about).toMatchObject({ number: 7, lastS: 107 })
   expect(unpack(saved)).toEqual(state(7))
 })
@@ -85,13 +85,13 @@ test('what is saved is read back', () => {
 test('a state of an earlier release that was cut short is replaced by its copy, once', () => {
   put('state.json', JSON.stringify(state(3)).slice(0, 40))
   put('state.json.backup', JSON.stringify(state(2)))
-  expect(unpack(readState(folder))).toEqual(state(2))
+  expect(unpack(readSnapshot(folder))).toEqual(state(2))
   expect(readdirSync(folder)).toEqual(['state'])
-  expect(unpack(readState(folder))).toEqual(state(2))
+  expect(unpack(readSnapshot(folder))).toEqual(state(2))
 })
 
 test('a damaged state without a copy is left for its owner to decide on', () => {
   put('state.json', '{"block"')
-  expect(() => readState(folder)).toThrow(/is damaged and has no copy/)
+  expect(() => readSnapshot(folder)).toThrow(/is damaged and has no copy/)
   expect(readFileSync(path.join(folder, 'state.json'), 'utf8')).toBe('{"block"')
 })

@@ -4,11 +4,12 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freePort } from '../ports.mjs'
-import { isAlive } from '../processes.mjs'
-import { ask, chainAnswers, findAnvil } from './anvil.mjs'
-import { openChain, openChainApart, send } from './chain.fixture.mjs'
-import { readState } from './snapshot.mjs'
+import { freePort } from '../ports'
+import { isAlive } from '../processes'
+import { findAnvil } from './anvil'
+import { openChain, openChainInSubprocess, send } from './chain.fixture.mjs'
+import { isChainReachable, rpc } from './rpc'
+import { readSnapshot } from './snapshot'
 
 let folder
 const running = []
@@ -33,101 +34,101 @@ const stop = async (chain) => {
   await chain.stop()
 }
 
-const blockAt = (url, at) => ask(url, 'eth_getBlockByNumber', [at, false])
+const blockAt = (url, at) => rpc(url, 'eth_getBlockByNumber', [at, false])
 
 test('a stopped chain goes on with the same blocks, balances and earlier states, and final ones can be asked', async () => {
   const account = '0x00000000000000000000000000000000000000aa'
   const first = await open()
-  await first.ask('anvil_setBalance', [account, '0x123'])
-  const { blockNumber, blockHash } = await send(first.detail)
-  await send(first.detail)
-  const begin = await blockAt(first.detail, '0x0')
+  await first.rpc('anvil_setBalance', [account, '0x123'])
+  const { blockNumber, blockHash } = await send(first.url)
+  await send(first.url)
+  const begin = await blockAt(first.url, '0x0')
   await stop(first)
 
   for (let start = 0; start < 2; start++) {
     const again = await open()
-    expect(again.said).toEqual([])
-    expect((await blockAt(again.detail, '0x0')).hash).toBe(begin.hash)
-    expect((await blockAt(again.detail, blockNumber)).hash).toBe(blockHash)
-    expect(await again.ask('eth_getBalance', [account, 'finalized'])).toBe('0x123')
-    expect(await again.ask('eth_getBalance', ['0x00000000000000000000000000000000000000bb', 'latest'])).toBe('0x2')
-    const { timestamp } = await blockAt(again.detail, 'latest')
+    expect(again.logged).toEqual([])
+    expect((await blockAt(again.url, '0x0')).hash).toBe(begin.hash)
+    expect((await blockAt(again.url, blockNumber)).hash).toBe(blockHash)
+    expect(await again.rpc('eth_getBalance', [account, 'finalized'])).toBe('0x123')
+    expect(await again.rpc('eth_getBalance', ['0x00000000000000000000000000000000000000bb', 'latest'])).toBe('0x2')
+    const { timestamp } = await blockAt(again.url, 'latest')
     expect(Math.abs(Number(timestamp) - Date.now() / 1000)).toBeLessThan(5)
     await stop(again)
   }
 }, 120_000)
 
 test('a chain that grew large gives way to one with the same blocks, and no request fails meanwhile', async () => {
-  const chain = await open({ saveAfterBlocks: 10, renewAfterBlocks: 100 })
+  const chain = await open({ compactAfterBlocks: 10, replaceAfterBlocks: 100 })
   const { pid } = chain
   const receipts = []
-  // It waits for the one before it.
-  const [from] = await chain.ask('eth_accounts')
-  const waiting = await chain.ask('eth_sendTransaction', [{ from, to: from, nonce: '0x3e8', gas: '0x5208' }])
-  while (chain.pid === pid) receipts.push(await send(chain.detail))
-  receipts.push(await send(chain.detail))
-  expect(chain.said).toEqual([expect.stringMatching(/^renewed after \d+ blocks, to give memory back; requests waited \d+ ms$/)])
+  // This transaction stays queued behind a nonce gap.
+  const [from] = await chain.rpc('eth_accounts')
+  const waiting = await chain.rpc('eth_sendTransaction', [{ from, to: from, nonce: '0x3e8', gas: '0x5208' }])
+  while (chain.pid === pid) receipts.push(await send(chain.url))
+  receipts.push(await send(chain.url))
+  expect(chain.logged).toEqual([expect.stringMatching(/^renewed after \d+ blocks, to give memory back; requests waited \d+ ms$/)])
   for (const { transactionHash, blockHash } of receipts)
-    expect(await chain.ask('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
+    expect(await chain.rpc('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
   expect(receipts.length).toBeGreaterThan(100)
-  expect(await chain.ask('eth_getTransactionByHash', [waiting])).toMatchObject({ blockHash: null })
+  expect(await chain.rpc('eth_getTransactionByHash', [waiting])).toMatchObject({ blockHash: null })
 }, 180_000)
 
 test('balances of ten minutes ago can be asked for, also once the state was saved anew, and nobody waits for that', async () => {
   const account = '0x00000000000000000000000000000000000000bb'
-  const chain = await open({ saveAfterBlocks: 150 })
+  const chain = await open({ compactAfterBlocks: 150 })
   const blocks = []
   for (let minute = 0; minute < 5; minute++) {
-    blocks.push((await send(chain.detail)).blockNumber)
-    await chain.ask('anvil_mine', ['0x3c'])
+    blocks.push((await send(chain.url)).blockNumber)
+    await chain.rpc('anvil_mine', ['0x3c'])
   }
-  while (readState(path.join(folder, 'chain')).about.number < 100) await sleep(50)
-  // Newest first, so that the chain that makes them again has to begin anew.
-  const asked = blocks.toReversed().map((block) => chain.ask('eth_getBalance', [account, block]))
-  expect(Number((await send(chain.detail)).blockNumber)).toBeGreaterThan(300)
+  while (readSnapshot(path.join(folder, 'chain')).about.number < 100) await sleep(50)
+  // Newest first, so that the archive node has to restart for each query.
+  const asked = blocks.toReversed().map((block) => chain.rpc('eth_getBalance', [account, block]))
+  expect(Number((await send(chain.url)).blockNumber)).toBeGreaterThan(300)
   expect(await Promise.all(asked)).toEqual(['0x5', '0x4', '0x3', '0x2', '0x1'])
   const pids = [...chain.pids.values()]
   expect(chain.pids.has('chain-past')).toBe(true)
-  await expect(chain.ask('eth_getBalance', [account, '0xffffff'])).rejects.toThrow('BlockOutOfRange')
+  await expect(chain.rpc('eth_getBalance', [account, '0xffffff'])).rejects.toThrow('BlockOutOfRange')
   await stop(chain)
   expect(pids.filter(isAlive)).toEqual([])
 }, 120_000)
 
 test('a chain that is stopped while a second one saves its state leaves no process', async () => {
-  const chain = await open({ saveAfterBlocks: 10 })
-  while (!chain.pids.has('chain-second')) await send(chain.detail)
+  const chain = await open({ compactAfterBlocks: 10 })
+  while (!chain.pids.has('chain-second')) await send(chain.url)
   const pids = [...chain.pids.values()]
   expect(pids).toHaveLength(2)
   await stop(chain)
   expect(pids.filter(isAlive)).toEqual([])
   expect(chain.pids.size).toBe(0)
-  expect(chain.said).toEqual([])
+  expect(chain.logged).toEqual([])
 }, 120_000)
 
 test('what no block tells is kept too: transactions of an account that was played, and storage that was set', async () => {
   const [played, touched] = ['0x00000000000000000000000000000000000000cc', '0x00000000000000000000000000000000000000dd']
   const first = await open()
-  await first.ask('anvil_setBalance', [played, '0xde0b6b3a7640000'])
-  await first.ask('anvil_impersonateAccount', [played])
-  const { transactionHash, blockHash } = await send(first.detail, { from: played })
-  await first.ask('anvil_setStorageAt', [touched, '0x0', `0x${'7'.padStart(64, '0')}`])
+  await first.rpc('anvil_setBalance', [played, '0xde0b6b3a7640000'])
+  await first.rpc('anvil_impersonateAccount', [played])
+  const { transactionHash, blockHash } = await send(first.url, { from: played })
+  await first.rpc('anvil_setStorageAt', [touched, '0x0', `0x${'7'.padStart(64, '0')}`])
   await stop(first)
   const again = await open()
-  expect(again.said).toEqual([])
-  expect(await again.ask('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash, from: played })
-  expect(Number(await again.ask('eth_getStorageAt', [touched, '0x0', 'latest']))).toBe(7)
+  expect(again.logged).toEqual([])
+  expect(await again.rpc('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash, from: played })
+  expect(Number(await again.rpc('eth_getStorageAt', [touched, '0x0', 'latest']))).toBe(7)
 }, 60_000)
 
 test('a chain killed −9 with all that keeps it loses at most its last second, and comes back with the same blocks', async () => {
   const dir = path.join(folder, 'chain')
   const receipts = []
   for (let trial = 0; trial < 3; trial++) {
-    const { url, kill } = await openChainApart(dir, { saveAfterBlocks: 20 })
+    const { url, kill } = await openChainInSubprocess(dir, { compactAfterBlocks: 20 })
     for (const { transactionHash, blockHash } of receipts)
-      expect(await ask(url, 'eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
+      expect(await rpc(url, 'eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
     for (const start = Date.now(); Date.now() - start < 1_000; ) receipts.push(await send(url))
     await sleep(1_000)
-    // These may be lost.
+    // This transaction may be lost.
     await send(url)
     await kill()
   }
@@ -141,7 +142,7 @@ test('the state that an earlier release wrote goes on', async () => {
   const url = `http://127.0.0.1:${port}`
   const args = ['--port', String(port), '--hardfork', 'prague', '--slots-in-an-epoch', '1', '--mixed-mining', '--block-time', '1']
   const old = spawn(findAnvil(), [...args, '--state', path.join(dir, 'state.json'), '--state-interval', '1'], { stdio: 'ignore' })
-  while (!(await chainAnswers(url).catch(() => false))) await sleep(20)
+  while (!(await isChainReachable(url))) await sleep(20)
   const { blockNumber, blockHash } = await send(url)
   const begin = await blockAt(url, '0x0')
   await sleep(1_500)
@@ -150,7 +151,7 @@ test('the state that an earlier release wrote goes on', async () => {
   await ended
 
   const chain = await open()
-  expect((await blockAt(chain.detail, '0x0')).hash).toBe(begin.hash)
-  expect((await blockAt(chain.detail, blockNumber)).hash).toBe(blockHash)
-  expect(Number((await send(chain.detail)).blockNumber)).toBeGreaterThan(Number(blockNumber) + 1)
+  expect((await blockAt(chain.url, '0x0')).hash).toBe(begin.hash)
+  expect((await blockAt(chain.url, blockNumber)).hash).toBe(blockHash)
+  expect(Number((await send(chain.url)).blockNumber)).toBeGreaterThan(Number(blockNumber) + 1)
 }, 60_000)

@@ -5,12 +5,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { openChain, send } from './chain.fixture.mjs'
 
-// What is promised is an hour; by default only a part of it, for the sake of whoever waits.
+// The documented guarantee covers an hour. The default is shorter to save time.
 const IDLE_MINUTES = Number(process.env.PHAT_TEST_IDLE_MINUTES ?? 10)
 
 const writtenBy = (pid) => Number(/\nwrite_bytes: (\d+)/.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1])
 
-// Keeps its calldata’s length in three slots of each block, and emits an event: 1.5 kB of calldata make it the size of a settlement.
+// This contract writes its calldata length to three new slots per block and emits an event. With 1.5 kB of calldata it resembles a settlement.
 const STORE = '364355' + '3643600160ff1b0155' + '3643600160fe1b0155' + '60206000a0' + '00'
 const size = (STORE.length / 2).toString(16)
 const STORE_CREATION = `0x60${size}600c60003960${size}6000f3${STORE}`
@@ -22,20 +22,20 @@ test.runIf(process.platform === 'linux')(
     const chain = await openChain(path.join(folder, 'chain'))
     try {
       const { pid } = chain
-      const { contractAddress: to } = await send(chain.detail, { to: undefined, value: undefined, data: STORE_CREATION })
+      const { contractAddress: to } = await send(chain.url, { to: undefined, value: undefined, data: STORE_CREATION })
       const receipts = []
-      while (receipts.length < 2_000) receipts.push(await send(chain.detail, { to, value: '0x0', data: `0x${'ab'.repeat(1_500)}` }))
+      while (receipts.length < 2_000) receipts.push(await send(chain.url, { to, value: '0x0', data: `0x${'ab'.repeat(1_500)}` }))
       expect(receipts.every(({ status }) => status === '0x1')).toBe(true)
 
-      // This process saves for it; a second chain that helps now and then writes nothing itself.
+      // This process writes the snapshot and the journal. The standby node writes nothing, so it is not measured.
       const written = () => writtenBy(process.pid) + writtenBy(pid)
       const before = written()
       await sleep(IDLE_MINUTES * 60_000)
       expect(chain.pid).toBe(pid)
-      expect(chain.said).toEqual([])
+      expect(chain.logged).toEqual([])
       expect((written() - before) / IDLE_MINUTES).toBeLessThan(1_000_000)
       const { transactionHash, blockHash } = receipts.at(-1)
-      expect(await chain.ask('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
+      expect(await chain.rpc('eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
     } finally {
       await chain.stop()
       rmSync(folder, { recursive: true, force: true })

@@ -3,9 +3,9 @@ import os from 'node:os'
 import path from 'node:path'
 import pg from 'pg'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freePort } from '../ports.mjs'
-import { isAlive } from '../processes.mjs'
-import { startPostgres } from './start-postgres.mjs'
+import { freePort } from '../ports'
+import { isAlive } from '../processes'
+import { startPostgres } from './start-postgres'
 
 let dir
 let running = []

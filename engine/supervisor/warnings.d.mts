@@ -1,2 +1,0 @@
-/** What to say when there are members and no access token. */
-export const TOKEN_UNSET: string

@@ -1,0 +1,15 @@
+import path from 'node:path'
+import { readJson } from './json-file'
+
+export const TOKEN_UNSET =
+  'This installation has members, and PHAT_ACCESS_TOKEN is unset. Start it with one: without, nobody signs in, and whoever reaches the app may do everything.'
+
+/**
+ * A warning if the keys in the data folder belong to another installation than the database does.
+ * @param instance the id of the installation that owns the database, or null if none has claimed it
+ */
+export function keyMismatchWarning(home: string, instance: string | null): string | undefined {
+  const own = readJson(path.join(home, 'keys.json')).instance
+  if (own === undefined || instance === null || own === instance) return undefined
+  return `those in ${home} are of ${own}, and the database is of ${instance}. Put the engine’s keys.json and contracts.json there, or correct DATABASE_URL`
+}

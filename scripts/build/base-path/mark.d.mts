@@ -1,1 +1,0 @@
-export const BASE_MARK: string
