@@ -18,7 +18,7 @@ function put(file, text) {
 
 const piece = (data) => `<script>self.__next_f.push([1,"${data}"])</script>`
 
-/** What a build for a path has. */
+/** The files of a web app that was built for the given base path. */
 const filesFor = (base) => ({
   'server.js': `const config = {"basePath":"${base}"}`,
   '.next/page.html': `“é”<a href="${base || '/'}"></a><a href="${base}/runs"></a>${piece(`${base}/_next/a.js`)}`,

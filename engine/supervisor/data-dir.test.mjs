@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { openProcessRegistry, prepareHome, rememberPorts, takeLock } from './data-dir'
 import { commandOf, isAlive } from './processes'
 
@@ -23,12 +22,12 @@ function put(file, text) {
   writeFileSync(at(file), text)
 }
 
-/** A process that does nothing until it is ended. */
+/** Spawns a process that does nothing until it is killed. */
 async function idle(name = 'idle.mjs') {
   put(name, 'setInterval(() => {}, 1000)')
   const child = spawn(process.execPath, [at(name)], { detached: true, stdio: 'ignore' })
-  // In its first moment a process has no command line.
-  await expect.poll(() => commandOf(child.pid), { timeout: 10_000 }).toContain(name)
+  // A process has no command line for a moment after the spawn.
+  await expect.poll(() => commandOf(child.pid)).toContain(name)
   return child
 }
 
@@ -102,13 +101,15 @@ test('parts asked for at the same moment get different ports', async () => {
 })
 
 test('what runs is known also while it cannot be written down, and written down once it can be', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => vi.useRealTimers())
   const home = at('home')
   const processes = openProcessRegistry(home)
   processes.set('engine', process.pid, 'node')
   processes.set('web', process.pid, 'node')
   expect(await rememberPorts(home)('chain')).toBeGreaterThan(0)
   mkdirSync(home)
-  while (!existsSync(at('home/processes.json'))) await sleep(20)
+  vi.runOnlyPendingTimers()
   expect(Object.keys(JSON.parse(readFileSync(at('home/processes.json'), 'utf8')))).toEqual(['engine', 'web'])
 })
 

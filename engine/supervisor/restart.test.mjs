@@ -1,26 +1,33 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { StalledError, startChild, waitForExit, waitUntilReady } from './child'
 import { isAlive } from './processes'
 import { keepAlive, restartDelayMs } from './restart'
 
 let folder
+const children = []
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'phat-supervisor-'))
 })
 
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(async () => {
+  // A child's log is written until `exited` resolves, which would race with removing the folder.
+  for (const started of children.splice(0)) {
+    if (started.exitReason() === undefined) await started.stop(0)
+    await started.exited
+  }
+  rmSync(folder, { recursive: true, force: true })
+})
 
 const at = (...parts) => path.join(folder, ...parts)
 
 /** @param {string} script */
 function child(script, echo) {
   writeFileSync(at('part.mjs'), script)
-  return startChild({
+  const started = startChild({
     name: 'part',
     file: process.execPath,
     args: [at('part.mjs')],
@@ -29,6 +36,8 @@ function child(script, echo) {
     logFile: at('part.log'),
     echo,
   })
+  children.push(started)
+  return started
 }
 
 test('a part that ends while starting is said with the end of its log', async () => {
@@ -37,12 +46,18 @@ test('a part that ends while starting is said with the end of its log', async ()
 })
 
 test('a part that works is waited for beyond any patience, and one that stands still is named with its log', async () => {
-  const patience = { timeoutMs: 1_500 }
-  const busy = child(`const end = Date.now() + 4_000; while (Date.now() < end); process.exit(7)`)
-  expect(await waitForExit(busy, patience)).toBe('exit code 7')
+  const busy = child(`for (;;);`)
+  // This clock runs ten times as fast as the child's CPU time, so the result does not depend on the machine's load.
+  const cpuClock = () => busy.activity().cpuMs * 10
+  await waitUntilReady(busy, async () => cpuClock() > 4_000, { timeoutMs: 1_500, now: cpuClock })
+  process.kill(busy.pid, 'SIGKILL')
+  expect(await waitForExit(busy)).toBe('SIGKILL')
+  expect(await waitForExit(child('process.exit(7)'))).toBe('exit code 7')
 
   const stuck = child(`console.log('waiting for a lock'); setInterval(() => {}, 1_000)`)
-  const waiting = waitUntilReady(stuck, async () => false, patience)
+  await expect.poll(stuck.lastOutput).toBe('waiting for a lock')
+  let nowMs = 0
+  const waiting = waitUntilReady(stuck, async () => false, { timeoutMs: 1_500, now: () => (nowMs += 1_000) })
   await expect(waiting).rejects.toThrow(StalledError)
   await expect(waiting).rejects.toThrow(/^part is stuck: it did nothing for \d+ s\. Its log .*part\.log ends with:\n.*waiting for a lock$/s)
   expect(isAlive(stuck.pid)).toBe(false)
@@ -60,10 +75,10 @@ test('a part that does not end when asked is ended by force, with what it starte
   )
   await waitUntilReady(part, async () => lines.length === 2)
   const below = Number(lines.find((line) => line.startsWith('below')).slice(6))
-  await part.stop()
+  await part.stop(50)
   expect(isAlive(part.pid)).toBe(false)
   await part.exited
-  expect(isAlive(below)).toBe(false)
+  await expect.poll(() => isAlive(below)).toBe(false)
 })
 
 test('a part that ends is started again, and a part that was stopped is not', async () => {
@@ -77,12 +92,17 @@ test('a part that ends is started again, and a part that was stopped is not', as
     return { pid: undefined, exited, stop: async () => end('stopped') }
   }
   const said = []
-  const part = keepAlive({ name: 'part', start, pidOf: () => undefined, log: (line) => said.push(line), giveUp: () => {} })
+  const part = keepAlive({
+    name: 'part',
+    start,
+    pidOf: () => undefined,
+    log: (line) => said.push(line),
+    giveUp: () => {},
+    wait: async () => {},
+  })
   await part.ready
   started[0]('SIGKILL')
-  while (started.length < 2) await sleep(10)
-  await sleep(10)
-  expect(said).toEqual(['ended (SIGKILL); starting it again', 'up again'])
+  await expect.poll(() => said).toEqual(['ended (SIGKILL); starting it again', 'up again'])
   await part.stop()
   expect(started.length).toBe(2)
 })
@@ -137,13 +157,11 @@ test('a part that cannot work for want of something else is not given up, and go
     wait: async () => {
       waits += 1
       if (waits === 50) isFull = false
-      await sleep(1)
     },
   })
   await part.ready
   end('SIGKILL')
-  while (!said.includes('up again') && !String(said).includes('given up')) await sleep(5)
-  expect(said).toEqual(['ended (SIGKILL); starting it again', 'waits to be started again. The disk is full.', 'up again'])
+  await expect.poll(() => said).toEqual(['ended (SIGKILL); starting it again', 'waits to be started again. The disk is full.', 'up again'])
   await part.stop()
 })
 

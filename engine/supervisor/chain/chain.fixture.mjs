@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { rpc } from './rpc'
 import { startChain } from './start-chain'
@@ -27,6 +28,7 @@ export async function send(url, transaction = {}) {
   for (;;) {
     const receipt = await rpc(url, 'eth_getTransactionReceipt', [hash])
     if (receipt !== null) return receipt
+    await sleep(2)
   }
 }
 

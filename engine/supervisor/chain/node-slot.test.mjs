@@ -5,7 +5,7 @@ import { isAlive } from '../processes'
 import { createNodeSlot } from './node-slot'
 
 test('an end waits for a process that is being ended already', async () => {
-  const slow = "process.on('SIGTERM', () => setTimeout(process.exit, 300)); console.log('up'); setInterval(() => {}, 1000)"
+  const slow = "process.on('SIGTERM', () => setTimeout(process.exit, 100)); console.log('up'); setInterval(() => {}, 1000)"
   const child = spawn(process.execPath, ['-e', slow], { detached: true, stdio: ['ignore', 'pipe', 'ignore'] })
   await once(child.stdout, 'data')
   const noted = []

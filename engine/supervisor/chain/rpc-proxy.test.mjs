@@ -1,8 +1,6 @@
 import http from 'node:http'
 import net from 'node:net'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freePort } from '../ports'
 import { startRpcProxy } from './rpc-proxy'
 
 let target
@@ -11,28 +9,31 @@ let port
 let asked
 let heard
 let answered
+/** The target responds once this resolves. */
+let gate
 
 beforeEach(async () => {
   asked = []
   heard = []
   answered = 0
+  gate = undefined
   target = http.createServer((request, response) => {
     request.on('data', (chunk) => asked.push(chunk.toString()))
     request.on('end', async () => {
-      await sleep(20)
+      await gate
       response.end('{"result":"0x1"}')
       answered += 1
     })
   })
   target.on('upgrade', (_, socket) => socket.end('HTTP/1.1 101 Switching Protocols\r\n\r\nhello'))
   await new Promise((resolve) => target.listen(0, '127.0.0.1', resolve))
-  port = await freePort()
   proxy = await startRpcProxy({
-    port,
+    port: 0,
     target: `http://127.0.0.1:${target.address().port}`,
     onTransaction: () => heard.push('sent'),
     onCheatCode: () => heard.push('untold'),
   })
+  port = proxy.port
 })
 
 afterEach(() => {
@@ -52,6 +53,11 @@ const ask = (method, headers = {}) =>
     request.on('error', reject)
     request.end(JSON.stringify({ method }))
   })
+
+/** Lets the proxy process what was sent before. It rejects these requests without forwarding them, even while it holds others. */
+async function roundTrips() {
+  for (let trip = 0; trip < 3; trip++) await ask('eth_chainId', { origin: 'http://localhost' })
+}
 
 const upgrade = (headers) =>
   new Promise((resolve) => {
@@ -82,15 +88,20 @@ test('a web page does not, whatever it sends and whatever name it gave this mach
 })
 
 test('requests wait while somebody is alone with the chain, who waits for those under way', async () => {
+  let openGate
+  gate = new Promise((resolve) => (openGate = resolve))
   const first = ask('eth_first')
-  while (asked.length === 0) await sleep(1)
+  await expect.poll(() => asked).toHaveLength(1)
   let second
-  await proxy.exclusive(async () => {
+  const done = proxy.exclusive(async () => {
     expect(answered).toBe(1)
     second = ask('eth_second')
-    await sleep(100)
+    await roundTrips()
     expect(asked).toHaveLength(1)
   })
+  await roundTrips()
+  openGate()
+  await done
   expect(await first).toMatchObject({ status: 200 })
   expect(await second).toMatchObject({ status: 200 })
   expect(asked).toHaveLength(2)
@@ -101,11 +112,11 @@ test('nobody waits for a caller who left while requests were held', async () => 
     const request = http.request({ port, host: '127.0.0.1', method: 'POST' })
     request.on('error', () => {})
     request.end('{}')
-    await sleep(100)
+    await roundTrips()
     request.destroy()
-    await sleep(100)
+    await roundTrips()
   })
-  await sleep(50)
+  await roundTrips()
   expect(await proxy.exclusive(async () => 'alone')).toBe('alone')
   expect(await ask('eth_chainId')).toMatchObject({ status: 200 })
 })
@@ -113,6 +124,5 @@ test('nobody waits for a caller who left while requests were held', async () => 
 test('it tells of transactions, and of changes that no block tells', async () => {
   for (const method of ['eth_call', 'evm_mine', 'anvil_nodeInfo', 'eth_sendRawTransaction', 'anvil_setBalance', 'evm_revert'])
     await ask(method)
-  await sleep(20)
-  expect(heard).toEqual(['sent', 'untold', 'untold'])
+  await expect.poll(() => heard).toEqual(['sent', 'untold', 'untold'])
 })

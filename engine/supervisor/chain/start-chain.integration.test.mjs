@@ -2,13 +2,11 @@ import { spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freePort } from '../ports'
 import { isAlive } from '../processes'
 import { findAnvil } from './anvil'
 import { openChain, openChainInSubprocess, send } from './chain.fixture.mjs'
-import { isChainReachable, rpc } from './rpc'
+import { rpc } from './rpc'
 import { readSnapshot } from './snapshot'
 
 let folder
@@ -46,6 +44,7 @@ test('a stopped chain goes on with the same blocks, balances and earlier states,
   await stop(first)
 
   for (let start = 0; start < 2; start++) {
+    const openedAtS = Math.floor(Date.now() / 1000)
     const again = await open()
     expect(again.logged).toEqual([])
     expect((await blockAt(again.url, '0x0')).hash).toBe(begin.hash)
@@ -53,7 +52,8 @@ test('a stopped chain goes on with the same blocks, balances and earlier states,
     expect(await again.rpc('eth_getBalance', [account, 'finalized'])).toBe('0x123')
     expect(await again.rpc('eth_getBalance', ['0x00000000000000000000000000000000000000bb', 'latest'])).toBe('0x2')
     const { timestamp } = await blockAt(again.url, 'latest')
-    expect(Math.abs(Number(timestamp) - Date.now() / 1000)).toBeLessThan(5)
+    expect(Number(timestamp)).toBeGreaterThanOrEqual(openedAtS)
+    expect(Number(timestamp)).toBeLessThan(Date.now() / 1000 + 5)
     await stop(again)
   }
 }, 120_000)
@@ -82,7 +82,7 @@ test('balances of ten minutes ago can be asked for, also once the state was save
     blocks.push((await send(chain.url)).blockNumber)
     await chain.rpc('anvil_mine', ['0x3c'])
   }
-  while (readSnapshot(path.join(folder, 'chain')).about.number < 100) await sleep(50)
+  await expect.poll(() => readSnapshot(path.join(folder, 'chain')).about.number).toBeGreaterThanOrEqual(100)
   // Newest first, so that the archive node has to restart for each query.
   const asked = blocks.toReversed().map((block) => chain.rpc('eth_getBalance', [account, block]))
   expect(Number((await send(chain.url)).blockNumber)).toBeGreaterThan(300)
@@ -123,11 +123,15 @@ test('a chain killed −9 with all that keeps it loses at most its last second, 
   const dir = path.join(folder, 'chain')
   const receipts = []
   for (let trial = 0; trial < 3; trial++) {
-    const { url, kill } = await openChainInSubprocess(dir, { compactAfterBlocks: 20 })
+    const { url, kill } = await openChainInSubprocess(dir, { compactAfterBlocks: 20, blockTimeMs: 250 })
     for (const { transactionHash, blockHash } of receipts)
       expect(await rpc(url, 'eth_getTransactionReceipt', [transactionHash])).toMatchObject({ blockHash })
-    for (const start = Date.now(); Date.now() - start < 1_000; ) receipts.push(await send(url))
-    await sleep(1_000)
+    // Empty blocks bring the journal to the length at which it is compacted, from the second trial on.
+    await rpc(url, 'anvil_mine', ['0x46'])
+    for (let sent = 0; sent < 5; sent++) receipts.push(await send(url))
+    // The chain flushes its journal after each timed block, so the flush that follows the first has finished when the second appears.
+    const lastSent = Number(receipts.at(-1).blockNumber)
+    await expect.poll(async () => Number(await rpc(url, 'eth_blockNumber'))).toBeGreaterThanOrEqual(lastSent + 2)
     // This transaction may be lost.
     await send(url)
     await kill()
@@ -138,14 +142,18 @@ test('a chain killed −9 with all that keeps it loses at most its last second, 
 test('the state that an earlier release wrote goes on', async () => {
   const dir = path.join(folder, 'chain')
   mkdirSync(dir)
-  const port = await freePort()
-  const url = `http://127.0.0.1:${port}`
-  const args = ['--port', String(port), '--hardfork', 'prague', '--slots-in-an-epoch', '1', '--mixed-mining', '--block-time', '1']
-  const old = spawn(findAnvil(), [...args, '--state', path.join(dir, 'state.json'), '--state-interval', '1'], { stdio: 'ignore' })
-  while (!(await isChainReachable(url))) await sleep(20)
+  const args = ['--port', '0', '--hardfork', 'prague', '--slots-in-an-epoch', '1', '--mixed-mining', '--block-time', '1']
+  const old = spawn(findAnvil(), [...args, '--state', path.join(dir, 'state.json'), '--state-interval', '1'], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  })
+  let output = ''
+  old.stdout.on('data', (chunk) => (output += chunk))
+  await expect.poll(() => output).toMatch(/Listening on \S+\n/)
+  const url = `http://${/Listening on (\S+)/.exec(output)[1]}`
   const { blockNumber, blockHash } = await send(url)
   const begin = await blockAt(url, '0x0')
-  await sleep(1_500)
+  // A later timestamp gives the restarted node another genesis block than the one it loads.
+  await rpc(url, 'evm_mine', [Math.floor(Date.now() / 1000) + 2])
   const ended = new Promise((resolve) => old.once('close', resolve))
   old.kill('SIGTERM')
   await ended

@@ -24,11 +24,12 @@ interface ChainOptions {
   /** Called when one of the anvil processes starts, and with undefined when it has been stopped. */
   onPid: (name: string, pid: number | undefined) => void
   log: (message: string) => void
+  blockTimeMs?: number
   compactAfterBlocks?: number
   replaceAfterBlocks?: number
 }
 
-/** Anvil acknowledges a transaction shortly before it mines it. This waits until the mempool is empty, for one block time at most. */
+/** Anvil acknowledges a transaction shortly before it mines it. This waits until the mempool is empty, for a second at most. */
 async function waitForPending(node: Anvil): Promise<void> {
   for (const start = Date.now(); Date.now() - start < BLOCK_TIME_MS; await sleep(5))
     if (Number((await node.rpc('txpool_status')).pending) === 0) return
@@ -53,7 +54,16 @@ async function copyQueuedTransactions(from: Anvil, to: Anvil): Promise<void> {
  * grows with every block, so the node is periodically replaced by a standby with the same blocks, while the proxy briefly holds requests.
  */
 export async function startChain(options: ChainOptions): Promise<RunningService & { url: string }> {
-  const { dir, port, logFile, onPid, log, compactAfterBlocks, replaceAfterBlocks = REPLACE_AFTER_BLOCKS } = options
+  const {
+    dir,
+    port,
+    logFile,
+    onPid,
+    log,
+    blockTimeMs = BLOCK_TIME_MS,
+    compactAfterBlocks,
+    replaceAfterBlocks = REPLACE_AFTER_BLOCKS,
+  } = options
   mkdirSync(dir, { recursive: true, mode: 0o700 })
   // Earlier releases stored a copy of the state for every block in this folder.
   rmSync(path.join(dir, 'cache'), { recursive: true, force: true })
@@ -161,16 +171,16 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
       })
   }
 
-  /** Mines a block every second, and persists after each of these and after each transaction. */
+  /** Mines a block every `blockTimeMs`, and persists after each of these and after each transaction. */
   async function mineUntilStopped() {
     let lastError = ''
-    for (let nextBlockAtMs = Date.now() + BLOCK_TIME_MS; !stopping && node.exitReason() === undefined; await sleep(POLL_MS)) {
+    for (let nextBlockAtMs = Date.now() + blockTimeMs; !stopping && node.exitReason() === undefined; await sleep(POLL_MS)) {
       const isBlockDue = Date.now() >= nextBlockAtMs
       if (!isBlockDue && !hasNewTransaction) continue
       hasNewTransaction = false
       try {
         if (isBlockDue) {
-          nextBlockAtMs = Math.max(nextBlockAtMs + BLOCK_TIME_MS, Date.now())
+          nextBlockAtMs = Math.max(nextBlockAtMs + blockTimeMs, Date.now())
           await node.rpc('evm_mine')
         }
         await persist()

@@ -2,22 +2,27 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import os from 'node:os'
 import path from 'node:path'
 import pg from 'pg'
-import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freePort } from '../ports'
+import { afterAll, afterEach, expect, onTestFinished, test } from 'vitest'
 import { isAlive } from '../processes'
 import { startPostgres } from './start-postgres'
 
-let dir
-let running = []
+const folders = []
+function newFolder() {
+  folders.push(mkdtempSync(path.join(os.tmpdir(), 'phat-postgres-')))
+  return folders.at(-1)
+}
 
-beforeEach(() => {
-  dir = mkdtempSync(path.join(os.tmpdir(), 'phat-postgres-'))
-})
+// initdb is the expensive step, so tests that need no new cluster share this one. Each test stops its servers.
+const dir = newFolder()
+let running = []
 
 afterEach(async () => {
   await Promise.all(running.map((server) => server.stop()))
   running = []
-  rmSync(dir, { recursive: true, force: true })
+})
+
+afterAll(() => {
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 })
 
 async function start(options) {
@@ -80,34 +85,30 @@ test('it listens on loopback alone and lets nobody in without the password', asy
 test('a lost password is said, not waited for', async () => {
   const server = await start()
   await server.stop()
-  writeFileSync(path.join(dir, 'password'), 'another')
+  const file = path.join(dir, 'password')
+  const password = readFileSync(file)
+  onTestFinished(() => writeFileSync(file, password))
+  writeFileSync(file, 'another')
   await expect(start()).rejects.toThrow(/refuses the password kept beside it/)
 })
 
 test('an interrupted initialisation is begun again', async () => {
-  const half = path.join(dir, 'data.new')
+  const fresh = newFolder()
+  const half = path.join(fresh, 'data.new')
   mkdirSync(half)
   writeFileSync(path.join(half, 'PG_VERSION'), '18')
-  expect(await ask((await start()).url, 'select 1 as one')).toEqual([{ one: 1 }])
+  expect(await ask((await start({ dir: fresh })).url, 'select 1 as one')).toEqual([{ one: 1 }])
 })
 
 test('a port that another program holds is said, with the log', async () => {
-  const port = await freePort()
-  const other = mkdtempSync(path.join(os.tmpdir(), 'phat-postgres-'))
-  try {
-    const holder = await startPostgres({ dir: other, port })
-    running.push(holder)
-    await expect(start({ port })).rejects.toThrow(/could not create any TCP\/IP sockets/)
-    await holder.stop()
-  } finally {
-    rmSync(other, { recursive: true, force: true })
-  }
+  const { port } = await start()
+  await expect(start({ dir: newFolder(), port })).rejects.toThrow(/could not create any TCP\/IP sockets/)
 })
 
-// Postgres runs under our own user otherwise, who can enter its folder.
+// Only under root does Postgres run as another user, who may be unable to enter the folder.
 if (process.getuid?.() === 0) {
   test('where the user it runs as cannot enter the folder, its data goes to one that it can', async () => {
-    const closed = path.join(dir, 'closed')
+    const closed = path.join(newFolder(), 'closed')
     mkdirSync(closed, { mode: 0o700 })
     const inside = path.join(closed, 'postgres')
     const first = await startPostgres({ dir: inside })
