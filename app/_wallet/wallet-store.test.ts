@@ -1,7 +1,7 @@
 import { Keyring } from '@polkadot/keyring'
 import { isAscii, u8aToHex, u8aWrapBytes } from '@polkadot/util'
 import { cryptoWaitReady } from '@polkadot/util-crypto'
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 
 // A page’s globals and wallets by the injected standard; the library that speaks to them, the keys and the signatures are real.
 type Listed = { address: string; name: string; genesisHash?: string }
@@ -43,7 +43,11 @@ function makeWallet() {
 beforeAll(async () => {
   await cryptoWaitReady()
   keyring = new Keyring({ type: 'sr25519' })
-  const kept = new Map<string, string>()
+})
+
+const kept = new Map<string, string>()
+
+beforeEach(() => {
   vi.stubGlobal('window', { injectedWeb3: wallets })
   vi.stubGlobal('document', { readyState: 'complete' })
   vi.stubGlobal('localStorage', {
@@ -52,8 +56,6 @@ beforeAll(async () => {
     removeItem: (key: string) => kept.delete(key),
   })
 })
-
-afterAll(() => vi.unstubAllGlobals())
 
 const accountOf = (name: string): Listed => ({ address: keyring.addFromUri(`//${name}`).address, name })
 const load = async () => ({ ...(await import('./wallet-store')), ...(await import('./sign')), ...(await import('./extension')) })

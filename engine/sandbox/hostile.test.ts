@@ -1,8 +1,8 @@
-import { describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { script } from '.'
 import { HOSTILE } from './hostile.fixture'
 import type { Outcome } from './machine'
-import { measure } from './measure.fixture'
+import { type Measured, measure } from './measure.fixture'
 
 const GAS = 10_000_000
 const run = (code: string) =>
@@ -15,15 +15,20 @@ const whole = [Array, Object, String, Promise, Function, JSON, Math, Reflect].ma
 const work = JSON.stringify([...'abc'].map((one, i) => one.repeat(i)).concat(Array.from({ length: 100 }, () => Math.random())))
 return [names, whole, work, typeof left, typeof also, new Array(1e4).fill(0).length]`
 
+let untouched: Measured
+
+beforeAll(async () => {
+  untouched = await measure(PROBE)
+})
+
 describe.each(Object.entries(HOSTILE))('ends with %s', (ending, programs) => {
   it.each(programs)('%s', async (code) => {
-    const before = await measure(PROBE)
     const outcome = await run(code).then(
       () => 'value',
       (fault) => fault.code,
     )
     expect(outcome).toBe(ending)
-    expect(await measure(PROBE)).toEqual(before)
+    expect(await measure(PROBE)).toEqual(untouched)
   })
 })
 
