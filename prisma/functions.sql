@@ -625,7 +625,7 @@ CREATE OR REPLACE FUNCTION public.take_runs(most integer, now_ms bigint, held te
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  -- As TIMEOUT_MS in engine/schedule/admit.ts.
+  -- As PATIENCE_MS in engine/schedule/admit.ts.
   patience_ms CONSTANT BIGINT := 120000;
   candidate RECORD;
   claimed "run"%ROWTYPE;

@@ -6,7 +6,7 @@ ALTER TABLE "fair_turn" ADD COLUMN "begun_ms" BIGINT;
 -- smallest start tag. `done` are the runs that the session is done with, each with its deployment and the worker time that it took.
 CREATE OR REPLACE FUNCTION take_runs(most INT, now_ms BIGINT, held TEXT[], done JSONB) RETURNS SETOF "run" LANGUAGE plpgsql AS $$
 DECLARE
-  -- As TIMEOUT_MS in engine/schedule/admit.ts.
+  -- As PATIENCE_MS in engine/schedule/admit.ts.
   patience_ms CONSTANT BIGINT := 120000;
   candidate RECORD;
   claimed "run"%ROWTYPE;

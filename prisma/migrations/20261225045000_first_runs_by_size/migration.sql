@@ -6,7 +6,7 @@ $$;
 
 CREATE OR REPLACE FUNCTION take_runs(most INT, now_ms BIGINT, held TEXT[], done JSONB) RETURNS SETOF "run" LANGUAGE plpgsql AS $$
 DECLARE
-  -- As TIMEOUT_MS in engine/schedule/admit.ts.
+  -- As PATIENCE_MS in engine/schedule/admit.ts.
   patience_ms CONSTANT BIGINT := 120000;
   candidate RECORD;
   claimed "run"%ROWTYPE;
