@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { listChains } from '@/app/_server/chains/chains'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listChains, () => listChains())

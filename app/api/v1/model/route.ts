@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { deleteModel, getModel, saveModel } from '@/app/_server/workflows/model'
 
 export const GET = handle(routes.getModel, getModel)

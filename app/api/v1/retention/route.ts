@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { getRetention, saveRetention } from '@/app/_server/runs/retention'
 
 export const GET = handle(routes.getRetention, getRetention)

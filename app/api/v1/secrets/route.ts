@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { listSecrets } from '@/app/_server/owners/secrets'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listSecrets, listSecrets)

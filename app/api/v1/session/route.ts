@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { closeSession, getSession, openSession } from '@/app/_server/team/sessions'
 
 export const GET = handle(routes.getSession, getSession)

@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { makeToken } from '@/app/_server/team/account'
 
 export const POST = handle(routes.makeToken, makeToken)

@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { getBrick } from '@/app/_server/docs/bricks'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getBrick, getBrick)

@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { getDeployment } from '@/app/_server/deployments/deployments'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getDeployment, getDeployment)

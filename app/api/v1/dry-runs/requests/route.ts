@@ -1,6 +1,6 @@
+import { serve } from '@/app/_server/routing/handle'
 import { streams } from '@/app/_schemas'
 import { streamOutside } from '@/app/_server/dry-runs/outside-requests'
-import { serve } from '@/app/_server/routing/handle'
 
 export const dynamic = 'force-dynamic'
 

@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { getOwner } from '@/app/_server/owners/owners'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getOwner, getOwner)

@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { getRun } from '@/app/_server/runs/runs'
 
 export const GET = handle(routes.getRun, getRun)

@@ -1,6 +1,6 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { deleteSecret, putSecret } from '@/app/_server/owners/secrets'
-import { handle } from '@/app/_server/routing/handle'
 
 export const PUT = handle(routes.putSecret, putSecret)
 export const DELETE = handle(routes.deleteSecret, deleteSecret)

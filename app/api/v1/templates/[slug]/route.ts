@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { getTemplate } from '@/app/_server/templates/templates'
 
 export const GET = handle(routes.getTemplate, getTemplate)

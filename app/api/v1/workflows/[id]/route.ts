@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { deleteWorkflow, getWorkflow, saveWorkflow } from '@/app/_server/workflows/workflows'
 
 export const GET = handle(routes.getWorkflow, getWorkflow)

@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { listBlocks } from '@/app/_server/chains/chain-reads'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listBlocks, listBlocks)

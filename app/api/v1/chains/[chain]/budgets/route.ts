@@ -1,6 +1,6 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { deleteBudget, getBudgets, saveBudget } from '@/app/_server/chains/budgets'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getBudgets, getBudgets)
 export const PUT = handle(routes.saveBudget, saveBudget)

@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { listChainNodes } from '@/app/_server/chains/chain-settings'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.listChainNodes, listChainNodes)

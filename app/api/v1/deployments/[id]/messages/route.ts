@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { listMessages, sendTestMessage } from '@/app/_server/webhooks/messages'
 
 export const GET = handle(routes.listMessages, listMessages)

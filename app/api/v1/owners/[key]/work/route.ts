@@ -1,5 +1,5 @@
+import { handle } from '@/app/_server/routing/handle'
 import { routes } from '@/app/_schemas'
 import { getOwnerWork } from '@/app/_server/owners/owner-work'
-import { handle } from '@/app/_server/routing/handle'
 
 export const GET = handle(routes.getOwnerWork, getOwnerWork)

@@ -1,5 +1,5 @@
-import { routes } from '@/app/_schemas'
 import { handle } from '@/app/_server/routing/handle'
+import { routes } from '@/app/_schemas'
 import { changeWorkflowRoles, getWorkflowRoles } from '@/app/_server/team/workflow-roles'
 
 export const GET = handle(routes.getWorkflowRoles, getWorkflowRoles)
