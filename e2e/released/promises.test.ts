@@ -1,8 +1,10 @@
+import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openApi } from '@/app/_server/routing/openapi'
 import { bricks } from '@/bricks'
+import { readMigrations } from '@/engine/adapters/prisma/migrate'
 import { main } from '@/engine/cli/main'
 import { type BrickDescription, catalogueOf, compile, describeBrick, findBrick, makeBundle, parseGraph } from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
@@ -36,6 +38,12 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
     expect(Object.fromEntries(now)).toEqual(ids)
   })
 
+  test('finds the migrations that its database applied, unchanged even in their comments', async () => {
+    const migrations = await readMigrations(path.resolve(import.meta.dirname, '../../prisma/migrations'))
+    const checksums = migrations.map(({ name, sql }) => [name, createHash('sha256').update(sql).digest('hex')])
+    expect(Object.fromEntries(checksums)).toMatchObject(readReleased<Record<string, string>>(folder, 'migrations.json'))
+  })
+
   test('calls the API as before: operations, parameters, bodies, fields of replies', () => {
     const old = readReleased<Api>(folder, 'openapi.json')
     const now = plain<Api>(openApi())
@@ -53,6 +61,9 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
 
   test('calls every command with every flag', async () => {
     const help = readFileSync(path.join(folder, 'cli-help.txt'), 'utf8')
+    // Commands such as `phat admin NAME --reset` do run here, so they must not find the developer's own installation.
+    vi.stubEnv('PHAT_DIR', path.join(folder, 'no-such-folder'))
+    vi.stubEnv('DATABASE_URL', undefined)
     const said = vi.spyOn(console, 'error').mockReturnValue()
     vi.spyOn(console, 'log').mockReturnValue()
     const refused: string[] = []
