@@ -1,32 +1,28 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
-import { spawnEngine } from './testing/spawn-engine.fixture'
+import { LIGHTWEIGHT, spawnEngine } from './testing/spawn-engine.fixture'
 
-const shared = process.env.PHAT_TEST_DATABASE_URL
 let dir
 let server
 let installation
 let child
 
 beforeAll(async () => {
-  // One of its own: the others’ must not go away.
+  // This test stops its Postgres, so it cannot use the shared one.
   dir = mkdtempSync(path.join(os.tmpdir(), 'phat-postgres-'))
-  server = await startPostgres({ dir, database: 'postgres' })
-  process.env.PHAT_TEST_DATABASE_URL = server.url
-  installation = await openInstallation()
-  child = await spawnEngine(installation.settings)
+  server = await startPostgres({ dir, database: 'postgres', settings: { fsync: 'off' } })
+  installation = await openInstallation({}, { databaseServer: server.url })
+  child = await spawnEngine(installation.settings, undefined, LIGHTWEIGHT)
 }, 120_000)
 
 afterAll(async () => {
   child?.kill('SIGKILL')
   await child?.ended
   await installation?.close()
-  process.env.PHAT_TEST_DATABASE_URL = shared
   await server?.stop()
   rmSync(dir, { recursive: true, force: true })
 }, 60_000)
@@ -41,8 +37,8 @@ test('an engine whose database goes away goes on once it is back, with the run t
   void child.ended.then((how) => {
     ended = how
   })
-  await sleep(12_000)
-  server = await startPostgres({ dir, port: server.port, database: 'postgres' })
+  await child.advance(12_000)
+  server = await startPostgres({ dir, port: server.port, database: 'postgres', settings: { fsync: 'off' } })
   expect(ended).toBe('')
 
   await expect.poll(() => installation.engine.getRun(underWay).then(({ run }) => run.status), { timeout: 60_000 }).toBe('settled')

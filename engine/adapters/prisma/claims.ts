@@ -16,13 +16,13 @@ export const ENGINE_LOCK = 5_108_114
  * A lost session is replaced at the next `take`. Another engine may claim the same runs in the meantime, which is safe because each step of
  * a run can be written only once.
  */
-export async function joinEngines(databaseUrl: string): Promise<Claims> {
+export async function joinEngines(databaseUrl: string, idleTimeoutMs?: number): Promise<Claims> {
   let held = new Set<Hex>()
   let toRelease: ({ run: Hex } & Partial<Parameters<Claims['leave']>[1]>)[] = []
   let session: Client | undefined = await open()
 
   async function open(): Promise<Client> {
-    const client = await connectAlive(databaseUrl)
+    const client = await connectAlive(databaseUrl, idleTimeoutMs)
     client.once('end', () => {
       // The session’s locks ended with it, so there is nothing left to release.
       toRelease = []

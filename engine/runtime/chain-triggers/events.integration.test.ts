@@ -60,7 +60,7 @@ test('a run waits while members cannot see its event, and one whose block is rep
   chain.answers.eth_getLogs = (params) => (Number.isNaN(rangeOf(params).to) ? refuse('unknown block')() : undefined)
   const before = await chain.miner.snapshot()
   await chain.emit(1, 2)
-  await expect.poll(() => chain.runs(id), soon).toMatchObject([{ status: 'observing', reason: expect.stringContaining('unknown block') }])
+  await chain.poll(() => chain.runs(id)).toMatchObject([{ status: 'observing', reason: expect.stringContaining('unknown block') }])
   await chain.miner.revert({ id: before })
   await chain.miner.mine({ blocks: 2, interval: 0 })
   await chain.emit(1, 2)
@@ -102,7 +102,7 @@ test('two engines run each event once and in order, also when the one that looks
   await chain.start()
   const prices = Array.from({ length: 16 }, (_, i) => i + 1)
   await chain.emit(...prices.slice(0, 10))
-  await expect.poll(async () => (await chain.runs(id)).length, soon).toBeGreaterThan(2)
+  await chain.poll(async () => (await chain.runs(id)).length).toBeGreaterThan(2)
   await Promise.all([first.close(), chain.emit(...prices.slice(10))])
   await chain.untilWritten(id, prices)
   expect(await chain.runs(id)).toHaveLength(prices.length)
@@ -119,10 +119,10 @@ test('a node that says nothing of its newest blocks, refuses or answers late los
     return []
   }
   await chain.emit(1, 2)
-  await expect.poll(() => searchedTo, soon).toBe(Number(await chain.miner.getBlockNumber()))
+  await chain.poll(() => searchedTo).toBe(Number(await chain.miner.getBlockNumber()))
   chain.answers.eth_getLogs = refuse('internal error')
   await chain.emit(3)
-  await expect.poll(async () => (await chain.cursor(id))?.problem?.message, soon).toContain('internal error')
+  await chain.poll(async () => (await chain.cursor(id))?.problem?.message).toContain('internal error')
   chain.answers.eth_getLogs = (params, pass) =>
     rangeOf(params).blocks === 1 ? refuse('internal error')() : new Promise((resolve) => setTimeout(resolve, 600)).then(() => pass(params))
   await chain.emit(4)
@@ -181,14 +181,12 @@ test('a new version takes over the run under way; what waits for another contrac
     [same, { perMinute: 10 }],
     [other, { contract: `0x${'11'.repeat(20)}` }],
   ] as const) {
-    await expect.poll(() => chain.runs(id), soon).toMatchObject([{ status: 'observing' }])
+    await chain.poll(() => chain.runs(id)).toMatchObject([{ status: 'observing' }])
     const bundle = bundleOf(chain.eventGraph(change))
     await installation.engine.deploy({ signed: installation.owner.upgrade(id, termsOf(bundle, 4)), bundleText: bundle.text, name: 'Woken' })
   }
-  await expect
-    .poll(() => chain.runs(other), soon)
-    .toMatchObject([{}, { status: 'skipped', reason: expect.stringContaining('newer version') }])
-  await expect.poll(() => chain.runs(same), soon).toMatchObject([{ version: 1 }, { version: 2 }])
+  await chain.poll(() => chain.runs(other)).toMatchObject([{}, { status: 'skipped', reason: expect.stringContaining('newer version') }])
+  await chain.poll(() => chain.runs(same)).toMatchObject([{ version: 1 }, { version: 2 }])
   delete chain.answers.eth_getLogs
   await chain.untilWritten(same, [1])
 })
@@ -199,5 +197,5 @@ test('an event that does not fit the signature is shown, not passed over', async
   const id = await chain.onEvent({ event: 'PriceSet(address indexed caller, uint256 indexed price)' })
   await chain.untilFollowed(id)
   await chain.emit(1)
-  await expect.poll(() => chain.runs(id), soon).toMatchObject([{ status: 'skipped', reason: expect.stringContaining('PriceSet') }])
+  await chain.poll(() => chain.runs(id)).toMatchObject([{ status: 'skipped', reason: expect.stringContaining('PriceSet') }])
 })

@@ -37,7 +37,7 @@ test('a threshold runs once for a crossing, with the value that crossed, and aga
   const id = await chain.deploy(below(chain.receiver))
   const moveTo = async (side: string, ...prices: number[]) => {
     await chain.emit(...prices)
-    await expect.poll(async () => (await chain.cursor(id))?.place?.side, soon).toBe(side)
+    await chain.poll(async () => (await chain.cursor(id))?.place?.side).toBe(side)
   }
   await chain.untilWritten(id, [5])
   await moveTo('between', 4, 12)
@@ -53,7 +53,7 @@ test('a threshold runs once for a crossing, with the value that crossed, and aga
   await chain.miner.revert({ id: before })
   await chain.emit(18, 17, 9, 8)
   chain.node.freeze(false)
-  await expect.poll(async () => (await chain.cursor(id))?.place?.fired?.block.hash, soon).toBe((await chain.miner.getBlock()).hash)
+  await chain.poll(async () => (await chain.cursor(id))?.place?.fired?.block.hash).toBe((await chain.miner.getBlock()).hash)
   await moveTo('back', 30)
   await chain.emit(2)
   await chain.untilWritten(id, [5, 9, 2])
@@ -102,14 +102,14 @@ test('a write that wakes its own deployment is stopped, also by way of another',
     chain.deploy(wokenGraph('chain-event', { contract: from.receiver, event: PRICE_SET }, 'contract'), lower(to.receiver))
   const [circle, forth, back] = [await passOn(alone, alone), await passOn(here, there), await passOn(there, here)]
   const home = installation.settings.homeChain
-  await expect.poll(async () => (await chain.store.chainCursors(home)).filter(({ place }) => place).length, soon).toBe(3)
+  await chain.poll(async () => (await chain.store.chainCursors(home)).filter(({ place }) => place).length).toBe(3)
   await Promise.all([alone.emit(1), here.emit(2)])
   const stopped = { status: 'skipped', reason: expect.stringContaining('own write') }
-  for (const id of [circle, forth]) await expect.poll(() => chain.runs(id), soon).toMatchObject([{ status: 'settled' }, stopped])
+  for (const id of [circle, forth]) await chain.poll(() => chain.runs(id)).toMatchObject([{ status: 'settled' }, stopped])
   expect(await chain.runs(back)).toHaveLength(1)
 
   const blocks = await chain.deploy(wokenGraph('new-block', { everyBlocks: 1 }))
-  await expect.poll(() => chain.runs(blocks), soon).toContainEqual(expect.objectContaining(stopped))
+  await chain.poll(() => chain.runs(blocks)).toContainEqual(expect.objectContaining(stopped))
 })
 
 test('100 idle deployments cost one head a block, and one search', async () => {
@@ -119,17 +119,21 @@ test('100 idle deployments cost one head a block, and one search', async () => {
   for (let i = 1; i <= 80; i++) await chain.onEvent({ contract: numberToHex(i, { size: 20 }) })
   for (let i = 1; i <= 10; i++) await chain.deploy(below(chain.receiver, { line: String(i) }))
   for (let i = 1; i <= 10; i++) await chain.deploy(wokenGraph('new-block', { chain: FAR, everyBlocks: 1_000 * i }))
-  await expect.poll(async () => (await chain.store.chainCursors(FAR)).filter(({ place }) => place).length, soon).toBe(100)
+  await chain.poll(async () => (await chain.store.chainCursors(FAR)).filter(({ place }) => place).length).toBe(100)
 
-  await chain.miner.setIntervalMining({ interval: 1 })
+  const { clock } = installation
   const from = await chain.miner.getBlockNumber()
-  const fromMs = Date.now()
+  const fromMs = clock.monotonicMs()
   chain.node.forget()
-  await expect.poll(() => chain.node.asked.get('eth_getLogs') ?? 0, soon).toBeGreaterThanOrEqual(6)
+  const searchesAfterNextBlock = async () => {
+    await chain.miner.mine({ blocks: 1, interval: 1 })
+    await clock.advance(1_000)
+    return chain.node.asked.get('eth_getLogs') ?? 0
+  }
+  await expect.poll(searchesAfterNextBlock, { ...soon, interval: 1 }).toBeGreaterThanOrEqual(6)
   const { head = 0, eth_getBlockByNumber = 0, eth_getLogs, eth_call, ...others } = Object.fromEntries(chain.node.asked)
-  // A busy machine mines late.
-  const blocks = Math.max(Number((await chain.miner.getBlockNumber()) - from), Math.ceil((Date.now() - fromMs) / 1000))
-  console.log(`100 idle deployments, ${blocks} blocks: ${JSON.stringify(Object.fromEntries(chain.node.asked))}`)
+  // The clock also runs in real time, so a busy machine polls more often than the test mines.
+  const blocks = Math.max(Number((await chain.miner.getBlockNumber()) - from), Math.ceil((clock.monotonicMs() - fromMs) / 1000))
   for (const count of [head, eth_getLogs, eth_call]) expect(count).toBeLessThanOrEqual(blocks + 1)
   // Only where two came between two looks.
   expect(eth_getBlockByNumber).toBeLessThanOrEqual(blocks / 2 + 2)

@@ -1,5 +1,5 @@
 import { createTestClient, encodeFunctionData, type Hex, http, publicActions } from 'viem'
-import { generatePrivateKey, privateKeyToAccount, privateKeyToAddress } from 'viem/accounts'
+import { privateKeyToAccount, privateKeyToAddress } from 'viem/accounts'
 import { expect, onTestFinished } from 'vitest'
 import { type AnvilOptions, deploySamples, fundLocal } from '../../adapters/evm'
 import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fixture'
@@ -9,6 +9,7 @@ import type { Graph } from '../../graph/graph'
 import { FAR } from '../testing/far-chain.fixture'
 import { startEngineInProcess } from '../testing/in-process-workers.fixture'
 import { deployGraph, type Installation, readerOf } from '../testing/installation.fixture'
+import { testKey } from '../testing/saved-chain.fixture'
 import { openTestEngine, type TestEngine } from '../testing/test-engine.fixture'
 
 type Config = Graph['nodes'][number]['config']
@@ -18,7 +19,7 @@ export const PRICE_SET = 'PriceSet(address indexed caller, uint256 price)'
 
 const PORTS = { 'chain-event': 'price', 'chain-threshold': 'value', 'new-block': 'block' }
 
-/** A trigger whose number goes to a feed, or to `setPrice`. */
+/** A graph that writes a chain trigger’s number to a feed, or to a contract’s `setPrice`. */
 export function wokenGraph(brick: keyof typeof PORTS, config: Config, to: 'feed' | 'contract' = 'feed'): Graph {
   const position = { x: 0, y: 0 }
   const write: Pick<Graph['nodes'][number], 'brick' | 'version' | 'config'> =
@@ -41,18 +42,20 @@ export function wokenGraph(brick: keyof typeof PORTS, config: Config, to: 'feed'
   }
 }
 
-/** A sample receiver of its own on a chain, and somebody who sets its price. */
+let emitters = 0
+
+/** Deploys a new sample receiver, and funds an account that sets its price. */
 export async function openEmitter(url: string) {
   const miner = createTestClient({ mode: 'anvil', transport: http(url), cacheTime: 0, pollingInterval: 20 }).extend(publicActions)
-  const deployerKey = generatePrivateKey()
-  const account = privateKeyToAccount(generatePrivateKey())
+  const deployerKey = testKey(`emitter’s deployer ${++emitters}`)
+  const account = privateKeyToAccount(testKey(`emitter ${emitters}`))
   await Promise.all([fundLocal(url, privateKeyToAddress(deployerKey)), fundLocal(url, account.address)])
   const { receiver } = await deploySamples({ rpcUrl: url, deployerKey })
   const chainId = await miner.getChainId()
   return {
     miner,
     receiver,
-    /** Each in a block of its own. The same price with the same nonce is the same transaction. */
+    /** Sets each price in a block of its own. After a revert, the same price with the same nonce gives the same transaction hash. */
     async emit(...prices: number[]) {
       for (const price of prices) {
         const data = encodeFunctionData({ abi: sampleReceiverAbi, functionName: 'setPrice', args: [BigInt(price)] })
@@ -65,7 +68,7 @@ export async function openEmitter(url: string) {
   }
 }
 
-/** For one test: a chain behind a public node that an installation only reads, and engines that follow it. */
+/** Opens, for one test, a read-only chain behind a public node. `start` starts an engine that follows it. */
 export async function openWatched(installation: Installation, mining: AnvilOptions = {}) {
   const answers: Record<string, Answer> = {}
   const node = await startPublicNode(mining, answers)
@@ -74,7 +77,7 @@ export async function openWatched(installation: Installation, mining: AnvilOptio
   const store = createStore(settings.databaseUrl, { connections: 1 })
   const engines: TestEngine[] = []
   const deployments: Hex[] = []
-  const { engine, owner } = installation
+  const { engine, owner, clock } = installation
   onTestFinished(async () => {
     node.freeze(false)
     await Promise.all(engines.map((one) => one.close()))
@@ -94,23 +97,25 @@ export async function openWatched(installation: Installation, mining: AnvilOptio
     const rounds = await readerOf(installation).getContractEvents({ address, abi: phatFeedAbi, eventName: 'AnswerUpdated', fromBlock: 0n })
     return rounds.map(({ args }) => Number(args.current))
   }
+  /** Like `expect.poll`, but fast-forwards the engines’ clock before each attempt. */
+  const poll = <T>(read: () => T | Promise<T>) => expect.poll(() => clock.advance(500).then(read), soon)
   const eventGraph = (config: Config = {}) =>
     wokenGraph('chain-event', { chain: FAR, contract: emitter.receiver, event: PRICE_SET, ...config })
   return {
-    ...{ ...emitter, node, answers, store, runs, cursor, deploy, eventGraph },
+    ...{ ...emitter, node, answers, store, runs, cursor, deploy, eventGraph, poll },
     onEvent: (config: Config = {}) => deploy(eventGraph(config)),
     async start() {
-      const one = openTestEngine(settings, { run: startEngineInProcess, connections: 4 })
+      const one = openTestEngine(settings, { run: startEngineInProcess, clock, connections: 4 })
       engines.push(one)
       await one.start()
       return one
     },
-    /** Waits until its feed has got these values, in this order, and no others. */
-    untilWritten: (deployment: Hex, values: number[]) => expect.poll(() => written(deployment), soon).toEqual(values),
+    /** Waits until the deployment’s feed has received exactly these values, in this order. */
+    untilWritten: (deployment: Hex, values: number[]) => poll(() => written(deployment)).toEqual(values),
     async untilFollowed(deployment: Hex) {
-      await expect.poll(async () => (await cursor(deployment))?.place, soon).toBeTruthy()
+      await poll(async () => (await cursor(deployment))?.place).toBeTruthy()
     },
-    /** Changes a cursor as time, or another engine, would. */
+    /** Overwrites part of a deployment’s cursor, to simulate downtime or another engine’s progress. */
     async movePlace(deployment: Hex, change: object) {
       const found = await cursor(deployment)
       if (!found?.place) throw new Error('The chain was not looked at yet.')

@@ -1,6 +1,6 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { joinEngines } from '../../adapters/prisma/claims'
 import type { Claims } from '../../world'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, prepareRun } from '../member/drive.fixture'
@@ -24,22 +24,22 @@ test('a run is one engine’s, until that lets go of it or is gone', async () =>
   expect(await one.take(0, Date.now())).toEqual([])
   expect(await take(other)).toEqual([run])
   await other.close()
-  await expect.poll(() => take(one), { timeout: 5_000 }).toEqual([run])
+  await expect.poll(() => take(one)).toEqual([run])
   await one.close()
 })
 
 test('an engine that hangs loses its runs to others, and goes on once it is back', async () => {
   const { store } = coordinator.world
-  const hanging = await store.join()
   const run = await newRun()
+  const hanging = await joinEngines(coordinator.installation.settings.databaseUrl, 3_000)
   expect(await take(hanging)).toContain(run)
   const other = await store.join()
-  for (const untilMs = Date.now() + 15_000; !(await take(other)).includes(run); await sleep(300)) expect(Date.now()).toBeLessThan(untilMs)
+  await expect.poll(() => take(other), { interval: 200 }).toContain(run)
   // Its first question finds the session gone.
   await expect(take(hanging)).rejects.toThrow()
   expect(await take(hanging)).toEqual([])
   await Promise.all([hanging.close(), other.close()])
-}, 30_000)
+})
 
 test('who is done with a run forgets nobody’s wish to have it looked at again', async () => {
   const { store } = coordinator.world

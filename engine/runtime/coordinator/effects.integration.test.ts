@@ -14,7 +14,7 @@ import {
   pressRun,
   untilEnded,
 } from '../testing/installation.fixture'
-import { type EngineChild, spawnEngine } from '../testing/spawn-engine.fixture'
+import { type EngineChild, LIGHTWEIGHT, spawnEngine } from '../testing/spawn-engine.fixture'
 import { defaultTimeouts } from '../world'
 import { memberFor } from './effect'
 
@@ -188,14 +188,14 @@ test('an engine killed −9 between performing and recording performs again with
   timeout: 120_000,
 }, async () => {
   const { engine, settings, source } = installation
-  const doomed = await spawnEngine(settings, 'effect.performed')
+  const doomed = await spawnEngine(settings, 'effect.performed', LIGHTWEIGHT)
   children.push(doomed)
   const deployment = await deployGraph(installation, telling(feedGraph(source.origin)), 4)
   const run = await pressRun(installation, deployment)
   expect(await doomed.ended).toBe('SIGKILL')
   expect(told).toHaveLength(1)
   expect((await engine.getRun(run)).events.some(({ type }) => type === 'effect.done')).toBe(false)
-  children.push(await spawnEngine(settings))
+  await engine.start()
   const { run: ended } = await untilEnded(engine, run)
   expect(ended.status, ended.reason).toBe('settled')
   await untilEffect(run)

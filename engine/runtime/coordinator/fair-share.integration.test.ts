@@ -50,7 +50,7 @@ test('an engine with more to do than it can gives stakes of 5 : 3 : 2 their part
 
 // That the queue shares out by what it is told here, whatever runs take, is held in fair-queue.test.ts.
 test('an engine charges a run with the time of all its members', { timeout: 240_000 }, async () => {
-  installation = await openInstallation({ faults: { lag: 4 }, lagMs: 1_000 })
+  installation = await openInstallation({ faults: { lag: 4 }, lagMs: 300 })
   const charges: Parameters<Claims['leave']>[] = []
   const overheard = (store: Store): Store => ({
     ...store,

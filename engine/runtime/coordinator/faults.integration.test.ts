@@ -8,6 +8,7 @@ import { verifyOffence } from '../../network/offences/verify-offence'
 import {
   deployGraph,
   feedGraph,
+  HELD_MS,
   type Installation,
   openInstallation,
   pressRun,
@@ -19,7 +20,9 @@ import { defaultTimeouts } from '../world'
 const honest = 1999.25
 
 async function runWith(faults: FaultPlan, n: number) {
-  const installation = await openInstallation({ faults, lagMs: 4_000, timeouts: { ...defaultTimeouts, observeMs: 3_000, graceMs: 200 } })
+  // The grace period is short only where a member never responds, and there the quorum needs all the others. So a slow machine makes nobody late.
+  const timeouts = { ...defaultTimeouts, observeMs: 60_000, graceMs: faults.lag ? 200 : 60_000 }
+  const installation = await openInstallation({ faults, lagMs: HELD_MS, timeouts })
   const { engine, source } = installation
   await engine.start()
   const deployment = await deployGraph(installation, feedGraph(source.origin), n)

@@ -12,6 +12,7 @@ import {
   deployGraph,
   feedGraph,
   guardedGraph,
+  HELD_MS,
   type Installation,
   openInstallation,
   pressRun,
@@ -54,12 +55,13 @@ test('a value that has not moved is not written, and the reason says so; the sta
 })
 
 test('runs that follow one another: another one is refused while one is under way', async () => {
-  installation = await openInstallation({ timeouts, faults: { lag: 4 }, lagMs: 3_000 })
+  installation = await openInstallation({ timeouts, faults: { lag: 4 }, lagMs: HELD_MS })
   const { engine, source } = installation
   await engine.start()
   const deployment = await deployGraph(installation, guardedGraph(source.origin), 4)
   const run = await pressRun(installation, deployment)
   await expect(pressRun(installation, deployment)).rejects.toMatchObject({ code: 'run_under_way' })
+  await installation.clock.wakeSleepers(HELD_MS, 4)
   expect((await untilEnded(engine, run)).run.status).toBe('settled')
 })
 

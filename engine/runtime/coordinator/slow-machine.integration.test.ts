@@ -15,9 +15,9 @@ test('members that have not answered by the deadline are waited for while their 
   timeout: 180_000,
 }, async () => {
   installation = await openInstallation({
-    timeouts: { ...defaultTimeouts, observeMs: 1_000, attestMs: 1 },
+    timeouts: { ...defaultTimeouts, observeMs: 200, attestMs: 1 },
     faults: { lag: 4 },
-    lagMs: 4_000,
+    lagMs: 800,
   })
   const { engine, source } = installation
   await engine.start()

@@ -15,15 +15,15 @@ import { createRunningClock, type TestClock } from '../testing/test-clock.fixtur
 import { defaultTimeouts, type RuntimeWorld } from '../world'
 import { createMembers } from './create-members'
 
-/** A coordinator that a test plays: it holds the database and chooses what each member is shown. Members are the real worker code. */
+/** Lets a test act as the coordinator: it controls the database and the task that each member receives. Members run the real worker code. */
 export interface TestCoordinator {
   installation: Installation
   world: RuntimeWorld
   clock: TestClock
   members: Omit<Workers, 'stop'>
-  /** The same members in another process: they know what they wrote down. */
+  /** Returns the same members as after a restart: they remember only what their journal holds. */
   restart(): Omit<Workers, 'stop'>
-  /** Sets everyone’s clock ahead; the chain’s too. */
+  /** Moves the wall clock of the coordinator, the members and the chain ahead. */
   pass(ms: number): Promise<void>
   close(): Promise<void>
 }

@@ -44,6 +44,8 @@ beforeAll(async () => {
     },
     { timeout: 60_000, interval: 200 },
   )
+  // The simulated network starts 20 seconds after the engine.
+  await installation.clock.advance(20_000)
   const { rosterSeed: seed, rosterSize: size } = await engine.instance()
   for (let i = 0; i < 30; i++) {
     const id = await deployGraph(installation, feedGraph(source.origin), n)
@@ -95,11 +97,12 @@ const strikesIn = (runs: Iterable<{ run: { id: Hex } }>, expected: number): Prom
   const ids = new Set([...runs].map(({ run }) => run.id))
   return vi.waitFor(
     async () => {
+      await installation.clock.advance(1_000)
       const found = (await store.offences({ limit: 1_000 })).filter(({ run }) => ids.has(run))
       if (found.length >= expected && found.every(({ slashedPha }) => slashedPha !== null)) return found
       throw new Error(`${found.length} of ${expected} strikes so far.`)
     },
-    { timeout: 120_000, interval: 500 },
+    { timeout: 120_000, interval: 100 },
   )
 }
 const sorted = (pairs: Iterable<string>) => [...pairs].sort()

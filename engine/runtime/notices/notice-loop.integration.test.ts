@@ -1,5 +1,5 @@
-import { randomBytes } from 'node:crypto'
 import type { Client } from 'pg'
+import { numberToHex } from 'viem'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import cron from '../../../bricks/cron'
 import deviation from '../../../bricks/deviation'
@@ -113,9 +113,11 @@ afterEach(async () => {
   await database.drop()
 })
 
+let endedRuns = 0
+
 /** A run that ended, as the engine leaves it. */
 async function end(how: 'settled' | 'refused', reason = 'the median of 5 of 7') {
-  const run = `0x${randomBytes(32).toString('hex')}`
+  const run = numberToHex(++endedRuns, { size: 32 })
   await client.query(
     `insert into run (id, number, deployment_id, version, trigger_key, input, due_ms, epoch, status, reason, created_ms, ended_ms)
       values ($1, (select count(*) + 1 from run), $2, 1, $1, '{}', 0, 0, $3, $4, $5, $5)`,

@@ -1,4 +1,3 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { beforeEach, expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
 import { systemClock } from '../../adapters/clock/system-clock'
@@ -44,22 +43,16 @@ beforeEach(async () => {
 
 test('500 deployments due in one second are all started at once, in transactions that are short', async () => {
   const ids = await deployMany(database.url, { name: 'burst', count: 500, trigger: cron, nextMs: noon })
-  const took: number[] = []
-  const timed: Store = {
+  const batchSizes: number[] = []
+  const counted: Store = {
     ...store,
-    async moveCursors(moves, atMs) {
-      const from = performance.now()
-      const moved = await store.moveCursors(moves, atMs)
-      took.push(performance.now() - from)
-      return moved
+    moveCursors(moves, atMs) {
+      batchSizes.push(moves.length)
+      return store.moveCursors(moves, atMs)
     },
   }
-  const from = performance.now()
-  expect(await tick(world(timed))).toBe(noon + minute)
-  // A second or two on a quiet machine.
-  expect(performance.now() - from).toBeLessThan(30_000)
-  expect(took.length).toBeGreaterThan(9)
-  expect(Math.max(...took)).toBeLessThan(5_000)
+  expect(await tick(world(counted))).toBe(noon + minute)
+  expect(batchSizes).toEqual(Array(20).fill(25))
   const runs = await unendedRuns()
   expect(new Set(runs.map(({ deploymentId }) => deploymentId))).toEqual(new Set(ids))
   expect(runs.map(({ triggerKey }) => triggerKey)).toEqual(ids.map(() => `cron:${noon}`))
@@ -176,14 +169,20 @@ test('500 schedules that stood still for 17 hours are worked out in slices that 
   await deployMany(database.url, { name: 'night', count: 500, trigger: cron, nextMs })
   const { cursors } = await store.due(noon, 500)
   const idle: Store = { ...store, due: async () => ({ cursors, nextMs: null, underWay: 0 }), moveCursors: async () => [] }
-  const delay = monitorEventLoopDelay({ resolution: 5 })
-  delay.enable()
-  const from = performance.now()
-  await tick({ ...world(idle), runsAtOnce: 0 })
-  delay.disable()
-  // Two or three seconds in slices of 20 ms on a quiet machine.
-  expect(performance.now() - from).toBeLessThan(30_000)
-  expect(delay.percentile(95) / 1e6).toBeLessThan(250)
+  // The time is read once per schedule, and on this clock each reading takes a millisecond.
+  let elapsedMs = 0
+  const clock = { ...world().clock, monotonicMs: () => ++elapsedMs }
+  const slicesMs: number[] = []
+  const measureSlice = (fromMs: number) => {
+    slicesMs.push(elapsedMs - fromMs)
+    nextTurn = setImmediate(measureSlice, elapsedMs)
+  }
+  let nextTurn = setImmediate(measureSlice, 0)
+  await tick({ ...world(idle), clock, runsAtOnce: 0 })
+  clearImmediate(nextTurn)
+  expect(elapsedMs).toBeGreaterThan(500)
+  expect(slicesMs.filter((ms) => ms > 0).length).toBeGreaterThan(20)
+  expect(Math.max(...slicesMs)).toBeLessThan(25)
 })
 
 test('a clock that was days ahead leaves no schedule there, and what it started is not started again', async () => {

@@ -7,6 +7,7 @@ import { catalogueOf } from '../../compile/resolve'
 import type { Graph } from '../../graph/graph'
 import type { Store } from '../../world'
 import { bundleOf, deployGraph, feedGraph, type Installation, openInstallation, termsOf, untilEnded } from '../testing/installation.fixture'
+import { minerOf } from '../testing/saved-chain.fixture'
 import { type DueWake, tick } from './tick'
 import { checkWake, createWaker } from './wake'
 
@@ -184,15 +185,22 @@ test('an engine that runs looks by itself, and what it wakes settles', async () 
     await engine.start()
     const config = { source: 'url', url: `${source.origin}/watched`, percent: '1', everyMs: 5000 }
     const woken = await deployGraph(fresh, feedGraph(source.origin, { brick: 'price-move', config }), 4)
-    await vi.waitFor(() => expect(source.asked.length).toBeGreaterThan(0), { timeout: 10_000, interval: 50 })
+    const skipToNextCheck = async () => {
+      await minerOf(fresh.anvil.url).increaseTime({ seconds: 5 })
+      fresh.clock.shiftWallClock(5_000)
+      await fresh.clock.advance(1_000)
+    }
+    await skipToNextCheck()
+    await expect.poll(() => source.asked.length).toBeGreaterThan(0)
     fresh.setPrice('2100')
+    await skipToNextCheck()
     const run = await vi.waitFor(
       async () => {
         const [first] = await engine.listRuns({ deployment: woken, limit: 1 })
         if (!first) throw new Error('Nobody was woken.')
         return first.id
       },
-      { timeout: 10_000, interval: 100 },
+      { timeout: 30_000, interval: 100 },
     )
     const ended = await untilEnded(engine, run)
     expect(ended.run).toMatchObject({ status: 'settled', reason: expect.stringMatching(/2100 is 5\.04/) })

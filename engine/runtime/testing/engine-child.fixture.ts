@@ -1,12 +1,24 @@
-/** An engine in a process of its own, which tests kill. Its settings come as JSON in `PHAT_TEST_SETTINGS`. */
-import { openEngine } from '../../server'
+/** Entry point of an engine process that tests can kill. It reads its settings as JSON from `PHAT_TEST_SETTINGS`. */
+import { type OpenOptions, openEngine } from '../../server'
 import { chainSettingsSchema, type EngineSettings } from '../../start/settings'
 import { startEngine } from '../../start/start-engine'
 import { shiftClock } from '../chaos/shifted-clock.fixture'
+import { createRunningClock } from './test-clock.fixture'
+
+/** Runs the workers without threads, on a clock that the test advances by sending the milliseconds as an IPC message. */
+async function lightweightOptions(): Promise<OpenOptions> {
+  const { startEngineInProcess } = await import('./in-process-workers.fixture')
+  const clock = createRunningClock()
+  process.on('message', (ms) => void clock.advance(Number(ms)).then(() => process.send?.('advanced')))
+  // The channel must not keep a process alive whose engine has stopped.
+  process.channel?.unref()
+  return { run: startEngineInProcess, clock, connections: 4 }
+}
 
 shiftClock()
 const given: EngineSettings = JSON.parse(process.env.PHAT_TEST_SETTINGS ?? '{}')
-const engine = openEngine({ ...given, chains: given.chains.map((chain) => chainSettingsSchema.parse(chain)) }, { run: startEngine })
+const options = process.env.PHAT_TEST_LIGHTWEIGHT ? await lightweightOptions() : { run: startEngine }
+const engine = openEngine({ ...given, chains: given.chains.map((chain) => chainSettingsSchema.parse(chain)) }, options)
 await engine.start()
 console.log('ready')
 process.once('SIGTERM', () => void engine.close().then(() => process.exit(0)))

@@ -1,36 +1,44 @@
 import { createTestClient, type Hex, http, publicActions } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
-import { onTestFinished } from 'vitest'
-import { type AnvilOptions, accountsToFund, deployContracts, fundLocal, settingsFor, surveyChain } from '../../adapters/evm'
+import { expect, onTestFinished } from 'vitest'
+import { accountsToFund, deployContracts, fundLocal, settingsFor, surveyChain } from '../../adapters/evm'
 import { type Answer, startPublicNode } from '../../adapters/evm/public-node.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
 import type { ChainSettings } from '../../world'
+import { startPollLoop } from '../async/poll-loop'
 import { lower } from '../relayer/relay'
 import { startEngineInProcess } from './in-process-workers.fixture'
-import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './installation.fixture'
+import { deployGraph, feedGraph, openInstallation, pressRun } from './installation.fixture'
 import { openTestEngine } from './test-engine.fixture'
 
 export const FAR = 'eip155:7331'
-/** Blocks come at their own pace here, and the machine may be busy. */
+/** Options for polls that wait for blocks in real time on a busy machine. */
 export const longPoll = { timeout: 200_000, interval: 250 }
 
+/** The chain starts this far in the past. Its survey then recognizes on-demand mining by the age of the newest block, without waiting. */
+const BACKDATED_S = 200
+
 /**
- * An engine for one test, with a feed on a chain that answers like a public one. Its accounts have what they were asked for, and `answers` can be
- * filled at any time.
+ * Starts, for one test, an engine with a feed on a chain whose node responds like a public one. The accounts hold exactly the funds that the
+ * setup requests, and a test can override the node’s responses in `answers` at any time. With `blockTimeSeconds`, blocks are mined by the
+ * engine’s clock, so advancing the clock also mines them. Without it, the chain mines on demand.
  */
-export async function openFarChain(mining: AnvilOptions, change: Partial<ChainSettings> = {}) {
+export async function openFarChain({ blockTimeSeconds }: { blockTimeSeconds?: number }, change: Partial<ChainSettings> = {}) {
   const answers: Record<string, Answer> = {}
-  const [installation, node] = await Promise.all([openInstallation(), startPublicNode(mining, answers)])
+  const startedAtS = Math.floor(Date.now() / 1_000) - BACKDATED_S
+  const [installation, node] = await Promise.all([openInstallation(), startPublicNode({ startedAtS }, answers)])
   onTestFinished(async () => void (await Promise.all([installation.close(), node.close()])))
-  const { settings } = installation
+  const { settings, clock } = installation
+  const miner = createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions)
   const vault = openVault(settings.phatDir)
   const surveyed = async () => ({
-    ...settingsFor(await surveyChain(node.url, { isPatient: true })),
+    ...settingsFor(await surveyChain(node.url)),
     name: 'Far chain',
     local: false,
     ...change,
   })
+  if (blockTimeSeconds) await miner.mine({ blocks: 10, interval: blockTimeSeconds })
   const relayer = lower(privateKeyToAddress(vault.keys.relayer))
   const options = {
     ...{ rpcUrl: node.url, deployerKey: vault.keys.deployer, chain: await surveyed(), relayer },
@@ -38,8 +46,25 @@ export async function openFarChain(mining: AnvilOptions, change: Partial<ChainSe
     ...{ pauser: privateKeyToAddress(vault.keys.pauser), recoveryDelayS: 3_600 },
   }
   for (const { address, neededWei } of await accountsToFund(options)) await fundLocal(node.anvil.url, address, neededWei)
-  const far: ChainSettings = { id: FAR, rpcUrls: [node.url], ...(await deployContracts(options)), ...(await surveyed()) }
-  const engine = openTestEngine({ ...settings, chains: [...settings.chains, far] }, { run: startEngineInProcess })
+  const far: ChainSettings = {
+    id: FAR,
+    rpcUrls: [node.url],
+    ...(await deployContracts(options)),
+    ...(blockTimeSeconds ? options.chain : await surveyed()),
+  }
+  await miner.setNextBlockTimestamp({ timestamp: BigInt(Math.floor(Date.now() / 1_000)) })
+  await miner.mine({ blocks: 3, interval: 0 })
+  if (blockTimeSeconds) {
+    await miner.setAutomine(false)
+    let nextBlockMs = clock.monotonicMs()
+    const mining = startPollLoop({ clock, onError: console.error }, async () => {
+      await miner.mine({ blocks: 1, interval: 0 })
+      nextBlockMs += blockTimeSeconds * 1_000
+      return nextBlockMs - clock.monotonicMs()
+    })
+    onTestFinished(mining.stop)
+  }
+  const engine = openTestEngine({ ...settings, chains: [...settings.chains, far] }, { run: startEngineInProcess, clock, connections: 4 })
   const store = createStore(settings.databaseUrl, { connections: 1 })
   onTestFinished(async () => void (await Promise.all([engine.close(), store.close()])))
   node.forget()
@@ -48,11 +73,19 @@ export async function openFarChain(mining: AnvilOptions, change: Partial<ChainSe
   const targets = { write: [{ chain: FAR, contract: 'feed' as const }] }
   const deployment = await deployGraph(acting, feedGraph(installation.source.origin), 4, { targets, validityMs: 600_000 })
   const press = () => pressRun(acting, deployment)
-  const ended = (run: Hex) => untilEnded(engine, run, longPoll.timeout)
+  /** Waits until a run has ended. Only the wait for the chain is fast-forwarded, so members keep their full time to respond. */
+  async function ended(run: Hex) {
+    const hasEnded = async () => {
+      const found = await store.run(run)
+      if (found?.status === 'settling') await clock.advance(500)
+      return found?.endedMs
+    }
+    await expect.poll(hasEnded, { ...longPoll, interval: 20 }).toBeTypeOf('number')
+    return engine.getRun(run)
+  }
   return {
-    ...{ engine, store, node, answers, relayer, press, ended },
-    miner: createTestClient({ mode: 'anvil', transport: http(node.anvil.url), cacheTime: 0 }).extend(publicActions),
-    /** Waits for a run, or a new one. @throws when it does not settle. */
+    ...{ engine, store, node, answers, relayer, press, ended, clock, miner },
+    /** Waits until `run`, or else a new run, has ended. @throws when it has not settled. */
     async settle(run?: Hex) {
       const detail = await ended(run ?? (await press()))
       if (detail.run.status !== 'settled') throw new Error(`The run is ${detail.run.status}: ${detail.run.reason}`)

@@ -57,6 +57,9 @@ export interface InstallationOptions {
 /** Options for an installation that works as the product’s does, for benchmarks and smoke tests. */
 export const FULL_SIZE: InstallationOptions = { hasThreads: true, rosterSize: defaultRosterSize }
 
+/** A `lagMs` that outlasts any test: lagging members hold their observations until the test calls `clock.wakeSleepers(HELD_MS, count)`. */
+export const HELD_MS = 3_600_001
+
 let opened = 0
 
 /** Writes a key file with fixed keys. Only the instance name differs between installations, and with it every deployment’s and run’s id. */

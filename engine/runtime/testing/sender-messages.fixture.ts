@@ -1,7 +1,11 @@
-import { createHmac, randomUUID } from 'node:crypto'
+import { createHmac } from 'node:crypto'
 import type { Delivery } from '../../../bricks/kit'
 
 const mac = (key: string | Buffer, text: string) => createHmac('sha256', key).update(text)
+
+let sent = 0
+/** A delivery id in the form of a UUID, unique within the test process. */
+const nextId = () => `00000000-0000-4000-8000-${String(++sent).padStart(12, '0')}`
 
 type Sign = (body: string, secret: string, seconds: number) => Record<string, string>
 
@@ -9,7 +13,7 @@ type Sign = (body: string, secret: string, seconds: number) => Record<string, st
 const SIGNED: Readonly<Record<string, Sign>> = {
   github: (body, secret) => ({
     'x-github-event': 'release',
-    'x-github-delivery': randomUUID(),
+    'x-github-delivery': nextId(),
     'x-hub-signature-256': `sha256=${mac(secret, body).digest('hex')}`,
   }),
   stripe: (body, secret, t) => ({ 'stripe-signature': `t=${t},v1=${mac(secret, `${t}.${body}`).digest('hex')}` }),
@@ -18,9 +22,9 @@ const SIGNED: Readonly<Record<string, Sign>> = {
     'x-slack-request-timestamp': `${t}`,
     'x-slack-signature': `v0=${mac(secret, `v0:${t}:${body}`).digest('hex')}`,
   }),
-  shopify: (body, secret) => ({ 'x-shopify-webhook-id': randomUUID(), 'x-shopify-hmac-sha256': mac(secret, body).digest('base64') }),
+  shopify: (body, secret) => ({ 'x-shopify-webhook-id': nextId(), 'x-shopify-hmac-sha256': mac(secret, body).digest('base64') }),
   standard(body, secret, t) {
-    const id = `msg_${randomUUID()}`
+    const id = `msg_${nextId()}`
     const key = Buffer.from(secret.replace('whsec_', ''), 'base64')
     return { 'webhook-id': id, 'webhook-timestamp': `${t}`, 'webhook-signature': `v1,${mac(key, `${id}.${t}.${body}`).digest('base64')}` }
   },

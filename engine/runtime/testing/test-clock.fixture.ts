@@ -8,9 +8,12 @@ export interface TestClock extends Clock {
   advance(ms: number): Promise<void>
   /** Moves the wall clock alone, as setting the machine’s clock does. No timer fires. */
   shiftWallClock(ms: number): void
+  /** Waits until `count` sleeps of exactly `ms` are pending, and ends them without moving the time. */
+  wakeSleepers(ms: number, count: number): Promise<void>
 }
 
 interface Timer {
+  ms: number
   dueMs: number
   wake(): void
 }
@@ -72,7 +75,7 @@ function createTestClock(startMs: number | null): TestClock {
           scheduleRealTimer()
           resolve()
         }
-        const timer: Timer = { dueMs: monotonicMs() + Math.max(ms, 0), wake }
+        const timer: Timer = { ms, dueMs: monotonicMs() + Math.max(ms, 0), wake }
         if (loop) busyLoops.delete(loop)
         timers.add(timer)
         signal?.addEventListener('abort', wake)
@@ -95,6 +98,11 @@ function createTestClock(startMs: number | null): TestClock {
     },
     shiftWallClock(ms) {
       shiftedMs += ms
+    },
+    async wakeSleepers(ms, count) {
+      const sleepers = () => [...timers].filter((timer) => timer.ms === ms)
+      while (sleepers().length < count) await systemClock.sleep(10)
+      for (const { wake } of sleepers()) wake()
     },
   }
 }

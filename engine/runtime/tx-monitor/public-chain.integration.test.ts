@@ -10,14 +10,16 @@ const atOnce = { tag: 'latest', confirmations: 0, timeoutMs: 3_000 } as const
 
 describe('a chain that answers like a public one', () => {
   test('is asked once a block at the most for its newest one, and nothing while nothing is written to it', async () => {
-    const { node, miner, settle } = await openFarChain({ blockTimeSeconds: 2 })
+    const { node, miner, clock, settle } = await openFarChain({ blockTimeSeconds: 2 })
     const askedInAWhile = async () => {
       node.forget()
-      await sleep(5_000)
+      await clock.advance(5_000)
       return [...node.asked]
     }
     await expect.poll(askedInAWhile, { timeout: 30_000 }).toEqual([])
     await settle()
+    // The EVM adapter caches gas prices for half a block of real time, and the next run must not find them cached.
+    await sleep(1_000)
     const from = await miner.getBlockNumber()
     node.forget()
     await settle()
@@ -36,7 +38,7 @@ describe('a chain that answers like a public one', () => {
       eth_getTransactionReceipt: 1,
     })
     node.forget()
-    await sleep(12_000)
+    await clock.advance(12_000)
     expect([...node.asked]).toEqual([])
   })
 
@@ -51,7 +53,7 @@ describe('a chain that answers like a public one', () => {
   )
 
   test('loses no settled run to a node that is behind, and waits for no block that only a receipt names', async () => {
-    const { engine, node, answers, press, settle } = await openFarChain({ blockTimeSeconds: 1 })
+    const { engine, node, answers, clock, press, settle } = await openFarChain({ blockTimeSeconds: 1 })
     const first = await settle()
     const behind = (first.settlements[0]?.blockNumber ?? 0n) - 1n
     answers.eth_getBlockByNumber = ([at], pass) =>
@@ -62,7 +64,7 @@ describe('a chain that answers like a public one', () => {
     }
     node.forget()
     const next = await press()
-    await expect.poll(() => node.asked.get('head'), longPoll).toBeGreaterThan(3)
+    await expect.poll(() => clock.advance(500).then(() => node.asked.get('head')), { ...longPoll, interval: 100 }).toBeGreaterThan(3)
     delete answers.eth_getBlockByNumber
     expect((await settle(next)).settlements[0]?.blockHash).not.toBe(zeroHash)
     expect((await engine.getRun(first.run.id)).events.map(({ type }) => type)).not.toContain('settlement.reorged')

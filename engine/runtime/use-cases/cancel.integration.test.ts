@@ -1,12 +1,18 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { deployGraph, guardedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
+import {
+  deployGraph,
+  guardedGraph,
+  HELD_MS,
+  type Installation,
+  openInstallation,
+  pressRun,
+  untilEnded,
+} from '../testing/installation.fixture'
 
-const lagMs = 1_500
 let installation: Installation
 
 beforeAll(async () => {
-  installation = await openInstallation({ faults: { lag: 4 }, lagMs })
+  installation = await openInstallation({ faults: { lag: 4 }, lagMs: HELD_MS })
   await installation.engine.start()
 }, 60_000)
 afterAll(() => installation.close())
@@ -19,8 +25,9 @@ test('a run that is cancelled while its members look writes nothing, and the nex
   await expect(pressRun(installation, deployment)).rejects.toMatchObject({ code: 'run_under_way' })
   await engine.cancelRun(owner.key, run)
   const next = await pressRun(installation, deployment)
+  // The members of both runs respond now.
+  await installation.clock.wakeSleepers(HELD_MS, 8)
   expect((await untilEnded(engine, next)).run.status).toBe('settled')
-  await sleep(lagMs)
   const cancelled = await engine.getRun(run)
   expect(cancelled).toMatchObject({ run: { status: 'cancelled' }, settlements: [] })
   expect(cancelled.events.at(-1)).toMatchObject({ type: 'run.ended', data: { end: 'cancelled' } })
