@@ -10,52 +10,59 @@ import { pushTransaction } from './tx-monitor/push-transaction'
 import { watchChains } from './tx-monitor/watch-chains'
 import type { RuntimeWorld } from './world'
 
-/** An engine that runs. */
+/** A running engine. */
 export interface RunningEngine {
-  /** Ends after the runs under way. */
+  /** Stops the engine after its active runs have finished their current runQueue. */
   stop(): Promise<void>
-  /** What it and its workers asked the nodes of chains in the last minute. */
+  /** The RPC requests that the engine and its workers made in the last minute, by chain and host. */
   nodeFigures?(): Promise<{ chain: string; host: string; asked: number; failed: number; problem: string | null }[]>
 }
 
-/** One that can be told that the chains of its world have changed. */
+/** A running engine that can be notified when `world.chains` has changed. */
 export interface FollowingEngine extends RunningEngine {
   followChains(): void
 }
 
 /**
- * Runs the road: ticks the schedule, drives runs and watches chains. Any number of processes may do so on one database. `http` is for
- * wake-ups alone: what counts, workers fetch themselves.
- * @throws {Fault} `chain_replaced`, `chain_unreachable` before anything is started.
+ * Starts the engine’s loops: the run queue, the scheduler, chain triggers, transaction monitors, pruning and usage usageCounter. Any number of
+ * processes may run them on one database. `http` is used only to evaluate triggers; workers fetch every value that is attested themselves.
+ * @throws {Fault} `chain_replaced` or `chain_unreachable`, before any loop is started.
  */
 export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http: Http): Promise<FollowingEngine> {
   const world: RuntimeWorld = { ...given, sent: new Map(), kick: (chain) => watchers.kick(chain) }
   const watchers = watchChains(world)
   await watchers.open()
-  const work = startRunQueue(world, await world.store.join())
-  const schedule = startScheduler({ ...world, http })
-  const following = startChainTriggers(world, http)
-  const clearing = keepClearing(world)
-  const counting = startUsageCounter(world)
+  const runQueue = startRunQueue(world, await world.store.join())
+  const scheduler = startScheduler({ ...world, http })
+  const chainTriggers = startChainTriggers(world, http)
+  const pruning = keepClearing(world)
+  const usageCounter = startUsageCounter(world)
   const unlisten = await Promise.all([
     world.store.listen('phat_chains', watchers.kick),
     world.store.listen('phat_deployments', (id) => {
       if (id === '') forgetBudgets(world)
-      schedule.wake()
-      following.kick()
+      scheduler.wake()
+      chainTriggers.kick()
     }),
-    world.store.listen('phat_runs', work.kick),
+    world.store.listen('phat_runs', runQueue.kick),
     world.store.listen('phat_pushes', (push) => {
       if (push !== '')
         pushTransaction(world, push).catch((error: unknown) => world.log(`Pushing a transaction: ${Fault.from(error).message}`))
     }),
   ])
-  // What was deployed before anybody listened.
-  following.kick()
+  // This kick picks up deployments that were made before the listeners were registered.
+  chainTriggers.kick()
   return {
     followChains: watchers.follow,
     async stop() {
-      await Promise.all([...unlisten.map((end) => end()), schedule.stop(), following.stop(), clearing.stop(), counting.stop(), work.stop()])
+      await Promise.all([
+        ...unlisten.map((end) => end()),
+        scheduler.stop(),
+        chainTriggers.stop(),
+        pruning.stop(),
+        usageCounter.stop(),
+        runQueue.stop(),
+      ])
       await watchers.stop()
     },
   }

@@ -29,7 +29,7 @@ import { watchOverload } from './overload'
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
 
-// Built beside this program; tests, which run the sources, have it from the last build.
+// Thread programs are built next to this file. Tests run the TypeScript sources, and use the programs in dist/.
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)
 
 /** Starts the workers that serve on committees. Tests replace it to run them without threads. */
@@ -42,7 +42,10 @@ export type StartWorkers = (settings: MemberSettings, threads: number, clock: Cl
 const startWorkerThreads: StartWorkers = (settings, threads) =>
   createWorkers({ entry: program('member'), settings, threads, callTimeoutMs: 300_000, pulseMs: 20_000 })
 
-/** Runs the deployments of an installation in this process. @throws {Fault} `instance_replaced`, `chain_replaced`, and what `probeChain` finds. */
+/**
+ * Connects the runtime to its adapters, and runs an installation’s deployments in this process.
+ * @throws {Fault} `instance_replaced`, `chain_replaced`, or a fault of `probeChain`.
+ */
 export async function startEngine(
   settings: EngineSettings,
   cases: CaseWorld,
@@ -50,7 +53,7 @@ export async function startEngine(
   metrics?: RunWatcher,
   startWorkers: StartWorkers = startWorkerThreads,
 ): Promise<RunningEngine> {
-  // On a machine with much memory V8 lets each thread’s heap grow to four times what it holds before it collects.
+  // On a machine with much memory, V8 by default lets each thread’s heap grow to four times its live size before collecting garbage.
   setFlagsFromString('--heap-growing-percent=70')
   const { clock, catalogue } = cases
   const vault = openVault(settings.phatDir)
@@ -74,7 +77,8 @@ export async function startEngine(
   let reading = readingOf(atStart)
   const close = () => Promise.allSettled([workers.stop(), http.close(), watcher.close()])
   try {
-    // Every thread is up before any run is under way: starting one takes a while, and members have only so long to answer. Until then it only
+    // Every thread must be ready before the first run, because a thread starts slowly and members have a deadline. A starting thread only
+    // loads code, so the keys, database and chains are checked concurrently.
     // loads its code, so that what the engine finds in its place can be checked meanwhile.
     await Promise.all([checkPlace(place), ...Array.from({ length: threads }, () => workers.addresses([0]))])
     const engine = await runEngine(
@@ -99,14 +103,14 @@ export async function startEngine(
       { request: (request) => reading.request(request) },
     )
     const setChains = async (known: KnownChains) => {
-      // Members check where a run writes, so they know a chain first.
+      // Members verify a run’s targets, so they must know a new chain before the coordinator uses it.
       await workers.tellAll('setChains', memberSettings(settings, known, turns))
       keepOpen(chains, known.chains, open)
       reading = readingOf(known)
       await leaveOutWrong(place)
       engine.followChains()
     }
-    // What has changed while the engine started was told to nobody.
+    // No listener was registered while the engine started, so changes to the chains in that time are applied here.
     for (let known = atStart; known !== followed.now(); ) {
       known = followed.now()
       await setChains(known)

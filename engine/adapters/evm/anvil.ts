@@ -5,28 +5,28 @@ import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Fault } from '../../../bricks/kit/fault'
 
-/** How to run a local chain. */
+/** Options for starting anvil, the local chain. */
 export interface AnvilOptions {
-  /** A free one is taken when absent. */
+  /** The port to listen on. By default anvil picks a free one. */
   port?: number
   chainId?: number
-  /** Where state is kept across restarts; saved when stopped, and meanwhile. */
+  /** The file that keeps the chain across restarts. Anvil loads it at the start, and saves it periodically and when stopped. */
   stateFile?: string
-  /** Seconds between two saves; 1 when absent. */
+  /** Seconds between two saves of `stateFile`. The default is 1. */
   saveEveryS?: number
-  /** Seconds between blocks; without it a block is mined for each transaction and at no other time. */
+  /** Seconds between blocks. Without it, anvil mines one block per transaction and no others. */
   blockTimeSeconds?: number
-  /** With `blockTimeSeconds`, also mines at once for each transaction. */
+  /** With `blockTimeSeconds`, also mines a block immediately for each transaction. */
   mixedMining?: boolean
-  /** Fee of the first block per unit of gas. */
+  /** The base fee per gas of the first block. */
   baseFeeWei?: bigint
   /** How many unlocked, funded accounts to start with. */
   accounts?: number
-  /** Unix seconds of the first block; now when absent. */
+  /** The timestamp of the first block, in Unix seconds. The default is the current time. */
   startedAtS?: number
 }
 
-/** A local chain that runs. */
+/** A running anvil process. */
 export interface Anvil {
   url: string
   port: number
@@ -37,12 +37,12 @@ export interface Anvil {
   stop(): Promise<void>
 }
 
-const startTimeoutMs = 20_000
-const stopTimeoutMs = 5_000
+const START_TIMEOUT_MS = 20_000
+const STOP_TIMEOUT_MS = 5_000
 
 /**
- * Starts anvil on 127.0.0.1, the native binary itself and not its wrapper.
- * @throws a Fault `anvil_missing`, `port_in_use` or `anvil_failed`.
+ * Starts anvil on 127.0.0.1. The native binary is spawned without its npm wrapper, so `pid` and signals reach anvil itself.
+ * @throws {Fault} `anvil_missing`, `port_in_use` or `anvil_failed`.
  */
 export async function startAnvil(options: AnvilOptions = {}): Promise<Anvil> {
   const child = spawn(findAnvil(), toArguments(options), { stdio: ['ignore', 'pipe', 'pipe'] })
@@ -69,7 +69,7 @@ function toArguments(options: AnvilOptions): string[] {
   const { port = 0, chainId = 31337, stateFile, blockTimeSeconds, mixedMining, baseFeeWei, accounts = 10, startedAtS } = options
   return [
     ...['--host', '127.0.0.1', '--port', `${port}`, '--chain-id', `${chainId}`, '--accounts', `${accounts}`],
-    // Without it any web page may ask it anything.
+    // Without --no-cors, any web page in the user’s browser could send requests to the chain.
     ...['--hardfork', 'prague', '--slots-in-an-epoch', '1', '--no-cors'],
     ...(stateFile ? ['--state', stateFile, '--state-interval', `${options.saveEveryS ?? 1}`] : []),
     ...(blockTimeSeconds ? ['--block-time', `${blockTimeSeconds}`] : []),
@@ -79,7 +79,7 @@ function toArguments(options: AnvilOptions): string[] {
   ]
 }
 
-/** Anvil prints the address last; its log is read on so that the pipe never fills. */
+/** Resolves with the port once anvil logs that it is listening. Its output is still read afterwards, so that the pipe never fills up. */
 function awaitPort(child: ChildProcess, wanted: number | undefined): Promise<number> {
   const { stdout, stderr } = child
   if (!stdout || !stderr) throw failed('its output cannot be read')
@@ -90,8 +90,8 @@ function awaitPort(child: ChildProcess, wanted: number | undefined): Promise<num
     })
     const timer = setTimeout(() => {
       child.kill('SIGKILL')
-      reject(failed(`it did not listen within ${startTimeoutMs / 1000} s`))
-    }, startTimeoutMs)
+      reject(failed(`it did not listen within ${START_TIMEOUT_MS / 1000} s`))
+    }, START_TIMEOUT_MS)
     createInterface({ input: stdout }).on('line', (line) => {
       const port = /^Listening on 127\.0\.0\.1:(\d+)/.exec(line)?.[1]
       if (port === undefined) return
@@ -112,7 +112,7 @@ function awaitPort(child: ChildProcess, wanted: number | undefined): Promise<num
 async function stop(child: ChildProcess, exited: Promise<number | null>): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   child.kill('SIGTERM')
-  const timer = setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs)
+  const timer = setTimeout(() => child.kill('SIGKILL'), STOP_TIMEOUT_MS)
   await exited
   clearTimeout(timer)
 }

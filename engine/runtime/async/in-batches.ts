@@ -1,6 +1,6 @@
-/** Due times handled in one transaction: some ten milliseconds of work, so that nobody waits long for a row of it. */
-const size = 25
+/** Items per transaction. A batch takes some ten milliseconds, so no other transaction waits long for its row locks. */
+const BATCH_SIZE = 25
 
-/** Cuts a list into pieces that are handled one after the other. */
+/** Splits a list into batches of `BATCH_SIZE`. */
 export const inBatches = <T>(all: readonly T[]): T[][] =>
-  Array.from({ length: Math.ceil(all.length / size) }, (_, at) => all.slice(at * size, (at + 1) * size))
+  Array.from({ length: Math.ceil(all.length / BATCH_SIZE) }, (_, at) => all.slice(at * BATCH_SIZE, (at + 1) * BATCH_SIZE))

@@ -1,50 +1,53 @@
-/** What this process need not look up or work out again. It holds up to a number of things, and forgets the least recently used first. */
+/** An LRU cache: it holds a limited number of values and evicts the least recently used first. */
 export interface LruCache<T> {
   get(key: string): T | undefined
   set(key: string, value: T): void
   delete(key: string): void
   clear(): void
-  /** What is held, else what `make` gives, which must follow from the key alone. What throws or rejects is not held. */
+  /**
+   * Returns the cached value, or else caches and returns the result of `make`, which must depend on the key alone. If `make` throws or its
+   * promise rejects, nothing stays cached.
+   */
   once(key: string, make: () => T): T
 }
 
-export function createLruCache<T>(most: number): LruCache<T> {
-  // A Map keeps the order in which its keys came: the first is the least recently used.
-  const held = new Map<string, T>()
-  const memory: LruCache<T> = {
+export function createLruCache<T>(maxSize: number): LruCache<T> {
+  // A Map iterates in insertion order, so its first key is the least recently used.
+  const entries = new Map<string, T>()
+  const cache: LruCache<T> = {
     get(key) {
-      const value = held.get(key)
+      const value = entries.get(key)
       if (value === undefined) return undefined
-      held.delete(key)
-      held.set(key, value)
+      entries.delete(key)
+      entries.set(key, value)
       return value
     },
     set(key, value) {
-      held.delete(key)
-      held.set(key, value)
-      const oldest = held.keys().next()
-      if (held.size > most && !oldest.done) held.delete(oldest.value)
+      entries.delete(key)
+      entries.set(key, value)
+      const oldest = entries.keys().next()
+      if (entries.size > maxSize && !oldest.done) entries.delete(oldest.value)
     },
-    delete: (key) => void held.delete(key),
-    clear: () => held.clear(),
+    delete: (key) => void entries.delete(key),
+    clear: () => entries.clear(),
     once(key, make) {
-      const known = memory.get(key)
+      const known = cache.get(key)
       if (known !== undefined) return known
       const made = make()
-      memory.set(key, made)
-      if (made instanceof Promise) made.catch(() => held.get(key) === made && held.delete(key))
+      cache.set(key, made)
+      if (made instanceof Promise) made.catch(() => entries.get(key) === made && entries.delete(key))
       return made
     },
   }
-  return memory
+  return cache
 }
 
-/** A memory for each world, store or the like that its things come from. */
-export function createLruCachePerWorld<T>(most: number): (world: object) => LruCache<T> {
-  const memories = new WeakMap<object, LruCache<T>>()
+/** Returns a function that gives each world, store or similar object its own LRU cache, so that installations never share entries. */
+export function createLruCachePerWorld<T>(maxSize: number): (world: object) => LruCache<T> {
+  const caches = new WeakMap<object, LruCache<T>>()
   return (world) => {
-    const memory = memories.get(world) ?? createLruCache<T>(most)
-    memories.set(world, memory)
-    return memory
+    const cache = caches.get(world) ?? createLruCache<T>(maxSize)
+    caches.set(world, cache)
+    return cache
   }
 }

@@ -1,10 +1,10 @@
-const AT_ONCE = 8
+const CONCURRENCY = 8
 
-/** Works through things side by side, but no more than a node takes well. */
+/** Calls `work` for every item, with at most `CONCURRENCY` calls in flight, which an RPC node handles well. */
 export async function mapConcurrent<T>(all: readonly T[], work: (one: T) => Promise<void>): Promise<void> {
-  const left = all.values()
+  const remaining = all.values()
   const workOn = async () => {
-    for (const one of left) await work(one)
+    for (const one of remaining) await work(one)
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, workOn))
+  await Promise.all(Array.from({ length: CONCURRENCY }, workOn))
 }

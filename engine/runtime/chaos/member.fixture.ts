@@ -1,4 +1,4 @@
-/** A worker thread of the engines that tests start, whose clock they may set. */
+/** Entry point of a worker thread in engine processes that tests start. Tests can shift its clock. */
 import { shiftClock } from './shifted-clock.fixture'
 
 shiftClock()

@@ -1,17 +1,17 @@
 import { text } from 'node:stream/consumers'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
 
-/** How a node behaves: as it should, not answering at all, refusing for a while, or with another program’s page. */
+/** How the node behaves: normally, hanging, rate limiting, failing with status 502, or returning an HTML page. */
 export type Mood = 'well' | 'hanging' | 'limiting' | 'failing' | 'a web page'
 
-/** A chain’s node that has moods. */
+/** An RPC node whose behaviour a test switches by setting `mood`. */
 export interface MoodyNode {
   url: string
   mood: Mood
   close(): Promise<void>
 }
 
-/** Stands in front of a chain’s node and passes on what it says, when it is well. */
+/** Starts a proxy that forwards requests to the node at `target` while its mood is `well`, and fails in the chosen way otherwise. */
 export async function startMoodyNode(target: string): Promise<MoodyNode> {
   const server = await startLoopback(async (request, response) => {
     const refuse = (status: number, type: string, body: string) => response.writeHead(status, { 'content-type': type }).end(body)

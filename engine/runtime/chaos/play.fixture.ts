@@ -11,20 +11,20 @@ import { deployGraph, feedGraph, openInstallation, pressRun, readerOf } from '..
 import { type EngineChild, spawnEngine } from '../testing/spawn-engine.fixture'
 import { type Mood, startMoodyNode } from './moody-node.fixture'
 
-/** What is played. */
+/** The parameters of a chaos test. */
 export interface ChaosPlan {
   runs: number
-  /** Engine processes that share them. */
+  /** The number of engine processes that share the runs. */
   engines: number
-  /** Between two runs, ms. */
+  /** Milliseconds between the starts of two runs. */
   everyMs: number
-  /** Between two troubles, ms. */
+  /** Milliseconds between two injected failures. */
   troubleMs: number
-  /** Chooses the order of troubles. */
+  /** Seeds the order and the details of the failures. */
   seed: number
 }
 
-/** What came of it. */
+/** The failures that a chaos test injected, and what became of its runs. */
 export interface ChaosSummary {
   runs: number
   kills: number
@@ -33,15 +33,15 @@ export interface ChaosSummary {
   'moods of the node': number
   'jumps of the clock': number
   settled: number
-  /** Why the others ended, and how often. */
+  /** The runs that did not settle, counted by status and reason. */
   failed: Record<string, number>
   /** Slots that settled more than once, or although their run ended otherwise. */
   duplicates: number
   /** Settled runs whose report is not on the chain. */
   missing: number
-  /** Nonces that were taken and never used. */
+  /** Nonces that were reserved and never used. */
   gaps: number
-  /** Runs, settlements and nonces that nobody has finished. */
+  /** Runs, settlements and nonces that are still unfinished at the end. */
   orphans: number
   seconds: number
 }
@@ -49,7 +49,7 @@ export interface ChaosSummary {
 const moods: readonly Mood[] = ['hanging', 'limiting', 'failing', 'a web page']
 const settledWithinMs = 180_000
 
-/** A small generator of numbers in [0, 1) that follow from a seed. */
+/** A seeded linear congruential generator of numbers in [0, 1). */
 function createDice(seed: number): () => number {
   let state = seed
   return () => {
@@ -59,8 +59,8 @@ function createDice(seed: number): () => number {
 }
 
 /**
- * Starts runs while the engines that share them are killed −9, Postgres is restarted, the chain’s node hangs, errs and loses blocks, and the clock
- * jumps an hour ahead and back. Then lets everything be well again, and counts what became of the runs.
+ * Starts runs while injecting failures: engines get SIGKILL, Postgres restarts, the chain’s node hangs, returns errors and loses blocks,
+ * and the clock jumps an hour ahead and back. Then stops the failures, waits for the runs, and counts their outcomes.
  */
 export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, seed }: ChaosPlan): Promise<ChaosSummary> {
   const startedMs = Date.now()
@@ -116,7 +116,7 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
     },
   ]
 
-  /** Does something that a database which is away, or a reply that was lost, makes fail. */
+  /** Retries `work` for up to a minute, because it fails while the database is down or when a response is lost. */
   async function insist<Result>(work: () => Promise<Result>): Promise<Result> {
     for (const untilMs = Date.now() + 60_000; ; await sleep(100)) {
       try {
@@ -132,7 +132,7 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
     for (let i = 0; i < 5; i++) deployments.push(await deployGraph(installation, feedGraph(source.origin), 4))
     let isOver = false
     const trouble = async () => {
-      // Each kind comes, in an order of its own.
+      // Every round injects each kind of failure once, in a shuffled order. The first round always completes.
       for (let round = 0; !isOver; round++)
         for (const cause of troubles.toSorted(() => dice() - 0.5)) {
           await sleep(troubleMs)
@@ -157,7 +157,10 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
     rmSync(dir, { recursive: true, force: true })
   }
 
-  /** Waits until the engines have looked at the chain after the last trouble: one that lost blocks then may hold less than they believe. */
+  /**
+   * Waits until one more run has settled. That proves that the engines have polled the chain after the last failure, and have noticed any
+   * blocks that it lost.
+   */
   async function untilSeen(deployment: Hex) {
     const database = new Client({ connectionString: settings.databaseUrl })
     await database.connect()
@@ -225,9 +228,9 @@ export async function playChaos({ runs: wanted, engines, everyMs, troubleMs, see
   }
 }
 
-/** Troubles that never came. */
+/** The kinds of failure that were never injected. */
 export const spared = (summary: ChaosSummary): string[] =>
   (['kills', 'restarts of Postgres', 'reorgs', 'moods of the node', 'jumps of the clock'] as const).filter((kind) => summary[kind] === 0)
 
-/** What must hold, whatever happens. */
+/** The invariants that must hold despite every failure. */
 export const unharmed = { duplicates: 0, missing: 0, gaps: 0, orphans: 0 }

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs'
 
-/** Sets this thread’s clock ahead by what the file that `PHAT_TEST_CLOCK` names says, ms, as whoever sets the machine’s clock does for all at once. */
+/**
+ * Shifts this thread’s `Date.now` by the milliseconds in the file that `PHAT_TEST_CLOCK` names. Every process and thread polls the same
+ * file, which simulates setting the machine’s clock.
+ */
 export function shiftClock(): void {
   const file = process.env.PHAT_TEST_CLOCK
   if (!file) return

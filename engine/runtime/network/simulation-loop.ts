@@ -8,32 +8,35 @@ import type { RuntimeWorld } from '../world'
 import { judgeRuns, type WorkOut } from './judge-runs'
 import { blockAt, lookBlocks, usualBlockMs } from './pace'
 
-/** An engine that has just begun has better things to do. */
-const firstMs = 20_000
-const leadAgainMs = 10_000
-/** After so many blocks the whole state is written down: until then they are played again after a restart. */
-const blocksAState = 1_200
-/** Those who look at workers see them as they were so many blocks ago, at most. */
-const blocksACensus = 100
-/** After a machine slept, the network does not make up for more looks than this. */
-const maxLooks = 10
+/** The simulation starts this long after the engine, so that it does not compete with the backlog of runs. */
+const START_DELAY_MS = 20_000
+const LEADER_RETRY_MS = 10_000
+/** The full state is stored every this many blocks. After a restart, the blocks since the last snapshot are simulated again. */
+const BLOCKS_PER_SNAPSHOT = 1_200
+/** The census, which the workers’ pages show, is refreshed every this many blocks. */
+const BLOCKS_PER_CENSUS = 100
+/** After the machine was suspended, the simulation catches up on at most this many steps. */
+const MAX_CATCH_UP_STEPS = 10
 
-const restFactor = 3
+const REPLAY_SLEEP_FACTOR = 3
 
-/** How the network is played. */
+/** Options of the simulation: its block time, and in `afterMs` the delay before it starts. */
 export interface PlayOptions {
   blockMs?: number | undefined
   afterMs?: number
 }
 
-/** Plays the installation’s simulated network, until stopped. Of all engines one does; when it dies another goes on from what is stored. */
+/**
+ * Advances the installation’s simulated network until stopped. Only the engine with the leader lock does so. When it dies, another resumes
+ * from the stored state.
+ */
 export function startSimulationLoop(
   { store, clock, log, roster, workOut }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'roster'> & { workOut: WorkOut },
   createPlayer: () => NetworkPlayer,
-  { blockMs = usualBlockMs, afterMs = firstMs }: PlayOptions = {},
+  { blockMs = usualBlockMs, afterMs = START_DELAY_MS }: PlayOptions = {},
 ): { stop(): Promise<void> } {
   let playing: NetworkPlayer | undefined
-  const lookMs = lookBlocks(blockMs) * blockMs
+  const stepMs = lookBlocks(blockMs) * blockMs
 
   async function open(player: NetworkPlayer) {
     const [record, stored, works] = await Promise.all([store.network(), store.networkState(), store.networkWorks()])
@@ -48,13 +51,13 @@ export function startSimulationLoop(
     }
   }
 
-  /** Runs under way come first: after each run that is worked out again they have the engine to themselves for longer. */
-  async function workOutGently(run: Hex, { sleep }: PollContext): Promise<Strike[]> {
+  /** Replays a run, then sleeps several times as long as the replay took, so that active runs keep most of the CPU. */
+  async function replayThrottled(run: Hex, { sleep }: PollContext): Promise<Strike[]> {
     const beganMs = clock.monotonicMs()
     try {
       return await workOut(run)
     } finally {
-      await sleep(restFactor * (clock.monotonicMs() - beganMs))
+      await sleep(REPLAY_SLEEP_FACTOR * (clock.monotonicMs() - beganMs))
     }
   }
 
@@ -66,26 +69,27 @@ export function startSimulationLoop(
     while (!isOver()) {
       await store.saveSlashes(slashes)
       const record = { ...figures, blockMs, atMs: clock.nowMs() }
-      // Committees of the next epoch are drawn from who is online now. With many runs to judge, the next look ends one later.
-      const endsEpoch = epochOf(record.atMs) !== epochOf(record.atMs + 2 * lookMs)
-      const isDue = figures.blocks - stateBlock >= blocksAState || endsEpoch
+      // The next epoch’s committees are drawn from the stored roster, so a snapshot is taken just before an epoch ends. The check reaches
+      // two steps ahead, because judging many runs can delay the next step by one.
+      const endsEpoch = epochOf(record.atMs) !== epochOf(record.atMs + 2 * stepMs)
+      const isDue = figures.blocks - stateBlock >= BLOCKS_PER_SNAPSHOT || endsEpoch
       const saved = isDue ? await player.save() : undefined
       if (isOver()) return
       await store.saveNetwork(record, saved)
       if (isDue) stateBlock = figures.blocks
-      // Whoever was just punished finds it on its page.
-      if (figures.blocks - countedBlock >= blocksACensus || slashes.length > 0) {
+      // A slash refreshes the census immediately, so that it appears on the worker’s page.
+      if (figures.blocks - countedBlock >= BLOCKS_PER_CENSUS || slashes.length > 0) {
         await store.saveCensus(await player.count(), record.atMs)
         await store.saveGovernance(await player.govern(), record.atMs)
         countedBlock = figures.blocks
       }
-      await context.sleep(lookMs - (clock.monotonicMs() - playedMs))
+      await context.sleep(stepMs - (clock.monotonicMs() - playedMs))
       if (isOver()) return
       const due = Math.floor((clock.monotonicMs() - playedMs) / blockMs)
-      const blocks = Math.min(due, maxLooks * lookBlocks(blockMs))
+      const blocks = Math.min(due, MAX_CATCH_UP_STEPS * lookBlocks(blockMs))
       playedMs = due > blocks ? clock.monotonicMs() : playedMs + blocks * blockMs
-      const look = { block: figures.blocks, nowMs: clock.nowMs(), monotonicMs: clock.monotonicMs, withinMs: lookMs, isOver, log }
-      const works = await judgeRuns(store, (run) => workOutGently(run, context), look)
+      const look = { block: figures.blocks, nowMs: clock.nowMs(), monotonicMs: clock.monotonicMs, withinMs: stepMs, isOver, log }
+      const works = await judgeRuns(store, (run) => replayThrottled(run, context), look)
       if (isOver()) return
       ;({ figures, slashes } = await player.play(blocks, works))
     }
@@ -107,14 +111,14 @@ export function startSimulationLoop(
   }
 
   const onError = (message: string) => log(`The simulated network: ${message}`)
-  const loop = startPollLoop({ clock, onError, initialDelayMs: afterMs, retryMs: leadAgainMs }, async (context) => {
+  const loop = startPollLoop({ clock, onError, initialDelayMs: afterMs, retryMs: LEADER_RETRY_MS }, async (context) => {
     await lead(context)
-    return leadAgainMs
+    return LEADER_RETRY_MS
   })
   return {
     async stop() {
       const done = loop.stop()
-      // Whatever it is at follows from what is stored.
+      // The player can be terminated in mid-step, because its state can be rebuilt from the database.
       await playing?.stop().catch(() => {})
       await done
     },

@@ -12,70 +12,81 @@ import { deploymentOf, isGreeting } from './places'
 import { CLOSED_NEWS_MS, incidentsOfStop, isNews, isStop } from './stops'
 import { watchSources } from './watch-sources'
 
-const lookMs = 60_000
-/** Who names a place for messages waits for the first one. */
-const greetMs = 5_000
-const maxBundles = 10_000
-/** More at once come as one message: when the engine’s machine loses its network, everything fails. */
+const FULL_SCAN_INTERVAL_MS = 60_000
+/** How often the loop checks for greetings. An owner who has just added a destination is waiting for its first message. */
+const GREETING_POLL_MS = 5_000
+const MAX_CACHED_BUNDLES = 10_000
+/**
+ * More notices than this for one destination are combined into one message. When the engine’s machine loses its network, every deployment
+ * fails together.
+ */
 const MAX_MESSAGES = 3
 
-/** What notices are made from. */
+/** The dependencies of the notice loop. */
 export type NoticingWorld = MessengerWorld & { store: Store; clock: Clock; log(message: string): void }
 
 /**
- * Finds what owners should know of their deployments, and tells each thing once when it begins and once when it is over, until stopped. One engine
- * does so at a time.
+ * Scans deployments for incidents until stopped, and notifies the owner once when an incident begins and once when it ends. A leader lock
+ * ensures that only one engine scans at a time.
  */
 export function startNoticeLoop(world: NoticingWorld): PollLoop {
   const { store, clock, log } = world
   const scanner = createLook(world)
   // The first full scan is delayed, so that a restarted engine can work off its backlog before late runs are reported as incidents.
-  let nextFullScanMs = clock.monotonicMs() + lookMs
+  let nextFullScanMs = clock.monotonicMs() + FULL_SCAN_INTERVAL_MS
 
   async function scan() {
     const isFullScan = clock.monotonicMs() >= nextFullScanMs
     if (!isFullScan && !(await scanner.isAwaited())) return
     const lease = await store.tryLead('notices')
-    if (isFullScan) nextFullScanMs = clock.monotonicMs() + lookMs
+    if (isFullScan) nextFullScanMs = clock.monotonicMs() + FULL_SCAN_INTERVAL_MS
     if (lease) await (isFullScan ? scanner.atAll() : scanner.atGreetings()).finally(lease.release)
   }
   const onError = (message: string) => log(`Notices: ${message}`)
-  return startPollLoop({ clock, onError, initialDelayMs: greetMs, retryMs: greetMs }, () => scan().then(() => greetMs))
+  return startPollLoop({ clock, onError, initialDelayMs: GREETING_POLL_MS, retryMs: GREETING_POLL_MS }, () =>
+    scan().then(() => GREETING_POLL_MS),
+  )
 }
 
-/** A notice as it is to be, and as it is stored. */
+/** A notice’s new state, and in `known` its stored state. */
 interface Item {
   notice: NoticeRecord
   known: NoticeRecord | undefined
 }
 
-type Whose = Watched | Stopped
+type NoticeSubject = Watched | Stopped
 
-/** Looks at deployments that run or that the operator has stopped, and at places that were named. */
+/**
+ * Creates the scans of the notice loop. They cover running deployments, those that the operator has stopped, and newly added destinations.
+ */
 export function createLook(world: NoticingWorld) {
   const { store, clock } = world
-  const gapOf = createGaps(world)
+  const gapOf = createWriteGapCache(world)
   const sources = watchSources(world)
 
-  /** All there is to tell now. What is known of sources stands until they were looked at again: an engine that has just begun has not. */
-  async function findTroubles(watched: readonly Watched[], known: readonly NoticeRecord[], nowMs: number): Promise<Map<string, Incident>> {
+  /**
+   * Returns all current incidents. Stored incidents about a deployment’s sources are kept until the sources have been checked again, so a
+   * restart does not report them as resolved.
+   */
+  async function findIncidents(watched: readonly Watched[], known: readonly NoticeRecord[], nowMs: number): Promise<Map<string, Incident>> {
     await sources.look(watched, nowMs)
-    const troubles = new Map<string, Incident>()
+    const incidents = new Map<string, Incident>()
     for (const one of watched) {
       const own = incidentOf(one, await gapOf(one, nowMs), nowMs)
       const isGone = ({ deploymentId, subject, state }: NoticeRecord) =>
         deploymentId === one.id && subject !== '' && (state === 'new' || state === 'told')
-      for (const trouble of [...(own ? [own] : []), ...(sources.of(one.id) ?? known.filter(isGone))]) troubles.set(keyOf(trouble), trouble)
+      for (const incident of [...(own ? [own] : []), ...(sources.of(one.id) ?? known.filter(isGone))])
+        incidents.set(keyOf(incident), incident)
     }
-    return troubles
+    return incidents
   }
 
   const save = async ({ notice, known }: Item) => {
     if (JSON.stringify(notice) !== JSON.stringify(known)) await store.saveNotice(notice)
   }
 
-  /** Sends one message about notices that are due, and writes down what came of it. */
-  async function settle(items: readonly Item[], to: Addressee, message: Message) {
+  /** Sends one message for notices that are due, and stores whether it was delivered. */
+  async function sendAndRecord(items: readonly Item[], to: Addressee, message: Message) {
     const nowMs = clock.nowMs()
     const outcome = await send(world, to, message).then(
       (isTold) => (notice: NoticeRecord) => (isTold ? told(notice, nowMs) : notice),
@@ -91,7 +102,7 @@ export function createLook(world: NoticingWorld) {
       const text = `Phat Bricks tells you here when something is wrong with ${about}, and when it is over.`
       const owner = notice.deploymentId
       const key = hashOf('phat.greeting/1', { owner, place: notice.subject, atMs: notice.sinceMs })
-      await settle(
+      await sendAndRecord(
         [{ notice, known: notice }],
         { owner, deployment },
         { deployment: deployment ?? key, subject: 'Messages come here', text, key },
@@ -99,27 +110,27 @@ export function createLook(world: NoticingWorld) {
     }
   }
 
-  /** Tells owners what is due: each thing by itself, and many at once in one message. */
-  async function tellAll(due: readonly (Item & { of: Whose })[]) {
+  /** Sends the notices that are due: one message each, or a combined one if a destination has more than `MAX_MESSAGES`. */
+  async function sendAll(due: readonly (Item & { of: NoticeSubject })[]) {
     const places = new Map<string, (typeof due)[number][]>()
     for (const item of due) {
       const { owner, id: deployment } = item.of
       const place = await findPlace(world, { owner, deployment })
-      // Nobody is to be told: what is over is forgotten, and what is not waits for a place to be named.
+      // The owner has no destination. A resolved notice is dropped, and an open one is stored until a destination is added.
       if (!place) await (item.notice.state === 'over' ? store.dropNotice(item.notice) : save(item))
       else places.set(`${owner} ${place.name}`, [...(places.get(`${owner} ${place.name}`) ?? []), item])
     }
-    const addressee = ({ of }: { of: Whose }): Addressee => ({ owner: of.owner, deployment: of.id })
-    const message = ({ notice, of }: { notice: NoticeRecord; of: Whose }) => messageOf(of.name, notice)
+    const addressee = ({ of }: { of: NoticeSubject }): Addressee => ({ owner: of.owner, deployment: of.id })
+    const message = ({ notice, of }: { notice: NoticeRecord; of: NoticeSubject }) => messageOf(of.name, notice)
     for (const items of places.values()) {
       const [first] = items
-      if (first && items.length > MAX_MESSAGES) await settle(items, addressee(first), messageOfMany(items.map(message)))
-      else for (const item of items) await settle([item], addressee(item), message(item))
+      if (first && items.length > MAX_MESSAGES) await sendAndRecord(items, addressee(first), messageOfMany(items.map(message)))
+      else for (const item of items) await sendAndRecord([item], addressee(item), message(item))
     }
   }
 
   return {
-    /** Whether a place waits for its first message. */
+    /** Whether a new destination is waiting for its greeting. */
     isAwaited: async () => (await store.notices()).some((notice) => isGreeting(notice) && isDue(notice, clock.nowMs())),
     atGreetings: async () => greet(await store.notices()),
     async atAll() {
@@ -128,46 +139,49 @@ export function createLook(world: NoticingWorld) {
       await greet(all)
       const byId = new Map([...watched, ...stopped].map((one) => [one.id, one]))
       const notices = all.filter((notice) => !isGreeting(notice))
-      const troubles = await findTroubles(
+      const incidents = await findIncidents(
         watched,
         notices.filter((notice) => !isStop(notice) && !isOfChain(notice)),
         nowMs,
       )
-      for (const trouble of [...stopped.flatMap(incidentsOfStop), ...(await chainIncidents(store, nowMs))])
-        troubles.set(keyOf(trouble), trouble)
+      for (const incident of [...stopped.flatMap(incidentsOfStop), ...(await chainIncidents(store, nowMs))])
+        incidents.set(keyOf(incident), incident)
       const before = new Map(notices.map((notice) => [keyOf(notice), notice]))
-      const due: Parameters<typeof tellAll>[0][number][] = []
-      for (const key of new Set([...before.keys(), ...troubles.keys()])) {
+      const due: Parameters<typeof sendAll>[0][number][] = []
+      for (const key of new Set([...before.keys(), ...incidents.keys()])) {
         const known = before.get(key)
-        const trouble = troubles.get(key)
-        const of = byId.get((known ?? trouble)?.deploymentId ?? '0x')
-        const notice = isFollowed(of, known, trouble) ? follow(known, trouble, nowMs) : null
+        const incident = incidents.get(key)
+        const of = byId.get((known ?? incident)?.deploymentId ?? '0x')
+        const notice = isFollowed(of, known, incident) ? follow(known, incident, nowMs) : null
         if (of && notice && isDue(notice, nowMs)) due.push({ of, notice, known })
         else if (notice) await save({ notice, known })
         else if (known) await store.dropNotice(known)
       }
-      await tellAll(due)
+      await sendAll(due)
     },
   }
 }
 
-/** Without `of`, its owner has paused or closed it, and knows. */
-const isFollowed = (of: Whose | undefined, known: Incident | undefined, trouble: Incident | undefined): boolean =>
-  of !== undefined && (!('stop' in of) || isNews(of, known, trouble))
+/** Whether a notice is still tracked. `of` is undefined when the owner has paused or closed the deployment, and so needs no notice. */
+const isFollowed = (of: NoticeSubject | undefined, known: Incident | undefined, incident: Incident | undefined): boolean =>
+  of !== undefined && (!('stop' in of) || isNews(of, known, incident))
 
 const keyOf = ({ deploymentId, subject }: Pick<Incident, 'deploymentId' | 'subject'>): string => `${deploymentId} ${subject}`
 
-/** The longest that what a deployment writes may stand still, by its bundle, which never changes its meaning. */
-function createGaps({ store, catalogue }: Pick<NoticingWorld, 'store' | 'catalogue'>) {
+/**
+ * Returns a function that gives the longest expected time between two writes of a deployment, in ms. The result is cached by bundle id,
+ * because a bundle never changes.
+ */
+function createWriteGapCache({ store, catalogue }: Pick<NoticingWorld, 'store' | 'catalogue'>) {
   const known = new Map<string, number | null>()
   return async ({ bundleId }: Watched, nowMs: number): Promise<number | null> => {
     const before = known.get(bundleId)
     if (before !== undefined) return before
     const { content } = readBundle(await store.bundleText(bundleId), bundleId)
     const gaps = content.settlements.map(({ node }) => writeGapOf(content, catalogue, node, nowMs))
-    // A run that wrote only one of several places counts for all.
+    // A run that wrote to only one of several targets counts as a write, so the longest gap applies.
     const gap = gaps.reduce<number | null>((most, one) => (one === null ? most : Math.max(one, most ?? 0)), null)
-    if (known.size >= maxBundles) known.clear()
+    if (known.size >= MAX_CACHED_BUNDLES) known.clear()
     known.set(bundleId, gap)
     return gap
   }

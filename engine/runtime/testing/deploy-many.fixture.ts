@@ -5,7 +5,7 @@ import { bundleOf, feedGraph } from './installation.fixture'
 
 /** Deployments of one graph that are due at the same time. */
 export interface Many {
-  /** Part of their ids, so that several sorts differ. */
+  /** Seeds the deployments’ ids, so that different groups get different ones. */
   name: string
   count: number
   trigger: Pick<Graph['nodes'][number], 'brick' | 'config'>
@@ -14,7 +14,10 @@ export interface Many {
   graph?: typeof feedGraph
 }
 
-/** Writes deployments as they stand after their owners signed, and nothing has run yet; their ids in order. For tests of the schedule alone. */
+/**
+ * Inserts deployments directly into the database, as if just signed and never run, and returns their ids in order. Their acts are empty, so
+ * they only suit tests of the scheduler.
+ */
 export async function deployMany(
   databaseUrl: string,
   { name, count, trigger, nextMs, stakePha = 100, graph = feedGraph }: Many,

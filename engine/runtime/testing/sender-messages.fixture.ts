@@ -9,7 +9,7 @@ const nextId = () => `00000000-0000-4000-8000-${String(++sent).padStart(12, '0')
 
 type Sign = (body: string, secret: string, seconds: number) => Record<string, string>
 
-/** How known senders sign a body, by their documentation: it stands beside each in `bricks/webhook/senders.ts`. */
+/** How each known sender signs a body, according to its documentation. `bricks/webhook/senders.ts` cites that documentation. */
 const SIGNED: Readonly<Record<string, Sign>> = {
   github: (body, secret) => ({
     'x-github-event': 'release',

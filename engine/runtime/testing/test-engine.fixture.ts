@@ -6,7 +6,7 @@ import { type Engine, type EngineSettings, type OpenOptions, openEngine } from '
 import type { DeploymentRecord, RunRecord, SettlementRecord, Store, VersionRecord } from '../../world'
 import { resolveTargets } from '../runs/targets'
 
-/** An engine with a look at what its store has. */
+/** An engine with read access to its store, for assertions. */
 export interface TestEngine extends Engine {
   getDeployment(id: Hex): Promise<DeploymentRecord & { versions: VersionRecord[]; targets: ReturnType<typeof resolveTargets> }>
   listRuns: Store['runs']

@@ -5,20 +5,20 @@ import type { Delivered } from '../use-cases/deliver'
 
 const { publicKey, privateKey } = generateKeyPairSync('ed25519')
 
-/** The public key of the sender that tests play, as PEM. */
+/** The public key of the test sender, as PEM. */
 export const senderKey = String(publicKey.export({ type: 'spki', format: 'pem' }))
 
-/** A message of the sender, signed for now or another time. */
+/** A webhook message that the test sender signed, with the current time or a given one. */
 export function signedMessage(body: string, atMs = Date.now(), key = privateKey): Delivery {
   const time = String(atMs)
   const signature = sign(null, Buffer.from(`${time}.${body}`), key).toString('base64')
   return { headers: { 'content-type': 'application/json', 'x-timestamp': time, 'x-signature': signature }, body }
 }
 
-/** A message that somebody else signed. */
+/** A webhook message signed with the wrong key. */
 export const foreignMessage = (body: string): Delivery => signedMessage(body, Date.now(), generateKeyPairSync('ed25519').privateKey)
 
-/** What became of a message that is to start a run. */
+/** The result of delivering a message that is expected to start a run. */
 export async function started(delivered: Promise<Delivered | Greeting>): Promise<Delivered> {
   const outcome = await delivered
   if ('run' in outcome) return outcome
@@ -27,7 +27,7 @@ export async function started(delivered: Promise<Delivered | Greeting>): Promise
 
 const position = { x: 0, y: 0 }
 
-/** webhook → feed-write: what the message says is written, with no agree brick between. */
+/** A graph of webhook → feed-write, which writes the message’s value without an agree brick. */
 export const messageGraph = (config: Graph['nodes'][number]['config'] = {}): Graph => ({
   format: 'phat.graph/1',
   name: 'A message’s price',

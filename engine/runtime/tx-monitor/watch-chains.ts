@@ -4,39 +4,39 @@ import { closeGap, openAccount } from '../relayer/open-account'
 import type { RuntimeWorld } from '../world'
 import { type Watcher, watchChain } from './watch'
 
-/** The watchers of this process, one for each chain of the world. */
+/** The transaction monitors of this process, one for each chain. */
 export interface ChainWatchers {
-  /** Begins with the chains of the world. @throws {Fault} what keeps the home chain from being used. */
+  /** Starts monitoring every chain, and waits only for the home chain. @throws {Fault} when the home chain cannot be used. */
   open(): Promise<void>
-  /** Watches the chains as they are now: some may have come, gone, or changed their settings. */
+  /** Starts, stops or restarts monitors after chains were added, removed or reconfigured. */
   follow(): void
   kick(chain: ChainId): void
   stop(): Promise<void>
 }
 
-const tryAgainMs = 10_000
+const OPEN_RETRY_MS = 10_000
 
-/** Watches chains. One that does not answer holds up no other: it is tried again until it does. */
+/** Monitors the relayer’s transactions on every chain. An unreachable chain is retried in the background and delays no other. */
 export function watchChains(world: RuntimeWorld): ChainWatchers {
   const watched = new Map<ChainId, { chain: Chain; watcher: Watcher }>()
   const stopping = new Set<Promise<void>>()
-  /** Chains whose gaps were closed: that is for a start, and not for each change of their settings. */
-  const begun = new Set<ChainId>()
+  /** Chains whose nonce gap has been closed. That is done once per engine start, and not again when a chain’s settings change. */
+  const gapClosed = new Set<ChainId>()
   let isStopped = false
 
-  async function begin(chain: Chain): Promise<Watcher> {
+  async function startWatcher(chain: Chain): Promise<Watcher> {
     await openAccount(world, chain)
-    if (!begun.has(chain.settings.id)) await closeGap(world, chain)
-    begun.add(chain.settings.id)
+    if (!gapClosed.has(chain.settings.id)) await closeGap(world, chain)
+    gapClosed.add(chain.settings.id)
     return watchChain(world, chain)
   }
 
-  /** Stands for the watcher of a chain that has not answered yet. */
-  function beginSoon(chain: Chain): Watcher {
+  /** Returns a watcher immediately, and opens the chain in the background, retrying until it responds. */
+  function startInBackground(chain: Chain): Watcher {
     let watcher: Watcher | undefined
     const onError = (message: string) => world.log(`Opening ${chain.settings.name}: ${message}`)
-    const opening = startPollLoop({ clock: world.clock, onError, retryMs: tryAgainMs }, async () => {
-      watcher ??= await begin(chain)
+    const opening = startPollLoop({ clock: world.clock, onError, retryMs: OPEN_RETRY_MS }, async () => {
+      watcher ??= await startWatcher(chain)
       return Number.POSITIVE_INFINITY
     })
     return {
@@ -57,13 +57,13 @@ export function watchChains(world: RuntimeWorld): ChainWatchers {
   function follow() {
     if (isStopped) return
     for (const [id, { chain, watcher }] of watched) if (world.chains.get(id) !== chain) drop(id, watcher)
-    for (const [id, chain] of world.chains) if (!watched.has(id)) watched.set(id, { chain, watcher: beginSoon(chain) })
+    for (const [id, chain] of world.chains) if (!watched.has(id)) watched.set(id, { chain, watcher: startInBackground(chain) })
   }
 
   return {
     async open() {
       const home = world.chains.get(world.homeChain)
-      if (home) watched.set(world.homeChain, { chain: home, watcher: await begin(home) })
+      if (home) watched.set(world.homeChain, { chain: home, watcher: await startWatcher(home) })
       follow()
     },
     follow,

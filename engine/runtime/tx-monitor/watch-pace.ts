@@ -1,65 +1,71 @@
 import type { BlockRef, ChainSettings } from '../../world'
 
-/** What one look at a chain found, as far as it tells when to look again. */
+/** The results of one poll of a chain that determine when to poll again. */
 export interface Look {
   head: BlockRef
-  /** Transactions that are not known to be mined. */
+  /** The number of transactions that are not known to be mined. */
   open: number
-  /** Settlements that are not final. */
+  /** The number of settlements that are not final. */
   settling: number
-  /** When one that is mined may have become final, ms from now; null when none waits for that. */
+  /** Milliseconds until a mined settlement may have become final, or null if none is waiting for finality. */
   finalInMs: number | null
-  /** Whether something final may still fall out of the chain. */
+  /** Whether a reorg could still remove a settlement that counts as final. */
   isFollowed: boolean
 }
 
 type Chain = Pick<ChainSettings, 'local' | 'blockTimeMs' | 'finality'>
 
-/** While nothing waits for a chain, only the database is asked, this seldom, whether something does that nobody announced. */
+/** While nothing is pending on a chain, the database is polled this often for work whose notification was lost. */
 export const unannouncedMs = 20_000
-const idleMs = 1_000
-const followMs = 60_000
-const longestBlockMs = 15_000
-// After a kick something is usually mined within milliseconds.
-const eagerMs = [10, 20, 40, 80, 160]
-/** Kicks that come closer share a look; the more is under way, the more wait for each. */
-const apartMs = { few: 15, many: 100 }
-const few = 3
+const LOCAL_IDLE_MS = 1_000
+const REORG_POLL_MS = 60_000
+const MAX_BLOCK_TIME_MS = 15_000
+// Delays of the first polls after a kick. The local chain usually mines a new transaction within milliseconds.
+const AFTER_KICK_MS = [10, 20, 40, 80, 160]
+/** The minimum time between two polls, so that kicks close together share one. It is longer while many transactions are pending. */
+const MIN_GAP_MS = { few: 15, many: 100 }
+const FEW_PENDING = 3
 
-/** How often a chain is looked at: a local one as soon as something may have happened, another once a block at the most, for its nodes count. A kick ends the pause, but never the least time between two looks. */
+/**
+ * Returns the polling schedule of a chain. A local chain is polled as soon as something may have happened. Any other is polled at most once
+ * per block, because its nodes have rate limits. A kick ends `pauseMs` early, but never `leastMs`, the minimum time between two polls.
+ */
 export const paceOf = (chain: Chain): { pauseMs(look: Look, looks: number): number; leastMs(look: Look): number } =>
   chain.local ? localPace(chain) : publicPace(chain)
 
 const localPace = ({ blockTimeMs }: Chain): ReturnType<typeof paceOf> => {
   const busyMs = Math.min(Math.max(blockTimeMs / 4, 100), 4_000)
   return {
-    pauseMs: (look, looks) => (waitingOf(look) > 0 ? (eagerMs[looks] ?? busyMs) : idleMs),
-    leastMs: (look) => (waitingOf(look) > few ? apartMs.many : apartMs.few),
+    pauseMs: (look, looks) => (countPending(look) > 0 ? (AFTER_KICK_MS[looks] ?? busyMs) : LOCAL_IDLE_MS),
+    leastMs: (look) => (countPending(look) > FEW_PENDING ? MIN_GAP_MS.many : MIN_GAP_MS.few),
   }
 }
 
 const publicPace = (chain: Chain): ReturnType<typeof paceOf> => {
   const leastMs = Math.max(chain.blockTimeMs, 1_000)
-  /** Between the newest blocks: settings may be made while a chain is too young to tell. */
-  let usualMs = leastMs
+  /** The observed block time. The configured one may be too short, because it may have been measured on a very young chain. */
+  let observedBlockMs = leastMs
   let last: BlockRef | undefined
-  const learnFrom = ({ head }: Look) => {
+  const measureBlockTime = ({ head }: Look) => {
     const blocks = last ? Number(head.number - last.number) : 0
-    if (last && blocks > 0) usualMs = Math.max(Math.min((head.timeMs - last.timeMs) / blocks, longestBlockMs), leastMs)
+    if (last && blocks > 0) observedBlockMs = Math.max(Math.min((head.timeMs - last.timeMs) / blocks, MAX_BLOCK_TIME_MS), leastMs)
     last = head
   }
   return {
     pauseMs: (look) => {
-      if (!isFinalAtOnce(chain)) learnFrom(look)
+      if (!isFinalAtOnce(chain)) measureBlockTime(look)
       if (look.open > 0) return 0
       if (look.settling > 0) return look.finalInMs ?? 0
-      return look.isFollowed ? Math.max(followMs, 8 * usualMs) : unannouncedMs
+      return look.isFollowed ? Math.max(REORG_POLL_MS, 8 * observedBlockMs) : unannouncedMs
     },
-    leastMs: () => usualMs,
+    leastMs: () => observedBlockMs,
   }
 }
 
-/** How a chain is set that mines on demand: no block would come to confirm its newest, and the time between two says nothing. */
+/**
+ * Whether the newest block counts as final. That is the setting for a chain that mines on demand: no later block would come to confirm it,
+ * and the time between its blocks predicts nothing.
+ */
 export const isFinalAtOnce = ({ finality }: Pick<Chain, 'finality'>): boolean => finality.tag === 'latest' && finality.confirmations === 0
 
-const waitingOf = ({ open, settling }: Look): number => open + settling
+const countPending = ({ open, settling }: Look): number => open + settling

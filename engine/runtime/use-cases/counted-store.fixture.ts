@@ -6,7 +6,9 @@ import { bundleOf } from '../testing/installation.fixture'
 /** The id of a deployment, or of an owner, by its number. */
 export const idOf = (n: number): Hex => `0x${String(n).padStart(64, '0')}`
 
-/** A store in memory that starts runs and writes down what it is asked for. Its deployments, from 1 on, are of one graph and belong to owner 0. */
+/**
+ * An in-memory store that starts runs and records every call. Its deployments are numbered from 1, share one graph and belong to owner 0.
+ */
 export function countedStore(graph: Graph, deployments: number) {
   const bundle = bundleOf(graph)
   const records = new Map<Hex, DeploymentRecord>()
@@ -44,9 +46,9 @@ export function countedStore(graph: Graph, deployments: number) {
   return {
     store,
     runs,
-    /** What was asked since the last look. */
+    /** Returns the calls recorded since the previous call of this function. */
     asked: () => asked.splice(0),
-    /** As another process does it, of which nobody hears. */
+    /** Makes the change as another process would, without a notification. */
     pause(id: Hex) {
       const record = records.get(id)
       if (record) records.set(id, { ...record, status: 'paused' })
