@@ -7,6 +7,7 @@ import type { RunRecord } from '../../world'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
 import { firstRoster, packRoster, unpackRoster } from '../network/roster'
+import { minerOf } from '../testing/saved-chain.fixture'
 import { chainOf } from '../world'
 import { sealEpoch } from './epoch'
 
@@ -26,6 +27,8 @@ test('an epoch begins with its first block on a chain that keeps few old ones, a
   coordinator = await openCoordinator()
   const { world } = coordinator
   const chain = chainOf(world, world.homeChain)
+  // Only the test mines, so no block can come between `last` and the new epoch.
+  await minerOf(coordinator.installation.anvil.url).setIntervalMining({ interval: 0 })
   for (let block = 0; block < 20; block++) await coordinator.pass(1_000)
   const last = await chain.head()
   await coordinator.pass(epochMs)
