@@ -11,7 +11,7 @@ const replacing = (from: string, to: string) => [
 const config: NextConfig = {
   // The build brings what it needs to run, and runs without the packages around it.
   output: 'standalone',
-  // Next.js fixes the path when it builds, so a build gets a mark in its place: see scripts/build/base-path.
+  // Next.js fixes the path when it builds, so the build uses a placeholder: see scripts/build/base-path.
   basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_PATH_PLACEHOLDER,
   // It finds its native code beside itself.
   serverExternalPackages: ['secp256k1'],

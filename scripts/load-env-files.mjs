@@ -1,6 +1,6 @@
-// Loaded into the web app’s process before it: what `.env` files in the clone set. The built app lies elsewhere, and Next.js would look there.
+// The supervisor preloads this into the web server of a clone. It loads the clone's `.env` files, which Next.js would look for in dist/web.
 import { createRequire } from 'node:module'
 
-// The reader that the built app brings: a clone runs without its packages, too, once it is built.
+// @next/env is resolved from the built app, because a built clone must also run without its node_modules.
 const require = createRequire(new URL('../dist/web/server.js', import.meta.url))
 require('@next/env').loadEnvConfig(process.cwd())

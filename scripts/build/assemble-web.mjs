@@ -1,50 +1,65 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import path from 'node:path'
 import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
 import { removePlaceholder } from './base-path/remove-placeholder.mjs'
 
-// Next.js traces what it might need for pictures and fonts; the app has none that a server changes.
+// Next.js includes these for optimizing images and fonts on the server, which the app never does.
 const UNUSED = /[\\/]node_modules[\\/](sharp|@img|detect-libc|semver)([\\/]|$)|capsize-font-metrics\.json$/
 
-const DOOR = 'message-door.mjs'
+const HTTP_PATCH = 'patch-http-server.mjs'
 
 /**
- * Puts together what a built web app needs to run, without the sources and packages around it.
- * @param {string} root @returns {void} it is in `dist/web` then
+ * Assembles the output of `next build` into `dist/web`, a folder that runs without the clone's sources and packages.
+ * @param {string} root the clone
  */
 export function assembleWeb(root) {
   const to = path.join(root, 'dist/web')
-  const half = `${to}.new`
+  const staging = `${to}.new`
   const standalone = path.join(root, '.next/standalone')
-  rmSync(half, { recursive: true, force: true })
-  // Links to packages become the packages: npm packs no link.
-  for (const part of ['.next', 'node_modules', 'package.json', 'server.js'])
-    cpSync(path.join(standalone, part), path.join(half, part), { recursive: true, dereference: true, filter: (from) => !UNUSED.test(from) })
-  cpSync(path.join(root, '.next/static'), path.join(half, '.next/static'), { recursive: true })
-  cpSync(path.join(root, 'public'), path.join(half, 'public'), { recursive: true })
-  // The help pages and examples that the API hands out.
-  cpSync(path.join(root, 'bricks'), path.join(half, 'bricks'), {
+  rmSync(staging, { recursive: true, force: true })
+  // Symlinks are dereferenced, because npm does not pack them.
+  for (const name of ['.next', 'node_modules', 'package.json', 'server.js'])
+    cpSync(path.join(standalone, name), path.join(staging, name), {
+      recursive: true,
+      dereference: true,
+      filter: (from) => !UNUSED.test(from),
+    })
+  cpSync(path.join(root, '.next/static'), path.join(staging, '.next/static'), { recursive: true })
+  cpSync(path.join(root, 'public'), path.join(staging, 'public'), { recursive: true })
+  // The API serves each brick's help page and example from these files.
+  cpSync(path.join(root, 'bricks'), path.join(staging, 'bricks'), {
     recursive: true,
     filter: (from) => !path.extname(from) || /[\\/](README\.md|example\.json)$/.test(from),
   })
-  cpSync(path.join(root, 'scripts/build', DOOR), path.join(half, DOOR))
-  // Where it was built is nobody’s business.
+  // The package must not reveal the path of the folder that it was built in.
   for (const file of ['server.js', '.next/required-server-files.json']) {
-    const text = readFileSync(path.join(half, file), 'utf8')
-    writeFileSync(path.join(half, file), text.replaceAll(JSON.stringify(root).slice(1, -1), '.'))
+    const text = readFileSync(path.join(staging, file), 'utf8')
+    writeFileSync(path.join(staging, file), text.replaceAll(JSON.stringify(root).slice(1, -1), '.'))
   }
-  writeFileSync(path.join(half, 'server.js'), `import './${DOOR}'\n${readFileSync(path.join(half, 'server.js'), 'utf8')}`)
-  addFront(root, half)
-  // Last: it notes places in the files as they are now.
-  removePlaceholder(half)
+  addHttpPatch(root, staging)
+  // This step must be last, because it records byte offsets in the files.
+  removePlaceholder(staging)
   rmSync(to, { recursive: true, force: true })
-  renameSync(half, to)
+  renameSync(staging, to)
 }
 
-/** @param {string} root @param {string} web */
-function addFront(root, web) {
-  cpSync(path.join(root, 'scripts/build/front'), path.join(web, 'front'), { recursive: true })
+/** Bundles http-server/patch.ts into the web app and calls it at the top of server.js. @param {string} root @param {string} web */
+function addHttpPatch(root, web) {
+  // This module is bundled into the supervisor, which must also run without esbuild, so esbuild is loaded from the clone on demand.
+  /** @type {typeof import('esbuild')} */
+  const { buildSync } = createRequire(path.join(root, 'package.json'))('esbuild')
+  buildSync({
+    absWorkingDir: root,
+    entryPoints: ['scripts/build/http-server/patch.ts'],
+    outfile: path.join(web, HTTP_PATCH),
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20.19',
+  })
   const server = path.join(web, 'server.js')
-  const call = `import { standInFront } from './front/front.mjs'\nstandInFront(import.meta.dirname, '${BASE_PATH_PLACEHOLDER}')`
-  writeFileSync(server, `${call}\n${readFileSync(server, 'utf8')}`)
+  const prelude = `import { loadScriptHashes, patchHttpServer } from './${HTTP_PATCH}'
+patchHttpServer('${BASE_PATH_PLACEHOLDER}', loadScriptHashes(import.meta.dirname));`
+  writeFileSync(server, `${prelude}\n${readFileSync(server, 'utf8')}`)
 }

@@ -2,6 +2,7 @@ import http from 'node:http'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
+import { patchHttpServer } from '@/scripts/build/http-server/patch'
 import { serveInstallation } from '../testing/installed.fixture'
 import { openFastPath } from './fast-path'
 
@@ -12,8 +13,8 @@ let server
 let hook
 beforeAll(async () => {
   installation = await serveInstallation()
-  await import('@/scripts/build/message-door.mjs')
-  // Stands for Next.js.
+  patchHttpServer('', () => [])
+  // This server takes the place of Next.js.
   server = http.createServer((_, response) => response.end('a page'))
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
   hook = `/api/v1/deployments/${await deployGraph(installation, messageGraph(), 4)}/hook`
@@ -21,20 +22,20 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   http.createServer = createServer
-  Reflect.deleteProperty(globalThis, 'phatTakeMessage')
+  Reflect.deleteProperty(globalThis, 'phatWebhookHandler')
   agent.destroy()
   server.close()
   await installation.close()
 })
 
-/** Asks over one connection, as a proxy does. */
+/** Sends every request over the same keep-alive connection, as a proxy does. */
 function ask(method, path, { headers, body } = {}) {
   const { port } = server.address()
   return new Promise((resolve, reject) => {
     const request = http.request({ agent, port, host: '127.0.0.1', method, path, headers: { ...headers } }, async (response) => {
       let text = ''
       for await (const part of response) text += part
-      resolve({ status: response.statusCode, text, socket: request.socket })
+      resolve({ status: response.statusCode, headers: response.headers, text, socket: request.socket })
     })
     request.on('error', reject).end(body)
   })
@@ -43,6 +44,7 @@ function ask(method, path, { headers, body } = {}) {
 test('a message is taken past Next.js, and pages are not', async () => {
   const taken = await ask('POST', hook, signedMessage('{"price":"31.5"}'))
   expect(taken.status).toBe(202)
+  expect(taken.headers).toMatchObject({ 'x-content-type-options': 'nosniff', 'x-frame-options': 'DENY' })
   expect(JSON.parse(taken.text)).toMatchObject({ repeated: false, skipped: false })
   expect(await ask('GET', '/runs')).toMatchObject({ status: 200, text: 'a page' })
   expect(await ask('POST', `/elsewhere${hook}`)).toMatchObject({ text: 'a page' })

@@ -3,33 +3,29 @@ import { atBase } from '@/app/_ui/base-path'
 import { problemResponse } from '../http/problem'
 import { type MessageRequest, receiveMessage } from './messages'
 
-/** What the server asks before it hands a request to Next.js; see `scripts/build/message-door.mjs`. */
-const door = globalThis as { phatTakeMessage?: (incoming: IncomingMessage, answer: ServerResponse, base: string) => boolean }
-
-/** From now on messages come straight from the server: Next.js takes longer over one than its refusal costs, and a flood would hold up every page. */
+/**
+ * Registers the webhook fast path, to which scripts/build/http-server/patch.ts passes webhooks without involving Next.js. Routing a request
+ * through Next.js costs more than rejecting it does, so a flood of webhooks would otherwise slow down every page.
+ */
 export function openFastPath(): void {
-  door.phatTakeMessage = (incoming, answer, base) => {
-    if (base !== atBase('')) return false
-    void take(incoming, answer).catch(() => answer.destroy())
-    return true
-  }
+  globalThis.phatWebhookHandler = (request, response) => void handleWebhook(request, response).catch(() => response.destroy())
 }
 
-async function take(incoming: IncomingMessage, answer: ServerResponse): Promise<void> {
-  const { status, headers, body } = await receiveMessage(requestOf(incoming)).catch(problemResponse)
-  answer.writeHead(status, Object.fromEntries(headers))
-  answer.end(body === null ? undefined : Buffer.from(await new Response(body).arrayBuffer()))
-  // What was not read of a message must go, or the next one on this connection is never found.
-  incoming.resume()
+async function handleWebhook(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const { status, headers, body } = await receiveMessage(toMessageRequest(request)).catch(problemResponse)
+  response.writeHead(status, Object.fromEntries(headers))
+  response.end(body === null ? undefined : Buffer.from(await new Response(body).arrayBuffer()))
+  // The unread rest of the body must be drained, or the next request on this keep-alive connection is never parsed.
+  request.resume()
 }
 
-function requestOf(incoming: IncomingMessage): MessageRequest {
+function toMessageRequest(request: IncomingMessage): MessageRequest {
   const headers = new Headers()
-  for (const [name, value] of Object.entries(incoming.headers)) if (value !== undefined) headers.set(name, String(value))
+  for (const [name, value] of Object.entries(request.headers)) if (value !== undefined) headers.set(name, String(value))
   return {
-    method: incoming.method ?? 'POST',
-    url: new URL(incoming.url?.slice(atBase('').length) ?? '/', 'http://this'),
+    method: request.method ?? 'POST',
+    url: new URL(request.url?.slice(atBase('').length) ?? '/', 'http://this'),
     headers,
-    chunks: () => incoming.iterator({ destroyOnReturn: false }),
+    chunks: () => request.iterator({ destroyOnReturn: false }),
   }
 }
