@@ -9,6 +9,7 @@ const AS_TEXT = new Map([
   [1003, 1009],
 ])
 // What the engine then expects them to be called (ColumnTypeEnum).
+/** @type {Map<number | undefined, import('@prisma/driver-adapter-utils').ColumnType>} */
 const COLUMN_TYPE = new Map([
   [18, 6],
   [1002, 70],
@@ -21,21 +22,32 @@ function readCatalogueTypes(client) {
       const member = Reflect.get(target, key)
       if (typeof member !== 'function') return member
       if (key !== 'query') return member.bind(target)
-      return (config, ...rest) => {
+      return (/** @type {pg.QueryConfig} */ config, /** @type {unknown[]} */ ...rest) => {
         const parser = config?.types?.getTypeParser
-        if (parser === undefined) return target.query(config, ...rest)
-        const types = { getTypeParser: (oid, format) => parser(AS_TEXT.get(oid) ?? oid, format) }
-        return target.query({ ...config, types }, ...rest)
+        if (parser === undefined) return member.call(target, config, ...rest)
+        /** @param {number} oid @param {'text' | 'binary'} [format] */
+        const getTypeParser = (oid, format) => parser(AS_TEXT.get(oid) ?? oid, format)
+        return member.call(target, { ...config, types: { getTypeParser } }, ...rest)
       }
     },
   })
 }
 
-/** Teaches one adapter or transaction the catalogue's types; everything else stays the stock adapter's. */
+/** @typedef {import('@prisma/driver-adapter-utils').SqlQueryable} SqlQueryable */
+
+/** Reads a member that the stock adapter's declarations mark as private. @param {object} adapter @param {string} name */
+const privateMember = (adapter, name) => Reflect.get(adapter, name)
+
+/**
+ * Adds support for the catalogue's types to an adapter or transaction.
+ * @template {SqlQueryable} T @param {T} queryable
+ */
 function teach(queryable) {
-  const performIO = queryable.performIO.bind(queryable)
+  /** @type {(query: unknown) => Promise<pg.QueryArrayResult>} */
+  const performIO = privateMember(queryable, 'performIO').bind(queryable)
+  /** @type {SqlQueryable} */
   const { queryRaw } = Object.getPrototypeOf(queryable)
-  queryable.client = readCatalogueTypes(queryable.client)
+  Reflect.set(queryable, 'client', readCatalogueTypes(privateMember(queryable, 'client')))
   queryable.queryRaw = async (query) => {
     const reply = await performIO(query)
     const oids = reply.fields.map((field) => field.dataTypeID)
@@ -53,13 +65,14 @@ async function open(pool, dispose) {
   const startTransaction = adapter.startTransaction.bind(adapter)
   adapter.startTransaction = async (isolation) => teach(await startTransaction(isolation))
   // The stock adapter splits a script at every semicolon, those inside functions and strings too.
-  adapter.executeScript = (script) => pool.query(script).then(() => {}, adapter.onError.bind(adapter))
+  adapter.executeScript = (script) => pool.query(script).then(() => {}, privateMember(adapter, 'onError').bind(adapter))
   adapter.dispose = dispose
   return adapter
 }
 
 /** What the schema engine needs of a driver adapter; its shadow database is always one of its own, where the stock adapter may use the main one. */
 export class MigrationAdapterFactory {
+  /** @type {'postgres'} */
   provider = 'postgres'
   adapterName = '@prisma/adapter-pg'
   #url

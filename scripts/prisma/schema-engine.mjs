@@ -7,7 +7,7 @@ import { openEngine } from './wasm-engine.mjs'
 
 const args = process.argv.slice(2)
 /** @param {string} name */
-const values = (name) => args.flatMap((arg, at) => (arg === name ? [args[at + 1]] : []))
+const values = (name) => args.flatMap((arg, at) => (arg === name ? args.slice(at + 1, at + 2) : []))
 const url = JSON.parse(values('--datasource')[0] ?? '{}').url ?? process.env.DATABASE_URL
 
 async function createDatabase() {
@@ -57,7 +57,7 @@ async function call(method, params) {
   if (method === 'createDatabase') return createDatabase()
   engine ??= openEngine({ url, datamodels: values('--datamodels').map((file) => [file, readFileSync(file, 'utf8')]) })
   const opened = await engine
-  return method === 'getDatabaseVersion' ? opened.version() : opened[method](params)
+  return method === 'getDatabaseVersion' ? opened.version() : Reflect.get(opened, method).call(opened, params)
 }
 
 /** @param {string} line */

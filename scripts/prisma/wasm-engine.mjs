@@ -7,12 +7,13 @@ import { MigrationAdapterFactory } from './migration-adapter.mjs'
 
 function loadEngineClass() {
   // The engine reports a panic to this global before it aborts.
-  globalThis.PRISMA_WASM_PANIC_REGISTRY = { set_message: (message) => process.stderr.write(`${message}\n`) }
+  Reflect.set(globalThis, 'PRISMA_WASM_PANIC_REGISTRY', { set_message: (/** @type {string} */ text) => process.stderr.write(`${text}\n`) })
   const folder = path.dirname(createRequire(import.meta.url).resolve('@prisma/schema-engine-wasm'))
   const module = new WebAssembly.Module(readFileSync(path.join(folder, 'schema_engine_bg.wasm')))
   const instance = new WebAssembly.Instance(module, { './schema_engine_bg.js': glue })
   glue.__wbg_set_wasm(instance.exports)
-  instance.exports.__wbindgen_start()
+  const { __wbindgen_start: start } = instance.exports
+  if (typeof start === 'function') start()
   return glue.SchemaEngine
 }
 
@@ -22,5 +23,5 @@ function loadEngineClass() {
  */
 export function openEngine({ url, datamodels }) {
   const factory = bindMigrationAwareSqlAdapterFactory(new MigrationAdapterFactory(url))
-  return loadEngineClass().new(datamodels.length === 0 ? {} : { datamodels }, () => {}, factory)
+  return loadEngineClass().new({ datamodels: datamodels.length === 0 ? undefined : datamodels }, () => {}, factory)
 }
