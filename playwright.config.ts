@@ -2,8 +2,10 @@ import { defineConfig, devices } from '@playwright/test'
 import { resolveBrowser } from './e2e/resolve-browser'
 
 const { executablePath, args, env } = resolveBrowser()
+// A larger heap, collected on one thread, takes less CPU time in total than V8's defaults, which favour short pauses and little memory.
+const V8_FLAGS = '--single-threaded-gc --min-semi-space-size=64 --max-semi-space-size=64 --initial-old-space-size=512 --no-flush-bytecode'
 const launchOptions = {
-  args,
+  args: [...args, `--js-flags=${V8_FLAGS}`],
   ...(executablePath === undefined ? {} : { executablePath }),
   ...(env === undefined ? {} : { env: { ...process.env, ...env } }),
 }
@@ -12,14 +14,17 @@ export default defineConfig({
   globalSetup: './e2e/global-setup.ts',
   projects: [
     // `npm test`: user journeys against one shared instance of this clone's build.
-    { name: 'journeys', testDir: 'e2e/journeys', outputDir: 'test-results/journeys', timeout: 300_000 },
+    { name: 'journeys', testDir: 'e2e/journeys', outputDir: 'test-results/journeys' },
     // `npm run test:system`: tests that need an install, minutes of real time or several machines' worth of processes.
-    { name: 'system', testDir: 'e2e/system', outputDir: 'test-results/system', timeout: 600_000, fullyParallel: true },
+    { name: 'system', testDir: 'e2e/system', outputDir: 'test-results/system' },
   ],
   // Tests often wait for blocks and processes, so three workers keep two cores busy.
   workers: 3,
+  // Tests are handed out one by one, so that the workers finish together.
+  fullyParallel: true,
   forbidOnly: process.env.CI !== undefined,
   // Timeouts only detect hangs. They are generous so that tests also pass on an overloaded machine.
+  timeout: 600_000,
   expect: { timeout: 90_000 },
   reporter: [['list']],
   use: {
@@ -27,6 +32,8 @@ export default defineConfig({
     // Set by the global setup, which runs before the workers that read this.
     ...(process.env.PHAT_E2E_URL === undefined ? {} : { baseURL: process.env.PHAT_E2E_URL }),
     viewport: { width: 1440, height: 900 },
+    // Without a GPU, every frame of an animation is drawn by the CPU. The main journey turns animations on.
+    reducedMotion: 'reduce',
     // Shorter than the test timeout, so that a failure names the action that could not be done.
     actionTimeout: 90_000,
     // Tracing nearly doubles the time of a test. To record a trace: `npm run test:e2e -- NAME --trace on`.

@@ -5,9 +5,9 @@ import path from 'node:path'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-/** The product as a user has it who installed it. */
+/** The product, installed by npm into a temporary folder. */
 export interface Installed {
-  /** What `npx phat` runs there. */
+  /** The executable that `npx phat` runs in that folder. */
   phat: string
   remove(): void
 }
@@ -19,7 +19,7 @@ const npm = (args: string[], cwd: string) =>
     stdio: ['ignore', 'pipe', 'inherit'],
   })
 
-/** Installs the product into an empty folder, from an address that npm takes or else from a tarball packed of this clone. */
+/** Installs the product into an empty folder, from `address` (any npm package specifier) or else from a tarball of this clone. */
 export function installProduct(address?: string): Installed {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-installed-'))
   const packed = address ?? path.join(folder, npm(['pack', '--silent', '--pack-destination', folder], root).trim().split('\n').at(-1) ?? '')

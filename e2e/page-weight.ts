@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
-import type { Browser } from '@playwright/test'
+import type { Browser, Page, Request } from '@playwright/test'
 
-/** The most JavaScript that a page may bring before anyone touches it, kB after gzip. */
+/** The maximum JavaScript that a page may load before any interaction, in kB after gzip. */
 export const LIMITS_KB: Readonly<Record<string, number>> = {
   '/workflows': 250,
   '/deployments': 250,
@@ -15,26 +15,38 @@ export const LIMITS_KB: Readonly<Record<string, number>> = {
   '/w/new': 350,
 }
 
-/** Parts that come to a page which nobody touches wait longer than this, ms; they are no part of it. */
-const LATE_MS = 4000
+/** Code that an idle page prefetches after a longer delay than this does not count towards its weight. */
+const PREFETCH_DELAY_MS = 4000
 
-/** The JavaScript that a page loads before anyone touches it, in kB after gzip. */
+const gzippedBytesByUrl = new Map<string, number>()
+
+async function gzippedBytes(page: Page, url: string): Promise<number> {
+  const known = gzippedBytesByUrl.get(url)
+  if (known !== undefined) return known
+  const reply = await page.request.get(url, { headers: { 'accept-encoding': 'identity' }, failOnStatusCode: true })
+  const { length } = gzipSync(await reply.body(), { level: 9 })
+  gzippedBytesByUrl.set(url, length)
+  return length
+}
+
+/** Opens `url` and returns the JavaScript that it loads before any interaction, in kB after gzip. Cached scripts count too. */
+export async function openAndWeighKb(page: Page, url: string): Promise<number> {
+  const scripts = new Set<string>()
+  const record = (request: Request) => void (request.resourceType() === 'script' && scripts.add(request.url()))
+  page.on('request', record)
+  const withoutPrefetch = await page.addInitScript((maxMs) => {
+    const { setTimeout: wait } = window
+    Object.assign(window, { setTimeout: (work: () => void, ms = 0, ...given: []) => (ms > maxMs ? 0 : wait(work, ms, ...given)) })
+  }, PREFETCH_DELAY_MS)
+  await page.goto(url, { waitUntil: 'networkidle' })
+  page.off('request', record)
+  await withoutPrefetch.dispose()
+  const sizes = await Promise.all([...scripts].map((script) => gzippedBytes(page, script)))
+  return sizes.reduce((sum, size) => sum + size, 0) / 1000
+}
+
+/** Measures `openAndWeighKb` in a new context. */
 export async function pageWeightKb(browser: Browser, url: string): Promise<number> {
   const page = await browser.newPage()
-  const sizes: Promise<number>[] = []
-  page.on('response', (response) => {
-    if (response.request().resourceType() === 'script' && response.ok())
-      sizes.push(response.body().then((body) => gzipSync(body, { level: 9 }).length))
-  })
-  await page.addInitScript((lateMs) => {
-    const { setTimeout: wait } = window
-    Object.assign(window, { setTimeout: (work: () => void, ms = 0, ...given: []) => (ms > lateMs ? 0 : wait(work, ms, ...given)) })
-  }, LATE_MS)
-  await page.goto(url, { waitUntil: 'networkidle' })
-  // On a busy machine a script may come while others are read, and could not be read once the page is closed.
-  for (let read = 0; read < sizes.length; read++) await sizes[read]
-  page.removeAllListeners('response')
-  const total = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0)
-  await page.close()
-  return total / 1000
+  return openAndWeighKb(page, url).finally(() => page.close())
 }

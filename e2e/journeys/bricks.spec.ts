@@ -22,19 +22,19 @@ test('a pure brick is tried in the browser, without a word to the server', async
 test('a script runs metered in the browser', async ({ page }) => {
   await page.goto('/docs/bricks/script')
   await page.getByRole('button', { name: 'Run it' }).click()
-  await expect(page.getByTestId('tried')).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByTestId('tried')).toBeVisible()
   await page.getByRole('textbox', { name: 'Code' }).fill('function main() { for (;;); }')
   await page.getByRole('button', { name: 'Run it' }).click()
-  await expect(page.getByRole('alert').filter({ hasText: 'script_gas' })).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByRole('alert').filter({ hasText: 'script_gas' })).toBeVisible()
 })
 
 test('a brick that asks the outside is tried through the server', async ({ page }) => {
   await page.goto('/docs/bricks/http-fetch')
   await page.getByRole('button', { name: 'Run it' }).click()
-  await expect(page.getByTestId('tried')).toContainText('price', { timeout: 30_000 })
+  await expect(page.getByTestId('tried')).toContainText('price')
   await page.getByRole('textbox', { name: 'URL' }).fill('http://127.0.0.1:1/')
   await page.getByRole('button', { name: 'Run it' }).click()
-  await expect(page.getByRole('alert').filter({ hasText: /http_/ })).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByRole('alert').filter({ hasText: /http_/ })).toBeVisible()
 })
 
 test('the members’ votes of an agree brick are judged where they are typed', async ({ page }) => {

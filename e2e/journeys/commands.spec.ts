@@ -1,10 +1,12 @@
+import { isDeepStrictEqual } from 'node:util'
 import { expect, type Page } from '@playwright/test'
 import { commands } from '@/app/_editor/commands'
 import type { Command } from '@/app/_editor/commands/define-command'
 import { keysOf } from '@/app/_editor/commands/keys'
-import { look, situations, type Walk, walks } from './command-cases.fixture'
+import { type CommandCase, commandCases } from './command-cases.fixture'
+import { type EditorSnapshot, setups, takeSnapshot } from './command-setups.fixture'
 import { templateText } from './editor.fixture'
-import { test } from './test.fixture'
+import { resetPage, test } from './test.fixture'
 
 const PRESSED: Readonly<Record<string, string>> = {
   Mod: 'Control',
@@ -25,17 +27,65 @@ function pressOf(keys: string): string {
     .replace('++', '+Equal')
 }
 
-/** Opens a workflow of its own, so that no command meets what another left behind. */
-async function open(page: Page, graph: unknown) {
-  const reply = await page.request.post('/api/v1/workflows', { data: { graph } })
-  const { id } = await reply.json()
-  await page.goto(`/w/${id}`)
+/** The editor as it was loaded; undefined if the next case has to load it again. */
+let initial: EditorSnapshot | undefined
+
+/** Loads the editor with a new copy of the demo workflow. */
+async function loadEditor(page: Page): Promise<void> {
+  await resetPage(page)
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' })
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  const reply = await page.request.post('/api/v1/workflows', { data: { graph: JSON.parse(await templateText('eth-usd-demo')) } })
+  await page.goto(`/w/${(await reply.json()).id}`)
   await expect(page.getByText('Compiles').first()).toBeVisible()
-  await page.locator('.react-flow__node').first().waitFor()
+  await page.locator('.react-flow__edge').first().waitFor({ state: 'attached' })
+  initial = await takeSnapshot(page)
 }
 
-/** Does a command from the list of commands, by its title. */
-async function choose(page: Page, { title }: Command) {
+/** Returns the step that brings the editor closer to `wanted`, or undefined if there is none. */
+function restoringStep(page: Page, now: EditorSnapshot, wanted: EditorSnapshot): (() => Promise<void>) | undefined {
+  const press = (key: string) => () => page.keyboard.press(key)
+  const hasSelection = now.selectedWires > 0 || Object.values(now.nodes).some(({ selected }) => selected)
+  if (now.dialog !== undefined || now.finding || now.edits || now.focus === 'Add a brick') return press('Escape')
+  if (now.ran > 0) return () => page.getByRole('button', { name: 'Leave the dry run' }).click()
+  // The brick with the pause is still selected.
+  if (now.pauses > 0) return press('b')
+  if (now.canUndo) return press('Control+z')
+  if (hasSelection) return press('Escape')
+  if (now.panel !== wanted.panel) return press('p')
+  if (now.palette !== wanted.palette) return press('[')
+  if (now.minimap !== wanted.minimap) return press('m')
+  return undefined
+}
+
+const comparable = ({ focus: _focus, said: _said, toasts: _toasts, view: _view, ...rest }: EditorSnapshot) => rest
+
+/**
+ * Gives a case the editor in its initial state. A page load costs several times as much as a case, so the previous case is undone, and
+ * the editor is loaded again only if that does not restore the initial snapshot.
+ */
+async function restoreEditor(page: Page): Promise<void> {
+  let isFitted = false
+  for (let steps = 0; initial && steps < 12; steps++) {
+    const now = await takeSnapshot(page)
+    const step = restoringStep(page, now, initial)
+    if (step) await step()
+    else if (!isFitted && now.view !== initial.view) {
+      // Only the bricks in view are in the DOM, so the snapshots can be compared only once all of them are.
+      await page.keyboard.press('f')
+      isFitted = true
+    } else if (isDeepStrictEqual(comparable(now), comparable(initial))) {
+      initial = now
+      return
+    } else break
+    await page.evaluate(() => new Promise(requestAnimationFrame))
+  }
+  await loadEditor(page)
+}
+
+/** Runs a command from the command palette. */
+async function runFromPalette(page: Page, { title }: Command) {
   await page.keyboard.press('Control+k')
   const input = page.getByRole('dialog').getByRole('combobox').or(page.getByRole('dialog').getByRole('textbox')).first()
   await input.fill(title)
@@ -45,58 +95,47 @@ async function choose(page: Page, { title }: Command) {
     .click()
 }
 
-/** Sees a command work, or be refused with its reason where that is what it should do. */
-async function see(page: Page, command: Command, walk: Walk, act: () => Promise<void>, how: string) {
-  await situations[walk.from](page)
-  const before = await look(page)
-  const download = walk.downloads ? page.waitForEvent('download') : undefined
+/** Triggers a command with `act` and expects its effect, or its refusal if the case names one. */
+async function expectEffect(page: Page, command: Command, testCase: CommandCase, act: () => Promise<void>, how: string) {
+  const { from, downloads, refused, needsReload, works } = testCase
+  await restoreEditor(page)
+  if (needsReload) initial = undefined
+  await setups[from](page)
+  const before = await takeSnapshot(page)
+  const download = downloads ? page.waitForEvent('download') : undefined
   await act()
-  if (walk.refused) {
-    if (how === 'from the list') await expect(page.getByText(walk.refused).first()).toBeVisible()
+  if (refused) {
+    if (how === 'from the list') await expect(page.getByText(refused).first()).toBeVisible()
     return
   }
   if (download) expect((await download).suggestedFilename(), how).toMatch(/\.json$/)
-  await expect(async () => expect(walk.works(await look(page), before), `${command.title}, ${how}`).toBe(true)).toPass({ timeout: 30_000 })
+  await expect.poll(async () => works(await takeSnapshot(page), before), { message: `${command.title}, ${how}` }).toBe(true)
 }
 
-// One page for all: its code stays compiled. Every address opens as if nobody had been there.
-let page: Page
+// The cases share one loaded editor, so they run in one worker and use its tab without the reset between tests.
+test.describe.configure({ mode: 'default' })
+test.afterAll(({ workerPage }) => resetPage(workerPage))
 
-test.beforeAll(async ({ browser }) => {
-  const context = await browser.newContext({ permissions: ['clipboard-read', 'clipboard-write'] })
-  await context.addInitScript(() => {
-    localStorage.clear()
-    sessionStorage.clear()
-  })
-  page = await context.newPage()
+test('every command has a test case, and every test case a command', () => {
+  expect(Object.keys(commandCases).sort()).toEqual(commands.map(({ id }) => id).sort())
 })
 
-test.afterAll(() => page.context().close())
-
-test('every command has a walk, and every walk a command', () => {
-  expect(Object.keys(walks).sort()).toEqual(commands.map(({ id }) => id).sort())
-})
-
-test('the help sheet names every command with its keys', async () => {
-  await open(page, JSON.parse(await templateText('eth-usd-demo')))
+test('the help sheet names every command with its keys', async ({ workerPage: page }) => {
+  await restoreEditor(page)
   await page.keyboard.press('?')
-  const sheet = page.getByRole('dialog')
-  for (const { id, title } of commands) await expect(sheet.locator(`[data-command="${id}"]`)).toContainText(title)
+  const rows = page.getByRole('dialog').locator('[data-command]')
+  await rows.first().waitFor()
+  const texts = await rows.evaluateAll((all) => Object.fromEntries(all.map((row) => [row.getAttribute('data-command'), row.textContent])))
+  for (const { id, title } of commands) expect(texts[id], id).toContain(title)
 })
 
 for (const command of commands) {
-  const walk = walks[command.id]
-  if (!walk) continue
-  test(`${command.title}: ${keysOf(command).join(', ') || 'from the list'}`, async () => {
-    test.setTimeout(180_000)
-    const graph = JSON.parse(await templateText('eth-usd-demo'))
-    for (const keys of keysOf(command)) {
-      await open(page, graph)
-      await see(page, command, walk, () => page.keyboard.press(pressOf(keys)), keys)
-    }
-    // The list runs whatever it lists in one way; those without keys prove it.
-    if (keysOf(command).length > 0 && !walk.refused) return
-    await open(page, graph)
-    await see(page, command, walk, () => choose(page, command), 'from the list')
+  const testCase = commandCases[command.id]
+  if (!testCase || testCase.variant) continue
+  test(`${command.title}: ${keysOf(command).join(', ') || 'from the list'}`, async ({ workerPage: page }) => {
+    for (const keys of keysOf(command)) await expectEffect(page, command, testCase, () => page.keyboard.press(pressOf(keys)), keys)
+    // The palette runs all commands in the same way, so only those without a shortcut and the refused ones are run from it.
+    if (keysOf(command).length > 0 && !testCase.refused) return
+    await expectEffect(page, command, testCase, () => runFromPalette(page, command), 'from the list')
   })
 }

@@ -8,7 +8,7 @@ test('the docs are searched by keyboard, and nothing of the search comes before'
   await expect(page.getByRole('heading', { level: 1, name: 'Docs' })).toBeVisible()
   expect(asked).not.toContain('/docs/search.gz')
   const field = page.getByRole('combobox', { name: 'Search the docs' })
-  // The page hears no key before its code is there.
+  // Key presses are lost until the page is hydrated.
   await expect(async () => {
     await page.keyboard.press('/')
     await expect(field).toBeVisible({ timeout: 2_000 })

@@ -7,12 +7,17 @@ import { test } from './test.fixture'
 
 const windowOf = (page: Page) => page.getByRole('dialog', { name: /^Draft from/ })
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true })
-const SLOW = { timeout: 60_000 }
 
 async function tabTo(target: Locator, key = 'Tab') {
-  await expect(target).toBeEnabled(SLOW)
-  for (let presses = 0; presses < 200 && !(await target.evaluate((element) => element === document.activeElement)); presses++)
-    await target.page().keyboard.press(key)
+  await expect(target).toBeEnabled()
+  // Resolving a role locator after every key costs more than the key, so the element is resolved again only if React replaces it.
+  let element = await target.elementHandle()
+  for (let presses = 0; presses < 200; presses++) {
+    const state = await element?.evaluate((one) => (one === document.activeElement ? 'focused' : one.isConnected ? 'other' : 'replaced'))
+    if (state === 'focused') break
+    if (state === 'replaced') element = await target.elementHandle()
+    else await target.page().keyboard.press(key)
+  }
   await expect(target).toBeFocused()
 }
 
@@ -21,30 +26,30 @@ async function press(target: Locator, key?: string) {
   await target.page().keyboard.press('Enter')
 }
 
-/** From a draft whose live sources refuse, to a run that has settled. */
+/** Deploys the open draft, whose live sources fail, with the demo market instead, and waits for a settled run. */
 async function deployDraft(page: Page) {
   const draft = windowOf(page)
   await press(button(draft, 'Use the demo market'), 'Shift+Tab')
-  await expect(draft.getByRole('region', { name: 'Dry run' })).toContainText('It would write to the chain', SLOW)
+  await expect(draft.getByRole('region', { name: 'Dry run' })).toContainText('It would write to the chain')
   await expect(button(draft, 'Open in the editor')).toBeInViewport({ ratio: 1 })
   await press(button(draft, 'Open in the editor'))
-  await expect(page).toHaveURL(/\/w\/(?!new)/, SLOW)
+  await expect(page).toHaveURL(/\/w\/(?!new)/)
   await press(button(page, /^Dry run/))
   await press(button(page, 'Deploy').last())
   const sheet = page.getByRole('dialog')
   await press(button(sheet, 'Connect wallet'))
-  await expect(sheet.getByRole('region', { name: 'Text to sign' })).toContainText('a feed of its own', SLOW)
+  await expect(sheet.getByRole('region', { name: 'Text to sign' })).toContainText('a feed of its own')
   await press(button(sheet, 'Sign and deploy'))
   await press(sheet.getByRole('link', { name: 'Open the deployment' }))
   await page.waitForURL(/\/deployments\/0x/)
-  await expect(page.getByText('Settled', { exact: true }).filter({ visible: true }).first()).toBeVisible({ timeout: 120_000 })
+  await button(page, 'Run now').first().click()
+  await expect(page.getByText('Settled', { exact: true }).filter({ visible: true }).first()).toBeVisible()
 }
 
 test.beforeEach(({ page }) => withoutLiveSources(page))
 
 test.describe('by keyboard, at 390 px', () => {
   test.use({ viewport: { width: 390, height: 844 } })
-  test.describe.configure({ timeout: 300_000 })
 
   test('a typed sentence becomes a deployed feed', async ({ page, context }) => {
     await installTestWallet(context, { uris: ['//Sentence'], policy: 'approve' })
@@ -52,7 +57,7 @@ test.describe('by keyboard, at 390 px', () => {
     await tabTo(page.getByRole('textbox', { name: 'Say what you want' }), 'Shift+Tab')
     await page.keyboard.type(`${FEED_SENTENCE}\n`)
     const draft = windowOf(page)
-    await expect(draft.getByRole('region', { name: 'In words' })).toContainText(/ETH\/USD.*0\.5/, SLOW)
+    await expect(draft.getByRole('region', { name: 'In words' })).toContainText(/ETH\/USD.*0\.5/)
     await press(button(draft, '8 decimals assumed'))
     await tabTo(draft.getByRole('textbox', { name: 'Your answer' }))
     await page.keyboard.type('many\n')
@@ -69,7 +74,7 @@ test.describe('by keyboard, at 390 px', () => {
     await Promise.all([page.waitForResponse(/\/api\/v1\/workflows/), page.goto('/workflows')])
     await dropFile(page, 'btc-usd.toml', FEED_JOB)
     const draft = windowOf(page)
-    await expect(button(draft, 'Ask exchanges without it')).toBeFocused(SLOW)
+    await expect(button(draft, 'Ask exchanges without it')).toBeFocused()
     await expect(draft.getByRole('group', { name: 'Not converted' })).toContainText('contractAddress')
     expect(await findSeriousViolations(page)).toEqual([])
     await page.keyboard.press('1')
@@ -85,7 +90,7 @@ test('a job that is pasted on a drawing is added to it, with what is open as not
   await expect.poll(() => savedGraph(page)).toBeDefined()
   const drawn = (await savedGraph(page))?.nodes ?? []
   await pasteText(page, FEED_JOB)
-  await expect(windowOf(page)).toContainText('One open question goes along as a note.', SLOW)
+  await expect(windowOf(page)).toContainText('One open question goes along as a note.')
   expect(await findSeriousViolations(page)).toEqual([])
   await button(page, 'Add to this one').click()
   await expect(bricksCalled(page, 'Feed write')).toHaveCount(2)
@@ -98,15 +103,15 @@ test('a broken job says where, and a chosen file’s POST waits until it is aske
   page.on('request', (request) => request.url().endsWith('/dry-runs') && dryRuns.push(request.url()))
   await openEmpty(page)
   await dropFile(page, 'cut.toml', FEED_JOB.slice(0, 300))
-  await expect(windowOf(page).getByRole('alert')).toContainText(/line \d+/i, SLOW)
+  await expect(windowOf(page).getByRole('alert')).toContainText(/line \d+/i)
   await button(windowOf(page), 'Close').click()
   await button(page, 'Open a share link').click()
   const tasks = [{ httpTask: { url: 'https://api.example/p', method: 'METHOD_POST', body: '{}' } }, { jsonParseTask: { path: '$.p' } }]
   const buffer = Buffer.from(`// A price\n${JSON.stringify({ tasks })}`)
   await page.getByLabel('Choose a file').setInputFiles({ name: 'price.jsonc', mimeType: 'text/plain', buffer })
   const dry = windowOf(page).getByRole('region', { name: 'Dry run' })
-  await expect(dry).toContainText('POST https://api.example/p', SLOW)
+  await expect(dry).toContainText('POST https://api.example/p')
   expect(dryRuns).toEqual([])
   await button(dry, 'Send them and dry run').click()
-  await expect(dry).toContainText('It did not get through', SLOW)
+  await expect(dry).toContainText('It did not get through')
 })

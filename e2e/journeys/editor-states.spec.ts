@@ -6,7 +6,7 @@ import { test } from './test.fixture'
 const press = (keys: string) => (page: Page) => page.keyboard.press(keys)
 const dialog = (page: Page) => page.getByRole('dialog')
 
-/** Each leads from the one before it to a state of the editor, and says what shows that it is there. */
+/** States of the editor, in order: `go` leads there from the previous state, and `shows` is visible once it is reached. */
 const states: readonly { name: string; go: (page: Page) => Promise<unknown>; shows: (page: Page) => ReturnType<Page['locator']> }[] = [
   {
     name: 'a brick’s settings',
@@ -65,7 +65,7 @@ const states: readonly { name: string; go: (page: Page) => Promise<unknown>; sho
   },
 ]
 
-/** Closes what lies over the canvas first. */
+/** Returns a step that closes the open dialog and then presses `keys`. */
 function after(keys: string) {
   return async (page: Page) => {
     await page.keyboard.press('Escape')
@@ -75,13 +75,11 @@ function after(keys: string) {
 }
 
 test('no state of the editor has a serious accessibility fault', async ({ page }) => {
-  test.setTimeout(240_000)
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/w/new?template=eth-usd-demo')
   for (const { name, go, shows } of states)
     await test.step(name, async () => {
       await go(page)
-      await expect(shows(page)).toBeVisible({ timeout: 30_000 })
+      await expect(shows(page)).toBeVisible()
       expect.soft(await findSeriousViolations(page), name).toEqual([])
     })
 })

@@ -12,6 +12,15 @@ export async function openEmpty(page: Page): Promise<void> {
   await expect(page.getByRole('heading', { name: 'What should the chain know?' })).toBeVisible()
 }
 
+/** Opens the list of workflows, filtered by `words`. Other tests add to the list, so a test looks only at its own search results. */
+export async function searchWorkflows(page: Page, words: string): Promise<void> {
+  // The page requests the list once it is hydrated; text that is typed earlier would be lost.
+  await Promise.all([page.waitForResponse(/\/api\/v1\/workflows\?/), page.goto('/')])
+  const results = page.waitForResponse(/\/api\/v1\/workflows\?.*search=/)
+  await page.getByRole('searchbox', { name: 'Search workflows' }).fill(words)
+  await results
+}
+
 /** Pastes a text on the canvas, as the browser does when someone presses Ctrl+V. */
 export async function pasteText(page: Page, text: string): Promise<void> {
   await page.evaluate((pasted) => {
@@ -35,7 +44,7 @@ export async function savedGraph(page: Page): Promise<SavedGraph | undefined> {
   return reply.ok() ? (await reply.json()).graph : undefined
 }
 
-/** A graph as the API gives it, as far as journeys look at it. */
+/** A graph as the API gives it, reduced to the fields that journeys read. */
 export interface SavedGraph {
   name: string
   nodes: { id: string; brick: string; config: Record<string, unknown>; position: { x: number; y: number }; disabled?: true }[]
@@ -43,7 +52,7 @@ export interface SavedGraph {
   meta: { notes?: { text: string }[]; groups?: { name: string; nodes: string[] }[]; pins?: Record<string, unknown> }
 }
 
-/** A wire in words, to compare graphs by. */
+/** The wires of a graph as sorted strings, for comparisons. */
 export const wireWords = ({ wires }: SavedGraph): string[] =>
   wires.map(({ from, to }) => `${from.node}.${from.port} → ${to.node}.${to.port}`).sort()
 
@@ -57,7 +66,7 @@ export function byMouse(page: Page) {
   const canvas = page.locator('.react-flow__pane')
   const place = async (title: string, x: number, y: number) => {
     const before = await bricksCalled(page, title).count()
-    // One that was used before stands in the list twice.
+    // A recently used brick appears in the list twice.
     await page.getByRole('navigation', { name: 'Bricks' }).getByRole('button', { name: title, exact: true }).first().hover()
     await page.mouse.down()
     const box = await canvas.boundingBox()
@@ -75,7 +84,7 @@ export function byMouse(page: Page) {
     await page.mouse.move(start.x + start.width / 2, start.y + start.height / 2)
     await page.mouse.down()
     await page.mouse.move(start.x + start.width / 2 + 20, start.y + start.height / 2 + 10, { steps: 3 })
-    // A brick may have grown since it was placed: its port is looked for when it is aimed at.
+    // A brick may have grown since it was placed: the target port is located only now.
     const end = await port(...to, 'target').boundingBox()
     if (!end) throw new Error(`No port ${to[1]}.`)
     await page.mouse.move(end.x + end.width / 2 - 20, end.y + end.height / 2 - 10, { steps: 6 })

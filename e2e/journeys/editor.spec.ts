@@ -60,7 +60,7 @@ test('a feed is drawn, set up and run from an empty canvas with the keyboard alo
 
   await test.step('run it', async () => {
     await page.keyboard.press('Control+Enter')
-    await expect(page.getByText('Agreed on').first()).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText('Agreed on').first()).toBeVisible()
   })
 
   await test.step('it is saved as drawn', async () => {
@@ -92,7 +92,7 @@ test('a feed is drawn and run with the mouse alone', async ({ page }) => {
     await brick(page, 'Price oracle').click()
     await page.getByRole('switch', { name: /^Demo market/ }).click()
     await page.getByRole('button', { name: /^Dry run/ }).click()
-    await expect(page.getByText('Agreed on').first()).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText('Agreed on').first()).toBeVisible()
     const worker = page.getByRole('toolbar', { name: 'Seen by' }).getByRole('button').nth(1)
     await worker.click()
     await expect(worker).toHaveAttribute('aria-pressed', 'true')
@@ -145,7 +145,7 @@ test('a dry run with two liars shows who lied and what was agreed all the same',
   await pasteText(page, await templateText('eth-usd-demo'))
   await compiles(page)
   await page.getByRole('button', { name: /^Dry run/ }).click()
-  await expect(page.getByText('Agreed on').first()).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Agreed on').first()).toBeVisible()
   const lie = page.getByRole('slider', { name: /^Lie/ })
   await lie.focus()
   for (let liars = 0; liars < 2; liars++) await page.keyboard.press('ArrowRight')
@@ -156,9 +156,7 @@ test('a dry run with two liars shows who lied and what was agreed all the same',
       .getByText(/2 outliers|2 of 7.*left out/)
       .or(page.getByText('Outlier, left out').nth(1))
       .first(),
-  ).toBeVisible({
-    timeout: 60_000,
-  })
+  ).toBeVisible()
   await expect(page.getByText('Agreed on').first()).toBeVisible()
   await expect(page.getByRole('row').filter({ hasText: 'Outlier, left out' })).toHaveCount(2)
 
@@ -166,7 +164,7 @@ test('a dry run with two liars shows who lied and what was agreed all the same',
     await lie.focus()
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('Control+Enter')
-    await expect(page.getByText('Refused').first()).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText('Refused').first()).toBeVisible()
   })
 })
 
@@ -186,13 +184,10 @@ test('two contexts edit one workflow and neither loses its work', async ({ page,
     await page.getByRole('combobox', { name: /what is priced/ }).fill('BTC')
     await addByKeyboard(theirs, 'Manual')
     await expect
-      .poll(
-        async () => {
-          const graph = await savedGraph(page)
-          return [graph?.nodes.length, graph?.nodes.find(({ brick: id }) => id === 'price-oracle')?.config.pair]
-        },
-        { timeout: 30_000 },
-      )
+      .poll(async () => {
+        const graph = await savedGraph(page)
+        return [graph?.nodes.length, graph?.nodes.find(({ brick: id }) => id === 'price-oracle')?.config.pair]
+      })
       .toEqual([(before?.nodes.length ?? 0) + 1, 'BTC/USD'])
   })
 
@@ -210,20 +205,24 @@ test('a phone reads a workflow, runs it and changes a setting', async ({ browser
   await page.waitForURL(/\/w\//)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   await page.getByRole('button', { name: /^Dry run/ }).tap()
-  await expect(page.getByText('Agreed value').first()).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('Agreed value').first()).toBeVisible()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   await context.close()
 })
 
-test('what a brick does is shown beside its line, and gone once the brick lies on the canvas', async ({ page }) => {
+test('what a brick does is shown beside its line, and gone once the brick lies on the canvas', async ({ browser }) => {
+  // A fake clock cannot be uninstalled, so this test does not use the shared tab.
+  const page = await browser.newPage()
+  await page.clock.install()
   await openEmpty(page)
   const card = page.getByRole('tooltip', { name: /Each worker reads a contract/ })
   await page.getByRole('navigation', { name: 'Bricks' }).getByRole('button', { name: 'EVM read', exact: true }).hover()
   await expect(card).toBeVisible()
   await byMouse(page).place('EVM read', 130, 260)
   await expect(card).toBeHidden()
-  // As long as a card takes to open.
-  await page.waitForTimeout(500)
+  // Longer than the delay after which a card opens.
+  await page.clock.runFor(1000)
   await expect(card).toBeHidden()
   await brick(page, 'EVM read').click()
+  await page.close()
 })

@@ -1,32 +1,30 @@
 import { execFile } from 'node:child_process'
-import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, type Page } from '@playwright/test'
+import { PHAT } from '../instance'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
 import { test } from './test.fixture'
 
 const run = promisify(execFile)
-const phat = path.resolve(import.meta.dirname, '../../phat.mjs')
 
-/** Starts a run by hand; gives the address of the newest that ended as it should. */
+/** Starts a run manually, and returns the address of the deployment's newest run with the outcome `end`. */
 async function runUntil(page: Page, deployment: string, end: string): Promise<string> {
-  await page.goto(deployment)
+  if (page.url() !== deployment) await page.goto(deployment)
   await page.getByRole('button', { name: 'Run now' }).click()
   const ended = page.getByRole('row').filter({ hasText: end }).first()
-  await expect(ended).toBeVisible({ timeout: 120_000 })
+  await expect(ended).toBeVisible()
   return (await ended.locator('a[href^="/runs/0x"]').first().getAttribute('href')) ?? ''
 }
 
 test('workers that sign two reports are struck with proof, and behave again when told', async ({ page, context }, info) => {
-  test.setTimeout(400_000)
   await installTestWallet(context, { uris: ['//Doubter'] })
   await signIn(page)
   const faults = async () => (await page.request.get('/api/v1/network/faults')).json()
   const { parts, seed, owner } = await faults()
 
   try {
-    // Only in runs of this owner: other journeys go on beside it.
+    // The faults are a setting of the instance. They are limited to this owner's runs, and no other test reads or changes them.
     await page.goto('/network/strikes')
     await page.getByLabel('Sign two reports').fill('100')
     await page.getByRole('combobox', { name: 'In whose runs' }).click()
@@ -35,9 +33,8 @@ test('workers that sign two reports are struck with proof, and behave again when
     await expect(page.getByRole('button', { name: 'Have all behave' })).toBeVisible()
     expect(await faults()).toMatchObject({ parts: { equivocate: 100 }, owner: expect.stringMatching(/^0x/) })
 
-    await page.goto('/templates')
-    await page.getByRole('button', { name: /^Use .*demo/i }).click()
-    await page.waitForURL(/\/w\//)
+    const workflow = await (await page.request.post('/api/v1/workflows', { data: { template: 'eth-usd-demo' } })).json()
+    await page.goto(`/w/${workflow.id}`)
     await page.getByRole('button', { name: 'Deploy', exact: true }).click()
     const sheet = page.getByRole('dialog')
     await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
@@ -51,16 +48,16 @@ test('workers that sign two reports are struck with proof, and behave again when
       .getByRole('row')
       .filter({ hasText: 'signed two reports' })
       .filter({ has: page.locator(`a[href="${failed}"]`) })
-    await expect(strike.first()).toBeVisible({ timeout: 30_000 })
+    await expect(strike.first()).toBeVisible()
     const [download] = await Promise.all([page.waitForEvent('download'), strike.first().getByRole('link', { name: 'Download' }).click()])
     const file = info.outputPath('offence.json')
     await download.saveAs(file)
-    expect((await run(process.execPath, [phat, 'verify', file])).stdout).toContain('signed two different answers')
+    expect((await run(process.execPath, [PHAT, 'verify', file])).stdout).toContain('signed two different answers')
 
     await strike.first().locator('a[href^="/network/server/workers/"]').click()
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Worker')
     await expect(strike.first()).toBeVisible()
-    await page.goto('/network/strikes')
+    await page.goBack()
 
     await page.getByRole('button', { name: 'Have all behave' }).click()
     await expect(page.getByRole('button', { name: 'Have all behave' })).toBeHidden()

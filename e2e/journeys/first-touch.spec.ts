@@ -2,27 +2,32 @@ import { expect, type Page } from '@playwright/test'
 import { brick, openEmpty } from './editor.fixture'
 import { test } from './test.fixture'
 
-/** Code that the page asks for from now on takes a second to come. */
-const slowCode = (page: Page) =>
-  page.route('**/_next/static/chunks/**', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 1000))
-    await route.continue()
+/** Runs `act` while the scripts that the page requests are held back, and lets them load afterwards. */
+async function withScriptsHeld(page: Page, act: () => Promise<void>): Promise<void> {
+  let release = () => {}
+  const released = new Promise<void>((resolve) => {
+    release = resolve
   })
+  await page.route('**/_next/static/chunks/**', (route) => released.then(() => route.continue()))
+  await act().finally(release)
+}
 
 test('what is typed while the command list is on its way is searched for', async ({ page }) => {
   await openEmpty(page)
-  await slowCode(page)
-  await page.keyboard.press('Control+K')
-  await page.keyboard.type('theme')
+  await withScriptsHeld(page, async () => {
+    await page.keyboard.press('Control+K')
+    await page.keyboard.type('theme')
+  })
   await expect(page.getByPlaceholder('Go to, or do…')).toHaveValue('theme')
 })
 
 test('what is typed while the search of the canvas is on its way is searched for', async ({ page }) => {
   await page.goto('/w/new?template=eth-usd-demo')
   await brick(page, 'Median').waitFor()
-  await slowCode(page)
-  await page.keyboard.press('Control+F')
-  await page.keyboard.type('median')
+  await withScriptsHeld(page, async () => {
+    await page.keyboard.press('Control+F')
+    await page.keyboard.type('median')
+  })
   await expect(page.getByRole('combobox', { name: 'Find in this workflow' })).toHaveValue('median')
   await page.keyboard.press('Control+F')
   await page.keyboard.type('cron')
@@ -48,10 +53,11 @@ test('keys that follow each other without a frame between them reach the list of
 
 test('a brick that is added before its definition has come compiles as soon as it has', async ({ page }) => {
   await openEmpty(page)
-  await slowCode(page)
-  await page.keyboard.press('/')
-  await page.keyboard.type('Price oracle')
-  await page.keyboard.press('Enter')
+  await withScriptsHeld(page, async () => {
+    await page.keyboard.press('/')
+    await page.keyboard.type('Price oracle')
+    await page.keyboard.press('Enter')
+  })
   await expect(brick(page, 'Price oracle')).toBeVisible()
   await expect(brick(page, 'Price oracle')).toContainText('USD')
 })

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { expect } from '@playwright/test'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
-import { brick, openEmpty, pasteText, savedGraph, waitSaved } from './editor.fixture'
+import { brick, openEmpty, pasteText, savedGraph, searchWorkflows, waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
 
 const KEY = 'k3J9xQ2mZ7pL4vT8wR1n'
@@ -47,7 +47,7 @@ test('a key in a header is warned of, sealed on a click, and named in its place'
 test('a workflow exported from the list leaves its pinned replies here', async ({ page }) => {
   const reply = await page.request.post('/api/v1/workflows', { data: { graph: graph('Pinned to give away') } })
   expect(reply.status(), await reply.text()).toBe(201)
-  await page.goto('/')
+  await searchWorkflows(page, 'Pinned to give away')
   await page.getByRole('button', { name: 'More about Pinned to give away' }).click()
   const download = page.waitForEvent('download')
   await page.getByRole('menuitem', { name: 'Export as a file' }).click()

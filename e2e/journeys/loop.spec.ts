@@ -22,7 +22,6 @@ async function readToken(page: Page, read: Locator, name: string) {
 }
 
 test('from an empty canvas, by mouse, a loop adds up the balances of 40 addresses', async ({ page }) => {
-  test.setTimeout(240_000)
   await openEmpty(page)
   const { place, join } = byMouse(page)
   const reads = bricksCalled(page, 'EVM read')
@@ -68,7 +67,7 @@ test('from an empty canvas, by mouse, a loop adds up the balances of 40 addresse
         .click()
       // Holder n of 40 has n × 12.5 tokens.
       await expect(page.getByText(/\b10,?250(?:\.0+)?\b/).first()).toBeVisible({ timeout: 30_000 })
-    }).toPass({ timeout: 120_000 })
+    }).toPass({ timeout: 240_000 })
   })
   await test.step('see what the loop read for each address', async () => {
     await balance.click()

@@ -3,11 +3,9 @@ import { findSeriousViolations } from '../accessibility'
 import { test } from './test.fixture'
 
 test('a region that is cut off goes dark, is noticed, and comes back', async ({ page }) => {
-  test.setTimeout(240_000)
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/network')
   await expect(page.getByText('Simulated', { exact: true })).toBeVisible()
-  await expect(page.getByText('7,200', { exact: true }).first()).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText('7,200', { exact: true }).first()).toBeVisible()
   const numberOf = async (mark: string) => {
     const text = await page.getByRole('listitem').filter({ hasText: mark }).innerText()
     return Number(/[\d,]+$/.exec(text.trim())?.[0].replaceAll(',', ''))
@@ -21,9 +19,13 @@ test('a region that is cut off goes dark, is noticed, and comes back', async ({ 
   await page.getByRole('button', { name: 'One block' }).click()
   await expect.poll(() => numberOf('Dead, not noticed')).toBeGreaterThan(5000)
 
-  await page.getByRole('button', { name: 'Run', exact: true }).click()
-  await expect.poll(() => numberOf('Unresponsive'), { timeout: 30_000 }).toBeGreaterThan(5000)
-  await expect.poll(() => numberOf('Unresponsive'), { timeout: 60_000 }).toBeLessThan(200)
+  // The outage passes by itself. The page checks on every frame, because polling from the test could miss it on a busy machine.
+  const noticed = page.waitForFunction(
+    (item) => Number(/[\d,]+$/.exec(item?.textContent?.trim() ?? '')?.[0].replaceAll(',', '')) > 5000,
+    await page.getByRole('listitem').filter({ hasText: 'Unresponsive' }).elementHandle(),
+  )
+  await Promise.all([noticed, page.getByRole('button', { name: 'Run', exact: true }).click()])
+  await expect.poll(() => numberOf('Unresponsive')).toBeLessThan(200)
   await expect(page.getByText('Europe cut off')).toBeHidden()
   await page.getByRole('button', { name: 'Pause' }).click()
 
@@ -37,10 +39,13 @@ test('a region that is cut off goes dark, is noticed, and comes back', async ({ 
 })
 
 test('whoever watches votes on a rule, which comes into force, and proposes another', async ({ page }) => {
-  test.setTimeout(240_000)
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  await page.goto('/network/governance')
-  await expect(page.getByText('Block 7,200')).toBeVisible({ timeout: 60_000 })
+  // A decision takes a simulated day, and drawing the frames costs more than simulating the blocks. The speed is set on the overview.
+  await page.goto('/network')
+  await expect(page.getByText('7,200', { exact: true }).first()).toBeVisible()
+  const speed = page.getByRole('slider', { name: 'Speed' })
+  for (let steps = 0; steps < 3; steps++) await speed.press('ArrowRight')
+  await page.locator('a[href="/network/governance"]').first().click()
+  await expect(page.getByText('Block 7,200')).toBeVisible()
   await page.getByLabel('Your stake').fill('20000000')
   const vote = page.getByRole('listitem').filter({ hasText: 'Smallest stake, k' })
   await vote.getByRole('button', { name: 'For', exact: true }).click()
@@ -57,21 +62,21 @@ test('whoever watches votes on a rule, which comes into force, and proposes anot
 
   await page.getByRole('button', { name: 'Run', exact: true }).click()
   const decided = page.getByRole('table', { name: 'Decided' }).getByRole('row').filter({ hasText: 'Smallest stake, k' })
-  await expect(decided).toContainText('In force', { timeout: 120_000 })
+  await expect(decided).toContainText('In force')
+  await page.getByRole('button', { name: 'Pause' }).click()
   await expect(page.getByRole('table', { name: 'Rules in force' })).toContainText('88.2')
 })
 
 test('a worker’s page opens with a whole day behind it', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto('/network/workers/13208')
   const states = page.getByRole('listitem').filter({ hasText: /^block [\d,]+:/ })
-  await states.first().waitFor({ timeout: 60_000 })
+  await states.first().waitFor()
   expect(await states.last().textContent()).toContain('block 7,200')
 })
 
 test('an experiment plays what its address says, and its figures can be kept', async ({ page }) => {
   await page.goto('/network/experiment?vary=crash&from=0&to=90&steps=3&seeds=3&workers=300&show=online')
-  await expect(page.getByText(/^9 networks/)).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByText(/^9 networks/)).toBeVisible()
   const cells = page.getByRole('table', { name: 'Means' }).getByRole('row').nth(3).getByRole('cell')
   await expect(cells.first()).toHaveText(/^90/)
   const coming = page.waitForEvent('download')

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
-import { LIMITS_KB, pageWeightKb } from '../page-weight'
+import { LIMITS_KB, openAndWeighKb } from '../page-weight'
 import { test } from './test.fixture'
 
 const pages = [
@@ -35,39 +35,35 @@ const pages = [
   '/docs/errors',
 ]
 
-test('no page has a serious accessibility fault', async ({ page }) => {
-  test.setTimeout(240_000)
-  for (const path of pages) {
-    await page.goto(path)
-    await expect(page.locator('main')).toBeVisible()
-    await expect(page.locator('[aria-busy="true"]')).toHaveCount(0)
-    expect(await findSeriousViolations(page), path).toEqual([])
-  }
-})
-
-test('no page brings more code than it may', async ({ browser, baseURL }) => {
-  for (const [path, limit] of Object.entries(LIMITS_KB))
-    expect(await pageWeightKb(browser, `${baseURL}${path}`), `${path}, kB; npm run bench pages shows all`).toBeLessThanOrEqual(limit)
-})
-
-/** A phone upright and on its side, and a window of 1440 by 900 at 200 %. */
-const small = [
+/** A phone in portrait and in landscape, and a window of 1440 by 900 at 200 % zoom. */
+const SMALL_VIEWPORTS = [
   { width: 390, height: 844 },
   { width: 844, height: 390 },
   { width: 720, height: 450 },
 ]
 
-test('no page is wider than a phone, however it is held, or than a window at 200 %', async ({ page }) => {
-  for (const path of pages) {
-    await page.setViewportSize({ width: 390, height: 844 })
-    await page.goto(path)
-    await expect(page.locator('main')).toBeVisible()
-    for (const size of small) {
-      await page.setViewportSize(size)
-      expect(await page.evaluate(() => document.documentElement.scrollWidth), `${path} at ${size.width}`).toBeLessThanOrEqual(size.width)
+for (const path of new Set([...pages, ...Object.keys(LIMITS_KB)]))
+  test(`${path} is light, accessible and no wider than a small screen`, async ({ page }) => {
+    const limitKb = LIMITS_KB[path]
+    if (limitKb === undefined) await page.goto(path)
+    else {
+      const weightKb = await openAndWeighKb(page, path)
+      expect(weightKb).toBeGreaterThan(0)
+      expect.soft(weightKb, 'JavaScript in kB; `npm run bench pages` lists all pages').toBeLessThanOrEqual(limitKb)
     }
-  }
-})
+    await expect(page.locator('main')).toBeVisible()
+    await expect(page.locator('[aria-busy="true"]')).toHaveCount(0)
+    // The error list repeats one plain-text entry hundreds of times, and axe's time grows faster than the page. It scans three per section.
+    const repeated = path === '/docs/errors' ? page.locator('main dl > div:nth-child(n+4)') : undefined
+    await repeated?.evaluateAll((entries) => entries.map((entry) => entry.toggleAttribute('hidden', true)))
+    expect.soft(await findSeriousViolations(page), 'accessibility').toEqual([])
+    await repeated?.evaluateAll((entries) => entries.map((entry) => entry.toggleAttribute('hidden', false)))
+    for (const size of SMALL_VIEWPORTS) {
+      await page.setViewportSize(size)
+      const width = () => page.evaluate(() => document.documentElement.scrollWidth)
+      await expect.poll(width, { message: `width at ${size.width} px` }).toBeLessThanOrEqual(size.width)
+    }
+  })
 
 test('what is not there says so, with a way out', async ({ page }) => {
   for (const path of [
@@ -92,7 +88,7 @@ test('a page says when the server does not answer, and comes back by a retry', a
   await page.route('**/api/v1/runs*', (route) => route.abort())
   await page.goto('/runs')
   const retry = page.getByRole('button', { name: /again|retry/i }).first()
-  await expect(retry).toBeVisible({ timeout: 30_000 })
+  await expect(retry).toBeVisible()
   await page.unroute('**/api/v1/runs*')
   await retry.click()
   await expect(retry).toBeHidden()

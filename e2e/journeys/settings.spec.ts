@@ -48,7 +48,10 @@ test('an owner signs in, seals a secret and deletes it, and nothing ever shows i
   expect(listed.status()).toBe(200)
   expect(await listed.text()).not.toContain(VALUE)
   expect(await page.content()).not.toContain(VALUE)
-  const { violations } = await new AxeBuilder({ page }).analyze()
+  const { violations } = await new AxeBuilder({ page })
+    .setLegacyMode()
+    .options({ resultTypes: ['violations'] })
+    .analyze()
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(({ id }) => id)).toEqual([])
 
   await row.getByRole('button', { name: 'Delete API_KEY' }).click()
@@ -78,7 +81,7 @@ test('an owner names where trouble is told, and is shown why a first message cou
   await expect(dialog).toBeHidden()
 
   // The engine keeps out of its own network.
-  await expect(main.getByText('could not be sent: 127.0.0.1 is not on the public internet')).toBeVisible({ timeout: 20_000 })
+  await expect(main.getByText('could not be sent: 127.0.0.1 is not on the public internet')).toBeVisible()
   expect(asked).toBe(0)
   expect(await (await page.request.get('/api/v1/notices')).text()).not.toContain('private-part')
   await main.getByRole('button', { name: 'Send nothing there' }).click()

@@ -1,8 +1,11 @@
+import { randomUUID } from 'node:crypto'
 import { expect, type Page } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
+import { settleDemoRun } from '../api.fixture'
+import { searchWorkflows } from './editor.fixture'
 import { test } from './test.fixture'
 
-/** The lists: where each is, what feeds it, an empty answer, and what then is offered. */
+/** The list pages, each with its API route, an empty reply, and the heading and action of its empty state. */
 const lists = [
   {
     path: '/',
@@ -29,22 +32,18 @@ const problem = {
 /** Matches one list of the API with any query, and nothing below it. */
 const apiOf = (name: string) => new RegExp(`/api/v1/${name}(\\?.*)?$`)
 
-/** The newest settled run of the feed that the main journey deploys; runs of other journeys may agree on nothing, or write no feed. */
+let demoRun: ReturnType<typeof settleDemoRun> | undefined
+
+/** Returns a settled run of a feed that only this file knows. The tests only read it, so those of one worker share it. */
 async function settledRun(page: Page): Promise<{ id: string; reply: string; evidence: string }> {
-  let id = ''
-  const look = async () => {
-    const { runs } = await (await page.request.get('/api/v1/runs?status=settled&limit=200')).json()
-    id = runs.find(({ deploymentName }: { deploymentName: string }) => deploymentName.startsWith('BTC/USD demo feed'))?.id ?? ''
-    return id
-  }
-  // The journey of the whole road makes one, and may still be under way.
-  await expect.poll(look, { message: 'no run of the main journey has settled', timeout: 100_000 }).not.toBe('')
+  demoRun ??= settleDemoRun(page.request)
+  const { runId: id } = await demoRun
   const reply = await (await page.request.get(`/api/v1/runs/${id}`)).text()
   const evidence = await (await page.request.get(`/api/v1/runs/${id}/evidence`)).text()
   return { id, reply, evidence }
 }
 
-/** A text with one digit changed to another, the first one after a place. */
+/** Changes the first digit after the match of `place`. */
 function alterAfter(text: string, place: RegExp): string {
   const from = text.search(place)
   expect(from).toBeGreaterThan(0)
@@ -99,7 +98,7 @@ for (const { path, api, empty, says, offers } of lists) {
     await expect(page.getByText(says)).toBeVisible()
     await page.unroute(apiOf(api))
     await page.route(apiOf(api), (route) => route.abort())
-    // A page asks again when it comes back into view.
+    // A page refetches when it becomes visible again.
     await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
     await expect(page.getByText('This may be out of date.')).toBeVisible()
     await expect(page.getByText(says)).toBeVisible()
@@ -168,7 +167,7 @@ test('a run under way says when its stream is lost and goes on when it is back',
   await expect(page.getByText('Stream lost, retrying')).toBeVisible()
   await expect(page.getByText('The live stream is lost; the page keeps trying.')).toBeVisible()
   await page.unroute(new RegExp(`/api/v1/runs/${id}/events`))
-  await expect(page.getByText('Complete', { exact: true })).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText('Complete', { exact: true })).toBeVisible()
   await expect(page.getByText('Run settled')).toBeVisible()
 })
 
@@ -186,9 +185,9 @@ test('a deployment says why each run settled or not, and how to use its feed', a
 })
 
 test('a workflow is deleted from the list, and undo brings it back', async ({ page }) => {
-  const name = `Kept ${Date.now()}`
+  const name = `Kept ${randomUUID()}`
   await page.request.post('/api/v1/workflows', { data: { name } })
-  await page.goto('/')
+  await searchWorkflows(page, name)
   const card = page.getByRole('link', { name })
   await expect(card).toBeVisible()
   await page.getByRole('button', { name: `More about ${name}` }).click()

@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { type Browser, expect, type Page } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
-import { type Instance, startInstance } from '../instance'
+import { type Instance, PHAT, startInstance } from '../instance'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { brick, waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
 
 const TOKEN = 'schlüssel-für-das-ganze-team'
 const root = path.resolve(import.meta.dirname, '../..')
-// Of its own: the other journeys are those of a person alone.
+// These tests need their own instance, because the shared one has no access token and no accounts.
 let instance: Instance
 let ada: Page
 let vic: Page
@@ -25,7 +25,6 @@ async function browserOf(browser: Browser, wallet?: string): Promise<Page> {
 }
 
 test.beforeAll(async ({ browser }) => {
-  test.setTimeout(300_000)
   instance = await startInstance({ log: path.join(root, 'test-results/team.log'), env: { PHAT_ACCESS_TOKEN: TOKEN } })
   ;[ada, vic, ed] = [await browserOf(browser, '//Ada'), await browserOf(browser), await browserOf(browser, '//Ed')]
 })
@@ -119,8 +118,8 @@ test('a read-only link shows a deployment and its runs to somebody without an ac
   await expect(guest.getByRole('heading', { name: /ETH\/USD/, level: 1 })).toBeVisible()
   await expect(guest.getByRole('button', { name: 'Pause' })).toBeHidden()
   await expect(guest.getByText('Balance', { exact: true })).toBeVisible()
-  await guest.locator('main a[href^="/runs/0x"]').first().click({ timeout: 90_000 })
-  await expect(guest.getByRole('link', { name: /Evidence/ })).toBeVisible({ timeout: 60_000 })
+  await guest.locator('main a[href^="/runs/0x"]').first().click()
+  await expect(guest.getByRole('link', { name: /Evidence/ })).toBeVisible()
   expect((await guest.request.get('/api/v1/workflows')).status()).toBe(403)
   await ed.getByRole('button', { name: /^Revoke:/ }).click()
   await press(ed, 'Revoke')
@@ -174,7 +173,7 @@ test('a session that was ended opens nothing; a wallet and the machine itself si
   await expect(signedInAs(ada, 'Ada')).toBeVisible()
 
   const env = { ...process.env, PHAT_DIR: instance.home, DATABASE_URL: '' }
-  const said = execFileSync(process.execPath, [path.join(root, 'phat.mjs'), 'admin', 'Ada', '--reset'], { env, encoding: 'utf8' })
+  const said = execFileSync(process.execPath, [PHAT, 'admin', 'Ada', '--reset'], { env, encoding: 'utf8' })
   expect((await ada.request.get('/api/v1/workflows')).status()).toBe(401)
   await ada.goto(said.split('\n')[0] ?? '')
   await press(ada, 'Sign in')

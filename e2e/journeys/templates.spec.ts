@@ -1,16 +1,17 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect } from '@playwright/test'
+import { PHAT } from '../instance'
 import { test } from './test.fixture'
 
-const phat = promisify(execFile)
+const run = promisify(execFile)
 
 // One of each kind: a page and a process for every template would take minutes.
 const KINDS = ['eth-usd-feed', 'http-json-feed', 'conditional-write', 'large-transfer', 'liquidation-alert', 'gas-price', 'stored-report']
 
 for (const file of KINDS.map((slug) => `${slug}.json`))
   test(`${file} has one bundle id in the browser and on the command line`, async ({ page }) => {
-    const { stdout } = await phat(process.execPath, ['phat.mjs', 'compile', `public/templates/${file}`])
+    const { stdout } = await run(process.execPath, [PHAT, 'compile', `public/templates/${file}`])
     await page.goto(`/w/new?template=${file.slice(0, -'.json'.length)}`)
     await expect(page.getByTestId('bundle-id')).toHaveAttribute('data-bundle-id', stdout.trim())
   })

@@ -11,7 +11,7 @@ async function openDemo(page: Page): Promise<string> {
 
 async function openWorkflow(page: Page, id: string): Promise<void> {
   await page.goto(`/w/${id}`)
-  await expect(brick(page, 'Price oracle')).toBeVisible({ timeout: 60_000 })
+  await expect(brick(page, 'Price oracle')).toBeVisible()
   // Nothing listens to keys before the page is alive.
   await expect(page.getByText(/^Saved/)).toBeVisible()
 }
@@ -112,7 +112,7 @@ test('two edits of one setting are asked about, and both are kept', async ({ pag
   await page.context().setOffline(false)
 
   const dialog = page.getByRole('dialog', { name: 'This workflow was changed elsewhere' })
-  await expect(dialog).toBeVisible({ timeout: 60_000 })
+  await expect(dialog).toBeVisible()
   for (const side of [/^Yours.*BTC/, /^Theirs.*SOL/]) await expect(dialog.getByRole('radio', { name: side }).first()).toBeVisible()
   await dialog
     .getByRole('radio', { name: /^Yours.*BTC/ })

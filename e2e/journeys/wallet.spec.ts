@@ -117,10 +117,11 @@ test('an account taken away from the site is said to be gone, and no other signs
 
 test('a text that expired while it was read is renewed by the server’s clock, whatever the browser’s says', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Sleeper'] })
-  await context.addInitScript(() => {
+  const wrongClock = await context.addInitScript(() => {
     const { now } = Date
     Date.now = () => now() - 3 * 86_400_000
   })
+  const startMs = Date.now()
   // As if the sheet had been open for twenty minutes.
   const ageMs = 20 * 60_000
   await page.route('**/api/v1/quotes', async (route) => {
@@ -138,7 +139,8 @@ test('a text that expired while it was read is renewed by the server’s clock, 
   await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
   await expect(sheet.getByRole('link', { name: 'Open the deployment' })).toBeVisible()
   const [signed = ''] = await shownByWallet(page)
-  expect(expiryOf(signed)).toBeGreaterThan(Date.now() + 10 * 60_000)
+  expect(expiryOf(signed)).toBeGreaterThan(startMs + 10 * 60_000)
+  await wrongClock.dispose()
 })
 
 test('a new version for another pair says that the feed changes, with both addresses', async ({ page, context }) => {

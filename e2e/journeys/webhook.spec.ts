@@ -26,7 +26,6 @@ async function choose(page: Page, sender: string) {
 
 test('a message of each known sender starts a run of a workflow that was drawn by mouse', async ({ page, context }) => {
   // Seven versions of one deployment, each signed, and a run of each.
-  test.setTimeout(420_000)
   await installTestWallet(context, { uris: ['//Hooked'] })
   await signIn(page)
   const put = await page.request.put('/api/v1/secrets/WEBHOOK', { data: { value: senderSecret, hosts: [] } })
@@ -77,6 +76,6 @@ test('a message of each known sender starts a run of a workflow that was drawn b
     await expect(page.getByText('The test message was taken, and its run has begun')).toBeVisible()
     await page.getByRole('link', { name: 'See the run' }).first().click()
     await page.waitForURL(/\/runs\/0x/)
-    await expect(page.getByText('Settled').first()).toBeVisible({ timeout: 60_000 })
+    await expect(page.getByText('Settled').first()).toBeVisible()
   })
 })

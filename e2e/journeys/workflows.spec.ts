@@ -1,20 +1,20 @@
+import { randomUUID } from 'node:crypto'
 import { expect, type Page } from '@playwright/test'
-import { brick, waitSaved } from './editor.fixture'
+import { brick, searchWorkflows, waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
 
-/** The workflows whose names begin so, as the server lists them. */
-async function namesLike(page: Page, begin: string): Promise<string[]> {
-  const reply = await page.request.get(`/api/v1/workflows?search=${encodeURIComponent(begin)}`)
+/** Returns the names of the workflows that start with `prefix`. */
+async function namesLike(page: Page, prefix: string): Promise<string[]> {
+  const reply = await page.request.get(`/api/v1/workflows?search=${encodeURIComponent(prefix)}`)
   const { workflows }: { workflows: { name: string }[] } = await reply.json()
-  return workflows.map(({ name }) => name).filter((name) => name.startsWith(begin))
+  return workflows.map(({ name }) => name).filter((name) => name.startsWith(prefix))
 }
 
 test('a workflow is found, renamed and tagged in the list', async ({ page }) => {
-  const name = `Tide ${Date.now()}`
+  const name = `Tide ${randomUUID()}`
   const graph = { format: 'phat.graph/1', name, nodes: [], wires: [], meta: { summary: 'Height of the sea', tags: [], targets: {} } }
   await page.request.post('/api/v1/workflows', { data: { graph } })
-  await page.goto('/')
-  await page.getByRole('searchbox', { name: 'Search workflows' }).fill(`sea ${name.slice(5)}`)
+  await searchWorkflows(page, `sea ${name.slice(5)}`)
   const cards = page.getByRole('list', { name: 'Workflows' }).getByRole('listitem')
   await expect(cards).toHaveCount(1)
   await page.getByRole('button', { name: `More about ${name}` }).click()
@@ -28,16 +28,18 @@ test('a workflow is found, renamed and tagged in the list', async ({ page }) => 
 })
 
 test('a template that is looked at leaves no workflow; the first change saves it, under a name of its own', async ({ page }) => {
-  await page.request.post('/api/v1/workflows', { data: { template: 'eth-usd-demo' } })
-  const before = await namesLike(page, 'ETH/USD demo feed')
+  // Other tests create workflows from this template too, so this page receives it under a unique name.
+  const name = `Feed ${randomUUID()}`
+  const template = await (await page.request.get('/api/v1/templates/eth-usd-demo')).json()
+  const graph = { ...template.graph, name }
+  await page.route('**/api/v1/templates/eth-usd-demo', (route) => route.fulfill({ json: { ...template, graph } }))
+  await page.request.post('/api/v1/workflows', { data: { graph } })
   await page.goto('/w/new?template=eth-usd-demo')
   await expect(brick(page, 'Median')).toBeVisible()
   await expect(page.getByText('Nothing to save yet')).toBeVisible()
-  expect(await namesLike(page, 'ETH/USD demo feed')).toHaveLength(before.length)
+  expect(await namesLike(page, name)).toEqual([name])
   await brick(page, 'Median').click()
   await page.keyboard.press('ControlOrMeta+D')
   await waitSaved(page)
-  const after = await namesLike(page, 'ETH/USD demo feed')
-  expect(after).toHaveLength(before.length + 1)
-  expect(after.filter((name) => !before.includes(name))).toEqual([expect.stringMatching(/^ETH\/USD demo feed \d+$/)])
+  expect((await namesLike(page, name)).sort()).toEqual([name, `${name} 2`])
 })

@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect as asked, type Browser, type Page } from '@playwright/test'
+import { type Browser, expect as baseExpect, type Page } from '@playwright/test'
 import { recordCspViolations } from '../policy-violations'
 import { installTestWallet } from '../wallet/install-test-wallet'
 
-const expect = asked.configure({ timeout: 60_000 })
+const expect = baseExpect.configure({ timeout: 60_000 })
 
-/** The access token of the installations that these walks visit. */
+/** The access token of the installations that these checks visit. */
 export const TOKEN = 'a-token-for-the-walks'
 
-/** Opens the app at `url`, is led to the login, and sends the token. */
+/** Opens the app at `url`, expects a redirect to the login page, and submits the token. */
 export async function submitAccessToken(page: Page, url: string): Promise<void> {
   await page.goto(url)
   await expect(page).toHaveURL(`${url}/login?next=%2F`)
-  // The page hears no key before its code is there.
+  // Input is lost until the page is hydrated.
   await expect(async () => {
     await page.getByLabel('Access token').clear()
     await page.getByLabel('Access token').fill(TOKEN)
@@ -22,7 +22,7 @@ export async function submitAccessToken(page: Page, url: string): Promise<void> 
   await page.getByRole('button', { name: 'Sign in', exact: true }).click()
 }
 
-/** Signs in at `url` and walks on. Fails where a page throws, asks for anything beside the app, misses a file or breaks the policy. */
+/** Signs in at `url` and runs `check`. Fails on a page error, a request outside `url`, a missing file or a CSP violation. */
 export async function visit(browser: Browser, url: string, check: (page: Page) => Promise<void>): Promise<void> {
   const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1440, height: 900 } })
   context.setDefaultTimeout(60_000)
@@ -59,7 +59,7 @@ async function openTemplate(page: Page, url: string): Promise<void> {
   await expect(page.getByText('Compiles').first()).toBeVisible()
 }
 
-/** Meets each way in which pages make an address: router, worker, share link, WebAssembly, the docs’ search. */
+/** Exercises each way in which pages build a URL: router, worker, share link, WebAssembly, the docs’ search. */
 export async function checkPages(page: Page, url: string): Promise<void> {
   await openTemplate(page, url)
   await page.getByRole('button', { name: /^Dry run/ }).click()
@@ -79,20 +79,20 @@ export async function checkPages(page: Page, url: string): Promise<void> {
   expect(addresses.filter((address) => !address.startsWith(url))).toEqual([])
 }
 
-/** Asks as programs do, and as a cache would. */
+/** Checks the URLs in API replies, and the headers that a cache would read. */
 export async function checkApi({ request }: Page, url: string): Promise<void> {
   const { pathname } = new URL(url)
   expect((await (await request.get(`${url}/api/v1/openapi.json`)).json()).servers).toEqual([{ url: pathname }])
   for (const page of ['', '/runs', '/docs/search.gz', '/api/v1/openapi.json'])
     expect((await request.get(`${url}${page}`)).headers()['cache-control'], page).toBe('no-store')
-  // The first message passes Next.js, later ones take the door; neither needs the token.
+  // The first message passes Next.js, later ones take the webhook fast path; neither needs the token.
   for (const turn of ['first', 'second']) {
     const reply = await request.post(`${url}/api/v1/deployments/0x${'ab'.repeat(32)}/hook`, { data: {}, headers: { cookie: 'none=' } })
     expect(new URL((await reply.json()).type, url).href, turn).toBe(`${url}/docs/errors#deployment_unknown`)
   }
 }
 
-/** Deploys, and watches a run from before its first step: the engine of the installation in `home` rests until the page listens. */
+/** Deploys, and watches a run from before its first step: the engine of the installation in `home` is suspended until the page has subscribed. */
 export async function checkLiveRun(page: Page, url: string, home: string): Promise<void> {
   await openTemplate(page, url)
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()

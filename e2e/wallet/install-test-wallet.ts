@@ -1,23 +1,28 @@
 import path from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
-import { build } from 'esbuild'
 import type { TestWallet } from './provider'
 
-let bundled: Promise<string> | undefined
-
-/** The provider as one script; built once a process. */
-function providerScript(): Promise<string> {
-  bundled ??= build({
-    entryPoints: [path.join(import.meta.dirname, 'provider.ts')],
-    bundle: true,
-    write: false,
-    format: 'iife',
-    minify: true,
-    target: 'es2022',
-    logLevel: 'error',
-  }).then(({ outputFiles }) => outputFiles[0]?.text ?? '')
-  return bundled
+/** Bundles the provider into one script and creates the keyring. The imports are dynamic because most tests need no wallet. */
+async function loadWallet() {
+  const [{ build }, { Keyring }, { cryptoWaitReady }, { u8aToHex, u8aWrapBytes }] = await Promise.all([
+    import('esbuild'),
+    import('@polkadot/keyring'),
+    import('@polkadot/util-crypto'),
+    import('@polkadot/util'),
+  ])
+  const entryPoints = [path.join(import.meta.dirname, 'provider.ts')]
+  const { outputFiles } = await build({ entryPoints, bundle: true, write: false, format: 'iife', minify: true, logLevel: 'error' })
+  await cryptoWaitReady()
+  const keyring = new Keyring({ type: 'sr25519' })
+  return {
+    script: outputFiles[0]?.text ?? '',
+    addKey: (uri: string) => keyring.addFromUri(uri).address,
+    sign: (address: string, data: string) => u8aToHex(keyring.getPair(address).sign(u8aWrapBytes(data))),
+  }
 }
+
+let loaded: ReturnType<typeof loadWallet> | undefined
+const installed = new WeakMap<BrowserContext, { dispose(): Promise<void> }[]>()
 
 /**
  * Gives every page of a browser context a wallet that follows the injected standard of `@polkadot/extension-inject`, with real sr25519 keys.
@@ -25,8 +30,18 @@ function providerScript(): Promise<string> {
  */
 export async function installTestWallet(context: BrowserContext, wallet: Partial<TestWallet> = {}): Promise<void> {
   const settings: TestWallet = { uris: ['//Alice'], hidden: [], policy: 'approve', ...wallet }
-  await context.addInitScript(`window.testWallet = ${JSON.stringify(settings)};`)
-  await context.addInitScript(await providerScript())
+  loaded ??= loadWallet()
+  const { script, addKey, sign } = await loaded
+  const globals = { testWallet: settings, testWalletAddresses: Object.fromEntries(settings.uris.map((uri) => [uri, addKey(uri)])) }
+  installed.set(context, [
+    await context.exposeFunction('signWithTestKey', sign),
+    await context.addInitScript(`Object.assign(window, ${JSON.stringify(globals)});${script}`),
+  ])
+}
+
+/** Undoes `installTestWallet` for the documents that the context opens from now on. */
+export async function removeTestWallet(context: BrowserContext): Promise<void> {
+  for (const part of installed.get(context)?.splice(0) ?? []) await part.dispose()
 }
 
 /** Changes the wallet of one page from now on. */

@@ -1,14 +1,11 @@
 import { injectExtension } from '@polkadot/extension-inject'
-import { Keyring } from '@polkadot/keyring'
-import type { KeyringPair } from '@polkadot/keyring/types'
-import { isAscii, u8aToHex, u8aToString, u8aUnwrapBytes, u8aWrapBytes } from '@polkadot/util'
-import { cryptoWaitReady } from '@polkadot/util-crypto'
+import { isAscii, u8aToString, u8aUnwrapBytes } from '@polkadot/util'
 
-/** What the test wallet does when it is asked. */
+/** The settings of the test wallet. */
 export interface TestWallet {
   /** Secret URIs of its sr25519 keys, such as `//Alice`. */
   uris: readonly string[]
-  /** Those of them that it does not show to this site. */
+  /** The URIs whose accounts are hidden from this site. */
   hidden: readonly string[]
   policy: 'approve' | 'reject-connect' | 'reject-sign' | 'locked'
   /** Ms after the page’s start at which it injects itself. */
@@ -20,7 +17,11 @@ export interface TestWallet {
 declare global {
   interface Window {
     testWallet: TestWallet
-    /** Changes the wallet while a page runs; who subscribed to its accounts is told. */
+    /** The address of each of the wallet's secret URIs. */
+    testWalletAddresses: Record<string, string>
+    /** Signs in the test's process, so that no page has to load and initialize the WebAssembly of the keyring. */
+    signWithTestKey: (address: string, data: string) => Promise<`0x${string}`>
+    /** Changes the wallet while a page runs; subscribers to its accounts are notified. */
     changeTestWallet: (change: Partial<TestWallet>) => void
     /** What the wallet’s window showed for each request to sign, in order. */
     testWalletShown: string[]
@@ -37,24 +38,11 @@ const wallet = window.testWallet
 window.testWalletShown = []
 let lastId = 0
 
-const keys = cryptoWaitReady().then(() => {
-  const keyring = new Keyring({ type: 'sr25519' })
-  for (const uri of wallet.uris) keyring.addFromUri(uri, { name: uri.replace('//', '') })
-  return keyring
-})
-
 const subscribers = new Set<() => void>()
 window.changeTestWallet = (change) => {
   Object.assign(wallet, change)
-  for (const tell of subscribers) tell()
+  for (const notify of subscribers) notify()
 }
-
-const accountOf = ({ address, meta, type }: KeyringPair) => ({
-  address,
-  name: String(meta.name),
-  type,
-  genesisHash: wallet.genesisHash ?? null,
-})
 
 /** What the extension’s window shows: hex is read only where it is printable ASCII without line breaks; any other text stands as it came. */
 const shownFor = (data: string): string => (isAscii(data) ? u8aToString(u8aUnwrapBytes(data)) : data)
@@ -67,34 +55,36 @@ function limitRequests() {
 
 async function enable() {
   if (wallet.policy === 'reject-connect') throw new Error('Rejected')
-  const keyring = await keys
   const list = () =>
     wallet.policy === 'locked'
       ? []
-      : keyring
-          .getPairs()
-          .map(accountOf)
-          .filter(({ name }) => !wallet.hidden.includes(`//${name}`))
+      : wallet.uris
+          .filter((uri) => !wallet.hidden.includes(uri))
+          .map((uri) => ({
+            address: window.testWalletAddresses[uri] ?? '',
+            name: uri.replace('//', ''),
+            type: 'sr25519' as const,
+            genesisHash: wallet.genesisHash ?? null,
+          }))
   return {
     accounts: {
       get: async () => list(),
       subscribe(callback: (accounts: ReturnType<typeof list>) => void) {
-        const tell = () => callback(list())
-        subscribers.add(tell)
-        tell()
-        return () => subscribers.delete(tell)
+        const notify = () => callback(list())
+        subscribers.add(notify)
+        notify()
+        return () => subscribers.delete(notify)
       },
     },
     metadata: { get: async () => [], provide: async () => true },
     signer: {
       /** Like the extension, it signs with any of its keys, also with one that it does not show to this site. */
       async signRaw({ address, data }: { address: string; data: string }) {
-        const pair = keyring.getPair(address)
         limitRequests()
         window.testWalletShown.push(shownFor(data))
         if (wallet.policy === 'reject-sign') throw new Error('Cancelled')
         lastId++
-        return { id: lastId, signature: u8aToHex(pair.sign(u8aWrapBytes(data))) }
+        return { id: lastId, signature: await window.signWithTestKey(address, data) }
       },
     },
   }
