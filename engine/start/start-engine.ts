@@ -16,7 +16,7 @@ import { fixedFaults } from '../runtime/use-cases/worker-faults'
 import type { CaseWorld } from '../runtime/use-cases/world'
 import { warn } from '../telemetry/log'
 import { watchRuns } from '../telemetry/watch-runs'
-import type { Chain, Clock, RunWatcher } from '../world'
+import type { Chain, Clock, NetworkPlayer, RunWatcher } from '../world'
 import { letThrough } from './allowed-addresses'
 import { type ChainAccess, keepOpen } from './chains/follow-chains'
 import type { NodeFigures } from './chains/node-fetch'
@@ -32,15 +32,19 @@ import type { EngineSettings } from './settings'
 // Thread programs are built next to this file. Tests run the TypeScript sources, and use the programs in dist/.
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)
 
-/** Starts the workers that serve on committees. Tests replace it to run them without threads. */
-export type StartWorkers = (settings: MemberSettings, threads: number, clock: Clock) => ThreadedWorkers
+/** Starts the parts of an engine that run in threads of their own. Tests replace it to run them without threads. */
+export interface ThreadFactory {
+  startWorkers(settings: MemberSettings, threads: number, clock: Clock): ThreadedWorkers
+  startNetworkPlayer(): NetworkPlayer
+}
 
-/**
- * Starts the workers in threads. The heartbeat (`pulseMs`) detects a thread that hangs. The call timeout is generous because it terminates the
- * whole thread, and one slow call on a busy machine must not fail all the others.
- */
-const startWorkerThreads: StartWorkers = (settings, threads) =>
-  createWorkers({ entry: program('member'), settings, threads, callTimeoutMs: 300_000, pulseMs: 20_000 })
+const workerThreads: ThreadFactory = {
+  // The heartbeat (`pulseMs`) detects a thread that hangs. The call timeout is generous because it terminates the whole thread, and one
+  // slow call on a busy machine must not fail all the others.
+  startWorkers: (settings, threads) =>
+    createWorkers({ entry: program('member'), settings, threads, callTimeoutMs: 300_000, pulseMs: 20_000 }),
+  startNetworkPlayer: () => createNetworkPlayer(program('network')),
+}
 
 /**
  * Connects the runtime to its adapters, and runs an installation’s deployments in this process.
@@ -51,7 +55,7 @@ export async function startEngine(
   cases: CaseWorld,
   { followed, nodes }: ChainAccess,
   metrics?: RunWatcher,
-  startWorkers: StartWorkers = startWorkerThreads,
+  { startWorkers, startNetworkPlayer }: ThreadFactory = workerThreads,
 ): Promise<RunningEngine> {
   // On a machine with much memory, V8 by default lets each thread’s heap grow to four times its live size before collecting garbage.
   setFlagsFromString('--heap-growing-percent=70')
@@ -122,7 +126,7 @@ export async function startEngine(
       followed,
     )
     const workOut = async (run: Hex) => judgeEvidence(await buildEvidence(cases, run), catalogue)
-    const network = startSimulationLoop({ store, clock, log, roster, workOut }, () => createNetworkPlayer(program('network')), {
+    const network = startSimulationLoop({ store, clock, log, roster, workOut }, startNetworkPlayer, {
       blockMs: settings.networkBlockMs,
     })
     const notices = startNoticeLoop({

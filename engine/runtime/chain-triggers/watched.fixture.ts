@@ -92,9 +92,9 @@ export async function openWatched(installation: Installation, mining: AnvilOptio
     deployments.push(id)
     return id
   }
-  async function written(deployment: Hex) {
-    const address = (await engine.getDeployment(deployment)).targets.write?.[0]?.receiver ?? '0x'
-    const rounds = await readerOf(installation).getContractEvents({ address, abi: phatFeedAbi, eventName: 'AnswerUpdated', fromBlock: 0n })
+  const reader = readerOf(installation)
+  async function written(address: Hex) {
+    const rounds = await reader.getContractEvents({ address, abi: phatFeedAbi, eventName: 'AnswerUpdated', fromBlock: 0n })
     return rounds.map(({ args }) => Number(args.current))
   }
   /** Like `expect.poll`, but fast-forwards the engines’ clock before each attempt. */
@@ -111,7 +111,10 @@ export async function openWatched(installation: Installation, mining: AnvilOptio
       return one
     },
     /** Waits until the deployment’s feed has received exactly these values, in this order. */
-    untilWritten: (deployment: Hex, values: number[]) => poll(() => written(deployment)).toEqual(values),
+    async untilWritten(deployment: Hex, values: number[]) {
+      const feed = (await engine.getDeployment(deployment)).targets.write?.[0]?.receiver ?? '0x'
+      await poll(() => written(feed)).toEqual(values)
+    },
     async untilFollowed(deployment: Hex) {
       await poll(async () => (await cursor(deployment))?.place).toBeTruthy()
     },

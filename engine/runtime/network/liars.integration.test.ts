@@ -47,8 +47,11 @@ beforeAll(async () => {
   // The simulated network starts 20 seconds after the engine.
   await installation.clock.advance(20_000)
   const { rosterSeed: seed, rosterSize: size } = await engine.instance()
+  const graph = feedGraph(source.origin)
+  // Sixty-five members fetch together, and on a busy machine they must not time out.
+  for (const { brick, config } of graph.nodes) if (brick === 'http-fetch') config.timeoutMs = 30_000
   for (let i = 0; i < 30; i++) {
-    const id = await deployGraph(installation, feedGraph(source.origin), n)
+    const id = await deployGraph(installation, graph, n)
     const { drawn } = drawIn({ store, roster: { seed, size } }, seal, { n, minConfidence: 5 }, id)
     committees.set(
       id,

@@ -1,13 +1,14 @@
 import { Fault } from '../../../bricks/kit'
 import type { OpenOptions } from '../../server'
 import { openMembers } from '../../start/open-members'
-import { type StartWorkers, startEngine } from '../../start/start-engine'
+import { startEngine, type ThreadFactory } from '../../start/start-engine'
+import { playNetwork } from '../network/play'
 
 /**
  * Runs the real worker code in the test’s own thread, where its modules are already loaded and compiled. A new worker thread costs about a
  * CPU second until its first run has settled. Arguments and results are cloned and errors become Faults, as they do between threads.
  */
-const startWorkersInProcess: StartWorkers = (settings, _threads, clock) => {
+const startWorkers: ThreadFactory['startWorkers'] = (settings, _threads, clock) => {
   const { methods, close } = openMembers(structuredClone(settings), clock)
   async function call<Result>(name: string, ...args: unknown[]): Promise<Result> {
     try {
@@ -30,6 +31,8 @@ const startWorkersInProcess: StartWorkers = (settings, _threads, clock) => {
   }
 }
 
-/** Starts an engine whose workers run without threads and share its clock. */
+const startNetworkPlayer: ThreadFactory['startNetworkPlayer'] = () => ({ ...playNetwork(), stop: async () => {} })
+
+/** Starts an engine whose workers and simulated network run without threads. The workers share the engine’s clock. */
 export const startEngineInProcess: NonNullable<OpenOptions['run']> = (settings, cases, access) =>
-  startEngine(settings, cases, access, undefined, startWorkersInProcess)
+  startEngine(settings, cases, access, undefined, { startWorkers, startNetworkPlayer })
