@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
 import { noAnswer } from '../member/observe'
@@ -46,13 +46,16 @@ describe('a run whose members do not answer', () => {
     coordinator = await openCoordinator()
     const { world } = coordinator
     const run = await prepareRun(coordinator, await deployMinutely(coordinator, 4))
-    world.workers.observe = never
+    const observe = vi.fn(never)
+    world.workers.observe = observe
     const observed = observeRun(coordinator, run)
+    await expect.poll(() => observe.mock.calls.length).toBe(4)
     await coordinator.pass(20_000)
     // The timers fire as well, so that the coordinator checks its deadline again.
     await coordinator.clock.advance(defaultTimeouts.observeMs + 500)
     expect((await world.store.run(run))?.status).toBe('observing')
     await coordinator.pass(120_000)
+    await coordinator.clock.advance(defaultTimeouts.observeMs)
     await observed
     expect(await endOf(coordinator, run)).toMatchObject({
       end: 'refused',
