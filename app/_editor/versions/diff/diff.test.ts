@@ -99,6 +99,20 @@ describe('the difference of two texts', () => {
     )
   })
 
+  it('finds the unchanged lines within the edit limit, and beyond it only the common start and end', () => {
+    const text = (word: string, lines: number) => {
+      const block = Array.from({ length: lines }, (_, index) => `${word} ${index}`)
+      return ['start', ...block, 'middle', ...block, 'end'].join('\n')
+    }
+    const unchanged = (stretches: Stretch[]) => stretches.filter(({ kind }) => kind === 'same').map(({ text }) => text)
+    expect(unchanged(diffLines(text('old', 100), text('new', 100)))).toEqual(['start', 'middle', 'end'])
+    const [before, after] = [text('old', 600), text('new', 600)]
+    const stretches = diffLines(before, after)
+    expect(unchanged(stretches)).toEqual(['start', 'end'])
+    expect(side(stretches, 'removed').map(({ text }) => text)).toEqual(before.split('\n'))
+    expect(side(stretches, 'added').map(({ text }) => text)).toEqual(after.split('\n'))
+  })
+
   it('keeps what is the same', () => {
     expect(diffWords('return price * 2', 'return price + 2')).toEqual([
       { kind: 'same', text: 'return price ' },
