@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { feedStateSchema } from './deployments'
+import { feedStateSchema } from './feeds'
 import { chainId, evmAddress, hex32, hexBytes, timeMs, weiText } from './ids'
 
 export const chainParams = z.object({ chain: chainId })

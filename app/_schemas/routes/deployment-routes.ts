@@ -1,7 +1,12 @@
 import * as z from 'zod'
+import * as acts from '../deployment-acts'
 import * as deployments from '../deployments'
+import * as feeds from '../feeds'
+import * as messages from '../messages'
 import { operations } from '../operations'
 import { ownerWorkSchema } from '../owner-work'
+import * as owners from '../owners'
+import * as quotes from '../quotes'
 import { defineRoute, type Route } from '../route'
 
 const signature = ['act_altered', 'act_expired', 'act_foreign', 'act_replayed', 'bad_signature', 'act_unfit'] as const
@@ -12,8 +17,8 @@ export const deploymentRoutes = {
     ...operations.quote,
     tag: 'Deployments',
     summary: 'Says what a deployment may do, where it writes and what it costs, before anything is signed.',
-    body: deployments.quoteRequestSchema,
-    reply: deployments.quoteSchema,
+    body: quotes.quoteRequestSchema,
+    reply: quotes.quoteSchema,
     problems: ['does_not_compile', 'target_missing', 'chain_unknown'],
   }),
   listDeployments: defineRoute({
@@ -27,8 +32,8 @@ export const deploymentRoutes = {
     ...operations.deploy,
     tag: 'Deployments',
     summary: 'Starts a deployment by the owner’s signature.',
-    body: deployments.deployRequestSchema,
-    reply: deployments.deployedSchema,
+    body: acts.deployRequestSchema,
+    reply: acts.deployedSchema,
     status: 201,
     problems: [...signature, 'does_not_compile', 'bundle_differs', 'target_missing', 'stake_short', 'chain_unknown', 'committee_too_small'],
   }),
@@ -45,8 +50,8 @@ export const deploymentRoutes = {
     tag: 'Deployments',
     summary: 'Gives what its newest runs wrote to feeds, as lines: no line has values of two pairs, units or feeds.',
     params: deployments.deploymentParams,
-    query: deployments.feedValuesQuery,
-    reply: deployments.feedValuesSchema,
+    query: feeds.feedValuesQuery,
+    reply: feeds.feedValuesSchema,
     problems: ['deployment_unknown'],
   }),
   upgradeDeployment: defineRoute({
@@ -54,8 +59,8 @@ export const deploymentRoutes = {
     tag: 'Deployments',
     summary: 'Gives a deployment a new version by the owner’s signature; feeds and forwarder stay.',
     params: deployments.deploymentParams,
-    body: deployments.deployRequestSchema,
-    reply: deployments.deployedSchema,
+    body: acts.deployRequestSchema,
+    reply: acts.deployedSchema,
     status: 201,
     problems: [...signature, 'deployment_unknown', 'not_running', 'does_not_compile', 'bundle_differs', 'stake_short'],
   }),
@@ -67,8 +72,8 @@ export const deploymentRoutes = {
     tag: 'Deployments',
     summary: 'Starts one run now by the owner’s signature.',
     params: deployments.deploymentParams,
-    body: deployments.actRequestSchema,
-    reply: deployments.ranSchema,
+    body: acts.actRequestSchema,
+    reply: acts.ranSchema,
     status: 202,
     problems: [...signature, 'deployment_unknown', 'not_running', 'operator_stopped', 'run_under_way', 'too_many_runs'],
   }),
@@ -79,7 +84,7 @@ export const deploymentRoutes = {
       'Takes a signed message for a deployment that messages start; needs no session. Who signs, and how, is in the trigger’s settings, and known senders may also send a form or text. A repeat answers 200 with the same run, and so does every message of a known sender.',
     params: deployments.deploymentParams,
     body: z.json(),
-    reply: deployments.messageSchema,
+    reply: messages.messageSchema,
     status: 202,
     problems: [
       ...['deployment_unknown', 'no_hook', 'not_running', 'not_json', 'message_type', 'message_too_large', 'too_many_messages'],
@@ -92,7 +97,7 @@ export const deploymentRoutes = {
     tag: 'Deployments',
     summary: 'Lists the newest messages that came for a deployment, each with why it was refused; never what they say.',
     params: deployments.deploymentParams,
-    reply: deployments.messageListSchema,
+    reply: messages.messageListSchema,
   }),
   sendTestMessage: defineRoute({
     ...operations.sendTestMessage,
@@ -100,7 +105,7 @@ export const deploymentRoutes = {
     summary:
       'Sends the trigger’s sample as its sender would, signed with the owner’s secret. It starts a run. Needs the session of its owner.',
     params: deployments.deploymentParams,
-    reply: deployments.messageSchema,
+    reply: messages.messageSchema,
     status: 202,
     problems: ['owner_session_missing', 'act_foreign', 'deployment_unknown', 'no_hook', 'not_running', 'sender_signs', 'secret_missing'],
   }),
@@ -108,15 +113,15 @@ export const deploymentRoutes = {
     ...operations.getOwner,
     tag: 'Deployments',
     summary: 'Gives an owner’s test PHA and next nonce; the key is 0x-hex or an ss58 address.',
-    params: deployments.ownerParams,
-    reply: deployments.ownerSchema,
+    params: owners.ownerParams,
+    reply: owners.ownerSchema,
     problems: ['bad_address'],
   }),
   getOwnerWork: defineRoute({
     ...operations.getOwnerWork,
     tag: 'Deployments',
     summary: 'Sums up what an owner deployed: runs by how they ended, values written, gas and worker time.',
-    params: deployments.ownerParams,
+    params: owners.ownerParams,
     reply: ownerWorkSchema,
     problems: ['bad_address'],
   }),
@@ -128,8 +133,8 @@ function act(operation: Pick<Route, 'method' | 'path'>, summary: string, problem
     tag: 'Deployments',
     summary: `${summary} Signed by the owner.`,
     params: deployments.deploymentParams,
-    body: deployments.actRequestSchema,
-    reply: deployments.actedSchema,
+    body: acts.actRequestSchema,
+    reply: acts.actedSchema,
     problems: [...signature, 'deployment_unknown', 'not_running', ...problems],
   })
 }

@@ -1,0 +1,44 @@
+import * as z from 'zod'
+import { chainId, evmAddress, hex32, timeMs } from './ids'
+
+/**
+ * The current on-chain state of a feed. `absent`: not created yet (the first settlement creates it). `empty`: created but never written.
+ */
+export const feedStateSchema = z.discriminatedUnion('state', [
+  z.object({ state: z.literal('absent') }),
+  z.object({ state: z.literal('empty') }),
+  z.object({ state: z.literal('live'), roundId: z.string(), answer: z.string(), amount: z.string(), updatedAtMs: timeMs }),
+  /** The chain did not respond. */
+  z.object({ state: z.literal('unknown') }),
+])
+export type FeedState = z.output<typeof feedStateSchema>
+
+/** A number that a run agreed on, as a decimal. */
+export const seenValueSchema = z.object({ runId: hex32, atMs: timeMs, amount: z.string() })
+export type SeenValue = z.output<typeof seenValueSchema>
+
+/** `GET deployments/{id}/values`. `limit` is the number of the newest settled runs to read. */
+export const feedValuesQuery = z.object({ limit: z.coerce.number().int().min(1).max(200).default(100) })
+
+/** One chart series: values written to the same feed, with the same pair or unit. */
+const feedLine = z.object({
+  address: evmAddress,
+  description: z.string(),
+  decimals: z.int(),
+  /** A pair such as ETH/USD, or a unit; null for a plain number. */
+  unit: z.string().nullable(),
+  /** The deviation threshold of the newest version: the percentage by which a value must move to be written. Null if every run writes. */
+  band: z.string().nullable(),
+  /** The first version of the deployment that wrote to this series. */
+  version: z.int(),
+  /** Oldest first. */
+  values: z.array(seenValueSchema),
+})
+export type FeedLine = z.output<typeof feedLine>
+
+/** The values that each feed-writing step wrote on each chain. A new series (newest last) starts when a version changes what is written. */
+export const feedValuesSchema = z.object({
+  feeds: z.array(z.object({ node: z.string(), chain: chainId, lines: z.array(feedLine) })),
+  /** The values that the newest skipped runs agreed on but did not write, oldest first. */
+  skipped: z.array(seenValueSchema),
+})

@@ -1,0 +1,29 @@
+import * as z from 'zod'
+import { hex32, timeMs } from './ids'
+
+/**
+ * Reply of `POST deployments/{id}/hook`. `repeated`: the message is a duplicate. `skipped`: its run ended immediately because another run
+ * was active.
+ */
+export const messageSchema = z.object({ id: hex32, runId: hex32, repeated: z.boolean(), skipped: z.boolean() })
+
+/**
+ * `GET deployments/{id}/messages`: the newest webhook messages and their outcomes. `greeted` marks a ping, by which a sender only checks
+ * that the endpoint exists. Messages refused for the same reason within a minute share one entry.
+ */
+export const messageListSchema = z.object({
+  messages: z.array(
+    z.object({
+      outcome: z.enum(['started', 'repeated', 'skipped', 'greeted', 'refused']),
+      code: z.string(),
+      reason: z.string(),
+      remedy: z.string(),
+      runId: hex32.nullable(),
+      times: z.int(),
+      /** True for a test message that the owner sent from this app. */
+      isTest: z.boolean(),
+      atMs: timeMs,
+    }),
+  ),
+})
+export type ReceivedMessage = z.output<typeof messageListSchema>['messages'][number]

@@ -1,0 +1,153 @@
+import * as z from 'zod'
+import { committeePolicySchema, deploymentTermsSchema, ownerKeySchema, targetSchema } from '@/engine/core'
+import { permissionsSchema, settlementPointSchema } from './compile'
+import { deploymentTargetSchema } from './deployments'
+import { chainId, contentId, evmAddress, graphInput, hex32, weiText } from './ids'
+import { ownerSchema } from './owners'
+
+/** `POST quotes`: what a deployment would do, write and cost, before anything is signed. */
+export const quoteRequestSchema = z.object({
+  graph: graphInput,
+  targets: z.record(z.string(), z.array(targetSchema).min(1).max(8)),
+  committee: committeePolicySchema,
+  owner: ownerKeySchema.optional(),
+  /** The deployment to upgrade; its permissions are compared. */
+  deployment: hex32.optional(),
+})
+
+/** The request load that the deployment puts on one host. */
+export const hostLoadSchema = z.object({
+  host: z.string(),
+  perRun: z.number(),
+  /** Requests a minute at the schedule; null for a trigger without one. */
+  perMinute: z.number().nullable(),
+  /** The limit that the source publishes, per client address. */
+  limit: z.object({ perMinute: z.number(), documentation: z.url() }).nullable(),
+  over: z.boolean(),
+})
+export type HostLoad = z.output<typeof hostLoadSchema>
+
+/** The deployment’s cost on one chain. Amounts are in wei of the chain’s native coin. */
+export const chainCostSchema = z.object({
+  chain: chainId,
+  name: z.string(),
+  symbol: z.string(),
+  local: z.boolean(),
+  writesPerRun: z.int(),
+  gasPerWrite: z.int(),
+  gasPriceWei: weiText.nullable(),
+  weiPerWrite: weiText.nullable(),
+  /** Gas of all transactions of the first write: creating the feeds, registering the committee and writing the values. */
+  gasPerFirstWrite: z.int(),
+  weiPerFirstWrite: weiText.nullable(),
+  weiPerDayAtMost: weiText.nullable(),
+  /** The cost of 30 days in which only the schedule and the heartbeat cause writes; null if neither guarantees a write. */
+  weiPerMonthAtLeast: weiText.nullable(),
+  /** The cost of 30 days in which every run writes. */
+  weiPerMonthAtMost: weiText.nullable(),
+  /** What one coin of the chain costs in US dollars, as a decimal. */
+  coinUsd: z.string().nullable(),
+  relayer: z.object({ address: evmAddress, balanceWei: weiText.nullable(), low: z.boolean(), howToFund: z.string() }).nullable(),
+})
+export type ChainCost = z.output<typeof chainCostSchema>
+
+/**
+ * One permission of a new version, compared with the running version. For a limit, `what` is its name and `now` and `was` are its values.
+ */
+export const permissionChangeSchema = z.object({
+  kind: z.enum(['host', 'chain', 'secret', 'trust', 'write', 'target', 'effect', 'limit']),
+  what: z.string(),
+  state: z.enum(['added', 'removed', 'kept']),
+  now: z.int().optional(),
+  was: z.int().optional(),
+})
+export type PermissionChange = z.output<typeof permissionChangeSchema>
+
+const versionFeedSchema = z.object({
+  address: evmAddress,
+  decimals: z.int(),
+  description: z.string(),
+  /** The type of the feed’s values, such as `price(ETH/USD)`. */
+  values: z.string(),
+})
+
+/**
+ * One feed of a new version, compared with the running version. Equal addresses mean the same feed; otherwise the old feed is no longer
+ * written. `now` is null for a feed without a successor, and `was` for a feed without a predecessor.
+ */
+export const feedChangeSchema = z.object({
+  node: z.string(),
+  chain: chainId,
+  chainName: z.string(),
+  was: versionFeedSchema.nullable(),
+  now: versionFeedSchema.nullable(),
+})
+export type FeedChange = z.output<typeof feedChangeSchema>
+
+/** The latency between workers and the workflow’s sources. Latencies are simulated. */
+const reachSchema = z.object({
+  /** Sources with an unknown location. They are excluded from the latencies. */
+  unplaced: z.array(z.string()),
+  /**
+   * The regions that have workers of the requested confidence level, with the stake that weights their draw. `latencyMs` is null if no
+   * source has a known location.
+   */
+  regions: z.array(z.object({ region: z.string(), eligible: z.int(), stakePha: z.int(), latencyMs: z.number().nullable() })),
+})
+export type Reach = z.output<typeof reachSchema>
+
+/** Reply of `POST quotes`. */
+export const quoteSchema = z.object({
+  instance: z.string(),
+  bundleId: contentId,
+  permissions: permissionsSchema,
+  settlements: z.array(settlementPointSchema),
+  /** Addresses are null while no owner is named, since a feed’s address depends on its owner. */
+  targets: z.array(deploymentTargetSchema.extend({ address: evmAddress.nullable(), forwarder: evmAddress.nullable() })),
+  committee: z.object({ n: z.int(), f: z.int(), q: z.int(), eligible: z.int(), rosterSize: z.int() }),
+  reach: reachSchema,
+  /** Test PHA staked on the other running deployments. While runs are queued, worker time is shared in proportion to stake. */
+  othersPha: z.int(),
+  schedule: z.object({ runsPerDay: z.number().nullable(), words: z.string() }),
+  /**
+   * Present for a chain trigger. `isBeyond`: the watched value is already past its threshold. The quote’s top-level `warnings` include
+   * these warnings.
+   */
+  watch: z
+    .object({
+      chain: z.string(),
+      chainName: z.string(),
+      finality: z.union([z.enum(['finalized', 'safe']), z.int()]),
+      mostRunsPerDay: z.number(),
+      isBeyond: z.boolean(),
+      warnings: z.array(z.object({ code: z.string(), message: z.string(), remedy: z.string() })),
+    })
+    .exactOptional(),
+  hosts: z.array(hostLoadSchema),
+  /** A description of each effect that one worker performs after an agreement, such as sending a notification or storing a value. */
+  effects: z.array(z.string()),
+  /**
+   * The secrets that the workflow sends. `state` is `unknown` unless the owner has signed in, and `host` if the owner’s secret is not bound
+   * to all of `hosts`.
+   */
+  secrets: z.array(z.object({ name: z.string(), hosts: z.array(z.string()), state: z.enum(['unknown', 'ready', 'missing', 'host']) })),
+  costs: z.array(chainCostSchema),
+  /**
+   * The id that the deployment gets when it is signed with the owner’s next nonce, or the existing id for an upgrade. Null without an
+   * owner.
+   */
+  deployment: hex32.nullable(),
+  owner: ownerSchema.nullable(),
+  /** For an upgrade: the differences between the new version and the running version. */
+  change: z
+    .object({
+      bundleId: contentId,
+      same: z.boolean(),
+      permissions: z.array(permissionChangeSchema),
+      feeds: z.array(feedChangeSchema),
+      terms: deploymentTermsSchema,
+    })
+    .nullable(),
+  warnings: z.array(z.object({ code: z.string(), message: z.string(), remedy: z.string() })),
+})
+export type Quote = z.output<typeof quoteSchema>
