@@ -1,0 +1,113 @@
+import type { Graph } from '@/engine/core'
+import { carryHistory } from '../versions/carry-history'
+import { diffGraphs } from '../versions/diff/diff-graphs'
+import { sayDiff } from '../versions/diff/diff-words'
+import { mergeGraphs } from '../versions/merge/merge-graphs'
+import { same } from '../versions/same'
+import { storeDraft } from './draft-recovery'
+import type { Kept, Refused } from './keeper'
+import type { SaveSession } from './save-session'
+import { conflictOver } from './save-state'
+
+/** The steps of autosave that a merge triggers. */
+export interface SaveLoop {
+  onEdit: () => void
+  onRefused: (refusal: Refused, tries: number) => void
+  schedule: (afterMs: number) => void
+  scheduleNext: () => void
+}
+
+/** Applies revisions that were saved elsewhere: by fast-forward if nothing is unsaved here, otherwise by three-way merge. */
+export class RemoteChanges {
+  /** A newer revision that arrived during a save or a merge. */
+  private deferred: Kept | undefined
+
+  constructor(
+    private readonly session: SaveSession,
+    private readonly loop: SaveLoop,
+  ) {}
+
+  /** Requests a newer revision from the server and applies it, if there is one. */
+  async poll(): Promise<void> {
+    const { view, busy, sending, closed, parts } = this.session
+    const { id, revision } = view.getState()
+    if (id === undefined || busy || sending || closed) return
+    const remote = await parts.keeper.later(id, revision)
+    if (remote) this.receive(remote)
+  }
+
+  /** Applies a revision from the server or from another tab, unless this tab already knows it. */
+  receive(remote: Kept): void {
+    const { view, busy, sending, closed, present, saved } = this.session
+    const { save, revision } = view.getState()
+    if (closed || remote.revision <= (save.state === 'conflict' ? save.revision : revision)) return
+    if (busy || sending) this.deferred = remote
+    else if (save.state === 'conflict') view.setState({ save: conflictOver(save.base, remote) })
+    else if (present === saved) this.fastForward(remote)
+    else void this.mergeBetweenSaves(remote)
+  }
+
+  /** Applies the revision that arrived during the last save, if any. */
+  receiveDeferred(): void {
+    const { deferred } = this
+    this.deferred = undefined
+    if (deferred) this.receive(deferred)
+  }
+
+  /** Merges the unsaved edits with `remote`, or reports a conflict. `tries` counts the failed saves so far, for the backoff. */
+  async merge(remote: Kept, tries: number): Promise<void> {
+    const { session } = this
+    const { id, revision } = session.view.getState()
+    let base = session.saved
+    if (!base && id !== undefined) {
+      const read = await session.parts.keeper.read(id, revision)
+      if (session.closed) return
+      if ('graph' in read) base = read.graph
+      else if (read.retry) return this.loop.onRefused(read, tries)
+    }
+    session.saved = base
+    const { graph, clashes } = mergeGraphs(base, session.present, remote.graph)
+    if (clashes.length > 0) {
+      session.view.setState({ save: conflictOver(base, remote) })
+      storeDraft(session)
+    } else this.rebase(remote, graph)
+  }
+
+  /** Makes the remote revision the new base and shows `merged` on top of it, as one undo step. */
+  rebase({ graph: theirs, revision }: Pick<Kept, 'graph' | 'revision'>, merged: Graph): void {
+    const { session, loop } = this
+    const { store, onNews } = session.parts
+    const mine = session.present
+    const next = same(merged, mine) ? mine : same(merged, theirs) ? theirs : merged
+    session.saved = same(next, theirs) ? next : theirs
+    session.sending = undefined
+    session.view.setState({ revision, save: { state: 'dirty' } })
+    if (next === mine) loop.onEdit()
+    else {
+      store.getState().commit({ graph: next })
+      onNews?.({ kind: 'merged', words: sayDiff(diffGraphs(mine, next)) })
+    }
+    if (next !== session.saved) loop.schedule(0)
+  }
+
+  private async mergeBetweenSaves(remote: Kept): Promise<void> {
+    this.session.busy = true
+    await this.merge(remote, 0)
+    this.session.busy = false
+    this.loop.scheduleNext()
+  }
+
+  private fastForward({ graph, revision }: Kept): void {
+    const { session } = this
+    const { store, onNews, now } = session.parts
+    const before = session.present
+    const state = store.getState()
+    const differs = !same(before, graph)
+    session.saved = differs ? graph : before
+    session.view.setState({ revision, save: { state: 'saved', atMs: now() } })
+    session.drafts.drop(session.view.getState().id)
+    if (!differs) return
+    state.follow(carryHistory(state.history, graph))
+    onNews?.({ kind: 'followed', words: sayDiff(diffGraphs(before, graph)) })
+  }
+}

@@ -1,0 +1,58 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { Graph } from '@/engine/core'
+import type { EditorStore } from '../state/store'
+import type { Shelf } from './draft'
+import { DraftKeeper } from './draft-keeper'
+import type { Keeper, Neighbours } from './keeper'
+import type { News, SaveView } from './save-state'
+import type { TabName } from './tab-name'
+
+/** The dependencies of a `Saver`. The clock and the source of ids are injected for tests. */
+export interface SaverParts {
+  store: EditorStore
+  keeper: Keeper
+  shelf: Shelf
+  now: () => number
+  newSaveId: () => string
+  /** The identity of this browser tab. If no other tab can exist, it may be omitted and a name is generated. */
+  tab?: TabName
+  neighbours?: Neighbours
+  /** True if the user requested the graph shown, such as a template. Drafts of new workflows are then left for the next empty canvas. */
+  asked?: boolean
+  /** Called when the server has created the workflow. */
+  onCreated?: (id: string) => void
+  /** Called when edits made elsewhere have changed the graph shown. */
+  onNews?: (news: News) => void
+}
+
+/** The state of one open workflow, shared by autosave, draft recovery and the handling of remote changes. */
+export class SaveSession {
+  readonly view: StoreApi<SaveView>
+  readonly drafts: DraftKeeper
+  /** The graph of the view's revision, which is the base of a three-way merge. Undefined while only the revision number is known. */
+  saved: Graph | undefined
+  /** The save that the server has not confirmed or rejected yet. `saveId` is its idempotency key. */
+  sending: { graph: Graph; saveId: string; revision: number } | undefined
+  /** True during a save or a merge. Only one of them runs at a time. */
+  busy = false
+  closed = false
+
+  constructor(
+    readonly parts: SaverParts,
+    id: string | undefined,
+    revision: number,
+  ) {
+    this.saved = this.present
+    this.drafts = new DraftKeeper(parts.shelf, parts.tab ?? { name: parts.newSaveId(), living: new Set() }, id)
+    this.view = createStore(() => ({
+      id,
+      revision,
+      save: id === undefined ? { state: 'nothing' as const } : { state: 'saved' as const, atMs: parts.now() },
+    }))
+  }
+
+  /** The graph that the editor shows. */
+  get present(): Graph {
+    return this.parts.store.getState().history.present
+  }
+}
