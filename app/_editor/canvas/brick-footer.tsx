@@ -9,6 +9,7 @@ import { sayTook, sayValue } from '../show/values'
 import { useEditor } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 /** While a dry run is under way, how far the brick has come; after it, how it went, its value, and how long it took. */
 export function BrickFooter({ face, id }: { face: Face; id: string }) {
@@ -20,7 +21,7 @@ export function BrickFooter({ face, id }: { face: Face; id: string }) {
 function Progress({ face, id }: { face: Face; id: string }) {
   const n = useEditor((state) => state.dry.n)
   const come = useEditor(({ dry: { run } }) => (run.state === 'running' ? run.progress[id] : undefined))
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const [value, type] = mainValue(face, come?.outputs ?? {})
   const through = come !== undefined && isThrough(come, n)
   const failed = through && come.faults >= come.ended
@@ -56,10 +57,10 @@ function Outcome({ face, id }: { face: Face; id: string }) {
     >
       <Icon size={13} aria-hidden="true" className={cx('shrink-0', tone)} />
       <span className={cx('figures min-w-0 flex-1 truncate text-xs', stale && 'text-ink-3')}>
-        {shortfall ? editorTexts.dry.refused : wordsOf(face, trace, settled !== undefined)}
+        {shortfall ? dryRunPanelTexts.refused : wordsOf(face, trace, settled !== undefined)}
       </span>
       {stale !== undefined ? (
-        <span className="shrink-0 text-2xs text-ink-3">{editorTexts.dry.stale}</span>
+        <span className="shrink-0 text-2xs text-ink-3">{dryRunPanelTexts.stale}</span>
       ) : settled ? (
         <span className="figures text-2xs text-ink-3">{settled.deliveryGas.toLocaleString('en-US')} gas</span>
       ) : (
@@ -76,7 +77,7 @@ function NotYet({ next }: { next: boolean }) {
     <footer className="brick-footer">
       <Icon size={13} aria-hidden="true" className={cx('shrink-0', next ? 'text-accent' : 'text-ink-3')} />
       <span className={cx('min-w-0 flex-1 truncate text-xs', next ? 'text-accent' : 'text-ink-3')}>
-        {next ? editorTexts.dry.runsNext : editorTexts.dry.notYet}
+        {next ? dryRunPanelTexts.runsNext : dryRunPanelTexts.notYet}
       </span>
     </footer>
   )

@@ -6,14 +6,14 @@ import { useRun } from '../commands/use-run'
 import { agreedValue, isOutdated, outcomeSentence } from '../dry-run/view'
 import { sayJudged } from '../show/values'
 import { useEditor } from '../state/context'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { useHulls } from './drawing-context'
 import { useFaces } from './faces-context'
 import { figurePlace } from './figure-place'
 
 /** The one figure of a dry run: the agreed value and how it came about, or why there is none and what to do. */
 export function FigureLayer() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const run = useEditor((state) => state.dry.run)
   const graph = useEditor((state) => state.history.present)
   const faces = useFaces()

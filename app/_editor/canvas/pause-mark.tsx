@@ -1,15 +1,15 @@
 'use client'
 import { CirclePause } from 'lucide-react'
 import { useEditor } from '../state/context'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 /** On the corner of a brick before which dry runs pause. */
 export function PauseMark({ id }: { id: string }) {
   const on = useEditor((state) => state.dry.pauses.has(id))
   if (!on) return null
   return (
-    <span title={editorTexts.dry.pausesHere} className="-top-2 -left-2 absolute rounded-full bg-raised text-accent">
-      <CirclePause size={18} role="img" aria-label={editorTexts.dry.pausesHere} />
+    <span title={dryRunPanelTexts.pausesHere} className="-top-2 -left-2 absolute rounded-full bg-raised text-accent">
+      <CirclePause size={18} role="img" aria-label={dryRunPanelTexts.pausesHere} />
     </span>
   )
 }

@@ -1,7 +1,7 @@
 import type { PortValues } from '@/bricks/kit'
 import { traceOf } from '../dry-run/view'
 import { pinValues } from '../edit/pins'
-import { dataTexts } from '../texts/data'
+import { pinTexts } from '../texts/pin'
 import { type CommandContext, defineCommand } from './define-command'
 
 /** What the selected brick gave in the dry run shown; undefined when it gave nothing. */
@@ -21,19 +21,19 @@ const pinned = ({ graph, selection }: CommandContext): boolean => {
 
 export const togglePin = defineCommand({
   id: 'data.pin',
-  title: dataTexts.togglePin,
+  title: pinTexts.togglePin,
   group: 'Workflow',
   keys: 'Shift+V',
   menus: ['brick'],
   when: (context) => {
-    if (context.selection.size !== 1) return dataTexts.oneBrick
-    return pinned(context) || given(context) !== undefined || dataTexts.noOutput
+    if (context.selection.size !== 1) return pinTexts.oneBrick
+    return pinned(context) || given(context) !== undefined || pinTexts.noOutput
   },
   run: (context) => {
     const [only] = context.selection
     if (only === undefined) return undefined
     const off = pinned(context)
-    context.state.announce(off ? dataTexts.unpinSaid : dataTexts.pinSaid)
+    context.state.announce(off ? pinTexts.unpinSaid : pinTexts.pinSaid)
     return pinValues(context.graph, only, off ? undefined : given(context))
   },
 })

@@ -14,13 +14,14 @@ import { useRun } from '../commands/use-run'
 import { useEditor, useEditorStore } from '../state/context'
 import type { Pause } from '../state/dry-run'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { Elapsed } from './elapsed'
 import { PastButton } from './past/past-button'
 import { marksOf } from './view'
 
 /** Above the canvas during a dry run: whose values are shown, how far it is, and what can be done with it. */
 export function DryRunBar() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const state = useEditor((state) => state.dry.run.state)
   const recording = useEditor((state) => state.dry.recording)
   const perform = useRun()
@@ -59,7 +60,7 @@ function Start() {
 }
 
 function Toolbar() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const store = useEditorStore()
   const { run, n, seenBy } = useEditor((state) => state.dry)
   const perform = useRun()
@@ -118,7 +119,7 @@ function Toolbar() {
 
 /** Where the dry run stands, and the two ways on. */
 function Paused({ pause }: { pause: Pause }) {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const faces = useFaces()
   const perform = useRun()
   return (

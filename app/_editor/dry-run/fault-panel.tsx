@@ -8,7 +8,7 @@ import { Button } from '../../_ui/button'
 import { Slider } from '../../_ui/slider'
 import { useEditor, useEditorStore } from '../state/context'
 import type { DryRunState } from '../state/dry-run'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { marksSoFar } from './progress'
 import { SeedBox } from './seed-box'
 import { SourcesList } from './sources-list'
@@ -19,7 +19,7 @@ const TONES = { crash: 'warn', lag: 'warn', lie: 'bad', collude: 'bad', equivoca
 
 /** Faults to dial in, sources to spoil, the committee’s size and the seed of the next dry run. */
 export function FaultPanel() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const store = useEditorStore()
   const dry = useEditor((state) => state.dry)
   const { n, faults, sources, run } = dry

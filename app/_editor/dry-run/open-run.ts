@@ -3,7 +3,7 @@ import { callApi, localProblem, ProblemError, readProblem, routePath, routes, st
 import type { Workflow } from '../../_schemas'
 import { sameMeaning } from '../state/compiled'
 import type { PlayedRun } from '../state/dry-run'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { same } from '../versions/same'
 
 /** A past run to be played on the canvas; `workflow` is where it is edited, or undefined when only a copy of what ran is shown. */
@@ -15,7 +15,7 @@ export interface OpenedRun {
 
 /** A past run as the canvas plays it again: the graph that was deployed, and what its members were answered. @throws {ProblemError} */
 export async function openRun(id: string, signal: AbortSignal): Promise<OpenedRun> {
-  const texts = editorTexts.dry.openRun
+  const texts = dryRunPanelTexts.openRun
   const [run, reply] = await Promise.all([
     callApi(routes.getRun, { params: { id } }, { signal }),
     fetch(routePath(streams.runEvidence.path, { id }), { cache: 'no-store', signal }),

@@ -10,10 +10,11 @@ import { useRun } from '../commands/use-run'
 import { useEditor, useEditorStore } from '../state/context'
 import type { DryRunState } from '../state/dry-run'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 /** The committee’s size and the seed that everything random follows from, and the two ways to run with them. */
 export function SeedBox() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const store = useEditorStore()
   const { n, seed, run, recording } = useEditor((state) => state.dry)
   const perform = useRun()

@@ -4,14 +4,14 @@ import { SOURCE_FAULTS, type SourceFault, sourcesOf } from '@/engine/core'
 import { Badge } from '../../_ui/badge'
 import { Select } from '../../_ui/select'
 import { useEditor, useEditorStore } from '../state/context'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { type SourceRow, sourceRows } from './source-rows'
 
 const ANSWERS = 'answers'
 
 /** Each source of the workflow: how it shall misbehave in the next dry run, and how it fared in the last. */
 export function SourcesList() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const store = useEditorStore()
   const catalogue = useEditor((state) => state.catalogue)
   const compiled = useEditor((state) => state.compiled.result.compiled)
@@ -88,7 +88,7 @@ export function SourcesList() {
 
 /** What happened to a source in the last dry run: `451 in Ashburn`. */
 function Note({ row: { note, asked } }: { row: SourceRow }) {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   if (!note) return null
   const [city] = note.cities
   const what = note.status ?? texts.leftOut

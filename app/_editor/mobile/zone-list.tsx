@@ -13,6 +13,7 @@ import { wordsOf } from '../edit/words'
 import { sayJudged, sayValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 const LOOKS = {
   worker: 'border-zone-head-line bg-zone-head',
@@ -37,8 +38,8 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
     <div className="flex flex-col gap-3 p-4">
       {result && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
-          <p className="text-ink-3 text-xs">{agreed ? editorTexts.dry.agreedValue : editorTexts.dry.refused}</p>
-          {run.state === 'done' && isOutdated(run.graph, graph) && <p className="text-warn text-xs italic">{editorTexts.dry.outdated}</p>}
+          <p className="text-ink-3 text-xs">{agreed ? dryRunPanelTexts.agreedValue : dryRunPanelTexts.refused}</p>
+          {run.state === 'done' && isOutdated(run.graph, graph) && <p className="text-warn text-xs italic">{dryRunPanelTexts.outdated}</p>}
           {agreed && <p className="pixel text-2xl leading-tight">{sayJudged(agreed.value)}</p>}
           <p className="mb-2 text-xs">{result.ok ? outcomeSentence(result) : result.reason?.message}</p>
           <WorkerSquares workers={marksOf(result)} q={result.committee.q} label={outcomeSentence(result)} />

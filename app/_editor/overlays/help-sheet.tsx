@@ -11,10 +11,10 @@ import { tour } from '../commands/help'
 import { keysOf } from '../commands/keys'
 import { useRun } from '../commands/use-run'
 import { useEditorStore } from '../state/context'
-import { editorTexts } from '../texts'
+import { helpSheetTexts } from '../texts/help-sheet'
 
 const GROUPS = ['Workflow', 'Edit', 'View', 'Help'] as const
-const texts = editorTexts.help
+const texts = helpSheetTexts
 
 /** Every command with its shortcut, made from the registry, and what mouse and fingers do. */
 export function HelpSheet() {

@@ -7,6 +7,7 @@ import { Window } from '../../_ui/window'
 import { rename } from '../edit/nodes'
 import { useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
+import { nameVersionTexts } from '../texts/version-panel'
 
 /** Gives the workflow another name. */
 export function RenameDialog() {
@@ -35,7 +36,7 @@ export function RenameDialog() {
             onChange={(event) => setName(event.target.value)}
           />
         </Field>
-        <Button type="submit" variant="primary" disabledReason={name.trim() === '' ? editorTexts.nameVersion.empty : undefined}>
+        <Button type="submit" variant="primary" disabledReason={name.trim() === '' ? nameVersionTexts.empty : undefined}>
           {texts.confirm}
         </Button>
       </form>

@@ -10,7 +10,7 @@ import { Table } from '../../_ui/table'
 import { useFaces } from '../canvas/faces-context'
 import { useEditor } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { readCall } from './read-call'
 import { sayFee } from './say-cost'
 import { type Simulation, useSimulation } from './use-simulation'
@@ -20,18 +20,18 @@ type Slot = NonNullable<DryRunResult['report']>['slots'][number]
 /** What would land on each chain: the call in words, whether its target would take it, what it would cost, and its bytes. */
 export function CallData() {
   const run = useEditor((state) => state.dry.run)
-  if (run.state !== 'done') return <p className="p-4 text-ink-3 text-sm">{editorTexts.dry.noRun}</p>
+  if (run.state !== 'done') return <p className="p-4 text-ink-3 text-sm">{dryRunPanelTexts.noRun}</p>
   if (run.pause) return <NotYet next={run.pause.next} />
   return run.result.report ? <Calls run={run} report={run.result.report} /> : <NoCalls result={run.result} />
 }
 
 function NotYet({ next }: { next: string }) {
   const faces = useFaces()
-  return <p className="p-4 text-ink-2 text-sm">{editorTexts.dry.noCallsYet(faces.get(next)?.title ?? next)}</p>
+  return <p className="p-4 text-ink-2 text-sm">{dryRunPanelTexts.noCallsYet(faces.get(next)?.title ?? next)}</p>
 }
 
 function NoCalls({ result: { reason } }: { result: DryRunResult }) {
-  return <p className="p-4 text-ink-2 text-sm">{reason ? `${editorTexts.dry.noCalls} ${reason.message}` : editorTexts.dry.noCalls}</p>
+  return <p className="p-4 text-ink-2 text-sm">{reason ? `${dryRunPanelTexts.noCalls} ${reason.message}` : dryRunPanelTexts.noCalls}</p>
 }
 
 function Calls({ run, report }: { run: DoneRun; report: NonNullable<DryRunResult['report']> }) {
@@ -45,7 +45,7 @@ function Calls({ run, report }: { run: DoneRun; report: NonNullable<DryRunResult
             <span className="font-strong text-sm">{faces.get(slot.node)?.title ?? slot.node}</span>
             <span className="text-ink-3">{slot.chain}</span>
             <MonoId id={slot.receiver} />
-            <span className="text-ink-3">{editorTexts.dry.calls.validUntil(formatUtc(report.validUntilMs))}</span>
+            <span className="text-ink-3">{dryRunPanelTexts.calls.validUntil(formatUtc(report.validUntilMs))}</span>
           </p>
           <Landing simulation={simulation} slot={slot} />
           <Call slot={slot} node={run.graph.nodes.find(({ id }) => id === slot.node)} />
@@ -53,10 +53,10 @@ function Calls({ run, report }: { run: DoneRun; report: NonNullable<DryRunResult
             <code className="figures max-h-24 min-w-0 flex-1 overflow-y-auto break-all rounded-2 border border-line bg-field px-2.5 py-2 text-2xs leading-relaxed">
               {slot.payload}
             </code>
-            <CopyButton text={slot.payload} label={editorTexts.dry.calls.copy} />
+            <CopyButton text={slot.payload} label={dryRunPanelTexts.calls.copy} />
           </div>
           <p className="mt-1 flex items-center gap-2 text-2xs text-ink-3">
-            {editorTexts.dry.calls.digest} <MonoId id={slot.digest} head={18} tail={8} />
+            {dryRunPanelTexts.calls.digest} <MonoId id={slot.digest} head={18} tail={8} />
           </p>
         </li>
       ))}
@@ -66,7 +66,7 @@ function Calls({ run, report }: { run: DoneRun; report: NonNullable<DryRunResult
 
 /** Whether the target would take it, by a call that changes nothing. */
 function Landing({ simulation, slot }: { simulation: Simulation; slot: Slot }) {
-  const texts = editorTexts.dry.calls
+  const texts = dryRunPanelTexts.calls
   if (simulation.state === 'loading')
     return (
       <p role="status" className="mt-2 flex items-center gap-2 text-ink-3 text-xs">
@@ -95,7 +95,7 @@ const LOOKS = {
 } as const
 
 function Verdict({ found }: { found: SimulatedSlot }) {
-  const texts = editorTexts.dry.calls
+  const texts = dryRunPanelTexts.calls
   const [Icon, tone] = LOOKS[found.state]
   return (
     <div className="mt-2 text-xs">
@@ -118,7 +118,7 @@ function Verdict({ found }: { found: SimulatedSlot }) {
 }
 
 function Call({ slot, node }: { slot: Slot; node: GraphNode | undefined }) {
-  const texts = editorTexts.dry.calls
+  const texts = dryRunPanelTexts.calls
   const catalogue = useEditor((state) => state.catalogue)
   const call = readCall(slot, node, catalogue)
   if (!call) return <p className="figures mt-2 text-xs">{slot.interface}</p>

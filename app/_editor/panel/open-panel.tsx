@@ -9,6 +9,7 @@ import { useEditor, useEditorStore } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
 import type { PanelTab } from '../state/store'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { CallData } from './call-data'
 import { CompileStatus } from './compile-status'
 import { PerWorker } from './per-worker'
@@ -58,7 +59,7 @@ export function OpenPanel({ tab }: { tab: PanelTab }) {
 function Outcome() {
   const run = useEditor((state) => state.dry.run)
   const outdated = useEditor(({ dry, history }) => dry.run.state === 'done' && isOutdated(dry.run.graph, history.present))
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   if (run.state !== 'done') return <CompileStatus />
   if (outdated && !run.pause) return <span className="truncate text-warn italic">{texts.outdated}</span>
   const { ok, report, reason } = run.result
@@ -90,14 +91,14 @@ function PausedAt({ next }: { next: string }) {
   return (
     <span className="flex items-center gap-1.5">
       <CirclePause size={14} aria-hidden="true" className="text-accent" />
-      {editorTexts.dry.pausedBefore(faces.get(next)?.title ?? next)}
+      {dryRunPanelTexts.pausedBefore(faces.get(next)?.title ?? next)}
     </span>
   )
 }
 
 /** Whether the targets would take it, and for how much. */
 function WouldWrite({ run }: { run: DoneRun }) {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const simulation = useSimulation(run.result, run.graph)
   const slots = simulation.state === 'done' ? simulation.slots : []
   if (slots.some(({ state }) => state === 'reverted')) return <span className="text-bad">{texts.wouldBeRefused}</span>

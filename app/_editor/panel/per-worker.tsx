@@ -11,6 +11,7 @@ import { marksOf, observedOf, offOf, sayJudgedAs, shorten, wasJudged } from '../
 import { sayJudged, sayTook } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { Timeline } from './timeline'
 
 type Observation = DryRunResult['observations'][number]
@@ -25,7 +26,7 @@ const TONES: Record<Observation['judged'], string> = {
 
 /** Each worker of the dry run: when it answered, what it saw, how far off that was, and how it was judged. */
 export function PerWorker() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const store = useEditorStore()
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
@@ -92,7 +93,7 @@ export function PerWorker() {
 
 /** The committee while it looks: each worker as it answers, then those that have not. */
 function Answering({ answers }: { answers: ReadonlyMap<string, WorkerAnswer> }) {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const n = useEditor((state) => state.dry.n)
   return (
     <Table
@@ -129,7 +130,7 @@ function Answering({ answers }: { answers: ReadonlyMap<string, WorkerAnswer> }) 
 function Observed({ one }: { one: Observation }) {
   const value = observedOf(one)
   if (value === undefined && one.judged === 'inlier') return '—'
-  return value === undefined ? <span className="text-ink-3">{editorTexts.dry.nothingObserved}</span> : <Wide text={sayJudged(value)} />
+  return value === undefined ? <span className="text-ink-3">{dryRunPanelTexts.nothingObserved}</span> : <Wide text={sayJudged(value)} />
 }
 
 function sayOff(one: Observation): string {

@@ -8,11 +8,12 @@ import { useFaces } from '../canvas/faces-context'
 import { sayTook, sayValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { type StepOrder, type StepRow, sortSteps, stepRows } from './step-rows'
 
 /** Each brick of the dry run: state, value, time, and why. A press on its name selects it. */
 export function Steps() {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   const store = useEditorStore()
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
@@ -91,7 +92,7 @@ export function Steps() {
 }
 
 function State({ row: { trace, stale } }: { row: StepRow }) {
-  const texts = editorTexts.dry
+  const texts = dryRunPanelTexts
   if (stale !== undefined) return <span className="text-ink-3 italic">{texts.step.old}</span>
   return (
     <span className={cx(trace.state === 'fault' ? 'text-bad' : trace.state === 'ok' ? 'text-ok' : 'text-ink-3')}>

@@ -3,7 +3,7 @@ import { WorkerSquare } from '../../_marks/worker-squares'
 import { cx } from '../../_ui/cx'
 import { marksOf } from '../dry-run/view'
 import { sayTook } from '../show/values'
-import { editorTexts } from '../texts'
+import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { agreedAtMs, timeScale } from './timeline-scale'
 
 type Observation = DryRunResult['observations'][number]
@@ -49,13 +49,13 @@ export function Timeline({ result }: { result: DryRunResult }) {
                   agreed > endMs * 0.65 ? 'right-1.5' : 'left-1.5',
                 )}
               >
-                {editorTexts.dry.agreedAt(sayTook(agreed))}
+                {dryRunPanelTexts.agreedAt(sayTook(agreed))}
               </span>
             </span>
           )}
           {deadlineMs < endMs && (
             <span className="absolute inset-y-0 border-warn border-l border-dashed" style={{ left: at(deadlineMs) }}>
-              <span className="absolute right-1.5 bottom-6 text-2xs text-warn">{editorTexts.dry.deadline}</span>
+              <span className="absolute right-1.5 bottom-6 text-2xs text-warn">{dryRunPanelTexts.deadline}</span>
             </span>
           )}
         </span>

@@ -1,7 +1,7 @@
 'use client'
 import { useId } from 'react'
 import { cx } from '../../_ui/cx'
-import { editorTexts } from '../texts'
+import { conflictTexts } from '../texts/conflict'
 import type { NameOf } from '../versions/diff/diff-words'
 import type { Clash, Side } from '../versions/merge/clash'
 import { clashTitle, clashValue } from './clash-words'
@@ -10,7 +10,7 @@ const SIDES: readonly Side[] = ['mine', 'theirs']
 
 /** One clash: what it is about, and both values to choose from. */
 export function ClashChoice({ clash, nameOf, onChoose }: { clash: Clash; nameOf: NameOf; onChoose: (side: Side) => void }) {
-  const texts = editorTexts.conflict
+  const texts = conflictTexts
   const name = useId()
   return (
     <fieldset className="min-w-0">

@@ -1,9 +1,9 @@
 import * as z from 'zod'
-import { editorTexts } from '../texts'
+import { conflictTexts } from '../texts/conflict'
 import type { NameOf } from '../versions/diff/diff-words'
 import type { Clash, Side } from '../versions/merge/clash'
 
-const texts = editorTexts.conflict
+const texts = conflictTexts
 const endSchema = z.array(z.object({ node: z.string(), port: z.string() }))
 const textSchema = z.object({ text: z.string() })
 const namedSchema = z.object({ name: z.string() })

@@ -10,6 +10,7 @@ import { toast } from '../../_ui/toast'
 import { Window } from '../../_ui/window'
 import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
+import { conflictTexts } from '../texts/conflict'
 import { diffGraphs, meansMore } from '../versions/diff/diff-graphs'
 import { nameBricks, sayDiff } from '../versions/diff/diff-words'
 import type { Side } from '../versions/merge/clash'
@@ -26,7 +27,7 @@ export function ConflictDialog() {
 }
 
 function Choosing({ conflict }: { conflict: Conflict }) {
-  const texts = editorTexts.conflict
+  const texts = conflictTexts
   const saver = useSaver()
   const { revision } = useSaveView()
   const mine = useEditor((state) => state.history.present)
@@ -87,11 +88,11 @@ function Preview({ title, note, base, graph }: { title: string; note?: React.Rea
       ]),
     [diff],
   )
-  const words = diff ? sayDiff(diff) : editorTexts.conflict.bricks(graph.nodes.length)
+  const words = diff ? sayDiff(diff) : conflictTexts.bricks(graph.nodes.length)
   return (
     <figure className="flex min-w-0 flex-col rounded-2 border border-line">
       <div className="flex h-32 items-center justify-center rounded-t-2 bg-canvas p-2">
-        <GraphPreview outline={outline} marks={marks} label={editorTexts.conflict.preview(title, words)} />
+        <GraphPreview outline={outline} marks={marks} label={conflictTexts.preview(title, words)} />
       </div>
       <figcaption className="border-line border-t px-3 py-2">
         <p className="flex items-baseline justify-between gap-2">

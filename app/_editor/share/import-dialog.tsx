@@ -13,12 +13,12 @@ import { toast } from '../../_ui/toast'
 import { Window } from '../../_ui/window'
 import { pasteGraph } from '../edit/clipboard'
 import { useEditor, useEditorStore } from '../state/context'
-import { editorTexts } from '../texts'
+import { importDialogTexts } from '../texts/share-dialogs'
 import { readImport } from './read-import'
 
 /** Takes a graph from text, a link or a file, in place of the one shown or beside it. Undo takes it back. */
 export function ImportDialog() {
-  const texts = editorTexts.import
+  const texts = importDialogTexts
   const store = useEditorStore()
   const empty = useEditor((state) => state.history.present.nodes.length === 0)
   const [text, setText] = useState('')
@@ -121,7 +121,7 @@ type State = ReturnType<ReturnType<typeof useEditorStore>['getState']>
 
 /** Puts an imported graph in place of the one shown, or beside it, and says what of it was lost on the way. */
 export function importGraph(state: State, { graph, warnings = [] }: Extract<ParsedGraph, { ok: true }>, how: 'replace' | 'add'): void {
-  const { done, lossy } = editorTexts.import
+  const { done, lossy } = importDialogTexts
   state.commit(how === 'replace' ? { graph, selection: [] } : pasteGraph(state.history.present, graph, state.canvas?.middle()))
   requestAnimationFrame(() => state.canvas?.fit())
   if (warnings.length === 0) toast.ok(done, { id: 'imported', text: graph.name })

@@ -15,13 +15,13 @@ import { useRun } from '../commands/use-run'
 import { exportFile } from '../commands/workflow'
 import { useSaveView } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
-import { editorTexts } from '../texts'
+import { shareDialogTexts } from '../texts/share-dialogs'
 import { useFix } from '../use-fix'
 import { makeLink, type ShareLink } from './make-link'
 
 /** A link to a copy of the graph, and the graph as a file. */
 export function ShareDialog() {
-  const texts = editorTexts.share
+  const texts = shareDialogTexts
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
   const run = useRun()

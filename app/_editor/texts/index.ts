@@ -20,7 +20,10 @@ import { versionsTexts } from './versions'
 import { viewTexts } from './view'
 import { workflowTexts } from './workflow'
 
-/** Every sentence and label of the editor, one file an area, in one place to translate. A no-break space stands before units. */
+/**
+ * The editor's texts, one file per area. A no-break space precedes each unit. Everything here is downloaded with the page, so larger
+ * lazy-loaded parts import their own file from this folder instead.
+ */
 export const editorTexts = {
   ...arrangeTexts,
   ...canvasTexts,

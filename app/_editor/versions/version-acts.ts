@@ -3,13 +3,13 @@ import { callApi, routes, toProblem } from '../../_client/api'
 import { atBase } from '../../_ui/base-path'
 import { toast } from '../../_ui/toast'
 import type { EditorStore } from '../state/store'
-import { editorTexts } from '../texts'
+import { versionPanelTexts } from '../texts/version-panel'
 import { revisionGraph } from './revision-graph'
 import { same } from './same'
 
 /** Draws a version again, as one edit that undo takes back. Returns whether it is drawn. */
 export async function restoreVersion(store: EditorStore, id: string, n: number): Promise<boolean> {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const graph = await readGraph(id, n)
   if (!graph) return false
   const state = store.getState()
@@ -33,15 +33,15 @@ export async function restoreVersion(store: EditorStore, id: string, n: number):
 /** Undo from the toast takes back the restoring and nothing drawn since. */
 function takeBack(store: EditorStore, restored: Graph): void {
   const state = store.getState()
-  if (state.history.present !== restored) return void toast.info(editorTexts.versions.drawnSince, { id: 'restored' })
+  if (state.history.present !== restored) return void toast.info(versionPanelTexts.drawnSince, { id: 'restored' })
   state.undo()
   requestAnimationFrame(() => state.canvas?.fit())
-  state.announce(editorTexts.versions.takenBack)
+  state.announce(versionPanelTexts.takenBack)
 }
 
 /** Makes a workflow of its own from a version and opens it in another tab. */
 export async function copyVersion(id: string, n: number): Promise<void> {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const graph = await readGraph(id, n)
   if (!graph) return
   const name = `${graph.name} (${texts.revision(n)})`.slice(0, 120)
@@ -64,7 +64,7 @@ export async function labelVersion(id: string, n: number, label: string | null):
     return true
   } catch (error) {
     const { detail, remedy } = toProblem(error)
-    toast.bad(editorTexts.versions.labelFailed, { text: `${detail} ${remedy}` })
+    toast.bad(versionPanelTexts.labelFailed, { text: `${detail} ${remedy}` })
     return false
   }
 }
@@ -74,7 +74,7 @@ async function readGraph(id: string, n: number): Promise<Graph | undefined> {
     return await revisionGraph(id, n)
   } catch (error) {
     const { detail, remedy } = toProblem(error)
-    toast.bad(editorTexts.versions.graphFailed, { text: `${detail} ${remedy}` })
+    toast.bad(versionPanelTexts.graphFailed, { text: `${detail} ${remedy}` })
     return undefined
   }
 }

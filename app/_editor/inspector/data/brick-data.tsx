@@ -18,6 +18,7 @@ import { madeUpOutputs } from '../../edit/made-up'
 import { pinValues } from '../../edit/pins'
 import { useEditor, useEditorStore } from '../../state/context'
 import { dataTexts as texts } from '../../texts/data'
+import { pinTexts } from '../../texts/pin'
 import { useFormScene } from '../form-scene'
 import type { ValueLocation } from '../place'
 import { EditValue } from './edit-value'
@@ -97,7 +98,7 @@ export function BrickData({
       const state = store.getState()
       state.seal()
       state.commit(pinValues(state.history.present, node.id, { ...(pins ?? trace?.outputs), [port]: value }))
-      state.announce(texts.pinSaid)
+      state.announce(pinTexts.pinSaid)
     }
     setEditing(undefined)
   }
@@ -108,7 +109,7 @@ export function BrickData({
     const state = store.getState()
     state.seal()
     state.commit((now) => pinValues(now, node.id, madeUpOutputs(now, node.id, types.outputs, Date.now())))
-    state.announce(texts.pinSaid)
+    state.announce(pinTexts.pinSaid)
     setSide('out')
     const [first] = Object.keys(dataPorts(types.outputs))
     setEditing(first)

@@ -1,7 +1,7 @@
 'use client'
 import { useId } from 'react'
 import { cx } from '../../../_ui/cx'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import type { Change, Sign } from '../diff/diff-words'
 import { SettingValues } from './setting-values'
 
@@ -23,7 +23,7 @@ export function ChangeList({
   onChoose: (change: Change) => void
 }) {
   return (
-    <ol aria-label={editorTexts.versions.changes(changes.length)}>
+    <ol aria-label={versionPanelTexts.changes(changes.length)}>
       {changes.map((change) => (
         <Line key={change.key} change={change} open={change.key === chosen} onChoose={() => onChoose(change)} />
       ))}
@@ -32,7 +32,7 @@ export function ChangeList({
 }
 
 function Line({ change: { sign, text, settings }, open, onChoose }: { change: Change; open: boolean; onChoose: () => void }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const body = useId()
   return (
     <li className="border-line border-b">

@@ -12,14 +12,14 @@ import { useReturnFocus } from '../../../_ui/use-return-focus'
 import { useSaveView } from '../../save/save-context'
 import { useEditorStore } from '../../state/context'
 import type { Overlay, VersionRef } from '../../state/store'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { useRevisions } from '../panel/use-revisions'
 import { Comparison } from './comparison'
 import { useVersionGraph } from './use-version-graph'
 
 /** Two versions against each other, over the whole editor. Closing leads back to the list it was opened from. */
 export function CompareWindow({ overlay }: { overlay: Extract<Overlay, { kind: 'compare' }> }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const store = useEditorStore()
   const giveBack = useReturnFocus()
   const { id, revision } = useSaveView()

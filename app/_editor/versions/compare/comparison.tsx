@@ -5,7 +5,7 @@ import { cx } from '../../../_ui/cx'
 import { EmptyState } from '../../../_ui/empty-state'
 import { compileGraph } from '../../state/compiled'
 import { useEditor } from '../../state/context'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { diffGraphs } from '../diff/diff-graphs'
 import { listChanges, nameBricks, type Sign } from '../diff/diff-words'
 import { ChangeList } from './change-list'
@@ -17,7 +17,7 @@ const SIGNS: readonly Sign[] = ['added', 'removed', 'changed', 'moved']
 
 /** How two graphs differ, in words and as a drawing. */
 export function Comparison({ before, after, view }: { before: Graph; after: Graph; view: 'overlay' | 'sides' }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const catalogue = useEditor((state) => state.catalogue)
   const announce = useEditor((state) => state.announce)
   const [chosen, setChosen] = useState<string>()

@@ -9,7 +9,7 @@ import type { NoteNode } from '../../canvas/parts-of'
 import { WireEdgeView } from '../../canvas/wire-edge'
 import { noteIdOf } from '../../edit/parts'
 import { labelPlace, roundPath } from '../../edit/route'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import type { Sign } from '../diff/diff-words'
 import type { Marks } from './union-graph'
 
@@ -49,7 +49,7 @@ function DiffNote(props: NodeProps<NoteNode>) {
 
 function Framed({ sign, looked, children }: { sign: Sign | undefined; looked: boolean; children: ReactNode }) {
   const zoom = useStore((state) => state.transform[2])
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   return (
     <div className="diff-part" data-sign={sign ?? 'same'} data-looked={looked || undefined}>
       {children}
@@ -76,10 +76,10 @@ function DiffWire(props: EdgeProps<WireEdge>) {
       <WireEdgeView {...props} />
       {sign && place && (
         <g transform={`translate(${place.x} ${place.y}) scale(${size})`}>
-          <title>{editorTexts.versions.legend[sign]}</title>
+          <title>{versionPanelTexts.legend[sign]}</title>
           <circle r={8} className="diff-dot" />
           <text textAnchor="middle" dominantBaseline="central" className="diff-dot-sign">
-            {editorTexts.versions.signs[sign]}
+            {versionPanelTexts.signs[sign]}
           </text>
         </g>
       )}

@@ -1,11 +1,11 @@
 'use client'
 import { cx } from '../../../_ui/cx'
 import type { Json } from '../../edit/config'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { diffLines, diffWords, type Stretch } from '../diff/diff-lines'
 import type { SettingChange } from '../diff/diff-settings'
 
-const texts = editorTexts.versions
+const texts = versionPanelTexts
 /** Lines around a change that stay in view. */
 const AROUND = 2
 

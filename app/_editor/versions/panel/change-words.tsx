@@ -1,14 +1,14 @@
 'use client'
 import { useEffect, useRef, useState } from 'react'
 import { Skeleton } from '../../../_ui/skeleton'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { diffGraphs } from '../diff/diff-graphs'
 import { sayDiff } from '../diff/diff-words'
 import { revisionGraph } from '../revision-graph'
 
 /** What a version changed against an earlier one, in words; read once its line comes into view. */
 export function ChangeWords({ id, n, before }: { id: string; n: number; before: number | undefined }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const line = useRef<HTMLSpanElement>(null)
   const [words, setWords] = useState<string>()
   useEffect(() => {

@@ -7,12 +7,12 @@ import { toast } from '../../../_ui/toast'
 import { Window } from '../../../_ui/window'
 import { useSaver, useSaveView } from '../../save/save-context'
 import { useEditorStore } from '../../state/context'
-import { editorTexts } from '../../texts'
+import { nameVersionTexts, versionPanelTexts } from '../../texts/version-panel'
 import { labelVersion } from '../version-acts'
 
 /** Names a version, or what is drawn now once that is saved. A version named from the list leads back to the list. */
 export function NameVersionDialog({ version }: { version?: { n: number; label: string | null } | undefined }) {
-  const texts = editorTexts.nameVersion
+  const texts = nameVersionTexts
   const store = useEditorStore()
   const saver = useSaver()
   const { id: shownId } = useSaveView()
@@ -35,7 +35,7 @@ export function NameVersionDialog({ version }: { version?: { n: number; label: s
     setBusy(false)
     if (n === undefined || id === undefined) return setError(texts.unsaved)
     if (!kept) return
-    toast.ok(texts.done, { id: 'named', text: `${label}, ${editorTexts.versions.revision(n)}` })
+    toast.ok(texts.done, { id: 'named', text: `${label}, ${versionPanelTexts.revision(n)}` })
     store.getState().announce(`${texts.done}: ${label}`)
     close()
   }

@@ -1,7 +1,7 @@
 'use client'
 import { useState } from 'react'
 import { Button } from '../../../_ui/button'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { type Session, versionBefore } from './sessions'
 import { VersionLine } from './version-line'
 
@@ -25,7 +25,7 @@ export function SessionLines({
   onOpen: (n: number | undefined) => void
   onChanged: () => void
 }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const { newest, others } = session
   const [all, setAll] = useState(() => others.some(({ n }) => n === open))
   const line = (revision: typeof newest, before: number | undefined, size: number) => (

@@ -10,7 +10,7 @@ import { IconButton } from '../../../_ui/icon-button'
 import { Menu } from '../../../_ui/menu'
 import { TimeAgo } from '../../../_ui/time-ago'
 import { useEditorStore } from '../../state/context'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { copyVersion, labelVersion, restoreVersion } from '../version-acts'
 import { ChangeWords } from './change-words'
 
@@ -36,7 +36,7 @@ export function VersionLine({
   onToggle: () => void
   onChanged: () => void
 }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const { n, label, createdMs, bricks, deployments } = revision
   const body = useId()
   const Mark = label === null ? Cloud : Tag
@@ -112,7 +112,7 @@ function Acts({
   isNow: boolean
   onChanged: () => void
 }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const store = useEditorStore()
   const [busy, setBusy] = useState(false)
   const set = store.getState().set

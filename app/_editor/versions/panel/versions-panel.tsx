@@ -8,14 +8,14 @@ import { Sheet } from '../../../_ui/sheet'
 import { SkeletonRows } from '../../../_ui/skeleton'
 import { useSaver, useSaveView } from '../../save/save-context'
 import { useEditor, useEditorStore } from '../../state/context'
-import { editorTexts } from '../../texts'
+import { versionPanelTexts } from '../../texts/version-panel'
 import { SessionLines } from './session-lines'
 import { groupSessions } from './sessions'
 import { useRevisions } from './use-revisions'
 
 /** Every version of the workflow, newest first: what changed, what runs where, and the ways back. `at` is open from the start. */
 export function VersionsPanel({ at }: { at?: number | undefined }) {
-  const texts = editorTexts.versions
+  const texts = versionPanelTexts
   const store = useEditorStore()
   const saver = useSaver()
   const { id, revision, save } = useSaveView()
