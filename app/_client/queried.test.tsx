@@ -2,7 +2,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import type { Problem } from './api'
 import { ProblemState, Queried } from './queried'
-import type { QueryState } from './query-store'
+import type { QueryState } from './query-state'
 
 const problem: Problem = {
   type: '/docs/errors#database_down',

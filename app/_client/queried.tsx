@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ErrorState } from '../_ui/error-state'
 import { StaleBanner } from '../_ui/stale-banner'
 import type { Problem } from './api'
-import type { QueryState } from './query-store'
+import type { QueryState } from './query-state'
 
 /** A query as {@link Queried} shows it. */
 type Shown<T> = QueryState<T> & { retry: () => void }

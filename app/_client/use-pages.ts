@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react'
 import { type Problem, toProblem } from './api'
 import { joinPages } from './join-pages'
-import type { QueryState } from './query-store'
+import type { QueryState } from './query-state'
 
 /** A list whose newest page stays fresh, with older pages on demand. */
 export interface Pages<Item> {

@@ -1,50 +1,68 @@
 'use client'
-import { useEffect, useSyncExternalStore } from 'react'
+import { type QueryFilters, useQuery as useTanStackQuery } from '@tanstack/react-query'
+import { useSyncExternalStore } from 'react'
 import type { Route, RouteInput, RouteReply } from '../_schemas'
 import { callApi, type Operation, routePath } from './api'
-import { Query, type QueryState } from './query-store'
+import { queryClient } from './query-client'
+import { type QueryState, toQueryState } from './query-state'
 
-const LOADING = { state: 'loading' } as const
-const queries = new Map<string, Query<unknown>>()
+interface QuerySettings {
+  /** The polling interval. Polling pauses while the tab is hidden. */
+  refreshMs?: number | undefined
+  /** If false, the hook sends no request but still reports what other components fetch. */
+  enabled?: boolean
+}
 
-/** The shared query of one operation with one input; pages that ask for the same share one answer. */
-export function queryFor<R extends Route>(route: Operation<R>, input: RouteInput<R>): Query<RouteReply<R>> {
+/** The TanStack Query options for one call of an operation. The URL is the cache key, so components with equal input share one reply. */
+export function queryOptionsFor<R extends Route>(
+  route: Operation<R>,
+  input: RouteInput<R>,
+  { refreshMs, enabled = true }: QuerySettings = {},
+) {
   const { params, query } = input as { params?: Record<string, unknown>; query?: Record<string, unknown> }
-  const key = routePath(route.path, params, query)
-  const known = queries.get(key) ?? new Query<unknown>((signal) => callApi(route, input, { signal }))
-  queries.set(key, known)
-  // One key always holds the reply of one route: the key is the route's own path.
-  return known as Query<RouteReply<R>>
+  return {
+    queryKey: [routePath(route.path, params, query)],
+    queryFn: ({ signal }: { signal: AbortSignal }) => callApi(route, input, { signal }),
+    refetchInterval: refreshMs ?? 0,
+    enabled,
+  }
 }
 
-/** Asks again for every operation in view whose path begins so, such as `deployments`. `anew`: a question that is on its way may be older than a change. */
-export async function refreshQueries(pathStart: string, { anew = false } = {}): Promise<void> {
-  const begin = routePath(pathStart)
-  await Promise.all(
-    [...queries].flatMap(([key, query]) => (key.startsWith(begin) && query.watched ? [anew ? query.refreshAnew() : query.refresh()] : [])),
-  )
+/**
+ * Refetches every query in use whose path starts with `pathPrefix`, such as `deployments`. Call this after a write. Requests in flight are
+ * aborted first, because their replies may predate the write. Never rejects: a failure becomes the state of its query.
+ */
+export function refreshQueries(pathPrefix: string): Promise<void> {
+  const prefix = routePath(pathPrefix)
+  const filters: QueryFilters = { type: 'active', predicate: ({ queryKey }) => String(queryKey[0]).startsWith(prefix) }
+  // After a silent cancellation, code that awaits the aborted request receives the reply of the new request.
+  void queryClient.cancelQueries(filters, { silent: true, revert: false })
+  return queryClient.refetchQueries(filters)
 }
 
-/** Reads an operation for a page and keeps it fresh: on mount, every `refreshMs`, and when the page comes back into view. */
+/**
+ * Reads an operation with stale-while-revalidate: a cached reply is shown immediately, and is refetched on mount, every `refreshMs`, and
+ * when the tab becomes visible. A request is aborted when its last component unmounts.
+ * @example const query = useQuery(routes.getDeployment, { params: { id } }, { refreshMs: 4000 })
+ */
 export function useQuery<R extends Route>(
   route: Operation<R>,
   input: RouteInput<R>,
-  { refreshMs, enabled = true }: { refreshMs?: number | undefined; enabled?: boolean } = {},
+  settings?: QuerySettings,
 ): QueryState<RouteReply<R>> & { retry: () => void } {
-  const query = queryFor(route, input)
-  const state = useSyncExternalStore(query.subscribe, query.get, () => LOADING)
-  useEffect(() => {
-    if (!enabled) return
-    const ask = () => {
-      if (document.visibilityState === 'visible') void query.refresh()
-    }
-    void query.refresh()
-    document.addEventListener('visibilitychange', ask)
-    const timer = refreshMs === undefined ? undefined : setInterval(ask, refreshMs)
-    return () => {
-      document.removeEventListener('visibilitychange', ask)
-      clearInterval(timer)
-    }
-  }, [query, enabled, refreshMs])
-  return { ...state, retry: () => void query.refresh() }
+  const options = queryOptionsFor(route, input, settings)
+  const result = useTanStackQuery(options, queryClient)
+  const state = toQueryState(result, options.queryKey)
+  const retry = () => void result.refetch({ cancelRefetch: false })
+  // The server always renders `loading`. A part of the page that hydrates late must match that, even if the reply is cached by then.
+  return useIsHydrated() ? { ...state, retry } : { state: 'loading', retry }
 }
+
+const subscribeToNothing = () => () => {}
+
+const useIsHydrated = (): boolean =>
+  useSyncExternalStore(
+    subscribeToNothing,
+    () => true,
+    () => false,
+  )

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react'
 import { routes } from '../_client/api'
 import { Queried } from '../_client/queried'
-import type { QueryState } from '../_client/query-store'
+import type { QueryState } from '../_client/query-state'
 import { useQuery } from '../_client/use-query'
 import type { Deployment, Drawing, Run } from '../_schemas'
 import { Card } from '../_ui/card'

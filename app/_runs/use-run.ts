@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useReducer, useRef, useState } from 'react'
 import { emptyRunView, foldRun, type RunEvent, type RunView } from '@/engine/core'
 import { routePath, routes, streams } from '../_client/api'
-import type { QueryState } from '../_client/query-store'
+import type { QueryState } from '../_client/query-state'
 import { useQuery } from '../_client/use-query'
 import type { Run } from '../_schemas'
 import { readEvents, readMessage } from './read-run'

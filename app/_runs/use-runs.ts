@@ -1,6 +1,6 @@
 'use client'
 import { callApi, routes } from '../_client/api'
-import type { QueryState } from '../_client/query-store'
+import type { QueryState } from '../_client/query-state'
 import { type Pages, usePages } from '../_client/use-pages'
 import { useQuery } from '../_client/use-query'
 import type { RunStatus, RunSummary } from '../_schemas'

@@ -19,7 +19,7 @@ export function useChange({ inPlace = false } = {}) {
       if (inPlace) setProblem(found)
       else toast.bad(teamTexts.notDone, { text: `${found.detail} ${found.remedy}` })
     }
-    await Promise.all(['session', 'members', 'passes', 'workflows'].map((start) => refreshQueries(start, { anew: true })))
+    await Promise.all(['session', 'members', 'passes', 'workflows'].map(refreshQueries))
     setBusy(false)
   }
   return { busy, problem, change: (work: () => Promise<unknown>) => void change(work) }

@@ -1,7 +1,7 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { callApi, routes } from '../_client/api'
-import type { QueryState } from '../_client/query-store'
+import type { QueryState } from '../_client/query-state'
 import { usePages } from '../_client/use-pages'
 import { useQuery } from '../_client/use-query'
 import type { WorkflowFilter } from './workflow-filters'
