@@ -1,119 +1,104 @@
 'use client'
 import { useState } from 'react'
-import { callApi, localProblem, type Problem, ProblemError, routes, toProblem } from '../_client/api'
+import { callApi, localProblem, ProblemError, routes } from '../_client/api'
+import { FormDialog } from '../_client/form-dialog'
+import { useMutation } from '../_client/use-mutation'
 import { refreshQueries, useQuery } from '../_client/use-query'
 import { showGwei } from '../_runs/figures'
 import type { ChainPreset, ChainSurvey } from '../_schemas'
 import { Button } from '../_ui/button'
-import { ErrorState } from '../_ui/error-state'
 import { Field } from '../_ui/field'
 import { formatCount, formatSpan } from '../_ui/format'
 import { KeyValue } from '../_ui/key-value'
 import { Segmented } from '../_ui/segmented'
 import { TextArea, TextInput } from '../_ui/text-input'
-import { Window } from '../_ui/window'
 import { settingTexts } from './setting-texts'
 import { chainTexts } from './texts'
 
 const texts = settingTexts.add
 
-/** What was found at the addresses of one chain. */
+/** The result of probing the RPC URLs of one chain. `silent` lists the hosts that did not respond. */
 interface Found {
   survey: ChainSurvey
   rpcUrls: string[]
   silent: string[]
 }
 
-/** Adds a chain: one that is known by name, or any at its RPC addresses. */
+/** Adds a chain, either from a preset or from RPC URLs that the user enters. */
 export function AddChainDialog({ onClose }: { onClose: () => void }) {
   const [urls, setUrls] = useState('')
   const [found, setFound] = useState<Found>()
   const [name, setName] = useState('')
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
   const typed = urls.split(/\s+/).filter(Boolean)
 
-  async function attempt(work: () => Promise<void>) {
-    if (busy) return
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      await work()
-    } catch (error) {
-      setProblem(toProblem(error))
-    }
-    setBusy(false)
-  }
+  const mutation = useMutation((step: () => Promise<void>) => step())
 
   const look = (rpcUrls: readonly string[], preset?: ChainPreset) =>
-    attempt(async () => {
+    mutation.run(async () => {
       const next = await surveyAll(rpcUrls)
       setFound(next)
       setName(preset?.name ?? next.survey.name)
     })
 
   const add = ({ rpcUrls }: Found) =>
-    attempt(async () => {
+    mutation.run(async () => {
       await callApi(routes.addChain, { body: { name: name.trim(), rpcUrls } })
       await refreshQueries('chain-settings')
       onClose()
     })
 
   return (
-    <Window title={texts.title} text={found ? undefined : texts.text} onClose={onClose}>
-      <form
-        noValidate
-        className="flex flex-col gap-4"
-        onSubmit={(event) => {
-          event.preventDefault()
-          void (found ? add(found) : typed.length > 0 && look(typed))
-        }}
-      >
-        {found ? (
-          <>
-            <Facts survey={found.survey} />
-            {found.silent.length > 0 && <p className="text-warn text-xs">{texts.silent(found.silent.join(', '))}</p>}
-            <Field label={texts.name} reserveError={false}>
-              <TextInput value={name} maxLength={60} onChange={(event) => setName(event.target.value)} />
-            </Field>
-            <p className="text-ink-2 text-xs">{texts.next}</p>
-          </>
-        ) : (
-          <>
-            <Presets
-              disabled={busy}
-              onChoose={(preset) => {
-                setUrls(preset.rpcUrls.join('\n'))
-                void look(preset.rpcUrls, preset)
-              }}
-            />
-            <Field label={texts.urls} hint={texts.urlsHint} help={texts.urlsHelp}>
-              <TextArea mono rows={2} placeholder="https://…" value={urls} onChange={(event) => setUrls(event.target.value)} />
-            </Field>
-          </>
-        )}
-        {problem && <ErrorState title={texts.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
-        <div className="flex flex-wrap justify-end gap-2">
-          {found && (
-            <Button variant="ghost" onClick={() => setFound(undefined)}>
-              {texts.other}
-            </Button>
-          )}
-          <Button
-            type="submit"
-            variant="primary"
-            busy={busy}
-            disabledReason={!found && typed.length === 0 ? texts.none : found && name.trim() === '' ? texts.name : undefined}
-          >
-            {found ? texts.add : texts.look}
+    <FormDialog
+      title={texts.title}
+      text={found ? undefined : texts.text}
+      spacing="loose"
+      mutation={mutation}
+      failed={texts.failed}
+      submit={{
+        label: found ? texts.add : texts.look,
+        disabledReason: !found && typed.length === 0 ? texts.none : found && name.trim() === '' ? texts.name : undefined,
+      }}
+      secondary={
+        found ? (
+          <Button variant="ghost" onClick={() => setFound(undefined)}>
+            {texts.other}
           </Button>
-        </div>
-      </form>
-    </Window>
+        ) : null
+      }
+      onSubmit={() => {
+        if (found) add(found)
+        else if (typed.length > 0) look(typed)
+      }}
+      onClose={onClose}
+    >
+      {found ? (
+        <>
+          <Facts survey={found.survey} />
+          {found.silent.length > 0 && <p className="text-warn text-xs">{texts.silent(found.silent.join(', '))}</p>}
+          <Field label={texts.name} reserveError={false}>
+            <TextInput value={name} maxLength={60} onChange={(event) => setName(event.target.value)} />
+          </Field>
+          <p className="text-ink-2 text-xs">{texts.next}</p>
+        </>
+      ) : (
+        <>
+          <Presets
+            disabled={mutation.busy}
+            onChoose={(preset) => {
+              setUrls(preset.rpcUrls.join('\n'))
+              look(preset.rpcUrls, preset)
+            }}
+          />
+          <Field label={texts.urls} hint={texts.urlsHint} help={texts.urlsHelp}>
+            <TextArea mono rows={2} placeholder="https://…" value={urls} onChange={(event) => setUrls(event.target.value)} />
+          </Field>
+        </>
+      )}
+    </FormDialog>
   )
 }
 
-/** Asks all addresses at once. Those that do not answer are left out, as long as one does. */
+/** Probes all URLs concurrently and leaves out the URLs that fail. @throws if all of them fail, or if they serve different chains. */
 async function surveyAll(rpcUrls: readonly string[]): Promise<Found> {
   const asked = await Promise.allSettled(rpcUrls.map((rpcUrl) => callApi(routes.surveyChain, { body: { rpcUrl } })))
   const answers = asked.flatMap((answer, index) =>

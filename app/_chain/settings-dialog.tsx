@@ -1,13 +1,14 @@
 'use client'
 import { X } from 'lucide-react'
 import { useState } from 'react'
-import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
+import { DialogForm } from '../_client/form-dialog'
+import { useMutation } from '../_client/use-mutation'
 import { refreshQueries, useQuery } from '../_client/use-query'
 import { showGwei } from '../_runs/figures'
 import type { ChainSettings } from '../_schemas'
 import { Button } from '../_ui/button'
 import { Dialog } from '../_ui/dialog'
-import { ErrorState } from '../_ui/error-state'
 import { Field } from '../_ui/field'
 import { IconButton } from '../_ui/icon-button'
 import { NumberInput } from '../_ui/number-input'
@@ -23,7 +24,7 @@ import { chainTexts } from './texts'
 const texts = settingTexts.change
 const TAGS = (['latest', 'safe', 'finalized'] as const).map((value) => ({ value, label: texts.tags[value] }))
 
-/** Changes a chain’s settings, its RPC addresses among them, or removes it. */
+/** Edits a chain’s settings and RPC URLs, or removes the chain. */
 export function ChainSettingsDialog({ id, onClose }: { id: string; onClose: () => void }) {
   const query = useQuery(routes.listChainSettings, {})
   const chain = query.state === 'ready' ? query.data.chains.find((one) => one.id === id) : undefined
@@ -52,8 +53,6 @@ function Form({
   const [delivery, setDelivery] = useState(String(gas.deliveryMultiplier ?? 1))
   const [dropped, setDropped] = useState<readonly number[]>([])
   const [more, setMore] = useState('')
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
   const read = {
     confirmations: readNumber(confirmations, { least: 0, most: 10_000, whole: true }),
     multiplier: readNumber(multiplier, { least: 1, most: 10 }),
@@ -61,25 +60,18 @@ function Form({
     capWei: readGwei(cap),
   }
   const changeable = nodes.filter(({ isFixed }) => !isFixed)
-  // Those that are fixed come first; the others are counted from 0.
+  // Fixed nodes come first. `index` numbers the remaining nodes from 0, as `keepNodes` expects.
   const rows = nodes.map((node, place) => ({ ...node, index: place - (nodes.length - changeable.length) }))
 
-  async function attempt(work: () => Promise<void>) {
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      await work()
-      void refreshQueries('chain')
-      onClose()
-    } catch (error) {
-      setProblem(toProblem(error))
-      setBusy(false)
-    }
-  }
+  const mutation = useMutation(async (write: () => Promise<void>) => {
+    await write()
+    void refreshQueries('chain')
+    onClose()
+  })
 
   function save() {
     const { confirmations: blocks, multiplier: room, delivery: times, capWei } = read
-    if (blocks === undefined || room === undefined || times === undefined || capWei === undefined || busy) return
+    if (blocks === undefined || room === undefined || times === undefined || capWei === undefined) return
     const { deliveryMultiplier: _, ...plainGas } = gas
     const addRpcUrls = more.split(/\s+/).filter(Boolean)
     const body = {
@@ -90,27 +82,42 @@ function Form({
       keepNodes: changeable.flatMap((_node, index) => (dropped.includes(index) ? [] : [index])),
       ...(addRpcUrls.length === 0 ? {} : { addRpcUrls }),
     }
-    void attempt(async () => {
+    mutation.run(async () => {
       await callApi(routes.changeChain, { params: { chain: id }, body })
       toast.ok(texts.saved)
     })
   }
 
   const remove = () =>
-    attempt(async () => {
+    mutation.run(async () => {
       await callApi(routes.removeChain, { params: { chain: id } })
       toast.ok(texts.dropped)
     })
 
   const wrong = (value: unknown) => (value === undefined ? texts.wrong : undefined)
   return (
-    <form
-      noValidate
-      className="flex flex-col gap-3"
-      onSubmit={(event) => {
-        event.preventDefault()
-        save()
-      }}
+    <DialogForm
+      mutation={mutation}
+      failed={texts.failed}
+      submit={{ label: texts.save }}
+      secondary={
+        isFirst ? null : (
+          <Dialog
+            danger
+            trigger={
+              <Button variant="ghost" className="mr-auto">
+                {texts.drop}
+              </Button>
+            }
+            title={texts.dropTitle(named)}
+            text={texts.dropText}
+            confirm={texts.drop}
+            onConfirm={remove}
+          />
+        )
+      }
+      onSubmit={save}
+      onClose={onClose}
     >
       <Field label={texts.name} reserveError={false}>
         <TextInput value={name} maxLength={60} onChange={(event) => setName(event.target.value)} />
@@ -160,24 +167,6 @@ function Form({
       <Field label={texts.added} hint={settingTexts.add.urlsHint} reserveError={false}>
         <TextArea mono rows={2} placeholder="https://…" value={more} onChange={(event) => setMore(event.target.value)} />
       </Field>
-      {problem && <ErrorState title={texts.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
-      <div className="flex flex-wrap justify-between gap-2">
-        {isFirst ? (
-          <span />
-        ) : (
-          <Dialog
-            danger
-            trigger={<Button variant="ghost">{texts.drop}</Button>}
-            title={texts.dropTitle(named)}
-            text={texts.dropText}
-            confirm={texts.drop}
-            onConfirm={() => void remove()}
-          />
-        )}
-        <Button type="submit" variant="primary" busy={busy}>
-          {texts.save}
-        </Button>
-      </div>
-    </form>
+    </DialogForm>
   )
 }

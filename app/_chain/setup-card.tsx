@@ -1,7 +1,7 @@
 'use client'
-import { useState } from 'react'
-import { callApi, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
 import { OnlyFor } from '../_client/only-for'
+import { toastProblem, useMutation } from '../_client/use-mutation'
 import { refreshQueries } from '../_client/use-query'
 import { showWei } from '../_runs/figures'
 import type { ChainSettings } from '../_schemas'
@@ -103,30 +103,25 @@ function Account({
 }
 
 function Stop({ id, name }: { id: string; name: string }) {
-  const [busy, setBusy] = useState(false)
-  async function stop() {
-    setBusy(true)
-    try {
+  const stop = useMutation(
+    async () => {
       await callApi(routes.removeChain, { params: { chain: id } })
       toast.ok(texts.stopped)
       await refreshQueries('chain')
-    } catch (error) {
-      const { detail, remedy } = toProblem(error)
-      toast.bad(settingTexts.change.dropFailed, { text: `${detail} ${remedy}` })
-    }
-    setBusy(false)
-  }
+    },
+    { onError: toastProblem(settingTexts.change.dropFailed) },
+  )
   return (
     <Dialog
       trigger={
-        <Button size="sm" busy={busy}>
+        <Button size="sm" busy={stop.busy}>
           {texts.stop}
         </Button>
       }
       title={texts.stopTitle(name)}
       text={texts.stopText}
       confirm={texts.stop}
-      onConfirm={() => void stop()}
+      onConfirm={() => stop.run()}
     />
   )
 }

@@ -1,8 +1,9 @@
 'use client'
 import { useState } from 'react'
-import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
 import { OnlyFor } from '../_client/only-for'
 import { ProblemState, Queried } from '../_client/queried'
+import { useMutation } from '../_client/use-mutation'
 import { useQuery } from '../_client/use-query'
 import type { ChainInfo, RelayedTransaction, TransactionPurpose } from '../_schemas'
 import { Badge, type Tone } from '../_ui/badge'
@@ -26,20 +27,10 @@ export function TransactionsCard({ chain, onTransaction }: { chain: ChainInfo; o
   const params = { chain: chain.id }
   const query = useQuery(routes.listTransactions, { params }, { refreshMs: FRESH_MS })
   const [older, setOlder] = useState<{ transactions: RelayedTransaction[]; more: boolean }>()
-  const [loading, setLoading] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
-
-  async function more(before: number) {
-    setLoading(true)
-    setProblem(undefined)
-    try {
-      const page = await callApi(routes.listTransactions, { params, query: { before } })
-      setOlder((known) => ({ transactions: [...(known?.transactions ?? []), ...page.transactions], more: page.more }))
-    } catch (error) {
-      setProblem(toProblem(error))
-    }
-    setLoading(false)
-  }
+  const { run, busy, problem } = useMutation(async (before: number) => {
+    const page = await callApi(routes.listTransactions, { params, query: { before } })
+    setOlder((known) => ({ transactions: [...(known?.transactions ?? []), ...page.transactions], more: page.more }))
+  })
 
   return (
     <Card flush title={texts.title} hint={texts.hint}>
@@ -61,11 +52,11 @@ export function TransactionsCard({ chain, onTransaction }: { chain: ChainInfo; o
             <>
               <Table caption={texts.title} columns={columnsOf(chain, onTransaction)} rows={rows} rowKey={({ nonce }) => String(nonce)} />
               {problem && (
-                <ProblemState className="m-4" title={texts.failed} problem={problem} onRetry={oldest && (() => more(oldest.nonce))} />
+                <ProblemState className="m-4" title={texts.failed} problem={problem} onRetry={oldest && (() => run(oldest.nonce))} />
               )}
               {hasMore && oldest && (
                 <div className="flex justify-center border-line border-t p-3">
-                  <Button size="sm" busy={loading} onClick={() => more(oldest.nonce)}>
+                  <Button size="sm" busy={busy} onClick={() => run(oldest.nonce)}>
                     {texts.older}
                   </Button>
                 </div>

@@ -1,14 +1,15 @@
 'use client'
 import { useMemo, useState } from 'react'
-import { type Problem, toProblem } from './api'
+import type { Problem } from './api'
 import { joinPages } from './join-pages'
 import type { QueryState } from './query-state'
+import { useMutation } from './use-mutation'
 
 /** A list whose newest page stays fresh, with older pages on demand. */
 export interface Pages<Item> {
   items: readonly Item[]
   /** Loads the page after the last item shown; undefined when there is none. */
-  more: (() => Promise<void>) | undefined
+  more: (() => void) | undefined
   loading: boolean
   problem: Problem | undefined
 }
@@ -21,26 +22,16 @@ export function usePages<Page extends { cursor: string | null }, Item extends { 
   load: (before: string) => Promise<Page>,
 ): Pages<Item> {
   const [older, setOlder] = useState<{ key: string; items: readonly Item[]; cursor: string | null }>()
-  const [loading, setLoading] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
   const newest = query.state === 'ready' ? query.data : undefined
   const tail = older?.key === key ? older : undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: itemsOf only picks a field and is written anew at each call.
   const { items, joined } = useMemo(() => joinPages(newest ? itemsOf(newest) : [], tail?.items ?? []), [newest, tail])
   const cursor = (joined && tail ? tail.cursor : newest?.cursor) ?? null
 
-  async function more() {
-    if (cursor === null) return
-    setLoading(true)
-    setProblem(undefined)
-    try {
-      const page = await load(cursor)
-      setOlder({ key, items: [...items, ...itemsOf(page)], cursor: page.cursor })
-    } catch (error) {
-      setProblem(toProblem(error))
-    }
-    setLoading(false)
-  }
+  const { run, busy, problem } = useMutation(async (before: string) => {
+    const page = await load(before)
+    setOlder({ key, items: [...items, ...itemsOf(page)], cursor: page.cursor })
+  })
 
-  return { items, more: cursor === null ? undefined : more, loading, problem }
+  return { items, more: cursor === null ? undefined : () => run(cursor), loading: busy, problem }
 }

@@ -1,7 +1,8 @@
 'use client'
 import { CircleStop, Pause, Play, Zap } from 'lucide-react'
 import { useState } from 'react'
-import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
+import { callApi, routes } from '@/app/_client/api'
+import { useMutation } from '@/app/_client/use-mutation'
 import { refreshQueries } from '@/app/_client/use-query'
 import type { Deployment } from '@/app/_schemas'
 import { atBase } from '@/app/_ui/base-path'
@@ -28,30 +29,29 @@ export function DeploymentActions({
 }) {
   const { id, name, owner, instance, status, operatorStop, stakePha } = deployment
   const { account, isGone } = useWallet()
-  const [busy, setBusy] = useState<Action>()
   const [closing, setClosing] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
-  if (status === 'closed') return null
-  const reason = ownerReason(account, isGone, owner)
-
-  async function perform(action: Action) {
-    if (!account) return
-    setBusy(action)
-    setProblem(undefined)
-    try {
+  const [lastAction, setLastAction] = useState<Action>()
+  const mutation = useMutation(
+    async (action: Action, address: string) => {
       const { nextNonce, nowMs } = await callApi(routes.getOwner, { params: { key: owner } })
-      const text = { version: 2 as const, name, address: account.address }
+      const text = { version: 2 as const, name, address }
       const signed = await signAct({ action, text, instance, owner, nonce: nextNonce, expiryMs: expiryFrom(nowMs), deployment: id })
       await send(action, id, { signed }, deployment)
       void refreshQueries('deployments')
       void refreshQueries('runs')
       onDone?.()
-    } catch (error) {
-      setProblem(toProblem(error))
-    } finally {
-      setBusy(undefined)
-      setClosing(false)
-    }
+    },
+    { onSettled: () => setClosing(false) },
+  )
+  if (status === 'closed') return null
+  const reason = ownerReason(account, isGone, owner)
+  const { problem } = mutation
+  const busy = mutation.busy ? lastAction : undefined
+
+  function perform(action: Action) {
+    if (!account) return
+    setLastAction(action)
+    mutation.run(action, account.address)
   }
 
   const button = (action: Action) => ({
@@ -64,16 +64,16 @@ export function DeploymentActions({
       {/* biome-ignore lint/a11y/useSemanticElements: buttons that belong together, not fields of a form */}
       <div role="group" aria-label={deployTexts.acts} className="flex flex-wrap gap-2">
         {!deployment.wokenBy && (
-          <Button icon={<Zap size={14} aria-hidden="true" />} {...button('run')} onClick={() => void perform('run')}>
+          <Button icon={<Zap size={14} aria-hidden="true" />} {...button('run')} onClick={() => perform('run')}>
             {deployTexts.run}
           </Button>
         )}
         {status === 'running' || operatorStop?.ownerPaused === false ? (
-          <Button icon={<Pause size={14} aria-hidden="true" />} {...button('pause')} onClick={() => void perform('pause')}>
+          <Button icon={<Pause size={14} aria-hidden="true" />} {...button('pause')} onClick={() => perform('pause')}>
             {operatorStop ? deployTexts.keepPaused : deployTexts.pause}
           </Button>
         ) : (
-          <Button icon={<Play size={14} aria-hidden="true" />} {...button('resume')} onClick={() => void perform('resume')}>
+          <Button icon={<Play size={14} aria-hidden="true" />} {...button('resume')} onClick={() => perform('resume')}>
             {deployTexts.resume}
           </Button>
         )}
@@ -89,7 +89,7 @@ export function DeploymentActions({
         text={deployTexts.closeText(formatCount(stakePha))}
         confirm={deployTexts.close}
         busy={busy === 'close'}
-        onConfirm={() => void perform('close')}
+        onConfirm={() => perform('close')}
       />
       {problem && <ErrorState title={problem.title} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
     </div>

@@ -1,7 +1,8 @@
 'use client'
 import { type ReactNode, useState } from 'react'
-import { callApi, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
 import { Queried } from '../_client/queried'
+import { toastProblem, useMutation } from '../_client/use-mutation'
 import { useQuery } from '../_client/use-query'
 import { useAdminsOnly } from '../_client/use-who'
 import type { WorkerFaults } from '../_schemas'
@@ -66,26 +67,20 @@ function FaultsForm({ faults: { parts, seed, owner }, onSaved }: { faults: Worke
   )
   const [nextSeed, setSeed] = useState(seed)
   const [whose, setWhose] = useState<string>(owner ?? EVERYBODY)
-  const [busy, setBusy] = useState(false)
   const read = KINDS.map((kind) => [kind, readPart(typed[kind] ?? '')] as const)
   const sum = read.reduce((all, [, part]) => all + (part ?? 0), 0)
   const isOn = KINDS.some((kind) => parts[kind])
   const owners = [...new Set([owner, account?.owner].filter((key) => key != null))]
 
-  async function save(next: WorkerFaults['parts']) {
-    setBusy(true)
-    try {
+  const { run: save, busy } = useMutation(
+    async (next: WorkerFaults['parts']) => {
       const only = owners.find((key) => key === whose) ?? null
       await callApi(routes.saveWorkerFaults, { body: { parts: next, seed: nextSeed.trim() || '1', owner: only } })
       toast.ok(Object.keys(next).length > 0 ? texts.saved : texts.savedNone)
       onSaved()
-    } catch (error) {
-      const { detail, remedy } = toProblem(error)
-      toast.bad(texts.saveFailed, { text: `${detail} ${remedy}` })
-    } finally {
-      setBusy(false)
-    }
-  }
+    },
+    { onError: toastProblem(texts.saveFailed) },
+  )
 
   const notYours = useAdminsOnly()
   const why = notYours ?? (read.some(([, part]) => part === undefined) ? texts.wrong : sum > 100 ? texts.tooMany : undefined)
@@ -95,7 +90,7 @@ function FaultsForm({ faults: { parts, seed, owner }, onSaved }: { faults: Worke
       className="flex flex-col gap-2"
       onSubmit={(event) => {
         event.preventDefault()
-        if (!busy && !why) void save(Object.fromEntries(read.filter(([, part]) => part)))
+        if (!busy && !why) save(Object.fromEntries(read.filter(([, part]) => part)))
       }}
     >
       <div className="grid grid-cols-2 gap-x-3 sm:grid-cols-4 xl:grid-cols-7">
@@ -131,7 +126,7 @@ function FaultsForm({ faults: { parts, seed, owner }, onSaved }: { faults: Worke
           {texts.save}
         </Button>
         {isOn && !notYours && (
-          <Button variant="ghost" busy={busy} onClick={() => void save({})}>
+          <Button variant="ghost" busy={busy} onClick={() => save({})}>
             {texts.off}
           </Button>
         )}

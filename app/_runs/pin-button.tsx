@@ -19,7 +19,7 @@ function PinIt({ id }: Pick<Run, 'id'>) {
   const { busy, press } = useRunAct({ done: texts.pinned, failed: texts.failed })
   const pin = () => callApi(routes.pinRun, { params: { id } })
   return (
-    <Button variant="ghost" icon={<Pin size={14} aria-hidden="true" />} busy={busy} title={texts.title} onClick={() => void press(pin)}>
+    <Button variant="ghost" icon={<Pin size={14} aria-hidden="true" />} busy={busy} title={texts.title} onClick={() => press(pin)}>
       {texts.pin}
     </Button>
   )

@@ -1,26 +1,16 @@
 'use client'
-import { useState } from 'react'
-import { toProblem } from '../_client/api'
+import { toastProblem, useMutation } from '../_client/use-mutation'
 import { refreshQueries } from '../_client/use-query'
 import { toast } from '../_ui/toast'
 
-/** What is done to a run by one press. `done` and `failed` say what came of it. */
+/** Performs an action on a run and refetches the runs. `done` and `failed` are the titles of the resulting toast. */
 export function useRunAct({ done, failed }: { done: string; failed: string }) {
-  const [busy, setBusy] = useState(false)
-
-  async function press(act: () => Promise<unknown>) {
-    setBusy(true)
-    try {
+  const { busy, run } = useMutation(
+    async (act: () => Promise<unknown>) => {
       await act()
       toast.ok(done)
-    } catch (error) {
-      const { detail, remedy } = toProblem(error)
-      toast.bad(failed, { text: `${detail} ${remedy}` })
-    } finally {
-      setBusy(false)
-      void refreshQueries('runs')
-    }
-  }
-
-  return { busy, press }
+    },
+    { onError: toastProblem(failed), onSettled: () => void refreshQueries('runs') },
+  )
+  return { busy, press: run }
 }

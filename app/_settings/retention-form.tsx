@@ -1,7 +1,8 @@
 'use client'
 import { useState } from 'react'
 import { MIN_DETAIL_DAYS } from '@/engine/core'
-import { callApi, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
+import { toastProblem, useMutation } from '../_client/use-mutation'
 import { useAdminsOnly } from '../_client/use-who'
 import type { Retention } from '../_schemas'
 import { Button } from '../_ui/button'
@@ -20,24 +21,13 @@ type Rule = Retention['rule']
 export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => void }) {
   const [days, setDays] = useState(String(rule.days ?? ''))
   const [runs, setRuns] = useState(String(rule.runs ?? ''))
-  const [busy, setBusy] = useState(false)
   const [asked, setAsked] = useState<{ rule: Rule; clears: Retention['storage']['clears'] }>()
   const readDays = readLimit(days, { least: MIN_DETAIL_DAYS, most: 9_999 })
   const readRuns = readLimit(runs, { least: 1, most: 999_999_999 })
   const notYours = useAdminsOnly()
   const isSame = readDays === rule.days && readRuns === rule.runs
 
-  async function attempt(work: () => Promise<void>) {
-    setBusy(true)
-    try {
-      await work()
-    } catch (error) {
-      const { detail, remedy } = toProblem(error)
-      toast.bad(texts.saveFailed, { text: `${detail} ${remedy}` })
-    } finally {
-      setBusy(false)
-    }
-  }
+  const { busy, run } = useMutation((step: () => Promise<void>) => step(), { onError: toastProblem(texts.saveFailed) })
 
   async function save(next: Rule) {
     await callApi(routes.saveRetention, { body: next })
@@ -62,7 +52,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
       className="flex flex-col items-start gap-2"
       onSubmit={(event) => {
         event.preventDefault()
-        if (!busy && !isSame) void attempt(submit)
+        if (!busy && !isSame) run(submit)
       }}
     >
       <p className="text-ink-2 text-xs">
@@ -88,7 +78,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
           text={texts.clearText(formatBytes(asked.clears.bytes))}
           confirm={texts.clear}
           busy={busy}
-          onConfirm={() => void attempt(() => save(asked.rule))}
+          onConfirm={() => run(() => save(asked.rule))}
         />
       )}
     </form>

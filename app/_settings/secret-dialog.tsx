@@ -1,22 +1,20 @@
 'use client'
 import { type ClipboardEvent, useState } from 'react'
-import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
+import { FormDialog } from '../_client/form-dialog'
+import { useMutation } from '../_client/use-mutation'
 import { refreshQueries } from '../_client/use-query'
 import type { SecretInfo } from '../_schemas'
-import { Button } from '../_ui/button'
 import { ConcealedInput, notALogin } from '../_ui/concealed-input'
-import { ErrorState } from '../_ui/error-state'
 import { Field } from '../_ui/field'
 import { TextInput } from '../_ui/text-input'
 import { TextLink } from '../_ui/text-link'
-import { uiTexts } from '../_ui/texts'
 import { toast } from '../_ui/toast'
-import { Window } from '../_ui/window'
 import { readForm, type SecretForm } from './read-form'
 import { holdsKey } from './stray-key'
 import { settingsTexts as texts } from './texts'
 
-/** Adds a secret, or gives one a new value and hosts. What is typed leaves this dialog only to be sealed; `onSaved` is told the name. */
+/** Adds a secret, or replaces its value and hosts. The value goes only to the server, which encrypts it. `onSaved` receives the name. */
 export function SecretDialog({
   secret,
   given = {},
@@ -25,7 +23,7 @@ export function SecretDialog({
   onClose,
 }: {
   secret: SecretInfo | undefined
-  /** What is known of a new one, such as where it will most likely go. */
+  /** Initial values for a new secret, such as the host that it is probably for. */
   given?: Partial<SecretForm>
   text?: string
   onSaved?: (name: string) => void
@@ -34,8 +32,6 @@ export function SecretDialog({
   const [form, setForm] = useState<SecretForm>({ name: secret?.name ?? '', hosts: secret?.hosts.join(', ') ?? '', value: '', ...given })
   const [tried, setTried] = useState(false)
   const [taken, setTaken] = useState<string>()
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
   const [refused, setRefused] = useState<Partial<SecretForm>>({})
   const read = readForm(form, !secret)
   const errors = { ...(tried && !read.ok ? read.errors : {}), ...refused }
@@ -45,7 +41,7 @@ export function SecretDialog({
     setForm((before) => ({ ...before, ...part }))
   }
 
-  /** A field that shows what it holds takes no key, not even for a moment. */
+  /** Props for an unmasked field. They reject a pasted API key, so that the key never appears on screen. */
   const open = (field: 'name' | 'hosts') => ({
     ...notALogin,
     onPaste(event: ClipboardEvent) {
@@ -55,98 +51,69 @@ export function SecretDialog({
     },
   })
 
-  async function save() {
+  const save = useMutation(async ({ name, body }: Extract<typeof read, { ok: true }>) => {
+    if (!secret && (await isTaken(name))) return setTaken(name)
+    await callApi(routes.putSecret, { params: { name }, body })
+    toast.ok(texts.saved(name))
+    void refreshQueries('secrets')
+    onSaved?.(name)
+    onClose()
+  })
+
+  function submit() {
     setTried(true)
-    if (!read.ok || busy) return
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      if (!secret && (await isTaken(read.name))) {
-        setTaken(read.name)
-        setBusy(false)
-        return
-      }
-      await callApi(routes.putSecret, { params: { name: read.name }, body: read.body })
-      toast.ok(texts.saved(read.name))
-      void refreshQueries('secrets')
-      onSaved?.(read.name)
-      onClose()
-    } catch (error) {
-      setProblem(toProblem(error))
-      setBusy(false)
-    }
+    if (read.ok) save.run(read)
   }
 
   return (
-    <Window
+    <FormDialog
       title={secret ? texts.replaceTitle(secret.name) : texts.addTitle}
       text={text ?? (secret ? texts.replaceText : texts.addText)}
+      mutation={save}
+      failed={texts.saveFailed}
+      problemAction={
+        save.problem?.code === 'owner_session_missing' && (
+          <TextLink href="/settings" target="_blank">
+            {texts.toSignIn}
+          </TextLink>
+        )
+      }
+      submit={{ label: texts.save }}
+      onSubmit={submit}
       onClose={onClose}
     >
-      <form
-        noValidate
-        className="flex flex-col gap-3"
-        onSubmit={(event) => {
-          event.preventDefault()
-          void save()
-        }}
-      >
-        {!secret && (
-          <Field label={texts.name} help={texts.nameHelp} error={errors.name ?? (taken === form.name ? texts.taken(taken) : undefined)}>
-            <TextInput
-              mono
-              autoFocus
-              {...open('name')}
-              maxLength={64}
-              placeholder="API_KEY"
-              value={form.name}
-              onChange={(event) => change({ name: event.target.value.toUpperCase().replace(/[\s-]/g, '_') })}
-            />
-          </Field>
-        )}
-        <Field label={texts.value} help={texts.valueHelp} error={errors.value}>
-          <ConcealedInput
-            mono
-            autoFocus={secret !== undefined}
-            maxLength={4096}
-            value={form.value}
-            onChange={(event) => change({ value: event.target.value })}
-          />
-        </Field>
-        <Field label={texts.hosts} help={texts.hostsHelp} error={errors.hosts}>
+      {!secret && (
+        <Field label={texts.name} help={texts.nameHelp} error={errors.name ?? (taken === form.name ? texts.taken(taken) : undefined)}>
           <TextInput
             mono
-            {...open('hosts')}
-            placeholder="api.example.com"
-            value={form.hosts}
-            onChange={(event) => change({ hosts: event.target.value })}
+            autoFocus
+            {...open('name')}
+            maxLength={64}
+            placeholder="API_KEY"
+            value={form.name}
+            onChange={(event) => change({ name: event.target.value.toUpperCase().replace(/[\s-]/g, '_') })}
           />
         </Field>
-        {problem && (
-          <ErrorState
-            title={texts.saveFailed}
-            what={problem.detail}
-            remedy={problem.remedy}
-            code={problem.code}
-            action={
-              problem.code === 'owner_session_missing' && (
-                <TextLink href="/settings" target="_blank">
-                  {texts.toSignIn}
-                </TextLink>
-              )
-            }
-          />
-        )}
-        <div className="flex justify-end gap-2">
-          <Button variant="ghost" onClick={onClose}>
-            {uiTexts.cancel}
-          </Button>
-          <Button type="submit" variant="primary" busy={busy}>
-            {texts.save}
-          </Button>
-        </div>
-      </form>
-    </Window>
+      )}
+      <Field label={texts.value} help={texts.valueHelp} error={errors.value}>
+        <ConcealedInput
+          mono
+          autoFocus={secret !== undefined}
+          maxLength={4096}
+          value={form.value}
+          onChange={(event) => change({ value: event.target.value })}
+        />
+      </Field>
+      <Field label={texts.hosts} help={texts.hostsHelp} error={errors.hosts}>
+        <TextInput
+          mono
+          {...open('hosts')}
+          placeholder="api.example.com"
+          value={form.hosts}
+          onChange={(event) => change({ hosts: event.target.value })}
+        />
+      </Field>
+    </FormDialog>
   )
 }
 

@@ -1,7 +1,8 @@
 'use client'
 import { LogOut, Plus, RefreshCw, Trash2 } from 'lucide-react'
 import { useState } from 'react'
-import { callApi, routes, toProblem } from '../_client/api'
+import { callApi, routes } from '../_client/api'
+import { useMutation } from '../_client/use-mutation'
 import { refreshQueries } from '../_client/use-query'
 import type { SecretInfo } from '../_schemas'
 import { Button } from '../_ui/button'
@@ -23,21 +24,19 @@ const SecretDialog = lazyComponent(() => import('./secret-dialog').then(({ Secre
 export function SecretList({ secrets }: { secrets: readonly SecretInfo[] }) {
   const [editing, setEditing] = useState<{ secret?: SecretInfo }>()
   const [removing, setRemoving] = useState<SecretInfo>()
-  const [busy, setBusy] = useState(false)
-
-  async function remove({ name }: SecretInfo) {
-    setBusy(true)
-    try {
+  const remove = useMutation(
+    async ({ name }: SecretInfo) => {
       await callApi(routes.deleteSecret, { params: { name } })
       toast.ok(texts.removed(name))
-    } catch (error) {
-      toast.bad(texts.removeFailed, { text: toProblem(error).detail })
-    } finally {
-      setBusy(false)
-      setRemoving(undefined)
-      void refreshQueries('secrets')
-    }
-  }
+    },
+    {
+      onError: ({ detail }) => toast.bad(texts.removeFailed, { text: detail }),
+      onSettled() {
+        setRemoving(undefined)
+        void refreshQueries('secrets')
+      },
+    },
+  )
 
   const columns: Column<SecretInfo>[] = [
     { id: 'name', head: texts.name, cell: ({ name }) => <Mono>{name}</Mono> },
@@ -110,8 +109,8 @@ export function SecretList({ secrets }: { secrets: readonly SecretInfo[] }) {
           title={texts.removeTitle(removing.name)}
           text={texts.removeText}
           confirm={texts.remove}
-          busy={busy}
-          onConfirm={() => void remove(removing)}
+          busy={remove.busy}
+          onConfirm={() => remove.run(removing)}
         />
       )}
     </Card>

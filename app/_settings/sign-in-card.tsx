@@ -1,8 +1,7 @@
 'use client'
 import { ChevronsUpDown, KeyRound, PenLine, Wallet as WalletIcon } from 'lucide-react'
-import { useState } from 'react'
-import { type Problem, toProblem } from '../_client/api'
 import { bringCode } from '../_client/bring-code'
+import { useMutation } from '../_client/use-mutation'
 import { Button } from '../_ui/button'
 import { Card } from '../_ui/card'
 import { EmptyState } from '../_ui/empty-state'
@@ -15,22 +14,12 @@ import { settingsTexts as texts } from './texts'
 export function SignInCard({ other }: { other: boolean }) {
   const wallet = useWallet()
   const local = useLocalMode()
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
   const { account } = wallet
 
-  async function press(account: WalletAccount) {
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      const { signIn } = await bringCode(() => import('./sign-in'))
-      await signIn(account)
-    } catch (error) {
-      setProblem(toProblem(error))
-    } finally {
-      setBusy(false)
-    }
-  }
+  const { run, busy, problem } = useMutation(async (signer: WalletAccount) => {
+    const { signIn } = await bringCode(() => import('./sign-in'))
+    await signIn(signer)
+  })
 
   return (
     <Card title={texts.secrets} hint={texts.secretsHint}>
@@ -50,7 +39,7 @@ export function SignInCard({ other }: { other: boolean }) {
                   </Button>
                 }
               />
-              <Button variant="primary" icon={<PenLine size={14} aria-hidden="true" />} busy={busy} onClick={() => void press(account)}>
+              <Button variant="primary" icon={<PenLine size={14} aria-hidden="true" />} busy={busy} onClick={() => run(account)}>
                 {busy ? texts.signingIn : texts.signIn}
               </Button>
             </>

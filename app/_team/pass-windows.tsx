@@ -1,14 +1,12 @@
 'use client'
 import { type ReactNode, useState } from 'react'
 import { callApi, routes } from '../_client/api'
+import { FormDialog } from '../_client/form-dialog'
 import type { NewPass, Role } from '../_schemas'
-import { Button } from '../_ui/button'
 import { Checkbox } from '../_ui/checkbox'
 import { Field } from '../_ui/field'
 import { Select } from '../_ui/select'
 import { TextInput } from '../_ui/text-input'
-import { uiTexts } from '../_ui/texts'
-import { Window } from '../_ui/window'
 import { DaysSelect, roleOptions } from './choices'
 import { MadeWindow } from './made-pass'
 import { teamTexts as texts } from './texts'
@@ -18,7 +16,7 @@ interface Closable {
   onClose: () => void
 }
 
-/** Asks whom to invite as what, then shows the link. */
+/** Takes the name and role of a new member, then shows the invitation link. */
 export function InviteWindow({ onClose }: Closable) {
   const [role, setRole] = useState<Role>('editor')
   const { inviteTitle, inviteText, makeLink } = texts.members
@@ -32,7 +30,7 @@ export function InviteWindow({ onClose }: Closable) {
   )
 }
 
-/** Asks what an API token is for, then shows it. */
+/** Takes the name, lifetime and scope of a new API token, then shows the token. */
 export function TokenWindow({ onClose }: Closable) {
   const [days, setDays] = useState<number | null>(90)
   const [readOnly, setReadOnly] = useState(false)
@@ -62,27 +60,19 @@ function PassWindow({ title, text, action, make, onClose, children }: PassForm) 
   const { busy, problem, change } = useChange({ inPlace: true })
   if (made) return <MadeWindow pass={made} onClose={onClose} />
   return (
-    <Window title={title} text={text} onClose={onClose}>
-      <form
-        className="flex flex-col gap-1"
-        onSubmit={(event) => {
-          event.preventDefault()
-          change(() => make(name).then(setMade))
-        }}
-      >
-        <Field label={texts.name} error={problem && `${problem.detail} ${problem.remedy}`}>
-          <TextInput autoFocus maxLength={80} value={name} onChange={(event) => setName(event.target.value)} />
-        </Field>
-        {children}
-        <div className="mt-3 flex justify-end gap-2">
-          <Button variant="ghost" onClick={onClose}>
-            {uiTexts.cancel}
-          </Button>
-          <Button type="submit" variant="primary" busy={busy} disabled={name.trim() === ''}>
-            {action}
-          </Button>
-        </div>
-      </form>
-    </Window>
+    <FormDialog
+      title={title}
+      text={text}
+      spacing="tight"
+      mutation={{ busy }}
+      submit={{ label: action, disabled: name.trim() === '' }}
+      onSubmit={() => change(() => make(name).then(setMade))}
+      onClose={onClose}
+    >
+      <Field label={texts.name} error={problem && `${problem.detail} ${problem.remedy}`}>
+        <TextInput autoFocus maxLength={80} value={name} onChange={(event) => setName(event.target.value)} />
+      </Field>
+      {children}
+    </FormDialog>
   )
 }

@@ -2,8 +2,9 @@
 import { useRouter } from 'next/navigation'
 import { useState } from 'react'
 import { type Graph, looksLikeJob } from '@/engine/core'
-import { callApi, localProblem, type Problem, ProblemError, routes, toProblem } from '../_client/api'
+import { callApi, localProblem, type Problem, ProblemError, routes } from '../_client/api'
 import { bringCode } from '../_client/bring-code'
+import { useMutation } from '../_client/use-mutation'
 import type { DraftSource } from '../_draft/source'
 import { toast } from '../_ui/toast'
 import { workflowTexts } from './texts'
@@ -23,45 +24,37 @@ export function useCreate(): {
   draft: (source: DraftSource | undefined) => void
   /** Opens a template, or an empty canvas. The first change makes a workflow of it. */
   begin: (template?: string) => void
-  importText: (text: string) => Promise<void>
-  importFile: (file: File) => Promise<void>
+  importText: (text: string) => void
+  importFile: (file: File) => void
 } {
   const router = useRouter()
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem>()
   const [drafted, draft] = useState<DraftSource>()
+  const [isNavigating, setNavigating] = useState(false)
 
-  async function attempt(read: () => Promise<DraftSource>) {
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      const source = await read()
-      if (looksLikeJob(source.text, source.fileName)) {
-        setBusy(false)
-        return draft(source)
-      }
-      const graph = await graphOf(source.text, source.fileName === undefined)
-      const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
-      router.push(`/w/${id}`)
-    } catch (error) {
-      setProblem(toProblem(error))
-      setBusy(false)
-    }
+  function navigate(href: string) {
+    setNavigating(true)
+    router.push(href)
   }
 
+  const { run, busy, problem, reset } = useMutation(async (read: () => Promise<DraftSource>) => {
+    setNavigating(false)
+    const source = await read()
+    if (looksLikeJob(source.text, source.fileName)) return draft(source)
+    const graph = await graphOf(source.text, source.fileName === undefined)
+    const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
+    navigate(`/w/${id}`)
+  })
+
   return {
-    busy,
+    busy: busy || isNavigating,
     problem,
     mistakeAt: typeof problem?.at === 'number' ? problem.at : undefined,
-    dismiss: () => setProblem(undefined),
+    dismiss: reset,
     drafted,
     draft,
-    begin(template) {
-      setBusy(true)
-      router.push(template === undefined ? '/w/new' : `/w/new?template=${template}`)
-    },
-    importText: (text) => attempt(async () => ({ text })),
-    importFile: (file) => attempt(async () => ({ text: await textOf(file), fileName: file.name })),
+    begin: (template) => navigate(template === undefined ? '/w/new' : `/w/new?template=${template}`),
+    importText: (text) => run(async () => ({ text })),
+    importFile: (file) => run(async () => ({ text: await textOf(file), fileName: file.name })),
   }
 }
 

@@ -4,7 +4,8 @@ import { useState } from 'react'
 import { bricks } from '@/bricks'
 import { type Brick, canonicalJson, inputPorts } from '@/bricks/kit'
 import { type GraphNode, readTyped, tryBrick } from '@/engine/core'
-import { callApi, routes, toProblem } from '../../_client/api'
+import { callApi, routes } from '../../_client/api'
+import { useMutation } from '../../_client/use-mutation'
 import { withValueAt } from '../../_editor/edit/config'
 import { type FormField, formFields } from '../../_editor/inspector/schema-fields'
 import { WidgetField } from '../../_editor/inspector/widgets'
@@ -27,39 +28,34 @@ export function TryPanel({ id, sample }: { id: string; sample: Sample }) {
   const [config, setConfig] = useState(sample.config)
   const [inputs, setInputs] = useState(sample.inputs)
   const [outcome, setOutcome] = useState<TriedBrick | undefined>()
-  const [busy, setBusy] = useState(false)
-  if (!brick) return null
-  // The sandbox is the same in the browser.
-  const pure = brick.needs.every((need: string) => need === 'script') || brick.kind === 'effect'
-  const ports = portsOf(brick, config)
-
-  async function run(subject: Brick) {
-    setBusy(true)
-    try {
+  const { run, busy } = useMutation(
+    async (subject: Brick) => {
+      const ports = portsOf(subject, config)
       const given = inputs.map((each) =>
         Object.fromEntries(Object.entries(each).filter(([port, text]) => text.trim() !== '' && Object.hasOwn(ports, port))),
       )
-      const attempt = pure ? runHere : runThere
+      const attempt = runsInBrowser(subject) ? runHere : runThere
       const typed = await attempt(subject, config, given, sample.types)
-      // What was typed instead may be of another type than the example’s: its own then.
+      // The user's input may have another type than the example's. In that case the brick runs again with inferred types.
       const misfit = !typed.ok && typed.fault.code === 'bad_input'
       setOutcome(misfit ? await attempt(subject, config, given, {}) : typed)
-    } finally {
-      setBusy(false)
-    }
-  }
+    },
+    { onError: ({ code, detail, remedy }) => setOutcome({ ok: false, fault: { code, message: detail, remedy, retry: true } }) },
+  )
+  if (!brick) return null
+  const ports = portsOf(brick, config)
 
   const node: GraphNode = { id: 'try', brick: id, version: brick.version, config, position: { x: 0, y: 0 } }
   return (
-    <Card title={texts.title} hint={pure ? texts.here : texts.there}>
+    <Card title={texts.title} hint={runsInBrowser(brick) ? texts.here : texts.there}>
       <form
         className="flex flex-col gap-4"
         onSubmit={(event) => {
           event.preventDefault()
-          void run(brick)
+          run(brick)
         }}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' && (event.metaKey || event.ctrlKey)) void run(brick)
+          if (event.key === 'Enter' && (event.metaKey || event.ctrlKey)) run(brick)
         }}
       >
         <div className="grid gap-x-6 gap-y-2 md:grid-cols-2">
@@ -121,6 +117,9 @@ export function TryPanel({ id, sample }: { id: string; sample: Sample }) {
   )
 }
 
+/** Scripts do not need the server, because the browser has the same sandbox. */
+const runsInBrowser = (brick: Brick): boolean => brick.needs.every((need: string) => need === 'script') || brick.kind === 'effect'
+
 /** The cron widget shows times of a deployment that there is none of here. */
 const plain = (field: FormField): FormField => (field.widget === 'cron' ? { ...field, widget: 'text' } : field)
 
@@ -149,14 +148,9 @@ async function runHere(brick: Brick, config: GraphNode['config'], inputs: Texts,
   return tryBrickSchema.parse(JSON.parse(canonicalJson(result)))
 }
 
-async function runThere(brick: Brick, config: GraphNode['config'], inputs: Texts, types: Record<string, string>): Promise<TriedBrick> {
-  try {
-    const body = { config, inputs: [...inputs], types: typesFor(inputs, types) }
-    return await callApi(routes.tryBrick, { params: { id: brick.id }, body })
-  } catch (error) {
-    const { code, detail, remedy } = toProblem(error)
-    return { ok: false, fault: { code, message: detail, remedy, retry: true } }
-  }
+function runThere(brick: Brick, config: GraphNode['config'], inputs: Texts, types: Record<string, string>): Promise<TriedBrick> {
+  const body = { config, inputs: [...inputs], types: typesFor(inputs, types) }
+  return callApi(routes.tryBrick, { params: { id: brick.id }, body })
 }
 
 /** The example’s types hold for the ports that are given. */

@@ -1,6 +1,7 @@
 'use client'
 import { useMemo, useState } from 'react'
 import type { Graph } from '@/engine/core'
+import { toastProblem, useMutation } from '../../_client/use-mutation'
 import { GraphPreview, type PreviewMark } from '../../_previews/graph-preview'
 import { outlineOf } from '../../_previews/outline'
 import { atBase } from '../../_ui/base-path'
@@ -33,17 +34,17 @@ function Choosing({ conflict }: { conflict: Conflict }) {
   const mine = useEditor((state) => state.history.present)
   const catalogue = useEditor((state) => state.catalogue)
   const [choices, setChoices] = useState<ReadonlyMap<string, Side>>(new Map())
-  const [busy, setBusy] = useState(false)
   const { base, theirs } = conflict
   const { clashes } = useMemo(() => mergeGraphs(base, mine, theirs, choices), [base, mine, theirs, choices])
   const nameOf = useMemo(() => nameBricks(catalogue, ...(base ? [base] : []), theirs, mine), [catalogue, base, theirs, mine])
-  async function copy() {
-    setBusy(true)
-    const id = await saver?.saveCopy()
-    setBusy(false)
-    if (id) window.open(atBase(`/w/${id}`), '_blank')
-    else toast.bad(editorTexts.save.failed)
-  }
+  const copy = useMutation(
+    async () => {
+      const id = await saver?.saveCopy()
+      if (id) window.open(atBase(`/w/${id}`), '_blank')
+      else toast.bad(editorTexts.save.failed)
+    },
+    { onError: toastProblem(editorTexts.save.failed) },
+  )
   return (
     <Window wide title={texts.title} text={texts.text(revision, conflict.revision)}>
       <div className="grid grid-cols-2 gap-3">
@@ -62,7 +63,7 @@ function Choosing({ conflict }: { conflict: Conflict }) {
         ))}
       </section>
       <div className="flex flex-wrap justify-end gap-2 max-sm:*:flex-1">
-        <Button variant="ghost" busy={busy} onClick={() => void copy()}>
+        <Button variant="ghost" busy={copy.busy} onClick={() => copy.run()}>
           {texts.copy}
         </Button>
         <Button onClick={() => saver?.keepMine()}>{texts.keep}</Button>

@@ -3,8 +3,9 @@ import { FileUp } from 'lucide-react'
 import { useRef, useState } from 'react'
 import type { TextPlace } from '@/bricks/kit'
 import { looksLikeJob, type ParsedGraph } from '@/engine/core'
-import { toProblem } from '../../_client/api'
+import { type Problem, toProblem } from '../../_client/api'
 import { readTextFile } from '../../_client/read-text-file'
+import { useMutation } from '../../_client/use-mutation'
 import { type DraftSource, IMPORT_FILES } from '../../_draft/source'
 import { Button } from '../../_ui/button'
 import { Field } from '../../_ui/field'
@@ -23,25 +24,27 @@ export function ImportDialog() {
   const empty = useEditor((state) => state.history.present.nodes.length === 0)
   const [text, setText] = useState('')
   const [error, setError] = useState<string | undefined>(undefined)
-  const [busy, setBusy] = useState(false)
   const file = useRef<HTMLInputElement>(null)
   const area = useRef<HTMLTextAreaElement>(null)
   const close = () => store.getState().set({ overlay: undefined })
   const convert = (source: DraftSource) => store.getState().set({ overlay: { kind: 'draft', source } })
   const isJob = looksLikeJob(text)
 
-  async function take(source: string, how: 'replace' | 'add') {
-    setBusy(true)
-    const parsed = await readImport(source)
-    setBusy(false)
-    if (!parsed.ok) {
-      setError(parsed.diagnostics[0]?.message ?? texts.nothing)
-      if (parsed.place && area.current) showPlace(area.current, parsed.place)
-      return
-    }
-    importGraph(store.getState(), parsed, how)
-    close()
-  }
+  const showProblem = ({ detail, remedy }: Problem) => setError(`${detail} ${remedy}`)
+
+  const { run: take, busy } = useMutation(
+    async (source: string, how: 'replace' | 'add') => {
+      const parsed = await readImport(source)
+      if (!parsed.ok) {
+        setError(parsed.diagnostics[0]?.message ?? texts.nothing)
+        if (parsed.place && area.current) showPlace(area.current, parsed.place)
+        return
+      }
+      importGraph(store.getState(), parsed, how)
+      close()
+    },
+    { onError: showProblem },
+  )
 
   async function choose(chosen: File) {
     try {
@@ -51,8 +54,7 @@ export function ImportDialog() {
       setText(read.replace(/\r\n?/g, '\n'))
       setError(undefined)
     } catch (thrown) {
-      const { detail, remedy } = toProblem(thrown)
-      setError(`${detail} ${remedy}`)
+      showProblem(toProblem(thrown))
     }
   }
   return (
@@ -91,7 +93,7 @@ export function ImportDialog() {
         </Button>
         <span className="ml-auto flex gap-2">
           {!empty && !isJob && (
-            <Button busy={busy} disabledReason={text.trim() === '' ? texts.nothing : undefined} onClick={() => void take(text, 'add')}>
+            <Button busy={busy} disabledReason={text.trim() === '' ? texts.nothing : undefined} onClick={() => take(text, 'add')}>
               {texts.add}
             </Button>
           )}
@@ -99,7 +101,7 @@ export function ImportDialog() {
             variant="primary"
             busy={busy}
             disabledReason={text.trim() === '' ? texts.nothing : undefined}
-            onClick={() => (isJob ? convert({ text }) : void take(text, 'replace'))}
+            onClick={() => (isJob ? convert({ text }) : take(text, 'replace'))}
           >
             {isJob ? texts.convert : texts.replace}
           </Button>

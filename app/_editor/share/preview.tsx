@@ -1,9 +1,10 @@
 'use client'
 import { useRouter } from 'next/navigation'
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
 import { useStore } from 'zustand'
-import { callApi, type Problem, routes, toProblem } from '../../_client/api'
+import { callApi, routes } from '../../_client/api'
 import { OnlyFor } from '../../_client/only-for'
+import { useMutation } from '../../_client/use-mutation'
 import { Button } from '../../_ui/button'
 import { ErrorState } from '../../_ui/error-state'
 import { Fence } from '../../_ui/fence'
@@ -25,21 +26,17 @@ export function Preview({ store, text }: { store: EditorStore; text: string }) {
   const router = useRouter()
   const none = useRef(null)
   const shell = useShell(store, undefined, none, none)
-  const [busy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<Problem | undefined>(undefined)
   const graph = store.getState().history.present
   const chosen = useStore(store, ({ selection }) => (selection.size === 1 ? [...selection][0] : undefined))
-  async function copy() {
-    setBusy(true)
-    setProblem(undefined)
-    try {
-      const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
-      router.push(`/w/${id}`)
-    } catch (error) {
-      setProblem(toProblem(error))
-      setBusy(false)
-    }
-  }
+  const {
+    run: copy,
+    busy,
+    succeeded,
+    problem,
+  } = useMutation(async () => {
+    const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
+    router.push(`/w/${id}`)
+  })
   return (
     <EditorProvider store={store}>
       <ShellProvider shell={shell}>
@@ -50,7 +47,7 @@ export function Preview({ store, text }: { store: EditorStore; text: string }) {
               <span className="truncate text-ink-3 text-xs max-md:hidden">{text}</span>
               <TopBarEnd>
                 <OnlyFor least="editor">
-                  <Button variant="primary" busy={busy} onClick={() => void copy()}>
+                  <Button variant="primary" busy={busy || succeeded} onClick={() => copy()}>
                     {texts.open}
                   </Button>
                 </OnlyFor>
@@ -76,7 +73,7 @@ export function Preview({ store, text }: { store: EditorStore; text: string }) {
                       what={problem.detail}
                       remedy={problem.remedy}
                       code={problem.code}
-                      onRetry={() => void copy()}
+                      onRetry={() => copy()}
                     />
                   </div>
                 )}

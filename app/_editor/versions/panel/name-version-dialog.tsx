@@ -1,5 +1,6 @@
 'use client'
 import { useEffect, useState } from 'react'
+import { toastProblem, useMutation } from '../../../_client/use-mutation'
 import { Button } from '../../../_ui/button'
 import { Field } from '../../../_ui/field'
 import { TextInput } from '../../../_ui/text-input'
@@ -17,7 +18,6 @@ export function NameVersionDialog({ version }: { version?: { n: number; label: s
   const saver = useSaver()
   const { id: shownId } = useSaveView()
   const [name, setName] = useState(version?.label ?? '')
-  const [busy, setBusy] = useState(false)
   const [error, setError] = useState<string>()
   const close = () => store.getState().set({ overlay: version ? { kind: 'versions', at: version.n } : undefined })
   const newest = version === undefined
@@ -25,20 +25,26 @@ export function NameVersionDialog({ version }: { version?: { n: number; label: s
     if (newest) saver?.saveNow()
   }, [newest, saver])
 
-  async function keep() {
+  const { run, busy } = useMutation(
+    async (label: string) => {
+      const n = version?.n ?? (await saver?.settled())
+      const id = saver?.view.getState().id ?? shownId
+      const kept = n !== undefined && id !== undefined && (await labelVersion(id, n, label))
+      if (n === undefined || id === undefined) return setError(texts.unsaved)
+      if (!kept) return
+      toast.ok(texts.done, { id: 'named', text: `${label}, ${versionPanelTexts.revision(n)}` })
+      store.getState().announce(`${texts.done}: ${label}`)
+      close()
+    },
+    { onError: toastProblem(versionPanelTexts.labelFailed) },
+  )
+
+  function submit() {
     const label = name.trim()
-    if (label === '') return setError(texts.empty)
-    setBusy(true)
-    const n = version?.n ?? (await saver?.settled())
-    const id = saver?.view.getState().id ?? shownId
-    const kept = n !== undefined && id !== undefined && (await labelVersion(id, n, label))
-    setBusy(false)
-    if (n === undefined || id === undefined) return setError(texts.unsaved)
-    if (!kept) return
-    toast.ok(texts.done, { id: 'named', text: `${label}, ${versionPanelTexts.revision(n)}` })
-    store.getState().announce(`${texts.done}: ${label}`)
-    close()
+    if (label === '') setError(texts.empty)
+    else run(label)
   }
+
   return (
     <Window title={version ? texts.titleOf(version.n) : texts.title} text={texts.text} onClose={close}>
       <form
@@ -46,7 +52,7 @@ export function NameVersionDialog({ version }: { version?: { n: number; label: s
         className="flex flex-col gap-2"
         onSubmit={(event) => {
           event.preventDefault()
-          if (!busy) void keep()
+          if (!busy) submit()
         }}
       >
         <Field label={texts.label} error={error}>

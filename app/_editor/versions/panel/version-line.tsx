@@ -1,6 +1,7 @@
 'use client'
 import { ChevronRight, Cloud, Ellipsis, Rocket, Tag } from 'lucide-react'
-import { useId, useState } from 'react'
+import { useId } from 'react'
+import { toastProblem, useMutation } from '../../../_client/use-mutation'
 import type { RevisionSummary } from '../../../_schemas'
 import { Badge } from '../../../_ui/badge'
 import { Button } from '../../../_ui/button'
@@ -114,25 +115,19 @@ function Acts({
 }) {
   const texts = versionPanelTexts
   const store = useEditorStore()
-  const [busy, setBusy] = useState(false)
   const set = store.getState().set
-  const busily = async <T,>(act: Promise<T>): Promise<T> => {
-    setBusy(true)
-    try {
-      return await act
-    } finally {
-      setBusy(false)
-    }
-  }
+  const { run, busy } = useMutation((act: () => Promise<unknown>) => act(), { onError: toastProblem(texts.graphFailed) })
   return (
     <div className="flex flex-wrap items-center gap-2">
       <Button
         busy={busy}
         disabledReason={isNow ? texts.restoreSame : undefined}
         aria-label={texts.restoreThis(n)}
-        onClick={async () => {
-          if (await busily(restoreVersion(store, id, n))) set({ overlay: undefined })
-        }}
+        onClick={() =>
+          run(async () => {
+            if (await restoreVersion(store, id, n)) set({ overlay: undefined })
+          })
+        }
       >
         {texts.restore}
       </Button>
@@ -155,7 +150,7 @@ function Acts({
                   onSelect: () => set({ overlay: { kind: 'compare', before, after: n, from: n } }),
                 },
               ]),
-          { id: 'copy', label: texts.openCopy, onSelect: () => void busily(copyVersion(id, n)) },
+          { id: 'copy', label: texts.openCopy, onSelect: () => run(() => copyVersion(id, n)) },
           {
             id: 'name',
             label: label === null ? texts.name : texts.renameVersion,
@@ -167,9 +162,10 @@ function Acts({
                 {
                   id: 'unname',
                   label: texts.unname,
-                  onSelect: async () => {
-                    if (await busily(labelVersion(id, n, null))) onChanged()
-                  },
+                  onSelect: () =>
+                    run(async () => {
+                      if (await labelVersion(id, n, null)) onChanged()
+                    }),
                 },
               ]),
         ]}
