@@ -4,7 +4,7 @@ import { lazy } from 'react'
 const MissingPage = lazy(() => import('./missing-page').then((module) => ({ default: module.MissingPage })))
 
 /**
- * The 404 page, with its code loaded only when it is shown. Next.js sends the client code of not-found.tsx with every page, which would add
- * a second copy of the top bar and of next/link (5 kB).
+ * The 404 page, with its code loaded only when it is shown. Next.js sends the client code of not-found.tsx with every page, which would give
+ * the editor a second copy of the top bar and of next/link (5 kB).
  */
 export const LazyMissingPage = () => <MissingPage />

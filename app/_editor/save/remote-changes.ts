@@ -1,7 +1,7 @@
 import type { Graph } from '@/engine/core'
 import { carryHistory } from '../versions/carry-history'
 import { diffGraphs } from '../versions/diff/diff-graphs'
-import { sayDiff } from '../versions/diff/diff-words'
+import { sayDiff } from '../versions/diff/say-diff'
 import { mergeGraphs } from '../versions/merge/merge-graphs'
 import { same } from '../versions/same'
 import { storeDraft } from './draft-recovery'

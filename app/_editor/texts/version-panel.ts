@@ -82,3 +82,25 @@ export const nameVersionTexts = {
   empty: 'Type a name first.',
   unsaved: 'The newest edits could not be saved yet, so there is no version to name. Try again once they are.',
 } as const
+
+/** The description of each change between two versions. */
+export const changeTexts = {
+  name: (before: string, after: string) => `Renamed from “${before}” to “${after}”`,
+  summary: 'Summary changed',
+  tags: 'Tags changed',
+  added: (what: string) => `${what} added`,
+  removed: (what: string) => `${what} removed`,
+  moved: (what: string) => `${what} moved`,
+  replaced: (before: string, after: string) => `${before} became ${after}`,
+  newVersion: (what: string, n: number) => `${what} is version ${n} now`,
+  settings: (what: string, n: number) => `${what}: ${count(n, 'setting')} changed`,
+  off: (what: string) => `${what} switched off`,
+  on: (what: string) => `${what} switched on`,
+  targets: (what: string) => `${what} writes elsewhere`,
+  pins: (what: string) => `Pinned values of ${what} changed`,
+  wire: (from: string, to: string) => `Wire from ${from} to ${to}`,
+  note: (text: string) => `Note “${text}”`,
+  emptyNote: 'Empty note',
+  group: (name: string) => `Group “${name}”`,
+  changed: (what: string) => `${what} changed`,
+} as const

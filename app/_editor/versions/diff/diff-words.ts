@@ -1,5 +1,5 @@
 import { type Catalogue, findBrick, type Graph, type PortRef } from '@/engine/core'
-import { versionsTexts } from '../../texts/versions'
+import { changeTexts as texts } from '../../texts/version-panel'
 import { type BrickChange, type GraphDiff, meansMore } from './diff-graphs'
 import type { SettingChange } from './diff-settings'
 
@@ -15,8 +15,6 @@ export interface Change {
   bricks: readonly string[]
   settings: readonly SettingChange[]
 }
-
-const texts = versionsTexts.diff
 
 /** A brick’s name for people: its title, with its id where two bear the same. */
 export type NameOf = (id: string) => string
@@ -96,26 +94,6 @@ function sayBrick({ id, before, after, settings, replaced, turned, targets, pins
     pins ? texts.pins(what) : '',
   ]
   return said.filter(Boolean).join('. ')
-}
-
-/** The whole difference in a few words: “2 bricks added, 1 wire removed”. */
-export function sayDiff({ added, removed, changed, wires, notes, groups, name, summary, tags }: GraphDiff): string {
-  const more = changed.filter(meansMore).length
-  const size = (part: GraphDiff['notes'] | GraphDiff['groups']) => part.added.length + part.removed.length + part.changed.length
-  const said = [
-    [added.length, texts.bricksAdded],
-    [removed.length, texts.bricksRemoved],
-    [more, texts.bricksChanged],
-    [wires.added.length, texts.wiresAdded],
-    [wires.removed.length, texts.wiresRemoved],
-    [size(notes), texts.notesChanged],
-    [size(groups), texts.groupsChanged],
-    [name ? 1 : 0, () => texts.renamed],
-    [summary || tags ? 1 : 0, () => texts.about],
-    [changed.length - more, texts.bricksMoved],
-  ] as const
-  const words = said.flatMap(([n, say]) => (n > 0 ? [say(n)] : []))
-  return words.length === 0 ? texts.none : words.length > 4 ? `${words.slice(0, 3).join(', ')} and ${texts.more}` : words.join(', ')
 }
 
 const shorten = (text: string): string => {

@@ -6,7 +6,8 @@ import { anyGraph } from '../any-graph.fixture'
 import { diffGraphs, isSame } from './diff-graphs'
 import { diffLines, diffWords, type Stretch } from './diff-lines'
 import { diffSettings } from './diff-settings'
-import { listChanges, nameBricks, sayDiff } from './diff-words'
+import { listChanges, nameBricks } from './diff-words'
+import { sayDiff } from './say-diff'
 
 const brick = (id: string, kind: string, config: Graph['nodes'][number]['config'] = {}, x = 0) => ({
   id,

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { Skeleton } from '../../../_ui/skeleton'
 import { versionPanelTexts } from '../../texts/version-panel'
 import { diffGraphs } from '../diff/diff-graphs'
-import { sayDiff } from '../diff/diff-words'
+import { sayDiff } from '../diff/say-diff'
 import { revisionGraph } from '../revision-graph'
 
 /** What a version changed against an earlier one, in words; read once its line comes into view. */

@@ -1,0 +1,24 @@
+import { versionsTexts } from '../../texts/versions'
+import { type GraphDiff, meansMore } from './diff-graphs'
+
+const texts = versionsTexts.diff
+
+/** Summarizes a diff in a few words, such as “2 bricks added, 1 wire removed”. */
+export function sayDiff({ added, removed, changed, wires, notes, groups, name, summary, tags }: GraphDiff): string {
+  const more = changed.filter(meansMore).length
+  const size = (part: GraphDiff['notes'] | GraphDiff['groups']) => part.added.length + part.removed.length + part.changed.length
+  const said = [
+    [added.length, texts.bricksAdded],
+    [removed.length, texts.bricksRemoved],
+    [more, texts.bricksChanged],
+    [wires.added.length, texts.wiresAdded],
+    [wires.removed.length, texts.wiresRemoved],
+    [size(notes), texts.notesChanged],
+    [size(groups), texts.groupsChanged],
+    [name ? 1 : 0, () => texts.renamed],
+    [summary || tags ? 1 : 0, () => texts.about],
+    [changed.length - more, texts.bricksMoved],
+  ] as const
+  const words = said.flatMap(([n, say]) => (n > 0 ? [say(n)] : []))
+  return words.length === 0 ? texts.none : words.length > 4 ? `${words.slice(0, 3).join(', ')} and ${texts.more}` : words.join(', ')
+}
