@@ -48,7 +48,7 @@ export function assembleWeb(root) {
 function addHttpPatch(root, web) {
   // This module is bundled into the supervisor, which must also run without esbuild, so esbuild is loaded from the clone on demand.
   /** @type {typeof import('esbuild')} */
-  const { buildSync } = createRequire(path.join(root, 'package.json'))('esbuild')
+  const { buildSync, stop } = createRequire(path.join(root, 'package.json'))('esbuild')
   buildSync({
     absWorkingDir: root,
     entryPoints: ['scripts/build/http-server/patch.ts'],
@@ -58,6 +58,8 @@ function addHttpPatch(root, web) {
     platform: 'node',
     target: 'node20.19',
   })
+  // esbuild's helper process would otherwise live as long as the supervisor.
+  void stop()
   const server = path.join(web, 'server.js')
   const prelude = `import { loadScriptHashes, patchHttpServer } from './${HTTP_PATCH}'
 patchHttpServer('${BASE_PATH_PLACEHOLDER}', loadScriptHashes(import.meta.dirname));`
