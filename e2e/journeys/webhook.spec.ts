@@ -15,17 +15,21 @@ const TITLES: Readonly<Record<string, string>> = {
   tradingview: 'TradingView',
 }
 
-/** Chooses who sends, and waits until that is saved. */
+/**
+ * One sender that signs its messages and one that puts a secret in the URL. Messages of all senders are tested against the same route in
+ * `app/_server/webhooks/senders.integration.test.ts`.
+ */
+const DEPLOYED_SENDERS = ['github', 'tradingview'] as const
+
+/** Chooses the sender of the selected Webhook brick, and waits until the choice is saved. */
 async function choose(page: Page, sender: string) {
-  await brick(page, 'Webhook').click()
   await page.getByRole('combobox', { name: /^Sender/ }).click()
   await page.getByRole('option', { name: TITLES[sender] ?? '', exact: true }).click()
   const saved = async () => (await savedGraph(page))?.nodes.find(({ brick: id }) => id === 'webhook')?.config.sender
   await expect.poll(saved).toBe(sender)
 }
 
-test('a message of each known sender starts a run of a workflow that was drawn by mouse', async ({ page, context }) => {
-  // Seven versions of one deployment, each signed, and a run of each.
+test('each known sender can be chosen, and its messages start runs of a workflow that was drawn by mouse', async ({ page, context }) => {
   await installTestWallet(context, { uris: ['//Hooked'] })
   await signIn(page)
   const put = await page.request.put('/api/v1/secrets/WEBHOOK', { data: { value: senderSecret, hosts: [] } })
@@ -46,12 +50,17 @@ test('a message of each known sender starts a run of a workflow that was drawn b
     await expect(page.getByText('Compiles').first()).toBeVisible()
   })
 
-  let drawing = ''
-  for (const [index, sender] of KNOWN_SENDERS.entries()) {
+  await test.step('choose each sender', async () => {
+    await brick(page, 'Webhook').click()
+    for (const sender of KNOWN_SENDERS) await choose(page, sender)
+  })
+
+  const drawing = page.url()
+  for (const [index, sender] of DEPLOYED_SENDERS.entries()) {
     await test.step(`take messages of ${TITLES[sender]}`, async () => {
-      if (drawing !== '') await page.goto(drawing)
+      if (index > 0) await page.goto(drawing)
+      await brick(page, 'Webhook').click()
       await choose(page, sender)
-      drawing = new URL(page.url()).pathname
       await page.getByRole('button', { name: 'Deploy', exact: true }).click()
       const sheet = page.getByRole('dialog')
       await sheet.getByRole('button', { name: index === 0 ? 'Sign and deploy' : 'Sign the new version' }).click()
@@ -62,7 +71,7 @@ test('a message of each known sender starts a run of a workflow that was drawn b
       const { headers, query = {}, body } = messageOf(sender, JSON.stringify({ id: `evt_${sender}`, price: '1' }))
       const hook = `/api/v1${new URL(page.url()).pathname}/hook?${new URLSearchParams(query)}`
       const send = (data: string) => page.request.post(hook, { headers: { ...headers }, data })
-      // The server hears of the new version a moment after it was signed.
+      // The webhook route learns of the new version shortly after it was signed.
       await expect.poll(async () => (await send(body)).status()).toBe(200)
       const { runId } = await (await send(body)).json()
       await expect(page.locator(`a[href="/runs/${runId}"]`).first()).toBeVisible()
