@@ -4,13 +4,13 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 
 const root = path.resolve(import.meta.dirname, '../..')
-/** Folders whose own folders are rooms; '' is the checkout. */
-const DIVIDED = ['', 'app', 'app/_editor', 'bricks', 'e2e', 'engine', 'scripts']
+/** Every subfolder of these must be described; '' is the repository's root. */
+const DIVIDED = ['', 'app', 'app/_editor', 'bricks', 'e2e', 'engine', 'engine/runtime', 'scripts']
 
 const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { cwd: root, encoding: 'utf8' }).trim().split('\n')
 const isBrick = (/** @type {string} */ folder) => folder.startsWith('bricks/') && files.includes(`${folder}/example.json`)
 
-const rooms = new Set(
+const folders = new Set(
   DIVIDED.flatMap((parent) => {
     const depth = parent === '' ? 0 : parent.split('/').length
     return files
@@ -22,17 +22,23 @@ const rooms = new Set(
 )
 
 const text = readFileSync(path.join(root, 'ARCHITECTURE.md'), 'utf8')
-const [, road = '', list = ''] = /## The road\n(.*?)## Rooms\n(.*?)\n## /s.exec(text) ?? []
+const [, stages = '', list = ''] = /## Stages\n(.*?)## Folders\n(.*?)\n## /s.exec(text) ?? []
 const named = [
-  ...[...road.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, stage]) => `engine/${stage}`),
+  ...[...stages.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, stage]) => `engine/${stage}`),
   ...[...list.matchAll(/^(\S+)\/ /gm)].flatMap(([, folder = '']) => (folder === 'bricks/<id>' ? [] : [folder])),
 ]
 
-test('ARCHITECTURE.md names every room: what a new folder is for stands there', () => {
-  const unnamed = [...rooms].filter((room) => !named.some((name) => name === room || name.startsWith(`${room}/`)))
+test('ARCHITECTURE.md describes every folder', () => {
+  const unnamed = [...folders].filter((folder) => !named.some((name) => name === folder || name.startsWith(`${folder}/`)))
   expect(unnamed).toEqual([])
 })
 
-test('ARCHITECTURE.md names no room that is not there', () => {
+test('ARCHITECTURE.md describes no folder that does not exist', () => {
   expect(named.filter((name) => !files.some((file) => file.startsWith(`${name}/`)))).toEqual([])
+})
+
+test('every path that ARCHITECTURE.md mentions exists', () => {
+  const paths = [...text.matchAll(/`((?:app|bricks|e2e|engine|prisma|scripts)\/[^`]*)`/g)].map(([, mentioned]) => mentioned)
+  expect(paths.length).toBeGreaterThan(30)
+  expect(paths.filter((mentioned) => !files.some((file) => file.startsWith(mentioned)))).toEqual([])
 })
