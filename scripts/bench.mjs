@@ -9,7 +9,8 @@ import { provideBenchPrograms, provideTestPrograms } from './build/test-programs
 
 const root = path.resolve(import.meta.dirname, '..')
 // A file that exports is a piece that benchmarks share.
-const isBenchmark = (/** @type {string} */ file) => file.endsWith('.ts') && !/^export /m.test(readFileSync(path.join(root, file), 'utf8'))
+const isBenchmark = (/** @type {string} */ file) =>
+  /(?<!\.d)\.ts$/.test(file) && !/^export /m.test(readFileSync(path.join(root, file), 'utf8'))
 const all = ['engine/bench', 'e2e/bench'].flatMap((folder) =>
   existsSync(path.join(root, folder))
     ? readdirSync(path.join(root, folder))

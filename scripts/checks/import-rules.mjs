@@ -7,7 +7,17 @@ import { findFolderCycles } from './folder-cycles.mjs'
 const MODULE_FLOOR = 300
 /** The subfolders of each of these may not import each other in a cycle. */
 const ACYCLIC_FOLDERS = ['engine/runtime', 'app/_server']
-const SEEN = ['bricks', 'engine', 'app', 'e2e', 'next.config.ts', 'playwright.config.ts', 'prisma.config.ts', 'vitest.config.ts']
+const SEEN = [
+  'bricks',
+  'engine',
+  'app',
+  'e2e',
+  'scripts/build',
+  'next.config.ts',
+  'playwright.config.ts',
+  'prisma.config.ts',
+  'vitest.config.ts',
+]
 
 /**
  * @param {string} root the checkout @param {string[]} seen what to look at @param {number} floor the fewest modules there must be
