@@ -1,4 +1,4 @@
-/** The browser’s door to the engine: pure stages, dry run and replay; no adapter, no node built-in. */
+/** The engine’s entry point for browsers: pure stages, dry run and replay. It imports no adapter and no Node built-in. */
 
 export { agreeOn, setHashOf } from './agree/agree-on'
 export type { Agreement, Shortfall } from './agree/agreement'

@@ -103,7 +103,7 @@ function NameForm({ name, action, onName }: { name: string; action: string; onNa
         change(() => onName(typed))
       }}
     >
-      <Field label={teamTexts.door.yourName} error={problem && `${problem.detail} ${problem.remedy}`}>
+      <Field label={teamTexts.signInPages.yourName} error={problem && `${problem.detail} ${problem.remedy}`}>
         <div className="flex gap-2">
           <TextInput maxLength={80} autoComplete="name" value={typed} onChange={(event) => setTyped(event.target.value)} />
           <Button type="submit" busy={busy} disabled={['', name].includes(typed.trim())}>

@@ -123,7 +123,7 @@ export const teamTexts = {
       'Whoever has one sees this as it changes, with the settings and notes of its drawing, and needs no account. Secrets and replies fetched with them stay hidden.',
     makeLink: 'Make a read-only link',
   },
-  door: {
+  signInPages: {
     title: 'Sign in',
     text: 'Use the wallet that you linked to your account. Without one, ask an admin for an invitation or a sign-in link.',
     wallet: 'Sign in with wallet',

@@ -12,7 +12,7 @@ import { AccountName, entriesOf, useWallet, type WalletAccount } from '../_walle
 import { teamTexts } from './texts'
 import { useChange } from './use-change'
 
-const texts = teamTexts.door
+const texts = teamTexts.signInPages
 
 async function prove({ address, owner }: WalletAccount): Promise<WalletProof> {
   const [challenge, { signText }] = await Promise.all([

@@ -39,12 +39,12 @@ test('a signer takes over from the key: what that had signed still settles, and 
 }, async () => {
   const [installation, keeper] = await Promise.all([openInstallation(), startAnvil({ accounts: 1 })])
   let isAway = true
-  const door = await startLoopback(async (request, response) => {
+  const signerProxy = await startLoopback(async (request, response) => {
     const headers = { 'content-type': 'application/json' }
     if (isAway) return void response.writeHead(503).end()
     response.writeHead(200, headers).end(await (await fetch(keeper.url, { method: 'POST', headers, body: await text(request) })).text())
   })
-  onTestFinished(async () => void (await Promise.all([installation.close(), keeper.stop(), door.close()])))
+  onTestFinished(async () => void (await Promise.all([installation.close(), keeper.stop(), signerProxy.close()])))
   const { engine, anvil, source, settings } = installation
   const before = openTestEngine(settings, { run: startEngineInProcess })
   await before.start()
@@ -61,7 +61,7 @@ test('a signer takes over from the key: what that had signed still settles, and 
 
   const [address = '0x'] = await createWalletClient({ transport: http(keeper.url) }).getAddresses()
   await fundLocal(anvil.url, address)
-  vi.stubEnv('PHAT_RELAYER_SIGNER', door.origin)
+  vi.stubEnv('PHAT_RELAYER_SIGNER', signerProxy.origin)
   vi.stubEnv('PHAT_RELAYER_ADDRESS', address)
   await engine.start()
   expect((await untilEnded(engine, waiting)).run.status).toBe('settled')

@@ -1,4 +1,4 @@
-/** The door to logs and traces. It loads nothing of the engine, so the web server can take it before any page. */
+/** The entry point for logs and traces. It imports nothing else of the engine, so the web server can load it before any page. */
 export { log } from './log'
 export { shareAnswer } from './share-answer'
 export { spanIdOf, traceIdOf } from './trace-ids'

@@ -5,7 +5,7 @@ import { build } from 'esbuild'
 import { afterAll, expect, test } from 'vitest'
 import { bypassBarrels } from './bypass-barrels.mjs'
 
-const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-doors-'))
+const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-barrels-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 const files = {
@@ -17,7 +17,7 @@ const files = {
   'both.ts': `import { heavy, light, other } from './index'\nexport const both = [heavy, light, other]`,
 }
 
-test('a program loads what it takes from a door, and not what else the door has', async () => {
+test('a program loads what it takes from a barrel, and not what else the barrel has', async () => {
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text)
   const { metafile } = await build({
     absWorkingDir: folder,

@@ -192,7 +192,7 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     write: false,
   })
   const files = outputFiles.map((file) => path.relative(dist, file.path))
-  const sources = [...Object.keys(metafile.inputs).filter((file) => !/^(node_modules\/|door:)/.test(file)), ...BUILT_BY]
+  const sources = [...Object.keys(metafile.inputs).filter((file) => !/^(node_modules\/|barrel:)/.test(file)), ...BUILT_BY]
   copyNative(root, dist)
   for (const file of outputFiles) replace(file.path, file.contents)
   /** @type {Built} */

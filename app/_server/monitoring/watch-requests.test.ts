@@ -9,7 +9,7 @@ import { watchRequests } from './watch-requests'
 
 const [run, deployment, traceId] = [`0x${'1a'.repeat(32)}`, `0x${'2b'.repeat(32)}`, '3c'.repeat(16)]
 
-test('a request is logged and traced by its route, with its run, and without anything that opens a door', async () => {
+test('a request is logged and traced by its route, with its run, and without any credential', async () => {
   const collector = await startCollector()
   const said = vi.spyOn(console, 'log').mockReturnValue()
   // The collector is a server of this process too: its requests, which name no parent, must make no spans.

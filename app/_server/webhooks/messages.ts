@@ -56,7 +56,7 @@ const replyOf = (id: string, { run, repeated, skipped }: Delivered): RouteReply<
 /** Refusals that are about no deployment’s messages. */
 const ELSEWHERE = new Set(['deployment_unknown', 'no_hook', 'internal', 'database_down'])
 
-/** The one door for messages. What becomes of each is written down for the deployment’s owner. @throws {Fault} */
+/** The entry point for every webhook message. Each outcome is logged for the deployment’s owner. @throws {Fault} */
 async function takeMessage(
   id: RouteCall<typeof routes.sendMessage>['params']['id'],
   incoming: Incoming,

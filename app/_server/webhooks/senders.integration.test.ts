@@ -72,7 +72,7 @@ describe('a test message', () => {
   const press = (id: string, cookie?: string) =>
     ask<Problem & { runId: `0x${string}`; repeated: boolean }>(sendTest, { method: 'POST', params: { id }, ...(cookie ? { cookie } : {}) })
 
-  test('comes through the same door, signed as the sender signs, and each starts a run', async () => {
+  test('arrives at the same endpoint, signed as the sender signs, and each starts a run', async () => {
     const cookie = await signInAs(installation, installation.owner)
     const id = await deployFor('shopify')
     const [first, second] = [await press(id, cookie), await press(id, cookie)]

@@ -5,7 +5,7 @@ import { ButtonLink } from '../../_ui/button-link'
 import { teamTexts } from '../texts'
 import { SignInFrame } from './sign-in-frame'
 
-const texts = teamTexts.door
+const texts = teamTexts.signInPages
 
 /** Shows what the secret after the # of this address leads to, or why it leads nowhere. */
 export function FromLink<Found>({

@@ -14,7 +14,7 @@ import { WalletSigns } from '../wallet-signs'
 import { FromLink } from './from-link'
 import { SignInFrame } from './sign-in-frame'
 
-const texts = teamTexts.door
+const texts = teamTexts.signInPages
 const read = (secret: string) => callApi(routes.readInvitation, { body: { secret } })
 const goIn = () => location.replace(atBase('/'))
 

@@ -13,7 +13,7 @@ import { WalletSigns } from '../wallet-signs'
 import { safeNext } from './safe-next'
 import { SignInFrame } from './sign-in-frame'
 
-const texts = teamTexts.door
+const texts = teamTexts.signInPages
 
 /** Loads the whole page, so that nothing stays of what a stranger was told. A shared graph stands after the #, which a redirect hands on. */
 const goOn = (next: string) => location.replace(atBase(safeNext(next + location.hash)))
