@@ -18,7 +18,7 @@ export interface Mutation<Args extends unknown[]> {
 
 interface MutationCallbacks {
   onError?: ((problem: Problem) => void) | undefined
-  /** Called after success and after failure. If it returns a promise, `busy` stays true until the promise resolves. */
+  /** Called after success and after failure. After success, `busy` stays true until a returned promise resolves. */
   onSettled?: () => unknown
 }
 
@@ -37,7 +37,8 @@ export function useMutation<Args extends unknown[]>(
       // Passing a closure binds the action to the render in which the user started it.
       mutationFn: (boundAction: () => Promise<unknown>) => boundAction(),
       onError: (cause) => onError?.(toProblem(cause)),
-      onSettled: () => onSettled?.(),
+      // TanStack publishes an error only after this resolves, so a failure does not wait for the callback.
+      onSettled: (_, cause) => (cause ? void onSettled?.() : onSettled?.()),
     },
     queryClient,
   )

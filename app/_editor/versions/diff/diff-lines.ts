@@ -8,6 +8,8 @@ export interface Stretch {
 
 /** Myers' algorithm takes quadratic time in the number of edits. Giving up beyond this many keeps a large paste from freezing the page. */
 const MAX_EDIT_LENGTH = 2_000
+/** The work is also bounded by the product of both lengths. Up to this product, any number of edits is cheap. */
+const MAX_CHEAP_PRODUCT = 1_000_000
 
 /** Compares two texts line by line. Each stretch is one line. */
 export const diffLines = (before: string, after: string): Stretch[] => diffTokens(before.split('\n'), after.split('\n'))
@@ -20,7 +22,8 @@ const splitWords = (text: string): string[] => text.match(/[\p{L}\p{N}_]+|\s+|[^
 const mark = (kind: Stretch['kind'], tokens: string[]): Stretch[] => tokens.map((text) => ({ kind, text }))
 
 function diffTokens(before: string[], after: string[]): Stretch[] {
-  const changes = diffArrays(before, after, { maxEditLength: MAX_EDIT_LENGTH })
+  const maxEditLength = before.length * after.length <= MAX_CHEAP_PRODUCT ? before.length + after.length : MAX_EDIT_LENGTH
+  const changes = diffArrays(before, after, { maxEditLength })
   if (!changes) return replaceMiddle(before, after)
   return changes.flatMap(({ added, removed, value }) => mark(added ? 'added' : removed ? 'removed' : 'same', value))
 }

@@ -114,6 +114,13 @@ describe('the difference of two texts', () => {
     expect(side(stretches, 'added').map(({ text }) => text)).toEqual(after.split('\n'))
   })
 
+  it('finds a short text inside a much longer one, however many edits that takes', () => {
+    const lines = (name: string, count: number) => Array.from({ length: count }, (_, at) => `${name} ${at}`)
+    const kept = lines('kept', 100)
+    const stretches = diffLines(kept.join('\n'), [...lines('above', 1_100), ...kept, ...lines('below', 1_100)].join('\n'))
+    expect(stretches.filter(({ kind }) => kind === 'same').map(({ text }) => text)).toEqual(kept)
+  })
+
   it('keeps what is the same', () => {
     expect(diffWords('return price * 2', 'return price + 2')).toEqual([
       { kind: 'same', text: 'return price ' },
