@@ -6,7 +6,7 @@ const SERVICES = ['scripts/test-setup.mjs']
 
 /** A project holds the test files with one suffix. All but `unit` get Postgres and the built programs. */
 function project(name: 'integration' | 'system' | 'long', testTimeout: number): TestProjectInlineConfiguration {
-  return { extends: true, test: { name, include: [`${FOLDERS}/**/*.${name}.test.{ts,mjs}`], globalSetup: SERVICES, testTimeout } }
+  return { extends: true, test: { name, include: [`${FOLDERS}/**/*.${name}.test.{ts,tsx,mjs}`], globalSetup: SERVICES, testTimeout } }
 }
 
 const unit: TestProjectInlineConfiguration = {

@@ -9,7 +9,8 @@ import { provideTestPrograms } from './build/test-programs.mjs'
 
 const PREFIX = 'phat-tests-'
 const root = path.resolve(import.meta.dirname, '..')
-/** Ends servers and removes folders of test runs that were killed before they could. */
+
+/** Stops the Postgres servers and removes the folders that killed test runs left behind. */
 function sweep() {
   for (const name of readdirSync(os.tmpdir()).filter((entry) => entry.startsWith(PREFIX))) {
     if (isAlive(Number(name.slice(PREFIX.length)))) continue
@@ -24,8 +25,11 @@ function sweep() {
   }
 }
 
-/** The programs that tests start, and one Postgres for the whole run, in a temporary folder and on a free port; its address goes to every test process. */
+/** Builds the programs that tests start, and starts one Postgres for the whole run. Test processes find it in PHAT_TEST_DATABASE_URL. */
 export default async function setup() {
+  // Vitest calls this once for each project, and the projects of a run share the server.
+  if (process.env.PHAT_TEST_SETUP_PID === String(process.pid)) return undefined
+  process.env.PHAT_TEST_SETUP_PID = String(process.pid)
   sweep()
   await Promise.all([providePrograms(root), provideTestPrograms(root)])
   const dir = path.join(os.tmpdir(), `${PREFIX}${process.pid}`)
@@ -34,6 +38,7 @@ export default async function setup() {
   const server = await startPostgres({ dir, database: 'postgres', settings })
   process.env.PHAT_TEST_DATABASE_URL = server.url
   return async () => {
+    delete process.env.PHAT_TEST_SETUP_PID
     await server.stop()
     rmSync(dir, { recursive: true, force: true })
   }

@@ -10,7 +10,8 @@ import { changedSince, touchedBy } from './test-runner/since.mjs'
 /** The arguments that limit Vitest and Playwright to the tests that a change can affect. @param {string} revision */
 async function filtersSince(revision) {
   const touched = touchedBy(changedSince(revision))
-  const { output } = await runProgram({ name: 'list', args: [VITEST, 'list', '--changed', revision, '--filesOnly'] })
+  const { code, output } = await runProgram({ name: 'list', args: [VITEST, 'list', '--changed', revision, '--filesOnly'] })
+  if (code !== 0) throw new Error(`Vitest could not list the affected tests:\n${output}`)
   const importing = output.split('\n').flatMap((line) => /\S+\.test\.\w+$/.exec(line) ?? [])
   return {
     vitest: ['--passWithNoTests', ...importing, ...touched.tests, 'scripts/checks'],
@@ -21,9 +22,14 @@ async function filtersSince(revision) {
 const { since } = parseArgs({ options: { since: { type: 'string' } } }).values
 const filters = since === undefined ? undefined : await filtersSince(since)
 
+// The type check reads .next/types, which the build rewrites, so they share a lane.
+const checks = CHECKS.map(checkPhase)
+const beforeBuild = checks.filter(({ name }) => name === 'types')
+const otherChecks = checks.filter((check) => !beforeBuild.includes(check))
+
 // Integration tests and journeys spend much of their time waiting, so each lane fills the other's idle time.
 const lanes = [
-  [buildPhase, playwrightPhase('journeys', 'journeys', filters?.playwright)],
-  [...CHECKS.map(checkPhase), vitestPhase('integration', filters?.vitest), vitestPhase('unit', filters?.vitest)],
+  [...beforeBuild, buildPhase, playwrightPhase('journeys', 'journeys', filters?.playwright)],
+  [...otherChecks, vitestPhase('integration', filters?.vitest), vitestPhase('unit', filters?.vitest)],
 ]
 finish(await runPhases(lanes))

@@ -1,9 +1,11 @@
 import { execFileSync } from 'node:child_process'
 
-// Programs that tests start are no import of theirs, so nothing but this tells that a change touches them.
+// Vitest finds affected tests by their imports. It cannot see the built programs that tests start,
 const PROGRAMS = /^((bricks|engine|prisma|scripts\/build)\/|package-lock\.json$)/
 const STARTS_PROGRAMS = ['engine/adapters/worker-threads', 'engine/cli', 'engine/runtime', 'e2e/released']
-// Nor are the pages, examples and sources that these read as files.
+// nor the generated Prisma client and the migrations,
+const USES_DATABASE = ['engine', 'app/_server', 'scripts/prisma', 'scripts/generate']
+// nor the pages, examples and sources that tests read as files.
 const READ_FILES = [
   'app/_docs/codes/every-code',
   'app/_docs/manual/lists',
@@ -35,7 +37,11 @@ export const changedSince = (revision) => [
 export function touchedBy(changed) {
   const sources = changed.filter((file) => !ONLY_TESTED.test(file))
   return {
-    tests: [...READ_FILES, ...(sources.some((file) => PROGRAMS.test(file)) ? STARTS_PROGRAMS : [])],
+    tests: [
+      ...READ_FILES,
+      ...(sources.some((file) => PROGRAMS.test(file)) ? STARTS_PROGRAMS : []),
+      ...(sources.some((file) => file.startsWith('prisma/')) ? USES_DATABASE : []),
+    ],
     journeys: sources.some((file) => PRODUCT.test(file)) ? 'all' : 'changed',
   }
 }

@@ -12,6 +12,10 @@ test('other packages run the tests that start programs', () => {
   expect(touchedBy(['package-lock.json']).tests).toContain('engine/cli')
 })
 
+test('a change of the schema runs the tests that use the database', () => {
+  expect(touchedBy(['prisma/schema.prisma']).tests).toEqual(expect.arrayContaining(['engine', 'app/_server']))
+})
+
 test('a change of a page needs no program, but every journey', () => {
   const { tests, journeys } = touchedBy(['app/_runs/run-list.tsx'])
   expect(tests).not.toContain('engine/cli')
