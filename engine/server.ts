@@ -18,26 +18,26 @@ import type { RunEvent } from './record/events'
 import type { Evidence } from './record/evidence'
 import { MIN_FAILING } from './runtime/notices/find-incidents'
 import type { RunningEngine } from './runtime/run-engine'
-import { askForPush, type Push } from './runtime/tx-monitor/push-transaction'
+import { type Push, requestPush } from './runtime/tx-monitor/push-transaction'
 import { type ActResult, act } from './runtime/use-cases/act'
 import { awaitAnswer } from './runtime/use-cases/await-answer'
 import { type BudgetCases, budgetCases } from './runtime/use-cases/budgets'
 import { cancelRun } from './runtime/use-cases/cancel'
 import { checkReach } from './runtime/use-cases/check-reach'
-import { type Delivered, deliver, type Incoming } from './runtime/use-cases/deliver'
+import { type Delivered, deliverWebhook, type IncomingWebhook } from './runtime/use-cases/deliver'
 import { type DeployRequest, deploy } from './runtime/use-cases/deploy'
 import { buildEvidence } from './runtime/use-cases/evidence'
 import { createKnownDeployments } from './runtime/use-cases/known-deployments'
 import { createMessageGate } from './runtime/use-cases/message-gate'
 import { type ModelCases, modelCases } from './runtime/use-cases/model'
 import { type NoticeCases, noticeCases } from './runtime/use-cases/notices'
-import { type Operated, type OperatorOrder, operate } from './runtime/use-cases/operate'
+import { type OperatorOrder, type OperatorOrderResult, operate } from './runtime/use-cases/operate'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { resendReports } from './runtime/use-cases/resend'
 import { type RetentionCases, retentionCases } from './runtime/use-cases/retention'
 import { createRunGate } from './runtime/use-cases/run-gate'
 import { type SecretCases, secretCases } from './runtime/use-cases/secrets'
-import { createEventBell, streamEvents } from './runtime/use-cases/stream-events'
+import { createRunEventListener, streamEvents } from './runtime/use-cases/stream-events'
 import { type HealthView, viewHealth } from './runtime/use-cases/view-health'
 import {
   type NetworkView,
@@ -53,12 +53,12 @@ import { type RelayerView, viewRelayers } from './runtime/use-cases/view-relayer
 import { viewRoster } from './runtime/use-cases/view-roster'
 import { type WorkerFaultCases, workerFaultCases } from './runtime/use-cases/worker-faults'
 import type { CaseWorld } from './runtime/use-cases/world'
-import { letThrough } from './start/allowed-addresses'
+import { ssrfExemptionFor } from './start/allowed-addresses'
 import { type ChainCases, chainCases } from './start/chains/chain-cases'
-import { type ChainAccess, followChains, keepOpen } from './start/chains/follow-chains'
-import { createNodeFetch, type NodeFigures } from './start/chains/node-fetch'
+import { type ChainAccess, followChains, syncChainClients } from './start/chains/follow-chains'
+import { createNodeFetch, type NodeStats } from './start/chains/node-fetch'
 import { type SampleCases, sampleCases } from './start/chains/sample-cases'
-import { shownChain } from './start/chains/shown-chain'
+import { withReadCache } from './start/chains/shown-chain'
 import type { KnownChains } from './start/chains/stored-chains'
 import type { EngineSettings } from './start/settings'
 import type { Chain, Clock, Http, InstanceRecord, OffenceRecord, OwnerAccount, Tallies, WallClock, WorkRecord } from './world'
@@ -79,16 +79,16 @@ export { withSecrets } from './observe/secrets'
 export { MIN_FAILING } from './runtime/notices/find-incidents'
 export { dataPriceOf } from './runtime/relayer/data-price'
 export { feedKeyOf, resolveTargets } from './runtime/runs/targets'
-export { isFinalAtOnce } from './runtime/tx-monitor/watch-pace'
-export { type Delivered, type Incoming, messageTooLarge } from './runtime/use-cases/deliver'
+export { hasInstantFinality } from './runtime/tx-monitor/watch-pace'
+export { type Delivered, type IncomingWebhook, messageTooLarge } from './runtime/use-cases/deliver'
 export { epochMs, epochOf, type Trigger, triggerOf } from './schedule/due'
 export { writeGapOf } from './schedule/write-gap'
 export { dataWei } from './settle/data-fee'
 export { forwarderAddress } from './settle/encode'
 export { firstBytes, firstGas, settleGas } from './settle/gas'
-export { allowedAddresses, letThrough } from './start/allowed-addresses'
+export { allowedAddresses, ssrfExemptionFor } from './start/allowed-addresses'
 export type { ChainSettingsView } from './start/chains/chain-cases'
-export { pricesAreOn } from './start/prices-are-on'
+export { areCoinPricesEnabled } from './start/prices-are-on'
 export { type EngineSettings, settingsFromEnv } from './start/settings'
 export type { Chain, NoticeRecord, SecretRecord } from './world'
 
@@ -120,11 +120,11 @@ export interface Engine
   checkReach(bundle: Pick<Bundle, 'content'>): void
   act(signed: SignedAct): Promise<ActResult>
   /** Lets the operator pause or close a deployment without its owner’s key, or lift such a pause. */
-  operate(deployment: Hex, order: OperatorOrder): Promise<Operated>
+  operate(deployment: Hex, order: OperatorOrder): Promise<OperatorOrderResult>
   /** Adds a batch of ended runs to the usage statistics. Returns false if more runs remain. */
   countUsage(): Promise<boolean>
   /** Delivers an incoming message, such as a webhook call, to a deployment that is triggered by messages. */
-  deliver(deployment: Hex, message: Incoming): Promise<Delivered | Greeting>
+  deliver(deployment: Hex, message: IncomingWebhook): Promise<Delivered | Greeting>
   /** Waits for a run’s response to the sender of its message. Returns null if there is none within `withinMs`. */
   awaitAnswer(run: Hex, withinMs: number): Promise<CallerAnswer | null>
   owner(owner: Hex): Promise<OwnerAccount>
@@ -138,7 +138,7 @@ export interface Engine
    */
   pushTransaction(push: Push): Promise<void>
   /** Returns statistics on this process’s requests to RPC nodes in the last minute. */
-  nodeFigures(): Promise<NodeFigures[]>
+  nodeFigures(): Promise<NodeStats[]>
   /** Streams a run’s stored events after `afterSeq`, and then new events as they occur, until `signal` aborts. */
   streamEvents(options: { run: Hex; afterSeq: number; signal: AbortSignal }): AsyncGenerator<RunEvent>
   getEvidence(id: Hex): Promise<Evidence>
@@ -186,8 +186,8 @@ export interface OpenOptions {
 export function openEngine(settings: EngineSettings, { connections = 10, clock = systemClock, run }: OpenOptions = {}): Engine {
   const store = createStore(settings.databaseUrl, { connections })
   const catalogue = catalogueOf(bricks)
-  const bell = createEventBell(store)
-  const mayReach = letThrough(settings.allow)
+  const bell = createRunEventListener(store)
+  const mayReach = ssrfExemptionFor(settings.allow)
   const vault = secretsOf(settings.phatDir)
   const runs = createRunGate(settings.runLimits)
   const gate = createMessageGate(runs)
@@ -198,7 +198,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const relayerKey = generatePrivateKey()
   const setChains = ({ chains: wanted, readable }: KnownChains) => {
     nodes.know(readable)
-    keepOpen(chains, wanted, (chain) => shownChain(createEvmChain({ settings: chain, relayerKey, fetch: nodes.fetch })))
+    syncChainClients(chains, wanted, (chain) => withReadCache(createEvmChain({ settings: chain, relayerKey, fetch: nodes.fetch })))
   }
   setChains(followed.now())
   followed.tell(setChains)
@@ -237,12 +237,12 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     act: (signed) => act({ ...cases, known, runs }, signed),
     operate: (id, order) => operate({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
-    deliver: (id, message) => deliver({ ...cases, gate, runs, known }, id, message),
+    deliver: (id, message) => deliverWebhook({ ...cases, gate, runs, known }, id, message),
     awaitAnswer: (id, withinMs) => awaitAnswer(cases, bell, id, withinMs),
     owner: (owner) => store.owner(owner),
     cancelRun: (owner, id) => cancelRun(cases, owner, id),
     resendReports: (owner, id) => resendReports(cases, owner, id),
-    pushTransaction: (push) => askForPush(store, push),
+    pushTransaction: (push) => requestPush(store, push),
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),
     streamEvents: (options) => streamEvents(store, bell, options),
     getEvidence: (id) => buildEvidence(cases, id),

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { readServer } from '../engine/supervisor/postgres/pid-file'
+import { readPidFile } from '../engine/supervisor/postgres/pid-file'
 import { startPostgres } from '../engine/supervisor/postgres/start-postgres'
 import { isAlive } from '../engine/supervisor/processes'
 import { providePrograms } from './build/programs.mjs'
@@ -16,7 +16,7 @@ function sweep() {
     if (isAlive(Number(name.slice(PREFIX.length)))) continue
     const folder = path.join(os.tmpdir(), name)
     try {
-      const server = readServer(path.join(folder, 'data'))
+      const server = readPidFile(path.join(folder, 'data'))
       if (server !== undefined) process.kill(server.pid, 'SIGKILL')
       rmSync(folder, { recursive: true, force: true })
     } catch {

@@ -1,5 +1,5 @@
 import { type AgreeRule, formatType, type PortValues, type Value } from '../kit'
-import { furthest, type Stated } from '../kit/agree'
+import { largestDeviation, type ReportedValue } from '../kit/agree'
 import type { ByFieldConfig } from './config'
 import { type FieldPlan, planFields } from './fields'
 
@@ -16,7 +16,7 @@ export const agreeByField =
   (votes, config, policy, inputTypes) => {
     const plans = planFields(config, inputTypes?.value, ignoreCase)
     const fields = plans.map((plan) => {
-      const stated = votes.flatMap(({ worker, inputs: { value } }): Stated[] => {
+      const stated = votes.flatMap(({ worker, inputs: { value } }): ReportedValue[] => {
         const read = value === undefined ? undefined : plan.read(value)
         return read === undefined ? [] : [{ worker, value: read }]
       })
@@ -25,7 +25,7 @@ export const agreeByField =
     const judgements = votes.map(({ worker }) => ({
       worker,
       inlier: fields.length > 0 && fields.every(({ near, inliers = near }) => inliers.has(worker)),
-      offPercent: furthest(fields.map(({ off }) => off.get(worker) ?? null)),
+      offPercent: largestDeviation(fields.map(({ off }) => off.get(worker) ?? null)),
     }))
     const counted = new Set(votes.map(({ worker }) => worker).filter((worker) => fields.every(({ near }) => near.has(worker))))
     const refuse = (message: string, got: number) => ({ ok: false as const, message, got, need: policy.q, judgements })

@@ -1,7 +1,7 @@
 import { type EventWatch, readDecimal, rescale, type SightedLog } from '../kit'
-import { madeUp } from '../kit/abi/made-up'
-import type { Named } from '../kit/abi/signature'
-import { arrayOf, decimalsFor, isHashed, rangeOf } from '../kit/abi/values'
+import { sampleAbiValue } from '../kit/abi/made-up'
+import type { NamedAbiParameter } from '../kit/abi/signature'
+import { arrayItemOf, decimalsFor, isHashed, rangeOf } from '../kit/abi/values'
 import { type Condition, readCondition } from './condition'
 import type { ChainEventConfig } from './config'
 import { badFilter, type Filtered, type Literal } from './literal'
@@ -13,19 +13,19 @@ export type Filter = Pick<EventWatch, 'topics' | 'passes'> & { sample(): Pick<Si
 /** @throws {Fault} `bad_signature`, `bad_filter`. */
 export function filterOf(config: ChainEventConfig): Filter {
   const event = layoutOf(config.event)
-  const scaleOf = ({ name }: Named) => decimalsFor(name, config) ?? config.decimals
+  const scaleOf = ({ name }: NamedAbiParameter) => decimalsFor(name, config) ?? config.decimals
   const fields = pathsOf(event.inputs)
   const rules = Object.entries(config.where).map(([path, text]) => {
     const named = fields.find((one) => one.path === path)
     if (!named) throw badFilter({ path }, `${event.name} has no such field; it has ${fields.map((one) => one.path).join(', ') || 'none'}`)
-    if (arrayOf(named) || named.type === 'tuple')
+    if (arrayItemOf(named) || named.type === 'tuple')
       throw badFilter(named, 'a list or an indexed struct cannot be filtered here; use a Condition behind the trigger')
     const field = { ...named, scale: scaleOf(named) }
     const condition = readCondition(field, text)
     return { field, condition, example: exampleOf(field, condition) }
   })
   const ruleOn = (path: string) => rules.find(({ field }) => field.path === path)
-  const one = (named: Named) => [10n ** BigInt(scaleOf(named))].find((whole) => whole < (rangeOf(named.type)?.below ?? 0n))
+  const one = (named: NamedAbiParameter) => [10n ** BigInt(scaleOf(named))].find((whole) => whole < (rangeOf(named.type)?.below ?? 0n))
   return {
     topics: [
       [event.selector],
@@ -38,11 +38,11 @@ export function filterOf(config: ChainEventConfig): Filter {
       const values = readLog(event, log, config)
       return rules.every(({ field, condition }) => condition.holds(literalAt(field, values)))
     },
-    sample: () => writeLog(event, (field) => madeUp(field, (path, named) => ruleOn(path)?.example ?? one(named))),
+    sample: () => writeLog(event, (field) => sampleAbiValue(field, (path, named) => ruleOn(path)?.example ?? one(named))),
   }
 }
 
-const pathsOf = (fields: readonly Named[], within = ''): (Named & { path: string })[] =>
+const pathsOf = (fields: readonly NamedAbiParameter[], within = ''): (NamedAbiParameter & { path: string })[] =>
   fields.flatMap((field) => {
     const path = `${within}${field.name}`
     return field.type === 'tuple' && !field.indexed ? pathsOf(field.components ?? [], `${path}.`) : [{ ...field, path }]

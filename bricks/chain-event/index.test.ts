@@ -2,7 +2,7 @@ import { encodeAbiParameters, keccak256, pad, parseAbiParameters, toEventSelecto
 import { describe, expect, it } from 'vitest'
 import { type Hex, onwardPorts, outputTypes, readSighting } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
-import { madeUpBlock } from '../kit/watch/block'
+import { sampleSightedBlock } from '../kit/watch/block'
 import brick from '.'
 import { filterOf } from './filter'
 
@@ -22,7 +22,7 @@ const UNINDEXED: Log = {
 const configOf = (settings: object) => brick.config.parse({ contract: USDC, ...settings })
 const issuesOf = (settings: object) => brick.check?.({ config: configOf(settings), inputs: {} })
 async function portsOf(settings: object, log: Log) {
-  const trigger = { kind: 'event', block: madeUpBlock(5000, 12), log: { transaction: pad('0x01'), nth: 0, ...log } }
+  const trigger = { kind: 'event', block: sampleSightedBlock(5000, 12), log: { transaction: pad('0x01'), nth: 0, ...log } }
   return (await runBrick(brick, { config: configOf(settings), trigger })).outputs
 }
 

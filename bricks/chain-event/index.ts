@@ -1,9 +1,9 @@
 import { type ConfigIssue, checkEvmAddress, defineBrick, readSighting } from '../kit'
-import { attempt, nameIn, short } from '../kit/abi/say'
-import type { Named } from '../kit/abi/signature'
+import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/say'
+import type { NamedAbiParameter } from '../kit/abi/signature'
 import { wireOf } from '../kit/abi/values'
-import { BY_BLOCKS, blockValues, madeUpBlock } from '../kit/watch/block'
-import { checkFinality, watching, watchRows } from '../kit/watch/settings'
+import { blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { baseWatchOf, checkFinality, watchRows } from '../kit/watch/settings'
 import { type ChainEventConfig, chainEventConfig } from './config'
 import { filterOf } from './filter'
 import { layoutOf, PLACE_PORTS, readLog } from './log'
@@ -29,8 +29,8 @@ export default defineBrick({
   check: ({ config }) => [...checkEvmAddress('contract', config.contract), ...checkFields(config), ...checkFinality(config)],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   words: (config) =>
-    `when ${config.contract === '' ? 'a contract' : short(config.contract)} on ${config.chain} emits ${nameIn(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,
-  subtitle: ({ event, contract }) => `${nameIn(event)} of ${short(contract)}`,
+    `when ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)} on ${config.chain} emits ${signatureName(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,
+  subtitle: ({ event, contract }) => `${signatureName(event)} of ${shortenAbiAddress(contract)}`,
   rows: (config) => watchRows(config, whereOf(config) ? [{ label: 'Only where', value: whereOf(config) }] : []),
   codes: {
     bad_filter: {
@@ -40,17 +40,17 @@ export default defineBrick({
     },
   },
   trigger: {
-    ...BY_BLOCKS,
+    ...CHAIN_TRIGGER_SPEC,
     sample: (config, nowMs) => ({
       kind: 'event',
-      block: madeUpBlock(nowMs),
+      block: sampleSightedBlock(nowMs),
       log: { transaction: `0x${'0'.repeat(64)}`, nth: 0, ...filterOf(config).sample() },
     }),
     watch(config) {
       const { topics, passes } = filterOf(config)
       return {
         kind: 'event',
-        ...watching(config),
+        ...baseWatchOf(config),
         backfillMs: config.backfillMs,
         address: `0x${config.contract.slice(2).toLowerCase()}`,
         topics,
@@ -65,11 +65,13 @@ export default defineBrick({
 })
 
 function checkFields(config: ChainEventConfig): ConfigIssue[] {
-  const ofEvent = attempt('event', () => filterOf({ ...config, where: {} }).sample())
+  const ofEvent = issuesThrownBy('event', () => filterOf({ ...config, where: {} }).sample())
   if (ofEvent.length > 0) return ofEvent
   const numbers = numbersIn(layoutOf(config.event).inputs)
   return [
-    ...Object.entries(config.where).flatMap(([path, text]) => attempt('where', () => filterOf({ ...config, where: { [path]: text } }))),
+    ...Object.entries(config.where).flatMap(([path, text]) =>
+      issuesThrownBy('where', () => filterOf({ ...config, where: { [path]: text } })),
+    ),
     // An error, since a filter on the field that was meant would be off by many digits.
     ...Object.keys(config.decimalsOf)
       .filter((name) => !numbers.includes(name))
@@ -81,10 +83,10 @@ function checkFields(config: ChainEventConfig): ConfigIssue[] {
   ]
 }
 
-const numbersIn = (fields: readonly Named[]): string[] =>
+const numbersIn = (fields: readonly NamedAbiParameter[]): string[] =>
   fields.flatMap(({ name, type, components = [] }) => (/^u?int/.test(type) ? [name] : numbersIn(components)))
 
 const whereOf = ({ where }: ChainEventConfig): string =>
   Object.entries(where)
-    .map(([field, text]) => `${field} ${/^\s*[<>=!]/.test(text) ? '' : '= '}${text.trim().replace(/0x[0-9a-f]{40,}/gi, short)}`)
+    .map(([field, text]) => `${field} ${/^\s*[<>=!]/.test(text) ? '' : '= '}${text.trim().replace(/0x[0-9a-f]{40,}/gi, shortenAbiAddress)}`)
     .join(' and ')

@@ -1,13 +1,13 @@
 import { isAddress, keccak256, stringToBytes } from 'viem'
 import { Fault, isHex, readDecimal, rescale, trimDecimal } from '../kit'
-import type { Named } from '../kit/abi/signature'
+import type { NamedAbiParameter } from '../kit/abi/signature'
 import { rangeOf } from '../kit/abi/values'
 
 /** A value as a log has it: numbers without their point, hex in lower case, an indexed text as its hash. */
 export type Literal = bigint | boolean | string
 
 /** A field that is filtered, with its decimals. */
-export type Filtered = Named & { path: string; scale: number }
+export type Filtered = NamedAbiParameter & { path: string; scale: number }
 
 /** A filter that cannot work. */
 export const badFilter = ({ path }: { path: string }, why: string): Fault =>

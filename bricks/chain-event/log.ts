@@ -1,7 +1,7 @@
 import { decodeAbiParameters, encodeAbiParameters, toEventSelector } from 'viem'
 import { Fault, type Hex, type SightedLog, type Value } from '../kit'
-import { type Named, type ReadEvent, readEvent } from '../kit/abi/signature'
-import { type Decimals, fieldsOf, isHashed, mismatch } from '../kit/abi/values'
+import { type NamedAbiParameter, type ReadEvent, readEvent } from '../kit/abi/signature'
+import { abiMismatch, type Decimals, fieldsOf, isHashed } from '../kit/abi/values'
 import { BLOCK_PORTS } from '../kit/watch/block'
 
 type Log = Pick<SightedLog, 'topics' | 'data'>
@@ -12,8 +12,8 @@ export const PLACE_PORTS = { transaction: 'bytes(32)', ...BLOCK_PORTS }
 /** An event with its fields by where a log keeps them. */
 export interface EventLayout extends ReadEvent {
   selector: Hex
-  indexed: readonly Named[]
-  inData: readonly Named[]
+  indexed: readonly NamedAbiParameter[]
+  inData: readonly NamedAbiParameter[]
 }
 
 /** Fields are named as their ports are. @throws {Fault} `bad_signature`. */
@@ -33,13 +33,13 @@ export function layoutOf(signature: string): EventLayout {
   }
 }
 
-const asTopic = (field: Named) => [{ type: isHashed(field) ? 'bytes32' : field.type }]
+const asTopic = (field: NamedAbiParameter) => [{ type: isHashed(field) ? 'bytes32' : field.type }]
 
 /** The topic of an indexed field; of one that is hashed, the value is the hash. */
-export const topicOf = (field: Named, value: unknown): Hex => encodeAbiParameters(asTopic(field), [value])
+export const topicOf = (field: NamedAbiParameter, value: unknown): Hex => encodeAbiParameters(asTopic(field), [value])
 
 /** A log as a contract would write it. */
-export const writeLog = ({ selector, indexed, inData }: EventLayout, valueAt: (field: Named) => unknown): Log => ({
+export const writeLog = ({ selector, indexed, inData }: EventLayout, valueAt: (field: NamedAbiParameter) => unknown): Log => ({
   topics: [selector, ...indexed.map((field) => topicOf(field, valueAt(field)))],
   data: encodeAbiParameters(inData, inData.map(valueAt)),
 })
@@ -47,7 +47,7 @@ export const writeLog = ({ selector, indexed, inData }: EventLayout, valueAt: (f
 /** The fields of a log as they travel on wires. @throws {Fault} `abi_mismatch`. */
 export function readLog(event: EventLayout, { topics: [selector, ...topics], data }: Log, scales: Decimals): Record<string, Value> {
   const { name, inputs, indexed, inData } = event
-  if (selector !== event.selector) throw mismatch(event)
+  if (selector !== event.selector) throw abiMismatch(event)
   if (topics.length !== indexed.length)
     throw new Fault('abi_mismatch', `The contract’s ${name} has ${topics.length} indexed fields, and the signature ${indexed.length}.`, {
       remedy: 'Mark as indexed what the contract does: a Transfer has 2 such fields in a token (ERC-20), and 3 in an NFT (ERC-721).',
@@ -60,7 +60,7 @@ export function readLog(event: EventLayout, { topics: [selector, ...topics], dat
     ]
     return fieldsOf(inputs, Object.fromEntries(decoded), scales)
   } catch (cause) {
-    throw mismatch(event, cause)
+    throw abiMismatch(event, cause)
   }
 }
 

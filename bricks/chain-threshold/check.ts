@@ -1,5 +1,5 @@
 import { type ConfigIssue, checkEvmAddress, readDecimal } from '../kit'
-import { attempt } from '../kit/abi/say'
+import { issuesThrownBy } from '../kit/abi/say'
 import { readFunction } from '../kit/abi/signature'
 import type { ThresholdConfig } from './config'
 import { gaugeOf, questionOf } from './gauge'
@@ -12,9 +12,9 @@ export function checkThreshold(config: ThresholdConfig): ConfigIssue[] {
     return [...(config.account === '' ? [missing] : checkEvmAddress('account', config.account)), ...checkLine(config)]
   }
   const ofContract = checkEvmAddress('contract', config.contract)
-  const ofFunction = attempt('function', () => readFunction(config.function))
+  const ofFunction = issuesThrownBy('function', () => readFunction(config.function))
   if (ofFunction.length > 0) return [...ofContract, ...ofFunction]
-  const ofResult = attempt('result', () => gaugeOf(config).write(0n))
+  const ofResult = issuesThrownBy('result', () => gaugeOf(config).write(0n))
   return [...ofContract, ...checkArguments(config), ...(ofResult.length > 0 ? ofResult : checkLine(config))]
 }
 
@@ -27,7 +27,7 @@ function checkArguments(config: ThresholdConfig): ConfigIssue[] {
       path: 'args',
       message: `Give “${name}” (${type}) a value under “Arguments”.`,
     }))
-  const unfit = attempt('args', () => questionOf(config))
+  const unfit = issuesThrownBy('args', () => questionOf(config))
   if (unfit.length > 0) return unfit
   return Object.entries(config.args).flatMap(([name, text]): ConfigIssue[] => {
     const type = inputs.find((one) => one.name === name)?.type

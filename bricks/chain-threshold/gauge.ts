@@ -1,9 +1,9 @@
 import { decodeAbiParameters, encodeAbiParameters } from 'viem'
 import { type Exact, Fault, type Hex, type StateWatch } from '../kit'
 import { encodeCall } from '../kit/abi/arguments'
-import { madeUp } from '../kit/abi/made-up'
-import { type Named, type ReadFunction, readFunction } from '../kit/abi/signature'
-import { mismatch, rangeOf } from '../kit/abi/values'
+import { sampleAbiValue } from '../kit/abi/made-up'
+import { type NamedAbiParameter, type ReadFunction, readFunction } from '../kit/abi/signature'
+import { abiMismatch, rangeOf } from '../kit/abi/values'
 import type { ThresholdConfig } from './config'
 
 /** A balance comes as a function with one result would give it. */
@@ -45,7 +45,7 @@ export function gaugeOf(config: ThresholdConfig): Gauge {
       const value = path.split('.').reduce((within, name) => Reflect.get(Object(within), name), results)
       return BigInt(typeof value === 'boolean' ? value : String(value))
     } catch (cause) {
-      throw mismatch(fn, cause)
+      throw abiMismatch(fn, cause)
     }
   }
 
@@ -58,14 +58,14 @@ export function gaugeOf(config: ThresholdConfig): Gauge {
           remedy: 'Check chain, address and function: there was no contract with it at this block.',
         })
       const coefficient = integerIn(reading)
-      if (coefficient < range.from || coefficient >= range.below) throw mismatch(fn)
+      if (coefficient < range.from || coefficient >= range.below) throw abiMismatch(fn)
       return { coefficient, scale }
     },
     write(integer) {
       const value = isFlag ? integer === 1n : integer
       return encodeAbiParameters(
         fn.outputs,
-        fn.outputs.map((result) => madeUp(result, (at) => (at === path ? value : undefined))),
+        fn.outputs.map((result) => sampleAbiValue(result, (at) => (at === path ? value : undefined))),
       )
     },
   }
@@ -85,7 +85,7 @@ function pick({ name, outputs }: ReadFunction, wanted: string): Result {
   throw new Fault('bad_threshold', message, { remedy: 'Choose a function that returns a number, and name that under “Result”.' })
 }
 
-const numbersIn = (results: readonly Named[], within = ''): Result[] =>
+const numbersIn = (results: readonly NamedAbiParameter[], within = ''): Result[] =>
   results.flatMap(({ name, type, components = [] }) => {
     const path = `${within}${name}`
     if (type === 'tuple') return numbersIn(components, `${path}.`)

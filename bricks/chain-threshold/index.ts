@@ -1,7 +1,7 @@
 import { defineBrick, readSighting, writeDecimal } from '../kit'
-import { nameIn, short } from '../kit/abi/say'
-import { BLOCK_PORTS, BY_BLOCKS, blockValues, madeUpBlock } from '../kit/watch/block'
-import { checkFinality, watching, watchRows } from '../kit/watch/settings'
+import { shortenAbiAddress, signatureName } from '../kit/abi/say'
+import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { baseWatchOf, checkFinality, watchRows } from '../kit/watch/settings'
 import { checkThreshold } from './check'
 import { type ThresholdConfig, thresholdConfig } from './config'
 import { gaugeOf, questionOf, scaleOf } from './gauge'
@@ -53,16 +53,16 @@ export default defineBrick({
     },
   },
   trigger: {
-    ...BY_BLOCKS,
+    ...CHAIN_TRIGGER_SPEC,
     sample(config, nowMs) {
       const gauge = gaugeOf(config)
-      return { kind: 'state', block: madeUpBlock(nowMs), reading: gauge.write(justBeyond(config, gauge)), crossed: true }
+      return { kind: 'state', block: sampleSightedBlock(nowMs), reading: gauge.write(justBeyond(config, gauge)), crossed: true }
     },
     watch(config) {
       const gauge = gaugeOf(config)
       return {
         kind: 'state',
-        ...watching(config),
+        ...baseWatchOf(config),
         backfillMs: BACKFILL_MS,
         everyBlocks: config.everyBlocks,
         read: questionOf(config),
@@ -79,9 +79,9 @@ export default defineBrick({
 
 const lineOf = ({ when, line, unit }: ThresholdConfig) => `${when} ${line}${unit && ` ${unit}`}`
 
-const resultOf = (config: ThresholdConfig) => config.result || `${nameIn(config.function)}()`
+const resultOf = (config: ThresholdConfig) => config.result || `${signatureName(config.function)}()`
 
 function whatOf(config: ThresholdConfig): string {
-  if (config.mode === 'balance') return `the balance of ${config.account === '' ? 'an account' : short(config.account)}`
-  return `${resultOf(config)} of ${config.contract === '' ? 'a contract' : short(config.contract)}`
+  if (config.mode === 'balance') return `the balance of ${config.account === '' ? 'an account' : shortenAbiAddress(config.account)}`
+  return `${resultOf(config)} of ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)}`
 }

@@ -11,7 +11,7 @@ import {
   readDecimal,
   writeDecimal,
 } from '../kit'
-import { workedOutType } from '../kit/amounts'
+import { computedType } from '../kit/amounts'
 
 const config = z.object({
   count: z.enum(['runs', 'sum']).default('runs').meta({ title: 'Count', widget: 'select', description: 'Runs, or add values up.' }),
@@ -39,7 +39,7 @@ export default defineBrick({
     ...(count === 'sum' ? { value: { title: 'Value', accepts: ['decimal'] } } : {}),
     reset: { title: 'Reset', accepts: ['signal'], optional: true, absent: 'omit' },
   }),
-  outputs: ({ config, inputs }) => ({ value: config.count === 'sum' ? workedOutType(inputs.value) : 'decimal', reached: 'signal' }),
+  outputs: ({ config, inputs }) => ({ value: config.count === 'sum' ? computedType(inputs.value) : 'decimal', reached: 'signal' }),
   onward: { aside: ['reached'] },
   stateful: true,
   words: ({ count, startOverAt }) =>

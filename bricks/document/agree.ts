@@ -1,5 +1,5 @@
 import { type AgreeRule, canonicalJson, plainValue, type QuorumPolicy, readNumber, type Value } from '../kit'
-import { furthest, identical, median, type Stated } from '../kit/agree'
+import { identical, largestDeviation, median, type ReportedValue } from '../kit/agree'
 import type { DocumentConfig } from './config'
 import { mapParts, type Part, partsOf } from './parts'
 
@@ -12,7 +12,7 @@ interface Said {
 /** What must be the same of a part. */
 const formOf = (part: Part | undefined): string => (part ? (part.amount === undefined ? canonicalJson(part.value) : 'number') : 'none')
 
-const amountsAt = (path: string, all: readonly Said[]): Stated[] =>
+const amountsAt = (path: string, all: readonly Said[]): ReportedValue[] =>
   all.map(({ worker, parts }) => ({ worker, value: parts.get(path)?.amount ?? null }))
 
 /** A worker counts if all but its numbers is what most state, and each of its numbers is near the median of those. */
@@ -32,7 +32,7 @@ export const agreeOnDocument: AgreeRule<DocumentConfig> = (votes, { without, ...
   const judgements = votes.map(({ worker }) => ({
     worker,
     inlier: counted.some((one) => one.worker === worker),
-    offPercent: inForm.has(worker) ? furthest(places.map(({ off }) => off.get(worker) ?? '0').concat('0')) : null,
+    offPercent: inForm.has(worker) ? largestDeviation(places.map(({ off }) => off.get(worker) ?? '0').concat('0')) : null,
   }))
 
   const [first] = counted

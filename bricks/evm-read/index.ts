@@ -1,5 +1,5 @@
 import { type ConfigIssue, defineBrick, type PortValues, type Value } from '../kit'
-import { type Named, readFunction } from '../kit/abi/signature'
+import { type NamedAbiParameter, readFunction } from '../kit/abi/signature'
 import { wireOf } from '../kit/abi/values'
 import { type EvmReadConfig, evmReadConfig } from './config'
 import version1 from './v1'
@@ -52,7 +52,7 @@ export default defineBrick({
 })
 
 /** The results of a call with several, each with a port of its own beside the record of all. */
-function resultsOf({ mode, function: signature }: EvmReadConfig): { port: string; result: Named }[] {
+function resultsOf({ mode, function: signature }: EvmReadConfig): { port: string; result: NamedAbiParameter }[] {
   if (mode !== 'call') return []
   const { outputs } = readFunction(signature)
   if (outputs.length < 2) return []

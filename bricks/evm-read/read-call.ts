@@ -2,7 +2,7 @@ import { type AbiParameter, decodeAbiParameters } from 'viem'
 import { type ChainAsk, callContract, type Host, type PinnedBlock, type PortValues, type Value } from '../kit'
 import { encodeCall } from '../kit/abi/arguments'
 import { type ReadFunction, readFunction } from '../kit/abi/signature'
-import { decimalsFor, fieldsOf, fromAbi, mismatch, recordOf, wireOf } from '../kit/abi/values'
+import { abiMismatch, decimalsFor, fieldsOf, fromAbi, recordOf, wireOf } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
 
 /** The wire type of what a function returns: its only result, or a record of all. */
@@ -33,6 +33,6 @@ function attempt<T>(what: { name: string }, decode: () => T): T {
   try {
     return decode()
   } catch (cause) {
-    throw mismatch(what, cause)
+    throw abiMismatch(what, cause)
   }
 }

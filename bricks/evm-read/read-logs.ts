@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { askChain, type ChainAsk, Fault, type Host, isHex, type PinnedBlock, type Value } from '../kit'
 import { argumentsOf } from '../kit/abi/arguments'
 import { type ReadEvent, readEvent } from '../kit/abi/signature'
-import { fieldsOf, mismatch } from '../kit/abi/values'
+import { abiMismatch, fieldsOf } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
 
 const hex = z.custom<`0x${string}`>(isHex)
@@ -46,11 +46,11 @@ export async function readLogs(chain: Host['chain'], ask: ChainAsk, config: EvmR
     toBlock: `0x${block.number.toString(16)}`,
   }
   const parsed = logsSchema.safeParse(await askChain(chain, ask, 'eth_getLogs', [filter]))
-  if (!parsed.success) throw mismatch(event, parsed.error)
+  if (!parsed.success) throw abiMismatch(event, parsed.error)
   const logs = parsed.data
     .filter(({ address, removed }) => !removed && address.toLowerCase() === filter.address)
     .sort((a, b) => Number(a.blockNumber - b.blockNumber || a.logIndex - b.logIndex))
-  if (logs.some(({ blockNumber }) => blockNumber < first || blockNumber > block.number)) throw mismatch(event)
+  if (logs.some(({ blockNumber }) => blockNumber < first || blockNumber > block.number)) throw abiMismatch(event)
   // The blocks are asked for by number, so the last one may have been replaced since it was pinned.
   if (logs.some(({ blockNumber, blockHash = block.hash }) => blockNumber === block.number && blockHash.toLowerCase() !== block.hash))
     throw new Fault('block_missing', `Block ${block.number} of ${ask.chain} was replaced while it was read.`, {
@@ -73,6 +73,6 @@ function decode(event: ReadEvent, topics: [`0x${string}`, ...`0x${string}`[]], d
   try {
     return decodeEventLog({ abi: abiOf(event), topics, data, strict: true }).args
   } catch (cause) {
-    throw mismatch(event, cause)
+    throw abiMismatch(event, cause)
   }
 }

@@ -17,7 +17,7 @@ import {
   writeDecimal,
 } from '../kit'
 import { encodeCall, portOf } from '../kit/abi/arguments'
-import { attempt, nameIn, short } from '../kit/abi/say'
+import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/say'
 import { readEvent, readFunction } from '../kit/abi/signature'
 import { logRecordOf } from '../kit/abi/values'
 import { type EvmReadConfig, evmReadConfig } from './config'
@@ -135,7 +135,7 @@ function checkMode(config: EvmReadConfig): ConfigIssue[] {
       // Each text is tried alone, since the others may come by wire.
       ...inputs
         .filter((one) => Object.hasOwn(config.args, one.name))
-        .flatMap((one) => attempt('args', () => encodeCall({ name, inputs: [one], outputs: [] }, {}, config))),
+        .flatMap((one) => issuesThrownBy('args', () => encodeCall({ name, inputs: [one], outputs: [] }, {}, config))),
     ]
   }
   if (config.mode !== 'logs') return []
@@ -144,7 +144,7 @@ function checkMode(config: EvmReadConfig): ConfigIssue[] {
   return [
     ...checkEvmAddress('contract', config.contract),
     ...unknownNames('topics', config.topics, indexed),
-    ...attempt('topics', () => topicsOf(event, config)),
+    ...issuesThrownBy('topics', () => topicsOf(event, config)),
   ]
 }
 
@@ -159,7 +159,7 @@ const unknownNames = (path: string, given: Record<string, string>, known: readon
     }))
 
 function whatOf({ mode, contract, account, function: signature, event }: EvmReadConfig): string {
-  if (mode === 'call') return `${nameIn(signature)}() of ${short(contract)}`
-  if (mode === 'logs') return `${nameIn(event)} events of ${short(contract)}`
-  return mode === 'balance' ? `the balance of ${account === '' ? 'an account' : short(account)}` : 'the block'
+  if (mode === 'call') return `${signatureName(signature)}() of ${shortenAbiAddress(contract)}`
+  if (mode === 'logs') return `${signatureName(event)} events of ${shortenAbiAddress(contract)}`
+  return mode === 'balance' ? `the balance of ${account === '' ? 'an account' : shortenAbiAddress(account)}` : 'the block'
 }

@@ -15,7 +15,7 @@ import {
   subtract,
   writeDecimal,
 } from '../kit'
-import { sayRoundedAway, withAmount, workedOutType } from '../kit/amounts'
+import { computedType, describeRoundedToZero, withAmount } from '../kit/amounts'
 import { decay } from './half-life'
 
 const config = z.object({
@@ -58,7 +58,7 @@ export default defineBrick({
   needs: [],
   config,
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
-  outputs: ({ inputs }) => ({ value: workedOutType(inputs.value) }),
+  outputs: ({ inputs }) => ({ value: computedType(inputs.value) }),
   stateful: true,
   words: (settings) => `smooth it with ${weightOf(settings)}`,
   subtitle: (settings) => weightOf(settings),
@@ -77,7 +77,7 @@ export default defineBrick({
       : readDecimal(amount)
     remember({ amount: writeDecimal(rescale(smooth, DIVISION_SCALE)), timeMs: Math.max(nowMs, last.data?.timeMs ?? nowMs) })
     const rounded = writeDecimal(rescale(smooth, config.digits))
-    const lost = sayRoundedAway(writeDecimal(smooth), rounded)
+    const lost = describeRoundedToZero(writeDecimal(smooth), rounded)
     if (lost !== undefined) explain(lost)
     return { value: withAmount(value, rounded) }
   },

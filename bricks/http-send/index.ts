@@ -15,7 +15,7 @@ import {
   secretNames,
   signIn,
 } from '../kit'
-import { bodyOf, startOf } from '../kit/body'
+import { bodyOf, bodyPreview } from '../kit/body'
 
 const MAX_REPLY_BYTES = 262_144
 
@@ -82,7 +82,7 @@ export default defineBrick({
   rows: ({ method }) => [{ label: 'Method', value: method }],
   execute({ config: settings, inputs, explain }) {
     const { method, url, body = '' } = requestOf(settings, inputs, '')
-    explain(`${method} to ${hostOf(url)}, once it is agreed${body && `: ${startOf(body)}`}`)
+    explain(`${method} to ${hostOf(url)}, once it is agreed${body && `: ${bodyPreview(body)}`}`)
     return {}
   },
   effect: {

@@ -17,13 +17,13 @@ import { isPrice, type Value } from './values'
 export const withAmount = (value: Value, amount: string): Value => (isPrice(value) ? { ...value, amount } : amount)
 
 /** The type of a value computed from a decimal or price. It keeps the unit or the pair, but drops the fixed scale. */
-export const workedOutType = (type: WireType | undefined): string =>
+export const computedType = (type: WireType | undefined): string =>
   type === undefined
     ? 'decimal'
     : formatType(type.kind === 'decimal' && type.unit !== undefined ? { kind: 'decimal', unit: type.unit } : type)
 
 /** Returns a message if rounding turned a nonzero number into 0, because later bricks cannot distinguish that from a true 0. */
-export const sayRoundedAway = (exact: DecimalString, rounded: DecimalString): string | undefined =>
+export const describeRoundedToZero = (exact: DecimalString, rounded: DecimalString): string | undefined =>
   rounded === '0' && exact !== '0' ? `${exact} is rounded to 0` : undefined
 
 /** The maximum number of decimals that a settlement target can be configured with. */

@@ -20,7 +20,8 @@ export function bodyOf(value: Value, contentType: string): string {
 }
 
 /** Truncates a body to the preview that a dry run shows. */
-export const startOf = (body: string): string => (body.length > PREVIEW_LENGTH ? `${body.slice(0, PREVIEW_LENGTH).toWellFormed()}…` : body)
+export const bodyPreview = (body: string): string =>
+  body.length > PREVIEW_LENGTH ? `${body.slice(0, PREVIEW_LENGTH).toWellFormed()}…` : body
 
 /** Whether `text` is valid JSON. */
 export function isJson(text: string): boolean {

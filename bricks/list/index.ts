@@ -1,5 +1,5 @@
 import { type BrickRow, defineBrick, type InputPort } from '../kit'
-import { MAX_DECIMALS, sayRoundedAway } from '../kit/amounts'
+import { describeRoundedToZero, MAX_DECIMALS } from '../kit/amounts'
 import { ANY_LIST } from '../kit/list-types'
 import { type ListConfig, listConfig, type Operation } from './config'
 import { operate } from './operate'
@@ -77,7 +77,8 @@ export default defineBrick({
       `${config.operation} of ${items.length} item${items.length === 1 ? '' : 's'}${left === 0 ? '' : `; ${left} null${left === 1 ? '' : 's'} left out`}`,
     )
     // Worked out again with all the digits there can be, a 0 shows whether it is a true one.
-    const lost = value === '0' ? sayRoundedAway(String(operate({ ...config, digits: MAX_DECIMALS }, items, weights)), value) : undefined
+    const lost =
+      value === '0' ? describeRoundedToZero(String(operate({ ...config, digits: MAX_DECIMALS }, items, weights)), value) : undefined
     if (lost !== undefined) explain(lost)
     return { value }
   },

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { decimalSetting, defineBrick, formatType, MEDIAN_CONVENTIONS } from '../kit'
-import { workedOutType } from '../kit/amounts'
+import { computedType } from '../kit/amounts'
 import { agreeOnMedian } from './agree'
 
 export default defineBrick({
@@ -31,7 +31,7 @@ export default defineBrick({
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
   // The mean of two may have a digit more than either.
   outputs: ({ config, inputs }) => ({
-    value: config.convention === 'mean-of-two' ? workedOutType(inputs.value) : inputs.value ? formatType(inputs.value) : 'decimal',
+    value: config.convention === 'mean-of-two' ? computedType(inputs.value) : inputs.value ? formatType(inputs.value) : 'decimal',
   }),
   words: ({ maxDispersion }) => `take the median of those within ${maxDispersion}\u00a0%`,
   subtitle: () => 'Agree',

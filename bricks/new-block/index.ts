@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { defineBrick, formatCount, readSighting } from '../kit'
-import { BLOCK_PORTS, BY_BLOCKS, blockValues, madeUpBlock } from '../kit/watch/block'
-import { backfillSetting, everyBlocksSetting, paceSettings, watchedChainSetting, watching, watchRows } from '../kit/watch/settings'
+import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { backfillSetting, baseWatchOf, everyBlocksSetting, paceSettings, watchedChainSetting, watchRows } from '../kit/watch/settings'
 
 const blocks = (count: number) => (count === 1 ? 'block' : `${formatCount(count)} blocks`)
 
@@ -31,9 +31,9 @@ export default defineBrick({
   subtitle: ({ everyBlocks }) => `Every ${blocks(everyBlocks)}`,
   rows: (config) => watchRows(config, []),
   trigger: {
-    ...BY_BLOCKS,
-    sample: ({ everyBlocks }, nowMs) => ({ kind: 'block', block: madeUpBlock(nowMs, everyBlocks) }),
-    watch: (config) => ({ kind: 'block', ...watching(config), everyBlocks: config.everyBlocks, backfillMs: config.backfillMs }),
+    ...CHAIN_TRIGGER_SPEC,
+    sample: ({ everyBlocks }, nowMs) => ({ kind: 'block', block: sampleSightedBlock(nowMs, everyBlocks) }),
+    watch: (config) => ({ kind: 'block', ...baseWatchOf(config), everyBlocks: config.everyBlocks, backfillMs: config.backfillMs }),
   },
   execute({ trigger }) {
     const { block } = readSighting('block', trigger)

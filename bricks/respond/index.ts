@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { type CallerAnswer, defineBrick, durationSetting, type PortValues } from '../kit'
-import { bodyOf, isJson, startOf } from '../kit/body'
+import { bodyOf, bodyPreview, isJson } from '../kit/body'
 
 const config = z.object({
   status: z.int().min(200).max(599).default(200).meta({ title: 'Status', widget: 'number' }),
@@ -43,7 +43,7 @@ export default defineBrick({
   },
   execute({ config: settings, inputs, explain }) {
     const { status, body } = answerOf(settings, inputs)
-    explain(`${status} to the caller, once it is agreed${body && `: ${startOf(body)}`}`)
+    explain(`${status} to the caller, once it is agreed${body && `: ${bodyPreview(body)}`}`)
     return {}
   },
   effect: {

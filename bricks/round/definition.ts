@@ -12,7 +12,7 @@ import {
   roundingSetting,
   type WireType,
 } from '../kit'
-import { sayRoundedAway } from '../kit/amounts'
+import { describeRoundedToZero } from '../kit/amounts'
 import { roundValue } from './apply'
 
 const settings = (digits: number) =>
@@ -69,7 +69,7 @@ export const roundAt = (version: number, digits: number) =>
       const missing = passMissing(inputs.value, 'value')
       if (missing) return missing
       const value = roundValue(inputs.value, config)
-      const lost = sayRoundedAway(amountOf(inputs.value) ?? '0', amountOf(value) ?? '0')
+      const lost = describeRoundedToZero(amountOf(inputs.value) ?? '0', amountOf(value) ?? '0')
       if (lost !== undefined) explain(lost)
       return { value }
     },

@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import { amountOf, defineBrick, durationSetting, Fault, formatDuration, writeDecimal } from '../kit'
-import { withAmount, workedOutType } from '../kit/amounts'
+import { computedType, withAmount } from '../kit/amounts'
 import { average, extend, historySchema } from './history'
 
 export default defineBrick({
@@ -27,7 +27,7 @@ export default defineBrick({
       .meta({ title: 'Digits kept', widget: 'number', description: 'After the point; half-even.', advanced: true }),
   }),
   inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
-  outputs: ({ inputs }) => ({ value: workedOutType(inputs.value), covered: 'decimal(ms)', full: 'bool' }),
+  outputs: ({ inputs }) => ({ value: computedType(inputs.value), covered: 'decimal(ms)', full: 'bool' }),
   onward: { aside: ['covered', 'full'] },
   stateful: true,
   words: ({ windowMs }) => `average it over ${formatDuration(windowMs)}`,

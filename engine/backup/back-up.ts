@@ -2,9 +2,9 @@ import path from 'node:path'
 import { Fault } from '../../bricks/kit/fault'
 import { openSnapshot } from '../adapters/prisma/snapshot'
 import { withLocalParts } from '../cli/local-parts'
-import { pickVariables, TRAVELLING } from '../start/kept-variables'
+import { INSTALLATION_VARIABLES, pickVariables } from '../start/kept-variables'
 import { copyChain } from '../supervisor/chain/copy'
-import { holderOf } from '../supervisor/data-dir'
+import { findLockHolder } from '../supervisor/data-dir'
 import { FORMAT, type Manifest, manifestEntry, tableEntries } from './contents'
 import { chainElsewhere, lackingBlocks, lackingKeys } from './lacks'
 import { writeSealed } from './sealed-file'
@@ -25,7 +25,7 @@ async function write(
   const madeAt = new Date().toISOString()
   const snapshot = await openSnapshot(databaseUrl, migrationsDir)
   try {
-    const holder = holderOf(home)
+    const holder = findLockHolder(home)
     const runsChain = holder && holder.task === undefined && !env.CHAIN_RPC_URL
     // After the snapshot, never before: the chain then has all that the database calls settled, and the keys open all its secrets.
     const chain = await copyChain(path.join(home, 'chain'), runsChain ? withLocalParts(env).CHAIN_RPC_URL : undefined)
@@ -41,7 +41,7 @@ async function write(
       format: FORMAT,
       instance,
       madeAt,
-      variables: pickVariables(env, TRAVELLING),
+      variables: pickVariables(env, INSTALLATION_VARIABLES),
       database: snapshot.layout,
       terms: snapshot.facts.terms,
       lacks,

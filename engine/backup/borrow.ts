@@ -1,15 +1,15 @@
 import path from 'node:path'
-import { rememberPorts, takeLock } from '../supervisor/data-dir'
+import { createPortAllocator, lockDataDir } from '../supervisor/data-dir'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
-import { endNow } from '../supervisor/processes'
+import { killGroupsSync } from '../supervisor/processes'
 
 /** Keeps others from a data folder during some work, which may start its embedded database. However the process ends, both are let go. */
 export async function borrowFolder<T>(home: string, task: string, work: (startDatabase: () => Promise<string>) => Promise<T>): Promise<T> {
-  const lock = takeLock(home, task)
+  const lock = lockDataDir(home, task)
   let pid: number | undefined
   let stop = async () => {}
   const letGo = () => {
-    if (pid !== undefined) endNow([[pid, 'SIGQUIT']])
+    if (pid !== undefined) killGroupsSync([[pid, 'SIGQUIT']])
     lock.release()
   }
   process.once('exit', letGo)
@@ -18,7 +18,7 @@ export async function borrowFolder<T>(home: string, task: string, work: (startDa
       const onPid = (started: number | undefined) => {
         pid = started
       }
-      const port = await rememberPorts(home)('postgres')
+      const port = await createPortAllocator(home)('postgres')
       const server = await startPostgres({ dir: path.join(home, 'postgres'), port, onPid })
       // One that a killed start left may still serve its engine.
       if (!server.reused || task === 'restore') stop = server.stop

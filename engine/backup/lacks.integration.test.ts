@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { startLoopback } from '../adapters/http/loopback.fixture'
 import { keyIdOf, signerOf } from '../adapters/vault'
 import { EXIT } from '../cli/command'
-import { noteEngineVariables, noteVariables } from '../supervisor/required-variables'
+import { recordEngineVariables, recordVariables } from '../supervisor/required-variables'
 import { ask, backUpTo, original, seal } from './backup.fixture'
 
 const [key, older] = ['ab'.repeat(32), 'cd'.repeat(32)]
@@ -34,8 +34,8 @@ test.each([
   await backUpTo(file, { ...env, [name]: key })
   for (const given of ['', older]) await expect(backUpTo(file, { ...env, [name]: given }, true)).rejects.toThrow(lack)
   expect(check(file).status).toBe(0)
-  noteEngineVariables(env.PHAT_DIR, { [name]: key })
-  noteVariables(env.PHAT_DIR, {})
+  recordEngineVariables(env.PHAT_DIR, { [name]: key })
+  recordVariables(env.PHAT_DIR, {})
   await expect(backUpTo(file, env, true)).rejects.toThrow(`started with ${name}`)
   await backUpTo(file, env, true, true)
   expect(check(file)).toMatchObject({ status: EXIT.refused, stdout: expect.stringContaining(lack) })

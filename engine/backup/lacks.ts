@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { hexToBytes } from 'viem'
-import type { Facts } from '../adapters/prisma/snapshot-facts'
+import type { SnapshotFacts } from '../adapters/prisma/snapshot-facts'
 import { keyIdOf, openVault, relayerKeyFromEnv, secretKeysFromEnv } from '../adapters/vault'
 import { openRelayers } from '../start/relayers'
 import { readJson } from '../supervisor/json-file'
@@ -13,7 +13,7 @@ export interface Lack {
 }
 
 /** Keys that the rows need, and that a copy with this folder and these variables would not have. */
-export function lackingKeys(home: string, env: NodeJS.ProcessEnv, { secrets, relayers }: Facts): Lack[] {
+export function lackingKeys(home: string, env: NodeJS.ProcessEnv, { secrets, relayers }: SnapshotFacts): Lack[] {
   const { keys } = openVault(home, { create: false })
   const lacks: Lack[] = []
   const ids = (secretKeysFromEnv(env) ?? keys.secretsKeys ?? []).map((key) => keyIdOf(hexToBytes(key)))

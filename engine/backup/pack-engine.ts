@@ -4,7 +4,7 @@ import { Fault } from '../../bricks/kit/fault'
 import { connect } from '../adapters/prisma/connect'
 import { workersUrlOf } from '../adapters/prisma/workers-role'
 import { withLocalParts } from '../cli/local-parts'
-import { OF_DATABASE, pickVariables, TRAVELLING } from '../start/kept-variables'
+import { DATABASE_VARIABLES, INSTALLATION_VARIABLES, pickVariables } from '../start/kept-variables'
 import { FORMAT, type Manifest, manifestEntry, readManifest } from './contents'
 import { readSealed, writeSealed } from './sealed-file'
 import { type Order, type Source, settingsEntries, withSource } from './source'
@@ -34,7 +34,7 @@ async function write(file: string, { home, instance, databaseUrl, seal }: Source
     WORKERS_DATABASE_URL: env.WORKERS_DATABASE_URL || (await workersUrlIn(home, databaseUrl)),
     CHAIN_RPC_URL: withLocalParts(env).CHAIN_RPC_URL,
   }
-  const variables = pickVariables({ ...env, ...addresses }, [...OF_DATABASE, ...TRAVELLING])
+  const variables = pickVariables({ ...env, ...addresses }, [...DATABASE_VARIABLES, ...INSTALLATION_VARIABLES])
   const manifest: Manifest = { format: FORMAT, instance, madeAt: new Date().toISOString(), variables, database: null }
   const summary = openSummary()
   await writeSealed(file, seal, [manifestEntry(manifest), ...settingsEntries(home).map(summary.count)])

@@ -8,10 +8,10 @@ import { readReleased, releases } from '../../e2e/released/releases.fixture'
 import { applyMigrations } from '../adapters/prisma/migrate'
 import { hasMembers } from '../adapters/prisma/occupants'
 import { openSnapshot } from '../adapters/prisma/snapshot'
-import { closeGap, openVault } from '../adapters/vault'
-import { addKeptVariables } from '../start/kept-variables'
+import { closeRestoreGap, openVault } from '../adapters/vault'
+import { loadSavedEnv } from '../start/kept-variables'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
-import { noteVariables } from '../supervisor/required-variables'
+import { recordVariables } from '../supervisor/required-variables'
 import { ask, backUpTo, fingerprint, migrationsDir, original, plainDatabase, restoreFrom, scratch, seal } from './backup.fixture'
 import { packEngine } from './pack-engine'
 import { type Entry, readSealed, writeSealed } from './sealed-file'
@@ -34,7 +34,7 @@ test('every row, sequence and rule comes back under a role without special right
   expect(await fingerprint(target.url)).toEqual(await fingerprint(url))
   expect(openVault(at('new')).keys).toMatchObject(openVault(at('old')).keys)
   const later = { PHAT_DIR: at('new'), PHAT_RELAYER_KEY: 'set' }
-  addKeptVariables(later)
+  loadSavedEnv(later)
   expect(later).toMatchObject({ PHAT_SECRETS_KEY: key, PHAT_RELAYER_KEY: 'set', DATABASE_URL: target.url })
   for (const name of ['file', 'new/keys.json', 'new/variables.json']) expect(statSync(at(name)).mode & 0o077, name).toBe(0)
 })
@@ -152,7 +152,7 @@ test('no backup is made that would lack a key, be of two installations, or take 
   await expect(backUpTo(file, { ...env, PHAT_DIR: at('other') })).rejects.toThrow(/keys in .* are of phat-\w+, and the database/)
   await expect(backUpTo(at('other/keys.json'), env)).rejects.toThrow(/exists/)
   await expect(backUpTo(at('other/keys.json'), env, true)).rejects.toThrow(/is no backup/)
-  noteVariables(at('old'), { ...env, PHAT_SECRETS_KEY: 'ab' })
+  recordVariables(at('old'), { ...env, PHAT_SECRETS_KEY: 'ab' })
   await expect(backUpTo(file, env)).rejects.toThrow(/started with PHAT_SECRETS_KEY/)
   expect(readdirSync(at('')).sort()).toEqual(['old', 'other'])
 })
@@ -202,7 +202,7 @@ test('each restore adds the time from its backup to its first start', async () =
     const to = { PHAT_DIR: at(name), DATABASE_URL: (await plainDatabase()).url }
     await backUpTo(file, from, true)
     const fromMs = Date.parse((await restoreFrom(file, to)).manifest.madeAt)
-    for (const startedAfterMs of [7, 9]) closeGap(at(name), fromMs + startedAfterMs)
+    for (const startedAfterMs of [7, 9]) closeRestoreGap(at(name), fromMs + startedAfterMs)
     return { to, gap: { fromMs, toMs: fromMs + 7 } }
   }
   const first = await copy(env, 'first')

@@ -3,9 +3,9 @@ import path from 'node:path'
 import { Fault } from '../../bricks/kit/fault'
 import { beginLoading } from '../adapters/prisma/load-snapshot'
 import type { Layout } from '../adapters/prisma/snapshot'
-import { noteRestore } from '../adapters/vault'
-import { OF_DATABASE, pickVariables, variablesFile } from '../start/kept-variables'
-import { holderOf, prepareHome, restoringIn } from '../supervisor/data-dir'
+import { recordRestore } from '../adapters/vault'
+import { DATABASE_VARIABLES, pickVariables, variablesFile } from '../start/kept-variables'
+import { findLockHolder, prepareDataDir, restoreMarkerPath } from '../supervisor/data-dir'
 import { TOKEN_UNSET } from '../supervisor/warnings'
 import { borrowFolder } from './borrow'
 import { FOLDER_FILES, MANIFEST, readManifest, tableOf } from './contents'
@@ -34,11 +34,11 @@ export async function restore({ file, env, migrationsDir, passphrase: ask }: Res
   const passphrase = await ask()
   const backup = await inspect(file, passphrase, migrationsDir)
   const { database, variables, madeAt, terms = {} } = backup.manifest
-  const kept = { ...variables, ...(database ? pickVariables(env, OF_DATABASE) : {}) }
-  prepareHome(home)
+  const kept = { ...variables, ...(database ? pickVariables(env, DATABASE_VARIABLES) : {}) }
+  prepareDataDir(home)
   await borrowFolder(home, 'restore', async (startDatabase) => {
     checkFree(home, file)
-    const mark = () => writeFileSync(restoringIn(home), '', { flag: 'a', flush: true })
+    const mark = () => writeFileSync(restoreMarkerPath(home), '', { flag: 'a', flush: true })
     const putFiles = () => {
       mark()
       writeFolder(home, backup, kept)
@@ -47,11 +47,11 @@ export async function restore({ file, env, migrationsDir, passphrase: ask }: Res
     else {
       if (!env.DATABASE_URL) mark()
       await load({ file, passphrase, home, backup, database, putFiles }, env.DATABASE_URL || (await startDatabase()))
-      noteRestore(home, { fromMs: Date.parse(madeAt), toMs: Date.now(), terms })
+      recordRestore(home, { fromMs: Date.parse(madeAt), toMs: Date.now(), terms })
     }
-    rmSync(restoringIn(home))
+    rmSync(restoreMarkerPath(home))
   })
-  const secret = Object.keys(pickVariables(kept, ['PHAT_SECRETS_KEY', 'PHAT_RELAYER_KEY', ...OF_DATABASE]))
+  const secret = Object.keys(pickVariables(kept, ['PHAT_SECRETS_KEY', 'PHAT_RELAYER_KEY', ...DATABASE_VARIABLES]))
   if (secret.length > 0)
     backup.lines.push(
       `${variablesFile(home)} now holds ${secret.join(', ')} in plain text. Take out what must not be on the disk, and set it at each start.`,
@@ -62,9 +62,9 @@ export async function restore({ file, env, migrationsDir, passphrase: ask }: Res
 
 function checkFree(home: string, file: string) {
   const remedy = 'Nothing was changed. Name a new folder with PHAT_DIR, or move this one away while nothing runs in it.'
-  const holder = holderOf(home)
+  const holder = findLockHolder(home)
   if (holder) throw new Fault('backup_refused', `${home} is in use by process ${holder.pid}.`, { remedy })
-  if (!existsSync(home) || existsSync(restoringIn(home))) return
+  if (!existsSync(home) || existsSync(restoreMarkerPath(home))) return
   const held = readdirSync(home).filter((name) => !HARMLESS.includes(name) && path.join(home, name) !== path.resolve(file))
   if (held.length > 0) throw new Fault('backup_refused', `${home} is not empty: it holds ${held.slice(0, 6).join(', ')}.`, { remedy })
 }
@@ -95,7 +95,7 @@ async function load({ file, passphrase, home, backup, database, putFiles }: Load
   // The mark says what was about to be committed where: a kill just after that leaves a database that is whole.
   const { host, pathname } = URL.canParse(databaseUrl) ? new URL(databaseUrl) : { host: '', pathname: '' }
   const committing = `${madeAt} ${host}${pathname}`
-  const wasCommitting = existsSync(restoringIn(home)) && readFileSync(restoringIn(home), 'utf8') === committing
+  const wasCommitting = existsSync(restoreMarkerPath(home)) && readFileSync(restoreMarkerPath(home), 'utf8') === committing
   if (wasCommitting && (await instanceIn(databaseUrl)) !== undefined) return putFiles()
   const loading = await beginLoading(databaseUrl, database, backup.migrations)
   try {
@@ -106,7 +106,7 @@ async function load({ file, passphrase, home, backup, database, putFiles }: Load
       const table = tableOf(entry)
       if (table !== undefined) await loading.add(table, entry.bytes)
     }
-    writeFileSync(restoringIn(home), committing, { flush: true })
+    writeFileSync(restoreMarkerPath(home), committing, { flush: true })
     await loading.commit()
     if (loading.added.length > 0) backup.lines.push(`Columns that were added by hand came back as text: ${loading.added.join(', ')}.`)
     if (loading.foreign.length > 0) backup.lines.push(`Tables of other programs were left out: ${loading.foreign.join(', ')}.`)

@@ -2,11 +2,11 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { Fault } from '../../bricks/kit/fault'
 import { appliedNames } from '../adapters/prisma/check-database'
-import { occupantsOf } from '../adapters/prisma/occupants'
+import { readDatabaseOccupancy } from '../adapters/prisma/occupants'
 import { connectOrExplain } from '../adapters/prisma/open-connection'
 import { openVault } from '../adapters/vault'
 import { withLocalParts } from '../cli/local-parts'
-import { holderOf, restoringIn } from '../supervisor/data-dir'
+import { findLockHolder, restoreMarkerPath } from '../supervisor/data-dir'
 import { missingVariables } from '../supervisor/required-variables'
 import { borrowFolder } from './borrow'
 import { SETTINGS_FILES } from './contents'
@@ -51,7 +51,7 @@ export async function withSource<T>({ env, incomplete, seal: askSeal }: Order, w
       )
     return work({ home, instance, databaseUrl, seal, unset })
   }
-  const holder = holderOf(home)
+  const holder = findLockHolder(home)
   const url = holder && holder.task === undefined ? withLocalParts(env).DATABASE_URL : env.DATABASE_URL
   const lock = path.join(home, 'instance.json')
   // Processes of another container are not seen from here, and a second Postgres on its files would ruin them.
@@ -64,7 +64,7 @@ export async function withSource<T>({ env, incomplete, seal: askSeal }: Order, w
 }
 
 function checkFolder(home: string, env: NodeJS.ProcessEnv, missing: readonly string[]) {
-  if (existsSync(restoringIn(home))) throw refused(`A restore into ${home} is not done.`, 'Let it finish, or run it again.')
+  if (existsSync(restoreMarkerPath(home))) throw refused(`A restore into ${home} is not done.`, 'Let it finish, or run it again.')
   if (!existsSync(path.join(home, 'keys.json')))
     throw refused(
       `There is no keys.json in ${home}.`,
@@ -83,7 +83,7 @@ function checkFolder(home: string, env: NodeJS.ProcessEnv, missing: readonly str
 export async function instanceIn(databaseUrl: string): Promise<string | null | undefined> {
   const client = await connectOrExplain(databaseUrl)
   const migrations = await appliedNames(client).finally(() => client.end())
-  return migrations.length === 0 ? undefined : (await occupantsOf(databaseUrl)).instance
+  return migrations.length === 0 ? undefined : (await readDatabaseOccupancy(databaseUrl)).instance
 }
 
 export const settingsEntries = (home: string): Entry[] =>

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { chainIdAt } from '../adapters/evm'
-import { chainsIn, type ReadableChain } from '../start/settings'
+import { type ReadableChain, readChainsFromDir } from '../start/settings'
 import { withLocalParts } from './local-parts'
 
 /**
@@ -10,7 +10,7 @@ import { withLocalParts } from './local-parts'
 export async function chainNodes(env: NodeJS.ProcessEnv = process.env): Promise<ReadableChain[]> {
   const phatDir = path.resolve(env.PHAT_DIR || '.phat')
   const url = withLocalParts(env).CHAIN_RPC_URL
-  const nodes = chainsIn(phatDir, url)
+  const nodes = readChainsFromDir(phatDir, url)
   if (url === undefined || nodes.some(({ rpcUrls }) => rpcUrls.includes(url))) return nodes
   const id = await idAt(url)
   return id === undefined ? nodes : [{ id, rpcUrls: [url] }, ...nodes.filter((node) => node.id !== id)]

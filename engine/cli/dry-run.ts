@@ -17,7 +17,7 @@ import { exchangeSchema } from '../observe/observation'
 import { withSecrets } from '../observe/secrets'
 import type { DryRunResult } from '../record/dry-run'
 import { pastSchema } from '../record/looked-back'
-import { allowedAddresses, letThrough } from '../start/allowed-addresses'
+import { allowedAddresses, ssrfExemptionFor } from '../start/allowed-addresses'
 import type { Http } from '../world/http'
 import { chainNodes } from './chain-nodes'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from './command'
@@ -101,7 +101,10 @@ async function runDry(graph: Graph, { n, seed, faults, options, past, replayFile
   const clock = { nowMs: () => recording?.nowMs ?? Date.now() }
   const live: Http | undefined = recording
     ? undefined
-    : withChainReads(createHttp({ clock, demoMarket: true, allow: letThrough(allowedAddresses()) }), { nodes: await chainNodes(), clock })
+    : withChainReads(createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(allowedAddresses()) }), {
+        nodes: await chainNodes(),
+        clock,
+      })
   const { compiled, catalogue } = await compileGraph(graph)
   const secrets = compiled ? secretsFromEnv(makeBundle(compiled).content, catalogue) : []
   const httpOf = () => (live ? withSecrets(live, secrets, clock.nowMs) : replayExchanges(recording?.exchanges ?? []))

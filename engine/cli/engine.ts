@@ -3,13 +3,13 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
-import { UnfitDatabase } from '../adapters/prisma/check-database'
+import { UnusableDatabaseError } from '../adapters/prisma/check-database'
 import { connectOrExplain } from '../adapters/prisma/open-connection'
 import { checkWorkersRole } from '../adapters/prisma/workers-role'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
 import { startEngine } from '../start/start-engine'
-import { restoringIn } from '../supervisor/data-dir'
-import { noteEngineVariables } from '../supervisor/required-variables'
+import { restoreMarkerPath } from '../supervisor/data-dir'
+import { recordEngineVariables } from '../supervisor/required-variables'
 import { createEngineMetrics } from '../telemetry/engine-metrics'
 import { openEnginePort } from '../telemetry/engine-port'
 import { checkLogSettings, log, logsJson, warn } from '../telemetry/log'
@@ -78,7 +78,7 @@ async function runUntilStopped(): Promise<void> {
   )
   try {
     engine = await startOnceChainAnswers(metrics)
-    noteEngineVariables(settingsFromEnv().phatDir, process.env)
+    recordEngineVariables(settingsFromEnv().phatDir, process.env)
     log('notice', `The engine runs; its health is at ${port.url}/health`)
     await stopSignal()
     isDraining = true
@@ -92,7 +92,7 @@ async function runUntilStopped(): Promise<void> {
 /** An engine elsewhere makes no keys of its own, and says plainly what it was not given. */
 async function checkBrought(): Promise<void> {
   const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
-  if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoringIn(phatDir)))
+  if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoreMarkerPath(phatDir)))
     throw new Fault('vault_missing', `${phatDir} does not hold what an engine needs.`, {
       remedy: 'Run “npx phat pack-engine FILE” where the web app is, and “npx phat restore FILE” here.',
     })
@@ -101,7 +101,7 @@ async function checkBrought(): Promise<void> {
     await (await connectOrExplain(databaseUrl)).end()
     if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
   } catch (cause) {
-    throw cause instanceof UnfitDatabase ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause
+    throw cause instanceof UnusableDatabaseError ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause
   }
 }
 

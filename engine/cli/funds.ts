@@ -4,7 +4,7 @@ import { formatEther, getAddress, isAddress, parseEther, zeroAddress } from 'vie
 import { Fault } from '../../bricks/kit'
 import { checkDatabaseHealth } from '../adapters/prisma/health-check'
 import { createStore } from '../adapters/prisma/store'
-import { planWithdrawal, signWithdrawal, type Withdrawal, type Withdrawing } from '../runtime/relayer/withdraw'
+import { planWithdrawal, type SignedWithdrawal, signWithdrawal, type Withdrawal } from '../runtime/relayer/withdraw'
 import { type GasAccount, openGasAccounts } from '../start/gas-accounts'
 import { settingsFromEnv } from '../start/settings'
 import type { Chain, Store } from '../world'
@@ -114,7 +114,7 @@ async function withdraw(store: Store, chain: Chain, withdrawal: Withdrawal, isMe
 }
 
 /** What is signed may be mined whatever a node answers: no error must read as if it could just be tried again. */
-async function untilMined(chain: Chain, { transaction: { hash, raw }, isStored, mined }: Withdrawing) {
+async function untilMined(chain: Chain, { transaction: { hash, raw }, isStored, mined }: SignedWithdrawal) {
   const { name, blockTimeMs } = chain.settings
   console.error(`Signed as ${hash}. Waiting for a block.`)
   let trouble = ''

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
-import { findPostgres } from '../supervisor/postgres/connection-url'
+import { findEmbeddedDatabaseUrl } from '../supervisor/postgres/connection-url'
 
 const port = z.int().min(1).max(65_535).optional()
 const portsSchema = z.object({ chain: port, postgres: port })
@@ -16,7 +16,7 @@ export function withLocalParts(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
     CHAIN_RPC_URL: env.CHAIN_RPC_URL || (chain === undefined ? undefined : `http://127.0.0.1:${chain}`),
     // Only who needs the database reads its password.
     get DATABASE_URL() {
-      return env.DATABASE_URL || (postgres === undefined ? undefined : findPostgres(path.join(phatDir, 'postgres'), postgres))
+      return env.DATABASE_URL || (postgres === undefined ? undefined : findEmbeddedDatabaseUrl(path.join(phatDir, 'postgres'), postgres))
     },
   }
 }

@@ -1,6 +1,6 @@
 import { Fault } from '../../bricks/kit/fault'
 import packageJson from '../../package.json'
-import { addKeptVariables } from '../start/kept-variables'
+import { loadSavedEnv } from '../start/kept-variables'
 import type { Command } from './command'
 import { EXIT, UsageError } from './command'
 import { withSafeConsole } from './safe-console'
@@ -65,7 +65,7 @@ async function runCommand(argv: readonly string[]): Promise<number> {
     return EXIT.ok
   }
   try {
-    if (ON_INSTALLATION.includes(name)) addKeptVariables(process.env)
+    if (ON_INSTALLATION.includes(name)) loadSavedEnv(process.env)
     return await command.run(rest)
   } catch (error) {
     return explain(error, command, rest.includes('--json'))

@@ -1,13 +1,13 @@
 import { withChainReads } from '../adapters/evm'
 import { type ClosableHttp, createHttp } from '../adapters/http'
-import { allowedAddresses, letThrough } from '../start/allowed-addresses'
+import { allowedAddresses, ssrfExemptionFor } from '../start/allowed-addresses'
 import type { WallClock } from '../world/clock'
 import type { Http } from '../world/http'
 import { chainNodes } from './chain-nodes'
 
 /** The internet, the demo market and the chains this machine knows, for one command’s work. */
 export async function withOutside<T>(clock: WallClock, work: (http: Http) => Promise<T>): Promise<T> {
-  const http: ClosableHttp = createHttp({ clock, demoMarket: true, allow: letThrough(allowedAddresses()) })
+  const http: ClosableHttp = createHttp({ clock, demoMarket: true, allow: ssrfExemptionFor(allowedAddresses()) })
   try {
     return await work(withChainReads(http, { nodes: await chainNodes(), clock }))
   } finally {

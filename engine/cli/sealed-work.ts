@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit/fault'
-import { UnfitDatabase } from '../adapters/prisma/check-database'
+import { UnusableDatabaseError } from '../adapters/prisma/check-database'
 import type { Order } from '../backup/source'
 import { EXIT, onlyFile, UsageError } from './command'
 import { readPassphrase } from './passphrase'
@@ -21,7 +21,7 @@ export async function doSealedWork(left: string, work: () => Promise<string[]>):
     return EXIT.ok
   } catch (cause) {
     if (cause instanceof Fault || !(cause instanceof Error)) throw cause
-    if (cause instanceof UnfitDatabase) throw new Fault('backup_refused', cause.problem, { remedy: cause.remedy, cause })
+    if (cause instanceof UnusableDatabaseError) throw new Fault('backup_refused', cause.problem, { remedy: cause.remedy, cause })
     const isFull = 'code' in cause && NO_ROOM.includes(String(cause.code))
     if (process.env.PHAT_DEBUG) console.error(cause.stack)
     const said = /^Connection terminated/.test(cause.message) ? 'The connection to the database was lost.' : cause.message

@@ -6,9 +6,9 @@ import { privateKeyToAddress } from 'viem/accounts'
 import { Fault } from '../../bricks/kit'
 import { deployContracts, deploySamples, fundLocal } from '../adapters/evm'
 import { createStore } from '../adapters/prisma/store'
-import { closeGap, openVault } from '../adapters/vault'
+import { closeRestoreGap, openVault } from '../adapters/vault'
 import { addChain, writeJson } from '../start/add-chain'
-import { askWhichChain, deployWhenFunded } from '../start/deploy-when-funded'
+import { deployWhenFunded, fetchChainId } from '../start/deploy-when-funded'
 import { openRelayers } from '../start/relayers'
 import { contractsSchema, firstChain } from '../start/settings'
 import { type Command, EXIT } from './command'
@@ -44,7 +44,7 @@ export const command: Command = {
     const relayerOn = openRelayers(vault)
     const file = path.join(phatDir, 'contracts.json')
     const standing = existsSync(file) ? contractsSchema.parse(JSON.parse(readFileSync(file, 'utf8'))) : undefined
-    const chainId = await askWhichChain(rpcUrl, first && standing !== undefined)
+    const chainId = await fetchChainId(rpcUrl, first && standing !== undefined)
     const relayer = relayerOn(`eip155:${chainId}`).address
     const known = standing?.chainId === chainId ? standing : undefined
     const local = await fund(rpcUrl, [privateKeyToAddress(deployer), relayer])
@@ -62,7 +62,7 @@ export const command: Command = {
     if (first || known || !standing) writeJson(file, { ...contracts, ...(settings ? { settings } : {}) })
     else addChain(phatDir, { ...firstChain(rpcUrl, { ...contracts, ...(settings ? { settings } : {}) }), name: `Chain ${chainId}` })
     if (process.env.DATABASE_URL) await writeDown(process.env.DATABASE_URL, vault)
-    if (first) closeGap(phatDir, Date.now())
+    if (first) closeRestoreGap(phatDir, Date.now())
     console.log(JSON.stringify({ instance: vault.instance, ...contracts, relayer }))
     return EXIT.ok
   },

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { bricks } from '../../bricks'
 import { Fault, type HttpReply, type HttpRequest, hostOf } from '../../bricks/kit'
 import { EXCHANGE_IDS, type ExchangeId, exchanges } from '../../bricks/kit/exchanges'
-import { DEFAULT_HOST_RATE, limitHosts } from '../adapters/http/rate-limit'
+import { createHostRateLimiter, DEFAULT_HOST_RATE } from '../adapters/http/rate-limit'
 import { catalogueOf } from '../compile/resolve'
 import { type Graph, graphSchema } from '../graph/graph'
 import { createDemoHttp, DEMO_HOST } from '../network/market'
@@ -35,7 +35,7 @@ const rehearse = (graph: Graph, more: Partial<DryRunInput>) =>
 
 /** The real exchanges as one address meets them: each refuses whoever asks more often than it publishes, but for those that are generous. */
 function exchangesWith(troubles: Partial<Record<ExchangeId, 'dead' | 'limiting'>>, { areGenerous = false } = {}) {
-  const turns = limitHosts(DEFAULT_HOST_RATE)
+  const turns = createHostRateLimiter(DEFAULT_HOST_RATE)
   const demo = createDemoHttp({ clock })
   const asked = new Map<string, number[]>()
   return {

@@ -2,9 +2,9 @@ import { Fault } from '../../bricks/kit'
 import type { Http } from '../world'
 import { startChainTriggers } from './chain-triggers/follow-chains'
 import { startRunQueue } from './coordinator/run-queue'
-import { keepClearing } from './maintenance/retention'
+import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
-import { forgetBudgets } from './runs/budget'
+import { invalidateBudgets } from './runs/budget'
 import { startScheduler } from './scheduler/scheduler'
 import { pushTransaction } from './tx-monitor/push-transaction'
 import { watchChains } from './tx-monitor/watch-chains'
@@ -35,12 +35,12 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
   const runQueue = startRunQueue(world, await world.store.join())
   const scheduler = startScheduler({ ...world, http })
   const chainTriggers = startChainTriggers(world, http)
-  const pruning = keepClearing(world)
+  const pruning = startPruning(world)
   const usageCounter = startUsageCounter(world)
   const unlisten = await Promise.all([
     world.store.listen('phat_chains', watchers.kick),
     world.store.listen('phat_deployments', (id) => {
-      if (id === '') forgetBudgets(world)
+      if (id === '') invalidateBudgets(world)
       scheduler.wake()
       chainTriggers.kick()
     }),

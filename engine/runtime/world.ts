@@ -1,10 +1,10 @@
 import type { Hex } from 'viem'
 import type { Catalogue } from '../compile/resolve'
-import type { Chain, ChainId, Clock, Gap, RecoverSigner, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
+import type { Chain, ChainId, Clock, RecoverSigner, RestoreGap, RetentionRule, RunWatcher, Signer, Store, Workers } from '../world'
 
 /** The coordinator’s timeouts and retry delays. */
 export interface Timeouts {
-  /** The time that members get to observe, in ms, before a run that has no agreement falls back on its final deadline (`answerBy`). */
+  /** The time that members get to observe, in ms, before a run that has no agreement falls back on its final deadline (`observationDeadline`). */
   observeMs: number
   /** How long to wait for the remaining members once a quorum has responded, in ms. */
   graceMs: number
@@ -39,7 +39,7 @@ export interface RuntimeWorld {
   catalogue: Catalogue
   roster: { seed: string; size: number }
   /** The periods whose data was lost by restoring the database from a backup, oldest first. */
-  gaps?: readonly Gap[] | undefined
+  gaps?: readonly RestoreGap[] | undefined
   timeouts: Timeouts
   /** The retention rule for runs, if an environment variable overrides the operator’s setting. */
   retention?: RetentionRule | undefined

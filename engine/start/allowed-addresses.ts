@@ -23,7 +23,7 @@ export function allowedAddresses(env: NodeJS.ProcessEnv = process.env): string[]
 }
 
 /** Exempts the `allowed` addresses from the SSRF guard, which otherwise blocks requests to the private network that workers run in. */
-export const letThrough =
+export const ssrfExemptionFor =
   (allowed: readonly string[]): Exemption =>
   (host, port) =>
     allowed.includes(`${host.toLowerCase()}:${port}`)

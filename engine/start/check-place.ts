@@ -1,6 +1,6 @@
 import { Fault } from '../../bricks/kit'
 import { probeChain } from '../adapters/evm'
-import { sharesSessions } from '../adapters/prisma/shared-sessions'
+import { isBehindTransactionPooler } from '../adapters/prisma/shared-sessions'
 import { checkGenesis } from '../runtime/relayer/open-account'
 import type { CaseWorld } from '../runtime/use-cases/world'
 import type { Chain, Vault } from '../world'
@@ -15,9 +15,9 @@ interface StartupContext extends Pick<CaseWorld, 'store' | 'clock'> {
 }
 
 /** Checks at startup that the keys, the database and the chains belong to the same installation, before any chain data is stored. */
-export async function checkPlace(context: StartupContext): Promise<void> {
+export async function checkInstallation(context: StartupContext): Promise<void> {
   const { settings, vault, store, clock, chains } = context
-  if (await sharesSessions(settings.databaseUrl))
+  if (await isBehindTransactionPooler(settings.databaseUrl))
     context.log(
       'DATABASE_URL leads through a pooler in transaction mode, so runs may hang: engines hold them by locks of their sessions. Name the database’s direct address, or a pooler in session mode.',
     )
@@ -34,7 +34,7 @@ export async function checkPlace(context: StartupContext): Promise<void> {
   }
   const home = chains.get(settings.homeChain)
   if (home) await checkChain(context, home)
-  await leaveOutWrong(context)
+  await dropMismatchedChains(context)
 }
 
 /** Checks the genesis block before the contracts. A chain that was reset fails both checks, and the genesis error is clearer. */
@@ -53,7 +53,7 @@ const isUnreachable = ({ code, retry }: Fault): boolean =>
  * Checks every chain except the home chain, and removes from `chains` those that do not match their settings. No transaction is sent to a
  * removed chain, and the other chains keep working. A chain that is merely unreachable stays, and its watcher retries.
  */
-export async function leaveOutWrong(context: StartupContext): Promise<void> {
+export async function dropMismatchedChains(context: StartupContext): Promise<void> {
   const { chains, settings, log } = context
   const unchecked = [...chains.values()].filter((chain) => chain.settings.id !== settings.homeChain && !checked.has(chain))
   await Promise.all(

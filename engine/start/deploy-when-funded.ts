@@ -27,7 +27,7 @@ async function sleepWithHeartbeat(): Promise<void> {
 }
 
 /** Returns the chain id of the node at `rpcUrl`. With `isPatient`, retries until the node responds. @throws {Fault} `chain_unreachable`. */
-export async function askWhichChain(rpcUrl: string, isPatient: boolean): Promise<number> {
+export async function fetchChainId(rpcUrl: string, isPatient: boolean): Promise<number> {
   let lastMessage = ''
   for (;;) {
     try {

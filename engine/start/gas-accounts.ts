@@ -6,7 +6,7 @@ import { createEvmChain, type Payer, payerOf } from '../adapters/evm'
 import { openVault } from '../adapters/vault'
 import type { Chain, Store } from '../world'
 import { createNodeFetch } from './chains/node-fetch'
-import { joinChains, readStoredChains, settingsOf } from './chains/stored-chains'
+import { mergeChains, readStoredChains, settingsOf } from './chains/stored-chains'
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
 
@@ -28,7 +28,7 @@ export async function openGasAccounts(settings: EngineSettings, store: Store): P
     throw new Fault('vault_missing', `There are no keys in ${phatDir}.`, { remedy: 'Run this where the engine runs, with its PHAT_DIR.' })
   const vault = openVault(phatDir)
   const relayerOn = openRelayers(vault)
-  const { chains, readable, stored } = joinChains(settings, await readStoredChains(store, vault.secrets, console.error))
+  const { chains, readable, stored } = mergeChains(settings, await readStoredChains(store, vault.secrets, console.error))
   const nodes = createNodeFetch(settings.allow)
   nodes.know(readable)
   const accounts = await store.accounts()

@@ -6,8 +6,8 @@ import { createJournal } from '../adapters/prisma/journal'
 import { openVault, recoverSigner } from '../adapters/vault'
 import { createMembers } from '../runtime/member/create-members'
 import type { Chain, Clock, Http } from '../world'
-import { letThrough } from './allowed-addresses'
-import { keepOpen } from './chains/follow-chains'
+import { ssrfExemptionFor } from './allowed-addresses'
+import { syncChainClients } from './chains/follow-chains'
 import { createNodeFetch } from './chains/node-fetch'
 import { loadBricksOf } from './load-catalogue'
 import type { MemberSettings } from './member-settings'
@@ -20,7 +20,7 @@ export function openMembers(settings: MemberSettings, clock: Clock) {
   const outside = createHttp({
     clock,
     demoMarket: settings.demoMarket,
-    allow: letThrough(settings.allow),
+    allow: ssrfExemptionFor(settings.allow),
     turns: settings.turns,
     ...(settings.hostRate ? { hostRate: settings.hostRate } : {}),
   })
@@ -32,7 +32,7 @@ export function openMembers(settings: MemberSettings, clock: Clock) {
   function setChains({ chains: wanted, readable }: Pick<MemberSettings, 'chains' | 'readable'>) {
     know(readable)
     // Workers only read chains. The adapter requires a relayer key, so it gets a throwaway one.
-    keepOpen(chains, wanted, (chain) => createEvmChain({ settings: chain, relayerKey: generatePrivateKey(), fetch }))
+    syncChainClients(chains, wanted, (chain) => createEvmChain({ settings: chain, relayerKey: generatePrivateKey(), fetch }))
     http = withChainReads(outside, { nodes: readable, clock, fetch })
   }
   setChains(settings)
@@ -41,7 +41,7 @@ export function openMembers(settings: MemberSettings, clock: Clock) {
     vault: openVault(settings.phatDir, { create: false }),
     http: { request: (request) => http.request(request) },
     cache: createHttpCache(clock.nowMs),
-    mail: createMail({ open: guardedSocket(letThrough(settings.allow)) }),
+    mail: createMail({ open: guardedSocket(ssrfExemptionFor(settings.allow)) }),
     chains,
     homeChain: settings.homeChain,
     clock,

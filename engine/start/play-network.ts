@@ -1,11 +1,11 @@
 /** The entry point of the thread that simulates the worker network. */
 import os from 'node:os'
 import { serveCalls } from '../adapters/worker-threads'
-import { playNetwork } from '../runtime/network/play'
+import { createInlineNetworkPlayer } from '../runtime/network/play'
 import type { NetworkPlayer } from '../world'
 
 // Lower this thread’s priority so that runs take precedence. Only Linux has per-thread priorities; elsewhere the call would slow down the
 // whole engine.
 if (process.platform === 'linux') os.setPriority(os.constants.priority.PRIORITY_LOW)
 
-serveCalls<NetworkPlayer>(playNetwork())
+serveCalls<NetworkPlayer>(createInlineNetworkPlayer())

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { letThrough } from './allowed-addresses'
+import { ssrfExemptionFor } from './allowed-addresses'
 import { settingsFromEnv } from './settings'
 
 const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-settings-'))
@@ -57,7 +57,7 @@ test('an operator may let workers reach addresses that are not public', () => {
   const PHAT_ALLOW_HOSTS = '127.0.0.1:8080, Prices.Internal:443,[::1]:9000'
   const { allow } = settingsFromEnv({ ...set, PHAT_ALLOW_HOSTS })
   expect(allow).toEqual(['127.0.0.1:8080', 'prices.internal:443', '::1:9000'])
-  const passes = letThrough(allow)
+  const passes = ssrfExemptionFor(allow)
   expect([passes('127.0.0.1', 8080), passes('::1', 9000), passes('127.0.0.1', 8081), passes('localhost', 8080)]).toEqual([
     true,
     true,

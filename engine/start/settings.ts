@@ -6,7 +6,7 @@ import { faultPlanSchema } from '../network/fault-plan'
 import { FAULT_KINDS, type FaultPlan } from '../network/faults'
 import { type FaultParts, faultPartsSchema } from '../network/worker-faults'
 import { MIN_DETAIL_DAYS } from '../record/least-days'
-import { usualBlockMs } from '../runtime/network/pace'
+import { DEFAULT_NETWORK_BLOCK_MS } from '../runtime/network/pace'
 import type { RunLimits } from '../runtime/use-cases/run-gate'
 import { defaultTimeouts, type Timeouts } from '../runtime/world'
 import type { ChainId, ChainSettings, RetentionRule } from '../world'
@@ -154,7 +154,7 @@ export const readableChains = ({
  * Lists the chains that a command without a database may read: those configured in `phatDir`, with the first chain at `rpcUrl`.
  * @throws {Fault} `settings_invalid`.
  */
-export function chainsIn(phatDir: string, rpcUrl: string | undefined): ReadableChain[] {
+export function readChainsFromDir(phatDir: string, rpcUrl: string | undefined): ReadableChain[] {
   return readableChains({ chains: [...readFirstChain(phatDir, rpcUrl), ...readChains(phatDir)], readOnlyChains: readOnlyChains(phatDir) })
 }
 
@@ -259,7 +259,7 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
       perOwner: readPositiveInt(env, 'PHAT_OWNER_RUNS', 1_200),
     },
     runsAtOnce: readPositiveInt(env, 'PHAT_RUNS_AT_ONCE', 500, 'runs'),
-    networkBlockMs: readPositiveInt(env, 'PHAT_NETWORK_BLOCK_MS', usualBlockMs, 'milliseconds'),
+    networkBlockMs: readPositiveInt(env, 'PHAT_NETWORK_BLOCK_MS', DEFAULT_NETWORK_BLOCK_MS, 'milliseconds'),
     faults: env.PHAT_FAULTS ? parseFaults(env.PHAT_FAULTS) : {},
     ...(env.PHAT_WORKER_FAULTS ? { workerFaults: parseWorkerFaults(env.PHAT_WORKER_FAULTS) } : {}),
     threads: env.PHAT_THREADS ? parseThreads(env.PHAT_THREADS) : 2,

@@ -8,7 +8,7 @@ import { openVault, recoverSigner } from '../adapters/vault'
 import { createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../adapters/worker-threads'
 import { judgeEvidence } from '../network/offences/judge-evidence'
 import { startSimulationLoop } from '../runtime/network/simulation-loop'
-import { vouchedNetwork } from '../runtime/network/vouched'
+import { signedNetworkStore } from '../runtime/network/vouched'
 import { startNoticeLoop } from '../runtime/notices/notice-loop'
 import { type RunningEngine, runEngine } from '../runtime/run-engine'
 import { buildEvidence } from '../runtime/use-cases/evidence'
@@ -17,12 +17,12 @@ import type { CaseWorld } from '../runtime/use-cases/world'
 import { warn } from '../telemetry/log'
 import { watchRuns } from '../telemetry/watch-runs'
 import type { Chain, Clock, NetworkPlayer, RunWatcher } from '../world'
-import { letThrough } from './allowed-addresses'
-import { type ChainAccess, keepOpen } from './chains/follow-chains'
-import type { NodeFigures } from './chains/node-fetch'
-import { keepSettingUp } from './chains/set-up-chain'
-import { type KnownChains, takeOverFiles } from './chains/stored-chains'
-import { checkPlace, leaveOutWrong } from './check-place'
+import { ssrfExemptionFor } from './allowed-addresses'
+import { type ChainAccess, syncChainClients } from './chains/follow-chains'
+import type { NodeStats } from './chains/node-fetch'
+import { runChainSetups } from './chains/set-up-chain'
+import { importChainFiles, type KnownChains } from './chains/stored-chains'
+import { checkInstallation, dropMismatchedChains } from './check-place'
 import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
 import { watchOverload } from './overload'
@@ -61,22 +61,22 @@ export async function startEngine(
   setFlagsFromString('--heap-growing-percent=70')
   const { clock, catalogue } = cases
   const vault = openVault(settings.phatDir)
-  const store = { ...cases.store, ...vouchedNetwork(cases.store, vault.registrars()) }
+  const store = { ...cases.store, ...signedNetworkStore(cases.store, vault.registrars()) }
   const { homeChain, demoMarket, allow, threads, timeouts, retention, runsAtOnce } = settings
   const log = logOnce(warn)
   const relayerOn = openRelayers(vault)
   const open = (chain: Chain['settings']) =>
     createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch })
-  await takeOverFiles(settings, store, vault.secrets, clock.nowMs())
+  await importChainFiles(settings, store, vault.secrets, clock.nowMs())
   await followed.follow()
   const chains = new Map<string, Chain>()
   const atStart = followed.now()
-  keepOpen(chains, atStart.chains, open)
+  syncChainClients(chains, atStart.chains, open)
   const place = { settings, vault, store, clock, log, chains, fetch: nodes.fetch }
   const watcher = await watchRuns(store, metrics)
   const turns = createRateLimitBuffer()
   const workers = startWorkers(memberSettings(settings, atStart, turns), threads, clock)
-  const http = createHttp({ clock, demoMarket, turns, allow: letThrough(allow) })
+  const http = createHttp({ clock, demoMarket, turns, allow: ssrfExemptionFor(allow) })
   const readingOf = ({ readable }: KnownChains) => withChainReads(http, { nodes: readable, clock, fetch: nodes.fetch })
   let reading = readingOf(atStart)
   const close = () => Promise.allSettled([workers.stop(), http.close(), watcher.close()])
@@ -84,7 +84,7 @@ export async function startEngine(
     // Every thread must be ready before the first run, because a thread starts slowly and members have a deadline. A starting thread only
     // loads code, so the keys, database and chains are checked concurrently.
     // loads its code, so that what the engine finds in its place can be checked meanwhile.
-    await Promise.all([checkPlace(place), ...Array.from({ length: threads }, () => workers.addresses([0]))])
+    await Promise.all([checkInstallation(place), ...Array.from({ length: threads }, () => workers.addresses([0]))])
     const engine = await runEngine(
       {
         store,
@@ -109,9 +109,9 @@ export async function startEngine(
     const setChains = async (known: KnownChains) => {
       // Members verify a run’s targets, so they must know a new chain before the coordinator uses it.
       await workers.tellAll('setChains', memberSettings(settings, known, turns))
-      keepOpen(chains, known.chains, open)
+      syncChainClients(chains, known.chains, open)
       reading = readingOf(known)
-      await leaveOutWrong(place)
+      await dropMismatchedChains(place)
       engine.followChains()
     }
     // No listener was registered while the engine started, so changes to the chains in that time are applied here.
@@ -121,7 +121,7 @@ export async function startEngine(
     }
     followed.tell(setChains)
     const roster = { seed: vault.rosterSeed, size: vault.rosterSize }
-    const settingUp = keepSettingUp(
+    const settingUp = runChainSetups(
       { store, clock, log, keys: vault.keys, relayerOn, registrars: vault.registrars(), fetch: nodes.fetch },
       followed,
     )
@@ -131,10 +131,10 @@ export async function startEngine(
     })
     const notices = startNoticeLoop({
       ...{ store, clock, catalogue, log, http, secrets: vault.secrets },
-      mail: createMail({ open: guardedSocket(letThrough(allow)) }),
+      mail: createMail({ open: guardedSocket(ssrfExemptionFor(allow)) }),
     })
     return {
-      nodeFigures: async () => [...nodes.figures(), ...(await workers.askAll<NodeFigures[]>('nodeFigures')).flat()],
+      nodeFigures: async () => [...nodes.figures(), ...(await workers.askAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
         await Promise.all([engine.stop(), network.stop(), notices.stop(), settingUp.stop()])
         await close()

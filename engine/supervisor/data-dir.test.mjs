@@ -4,7 +4,7 @@ import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { openProcessRegistry, prepareHome, rememberPorts, takeLock } from './data-dir'
+import { createPortAllocator, lockDataDir, openProcessRegistry, prepareDataDir } from './data-dir'
 import { commandOf, isAlive } from './processes'
 
 let folder
@@ -35,7 +35,7 @@ test('a second instance is refused and told where the first one is', async () =>
   const other = await idle('start.mjs')
   try {
     put('instance.json', JSON.stringify({ pid: other.pid, address: 'http://127.0.0.1:3000' }))
-    expect(() => takeLock(folder)).toThrow(/already runs here at http:\/\/127\.0\.0\.1:3000/)
+    expect(() => lockDataDir(folder)).toThrow(/already runs here at http:\/\/127\.0\.0\.1:3000/)
   } finally {
     other.kill('SIGKILL')
   }
@@ -46,7 +46,7 @@ test('the lock of a process that is gone is taken over', async () => {
   put('instance.json', JSON.stringify({ pid: other.pid }))
   other.kill('SIGKILL')
   await new Promise((resolve) => other.once('close', resolve))
-  takeLock(folder)
+  lockDataDir(folder)
   expect(JSON.parse(readFileSync(at('instance.json'), 'utf8')).pid).toBe(process.pid)
 })
 
@@ -54,7 +54,7 @@ test('the lock of a process number that is now another program is taken over', a
   const other = await idle('something-else.mjs')
   try {
     put('instance.json', JSON.stringify({ pid: other.pid }))
-    takeLock(folder)
+    lockDataDir(folder)
     expect(isAlive(other.pid)).toBe(true)
   } finally {
     other.kill('SIGKILL')
@@ -67,7 +67,7 @@ test('after a reboot another installation with the numbers of this one is left a
     const noted = { pid: other.pid, birth: 'another boot 7' }
     put('instance.json', JSON.stringify(noted))
     put('processes.json', JSON.stringify({ engine: { ...noted, mark: 'start.mjs' } }))
-    takeLock(folder).release()
+    lockDataDir(folder).release()
     expect(await openProcessRegistry(folder).stopOrphans()).toEqual([])
     expect(isAlive(other.pid)).toBe(true)
   } finally {
@@ -77,25 +77,25 @@ test('after a reboot another installation with the numbers of this one is left a
 
 test('a damaged lock is taken over', () => {
   put('instance.json', '{"pid": 1')
-  expect(() => takeLock(folder)).not.toThrow()
+  expect(() => lockDataDir(folder)).not.toThrow()
 })
 
 test('a folder that cannot be made or written is named, with what to do', () => {
   put('occupied', '')
-  expect(() => prepareHome(at('occupied/.phat'))).toThrow(/Cannot write to .*\.phat.*PHAT_DIR=/s)
+  expect(() => prepareDataDir(at('occupied/.phat'))).toThrow(/Cannot write to .*\.phat.*PHAT_DIR=/s)
 })
 
 test('ports last from one start to the next, unless somebody else took them', async () => {
-  const first = await rememberPorts(folder)('chain')
-  expect(await rememberPorts(folder)('chain')).toBe(first)
+  const first = await createPortAllocator(folder)('chain')
+  expect(await createPortAllocator(folder)('chain')).toBe(first)
   const holder = net.createServer().listen(first, '127.0.0.1')
   await new Promise((resolve) => holder.once('listening', resolve))
-  expect(await rememberPorts(folder)('chain')).not.toBe(first)
+  expect(await createPortAllocator(folder)('chain')).not.toBe(first)
   holder.close()
 })
 
 test('parts asked for at the same moment get different ports', async () => {
-  const portFor = rememberPorts(folder)
+  const portFor = createPortAllocator(folder)
   const ports = await Promise.all(['a', 'b', 'c', 'd'].map(portFor))
   expect(new Set(ports).size).toBe(4)
 })
@@ -107,7 +107,7 @@ test('what runs is known also while it cannot be written down, and written down 
   const processes = openProcessRegistry(home)
   processes.set('engine', process.pid, 'node')
   processes.set('web', process.pid, 'node')
-  expect(await rememberPorts(home)('chain')).toBeGreaterThan(0)
+  expect(await createPortAllocator(home)('chain')).toBeGreaterThan(0)
   mkdirSync(home)
   vi.runOnlyPendingTimers()
   expect(Object.keys(JSON.parse(readFileSync(at('home/processes.json'), 'utf8')))).toEqual(['engine', 'web'])

@@ -10,7 +10,7 @@ import { commandOf, isAlive, startTimeOf, stopGroup } from './processes'
  * @param others further folders to check, if they exist
  * @throws {StartupError}
  */
-export function prepareHome(home: string, others: string[] = []): void {
+export function prepareDataDir(home: string, others: string[] = []): void {
   try {
     // Under root, Postgres runs as another user, who must be able to traverse this folder to reach the database's.
     mkdirSync(path.join(home, 'logs'), { recursive: true, mode: process.getuid?.() === 0 ? 0o711 : 0o700 })
@@ -80,20 +80,20 @@ function isStillRunning({ pid, birth }: ProcessRecord, matches: (command: string
 const LOCKING_COMMANDS = /start\.mjs|phat(\.mjs)?\S* (start|backup|restore|pack-engine)/
 
 /** The other process that holds the lock on the data folder, if there is one. */
-export function holderOf(home: string): ProcessRecord | undefined {
+export function findLockHolder(home: string): ProcessRecord | undefined {
   const holder = parseProcessRecord(readJson(path.join(home, 'instance.json')))
   return holder && isStillRunning(holder, (command) => command === undefined || LOCKING_COMMANDS.test(command)) ? holder : undefined
 }
 
 /** The path of the marker file that exists while a restore is incomplete. */
-export const restoringIn = (home: string) => path.join(home, 'restoring')
+export const restoreMarkerPath = (home: string) => path.join(home, 'restoring')
 
 /**
  * Takes the exclusive lock on the data folder. A stale lock, whose process has exited, is taken over.
  * @param task the command that needs the lock, unless it is `phat start`
  * @throws {StartupError} when another process holds the lock
  */
-export function takeLock(home: string, task?: string) {
+export function lockDataDir(home: string, task?: string) {
   const lockPath = path.join(home, 'instance.json')
   const file = openJsonFile(lockPath)
   const self = { pid: process.pid, birth: startTimeOf(process.pid), startedAt: new Date().toISOString(), task }
@@ -104,7 +104,7 @@ export function takeLock(home: string, task?: string) {
     } catch (error) {
       if (errorCode(error) !== 'EEXIST') file.remove()
       if (errorCode(error) !== 'EEXIST' || attempt === 3) throw notWritableError(home, error)
-      const holder = holderOf(home)
+      const holder = findLockHolder(home)
       if (holder?.task !== undefined)
         throw new StartupError(`A ${holder.task} is at work in ${home} (process ${holder.pid}). Wait until it is done.`)
       if (holder !== undefined) {
@@ -127,7 +127,7 @@ export function takeLock(home: string, task?: string) {
  * Returns a function that allocates a port for a service. Ports are saved in `ports.json`, so that URLs survive a restart; a saved port is
  * replaced only if another program has taken it. Repeated calls for one service return the same port.
  */
-export function rememberPorts(home: string): (service: string) => Promise<number> {
+export function createPortAllocator(home: string): (service: string) => Promise<number> {
   const file = openJsonFile(path.join(home, 'ports.json'))
   const allocated = new Map<string, Promise<number>>()
   // Allocations are serialized, because two concurrent calls of `freePort` can return the same port.

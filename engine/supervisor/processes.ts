@@ -89,7 +89,7 @@ export async function stopGroup(pid: number, graceMs = 5_000): Promise<void> {
 }
 
 /** Signals process groups and blocks the thread until they have exited. This is for `exit` listeners, which cannot await. */
-export function endNow(signals: readonly (readonly [pid: number, signal: NodeJS.Signals])[]): void {
+export function killGroupsSync(signals: readonly (readonly [pid: number, signal: NodeJS.Signals])[]): void {
   for (const [pid, signal] of signals) signalGroup(pid, signal)
   const survivors = () => signals.filter(([pid]) => isAlive(pid))
   const neverNotified = new Int32Array(new SharedArrayBuffer(4))

@@ -17,10 +17,10 @@ function record(home: string, key: 'variables' | 'engine', env: Env): void {
  * Records the names (never the values) of the tracked variables that are set. A backup that runs from another shell or from cron can then
  * detect that it lacks one, instead of silently missing data.
  */
-export const noteVariables = (home: string, env: Env) => record(home, 'variables', env)
+export const recordVariables = (home: string, env: Env) => record(home, 'variables', env)
 
 /** Records the same for an engine process. The URLs of the embedded database and the local chain are skipped: a backup finds those itself. */
-export function noteEngineVariables(home: string, env: Env): void {
+export function recordEngineVariables(home: string, env: Env): void {
   const ifExternal = (service: string, url: string | undefined) => (existsSync(path.join(home, service)) ? undefined : url)
   record(home, 'engine', {
     ...env,

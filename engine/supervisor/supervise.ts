@@ -2,17 +2,17 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { buildIfChanged } from '../../scripts/build/web.mjs'
 import { checkDatabaseHealth } from '../adapters/prisma/health-check'
-import { hasMembers, occupantsOf } from '../adapters/prisma/occupants'
+import { hasMembers, readDatabaseOccupancy } from '../adapters/prisma/occupants'
 import { isChainReachable } from './chain/rpc'
-import { openProcessRegistry, prepareHome, rememberPorts, restoringIn, takeLock } from './data-dir'
+import { createPortAllocator, lockDataDir, openProcessRegistry, prepareDataDir, restoreMarkerPath } from './data-dir'
 import { findDiskProblem } from './disk-space'
 import { errorMessage, StartupError } from './errors'
 import { planLocalServices, watchExternalEngines } from './external-engine'
 import { createOutput } from './log-format'
 import { type Env, readOptions } from './options'
 import { freePort, listenError } from './ports'
-import { endNow, stopGroup } from './processes'
-import { noteVariables } from './required-variables'
+import { killGroupsSync, stopGroup } from './processes'
+import { recordVariables } from './required-variables'
 import { keepAlive, type RunningService, retryWhenStalled, type SupervisedService } from './restart'
 import * as services from './services'
 import { TOKEN_UNSET } from './warnings'
@@ -47,10 +47,10 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
   const isClone = existsSync(path.join(root, 'next.config.ts'))
   if (options.dev && !isClone)
     throw new StartupError('--dev rebuilds pages as their sources change, and an installed package has none. Leave it out.')
-  prepareHome(options.home, isClone ? [root, path.join(root, '.next'), path.join(root, 'dist')] : [])
+  prepareDataDir(options.home, isClone ? [root, path.join(root, '.next'), path.join(root, 'dist')] : [])
   // The handlers are installed before the lock is taken, because an unhandled signal would leave the lock file behind.
   for (const signal of STOP_SIGNALS) process.on(signal, onSignal)
-  const lock = takeLock(options.home)
+  const lock = lockDataDir(options.home)
   const registry = openProcessRegistry(options.home)
   const pids = new Map<string, number>()
   /** In start order. They are stopped in reverse. */
@@ -87,7 +87,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
   }
   // Processes that are still running at exit are killed, and recover at the next start. SIGQUIT lets Postgres remove its lock file.
   process.on('exit', () => {
-    endNow([...pids].map(([service, pid]) => [pid, service === 'database' ? 'SIGQUIT' : 'SIGKILL']))
+    killGroupsSync([...pids].map(([service, pid]) => [pid, service === 'database' ? 'SIGQUIT' : 'SIGKILL']))
     registry.remove([...pids.keys()])
     lock.release()
   })
@@ -99,7 +99,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
   const context: services.ServiceContext = {
     options,
     env: { PHAT_DIR: options.home, DATABASE_URL: options.databaseUrl, CHAIN_RPC_URL: options.chainRpcUrl },
-    portFor: rememberPorts(options.home),
+    portFor: createPortAllocator(options.home),
     echo,
     log: (service, message) => log(service, `${timeOfDay()} ${message}`),
     trackPid(service, pid, mark) {
@@ -141,11 +141,11 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
       return (await service.ready).detail
     })
 
-  const occupants = () => occupantsOf(String(context.env.DATABASE_URL))
+  const occupants = () => readDatabaseOccupancy(String(context.env.DATABASE_URL))
 
   /** Starts everything concurrently. Each step awaits only the steps that it depends on. */
   async function startAll() {
-    if (existsSync(restoringIn(options.home)))
+    if (existsSync(restoreMarkerPath(options.home)))
       throw new StartupError(`A restore into ${options.home} was cut short. Run it again: npx phat restore FILE`)
     const orphans = await registry.stopOrphans()
     if (orphans.length > 0) log('cleaned up', `left by a start that was killed: ${orphans.join(', ')}`)
@@ -182,7 +182,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
       await startService('web', () => services.startWeb(context, port))
     })()
     await Promise.all([database, plan, chain, build, engine, web])
-    noteVariables(options.home, env)
+    recordVariables(options.home, env)
     const missing = options.engine ? undefined : await watchExternalEngines(context, occupants)
     if (stopping) return
 

@@ -108,7 +108,7 @@ export type StartOutcome = 'created' | 'exists' | 'skipped' | 'stale'
  * - `busy`: the deployment allows only one run at a time, and another has not ended.
  * - `stale`: the deployment is no longer running that version.
  */
-export type PressOutcome = 'created' | 'replayed' | 'busy' | 'stale'
+export type ManualRunOutcome = 'created' | 'replayed' | 'busy' | 'stale'
 
 /** Stores deployments, owners, epochs and signer sets. */
 export interface DeploymentStore {
@@ -128,7 +128,7 @@ export interface DeploymentStore {
    */
   applyStop(change: StopChange): Promise<number | 'stale'>
   /** Starts a manual run at most once per act. `message` is the text that the owner signed. Only `created` consumes the act’s nonce. */
-  pressRun(run: NewRun & { act: SignedAct }, message: string): Promise<PressOutcome>
+  pressRun(run: NewRun & { act: SignedAct }, message: string): Promise<ManualRunOutcome>
   /**
    * Starts a run if the deployment is still running the run’s version. If the run is exclusive and another has not ended, the `skipped` run
    * is stored instead.

@@ -32,7 +32,7 @@ export interface ChainCursor extends Following {
 }
 
 /** A sighting that is queued to start a run. */
-export interface Sighted {
+export interface QueuedSighting {
   /** The trigger key that its run will have. */
   key: string
   /** Identifies the on-chain occurrence. It stays the same if a reorg moves the occurrence to another block. */
@@ -46,7 +46,7 @@ export interface Sighted {
 
 /** The result of one poll of a chain for one deployment. */
 export interface CursorChange extends Following {
-  sighted: readonly Sighted[]
+  sighted: readonly QueuedSighting[]
   /** The cursor’s new state. Absent when blocks that were already scanned were only scanned again. */
   moved?: Pick<ChainCursor, 'place' | 'problem'>
   /** A skipped run which records that some blocks were not scanned. */
@@ -54,7 +54,7 @@ export interface CursorChange extends Following {
 }
 
 /** The sighting at the front of a deployment’s queue. */
-export interface NextSighted extends Following, Omit<Sighted, 'position'> {
+export interface NextSighting extends Following, Omit<QueuedSighting, 'position'> {
   /** An engine still has work to do on an earlier run of the deployment. */
   isDriven: boolean
   /** An earlier run of the deployment has not ended. */
@@ -66,19 +66,19 @@ export interface NextSighted extends Following, Omit<Sighted, 'position'> {
 }
 
 /** Stores the state of chain triggers: each deployment’s cursor in its chain, and its queue of sightings that wait for a run. */
-export interface FollowStore {
+export interface ChainTriggerStore {
   followedChains(): Promise<ChainId[]>
   chainCursors(chain: ChainId): Promise<ChainCursor[]>
   /** Queues new sightings and moves cursors in one transaction. Returns the deployments whose changes were applied. */
   keepSighted(changes: readonly CursorChange[]): Promise<Hex[]>
-  nextSighted(chain: ChainId): Promise<NextSighted[]>
+  nextSighted(chain: ChainId): Promise<NextSighting[]>
   /**
    * Dequeues a sighting and starts its `run`, if given, in one transaction. Returns false, and leaves the sighting queued, if the
    * deployment is busy or has changed.
    */
-  runSighted(next: NextSighted, run: NewRun | null): Promise<boolean>
+  runSighted(next: NextSighting, run: NewRun | null): Promise<boolean>
   /** Deletes a queued sighting, so that a later scan can find it again. */
-  dropSighted(next: NextSighted): Promise<void>
+  dropSighted(next: NextSighting): Promise<void>
   /** Prunes dequeued sightings whose `untilMs` is before `atMs`. Until then they are kept to detect duplicates. */
   forgetSighted(atMs: number): Promise<void>
 }

@@ -44,7 +44,7 @@ export interface NetworkStore {
 }
 
 /** The result of advancing the simulation: the new totals, and the slashes that offences caused along the way. */
-export interface Played {
+export interface SimulationProgress {
   figures: NetworkFigures
   slashes: Slash[]
 }
@@ -55,9 +55,15 @@ export interface NetworkPlayer {
    * Starts the simulation from its seed, or resumes it from a checkpoint’s `state`, and advances it to `block`. `works` are the results of
    * runs since that checkpoint, which are replayed.
    */
-  open(from: { seed: string; size: number; state: Uint8Array | null; block: number; works: readonly NetworkWork[] }): Promise<Played>
+  open(from: {
+    seed: string
+    size: number
+    state: Uint8Array | null
+    block: number
+    works: readonly NetworkWork[]
+  }): Promise<SimulationProgress>
   /** Applies the results of runs in `works` and advances the simulation by `blocks`. */
-  play(blocks: number, works: readonly NetworkWork[]): Promise<Played>
+  play(blocks: number, works: readonly NetworkWork[]): Promise<SimulationProgress>
   /** Takes a census of all workers and stake pools, for the network pages. */
   count(): Promise<PackedCensus>
   /** Returns the network’s rules and the proposals to change them, as JSON. */

@@ -43,7 +43,7 @@ export interface NoticeRecord extends Incident {
 }
 
 /** A running deployment, with the facts from which its incidents are detected. */
-export interface Watched {
+export interface WatchedDeployment {
   id: Hex
   owner: Hex
   name: string
@@ -58,13 +58,13 @@ export interface Watched {
 }
 
 /** A paused or closed deployment whose owner may need to be notified of the operator’s stop. */
-export interface Stopped extends Pick<Watched, 'id' | 'owner' | 'name'> {
+export interface StoppedDeployment extends Pick<WatchedDeployment, 'id' | 'owner' | 'name'> {
   /** The operator’s stop. Null if the operator has lifted it and only the owner’s own pause remains. */
   stop: OperatorStop | null
 }
 
 /** A skipped run which shows that a running version did not act on something on its chain. Only the newest run per code is reported. */
-export interface PassedOver {
+export interface SkippedTrigger {
   deployment: Hex
   code: string
   reason: string
@@ -74,11 +74,11 @@ export interface PassedOver {
 
 /** Stores notices to owners, and reads the facts from which incidents are detected. */
 export interface NoticeStore {
-  watched(): Promise<Watched[]>
+  watched(): Promise<WatchedDeployment[]>
   /** Searches the runs since `sinceMs`, and each deployment’s last run, for chain occurrences that were not acted on. */
-  passedOver(sinceMs: number): Promise<PassedOver[]>
+  passedOver(sinceMs: number): Promise<SkippedTrigger[]>
   /** Returns the deployments that the operator has paused, or has closed since `closedSinceMs`. */
-  stopped(closedSinceMs: number): Promise<Stopped[]>
+  stopped(closedSinceMs: number): Promise<StoppedDeployment[]>
   /**
    * Returns each member’s recorded HTTP exchanges from two runs: the newest that ended, and the newest that ended at least `apartMs` before
    * that one.

@@ -6,7 +6,7 @@ import type { SignedTransaction } from './chain'
 import type { RunChange, SettlementStatus } from './run-store'
 
 /** The kind of transaction that a relayer’s nonce is used for. */
-export type Purpose = 'settlement' | 'signer_set' | 'feed' | 'epoch' | 'withdrawal'
+export type NoncePurpose = 'settlement' | 'signer_set' | 'feed' | 'epoch' | 'withdrawal'
 
 /** A relayer account on one chain. */
 export interface AccountRecord {
@@ -21,7 +21,7 @@ export interface NonceRecord {
   chain: string
   address: Hex
   nonce: number
-  purpose: Purpose
+  purpose: NoncePurpose
   ref: string
   status: NonceStatus
   to: Hex
@@ -64,7 +64,7 @@ export interface SettlementRecord {
 export interface Reservation {
   chain: string
   address: Hex
-  purpose: Purpose
+  purpose: NoncePurpose
   ref: string
   to: Hex
   data: Hex
@@ -106,7 +106,7 @@ export interface RelayStore {
    * nonce, or if the slot already has a settlement that did not revert.
    */
   reserve(reservation: Reservation): Promise<TxRecord | null>
-  nonceFor(chain: string, purpose: Purpose, ref: string): Promise<NonceRecord | null>
+  nonceFor(chain: string, purpose: NoncePurpose, ref: string): Promise<NonceRecord | null>
   /** Returns the nonces that are not known to be mined, in ascending order. */
   openNonces(chain: string, address: Hex): Promise<NonceRecord[]>
   /** Returns mined nonces, newest first. */

@@ -3,7 +3,7 @@ import type { BudgetStore } from './budget-store'
 import type { CensusStore } from './census-store'
 import type { ChainStore } from './chain-store'
 import type { DeploymentStore } from './deployment-store'
-import type { FollowStore } from './follow-store'
+import type { ChainTriggerStore } from './follow-store'
 import type { MonitorStore } from './monitor-store'
 import type { NetworkStore } from './network-store'
 import type { NoticeStore } from './notice-store'
@@ -47,7 +47,7 @@ export interface Store
   extends RunStore,
     DeploymentStore,
     ScheduleStore,
-    FollowStore,
+    ChainTriggerStore,
     RelayStore,
     SecretStore,
     RetentionStore,

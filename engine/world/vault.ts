@@ -5,7 +5,7 @@ import type { Signer } from './signer'
  * The period from a backup to the first start of its restored copy, in Unix ms. The original installation may have kept running during this
  * period, and the restored database has no record of what it did.
  */
-export interface Gap {
+export interface RestoreGap {
   fromMs: number
   toMs: number
   /** For each deployment, the nonce of the owner’s act that set the newest terms at the time of the backup. */
@@ -20,7 +20,7 @@ export interface Vault {
   readonly rosterSeed: Hex
   readonly rosterSize: number
   /** One gap for each restore from a backup, oldest first. */
-  readonly gaps?: readonly Gap[] | undefined
+  readonly gaps?: readonly RestoreGap[] | undefined
   /** Returns the keys that attest a deployment’s first signer set. A majority of them must sign. */
   registrars(): Signer[]
   /** Returns the private key of the account that pays for gas. */
@@ -31,14 +31,14 @@ export interface Vault {
 }
 
 /** A secret’s owner, its name, and the hosts that it may be sent to. */
-export interface SecretPlace {
+export interface SecretScope {
   owner: Hex
   name: string
   hosts: readonly string[]
 }
 
 /** An encrypted secret, as it is stored in the database and passed to workers. */
-export interface SealedSecret extends SecretPlace {
+export interface SealedSecret extends SecretScope {
   keyId: string
   /** The ciphertext, in Base64. */
   sealed: string
@@ -46,7 +46,7 @@ export interface SealedSecret extends SecretPlace {
 
 /** The part of the vault that encrypts (`seal`) and decrypts (`open`) owners’ secrets. */
 export interface SecretVault {
-  seal(value: string, place: SecretPlace): SealedSecret
+  seal(value: string, place: SecretScope): SealedSecret
   /** Decrypts a secret. @throws {Fault} `secret_sealed` when its key is missing or the secret was tampered with. */
   open(secret: SealedSecret): string
   /** Whether a secret is encrypted with the current key rather than an older one. */

@@ -25,23 +25,23 @@ export interface NetworkWork {
   /** The roster indexes of the workers that took part in a run. */
   worked: number[]
   /** The offences, at most one for each worker, run and level. */
-  offences: Misdeed[]
+  offences: WorkerOffence[]
 }
 
 /** A worker’s offence in a run. Level 3 is a wrong value. Level 4 is equivocation: signing two conflicting results. */
-export interface Misdeed {
+export interface WorkerOffence {
   run: Hex
   worker: number
   level: 3 | 4
 }
 
 /** An offence with the amount that was slashed for it. */
-export interface Slash extends Misdeed {
+export interface Slash extends WorkerOffence {
   pha: number
 }
 
 /** An offence’s row. */
-export interface OffenceRecord extends Misdeed {
+export interface OffenceRecord extends WorkerOffence {
   address: Hex
   /**
    * The brick at which the offence showed: the agree brick, or the write for which the worker signed two reports. Empty if the worker

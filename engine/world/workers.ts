@@ -95,7 +95,7 @@ export interface SignSetTask {
 }
 
 /** Identifies one version of a deployment’s signer set on one anchor. */
-export type SetPlace = Pick<SignerSetRecord, 'chain' | 'anchor' | 'deploymentId' | 'version'>
+export type SignerSetKey = Pick<SignerSetRecord, 'chain' | 'anchor' | 'deploymentId' | 'version'>
 
 /** The coordinator’s interface to workers. Each call acts as one worker. If a call throws a Fault, that worker has not responded. */
 export interface Workers {
@@ -137,6 +137,6 @@ export interface Journal {
   /** Records that a worker has seen acts on a deployment, and returns the highest nonces that it has ever seen. */
   see(deployment: Hex, worker: Hex, shown: SeenActs, atMs: number): Promise<SeenActs>
   /** Records the signer set whose handover a worker signs for a version. The first record wins, and its hash is returned. */
-  vouch(place: SetPlace, worker: Hex, signersHash: Hex, atMs: number): Promise<Hex>
+  vouch(place: SignerSetKey, worker: Hex, signersHash: Hex, atMs: number): Promise<Hex>
   close(): Promise<void>
 }

@@ -1,12 +1,12 @@
 import type { Brick } from '@/bricks/kit'
-import { type Named, readEvent, readFunction } from '@/bricks/kit/abi/signature'
+import { type NamedAbiParameter, readEvent, readFunction } from '@/bricks/kit/abi/signature'
 import type { GraphNode } from '@/engine/core'
 import { PLACE_PORTS } from '../show/place-ports'
 import { formFields } from './schema-fields'
 import { shownValue, textOf, type WidgetProps } from './widgets/widget'
 
 /** Maps of a chain’s trigger whose rows are named after the parts of a signature in another setting. */
-const NAMED_AFTER: Readonly<Record<string, { setting: string; partsOf(signature: string): readonly Named[] }>> = {
+const NAMED_AFTER: Readonly<Record<string, { setting: string; partsOf(signature: string): readonly NamedAbiParameter[] }>> = {
   where: { setting: 'event', partsOf: (signature) => leavesOf(readEvent(signature, PLACE_PORTS).inputs) },
   decimalsOf: {
     setting: 'event',
@@ -29,7 +29,7 @@ export function rowNames(brick: Brick, config: GraphNode['config'], map: string)
 }
 
 /** Fields that hold one value, those of a tuple by their path. */
-const leavesOf = (fields: readonly Named[]): Named[] =>
+const leavesOf = (fields: readonly NamedAbiParameter[]): NamedAbiParameter[] =>
   fields.flatMap((field) => {
     if (field.indexed) return [field]
     if (field.type.endsWith(']')) return []

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
 import { Fault } from '@/bricks/kit'
-import { pricesAreOn } from '@/engine/server'
+import { areCoinPricesEnabled } from '@/engine/server'
 import { coinPriceOf, createCoinPrices } from './coin-prices'
 
 const before = process.env.PHAT_COIN_PRICES
@@ -63,5 +63,5 @@ test('nobody is asked for a coin without worth, nor once the operator has said s
   expect(await coinPriceOf({ id: 'eip155:1', local: true })).toBeNull()
   process.env.PHAT_COIN_PRICES = ''
   expect(await coinPriceOf({ id: 'eip155:11155111', local: false })).toBeNull()
-  expect(() => pricesAreOn({ PHAT_COIN_PRICES: 'no' } as unknown as NodeJS.ProcessEnv)).toThrow('PHAT_COIN_PRICES is “no”.')
+  expect(() => areCoinPricesEnabled({ PHAT_COIN_PRICES: 'no' } as unknown as NodeJS.ProcessEnv)).toThrow('PHAT_COIN_PRICES is “no”.')
 })

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { compareDecimals, medianOf, multiply, parseLossless, readDecimal, subtract, writeDecimal } from '@/bricks/kit'
 import { type ExchangeId, exchanges, marketOf, readBy } from '@/bricks/kit/exchanges'
-import { createHttp, pricesAreOn } from '@/engine/server'
+import { areCoinPricesEnabled, createHttp } from '@/engine/server'
 
 type Http = ReturnType<typeof createHttp>
 
@@ -88,5 +88,5 @@ const prices = createCoinPrices(() => createHttp({ clock }))
 /** What the coin of a chain costs; null for a local or unknown one, without internet, and where the operator has switched prices off. */
 export async function coinPriceOf(chain: { id: string; local: boolean }, timeoutMs?: number): Promise<string | null> {
   const coin = chain.local || !Object.hasOwn(COINS, chain.id) ? undefined : COINS[chain.id]
-  return coin === undefined || !pricesAreOn() ? null : prices(coin, timeoutMs)
+  return coin === undefined || !areCoinPricesEnabled() ? null : prices(coin, timeoutMs)
 }

@@ -1,5 +1,5 @@
 import { Fault } from '@/bricks/kit'
-import { allowedAddresses, createHttp, createRateLimitBuffer, letThrough } from '@/engine/server'
+import { allowedAddresses, createHttp, createRateLimitBuffer, ssrfExemptionFor } from '@/engine/server'
 import { isLocal, lendChains } from '../installation'
 
 type Http = ReturnType<typeof createHttp>
@@ -59,7 +59,7 @@ function openRoom() {
   if (running >= MAX_CONCURRENCY) throw busy(`${MAX_CONCURRENCY} dry runs are under way.`)
   running++
   const clock = { nowMs: () => Date.now() }
-  const http = createHttp({ clock, turns, demoMarket: isLocal(), allow: letThrough(allowedAddresses()) })
+  const http = createHttp({ clock, turns, demoMarket: isLocal(), allow: ssrfExemptionFor(allowedAddresses()) })
   const outside: Outside = { http: lendChains(http, clock), clock }
   return {
     outside,

@@ -1,7 +1,7 @@
 import type { DeploymentTarget, Quote } from '@/app/_schemas'
 import type { ChainWatch } from '@/bricks/kit'
 import type { BundleContent } from '@/engine/core'
-import { chainOver, createHttp, isFinalAtOnce, surveyWatch, triggerOf, whyWakesItself } from '@/engine/server'
+import { chainOver, createHttp, hasInstantFinality, surveyWatch, triggerOf, whyWakesItself } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { installation } from '../installation'
 
@@ -19,7 +19,7 @@ export async function quoteWatch(
   const settings = installation().chains.get(chain)?.settings
   const { problem, isBeyond = false, blockMs } = await survey(watch)
   const writes = targets.map(({ chain, address, forwarder }) => ({ chain, contracts: [address, forwarder, settings?.anchor ?? ''] }))
-  const loop = whyWakesItself(watch, writes, settings !== undefined && (settings.local || isFinalAtOnce(settings)))
+  const loop = whyWakesItself(watch, writes, settings !== undefined && (settings.local || hasInstantFinality(settings)))
   const offered = offeredPerDay(watch, settings?.blockTimeMs ?? blockMs)
   const allowed = perMinute * MINUTES_A_DAY
   const mostRunsPerDay = Math.min(offered ?? allowed, allowed)

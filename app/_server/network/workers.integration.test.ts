@@ -6,7 +6,7 @@ import { GET as network } from '@/app/api/v1/network/route'
 import { GET as worker } from '@/app/api/v1/network/workers/[worker]/route'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { checkQuote } from '@/engine/core'
-import { playNetwork } from '@/engine/runtime/network/play'
+import { createInlineNetworkPlayer } from '@/engine/runtime/network/play'
 import type { Store } from '@/engine/world'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
@@ -34,7 +34,7 @@ test('before the network has begun there is nobody to show, and the first ones a
 })
 
 test('operators come in pages, each with its workers, and the network says who is online', async () => {
-  const player = playNetwork()
+  const player = createInlineNetworkPlayer()
   await player.open({ seed: '0x01', size: 400, state: null, block: 300, works: [] })
   await store.saveCensus(await player.count(), nowMs - 3_600_000)
   const { figures } = await player.play(300, [])

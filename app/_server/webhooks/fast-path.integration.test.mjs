@@ -4,7 +4,7 @@ import { deployGraph } from '@/engine/runtime/testing/installation.fixture'
 import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import { patchHttpServer } from '@/scripts/build/http-server/patch'
 import { serveInstallation } from '../testing/installed.fixture'
-import { openFastPath } from './fast-path'
+import { registerWebhookFastPath } from './fast-path'
 
 const { createServer } = http
 const agent = new http.Agent({ keepAlive: true, maxSockets: 1 })
@@ -18,7 +18,7 @@ beforeAll(async () => {
   server = http.createServer((_, response) => response.end('a page'))
   await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
   hook = `/api/v1/deployments/${await deployGraph(installation, messageGraph(), 4)}/hook`
-  openFastPath()
+  registerWebhookFastPath()
 })
 afterAll(async () => {
   http.createServer = createServer

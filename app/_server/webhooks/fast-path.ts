@@ -7,7 +7,7 @@ import { type MessageRequest, receiveMessage } from './messages'
  * Registers the webhook fast path, to which scripts/build/http-server/patch.ts passes webhooks without involving Next.js. Routing a request
  * through Next.js costs more than rejecting it does, so a flood of webhooks would otherwise slow down every page.
  */
-export function openFastPath(): void {
+export function registerWebhookFastPath(): void {
   globalThis.phatWebhookHandler = (request, response) => void handleWebhook(request, response).catch(() => response.destroy())
 }
 

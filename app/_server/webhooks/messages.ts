@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { deploymentParams, type RouteCall, type RouteReply, type RouteResult, routes } from '@/app/_schemas'
 import { Fault, type Greeting } from '@/bricks/kit'
 import { readBundle } from '@/engine/core'
-import { type Delivered, type Incoming, messageTooLarge } from '@/engine/server'
+import { type Delivered, type IncomingWebhook, messageTooLarge } from '@/engine/server'
 import { requireOwnerOfRuns } from '../access/owner-session'
 import { database } from '../database'
 import { deliveryOf, findDeployment } from '../deployments/deployments'
@@ -59,7 +59,7 @@ const ELSEWHERE = new Set(['deployment_unknown', 'no_hook', 'internal', 'databas
 /** The entry point for every webhook message. Each outcome is logged for the deployment’s owner. @throws {Fault} */
 async function takeMessage(
   id: RouteCall<typeof routes.sendMessage>['params']['id'],
-  incoming: Incoming,
+  incoming: IncomingWebhook,
   isTest = false,
 ): Promise<Delivered | Greeting> {
   const note = { deployment: id, isTest, atMs: Date.now() }

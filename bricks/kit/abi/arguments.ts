@@ -1,10 +1,10 @@
 import { type AbiParameter, encodeFunctionData } from 'viem'
 import { amountOf, Fault, type InputPort, isLosslessNumber, type PortValues, parseLossless, readDecimal, rescale, type Value } from '..'
-import type { Named, ReadFunction } from './signature'
+import type { NamedAbiParameter, ReadFunction } from './signature'
 import { type Decimals, decimalsFor, rangeOf, wireOf } from './values'
 
 /** Returns the input port for a function parameter. The port is optional if `given` has a fixed value for the parameter. */
-export function portOf(named: Named, given: Readonly<Record<string, string>>): InputPort {
+export function portOf(named: NamedAbiParameter, given: Readonly<Record<string, string>>): InputPort {
   const type = wireOf(named)
   const accepts = /^u?int\d*$/.test(named.type) ? ['decimal', 'price', 'time'] : [type]
   return { title: named.name, accepts, ...(Object.hasOwn(given, named.name) ? { optional: true } : {}) }
@@ -15,7 +15,7 @@ export function portOf(named: Named, given: Readonly<Record<string, string>>): I
  * @throws {Fault} `input_missing`, `bad_input`, `overflow`.
  */
 export function argumentsOf(
-  parameters: readonly Named[],
+  parameters: readonly NamedAbiParameter[],
   inputs: PortValues,
   given: Readonly<Record<string, string>>,
   scales: Pick<Decimals, 'decimalsOf'>,
@@ -46,7 +46,7 @@ export function encodeCall(
   return encodeFunctionData({ abi, functionName: name, args: values })
 }
 
-function parseGivenValue({ name, type }: Named, text: string | undefined): Value {
+function parseGivenValue({ name, type }: NamedAbiParameter, text: string | undefined): Value {
   if (text === undefined)
     throw new Fault('input_missing', `No value arrived at “${name}”.`, { remedy: `Wire something to ${name}, or set it.` })
   if (type.endsWith(']')) {

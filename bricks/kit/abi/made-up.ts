@@ -1,6 +1,6 @@
 import { Fault } from '..'
-import type { Named } from './signature'
-import { arrayOf, isHashed } from './values'
+import type { NamedAbiParameter } from './signature'
+import { arrayItemOf, isHashed } from './values'
 
 const MAX_ITEMS = 1000
 
@@ -8,13 +8,16 @@ const MAX_ITEMS = 1000
  * Generates a sample value of an ABI type. `chosen` can override the value at a path such as `order.amount`.
  * @throws {Fault} `bad_signature`.
  */
-export function madeUp(named: Named, chosen: (path: string, named: Named) => unknown = () => undefined): unknown {
-  function make(one: Named, path: string, copies: number): unknown {
+export function sampleAbiValue(
+  named: NamedAbiParameter,
+  chosen: (path: string, named: NamedAbiParameter) => unknown = () => undefined,
+): unknown {
+  function make(one: NamedAbiParameter, path: string, copies: number): unknown {
     const given = chosen(path, one)
     if (given !== undefined) return given
     if (isHashed(one)) return `0x${'11'.repeat(32)}`
     const { type, components = [] } = one
-    const item = arrayOf(one)
+    const item = arrayItemOf(one)
     if (item) {
       const length = Number(/\[(\d+)\]$/.exec(type)?.[1] ?? 1)
       if (length * copies > MAX_ITEMS)

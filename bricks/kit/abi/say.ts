@@ -1,7 +1,7 @@
 import { type ConfigIssue, Fault } from '..'
 
 /** Runs `work`, and converts any error that it throws to a config issue at the setting `path`. */
-export function attempt(path: string, work: () => unknown): ConfigIssue[] {
+export function issuesThrownBy(path: string, work: () => unknown): ConfigIssue[] {
   try {
     work()
     return []
@@ -12,7 +12,7 @@ export function attempt(path: string, work: () => unknown): ConfigIssue[] {
 }
 
 /** Extracts the function or event name from a signature, even an incomplete one. */
-export const nameIn = (text: string) => /^\s*(?:function\s+|event\s+)?([\w$]+)/.exec(text)?.[1] ?? '…'
+export const signatureName = (text: string) => /^\s*(?:function\s+|event\s+)?([\w$]+)/.exec(text)?.[1] ?? '…'
 
 /** Abbreviates an address to its first and last characters. */
-export const short = (address: string) => (address === '' ? '…' : `${address.slice(0, 6)}…${address.slice(-4)}`)
+export const shortenAbiAddress = (address: string) => (address === '' ? '…' : `${address.slice(0, 6)}…${address.slice(-4)}`)

@@ -2,24 +2,24 @@ import { type AbiEvent, type AbiFunction, type AbiParameter, parseAbiItem } from
 import { Fault } from '..'
 
 /** An ABI parameter or return value with a normalized name. At every depth, names are present, unique and valid as record field names. */
-export interface Named {
+export interface NamedAbiParameter {
   name: string
   type: string
   indexed?: boolean
-  components?: readonly Named[]
+  components?: readonly NamedAbiParameter[]
 }
 
 /** A parsed function signature. */
 export interface ReadFunction {
   name: string
-  inputs: readonly Named[]
-  outputs: readonly Named[]
+  inputs: readonly NamedAbiParameter[]
+  outputs: readonly NamedAbiParameter[]
 }
 
 /** A parsed event signature. */
 export interface ReadEvent {
   name: string
-  inputs: readonly Named[]
+  inputs: readonly NamedAbiParameter[]
 }
 
 /** The fields that an event’s record has in addition to the event’s parameters. */
@@ -81,7 +81,7 @@ function parse(signature: string, kind: 'function' | 'event'): AbiFunction | Abi
   return typeof item === 'object' && item !== null && 'type' in item ? (item as AbiFunction | AbiEvent) : undefined
 }
 
-function withUniqueNames(parameters: readonly AbiParameter[], prefix: string, reserved: readonly string[] = []): Named[] {
+function withUniqueNames(parameters: readonly AbiParameter[], prefix: string, reserved: readonly string[] = []): NamedAbiParameter[] {
   const taken = new Set(reserved)
   return parameters.map((parameter, index) => {
     const wanted = parameter.name?.replace(/^[^A-Za-z]+|[^A-Za-z0-9_]/g, '') || `${prefix}${index}`

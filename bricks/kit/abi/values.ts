@@ -1,5 +1,5 @@
 import { Fault, type Value, writeDecimal } from '..'
-import { LOG_FIELDS, type Named } from './signature'
+import { LOG_FIELDS, type NamedAbiParameter } from './signature'
 
 /** How integers are scaled to decimals: by `decimals`, unless `decimalsOf` has an entry for the value’s name. */
 export interface Decimals {
@@ -20,18 +20,18 @@ export function rangeOf(type: string): { from: bigint; below: bigint } | undefin
 }
 
 /** Returns the item type of an ABI array, or undefined if `named` is not an array. */
-export const arrayOf = (named: Named): Named | undefined => {
+export const arrayItemOf = (named: NamedAbiParameter): NamedAbiParameter | undefined => {
   const item = /^(.*)\[\d*\]$/.exec(named.type)?.[1]
   return item === undefined ? undefined : { ...named, type: item }
 }
 
 /** Whether an event parameter is logged only as its hash, as indexed strings, bytes, arrays and tuples are. */
-export const isHashed = ({ type, indexed }: Named): boolean => indexed === true && /\]$|^(?:string|bytes|tuple)$/.test(type)
+export const isHashed = ({ type, indexed }: NamedAbiParameter): boolean => indexed === true && /\]$|^(?:string|bytes|tuple)$/.test(type)
 
 /** Returns the wire type of an ABI parameter. */
-export function wireOf(named: Named): string {
+export function wireOf(named: NamedAbiParameter): string {
   if (isHashed(named)) return 'bytes(32)'
-  const item = arrayOf(named)
+  const item = arrayItemOf(named)
   if (item) return `list<${wireOf(item)}>`
   const { type } = named
   if (type === 'tuple') return recordOf(named.components ?? [])
@@ -43,18 +43,19 @@ export function wireOf(named: Named): string {
 }
 
 /** Returns the record wire type with one field for each ABI parameter. */
-export const recordOf = (all: readonly Named[]): string => `record{${all.map((named) => `${named.name}:${wireOf(named)}`).join(',')}}`
+export const recordOf = (all: readonly NamedAbiParameter[]): string =>
+  `record{${all.map((named) => `${named.name}:${wireOf(named)}`).join(',')}}`
 
 /** Returns the record wire type of an event: its parameters and the {@link LOG_FIELDS}. */
-export const logRecordOf = (inputs: readonly Named[]): string =>
+export const logRecordOf = (inputs: readonly NamedAbiParameter[]): string =>
   `record{${[...inputs.map((named) => `${named.name}:${wireOf(named)}`), ...LOG_FIELDS.map((name) => `${name}:${name === 'transaction' ? 'bytes(32)' : 'decimal'}`)].join(',')}}`
 
 /** Converts a decoded ABI value to a wire value. @throws {Fault} `abi_mismatch`. */
-export function fromAbi(named: Named, decoded: unknown, scales: Decimals): Value {
+export function fromAbi(named: NamedAbiParameter, decoded: unknown, scales: Decimals): Value {
   if (isHashed(named)) return lowerHex(named, decoded)
-  const item = arrayOf(named)
+  const item = arrayItemOf(named)
   if (item) {
-    if (!Array.isArray(decoded)) throw mismatch(named)
+    if (!Array.isArray(decoded)) throw abiMismatch(named)
     return decoded.map((each: unknown) => fromAbi(item, each, scales))
   }
   const { type, name } = named
@@ -63,7 +64,7 @@ export function fromAbi(named: Named, decoded: unknown, scales: Decimals): Value
     const coefficient = BigInt(decoded)
     const range = rangeOf(type)
     // A 32-byte word can hold a value outside the declared type’s range. That means the signature does not match the contract.
-    if (!range || coefficient < range.from || coefficient >= range.below) throw mismatch(named)
+    if (!range || coefficient < range.from || coefficient >= range.below) throw abiMismatch(named)
     return writeDecimal({ coefficient, scale: decimalsFor(name, scales) ?? scales.decimals })
   }
   if (typeof decoded === 'boolean') return decoded
@@ -71,18 +72,18 @@ export function fromAbi(named: Named, decoded: unknown, scales: Decimals): Value
 }
 
 /** Converts several decoded ABI values to a record. @throws {Fault} `abi_mismatch`. */
-export function fieldsOf(all: readonly Named[], decoded: unknown, scales: Decimals): Record<string, Value> {
+export function fieldsOf(all: readonly NamedAbiParameter[], decoded: unknown, scales: Decimals): Record<string, Value> {
   const values = new Map(Object.entries(typeof decoded === 'object' && decoded !== null ? decoded : {}))
   return Object.fromEntries(all.map((named) => [named.name, fromAbi(named, values.get(named.name), scales)]))
 }
 
-function lowerHex(named: Named, decoded: unknown): string {
-  if (typeof decoded !== 'string' || !decoded.startsWith('0x')) throw mismatch(named)
+function lowerHex(named: NamedAbiParameter, decoded: unknown): string {
+  if (typeof decoded !== 'string' || !decoded.startsWith('0x')) throw abiMismatch(named)
   return decoded.toLowerCase()
 }
 
 /** Builds the Fault for data that does not match the signature. */
-export const mismatch = (what: { name: string }, cause?: unknown): Fault =>
+export const abiMismatch = (what: { name: string }, cause?: unknown): Fault =>
   new Fault('abi_mismatch', `What “${what.name}” gave does not fit its signature.`, {
     remedy: 'Check the types in the signature against the contract’s source.',
     cause,

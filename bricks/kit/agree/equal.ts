@@ -1,7 +1,7 @@
 import { canonicalJson } from '../canonical'
 import { isDecimal, percentOff, readDecimal, rescale, writeDecimal } from '../decimal'
 import { amountOf, type Value } from '../values'
-import type { Stated, Strategy } from './strategy'
+import type { ReportedValue, Strategy } from './strategy'
 
 /** The strategy that requires a quorum of workers to report identical values, compared by canonical JSON. */
 export const identical: Strategy = equalBy((value) => value, 'state the same')
@@ -35,7 +35,7 @@ function normalize(value: Value, { ignoreCase, digits }: ModeSettings): Value {
 function equalBy(canonicalize: (value: Value) => Value, words: string): Strategy {
   return {
     assess(stated) {
-      const groups = new Map<string, Stated[]>()
+      const groups = new Map<string, ReportedValue[]>()
       for (const one of stated) {
         const key = canonicalJson(canonicalize(one.value))
         const group = groups.get(key)

@@ -1,7 +1,7 @@
 import { absolute, compareDecimals, type Exact, multiply, percentOff, readDecimal, subtract, writeDecimal } from '../decimal'
 import { lowerMedian, type MedianConvention, medianOf } from '../median'
 import { amountOf, isPrice, type Price, type Value } from '../values'
-import type { Assessment, Stated } from './strategy'
+import type { Assessment, ReportedValue } from './strategy'
 
 /**
  * The maximum number of digits in a vote. It exceeds what any chain stores, and keeps arithmetic on the agreed value within `MAX_DIGITS`.
@@ -25,7 +25,7 @@ export interface Candidate {
 }
 
 /** Returns the largest group of mutually comparable votes: decimals, or prices of the same pair. All other votes are dropped. */
-export function comparable(stated: readonly Stated[]): Candidate[] {
+export function comparable(stated: readonly ReportedValue[]): Candidate[] {
   const groups = new Map<string, Candidate[]>()
   for (const { worker, value } of stated) {
     const amount = amountOf(value)
@@ -39,7 +39,7 @@ export function comparable(stated: readonly Stated[]): Candidate[] {
 }
 
 /** Finds the inliers: the votes within max(maxDispersion·|m₀|, maxDispersionAbs) of m₀, the median of all comparable votes. */
-export function assessNumbers(stated: readonly Stated[], tolerance: Tolerance, convention: MedianConvention): Assessment {
+export function assessNumbers(stated: readonly ReportedValue[], tolerance: Tolerance, convention: MedianConvention): Assessment {
   const candidates = comparable(stated)
   const median = medianOf(
     candidates.map(({ amount }) => amount),
@@ -77,7 +77,7 @@ export function numberValue(agreed: Exact, near: readonly Candidate[], f: number
 }
 
 /** Returns the deviation with the largest magnitude, or null if any deviation is unknown. */
-export function furthest(deviations: readonly (string | null)[]): string | null {
+export function largestDeviation(deviations: readonly (string | null)[]): string | null {
   let largest: string | null = null
   for (const deviation of deviations) {
     if (deviation === null) return null

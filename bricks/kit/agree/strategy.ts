@@ -2,7 +2,7 @@ import type { AgreeRule, QuorumPolicy } from '../definition/agree'
 import type { Value } from '../values'
 
 /** The value that one worker reported for one port or field. */
-export interface Stated {
+export interface ReportedValue {
   worker: string
   value: Value
 }
@@ -24,9 +24,9 @@ export interface Assessment {
  * the order of their input.
  */
 export interface Strategy {
-  assess(stated: readonly Stated[], policy: QuorumPolicy): Assessment
+  assess(stated: readonly ReportedValue[], policy: QuorumPolicy): Assessment
   /** Combines the votes that count into the agreed value, or returns undefined if there is none. */
-  combine(near: readonly Stated[], policy: QuorumPolicy): Value | undefined
+  combine(near: readonly ReportedValue[], policy: QuorumPolicy): Value | undefined
 }
 
 /** Builds the rule of an agree brick with a single port, `value`, from a strategy. */

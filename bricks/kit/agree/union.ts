@@ -1,7 +1,7 @@
 import { canonicalJson } from '../canonical'
 import { compareDecimals, divide, isDecimal, readDecimal, writeDecimal } from '../decimal'
 import type { Value } from '../values'
-import type { Stated, Strategy } from './strategy'
+import type { ReportedValue, Strategy } from './strategy'
 
 /**
  * The strategy for lists: returns the distinct items that more than f workers list, f being the number of faulty workers tolerated.
@@ -23,10 +23,10 @@ export const union: Strategy = {
   combine: (near, { f }) => [...itemsOf(near, f)].sort(compareItems).map(([, item]) => item),
 }
 
-const keysOf = ({ value }: Stated): Set<string> => new Set(Array.isArray(value) ? value.map((item) => canonicalJson(item)) : [])
+const keysOf = ({ value }: ReportedValue): Set<string> => new Set(Array.isArray(value) ? value.map((item) => canonicalJson(item)) : [])
 
 /** Returns the items that at least f + 1 workers list, and therefore at least one honest worker, keyed by canonical JSON. */
-function itemsOf(lists: readonly Stated[], f: number): Map<string, Value> {
+function itemsOf(lists: readonly ReportedValue[], f: number): Map<string, Value> {
   const items = new Map<string, Value>()
   const counts = new Map<string, number>()
   for (const { value } of lists) {

@@ -1,5 +1,5 @@
 import { canonicalDecimal } from '../decimal'
-import { type Attempts, tidy } from './reading'
+import { cleanPastedText, type ReadingGroups } from './reading'
 
 /** The possible interpretations of a number’s separators: `groups` separates thousands, and `point` starts the fraction. */
 type Separators = { groups: string; point: string }[]
@@ -9,7 +9,7 @@ type Separators = { groups: string; point: string }[]
  * results: `1,000` is 1000 or 1, and `5 %` is 5 or 0.05 unless `unit` is `%`.
  */
 export function readingsOfNumber(written: string, { unit, whole = false }: { unit?: string | undefined; whole?: boolean } = {}): string[] {
-  const text = tidy(written)
+  const text = cleanPastedText(written)
     .replace(/^[+]/, '')
     .replaceAll('−', '-')
     .replace(/^[$€£¥]\s*/, '')
@@ -43,7 +43,7 @@ function numberOf(text: string, { groups, point }: Separators[number]): string |
 }
 
 /** Suggests values for a numeric setting: as decimal strings if `text` is set, and otherwise as JavaScript numbers. */
-export function readingsForNumber(written: string, { unit, text }: { unit?: string | undefined; text: boolean }): Attempts {
+export function readingsForNumber(written: string, { unit, text }: { unit?: string | undefined; text: boolean }): ReadingGroups {
   const numbers = readingsOfNumber(written, { unit, whole: !text })
   const readings = numbers
     .map((number) => ({ value: text ? number : Number(number), said: number }))

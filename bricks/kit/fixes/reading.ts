@@ -8,14 +8,14 @@ export interface Reading {
 }
 
 /** Groups of suggestions, the most likely group first. A group with several suggestions is ambiguous, so the user must choose. */
-export type Attempts = readonly (readonly Reading[])[]
+export type ReadingGroups = readonly (readonly Reading[])[]
 
 /** Puts each suggestion in a group of its own, dropping duplicates, empty ones and those equal to `written`. */
-export const oneByOne = (written: unknown, readings: readonly (string | undefined)[]): Reading[][] =>
+export const separateReadings = (written: unknown, readings: readonly (string | undefined)[]): Reading[][] =>
   [...new Set(readings)].flatMap((value) => (value === undefined || value === '' || value === written ? [] : [[{ value }]]))
 
 /** Removes copy-and-paste artefacts: surrounding spaces, full-width characters, curly quotes, and unusual or zero-width spaces. */
-export const tidy = (text: string): string =>
+export const cleanPastedText = (text: string): string =>
   text
     .replace(/[\uff01-\uff5e]/g, (sign) => String.fromCharCode(sign.charCodeAt(0) - 0xfee0))
     .replace(/[“”„‟]/g, '"')
@@ -25,4 +25,4 @@ export const tidy = (text: string): string =>
     .trim()
 
 /** Returns the text inside a pair of surrounding quotes or backticks, or undefined if it is not quoted. */
-export const unquoted = (text: string): string | undefined => /^(["'`])((?:(?!\1).)+)\1$/s.exec(tidy(text))?.[2]?.trim()
+export const unquoted = (text: string): string | undefined => /^(["'`])((?:(?!\1).)+)\1$/s.exec(cleanPastedText(text))?.[2]?.trim()

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { readingsOfMoment } from './moments'
+import { readingsOfTimestamp } from './moments'
 import { readingsOfAddress, readingsOfChain, readingsOfChoice, readingsOfPair, readingsOfType, readingsOfUrl } from './names'
 import { readingsOfNumber } from './numbers'
-import type { Attempts } from './reading'
+import type { ReadingGroups } from './reading'
 import { readingsOfSchedule } from './schedules'
 import { readingsOfSignature } from './signatures'
-import { readingsOfSpan } from './spans'
+import { readingsOfDuration } from './spans'
 
-const first = (attempts: Attempts) => attempts[0]?.map(({ value }) => value)
+const first = (attempts: ReadingGroups) => attempts[0]?.map(({ value }) => value)
 
 describe('a number as people type it', () => {
   it.each([
@@ -63,7 +63,7 @@ describe('a span of time', () => {
     ['5', []],
     ['', []],
   ])('%s', (written, spans) => {
-    expect(readingsOfSpan(written)).toEqual(spans)
+    expect(readingsOfDuration(written)).toEqual(spans)
   })
 })
 
@@ -78,7 +78,7 @@ it.each([
   ['2026-02-30', undefined],
   ['yesterday', undefined],
 ])('the moment %s is %s', (written, moment) => {
-  expect(first(readingsOfMoment(written, '2026-03-04T00:00:00Z'))).toEqual(moment === undefined ? undefined : [moment])
+  expect(first(readingsOfTimestamp(written, '2026-03-04T00:00:00Z'))).toEqual(moment === undefined ? undefined : [moment])
 })
 
 it.each([

@@ -1,14 +1,14 @@
 import * as z from 'zod'
 import { canonicalDecimal } from '../decimal'
 import { readingsOfPath } from './json-paths'
-import { readingsOfMoment } from './moments'
+import { readingsOfTimestamp } from './moments'
 import { readingsOfAddress, readingsOfChain, readingsOfChoice, readingsOfPair, readingsOfType, readingsOfUrl } from './names'
 import { readingsForNumber } from './numbers'
-import { type Attempts, oneByOne, tidy, unquoted } from './reading'
+import { cleanPastedText, type ReadingGroups, separateReadings, unquoted } from './reading'
 import { readingsOfSchedule } from './schedules'
-import { coreOf } from './schema-parts'
+import { unwrapSchema } from './schema-parts'
 import { readingsOfSignature } from './signatures'
-import { readingsForSpan } from './spans'
+import { readingsForDuration } from './spans'
 
 type Schema = z.core.$ZodType
 
@@ -16,13 +16,13 @@ type Schema = z.core.$ZodType
  * Suggests corrections for a value that a setting rejects, based on the field’s schema and widget. The suggestions are not validated: the
  * caller must try each one, since only the brick knows which values it accepts.
  */
-export function readingsOf(schema: Schema, written: unknown): Attempts {
-  const def = coreOf(schema)?._zod.def
+export function readingsOf(schema: Schema, written: unknown): ReadingGroups {
+  const def = unwrapSchema(schema)?._zod.def
   const meta = metaOf(schema)
   if (typeof written === 'number' && def?.type === 'string')
     return meta.widget === 'chain'
       ? readingsOfChain(written)
-      : [...readingsOfMoment(written), [{ value: canonicalDecimal(String(written)) }]]
+      : [...readingsOfTimestamp(written), [{ value: canonicalDecimal(String(written)) }]]
   if (typeof written !== 'string') return []
   switch (def?.type) {
     case 'enum':
@@ -30,7 +30,7 @@ export function readingsOf(schema: Schema, written: unknown): Attempts {
     case 'boolean':
       return readingsOfBoolean(written)
     case 'number':
-      return meta.widget === 'duration' ? readingsForSpan(written) : readingsForNumber(written, { unit: meta.unit, text: false })
+      return meta.widget === 'duration' ? readingsForDuration(written) : readingsForNumber(written, { unit: meta.unit, text: false })
     case 'string':
     case 'union':
       return readingsOfText(written, meta)
@@ -40,7 +40,7 @@ export function readingsOf(schema: Schema, written: unknown): Attempts {
 }
 
 /** Suggests corrections for a text that should parse as a value of the wire type `type`. */
-export function readingsAs(type: string, written: unknown): Attempts {
+export function readingsAs(type: string, written: unknown): ReadingGroups {
   if (typeof written !== 'string') return []
   const [kind] = /^[a-z]+/.exec(type) ?? []
   switch (kind) {
@@ -48,17 +48,17 @@ export function readingsAs(type: string, written: unknown): Attempts {
     case 'price':
       return readingsForNumber(written, { text: true })
     case 'time':
-      return readingsOfMoment(written, written)
+      return readingsOfTimestamp(written, written)
     case 'bool':
-      return oneByOne(written, [readingsOfBoolean(written)[0]?.[0]?.value?.toString()])
+      return separateReadings(written, [readingsOfBoolean(written)[0]?.[0]?.value?.toString()])
     case 'address':
       return readingsOfAddress(written)
     default:
-      return oneByOne(written, [tidy(written)])
+      return separateReadings(written, [cleanPastedText(written)])
   }
 }
 
-function readingsOfText(written: string, { widget, abi = 'write', unit, placeholder = '' }: z.GlobalMeta): Attempts {
+function readingsOfText(written: string, { widget, abi = 'write', unit, placeholder = '' }: z.GlobalMeta): ReadingGroups {
   switch (widget) {
     case 'path':
       return readingsOfPath(written)
@@ -79,8 +79,13 @@ function readingsOfText(written: string, { widget, abi = 'write', unit, placehol
     default:
       // A plain text field may expect a timestamp, a type or a name. Suggest all three; the caller drops those that the schema rejects.
       return [
-        ...(/^\d{4}-\d\d-\d\dT/.test(placeholder) ? readingsOfMoment(written, placeholder) : []),
-        ...oneByOne(written, [unquoted(written), tidy(written), tidy(written).toLowerCase(), tidy(written).toUpperCase()]),
+        ...(/^\d{4}-\d\d-\d\dT/.test(placeholder) ? readingsOfTimestamp(written, placeholder) : []),
+        ...separateReadings(written, [
+          unquoted(written),
+          cleanPastedText(written),
+          cleanPastedText(written).toLowerCase(),
+          cleanPastedText(written).toUpperCase(),
+        ]),
         ...readingsOfType(written),
       ]
   }
@@ -89,8 +94,8 @@ function readingsOfText(written: string, { widget, abi = 'write', unit, placehol
 const ON = new Set(['true', 'yes', 'on', '1'])
 const OFF = new Set(['false', 'no', 'off', '0'])
 
-function readingsOfBoolean(written: string): Attempts {
-  const word = tidy(written).toLowerCase()
+function readingsOfBoolean(written: string): ReadingGroups {
+  const word = cleanPastedText(written).toLowerCase()
   return ON.has(word) ? [[{ value: true }]] : OFF.has(word) ? [[{ value: false }]] : []
 }
 

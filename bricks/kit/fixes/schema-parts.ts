@@ -5,13 +5,13 @@ type Schema = z.core.$ZodType
 /**
  * The child schemas of a container: an object’s fields (`open` if it allows other keys), or one schema for all entries of a list or map.
  */
-export type Inside = { fields: Readonly<Record<string, Schema>>; open: boolean } | { each: Schema }
+export type ChildSchemas = { fields: Readonly<Record<string, Schema>>; open: boolean } | { each: Schema }
 
 /**
  * Unwraps `optional`, `default`, `pipe` and similar wrappers to the underlying schema. Returns undefined if `schema` is not a real zod
  * schema.
  */
-export function coreOf(schema: Schema): z.core.$ZodTypes | undefined {
+export function unwrapSchema(schema: Schema): z.core.$ZodTypes | undefined {
   // This cast is zod’s documented way to get a union that can be discriminated by `type`.
   const known = schema as z.core.$ZodTypes
   const def = known._zod?.def
@@ -25,17 +25,17 @@ export function coreOf(schema: Schema): z.core.$ZodTypes | undefined {
     case 'nonoptional':
     case 'readonly':
     case 'catch':
-      return coreOf(def.innerType)
+      return unwrapSchema(def.innerType)
     case 'pipe':
-      return coreOf(def.in)
+      return unwrapSchema(def.in)
     default:
       return known
   }
 }
 
 /** Returns the child schemas of an object, array or record schema, or undefined for other schemas. */
-export function insideOf(schema: Schema): Inside | undefined {
-  const def = coreOf(schema)?._zod.def
+export function childSchemasOf(schema: Schema): ChildSchemas | undefined {
+  const def = unwrapSchema(schema)?._zod.def
   switch (def?.type) {
     case 'object':
       return { fields: def.shape, open: def.catchall !== undefined }
@@ -52,7 +52,7 @@ export function insideOf(schema: Schema): Inside | undefined {
 export function schemaAt(schema: Schema, path: readonly PropertyKey[]): Schema | undefined {
   const [key, ...rest] = path
   if (key === undefined) return schema
-  const inside = insideOf(schema)
+  const inside = childSchemasOf(schema)
   if (!inside) return undefined
   const next = 'each' in inside ? inside.each : Object.hasOwn(inside.fields, key) ? inside.fields[String(key)] : undefined
   return next && schemaAt(next, rest)

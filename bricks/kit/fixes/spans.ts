@@ -1,6 +1,6 @@
 import { formatDuration } from '../settings'
 import { readingsOfNumber } from './numbers'
-import { type Attempts, tidy } from './reading'
+import { cleanPastedText, type ReadingGroups } from './reading'
 
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^(?:ms|msecs?|millis|milliseconds?)$/, 1],
@@ -16,8 +16,8 @@ const PART = /\s*([\d.,]+)\s*([a-z]+)\s*(?:,|and\b)?/gy
  * Parses a duration such as `5m`, `1h 30min`, `1,5 hours` or `PT5M` into milliseconds. Ambiguous input, such as `1:30`, has several
  * results.
  */
-export function readingsOfSpan(written: string): number[] {
-  const text = tidy(written).toLowerCase()
+export function readingsOfDuration(written: string): number[] {
+  const text = cleanPastedText(written).toLowerCase()
   const iso = /^p(?:(\d+)d)?(?:t(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?)?$/.exec(text)
   if (iso && text.length > 2) {
     const [, days = 0, hours = 0, minutes = 0, seconds = 0] = iso.map(Number).map((part) => part || 0)
@@ -42,8 +42,8 @@ export function readingsOfSpan(written: string): number[] {
 }
 
 /** Suggests values for a duration setting in milliseconds. A number without a unit is taken as milliseconds. */
-export function readingsForSpan(written: string): Attempts {
-  const spans = readingsOfSpan(written)
+export function readingsForDuration(written: string): ReadingGroups {
+  const spans = readingsOfDuration(written)
   const found = spans.length > 0 ? spans : readingsOfNumber(written, { unit: 'ms', whole: true }).map(Number)
   return found.length === 0 ? [] : [found.map((value) => ({ value, said: formatDuration(value) }))]
 }

@@ -1,6 +1,6 @@
 import type { Brick } from '../brick'
 import { nearest } from './nearest'
-import { insideOf } from './schema-parts'
+import { childSchemasOf } from './schema-parts'
 
 /** A setting that is not in the brick’s schema, and is therefore ignored. */
 export interface UnknownSetting {
@@ -37,9 +37,9 @@ interface UnknownKey {
   given: object
 }
 
-function* findUnknownKeys(schema: Parameters<typeof insideOf>[0], value: unknown, path: readonly string[]): Generator<UnknownKey> {
+function* findUnknownKeys(schema: Parameters<typeof childSchemasOf>[0], value: unknown, path: readonly string[]): Generator<UnknownKey> {
   if (typeof value !== 'object' || value === null) return
-  const inside = insideOf(schema)
+  const inside = childSchemasOf(schema)
   if (!inside) return
   for (const [key, item] of Object.entries(value)) {
     const at = [...path, key]

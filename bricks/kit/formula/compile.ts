@@ -6,7 +6,7 @@ import { badFormula, describeError, readable } from './errors'
 import { makeLiteralsExact } from './literals'
 import { refusePowers } from './power-signs'
 import { refuseUnsafe } from './refuse-unsafe'
-import { takenTogether } from './together'
+import { sameUnitGroups } from './together'
 
 /** The wire types that a formula can return. */
 export type FormulaResult = 'decimal' | 'bool' | 'text' | 'list<decimal>'
@@ -79,7 +79,7 @@ function compile(expression: string, inputTypes: Readonly<Record<string, string>
   const steps = stepsOf(first.ast)
   return {
     result,
-    together: takenTogether(first.ast),
+    together: sameUnitGroups(first.ast),
     refuseItems: (count) => refuseItems(steps, count),
     evaluate(inputs) {
       checkCost?.(inputs)

@@ -7,7 +7,7 @@ const AGGREGATES: ReadonlySet<string> = new Set(['min', 'max', 'mean', 'median']
 const UNIT_PRESERVING: ReadonlySet<string> = new Set(['abs', 'round', 'floor', 'ceil'])
 
 /** Returns the groups of inputs that a formula directly adds, compares or aggregates. The inputs of a group must have the same unit. */
-export function takenTogether(root: ASTNode): string[][] {
+export function sameUnitGroups(root: ASTNode): string[][] {
   const groups = [...nodesOf(root)].flatMap(({ node }) =>
     SAME_UNIT_OPERATORS.has(node.op) || (node.op === 'call' && AGGREGATES.has(node.args[0]))
       ? [[...new Set(childrenOf(node).flatMap(({ child }) => namesOf(child)))]]

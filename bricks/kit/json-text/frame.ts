@@ -1,4 +1,4 @@
-import { placeIn, TextFault } from './place'
+import { positionAt, TextFault } from './place'
 
 // Matches a Markdown code fence. No line of JSON can start like one, because JSON strings escape their line breaks.
 const FENCE = /^[ \t]*(?:```|~~~).*$/gm
@@ -9,11 +9,11 @@ const ASSIGNMENT =
  * Locates the JSON in pasted text: the content of its single Markdown code block, or the whole text if it has none.
  * @throws {TextFault} `not_json` if there are several code blocks.
  */
-export function blockIn(text: string): { from: number; to: number } {
+export function locateJson(text: string): { from: number; to: number } {
   const [open, close, more] = [...text.matchAll(FENCE)]
   if (!open) return { from: 0, to: text.length }
   if (more)
-    throw new TextFault('not_json', placeIn(text, more.index), {
+    throw new TextFault('not_json', positionAt(text, more.index), {
       what: 'another block of code begins here, and nothing says which is meant.',
       remedy: 'Give one of them only.',
     })

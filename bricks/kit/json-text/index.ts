@@ -2,7 +2,7 @@ import { LosslessNumber } from 'lossless-json'
 import { canonicalDecimal } from '../decimal'
 import { Fault } from '../fault'
 import { isLosslessNumber, type Json, MAX_DEPTH, readNumber } from '../json'
-import { placeIn, TextFault } from './place'
+import { positionAt, TextFault } from './place'
 import { JsonReader, type JsonRules } from './reader'
 
 export { TextFault, type TextPlace } from './place'
@@ -40,7 +40,7 @@ export function readPlainJson(text: string): { value: unknown; losses: TextFault
       const number = Number(literal)
       if (!isExactly(number, literal) && !isAtLimit('rounded_number'))
         losses.push(
-          new TextFault('rounded_number', placeIn(text, at), {
+          new TextFault('rounded_number', positionAt(text, at), {
             what: `${literal} has more digits than a number keeps here, and counts as ${number}.`,
             remedy: 'Write it in quotes where a text is taken.',
           }),
@@ -90,7 +90,7 @@ function isExactly(number: number, literal: string): boolean {
 /** Returns the Fault for a duplicate key, or undefined if both values are equal and nothing is lost. */
 function duplicateKeyFault(text: string, name: string, at: number, [first, second]: readonly [Json, Json]): TextFault | undefined {
   if (isDeepEqual(first, second)) return undefined
-  return new TextFault('repeated_name', placeIn(text, at), {
+  return new TextFault('repeated_name', positionAt(text, at), {
     what: `“${name}” stands twice in one object, with two values.`,
     remedy: 'Keep the one that is meant.',
   })

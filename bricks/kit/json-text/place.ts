@@ -8,7 +8,7 @@ export interface TextPlace {
 }
 
 /** Converts a character offset to a line and column. */
-export function placeIn(text: string, at: number): TextPlace {
+export function positionAt(text: string, at: number): TextPlace {
   let line = 1
   let start = 0
   for (const { index, 0: end } of text.matchAll(/\r\n|\r|\n/g)) {

@@ -1,6 +1,6 @@
 import type { Json } from '../json'
 import { withOrder } from '../key-order'
-import { afterAssignment, blockIn } from './frame'
+import { afterAssignment, locateJson } from './frame'
 import {
   decimalComma,
   type Mistake,
@@ -11,7 +11,7 @@ import {
   mistakeInNumber,
   mistakeInValue,
 } from './mistakes'
-import { placeIn, TextFault } from './place'
+import { positionAt, TextFault } from './place'
 import { closersOf, straightQuote } from './quotes'
 
 /** How the parser handles number literals, duplicate keys and nesting depth. */
@@ -47,7 +47,7 @@ export class JsonReader {
     private readonly text: string,
     private readonly rules: JsonRules,
   ) {
-    const block = blockIn(text)
+    const block = locateJson(text)
     this.at = block.from
     this.end = block.to
   }
@@ -68,7 +68,7 @@ export class JsonReader {
   }
 
   fail({ what, remedy }: Mistake, at = this.at, code = 'not_json'): never {
-    throw new TextFault(code, placeIn(this.text, at), { what, remedy })
+    throw new TextFault(code, positionAt(this.text, at), { what, remedy })
   }
 
   private char(): string | undefined {
@@ -140,7 +140,7 @@ export class JsonReader {
   }
 
   private cutOff(opener: number): never {
-    const { line } = placeIn(this.text, opener)
+    const { line } = positionAt(this.text, opener)
     const bracket = this.text[opener] ?? ''
     return this.fail({
       what: /[[{]/.test(bracket) ? `the text ends before the “${bracket}” of line ${line} is closed.` : 'the text ends too early.',

@@ -1,5 +1,5 @@
 import { Fault } from '../fault'
-import { placeIn, TextFault } from './place'
+import { positionAt, TextFault } from './place'
 
 /** The magic bytes, as Latin-1 strings, of file formats that users may supply by mistake instead of text. */
 const OTHER_FORMATS: readonly { start: string; is: string; remedy: string }[] = [
@@ -45,7 +45,7 @@ function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16
 }
 
 function throwDecodingFault(text: string, encoding: string): never {
-  const place = placeIn(text, Math.max(text.indexOf('\ufffd'), 0))
+  const place = positionAt(text, Math.max(text.indexOf('\ufffd'), 0))
   const before = text.slice(place.at - Math.min(place.column - 1, 20), place.at).trimStart()
   const after = before === '' ? '' : ` after “${before}”`
   throw new TextFault(

@@ -51,18 +51,22 @@ export const backfillSetting = (usualMs: number) =>
 export const everyBlocksSetting = () => z.int().min(1).max(1_000_000)
 
 /** The settings common to all chain triggers. */
-export type Watched = { chain: string } & z.output<z.ZodObject<ReturnType<typeof paceSettings>>>
+export type ChainTriggerConfig = { chain: string } & z.output<z.ZodObject<ReturnType<typeof paceSettings>>>
 
-function finalityOf({ chain, finality, confirmations }: Watched): Finality {
+function finalityOf({ chain, finality, confirmations }: ChainTriggerConfig): Finality {
   if (finality === 'usual') return chain === LOCAL_CHAIN ? 0 : 'finalized'
   return finality === 'confirmations' ? confirmations : finality
 }
 
 /** Converts the common settings to the corresponding fields of a `ChainWatch`. */
-export const watching = (config: Watched) => ({ chain: config.chain, finality: finalityOf(config), perMinute: config.perMinute })
+export const baseWatchOf = (config: ChainTriggerConfig) => ({
+  chain: config.chain,
+  finality: finalityOf(config),
+  perMinute: config.perMinute,
+})
 
 /** Warns if a trigger on a public chain waits for so few confirmations that a reorg could undo what it acts on. */
-export function checkFinality(config: Watched): ConfigIssue[] {
+export function checkFinality(config: ChainTriggerConfig): ConfigIssue[] {
   const finality = finalityOf(config)
   const minConfirmations = minConfirmationsOn(config.chain)
   if (config.chain === LOCAL_CHAIN || typeof finality === 'string' || finality >= minConfirmations) return []
@@ -78,7 +82,7 @@ export function checkFinality(config: Watched): ConfigIssue[] {
 }
 
 /** Returns the rows of a chain trigger’s canvas card: the chain, the trigger’s `own` rows, and the finality that it waits for. */
-export function watchRows(config: Watched, own: readonly BrickRow[]): BrickRow[] {
+export function watchRows(config: ChainTriggerConfig, own: readonly BrickRow[]): BrickRow[] {
   const finality = finalityOf(config)
   const waits = typeof finality === 'string' ? `a ${finality} block` : `${finality} confirmation${finality === 1 ? '' : 's'}`
   return [{ label: 'Chain', value: config.chain }, ...own, ...(finality === 0 ? [] : [{ label: 'Waits for', value: waits }])]

@@ -2,11 +2,19 @@ import { type Address, type Hex, hexToBigInt, type PublicClient, size } from 'vi
 import { privateKeyToAccount } from 'viem/accounts'
 import { dataPriceCall, dataWei } from '../../settle/data-fee'
 import { firstBytes, firstGas, settleGas } from '../../settle/gas'
-import { anchorData, asking, clientOf, type DeployOptions, type DeployPlace, factoryData, findContracts } from './deploy'
+import {
+  anchorData,
+  createDeployClient,
+  type DeployConnection,
+  type DeployOptions,
+  factoryData,
+  findContracts,
+  withChainFaults,
+} from './deploy'
 import { readMarket } from './fee-market'
 import { offerFees, scale } from './fees'
 import { isRevert } from './reverts'
-import { readRefusal } from './rpc'
+import { readRpcError } from './rpc'
 
 /** An account that pays for gas on a chain, with the balance it needs before the chain can be used. */
 export interface AccountToFund {
@@ -32,13 +40,13 @@ const SAFETY_MARGIN = 1.25
  * @throws {Fault} `chain_unreachable` or `chain_refused` when an RPC request fails.
  */
 export async function accountsToFund(
-  options: DeployOptions & { chain: NonNullable<DeployPlace['chain']>; relayer: Address },
+  options: DeployOptions & { chain: NonNullable<DeployConnection['chain']>; relayer: Address },
 ): Promise<[AccountToFund, AccountToFund]> {
   const { chain, relayer } = options
-  const client = clientOf(options)
+  const client = createDeployClient(options)
   const deployer = privateKeyToAccount(options.deployerKey).address
   const estimate = async (data: Hex) => hexToBigInt(await client.request({ method: 'eth_estimateGas', params: [{ from: deployer, data }] }))
-  return asking(options, async () => {
+  return withChainFaults(options, async () => {
     const [found, deployerWei, relayerWei, market, forAnchor, forFactory, priceWei] = await Promise.all([
       findContracts(options),
       client.getBalance({ address: deployer }),
@@ -69,7 +77,7 @@ async function readDataPrice(client: PublicClient): Promise<bigint> {
     const result = await client.request({ method: 'eth_call', params: [dataPriceCall, 'latest'] })
     return result === '0x' ? 0n : hexToBigInt(result)
   } catch (error) {
-    const refusal = readRefusal(error)
+    const refusal = readRpcError(error)
     if (refusal && isRevert(refusal)) return 0n
     throw error
   }
@@ -79,7 +87,7 @@ async function readDataPrice(client: PublicClient): Promise<bigint> {
  * Reads the accounts’ balances, in wei. This is the only request that is repeated while waiting for funds to arrive.
  * @throws {Fault} `chain_unreachable` or `chain_refused` when an RPC request fails.
  */
-export async function readBalances(place: DeployPlace, accounts: readonly { address: Address }[]): Promise<bigint[]> {
-  const client = clientOf(place)
-  return asking(place, () => Promise.all(accounts.map(({ address }) => client.getBalance({ address }))))
+export async function readBalances(place: DeployConnection, accounts: readonly { address: Address }[]): Promise<bigint[]> {
+  const client = createDeployClient(place)
+  return withChainFaults(place, () => Promise.all(accounts.map(({ address }) => client.getBalance({ address }))))
 }

@@ -2,7 +2,7 @@ import { type Hex, numberToHex, type PublicClient } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { BlockRef, Chain, ChainSettings } from '../../world/chain'
 import { toRef } from './block-ref'
-import { readRefusal, toChainFault } from './rpc'
+import { readRpcError, toChainFault } from './rpc'
 
 /** Creates the `Chain` methods that read blocks. Nothing is cached, because a reorg can replace the block at any height. */
 export function createBlockReader(
@@ -16,7 +16,7 @@ export function createBlockReader(
       return toRef(await rpc.request({ method: 'eth_getBlockByNumber', params: [at, false] }))
     } catch (error) {
       // A node that has not reached this height may respond with an error instead of null.
-      if (at.startsWith('0x') && /not found|unknown block|out ?of ?range|unfinalized data/i.test(readRefusal(error)?.message ?? ''))
+      if (at.startsWith('0x') && /not found|unknown block|out ?of ?range|unfinalized data/i.test(readRpcError(error)?.message ?? ''))
         return null
       throw toChainFault(settings, error)
     }

@@ -1,7 +1,7 @@
 import { type Address, type Hex, hexToBigInt, numberToHex, type PublicClient } from 'viem'
 import type { BlockRef, Chain, ChainCall, ChainSettings, SimulationResult } from '../../world/chain'
 import { describeRevert, isRevert, revertFault } from './reverts'
-import { readRefusal, toChainFault } from './rpc'
+import { readRpcError, toChainFault } from './rpc'
 
 /** The type of `eth_getCode` with a block hash as its parameter (EIP-1898), which viem’s own type does not allow. */
 interface GetCodeAt {
@@ -26,7 +26,7 @@ export function createCaller(
       const code = await rpc.request<GetCodeAt>({ method: 'eth_getCode', params: [to, block] })
       return code === '0x' ? null : result
     } catch (error) {
-      const refusal = readRefusal(error)
+      const refusal = readRpcError(error)
       throw refusal && isRevert(refusal) ? revertFault(to, refusal, error) : toChainFault(settings, error)
     }
   }
@@ -46,7 +46,7 @@ export function createCaller(
       })
       return { ok: true, gas: hexToBigInt(used) }
     } catch (error) {
-      const refusal = readRefusal(error)
+      const refusal = readRpcError(error)
       if (!refusal || !isRevert(refusal)) throw toChainFault(settings, error)
       return { ok: false, reason: describeRevert(refusal.data, refusal.message), data: refusal.data ?? '0x' }
     }

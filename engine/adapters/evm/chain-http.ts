@@ -6,8 +6,8 @@ import { chainAsked } from '../../observe/chain-reads'
 import type { ChainId } from '../../world/chain'
 import type { WallClock } from '../../world/clock'
 import type { Http, HttpReply, HttpRequest } from '../../world/http'
-import { isOwnLimit, limitsRequests, turnsAway } from './node-limits'
-import { hostOf, otherChain } from './served-chain'
+import { isClientRejectedStatus, isNodeSpecificLimit, isRateLimitError } from './node-limits'
+import { chainIdMismatchFault, hostOf } from './served-chain'
 
 /** A readable chain and its RPC URLs in failover order. The URLs may contain API keys and must never be shown. */
 export interface ChainNode {
@@ -99,12 +99,12 @@ async function requestWithFailover(
     try {
       if (!verifiedUrls.has(url) && (await verifyChainId(id, url, signal, fetch))) verifiedUrls.add(url)
       const { status, text } = await post(url, rpcRequest, maxBytes, signal, fetch)
-      if (turnsAway(status)) throw new ClientRejected()
+      if (isClientRejectedStatus(status)) throw new ClientRejected()
       const rpcResponse = rpcResponseSchema.parse(parseLossless(text))
       if (!('error' in rpcResponse)) return stringify({ result: headerOnly(rpcRequest.method, rpcResponse.result) }) ?? ''
-      if (limitsRequests(rpcResponse.error)) throw new ClientRejected()
+      if (isRateLimitError(rpcResponse.error)) throw new ClientRejected()
       refusal = stringify(rpcResponse) ?? ''
-      if (!isOwnLimit(rpcRequest.method, rpcResponse.error)) return refusal
+      if (!isNodeSpecificLimit(rpcRequest.method, rpcResponse.error)) return refusal
     } catch (error) {
       if (signal.aborted)
         throw new Fault('http_timeout', `No node of ${id} answered ${rpcRequest.method} within ${timeoutMs} ms.`, {
@@ -144,7 +144,7 @@ async function verifyChainId(id: ChainId, url: string, signal: AbortSignal, fetc
     .catch(() => null)
   const found = Number(rpcResponse?.result ?? Number.NaN)
   if (!Number.isSafeInteger(found)) return false
-  if (id !== `eip155:${found}`) throw otherChain(id, url, found, id.replace('eip155:', ''))
+  if (id !== `eip155:${found}`) throw chainIdMismatchFault(id, url, found, id.replace('eip155:', ''))
   return true
 }
 

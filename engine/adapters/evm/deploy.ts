@@ -22,7 +22,7 @@ import { packSigners } from '../../settle/signers'
 import type { ChainSettings } from '../../world/chain'
 import { readMarket } from './fee-market'
 import { offerFees } from './fees'
-import { readRefusal, toChainFault, withoutKeys } from './rpc'
+import { readRpcError, redactApiKeys, toChainFault } from './rpc'
 
 /** The addresses of the anchor and the feed factory on one chain. */
 export interface DeployedContracts {
@@ -31,7 +31,7 @@ export interface DeployedContracts {
 }
 
 /** How to connect to the chain on which contracts are deployed. */
-export interface DeployPlace {
+export interface DeployConnection {
   rpcUrl: string
   /** Replaces the global `fetch`. */
   fetch?: typeof fetch
@@ -40,7 +40,7 @@ export interface DeployPlace {
 }
 
 /** The deployer’s key and the anchor’s constructor arguments. */
-export interface DeployOptions extends DeployPlace {
+export interface DeployOptions extends DeployConnection {
   deployerKey: Hex
   /** Addresses that attest a deployment’s first signer set and any recovery. A majority of them must sign. */
   registrars: readonly Address[]
@@ -50,7 +50,7 @@ export interface DeployOptions extends DeployPlace {
   known?: DeployedContracts
 }
 
-const localChain: NonNullable<DeployPlace['chain']> = {
+const localChain: NonNullable<DeployConnection['chain']> = {
   name: 'The chain',
   blockTimeMs: 200,
   fees: { kind: 'eip1559', multiplier: 2, capWei: 500_000_000_000n },
@@ -58,7 +58,7 @@ const localChain: NonNullable<DeployPlace['chain']> = {
 }
 
 /** Creates an uncached viem client. It polls once per block but at most once a second, or every 50 ms on a local chain. */
-export const clientOf = ({ rpcUrl, fetch, chain: { blockTimeMs, local } = localChain }: DeployPlace): PublicClient =>
+export const createDeployClient = ({ rpcUrl, fetch, chain: { blockTimeMs, local } = localChain }: DeployConnection): PublicClient =>
   createPublicClient({
     transport: http(rpcUrl, fetch ? { fetchFn: fetch } : {}),
     pollingInterval: local ? 50 : Math.max(blockTimeMs, 1_000),
@@ -77,18 +77,18 @@ const RETRY_LATER_REMEDY = 'Start again in a while: what was mined by then is fo
  * `chain_unreachable`, `chain_refused`.
  */
 export async function deployContracts(options: DeployOptions): Promise<DeployedContracts> {
-  const client = clientOf(options)
+  const client = createDeployClient(options)
   const found = await findContracts(options)
-  return asking(options, async () => {
-    const anchor = found.anchor ?? (await create(client, options, 'OracleAnchor', anchorData(options)))
-    return { anchor, feedFactory: found.feedFactory ?? (await create(client, options, 'FeedFactory', factoryData(anchor))) }
+  return withChainFaults(options, async () => {
+    const anchor = found.anchor ?? (await createContract(client, options, 'OracleAnchor', anchorData(options)))
+    return { anchor, feedFactory: found.feedFactory ?? (await createContract(client, options, 'FeedFactory', factoryData(anchor))) }
   })
 }
 
 /** Finds the contracts that are already deployed, checking first the `known` addresses and then those that the deployer created. */
 export function findContracts(options: DeployOptions): Promise<Partial<DeployedContracts>> {
-  const client = clientOf(options)
-  return asking(options, async () => {
+  const client = createDeployClient(options)
+  return withChainFaults(options, async () => {
     const earlier = await listCreated(client, privateKeyToAccount(options.deployerKey).address)
     const anchor = await findFirst([options.known?.anchor, ...earlier], (address) => matchesAnchor(client, address, options))
     if (!anchor) return {}
@@ -98,7 +98,7 @@ export function findContracts(options: DeployOptions): Promise<Partial<DeployedC
 }
 
 /** Runs RPC requests and converts any error to a Fault, because viem’s error messages contain the RPC URL with its API key. */
-export const asking = <T>({ rpcUrl, chain: { name } = localChain }: DeployPlace, request: () => Promise<T>): Promise<T> =>
+export const withChainFaults = <T>({ rpcUrl, chain: { name } = localChain }: DeployConnection, request: () => Promise<T>): Promise<T> =>
   request().catch((error: unknown) => {
     throw toChainFault({ name, rpcUrls: [rpcUrl] }, error)
   })
@@ -168,7 +168,7 @@ export async function findFirst(candidates: (Address | undefined)[], matches: (a
 }
 
 /** Deploys one contract, waits until it is mined and returns its address. @throws {Fault} `deploy_failed`. */
-export async function create(
+export async function createContract(
   client: PublicClient,
   { deployerKey, rpcUrl, fetch, chain = localChain }: Pick<DeployOptions, 'rpcUrl' | 'fetch' | 'chain' | 'deployerKey'>,
   name: string,
@@ -182,7 +182,7 @@ export async function create(
   const nonce = await client.getTransactionCount({ address: account.address, blockTag: 'latest' })
   const hash = await wallet.sendTransaction({ data, nonce, chain: null, ...fees }).catch(async (cause) => {
     const balanceWei = await client.getBalance({ address: account.address })
-    const why = withoutKeys(String(cause instanceof BaseError ? cause.details : cause), [rpcUrl])
+    const why = redactApiKeys(String(cause instanceof BaseError ? cause.details : cause), [rpcUrl])
     throw new Fault('deploy_failed', `The deployer ${account.address}, who has ${balanceWei} wei, could not create ${name}: ${why}`, {
       remedy: /already|underpriced|nonce/i.test(why) ? RETRY_LATER_REMEDY : 'Send it funds on this chain, and start again.',
       cause,
@@ -204,7 +204,7 @@ async function awaitReceipt(client: PublicClient, hash: Hex) {
   for (const fromMs = performance.now(); performance.now() - fromMs < RECEIPT_TIMEOUT_MS; await sleep(client.pollingInterval)) {
     const receipt = await client.request({ method: 'eth_getTransactionReceipt', params: [hash] }).catch((error: unknown) => {
       // Geth responds with an error while it is still indexing transactions.
-      if (readRefusal(error)) return null
+      if (readRpcError(error)) return null
       throw error
     })
     if (receipt) return receipt

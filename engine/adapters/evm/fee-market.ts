@@ -3,10 +3,10 @@ import { Fault } from '../../../bricks/kit/fault'
 import type { BlockRef, ChainSettings } from '../../world/chain'
 import { type RpcBlock, toRef } from './block-ref'
 import type { FeeMarket } from './fees'
-import { readRefusal } from './rpc'
+import { readRpcError } from './rpc'
 
 /** The head block, together with the gas prices read at that block. */
-export interface MarketLook extends FeeMarket {
+export interface FeeMarketAtHead extends FeeMarket {
   head: BlockRef
 }
 
@@ -22,7 +22,7 @@ const MAX_LOCAL_TIP_WEI = parseGwei('1')
 export async function readMarket(
   { name, fees, local }: Pick<ChainSettings, 'name' | 'fees' | 'local'>,
   rpc: PublicClient,
-): Promise<MarketLook> {
+): Promise<FeeMarketAtHead> {
   const isLegacy = fees.kind === 'legacy'
   const [block, suggested] = await Promise.all([
     rpc.request({ method: 'eth_getBlockByNumber', params: ['latest', false] }),
@@ -45,7 +45,7 @@ async function suggestedTip(rpc: PublicClient): Promise<bigint | null> {
   try {
     return hexToBigInt(await rpc.request({ method: 'eth_maxPriorityFeePerGas' }))
   } catch (error) {
-    if (readRefusal(error)) return null
+    if (readRpcError(error)) return null
     throw error
   }
 }

@@ -6,7 +6,7 @@ export class NotANode extends Error {
 }
 
 /** Describes why a request got no valid response, as a phrase to show after the host name, such as “refuses connections”. */
-export function describeNoAnswer(error: unknown): string {
+export function describeNetworkError(error: unknown): string {
   const causes = [...causesOf(error)]
   return causes.findLast((cause) => cause instanceof NotANode)?.message ?? causes.map(describeCause).find(Boolean) ?? 'gave no answer'
 }

@@ -8,14 +8,15 @@ const CLIENT_REJECTED_STATUSES: ReadonlySet<number> = new Set([401, 402, 403, 42
 const QUERY_TOO_LARGE = /\b(?:results|timeout)\b/i
 
 /** Whether a JSON-RPC error means that the client is rate limited. Another node may still serve the same request. */
-export const limitsRequests = ({ code, message }: { code: number; message: string }): boolean =>
+export const isRateLimitError = ({ code, message }: { code: number; message: string }): boolean =>
   RATE_LIMIT_CODES.has(code) && !QUERY_TOO_LARGE.test(message)
 
 /**
  * Whether a JSON-RPC error may come from a limit of this particular node, so that another node could succeed. Each node sets its own limits
  * on the block range and result size of `eth_getLogs`.
  */
-export const isOwnLimit = (method: string, { code }: { code: number }): boolean => method === 'eth_getLogs' || RATE_LIMIT_CODES.has(code)
+export const isNodeSpecificLimit = (method: string, { code }: { code: number }): boolean =>
+  method === 'eth_getLogs' || RATE_LIMIT_CODES.has(code)
 
 /** Whether an HTTP status means that the node rejects this client, regardless of the response body. */
-export const turnsAway = (status: number): boolean => CLIENT_REJECTED_STATUSES.has(status)
+export const isClientRejectedStatus = (status: number): boolean => CLIENT_REJECTED_STATUSES.has(status)

@@ -11,13 +11,13 @@ import { privateKeyToAccount } from 'viem/accounts'
 import type { Signer } from '../../world/signer'
 
 /** A transaction that is complete except for its signature. */
-export type Unsigned = (TransactionSerializableLegacy | TransactionSerializableEIP1559) & { chainId: number }
+export type UnsignedTransaction = (TransactionSerializableLegacy | TransactionSerializableEIP1559) & { chainId: number }
 
 /** An account that signs transactions and pays for their gas. Its key may be local or held by a remote signer. */
 export interface Payer {
   readonly address: Address
   /** Signs the transaction without changing any field, and returns the serialized bytes. */
-  sign(transaction: Unsigned): Promise<Hex>
+  sign(transaction: UnsignedTransaction): Promise<Hex>
 }
 
 /** Creates a `Payer` from a local private key. The optional `signDigest` must use the same key; it replaces viem’s slower signing. */

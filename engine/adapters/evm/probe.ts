@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit/fault'
 import { feedFactoryDeployed, oracleAnchorDeployed } from '../../contracts/deployed.gen'
 import type { ChainSettings } from '../../world/chain'
 import { matchesCode } from './deploy'
-import { createRpc, type RpcOptions, readRefusal, toChainFault } from './rpc'
+import { createRpc, type RpcOptions, readRpcError, toChainFault } from './rpc'
 
 /**
  * Checks at start-up that a chain matches its settings: the chain id, the finality tag and the code of the contracts.
@@ -38,7 +38,7 @@ async function checkTag({ name, finality }: ChainSettings, rpc: PublicClient): P
   try {
     if (await rpc.request({ method: 'eth_getBlockByNumber', params: [finality.tag, false] })) return
   } catch (error) {
-    if (!readRefusal(error)) throw error
+    if (!readRpcError(error)) throw error
   }
   throw new Fault('finality_tag_unsupported', `${name} does not know the block tag “${finality.tag}”.`, {
     remedy: 'Set the finality tag to latest, with a number of confirmations.',

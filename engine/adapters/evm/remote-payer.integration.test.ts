@@ -3,7 +3,7 @@ import { createWalletClient, http, keccak256, numberToHex, parseTransaction, rec
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { type Loopback, startLoopback } from '../http/loopback.fixture'
 import { startAnvil } from './anvil'
-import { payerOf, type Unsigned } from './payer'
+import { payerOf, type UnsignedTransaction } from './payer'
 import { remotePayer } from './remote-payer'
 
 const own = payerOf(keccak256('0x01'))
@@ -27,7 +27,7 @@ async function answering(reply: object | string, status = 200) {
   return remotePayer(`http://phat:a-secret@${service.host}/a-secret`, own.address)
 }
 
-describe.each<Unsigned>([typed, legacy])('a transaction of the type $type', (transaction) => {
+describe.each<UnsignedTransaction>([typed, legacy])('a transaction of the type $type', (transaction) => {
   test('is signed by a real node that holds the key', async () => {
     const anvil = await startAnvil({ chainId: common.chainId, accounts: 1 })
     onTestFinished(() => anvil.stop())

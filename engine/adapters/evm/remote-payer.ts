@@ -12,9 +12,9 @@ import {
 } from 'viem'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit/fault'
-import { describeNoAnswer } from './no-answer'
-import type { Payer, Unsigned } from './payer'
-import { readRefusal } from './rpc'
+import { describeNetworkError } from './no-answer'
+import type { Payer, UnsignedTransaction } from './payer'
+import { readRpcError } from './rpc'
 import { hostOf } from './served-chain'
 
 const bytes = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]+$/)])
@@ -32,19 +32,19 @@ export function remotePayer(url: string, address: Address, timeoutMs = 8_000): P
   const { request } = http(url, { timeout: timeoutMs, retryCount: 0 })({})
   const signer = `The signer at ${hostOf(url)}`
 
-  async function requestSignature(transaction: Unsigned): Promise<unknown> {
+  async function requestSignature(transaction: UnsignedTransaction): Promise<unknown> {
     const params = { ...formatTransactionRequest(transaction), from: address, chainId: numberToHex(transaction.chainId) }
     try {
       return await request({ method: 'eth_signTransaction', params: [params] })
     } catch (error) {
       // The error is not attached as `cause`, because it contains the full URL, which may include a token.
-      const refusal = readRefusal(error)
+      const refusal = readRpcError(error)
       if (refusal)
         throw new Fault('signer_refused', `${signer} does not sign for ${address}: “${refusal.message.slice(0, 200)}”.`, {
           remedy: `See that it has the key of PHAT_RELAYER_ADDRESS, and may use it. ${RETRY_NOTE}`,
           retry: true,
         })
-      throw new Fault('signer_unreachable', `${signer} ${describeNoAnswer(error)}.`, {
+      throw new Fault('signer_unreachable', `${signer} ${describeNetworkError(error)}.`, {
         remedy: `Start it, or correct PHAT_RELAYER_SIGNER. ${RETRY_NOTE}`,
         retry: true,
       })

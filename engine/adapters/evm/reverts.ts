@@ -1,7 +1,7 @@
 import { decodeErrorResult, type Hex, parseAbi } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import { forwarderAbi, oracleAnchorAbi, phatFeedAbi } from '../../contracts/abi.gen'
-import type { RpcRefusal } from './rpc'
+import type { RpcErrorResponse } from './rpc'
 
 const knownErrors = [
   ...parseAbi(['error Error(string reason)', 'error Panic(uint256 code)']),
@@ -9,7 +9,7 @@ const knownErrors = [
 ]
 
 /** Whether a JSON-RPC error means that the call failed in the EVM, as opposed to the node rejecting the request. */
-export function isRevert({ code, message, data }: RpcRefusal): boolean {
+export function isRevert({ code, message, data }: RpcErrorResponse): boolean {
   return code === 3 || data !== null || /revert|out of ?gas|gas required exceeds|invalid opcode|stack underflow/i.test(message)
 }
 
@@ -25,7 +25,7 @@ export function describeRevert(data: Hex | null, message: string): string {
 }
 
 /** Builds the `call_reverted` Fault for a call to the contract at `to`. */
-export function revertFault(to: string, refusal: RpcRefusal, cause: unknown): Fault {
+export function revertFault(to: string, refusal: RpcErrorResponse, cause: unknown): Fault {
   return new Fault('call_reverted', `A call to ${to} reverts: ${describeRevert(refusal.data, refusal.message)}.`, {
     remedy: 'Check the contract’s address and the arguments of the call.',
     cause,

@@ -2,15 +2,15 @@ import { BaseError, createPublicClient, fallback, type Hex, http, type PublicCli
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainSettings } from '../../world/chain'
 import { chainNumber } from './chain-number'
-import { describeNoAnswer } from './no-answer'
-import { limitsRequests } from './node-limits'
-import { fetchFrom, hostOf } from './served-chain'
+import { describeNetworkError } from './no-answer'
+import { isRateLimitError } from './node-limits'
+import { fetchVerifyingChainId, hostOf } from './served-chain'
 
 /** The chain settings that are needed to connect to its nodes. */
 export type RpcSettings = Pick<ChainSettings, 'id' | 'name' | 'rpcUrls'>
 
 /** A JSON-RPC error response from a node. */
-export interface RpcRefusal {
+export interface RpcErrorResponse {
   code: number
   message: string
   /** The revert data, if the error has any. */
@@ -40,18 +40,18 @@ export function createRpc(settings: RpcSettings, { fetch, timeoutMs = 8_000, bat
           timeout: timeoutMs,
           retryCount: 0,
           batch: batch && { batchSize: 100, wait: 0 },
-          fetchFn: fetchFrom(chain, url, fetch),
+          fetchFn: fetchVerifyingChainId(chain, url, fetch),
         }),
       ),
       // Only a revert skips failover, since every node would return it. Providers use arbitrary error codes for their own limits.
-      { retryCount: 1, retryDelay: 100, shouldThrow: (error) => /execution reverted/i.test(readRefusal(error)?.message ?? '') },
+      { retryCount: 1, retryDelay: 100, shouldThrow: (error) => /execution reverted/i.test(readRpcError(error)?.message ?? '') },
     ),
     cacheTime: 0,
   })
 }
 
 /** Extracts the node’s JSON-RPC error from a viem error. Returns null if there is none, as after a network failure. */
-export function readRefusal(error: unknown): RpcRefusal | null {
+export function readRpcError(error: unknown): RpcErrorResponse | null {
   const inner = error instanceof BaseError ? error.walk((cause) => cause instanceof RpcRequestError) : null
   if (!(inner instanceof RpcRequestError)) return null
   return { code: inner.code, message: inner.details, data: readData(inner.data) }
@@ -64,17 +64,17 @@ export function readRefusal(error: unknown): RpcRefusal | null {
 export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: unknown): Fault {
   const carried = error instanceof BaseError ? error.walk((cause) => cause instanceof Fault) : error
   if (carried instanceof Fault) return carried
-  const refusal = readRefusal(error)
+  const refusal = readRpcError(error)
   if (refusal)
-    return new Fault('chain_refused', `${name} refused a request: ${withoutKeys(refusal.message, rpcUrls)}`, {
-      remedy: limitsRequests(refusal)
+    return new Fault('chain_refused', `${name} refused a request: ${redactApiKeys(refusal.message, rpcUrls)}`, {
+      remedy: isRateLimitError(refusal)
         ? 'Add the URL of another node, or take a plan that allows more requests.'
         : 'Check that the RPC URL serves this chain with its recent history.',
       retry: true,
       cause: error,
     })
   const tried = rpcUrls.map(hostOf)
-  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${withoutKeys(describeNoAnswer(error), rpcUrls)}`
+  const why = `${tried.length > 1 ? 'the last one' : 'it'} ${redactApiKeys(describeNetworkError(error), rpcUrls)}`
   return new Fault('chain_unreachable', `${name} cannot be reached at ${tried.join(', ')}: ${why}.`, {
     remedy: 'Check that the chain runs and that its RPC URL is right, or add another URL.',
     retry: true,
@@ -86,7 +86,7 @@ export function toChainFault({ name, rpcUrls }: Omit<RpcSettings, 'id'>, error: 
 const MIN_API_KEY_LENGTH = 12
 
 /** Redacts the API keys in `rpcUrls` from a node’s message. Some providers echo the key when they reject it. */
-export function withoutKeys(text: string, rpcUrls: readonly string[]): string {
+export function redactApiKeys(text: string, rpcUrls: readonly string[]): string {
   const parts = rpcUrls.flatMap((url) => url.replace(hostOf(url), '').split(/[/?&=:@#]/))
   return parts.filter((part) => part.length >= MIN_API_KEY_LENGTH).reduce((rest, key) => rest.replaceAll(key, '…'), text)
 }

@@ -2,7 +2,7 @@ import type { Address } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { sampleReceiverBytecode, sampleTokenBytecode } from '../../contracts/bytecode.gen'
 import { sampleReceiverDeployed, sampleTokenDeployed } from '../../contracts/deployed.gen'
-import { clientOf, create, type DeployOptions, findFirst, listCreated, matchesCode } from './deploy'
+import { createContract, createDeployClient, type DeployOptions, findFirst, listCreated, matchesCode } from './deploy'
 
 /** The addresses of the sample contracts, with which users can try reads and writes on a local chain. */
 export interface SampleContracts {
@@ -16,14 +16,15 @@ export interface SampleContracts {
 export async function deploySamples(
   options: Pick<DeployOptions, 'rpcUrl' | 'fetch' | 'chain' | 'deployerKey'> & { known?: SampleContracts | undefined },
 ): Promise<SampleContracts> {
-  const client = clientOf(options)
+  const client = createDeployClient(options)
   const earlier = await listCreated(client, privateKeyToAccount(options.deployerKey).address)
   const findDeployed = async (known: Address | undefined, deployed: Parameters<typeof matchesCode>[1]) =>
     findFirst([known, ...earlier], async (address) => matchesCode(await client.getCode({ address }), deployed))
   const token =
-    (await findDeployed(options.known?.token, sampleTokenDeployed)) ?? (await create(client, options, 'SampleToken', sampleTokenBytecode))
+    (await findDeployed(options.known?.token, sampleTokenDeployed)) ??
+    (await createContract(client, options, 'SampleToken', sampleTokenBytecode))
   const receiver =
     (await findDeployed(options.known?.receiver, sampleReceiverDeployed)) ??
-    (await create(client, options, 'SampleReceiver', sampleReceiverBytecode))
+    (await createContract(client, options, 'SampleReceiver', sampleReceiverBytecode))
   return { token, receiver }
 }

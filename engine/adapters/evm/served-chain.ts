@@ -33,12 +33,12 @@ function parse(text: string): { result?: unknown; error?: { message?: unknown } 
  * and signed as this chain’s. The check is repeated after a network error, because a different node may have started at that URL.
  * @throws {Fault} `chain_id_mismatch`.
  */
-export function fetchFrom(chain: { name: string; number: number }, url: string, fetch = globalThis.fetch): typeof fetch {
+export function fetchVerifyingChainId(chain: { name: string; number: number }, url: string, fetch = globalThis.fetch): typeof fetch {
   let isVerified = false
   return async (input, init) => {
     if (!isVerified) {
       const found = await chainIdAt(url, { fetch, signal: init?.signal })
-      if (found !== chain.number) throw otherChain(chain.name, url, found, chain.number)
+      if (found !== chain.number) throw chainIdMismatchFault(chain.name, url, found, chain.number)
       isVerified = true
     }
     try {
@@ -51,7 +51,7 @@ export function fetchFrom(chain: { name: string; number: number }, url: string, 
 }
 
 /** Builds the `chain_id_mismatch` Fault for a node that serves a different chain than the configured one. */
-export const otherChain = (name: string, url: string, found: number, wanted: number | string) =>
+export const chainIdMismatchFault = (name: string, url: string, found: number, wanted: number | string) =>
   new Fault('chain_id_mismatch', `${name}: the node at ${hostOf(url)} serves chain ${found} instead of ${wanted}.`, {
     remedy: `Set the RPC URL of a node of chain ${wanted}, and start again.`,
     retry: true,

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Hex, HttpRequestError, hexToBigInt, hexToNumber, numberToHex, type PublicClient } from 'viem'
 import type { ChainSettings } from '../../world/chain'
-import { limitsRequests } from './node-limits'
-import { createRpc, readRefusal, toChainFault } from './rpc'
+import { isRateLimitError } from './node-limits'
+import { createRpc, readRpcError, toChainFault } from './rpc'
 import { chainIdAt } from './served-chain'
 
 /** The properties of a chain that `surveyChain` detects by querying one of its nodes. */
@@ -102,8 +102,8 @@ interface Header {
 
 /** Whether the node rejected the request itself. A rate-limit error does not count, because it reveals nothing about the chain. */
 function isDeclined(error: unknown): boolean {
-  const refusal = readRefusal(error)
-  return refusal !== null && !limitsRequests(refusal)
+  const refusal = readRpcError(error)
+  return refusal !== null && !isRateLimitError(refusal)
 }
 
 /** Reads a block header. Returns null if the node does not have the block or does not support the tag. */
@@ -166,7 +166,7 @@ async function logRangeOf(rpc: PublicClient, head: number): Promise<number> {
       return range
     } catch (error) {
       // Some gateways reject a range that is too wide with only an HTTP status and no JSON-RPC error.
-      if (!readRefusal(error) && !(error instanceof HttpRequestError && RANGE_TOO_WIDE_STATUSES.has(error.status))) throw error
+      if (!readRpcError(error) && !(error instanceof HttpRequestError && RANGE_TOO_WIDE_STATUSES.has(error.status))) throw error
     }
   }
   return 0

@@ -3,11 +3,11 @@ import { type Address, type Hex, hexToBigInt, hexToNumber, keccak256, type Publi
 import { Fault } from '../../../bricks/kit/fault'
 import type { Chain, ChainCall, ChainSettings, GasOffer, Receipt, SignedTransaction } from '../../world/chain'
 import { chainNumber } from './chain-number'
-import { type MarketLook, readMarket } from './fee-market'
+import { type FeeMarketAtHead, readMarket } from './fee-market'
 import { offerFees, scale } from './fees'
 import type { Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
-import { readRefusal, toChainFault, withoutKeys } from './rpc'
+import { readRpcError, redactApiKeys, toChainFault } from './rpc'
 
 const MAX_RECEIPT_RETRIES = 5
 const RECEIPT_RETRY_DELAY_MS = 40
@@ -32,10 +32,10 @@ export function createSender(
     return hexToNumber(await orChainFault(rpc.request({ method: 'eth_getTransactionCount', params: [of, tag] })))
   }
 
-  let cached: { atMs: number; market: Promise<MarketLook> } | undefined
+  let cached: { atMs: number; market: Promise<FeeMarketAtHead> } | undefined
 
   /** Reads the gas prices through a short-lived cache, so that transactions signed close together share one request. */
-  function readCachedMarket(): Promise<MarketLook> {
+  function readCachedMarket(): Promise<FeeMarketAtHead> {
     const atMs = performance.now()
     if (cached && atMs - cached.atMs < ttlMs) return cached.market
     const market = orChainFault(readMarket(settings, rpc))
@@ -61,7 +61,7 @@ export function createSender(
       const gas = await rpc.request({ method: 'eth_estimateGas', params: [{ from: account.address, to, data }, 'latest'] })
       return scale(hexToBigInt(gas), settings.gas.estimateMultiplier)
     } catch (error) {
-      const refusal = readRefusal(error)
+      const refusal = readRpcError(error)
       throw refusal && isRevert(refusal) ? revertFault(to, refusal, error) : toChainFault(settings, error)
     }
   }
@@ -88,12 +88,12 @@ export function createSender(
     try {
       await rpc.request({ method: 'eth_sendRawTransaction', params: [raw] })
     } catch (error) {
-      const message = readRefusal(error)?.message
+      const message = readRpcError(error)?.message
       if (message === undefined) throw toChainFault(settings, error)
       if (/already (known|imported|exists)|known transaction/i.test(message)) return
       // A node that is still indexing rejects this lookup. That error is ignored, so that it cannot hide why the transaction was rejected.
       if (await isKnown(keccak256(raw)).catch(() => false)) return
-      throw refusedTransaction(settings.name, account.address, withoutKeys(message, settings.rpcUrls), error)
+      throw refusedTransaction(settings.name, account.address, redactApiKeys(message, settings.rpcUrls), error)
     }
   }
 

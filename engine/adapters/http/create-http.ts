@@ -6,7 +6,7 @@ import type { WallClock } from '../../world/clock'
 import type { Http } from '../../world/http'
 import { type Exemption, guardedConnector, type Resolve } from './connector'
 import { exchange } from './exchange'
-import { createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate, limitHosts } from './rate-limit'
+import { createHostRateLimiter, createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate } from './rate-limit'
 
 /** Upper limits for every request, regardless of what its brick specifies. */
 export interface HttpLimits {
@@ -55,7 +55,7 @@ export function createHttp({
   resolve,
 }: HttpOptions): ClosableHttp {
   const max = { ...DEFAULT_LIMITS, ...limits }
-  const limiter = limitHosts(hostRate, { memory: turns })
+  const limiter = createHostRateLimiter(hostRate, { memory: turns })
   const agent = new Agent({
     connect: guardedConnector(allow, resolve),
     // The pool is large because the rate limiter already protects hosts. Waiting for a connection would use up a request’s timeout and make

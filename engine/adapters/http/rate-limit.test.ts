@@ -1,16 +1,16 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { EXCHANGE_IDS, exchanges } from '../../../bricks/kit/exchanges'
-import { createRateLimitBuffer, limitHosts } from './rate-limit'
+import { createHostRateLimiter, createRateLimitBuffer } from './rate-limit'
 
 it('lets a burst through at once and makes the next wait', async () => {
-  const { pass } = limitHosts({ perSecond: 1000, burst: 3 }, { nowUs: () => 0n })
+  const { pass } = createHostRateLimiter({ perSecond: 1000, burst: 3 }, { nowUs: () => 0n })
   expect(await Promise.all([1, 2, 3, 4, 5].map(() => pass('a.example', 1000)))).toEqual([0, 0, 0, 1, 2])
 })
 
 it('fills up again with time, to the burst and no further', async () => {
   let nowMs = 0
-  const { pass } = limitHosts({ perSecond: 100, burst: 2 }, { nowUs: () => BigInt(nowMs) * 1000n })
+  const { pass } = createHostRateLimiter({ perSecond: 100, burst: 2 }, { nowUs: () => BigInt(nowMs) * 1000n })
   await Promise.all([pass('a.example', 1000), pass('a.example', 1000)])
   nowMs = 10
   expect(await pass('a.example', 1000)).toBe(0)
@@ -19,19 +19,19 @@ it('fills up again with time, to the burst and no further', async () => {
 })
 
 it('takes a rate that is no whole number', async () => {
-  const { pass } = limitHosts({ perSecond: 0.7, burst: 1.4 }, { nowUs: () => 0n })
+  const { pass } = createHostRateLimiter({ perSecond: 0.7, burst: 1.4 }, { nowUs: () => 0n })
   expect(await pass('a.example', 0)).toBe(0)
   await expect(pass('a.example', 10)).rejects.toMatchObject({ code: 'http_rate_limited_locally' })
 })
 
 it('keeps one bucket for each host', async () => {
-  const { pass } = limitHosts({ perSecond: 1, burst: 1 }, { nowUs: () => 0n })
+  const { pass } = createHostRateLimiter({ perSecond: 1, burst: 1 }, { nowUs: () => 0n })
   expect(await Promise.all([pass('a.example', 10), pass('b.example', 10)])).toEqual([0, 0])
 })
 
 it('refuses at once what would have to wait past its deadline, and takes nothing for it', async () => {
   let nowMs = 0
-  const { pass } = limitHosts({ perSecond: 10, burst: 1 }, { nowUs: () => BigInt(nowMs) * 1000n })
+  const { pass } = createHostRateLimiter({ perSecond: 10, burst: 1 }, { nowUs: () => BigInt(nowMs) * 1000n })
   await pass('a.example', 50)
   for (let i = 0; i < 20; i++) await expect(pass('a.example', 50)).rejects.toMatchObject({ code: 'http_rate_limited_locally', retry: true })
   nowMs = 100
@@ -39,21 +39,21 @@ it('refuses at once what would have to wait past its deadline, and takes nothing
 })
 
 it('names what the installation allows', async () => {
-  const { pass } = limitHosts({ perSecond: 100, burst: 1 }, { nowUs: () => 0n })
+  const { pass } = createHostRateLimiter({ perSecond: 100, burst: 1 }, { nowUs: () => 0n })
   await pass('a.example', 1)
   await expect(pass('a.example', 1)).rejects.toThrow('This installation asks a.example at most 100 times a second.')
 })
 
 it('counts the requests of all threads that share its memory', async () => {
   const memory = createRateLimitBuffer()
-  const threads = [1, 2, 3].map(() => limitHosts({ perSecond: 1000, burst: 1 }, { memory, nowUs: () => 0n }))
+  const threads = [1, 2, 3].map(() => createHostRateLimiter({ perSecond: 1000, burst: 1 }, { memory, nowUs: () => 0n }))
   expect(await Promise.all(threads.map(({ pass }) => pass('a.example', 1000)))).toEqual([0, 1, 2])
 })
 
 it.each(EXCHANGE_IDS)('spreads what is asked of %s as far as it publishes, whenever one begins to count', async (id) => {
   const { origin, limit } = exchanges[id]
   let nowMs = 0
-  const { spread } = limitHosts({ perSecond: 1, burst: 1 }, { nowUs: () => BigInt(nowMs) * 1000n })
+  const { spread } = createHostRateLimiter({ perSecond: 1, burst: 1 }, { nowUs: () => BigInt(nowMs) * 1000n })
   const inTurnMs: number[] = []
   // Far more than are allowed, all the time: whoever is out of turn waits as long as there is time, and takes no turn.
   const stepMs = Math.max(1, Math.floor(limit.perMs / 20))
@@ -67,7 +67,7 @@ it.each(EXCHANGE_IDS)('spreads what is asked of %s as far as it publishes, whene
 })
 
 it('refuses nobody for what a host publishes: who has no turn in time goes at the end of it', async () => {
-  const { spread, pass } = limitHosts({ perSecond: 100, burst: 200 }, { nowUs: () => 0n })
+  const { spread, pass } = createHostRateLimiter({ perSecond: 100, burst: 200 }, { nowUs: () => 0n })
   const waits = (host: string) => Promise.all(Array.from({ length: 7 }, () => spread(host, 30)))
   expect(await waits('api.coingecko.com')).toEqual([0, 0, 30, 30, 30, 30, 30])
   expect(await waits('a.example')).toEqual([0, 0, 0, 0, 0, 0, 0])
@@ -78,7 +78,7 @@ it('never lets more through in a time than burst and rate allow', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.integer({ min: 0, max: 300 }), { maxLength: 40 }), async (gaps) => {
       let nowMs = 0
-      const { pass } = limitHosts({ perSecond: 10, burst: 5 }, { nowUs: () => BigInt(nowMs) * 1000n })
+      const { pass } = createHostRateLimiter({ perSecond: 10, burst: 5 }, { nowUs: () => BigInt(nowMs) * 1000n })
       let passed = 0
       for (const gap of gaps) {
         nowMs += gap

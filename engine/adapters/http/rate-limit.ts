@@ -60,7 +60,7 @@ export interface RateLimitOptions {
  * Creates a per-host rate limiter (GCRA) that delays requests, first come first served. Only the installation’s own limit can reject a
  * request. A host’s published limit only delays it, because the host may allow more than it publishes.
  */
-export function limitHosts(rate: HostRate, { memory = createRateLimitBuffer(), nowUs = sharedNowUs }: RateLimitOptions = {}) {
+export function createHostRateLimiter(rate: HostRate, { memory = createRateLimitBuffer(), nowUs = sharedNowUs }: RateLimitOptions = {}) {
   // GCRA’s theoretical arrival time for each slot: when all admitted requests would have been sent at the steady rate.
   const busyUntil = new BigInt64Array(memory)
 

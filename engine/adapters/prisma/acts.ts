@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { ActChange } from '../../world/deployment-store'
 import { type Database, Prisma, type Transaction } from './client'
-import { followAnew, followVersion } from './follow-store'
+import { resetChainCursor, updateChainCursorForVersion } from './follow-store'
 import { deploymentUnchanged } from './optimistic-check'
 
 /** The balance that a new owner starts with, in test PHA. */
@@ -44,7 +44,7 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
   if (used.count === 0) throw new Refused('replayed')
   if (paid.count === 0) throw new Refused('short')
   await saveDeployment(tx, { signed, seen, atMs }, deployment)
-  await (deployment.version ? followVersion(tx, deployment, atMs) : followAnew(tx, deployment.id, atMs))
+  await (deployment.version ? updateChainCursorForVersion(tx, deployment, atMs) : resetChainCursor(tx, deployment.id, atMs))
   await tx.$queryRaw`select pg_notify('phat_deployments', ${deployment.id})::text`
 }
 

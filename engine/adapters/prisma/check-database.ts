@@ -2,7 +2,7 @@ import type { Client } from 'pg'
 import { type CreatedName, createdNames } from './created-names'
 
 /** An error for a database that cannot be used in its current state, with the remedy for the operator. */
-export class UnfitDatabase extends Error {
+export class UnusableDatabaseError extends Error {
   constructor(
     readonly problem: string,
     readonly remedy: string,
@@ -51,12 +51,12 @@ const AS_ADMINISTRATOR = 'Nothing was changed. As the database’s administrator
 const OWN_DATABASE =
   'Nothing was changed. Give Phat Bricks a database of its own: put another name at the end of DATABASE_URL. It is made where it is missing.'
 
-/** Checks, without changing anything, that the migrations can be applied and their tables used. @throws {UnfitDatabase} */
+/** Checks, without changing anything, that the migrations can be applied and their tables used. @throws {UnusableDatabaseError} */
 export async function checkDatabase(client: Client, migrations: readonly { name: string; sql: string }[]): Promise<void> {
   const [session] = (await client.query<SessionInfo>(SESSION_INFO_SQL)).rows
   if (!session) throw new Error('The database does not say who asks.')
   if (session.isReadOnly)
-    throw new UnfitDatabase(
+    throw new UnusableDatabaseError(
       `The database ${session.database} is read-only for the role ${session.role}.`,
       'Let DATABASE_URL name the server that takes writes, or turn default_transaction_read_only off.',
     )
@@ -64,12 +64,15 @@ export async function checkDatabase(client: Client, migrations: readonly { name:
   const history = await appliedNames(client)
   const done = migrations.filter(({ name }) => history.includes(name))
   if (history.length > 0 && done.length === 0)
-    throw new UnfitDatabase(`The database ${session.database} holds migrations of another program: ${listOf(history)}.`, OWN_DATABASE)
+    throw new UnusableDatabaseError(
+      `The database ${session.database} holds migrations of another program: ${listOf(history)}.`,
+      OWN_DATABASE,
+    )
   const ours = createdNames(done)
   const wanted = createdNames(migrations).filter((one) => !ours.some(({ schema, name }) => schema === one.schema && name === one.name))
   const taken = (await client.query<{ what: string }>(TAKEN_NAMES_SQL, [JSON.stringify(wanted)])).rows.map(({ what }) => what)
   if (taken.length > 0)
-    throw new UnfitDatabase(
+    throw new UnusableDatabaseError(
       `Names that Phat Bricks needs are taken in the database ${session.database}: ${listOf(taken)}.`,
       done.length === 0 ? OWN_DATABASE : 'Nothing was changed. Rename these, or move them to another schema.',
     )
@@ -91,7 +94,7 @@ async function checkTables(client: Client, { role, database }: SessionInfo, name
   const { rows } = await client.query<{ name: string; owner: string }>(INACCESSIBLE_TABLES_SQL, [JSON.stringify(names), isToAlter])
   if (rows.length === 0) return
   const owners = [...new Set(rows.map(({ owner }) => owner))].join(', ')
-  throw new UnfitDatabase(
+  throw new UnusableDatabaseError(
     `The role ${role} may not ${isToAlter ? 'update' : 'use'} tables of ${owners} in the database ${database}: ${listOf(rows.map(({ name }) => name))}.`,
     `Nothing was changed. Name ${owners} in DATABASE_URL, or have the tables given to ${role}. If they are another program’s, name another database.`,
   )
@@ -104,7 +107,7 @@ function checkPrivileges({ role, database, schema, mayMakeSchemas, mayMakeTables
     ...(mayMakeSchemas || schemas.length === 0 ? [] : [{ what: `the schema ${listOf(schemas)}`, grant: `CREATE ON DATABASE ${database}` }]),
   ]
   if (lacks.length > 0)
-    throw new UnfitDatabase(
+    throw new UnusableDatabaseError(
       `In the database ${database} the role ${role} may not create ${lacks.map(({ what }) => what).join(', nor ')}.`,
       [AS_ADMINISTRATOR, ...lacks.map(({ grant }) => `  GRANT ${grant} TO ${role};`)].join('\n'),
     )

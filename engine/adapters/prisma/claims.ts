@@ -2,7 +2,7 @@ import type { Client } from 'pg'
 import type { Hex } from 'viem'
 import type { Run } from '../../../prisma/client/client'
 import type { Claims } from '../../world/store'
-import { connectAlive } from './connect'
+import { connectLockSession } from './connect'
 import { RUN_COLUMNS, toRun } from './rows'
 import { bigints } from './sql'
 
@@ -22,7 +22,7 @@ export async function joinEngines(databaseUrl: string, idleTimeoutMs?: number): 
   let session: Client | undefined = await open()
 
   async function open(): Promise<Client> {
-    const client = await connectAlive(databaseUrl, idleTimeoutMs)
+    const client = await connectLockSession(databaseUrl, idleTimeoutMs)
     client.once('end', () => {
       // The session’s locks ended with it, so there is nothing left to release.
       toRelease = []

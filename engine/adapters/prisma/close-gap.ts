@@ -5,7 +5,7 @@ import type { Database } from './client'
  * Implements `RelayStore.closeGap`, which repairs a nonce gap by deleting the transactions stranded after it. It locks the account’s row,
  * as `reserve_nonces` does, so that no nonce is reserved concurrently.
  */
-export function closeGap(db: Database, { chain, address }: Pick<AccountRecord, 'chain' | 'address'>, mined: number): Promise<number> {
+export function closeNonceGap(db: Database, { chain, address }: Pick<AccountRecord, 'chain' | 'address'>, mined: number): Promise<number> {
   return db.$transaction(async (tx) => {
     await tx.$queryRaw`select 1 from account where chain = ${chain} and address = ${address} for update`
     const taken = await tx.nonce.findMany({

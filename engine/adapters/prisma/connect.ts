@@ -30,7 +30,7 @@ const SESSION_TIMEOUT_MS = 10_000
  * Opens a session for advisory locks that other processes wait for. The caller must send a query every few seconds as a heartbeat. If its
  * process hangs or its machine disappears, Postgres then releases the locks quickly, without waiting for a TCP timeout.
  */
-export async function connectAlive(databaseUrl: string, idleTimeoutMs = SESSION_TIMEOUT_MS): Promise<Client> {
+export async function connectLockSession(databaseUrl: string, idleTimeoutMs = SESSION_TIMEOUT_MS): Promise<Client> {
   const client = await connect(databaseUrl, { query_timeout: SESSION_TIMEOUT_MS })
   await client.query(`set idle_session_timeout = ${idleTimeoutMs}`)
   return client

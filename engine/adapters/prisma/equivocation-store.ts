@@ -6,7 +6,7 @@ import { hex } from './shapes'
 const heardSchema = z.array(z.object({ run: hex, worker: z.int(), level: z.literal(4) }))
 
 /** Implements the `WorkerRecordStore` methods for equivocation, where a worker signed two conflicting results in one run. */
-export function createSignedTwiceStore(db: Database): Pick<WorkerRecordStore, 'saveSignedTwice' | 'hearSignedTwice' | 'signedTwice'> {
+export function createEquivocationStore(db: Database): Pick<WorkerRecordStore, 'saveSignedTwice' | 'hearSignedTwice' | 'signedTwice'> {
   return {
     async saveSignedTwice({ run, worker, address, node, atMs }, proof) {
       await db.$executeRaw`insert into offence (run_id, worker, level, address, node, at_ms, proof, heard)

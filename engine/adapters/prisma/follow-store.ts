@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { sightingSchema } from '../../../bricks/kit'
 import { placeSchema } from '../../chain-watch/place'
 import { toStorableJson } from '../../observe/storable'
-import type { ActChange, FollowStore } from '../../world'
+import type { ActChange, ChainTriggerStore } from '../../world'
 import type { Database, Transaction } from './client'
 import { hex } from './shapes'
 
@@ -30,8 +30,8 @@ const chainsSchema = z.array(z.object({ chain: z.string() }))
 const keptSchema = z.array(z.object({ deployment: hex }))
 const outSchema = z.tuple([z.object({ out: z.boolean() })])
 
-/** Implements `FollowStore` in Postgres. A row of `sighting` is queued while its `input` is not null. */
-export const createFollowStore = (db: Database): FollowStore => ({
+/** Implements `ChainTriggerStore` in Postgres. A row of `sighting` is queued while its `input` is not null. */
+export const createChainTriggerStore = (db: Database): ChainTriggerStore => ({
   async followedChains() {
     const rows =
       await db.$queryRaw`select distinct c.chain from chain_cursor c join deployment d on d.id = c.deployment_id where d.status = 'running'`
@@ -72,13 +72,17 @@ export const createFollowStore = (db: Database): FollowStore => ({
 })
 
 /** Resets a deployment’s chain cursor to `atMs` and empties its queue, so that nothing that happened during a pause starts a run. */
-export async function followAnew(tx: Transaction, id: string, atMs: number): Promise<void> {
+export async function resetChainCursor(tx: Transaction, id: string, atMs: number): Promise<void> {
   await tx.$executeRaw`with dropped as (delete from sighting where deployment_id = ${id} and input is not null)
     update chain_cursor set since_ms = ${atMs}, place = null, problem = null where deployment_id = ${id}`
 }
 
 /** Updates the chain cursor for a new version. The cursor is kept if the chain and the trigger brick are the same, and reset otherwise. */
-export async function followVersion(tx: Transaction, { id, version, wokenBy }: ActChange['deployment'], atMs: number): Promise<void> {
+export async function updateChainCursorForVersion(
+  tx: Transaction,
+  { id, version, wokenBy }: ActChange['deployment'],
+  atMs: number,
+): Promise<void> {
   const where = { deploymentId: id }
   const existing = await tx.chainCursor.findUnique({ where })
   if (!existing && !wokenBy) return

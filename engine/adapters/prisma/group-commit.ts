@@ -1,4 +1,4 @@
-import { createPace } from './pace'
+import { createBatchDelay } from './pace'
 import { wasRefused } from './sql'
 
 interface PendingItem<Item, Result> {
@@ -32,7 +32,7 @@ export function groupCommit<Item, Result>({
   let waiting: PendingItem<Item, Result>[] = []
   let inFlight = 0
   let isFlushScheduled = false
-  const pace = createPace()
+  const pace = createBatchDelay()
 
   const send = async (batch: PendingItem<Item, Result>[]): Promise<void> => {
     try {

@@ -1,6 +1,6 @@
 import type { Client } from 'pg'
 import type { Store } from '../../world/store'
-import { connectAlive } from './connect'
+import { connectLockSession } from './connect'
 
 const HEARTBEAT_MS = 5_000
 
@@ -17,7 +17,7 @@ export function createLeaderLocks(databaseUrl: string): { tryLead: Store['tryLea
     if (idle && performance.now() - idle.sinceMs < HEARTBEAT_MS) return idle.session
     // An older session is not reused, because Postgres may be about to close it for being idle.
     void idle?.session.end().catch(() => {})
-    const session = await connectAlive(databaseUrl)
+    const session = await connectLockSession(databaseUrl)
     session.once('end', () => {
       if (idleSessions.get(name)?.session === session) idleSessions.delete(name)
     })

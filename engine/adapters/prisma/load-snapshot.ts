@@ -1,7 +1,7 @@
 import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
-import { appliedNames, checkDatabase, UnfitDatabase } from './check-database'
+import { appliedNames, checkDatabase, UnusableDatabaseError } from './check-database'
 import { HISTORY, MIGRATION_LOCK, type Migration, runMigration } from './migrate'
 import { connectOrCreate } from './open-connection'
 import type { Layout } from './snapshot'
@@ -30,7 +30,7 @@ const TOGGLE_CONSTRAINTS_SQL = `select format('alter table %s drop constraint %I
 
 /**
  * Begins restoring a snapshot into a database that holds no installation, by creating the tables as of `migrations`.
- * @throws {UnfitDatabase}
+ * @throws {UnusableDatabaseError}
  */
 export async function beginLoading(databaseUrl: string, layout: Layout, migrations: readonly Migration[]): Promise<Loading> {
   const client = await connectOrCreate(databaseUrl)
@@ -39,7 +39,7 @@ export async function beginLoading(databaseUrl: string, layout: Layout, migratio
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])
     await checkDatabase(client, migrations)
     if ((await appliedNames(client)).length > 0)
-      throw new UnfitDatabase(
+      throw new UnusableDatabaseError(
         `The database ${client.database} holds an installation already.`,
         'Nothing was changed. Put another name at the end of DATABASE_URL, or unset it for the embedded database.',
       )

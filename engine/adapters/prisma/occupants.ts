@@ -2,7 +2,7 @@ import { ENGINE_LOCK } from './claims'
 import { connect } from './connect'
 
 /** The installation that a migrated database belongs to, and the number of engines connected to it. */
-export interface Occupants {
+export interface DatabaseOccupancy {
   /** The installation’s id, or null before it is set up. */
   instance: string | null
   engines: number
@@ -12,10 +12,10 @@ const OCCUPANTS_SQL = `select (select min(id) from instance) as instance, count(
   where locktype = 'advisory' and granted and ((classid::bigint << 32) | objid::bigint) = $1
     and database = (select oid from pg_database where datname = current_database())`
 
-/** Reads the `Occupants` over a temporary connection, for callers that have no `Store`. */
-export async function occupantsOf(databaseUrl: string): Promise<Occupants> {
+/** Reads the `DatabaseOccupancy` over a temporary connection, for callers that have no `Store`. */
+export async function readDatabaseOccupancy(databaseUrl: string): Promise<DatabaseOccupancy> {
   const client = await connect(databaseUrl, { query_timeout: 30_000 })
-  const { rows } = await client.query<Occupants>(OCCUPANTS_SQL, [ENGINE_LOCK]).finally(() => client.end())
+  const { rows } = await client.query<DatabaseOccupancy>(OCCUPANTS_SQL, [ENGINE_LOCK]).finally(() => client.end())
   return rows[0] ?? { instance: null, engines: 0 }
 }
 

@@ -1,5 +1,5 @@
 import { type Client, escapeIdentifier } from 'pg'
-import { UnfitDatabase } from './check-database'
+import { UnusableDatabaseError } from './check-database'
 import { connect } from './connect'
 
 const DATABASE_MISSING = '3D000'
@@ -12,10 +12,10 @@ function namesIn(databaseUrl: string) {
   return { database: escapeIdentifier(decodeURIComponent(pathname.slice(1))), role: escapeIdentifier(decodeURIComponent(username)) }
 }
 
-/** Converts a connection error to an `UnfitDatabase` with a remedy. The message never contains the password. */
-function explainConnectError(error: unknown, databaseUrl: string, variable: string): UnfitDatabase {
+/** Converts a connection error to an `UnusableDatabaseError` with a remedy. The message never contains the password. */
+function explainConnectError(error: unknown, databaseUrl: string, variable: string): UnusableDatabaseError {
   if (!URL.canParse(databaseUrl) || !/^postgres(ql)?:/.test(databaseUrl))
-    return new UnfitDatabase(
+    return new UnusableDatabaseError(
       `${variable} is no address of a database.`,
       'Write it as postgresql://ROLE:PASSWORD@HOST:5432/DATABASE, with # / ? in the password as %23 %2F %3F.',
     )
@@ -23,23 +23,23 @@ function explainConnectError(error: unknown, databaseUrl: string, variable: stri
   const { hostname, port } = new URL(databaseUrl)
   const at = `${hostname}:${port || 5432}`
   if (codeOf(error) === INSUFFICIENT_PRIVILEGE)
-    return new UnfitDatabase(
+    return new UnusableDatabaseError(
       `The role ${role} may not connect to the database ${database}.`,
       `As the database’s administrator, run:\n  GRANT CONNECT ON DATABASE ${database} TO ${role};`,
     )
   if (error instanceof Error && codeOf(error.cause) === 'ECONNREFUSED')
-    return new UnfitDatabase(`No database answers at ${at}.`, `Start it, or correct ${variable}.`)
-  return new UnfitDatabase(
+    return new UnusableDatabaseError(`No database answers at ${at}.`, `Start it, or correct ${variable}.`)
+  return new UnusableDatabaseError(
     `The role ${role} does not get into the database at ${at}: ${error instanceof Error ? error.message : error}.`,
     `Correct ${variable}, or let that role in at the server.`,
   )
 }
 
-/** Connects to a database. `variable` is the environment variable that the URL came from, for error messages. @throws {UnfitDatabase} */
+/** Connects to a database. `variable` is the environment variable that the URL came from, for error messages. @throws {UnusableDatabaseError} */
 export const connectOrExplain = (databaseUrl: string, variable = 'DATABASE_URL'): Promise<Client> =>
   connect(databaseUrl).catch((error: unknown) => Promise.reject(explainConnectError(error, databaseUrl, variable)))
 
-/** Connects to the database of `DATABASE_URL`, creating it first if it does not exist. @throws {UnfitDatabase} */
+/** Connects to the database of `DATABASE_URL`, creating it first if it does not exist. @throws {UnusableDatabaseError} */
 export async function connectOrCreate(databaseUrl: string): Promise<Client> {
   try {
     return await connect(databaseUrl)
@@ -61,7 +61,7 @@ async function createDatabase(databaseUrl: string) {
     // Another process created the database, either earlier (42P04) or concurrently (23505).
     if (['42P04', '23505'].includes(codeOf(error))) return
     if (![INSUFFICIENT_PRIVILEGE, DATABASE_MISSING, '28000'].includes(codeOf(error))) throw error
-    throw new UnfitDatabase(
+    throw new UnusableDatabaseError(
       `There is no database ${database}, and the role ${role} may not create it.`,
       `Correct its name in DATABASE_URL, or as the server’s administrator, run:\n  CREATE DATABASE ${database} OWNER ${role};`,
     )

@@ -6,7 +6,7 @@ const BATCH_DELAY_MS = 80
  * An adaptive batching delay for database writes. Under light load `waitMs` is 0, so a single run is never delayed. When many writes arrive
  * in a short window, it returns a delay so that each transaction collects a larger batch.
  */
-export function createPace(): { count(): void; waitMs(): number } {
+export function createBatchDelay(): { count(): void; waitMs(): number } {
   const times: number[] = []
   return {
     /** Records the arrival of one write. */

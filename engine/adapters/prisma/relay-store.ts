@@ -3,7 +3,7 @@ import type { Nonce, Settlement, Tx } from '../../../prisma/client/client'
 import { nonceStatusSchema } from '../../record/statuses'
 import type { NonceMark, NonceRecord, RelayStore, TxRecord } from '../../world/relay-store'
 import type { Database } from './client'
-import { closeGap } from './close-gap'
+import { closeNonceGap } from './close-gap'
 import { groupCommit } from './group-commit'
 import { createReserve } from './reserve'
 import { fromTx, toHex, toHexOrNull, toSettlement } from './rows'
@@ -79,7 +79,7 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
     async correctGenesis({ chain, address, genesis }, mistaken) {
       return (await db.account.updateMany({ where: { chain, address, genesis: mistaken }, data: { genesis } })).count > 0
     },
-    closeGap: (at, mined) => closeGap(db, at, mined),
+    closeGap: (at, mined) => closeNonceGap(db, at, mined),
     reserve: createReserve(sql),
     async nonceFor(chain, wanted, ref) {
       const row = await db.nonce.findUnique({ where: { chain_purpose_ref: { chain, purpose: wanted, ref } } })

@@ -2,7 +2,7 @@ import { toStorableJson } from '../../observe/storable'
 import type { SignedTransaction } from '../../world/chain'
 import type { Reservation, TxRecord } from '../../world/relay-store'
 import type { RunChange } from '../../world/run-store'
-import { createPace } from './pace'
+import { createBatchDelay } from './pace'
 import { reportToJson } from './shapes'
 import { type Sql, wasRefused } from './sql'
 
@@ -45,7 +45,7 @@ function createAccountQueue(sql: Sql, chain: string, address: Reservation['addre
   let waiting: PendingReservation[] = []
   let isBusy = false
   let next: number | undefined
-  const pace = createPace()
+  const pace = createBatchDelay()
 
   async function drainQueue() {
     while (waiting.length > 0) {
@@ -90,7 +90,7 @@ function createAccountQueue(sql: Sql, chain: string, address: Reservation['addre
       if (!done) continue
       batch.forEach(({ resolve, reservation: { signedAtBlock } }, index) => {
         const tx = signed[index]
-        resolve(tx ? { ...tx, chain, address: address, signedAtBlock } : null)
+        resolve(tx ? { ...tx, chain, address, signedAtBlock } : null)
       })
       return
     }

@@ -1,9 +1,9 @@
 import * as z from 'zod'
 import type { RetentionRule, RetentionStore } from '../../world/retention-store'
 import { type Database, Prisma, type Transaction } from './client'
-import { isPrunable, surelyOverMs } from './prunable'
+import { isPrunable, MIN_PRUNE_AGE_MS } from './prunable'
 import { storageFigures } from './storage-figures'
-import { resizeRuns } from './usage-store'
+import { withUsageBytesAdjusted } from './usage-store'
 
 const idsSchema = z.array(z.object({ id: z.string() }))
 const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
@@ -15,7 +15,7 @@ const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
 const isStateInUse = (nowMs: number) => Prisma.sql`(
   s.version >= (select newest.version from state newest where newest.deployment_id = d.id order by newest.version desc limit 1) - 1
   or exists (select from state after join run maker on maker.id = after.run_id
-    where after.deployment_id = d.id and after.version = s.version + 1 and maker.ended_ms >= ${nowMs - surelyOverMs})
+    where after.deployment_id = d.id and after.version = s.version + 1 and maker.ended_ms >= ${nowMs - MIN_PRUNE_AGE_MS})
   or exists (select from run begun where begun.deployment_id = d.id and (begun.ended_ms is null or begun.wake_ms is not null)
     and (begun.prepared->>'stateVersion')::int = s.version))`
 
@@ -32,7 +32,7 @@ export function createRetentionStore(db: Database): RetentionStore {
     clearRuns: (rule, nowMs, limit) =>
       db.$transaction(async (tx) => {
         const ids = await lockPrunableRuns(tx, rule, nowMs, limit)
-        if (ids.length > 0) await resizeRuns(tx, ids, () => pruneDetails(tx, ids, nowMs))
+        if (ids.length > 0) await withUsageBytesAdjusted(tx, ids, () => pruneDetails(tx, ids, nowMs))
         return ids.length
       }),
     forgetFirstWords: (beforeMs, limit) => db.$executeRaw`update workers.observation set said = null where (run, worker) in (

@@ -5,7 +5,7 @@ import { connect } from './connect'
  * Detects a connection pooler in transaction mode, such as PgBouncer, behind which advisory locks and LISTEN do not work. Such a pooler
  * gives two connections the same backend process, or gives one connection a different backend for each query.
  */
-export async function sharesSessions(databaseUrl: string, open: (url: string) => Promise<Client> = connect): Promise<boolean> {
+export async function isBehindTransactionPooler(databaseUrl: string, open: (url: string) => Promise<Client> = connect): Promise<boolean> {
   const clients: Client[] = []
   try {
     while (clients.length < 2) clients.push(await open(databaseUrl))

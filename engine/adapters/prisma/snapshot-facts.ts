@@ -1,7 +1,7 @@
 import type { Client } from 'pg'
 
 /** The facts that a backup needs from the database, in addition to the table data. */
-export interface Facts {
+export interface SnapshotFacts {
   secrets: { name: string; keyId: string }[]
   /**
    * The current relayers of the chain that was most recently written to. Other chains are left out, because a chain that is no longer used
@@ -19,7 +19,7 @@ const RELAYERS = `select chain, address from account a where to_jsonb(a) ->> 'is
 const SIGNED = `select deployment_id as id, (signed_act #>> '{act,nonce}')::int as nonce from deployment_version`
 const SEEN = `select deployment, nonce from workers.act_seen where kind = 'terms'`
 
-export async function readFacts(client: Client, tables: readonly { name: string }[]): Promise<Facts> {
+export async function readFacts(client: Client, tables: readonly { name: string }[]): Promise<SnapshotFacts> {
   const known = tables.some(({ name }) => name === 'workers.act_seen') ? `${SIGNED} union all ${SEEN}` : SIGNED
   const newest = await client.query(`select id, max(nonce) as nonce from (${known}) known group by id`)
   return {

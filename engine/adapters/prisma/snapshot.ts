@@ -1,9 +1,9 @@
 import { to as copyTo } from 'pg-copy-streams'
-import { appliedNames, UnfitDatabase } from './check-database'
+import { appliedNames, UnusableDatabaseError } from './check-database'
 import { createdNames } from './created-names'
 import { MIGRATION_LOCK, readMigrations } from './migrate'
 import { connectOrExplain } from './open-connection'
-import { type Facts, readFacts } from './snapshot-facts'
+import { readFacts, type SnapshotFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'
 
 /** The structure of a database: its applied migrations, its tables’ columns and its sequences’ values. */
@@ -16,13 +16,13 @@ export interface Layout {
 /** A consistent, read-only view of the database for a backup. Other sessions can keep writing while it is open. */
 export interface Snapshot {
   layout: Layout
-  facts: Facts
+  facts: SnapshotFacts
   /** Yields each table’s rows in COPY’s text format. Each stream must be read to its end before the next one is requested. */
   tables(): Iterable<{ name: string; text: AsyncIterable<Buffer> }>
   close(): Promise<void>
 }
 
-/** Opens a snapshot in a repeatable-read transaction. @throws {UnfitDatabase} */
+/** Opens a snapshot in a repeatable-read transaction. @throws {UnusableDatabaseError} */
 export async function openSnapshot(databaseUrl: string, migrationsDir: string): Promise<Snapshot> {
   const client = await connectOrExplain(databaseUrl)
   try {
@@ -61,7 +61,7 @@ async function filterReadable(relations: readonly Relation[], migrationsDir: str
   const isOurs = ({ kind, name }: Relation) => ours.some((own) => name === own || (kind === 'sequence' && name.startsWith(`${own}_`)))
   const unreadable = relations.filter((one) => !one.isReadable && isOurs(one)).map(({ name }) => name)
   if (unreadable.length > 0)
-    throw new UnfitDatabase(
+    throw new UnusableDatabaseError(
       `The role of DATABASE_URL may not read ${unreadable.join(', ')}.`,
       'Name the role that the installation runs with.',
     )

@@ -4,7 +4,7 @@ import { CANCELLABLE } from '../../record/run-status'
 import type { StopChange } from '../../world/deployment-store'
 import type { RunChange } from '../../world/run-store'
 import type { Database, Transaction } from './client'
-import { followAnew } from './follow-store'
+import { resetChainCursor } from './follow-store'
 import { deploymentUnchanged } from './optimistic-check'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])
@@ -22,7 +22,7 @@ export const applyStop = (db: Database, { seen, status, operatorStop, nextMs, ca
     if (changed === 0) return 'stale'
     if (status === 'closed') await tx.owner.update({ where: { key: owner }, data: { balancePha: { increment: stakePha } } })
     await tx.triggerCursor.updateMany({ where: { deploymentId: id }, data: { lastMs: atMs, nextMs, waitsMs: null } })
-    await followAnew(tx, id, atMs)
+    await resetChainCursor(tx, id, atMs)
     await tx.$queryRaw`select pg_notify('phat_deployments', ${id})::text`
     return cancel ? cancelRuns(tx, id, cancel, atMs) : 0
   })

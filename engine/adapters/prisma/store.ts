@@ -6,7 +6,7 @@ import { createChainStore } from './chain-store'
 import { ENGINE_LOCK, joinEngines } from './claims'
 import { openDatabase } from './client'
 import { createDeploymentStore } from './deployment-store'
-import { createFollowStore } from './follow-store'
+import { createChainTriggerStore } from './follow-store'
 import { openHealthCheck } from './health-check'
 import { createLeaderLocks } from './leader-lock'
 import { listen } from './listen'
@@ -39,7 +39,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createRunStore(db, sql),
     ...createDeploymentStore(db, sql),
     ...createScheduleStore(db),
-    ...createFollowStore(db),
+    ...createChainTriggerStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db),
     ...createRetentionStore(db),

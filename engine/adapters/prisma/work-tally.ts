@@ -1,7 +1,7 @@
 import type { Transaction } from './client'
 
 /** Adds ended runs to their deployments’ totals: runs by status, and writes and gas by chain. It must be called only once for each run. */
-export async function tallyWork(tx: Transaction, runs: readonly string[]): Promise<void> {
+export async function addToDeploymentTotals(tx: Transaction, runs: readonly string[]): Promise<void> {
   const ids = [...runs]
   await tx.$executeRaw`insert into run_tally (deployment_id, status, runs)
     select deployment_id, status, count(*) from run where id = any(${ids}) group by 1, 2 order by 1, 2

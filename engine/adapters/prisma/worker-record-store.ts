@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { RunToJudge, WorkerRecordStore } from '../../world/worker-record-store'
 import type { Database } from './client'
-import { createSignedTwiceStore } from './equivocation-store'
+import { createEquivocationStore } from './equivocation-store'
 import { toHex } from './rows'
 import { agreementSchema } from './run-store'
 import { hex } from './shapes'
-import { tallyWork } from './work-tally'
+import { addToDeploymentTotals } from './work-tally'
 
 const runSchema = z.object({ id: hex, epoch: z.int(), members: z.array(z.object({ index: z.int(), address: hex })).nullable() })
 const agreedSchema = z.array(runSchema.extend({ agreement: agreementSchema.nullable() }))
@@ -17,7 +17,7 @@ const workSchema = z.object({ worked: z.array(z.int()), offences: z.array(misdee
 /** Implements `WorkerRecordStore` in Postgres. */
 export function createWorkerRecordStore(db: Database): WorkerRecordStore {
   return {
-    ...createSignedTwiceStore(db),
+    ...createEquivocationStore(db),
     async runsToJudge(limit) {
       const rows = await db.$queryRaw`select r.id, r.epoch, r.prepared->'committee'->'members' as members,
           case when a.agreement ? 'set' then a.agreement end as agreement
@@ -58,7 +58,7 @@ export function createWorkerRecordStore(db: Database): WorkerRecordStore {
           group by worker, r.epoch, r.deployment_id
           on conflict (worker, epoch, deployment_id) do update set runs = worker_committee.runs + excluded.runs,
             late = worker_committee.late + excluded.late, wrong = worker_committee.wrong + excluded.wrong, last_run_id = excluded.last_run_id`
-        await tallyWork(tx, ids)
+        await addToDeploymentTotals(tx, ids)
         await tx.offence.createMany({
           data: offences.map(({ run, node, worker, address, offPercent }) => ({ runId: run, node, worker, address, offPercent, atMs })),
           skipDuplicates: true,

@@ -1,4 +1,4 @@
-import { UnfitDatabase } from './check-database'
+import { UnusableDatabaseError } from './check-database'
 import { connect } from './connect'
 import { connectOrExplain } from './open-connection'
 
@@ -45,14 +45,17 @@ const PRIVILEGES_SQL = `select quote_ident(current_user) as role, 'workers.' || 
 /**
  * Checks that a workers’ role supplied by the operator has the privileges it needs, without which every run would be refused. If the role
  * can use only some of the tables, as after an upgrade, this tries to grant it the rest through `ownerUrl`.
- * @throws {UnfitDatabase}
+ * @throws {UnusableDatabaseError}
  */
 export async function checkWorkersRole(workersUrl: string, ownerUrl?: string): Promise<void> {
   const client = await connectOrExplain(workersUrl, 'WORKERS_DATABASE_URL')
   const { rows } = await client.query<{ role: string; name: string; isOpen: boolean }>(PRIVILEGES_SQL).finally(() => client.end())
   const role = rows[0]?.role
   if (role === undefined)
-    throw new UnfitDatabase('The database of WORKERS_DATABASE_URL has no tables of workers.', 'Name the same database as in DATABASE_URL.')
+    throw new UnusableDatabaseError(
+      'The database of WORKERS_DATABASE_URL has no tables of workers.',
+      'Name the same database as in DATABASE_URL.',
+    )
   const inaccessible = rows.filter(({ isOpen }) => !isOpen).map(({ name }) => name)
   if (ownerUrl !== undefined && inaccessible.length > 0 && inaccessible.length < rows.length) {
     const owner = await connect(ownerUrl)
@@ -62,7 +65,7 @@ export async function checkWorkersRole(workersUrl: string, ownerUrl?: string): P
     return checkWorkersRole(workersUrl)
   }
   if (inaccessible.length > 0)
-    throw new UnfitDatabase(
+    throw new UnusableDatabaseError(
       `The role ${role} of WORKERS_DATABASE_URL may not read and add to ${inaccessible.join(', ')}.`,
       `As their owner, run:\n  GRANT USAGE ON SCHEMA workers TO ${role};\n  GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA workers TO ${role};`,
     )

@@ -5,7 +5,7 @@ import { bytesToHex, type Hex, hexToBytes, keccak256 } from 'viem'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { defaultRosterSize } from '../../network/roster'
-import type { Gap, SecretVault, Signer, Vault } from '../../world'
+import type { RestoreGap, SecretVault, Signer, Vault } from '../../world'
 import { signerOf } from './keys'
 import { relayerKeyFromEnv, secretKeysFromEnv, secretsOf, secretVault } from './secret-keys'
 
@@ -89,19 +89,19 @@ export function rotateSecretsKey(dir: string): boolean {
   return true
 }
 
-/** Records in the key file that the installation was restored from a backup, as a new open `Gap`. */
-export function noteRestore(dir: string, gap: Gap): void {
-  closeGap(dir, gap.toMs)
+/** Records in the key file that the installation was restored from a backup, as a new open `RestoreGap`. */
+export function recordRestore(dir: string, gap: RestoreGap): void {
+  closeRestoreGap(dir, gap.toMs)
   const file = path.join(dir, 'keys.json')
   const keys = readKeys(file)
   writeKeys(file, { ...keys, gaps: [...(keys.gaps ?? []), { ...gap, isOpen: true }] })
 }
 
 /**
- * Ends the open `Gap` at `toMs`. It is called when a restored installation starts, because the original may have kept running until then.
+ * Ends the open `RestoreGap` at `toMs`. It is called when a restored installation starts, because the original may have kept running until then.
  * Later calls change nothing.
  */
-export function closeGap(dir: string, toMs: number): void {
+export function closeRestoreGap(dir: string, toMs: number): void {
   const file = path.join(dir, 'keys.json')
   const keys = readKeys(file)
   if (keys.gaps?.some(({ isOpen }) => isOpen))

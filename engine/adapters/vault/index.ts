@@ -1,4 +1,4 @@
-export { closeGap, type FileVault, type Keys, noteRestore, openVault, rotateSecretsKey } from './file-vault'
+export { closeRestoreGap, type FileVault, type Keys, openVault, recordRestore, rotateSecretsKey } from './file-vault'
 export { recoverSigner, signerOf } from './keys'
 export { keyIdOf } from './sealing'
 export { relayerKeyFromEnv, secretKeysFromEnv, secretsOf } from './secret-keys'

@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto'
 import { canonicalJson, Fault } from '../../../bricks/kit'
-import type { SealedSecret, SecretPlace } from '../../world'
+import type { SealedSecret, SecretScope } from '../../world'
 
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
@@ -11,10 +11,10 @@ export const keyIdOf = (key: Uint8Array): string => createHash('sha256').update(
 /**
  * The additional authenticated data (AAD) of a secret. A ciphertext that is copied to another owner, name or host list fails to decrypt.
  */
-const associatedData = ({ owner, name, hosts }: SecretPlace): Buffer => Buffer.from(canonicalJson({ owner, name, hosts: [...hosts] }))
+const associatedData = ({ owner, name, hosts }: SecretScope): Buffer => Buffer.from(canonicalJson({ owner, name, hosts: [...hosts] }))
 
 /** Encrypts a secret with AES-256-GCM. The result’s `sealed` field is the Base64 of nonce ‖ tag ‖ ciphertext. */
-export function seal(value: string, place: SecretPlace, key: Uint8Array): SealedSecret {
+export function seal(value: string, place: SecretScope, key: Uint8Array): SealedSecret {
   const nonce = randomBytes(NONCE_BYTES)
   const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(associatedData(place))
   const text = Buffer.concat([cipher.update(value, 'utf8'), cipher.final()])

@@ -1,4 +1,4 @@
-import type { NetworkPlayer, PackedCensus, Played, SavedNetwork } from '../../world'
+import type { NetworkPlayer, PackedCensus, SavedNetwork, SimulationProgress } from '../../world'
 import { Thread } from './thread'
 
 /**
@@ -8,8 +8,8 @@ import { Thread } from './thread'
 export function createNetworkPlayer(entry: URL): NetworkPlayer {
   const thread = new Thread({ entry, settings: null, callTimeoutMs: 600_000, pulseMs: 120_000 })
   return {
-    open: (from) => thread.call('open', [from]) as Promise<Played>,
-    play: (blocks, works) => thread.call('play', [blocks, works]) as Promise<Played>,
+    open: (from) => thread.call('open', [from]) as Promise<SimulationProgress>,
+    play: (blocks, works) => thread.call('play', [blocks, works]) as Promise<SimulationProgress>,
     count: () => thread.call('count', []) as Promise<PackedCensus>,
     govern: () => thread.call('govern', []) as Promise<string>,
     save: () => thread.call('save', []) as Promise<SavedNetwork>,

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { createBorrower, createLender } from './lending'
+import { createArgumentPacker, createArgumentUnpacker } from './lending'
 
 const travel = <Value>(value: Value): Value => structuredClone(value)
 
 test('what several calls share is sent once, and is one object on the other side', () => {
-  const [pack, unpack] = [createLender(), createBorrower()]
+  const [pack, unpack] = [createArgumentPacker(), createArgumentUnpacker()]
   const shared = { run: { id: '0x1' }, bundle: 'x'.repeat(2_000) }
   const first = travel(pack([{ ...shared, worker: 1 }, [7]]))
   const second = travel(pack([{ ...shared, worker: 2 }]))
@@ -17,7 +17,7 @@ test('what several calls share is sent once, and is one object on the other side
 })
 
 test('after thousands of others a part is sent anew, and arrives whole', () => {
-  const [pack, unpack] = [createLender(), createBorrower()]
+  const [pack, unpack] = [createArgumentPacker(), createArgumentUnpacker()]
   const early = { price: 1 }
   const text = 'y'.repeat(600)
   const send = (value: object) => unpack(travel(pack([value])))

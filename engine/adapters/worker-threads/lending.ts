@@ -15,7 +15,7 @@ const MAX_CACHED_VALUES = 1_000
 const MIN_CACHED_STRING_LENGTH = 500
 
 /** Creates the sending side: a function that packs a call’s arguments, replacing values that were already sent with their ids. */
-export function createLender(): (args: readonly unknown[]) => Packed[] {
+export function createArgumentPacker(): (args: readonly unknown[]) => Packed[] {
   const objects = new WeakMap<object, number>()
   const texts = new Map<string, number>()
   let lastId = 0
@@ -46,7 +46,7 @@ export function createLender(): (args: readonly unknown[]) => Packed[] {
 }
 
 /** Creates the receiving side: a function that unpacks a call’s arguments. It must see the calls in the order in which they were packed. */
-export function createBorrower(): (args: readonly Packed[]) => unknown[] {
+export function createArgumentUnpacker(): (args: readonly Packed[]) => unknown[] {
   const parts = new Map<number, unknown>()
   const unpackPart = (part: Part): unknown => {
     if ('lent' in part) return parts.get(part.lent)

@@ -14,4 +14,4 @@ export interface Ping {
 }
 
 /** A message from a worker thread: its ready signal, the response to a ping, or the result or fault of a call. */
-export type Answer = { ready: true } | { pong: true } | { id: number; result: unknown } | { id: number; fault: FaultData }
+export type ThreadMessage = { ready: true } | { pong: true } | { id: number; result: unknown } | { id: number; fault: FaultData }

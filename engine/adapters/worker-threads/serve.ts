@@ -1,14 +1,14 @@
 import { parentPort } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
-import { createBorrower } from './lending'
-import type { Answer, Call, Ping } from './messages'
+import { createArgumentUnpacker } from './lending'
+import type { Call, Ping, ThreadMessage } from './messages'
 
 /** Runs inside a worker thread and dispatches calls from the main thread to the methods of `served`. Calls run concurrently. */
 export function serveCalls<Served>(served: Omit<Served, 'stop'>): void {
   const port = parentPort
   if (port === null) throw new Error('This module runs in a worker thread.')
-  const respond = (message: Answer) => port.postMessage(message)
-  const unpack = createBorrower()
+  const respond = (message: ThreadMessage) => port.postMessage(message)
+  const unpack = createArgumentUnpacker()
   port.on('message', async (received: Call | Ping) => {
     if ('ping' in received) return respond({ pong: true })
     const { id, method } = received

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
-import { createLender } from './lending'
-import type { Answer, Call, Ping } from './messages'
+import { createArgumentPacker } from './lending'
+import type { Call, Ping, ThreadMessage } from './messages'
 
 /** Options of one worker thread. */
 export interface ThreadOptions {
@@ -33,7 +33,7 @@ export class Thread {
   readonly #waiting = new Map<number, PendingCall>()
   #worker: Promise<Worker>
   /** Packs call arguments, remembering which values the current thread has already received. */
-  #pack = createLender()
+  #pack = createArgumentPacker()
   #running: Worker | undefined
   #next = 0
   #stopped = false
@@ -85,11 +85,11 @@ export class Thread {
 
   #start(): Promise<Worker> {
     const { entry, settings } = this.#options
-    this.#pack = createLender()
+    this.#pack = createArgumentPacker()
     const worker = new Worker(entry, { workerData: { settings }, execArgv: [] })
     this.#running = worker
     return new Promise((resolve, reject) => {
-      worker.on('message', (message: Answer) => {
+      worker.on('message', (message: ThreadMessage) => {
         if ('ready' in message) resolve(worker)
         else if (!('pong' in message)) this.#settle(message)
       })
@@ -124,7 +124,7 @@ export class Thread {
     worker.once('exit', () => clearInterval(timer))
   }
 
-  #settle(response: Exclude<Answer, { ready: true } | { pong: true }>) {
+  #settle(response: Exclude<ThreadMessage, { ready: true } | { pong: true }>) {
     const call = this.#waiting.get(response.id)
     if (!call) return
     this.#waiting.delete(response.id)

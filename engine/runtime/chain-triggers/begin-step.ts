@@ -4,7 +4,7 @@ import type { WatchCursor } from '../../chain-watch/place'
 import type { PlannedWatch } from '../../chain-watch/sighting'
 import type { ChainCursor } from '../../world'
 import { skippedRun } from '../runs/new-run'
-import { type FollowWorld, type Step, watchOf } from './world'
+import { type ChainTriggerWorld, type Step, watchOf } from './world'
 
 /**
  * How many blocks the cursor moves back after a reorg. Events are searched in ranges, whereas block triggers need one request per block.
@@ -17,7 +17,7 @@ const MIN_DOWNTIME_MS = 60_000
  * Determines where a deployment’s next poll starts. That is normally its stored cursor, but it is the first block for a new trigger, an
  * earlier block after a reorg, and the start of the trigger’s backfill window after long downtime.
  */
-export async function beginStep(world: FollowWorld, blocks: Blocks, cursor: ChainCursor): Promise<Step> {
+export async function beginStep(world: ChainTriggerWorld, blocks: Blocks, cursor: ChainCursor): Promise<Step> {
   const nowMs = world.clock.nowMs()
   const { watch } = await watchOf(world, cursor)
   const final = await finalBlock(blocks, watch.finality)

@@ -1,11 +1,11 @@
 import type { Hex } from 'viem'
 import type { ChainReader } from '../../chain-watch/reader'
 import { type PollLoop, type PollOptions, startPollLoop } from '../async/poll-loop'
-import { createLookout } from './poll-chain'
+import { createChainPoller } from './poll-chain'
 import { createSecondSearch } from './search-again'
-import { createStarter } from './start-runs'
-import { createTrail } from './trail'
-import type { FollowWorld } from './world'
+import { createRunStarter } from './start-runs'
+import { createCachedChainReader } from './trail'
+import type { ChainTriggerWorld } from './world'
 
 /** How often an engine that is not the leader tries to take the leader lock. */
 const LEADER_RETRY_MS = 700
@@ -24,7 +24,7 @@ const QUEUE_POLL_MS = { min: 25, max: 1_000, idle: 10_000 }
  * Follows one chain for all deployments that it triggers. The engine that holds the leader lock polls the chain and starts runs, and another
  * takes over when it dies. Every engine also rescans the blocks that the leader has passed. Call `kick` when deployments have changed.
  */
-export function followChain(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): PollLoop {
+export function followChain(world: ChainTriggerWorld, readerOn: (chain: string) => ChainReader, chain: string): PollLoop {
   const options: PollOptions = { clock: world.clock, onError: (message) => world.log(`Following ${chain}: ${message}`, { chain }) }
   let leader: PollLoop | undefined
 
@@ -54,11 +54,11 @@ export function followChain(world: FollowWorld, readerOn: (chain: string) => Cha
 }
 
 /** Starts the leader’s two loops: one polls the chain and queues sightings, the other starts runs for queued sightings. */
-function startLeader(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string, options: PollOptions): PollLoop {
+function startLeader(world: ChainTriggerWorld, readerOn: (chain: string) => ChainReader, chain: string, options: PollOptions): PollLoop {
   const { clock } = world
-  const trail = createTrail(readerOn(chain))
-  const lookout = createLookout(world, trail)
-  const startNext = createStarter(world, readerOn, chain)
+  const trail = createCachedChainReader(readerOn(chain))
+  const lookout = createChainPoller(world, trail)
+  const startNext = createRunStarter(world, readerOn, chain)
   let fullQueues: ReadonlySet<Hex> = new Set()
   let queueDelayMs = QUEUE_POLL_MS.min
   let last = { height: -1, atMs: Number.NEGATIVE_INFINITY, isBehind: false }

@@ -4,7 +4,7 @@ import { OLDEST_DUE_MS } from '../../schedule/due'
 import type { Http } from '../../world'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { followChain } from './follow-chain'
-import type { FollowWorld } from './world'
+import type { ChainTriggerWorld } from './world'
 
 /** Deployments are read this often even without a change notification, in case one was lost. */
 const FALLBACK_POLL_MS = 60_000
@@ -14,7 +14,7 @@ const DEBOUNCE_MS = 50
 const PRUNE_INTERVAL_MS = 3_600_000
 
 /** Follows exactly those chains that trigger a deployment, until stopped. Call `kick` when deployments have changed. */
-export function startChainTriggers(world: FollowWorld, http: Http): PollLoop {
+export function startChainTriggers(world: ChainTriggerWorld, http: Http): PollLoop {
   const { store, clock } = world
   const followed = new Map<string, PollLoop>()
   const readerOn = (chain: string) => readerOf(chainOver(http), chain)

@@ -8,11 +8,11 @@ import { readerOf } from '../../chain-watch/reader'
 import { catalogueOf } from '../../compile/resolve'
 import { chainOver } from '../../observe/chain-reads'
 import type { Http } from '../../world'
-import { lower } from '../relayer/relay'
+import { lowerAddress } from '../relayer/relay'
 import { FAR } from '../testing/far-chain.fixture'
 import { type Installation, openInstallation } from '../testing/installation.fixture'
-import { createLookout } from './poll-chain'
-import { createTrail } from './trail'
+import { createChainPoller } from './poll-chain'
+import { createCachedChainReader } from './trail'
 import { openEmitter, openWatched, PRICE_SET, soon, wokenGraph } from './watched.fixture'
 
 vi.setConfig({ testTimeout: 180_000 })
@@ -82,8 +82,8 @@ test('blocks that become final all at once, after minutes, are no downtime', asy
   let nowMs = Date.now()
   const clock = { ...systemClock, nowMs: () => nowMs }
   const http = withChainReads({ request: () => Promise.reject() } as Http, { nodes: [{ id: FAR, rpcUrls: [chain.node.url] }], clock })
-  const trail = createTrail(readerOf(chainOver(http), FAR))
-  const lookout = createLookout({ store: chain.store, clock, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} }, trail)
+  const trail = createCachedChainReader(readerOf(chainOver(http), FAR))
+  const lookout = createChainPoller({ store: chain.store, clock, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} }, trail)
   for (let look = 1; look <= 32; look++, nowMs += 12_000) {
     if (look === 32) await chain.miner.mine({ blocks: 32, interval: 12 })
     trail.renew()
@@ -99,7 +99,7 @@ test('a write that wakes its own deployment is stopped, also by way of another',
   const [alone, here, there] = await Promise.all([openEmitter(url), openEmitter(url), openEmitter(url)])
   await chain.start()
   const passOn = (from: typeof alone, to: typeof alone) =>
-    chain.deploy(wokenGraph('chain-event', { contract: from.receiver, event: PRICE_SET }, 'contract'), lower(to.receiver))
+    chain.deploy(wokenGraph('chain-event', { contract: from.receiver, event: PRICE_SET }, 'contract'), lowerAddress(to.receiver))
   const [circle, forth, back] = [await passOn(alone, alone), await passOn(here, there), await passOn(there, here)]
   const home = installation.settings.homeChain
   await chain.poll(async () => (await chain.store.chainCursors(home)).filter(({ place }) => place).length).toBe(3)

@@ -3,11 +3,11 @@ import type { Sighting } from '../../../bricks/kit'
 import { sightingSchema } from '../../../bricks/kit'
 import type { ChainReader } from '../../chain-watch/reader'
 import { oracleAnchorAbi } from '../../contracts/abi.gen'
-import { lower } from '../relayer/relay'
+import { lowerAddress } from '../relayer/relay'
 import { loadVersion } from '../runs/load'
-import { isFinalAtOnce } from '../tx-monitor/watch-pace'
+import { hasInstantFinality } from '../tx-monitor/watch-pace'
 import { versionStart } from '../use-cases/version-start'
-import type { FollowWorld } from './world'
+import type { ChainTriggerWorld } from './world'
 
 /** Selectors of the anchor’s delivery events. In both, the next two topics are the deployment id and the run id. */
 const DELIVERY_SELECTORS = (['Settled', 'Redelivered'] as const).map((name) => toEventSelector(getAbiItem({ abi: oracleAnchorAbi, name })))
@@ -25,7 +25,11 @@ interface TriggeredRun {
  * Detects a trigger loop. Returns the id of the deployment’s own run that caused a sighting, either by its own write or by triggering other
  * deployments that wrote (a breadth-first search). Null if there is no such run.
  */
-export async function findOwnWrite(world: FollowWorld, readerOn: (chain: string) => ChainReader, first: TriggeredRun): Promise<Hex | null> {
+export async function findOwnWrite(
+  world: ChainTriggerWorld,
+  readerOn: (chain: string) => ChainReader,
+  first: TriggeredRun,
+): Promise<Hex | null> {
   const queue = [first]
   for (const triggered of queue) {
     for (const [, deployment, id] of await findCausingDeliveries(world, readerOn, triggered)) {
@@ -43,7 +47,7 @@ export async function findOwnWrite(world: FollowWorld, readerOn: (chain: string)
  * something else must move the value back before it fires again.
  */
 async function findCausingDeliveries(
-  world: FollowWorld,
+  world: ChainTriggerWorld,
   readerOn: (chain: string) => ChainReader,
   triggered: TriggeredRun,
 ): Promise<Hex[][]> {
@@ -53,9 +57,9 @@ async function findCausingDeliveries(
   const targets = Object.values((await loadVersion(world, deployment, version)).terms.targets).flat()
   if (!watch || !settings || watch.kind === 'state' || targets.length === 0) return []
   // A block trigger can only loop on a chain that mines a block per transaction, and only if one run’s writes mine enough blocks.
-  if (watch.kind === 'block' && (watch.everyBlocks > targets.length || !(settings.local || isFinalAtOnce(settings)))) return []
+  if (watch.kind === 'block' && (watch.everyBlocks > targets.length || !(settings.local || hasInstantFinality(settings)))) return []
   const reader = readerOn(watch.chain)
-  const anchor = lower(settings.anchor)
+  const anchor = lowerAddress(settings.anchor)
   const all = await reader.logs({ address: [anchor], topics: [DELIVERY_SELECTORS] }, { blockHash: sighting.block.hash })
   if (sighting.kind !== 'event') return all.map(({ topics }) => topics)
   const sameTransaction = all.filter(({ transactionHash }) => transactionHash === sighting.log.transaction)

@@ -5,9 +5,9 @@ import type { ChainCursor, CursorChange } from '../../world'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
 import { beginStep } from './begin-step'
-import { ofKind, searchedTogether, stepBlocks, stepEvents, stepState } from './take-step'
-import type { Trail } from './trail'
-import type { FollowWorld, Step, Stepped } from './world'
+import { groupLogSearches, stepBlocks, stepEvents, stepState, stepsOfKind } from './take-step'
+import type { CachedChainReader } from './trail'
+import type { ChainTriggerWorld, Step, StepResult } from './world'
 
 /** How often cursors that advanced without finding anything are stored. After a failover, up to this much is searched again. */
 const WRITE_EVERY_MS = 10_000
@@ -15,7 +15,7 @@ const WRITE_EVERY_MS = 10_000
 const MAX_BACKOFF_MS = 60_000
 
 /** Polls one chain on behalf of all deployments that it triggers. */
-export interface Lookout {
+export interface ChainPoller {
   /** Makes the next poll reload the cursors from the database, because deployments may have changed. */
   reload(): void
   /** Advances every deployment’s cursor by one step, except for the deployments in `full`, whose sighting queues are full. */
@@ -28,7 +28,7 @@ type Change = CursorChange & Required<Pick<CursorChange, 'moved'>>
  * Creates the poller for one chain. Cursors are cached in memory and run ahead of the database only by blocks in which nothing was found,
  * so a crash loses no sighting.
  */
-export function createLookout(world: FollowWorld, trail: Trail): Lookout {
+export function createChainPoller(world: ChainTriggerWorld, trail: CachedChainReader): ChainPoller {
   const search = createLogSearch(trail)
   const backoffUntil = new WeakMap<ChainCursor, number>()
   let cursors = new Map<Hex, ChainCursor>()
@@ -58,7 +58,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
 
   async function stepAll(due: readonly ChainCursor[], nowMs: number) {
     const steps: Step[] = []
-    const stepped: Stepped[] = []
+    const stepped: StepResult[] = []
     const failures: Change[] = []
     await mapConcurrent(due, (cursor) =>
       beginStep(world, trail, cursor).then(
@@ -66,7 +66,7 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
         (error) => void failures.push(recordFailure(cursor, error, false, nowMs)),
       ),
     )
-    const attempt = (some: readonly Step[], taking: Promise<Stepped | Stepped[]>) =>
+    const attempt = (some: readonly Step[], taking: Promise<StepResult | StepResult[]>) =>
       taking.then(
         (done) => void stepped.push(...[done].flat()),
         (error) => {
@@ -75,11 +75,11 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
             failures.push(recordFailure(cursor, error, watch.kind === 'state' || refused.includes(watch), nowMs))
         },
       )
-    const events = ofKind('event', steps)
+    const events = stepsOfKind('event', steps)
     for (const step of events) if (step.place.block.number >= step.final.number) stepped.push({ step, place: step.place, sighted: [] })
-    for (const some of searchedTogether(events, search)) await attempt(some, stepEvents(trail, search, some, nowMs))
-    await mapConcurrent(ofKind('block', steps), (step) => attempt([step], stepBlocks(trail, step, nowMs)))
-    await mapConcurrent(ofKind('state', steps), (step) => attempt([step], stepState(trail, step, nowMs)))
+    for (const some of groupLogSearches(events, search)) await attempt(some, stepEvents(trail, search, some, nowMs))
+    await mapConcurrent(stepsOfKind('block', steps), (step) => attempt([step], stepBlocks(trail, step, nowMs)))
+    await mapConcurrent(stepsOfKind('state', steps), (step) => attempt([step], stepState(trail, step, nowMs)))
     return { stepped, failures }
   }
 
@@ -115,9 +115,9 @@ export function createLookout(world: FollowWorld, trail: Trail): Lookout {
 
 const cursorKey = ({ deployment, version, sinceMs }: ChainCursor) => ({ deployment, version, sinceMs })
 
-const isBehind = ({ step, place }: Stepped): boolean => step.watch.kind !== 'state' && place.block.number < step.final.number
+const isBehind = ({ step, place }: StepResult): boolean => step.watch.kind !== 'state' && place.block.number < step.final.number
 
-function changeOf(stepped: Stepped, nowMs: number): Change {
+function changeOf(stepped: StepResult, nowMs: number): Change {
   const { step, place, sighted } = stepped
   return {
     ...cursorKey(step.cursor),

@@ -4,8 +4,8 @@ import type { ChainReader } from '../../chain-watch/reader'
 import { createLogSearch, FilterRefused } from '../../chain-watch/search-logs'
 import type { ChainCursor } from '../../world'
 import { stepEvents } from './take-step'
-import { createTrail, type Trail } from './trail'
-import { type FollowWorld, type Step, watchOf } from './world'
+import { type CachedChainReader, createCachedChainReader } from './trail'
+import { type ChainTriggerWorld, type Step, watchOf } from './world'
 
 /** The pause between two log searches, which leaves the RPC node’s capacity to runs. */
 const PAUSE_MS = 200
@@ -23,12 +23,12 @@ interface Progress {
  * leading engine may have omitted them. The first call covers each trigger’s backfill window. Later calls stop where the cursor was at the
  * previous call, which gives lagging nodes time to catch up.
  */
-export function createSecondSearch(world: FollowWorld, reader: ChainReader): (signal: AbortSignal) => Promise<void> {
+export function createSecondSearch(world: ChainTriggerWorld, reader: ChainReader): (signal: AbortSignal) => Promise<void> {
   const search = createLogSearch(reader)
   let marks = new Map<string, Progress>()
   const keyOf = ({ deployment, sinceMs }: ChainCursor) => `${deployment}/${sinceMs}`
 
-  async function stepOf(trail: Trail, cursor: ChainCursor, { done, upTo }: Progress): Promise<Step<EventWatch> | null> {
+  async function stepOf(trail: CachedChainReader, cursor: ChainCursor, { done, upTo }: Progress): Promise<Step<EventWatch> | null> {
     const { place } = cursor
     const { watch } = await watchOf(world, cursor)
     if (watch.kind !== 'event' || place?.digest !== watch.digest || Math.max(done, place.from - 1) >= upTo) return null
@@ -39,7 +39,7 @@ export function createSecondSearch(world: FollowWorld, reader: ChainReader): (si
     return { cursor, watch, final, place: { ...place, block, from: Math.max(place.from, block.number + 1) } }
   }
 
-  async function searchToEnd(trail: Trail, first: Step<EventWatch>[], signal: AbortSignal) {
+  async function searchToEnd(trail: CachedChainReader, first: Step<EventWatch>[], signal: AbortSignal) {
     const endOf = ({ cursor, final }: Step) => Math.min(marks.get(keyOf(cursor))?.upTo ?? 0, final.number)
     let left = first
     while (!signal.aborted) {
@@ -62,7 +62,7 @@ export function createSecondSearch(world: FollowWorld, reader: ChainReader): (si
   }
 
   return async (signal) => {
-    const trail = createTrail(reader)
+    const trail = createCachedChainReader(reader)
     const all = (await world.store.chainCursors(reader.chain)).map((cursor) => {
       const at = cursor.place?.block.number ?? 0
       return { cursor, at, mark: marks.get(keyOf(cursor)) ?? { done: 0, upTo: at } }

@@ -2,19 +2,19 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { ChainReader } from '../../chain-watch/reader'
 import { isKeyOf, type PlannedWatch, whyUnwanted } from '../../chain-watch/sighting'
-import type { NextSighted } from '../../world'
+import type { NextSighting } from '../../world'
 import { createLruCache } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
 import { newRun, type Skip, skippedRun } from '../runs/new-run'
 import { createMinuteCounts } from '../use-cases/minute-counts'
 import { findOwnWrite } from './own-write'
-import { type FollowWorld, watchOf } from './world'
+import { type ChainTriggerWorld, watchOf } from './world'
 
 /** Bounds of the exponential backoff after a deployment’s run could not be started. */
 const BACKOFF_MS = { least: 500, most: 15_000 }
 
 /** The state of a chain’s sighting queues after one pass: whether any advanced, whether any had entries, and which are full. */
-export interface Started {
+export interface SightingQueueStatus {
   hasMoved: boolean
   isWaiting: boolean
   full: ReadonlySet<Hex>
@@ -24,12 +24,16 @@ export interface Started {
  * Creates a function that turns the next queued sighting of each deployment on a chain into a run. A run starts only after the previous one
  * has reserved its nonces and performed its effects. Writes and messages therefore keep the chain’s order without waiting for finality.
  */
-export function createStarter(world: FollowWorld, readerOn: (chain: string) => ChainReader, chain: string): () => Promise<Started> {
+export function createRunStarter(
+  world: ChainTriggerWorld,
+  readerOn: (chain: string) => ChainReader,
+  chain: string,
+): () => Promise<SightingQueueStatus> {
   const { store, clock } = world
   const counts = createMinuteCounts()
   const backoffs = createLruCache<{ restMs: number; atMs: number }>(10_000)
 
-  async function start(next: NextSighted): Promise<boolean> {
+  async function start(next: NextSighting): Promise<boolean> {
     const { deployment, version, key, sighting } = next
     const { watch, exclusive } = await watchOf(world, next)
     if (next.isDriven || (exclusive && next.isBusy)) return false
@@ -74,7 +78,7 @@ export function createStarter(world: FollowWorld, readerOn: (chain: string) => C
   }
 }
 
-function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSighted, nowMs: number): Skip | undefined {
+function whySkipped(watch: PlannedWatch, { key, sighting, untilMs }: NextSighting, nowMs: number): Skip | undefined {
   if (nowMs > untilMs)
     return {
       code: 'sighting_too_old',

@@ -3,9 +3,9 @@ import { needBlock } from '../../chain-watch/blocks'
 import { lookForCrossing } from '../../chain-watch/cross'
 import { eventsOf } from '../../chain-watch/events'
 import { groups, type LogSearch } from '../../chain-watch/search-logs'
-import type { Sighted } from '../../world'
-import type { Trail } from './trail'
-import { type Step, type Stepped, toSighted } from './world'
+import type { QueuedSighting } from '../../world'
+import type { CachedChainReader } from './trail'
+import { type Step, type StepResult, toSighted } from './world'
 
 /** The maximum number of block headers fetched in one step. */
 const MAX_BLOCKS = 50
@@ -13,13 +13,18 @@ const MAX_BLOCKS = 50
 const OVERLAP_BLOCKS = 8
 
 /** Groups steps that can share one log search. Deployments that are far behind form their own groups, so they do not delay the rest. */
-export function searchedTogether(steps: readonly Step<EventWatch>[], { mostBlocks }: LogSearch): Step<EventWatch>[][] {
+export function groupLogSearches(steps: readonly Step<EventWatch>[], { mostBlocks }: LogSearch): Step<EventWatch>[][] {
   const behind = steps.filter(({ place, final }) => place.block.number < final.number)
   return groups(behind, ({ place, final }) => `${final.number}/${Math.floor((final.number - place.block.number - 1) / mostBlocks)}`)
 }
 
 /** Runs one log search over the next block range for several deployments, and returns each one’s sightings and new cursor. */
-export async function stepEvents(trail: Trail, search: LogSearch, steps: readonly Step<EventWatch>[], nowMs: number): Promise<Stepped[]> {
+export async function stepEvents(
+  trail: CachedChainReader,
+  search: LogSearch,
+  steps: readonly Step<EventWatch>[],
+  nowMs: number,
+): Promise<StepResult[]> {
   const minOf = (of: (step: Step) => number) => steps.reduce((found, step) => Math.min(found, of(step)), Number.POSITIVE_INFINITY)
   const next = minOf(({ place }) => place.block.number + 1)
   const last = minOf(({ final }) => final.number)
@@ -39,9 +44,9 @@ export async function stepEvents(trail: Trail, search: LogSearch, steps: readonl
   const numbers = new Set(found.flatMap(({ events }) => events.map(({ at }) => at.blockNumber)))
   const end = await needBlock(trail, [...numbers].sort((a, b) => a - b)[MAX_BLOCKS] ?? searched.to)
 
-  const stepped: Stepped[] = []
+  const stepped: StepResult[] = []
   for (const { step, events } of found) {
-    const sighted: Sighted[] = []
+    const sighted: QueuedSighting[] = []
     for (const { at, log } of events.filter(({ at: { blockNumber } }) => blockNumber <= end.number)) {
       const block = await needBlock(trail, at.blockNumber)
       if (block.hash !== at.blockHash) throw blockReplacedFault(trail, block.number)
@@ -61,7 +66,7 @@ function mayPass(watch: EventWatch, log: SightedLog): boolean {
   }
 }
 
-function blockReplacedFault(trail: Trail, number: number): Fault {
+function blockReplacedFault(trail: CachedChainReader, number: number): Fault {
   trail.forget()
   return new Fault('block_missing', `Block ${number} of ${trail.chain} was replaced while it was read.`, {
     remedy: 'Nothing: it is read again. If this goes on, the node’s events do not fit its blocks: use another.',
@@ -70,9 +75,9 @@ function blockReplacedFault(trail: Trail, number: number): Fault {
 }
 
 /** Advances a block trigger: returns a sighting for each due block, up to `MAX_BLOCKS`. */
-export async function stepBlocks(trail: Trail, step: Step<BlockWatch>, nowMs: number): Promise<Stepped> {
+export async function stepBlocks(trail: CachedChainReader, step: Step<BlockWatch>, nowMs: number): Promise<StepResult> {
   const { watch, place, final } = step
-  const sighted: Sighted[] = []
+  const sighted: QueuedSighting[] = []
   const first = (Math.floor(place.block.number / watch.everyBlocks) + 1) * watch.everyBlocks
   for (let number = first; number <= final.number; number += watch.everyBlocks) {
     const block = await needBlock(trail, number)
@@ -86,7 +91,7 @@ export async function stepBlocks(trail: Trail, step: Step<BlockWatch>, nowMs: nu
  * Advances a threshold trigger. The value is read immediately the first time, then whenever the block number passes a multiple of
  * `everyBlocks`, so that triggers with the same interval share their reads.
  */
-export async function stepState(trail: Trail, step: Step<StateWatch>, nowMs: number): Promise<Stepped> {
+export async function stepState(trail: CachedChainReader, step: Step<StateWatch>, nowMs: number): Promise<StepResult> {
   const { watch, final, place: before } = step
   const isDue = !before.side || Math.floor(final.number / watch.everyBlocks) > Math.floor(before.block.number / watch.everyBlocks)
   if (!isDue) return { step, place: before, sighted: [] }
@@ -95,5 +100,5 @@ export async function stepState(trail: Trail, step: Step<StateWatch>, nowMs: num
 }
 
 /** Filters steps by the kind of their trigger, and narrows their type. */
-export const ofKind = <Kind extends Step['watch']['kind']>(kind: Kind, steps: readonly Step[]) =>
+export const stepsOfKind = <Kind extends Step['watch']['kind']>(kind: Kind, steps: readonly Step[]) =>
   steps.filter((step): step is Step<Extract<EventWatch | StateWatch | BlockWatch, { kind: Kind }>> => step.watch.kind === kind)

@@ -3,7 +3,7 @@ import type { BlockName, ChainReader, Header } from '../../chain-watch/reader'
 import { createLruCache } from '../async/lru-cache'
 
 /** A caching `ChainReader` that all deployments on one chain share. */
-export interface Trail extends ChainReader {
+export interface CachedChainReader extends ChainReader {
   /**
    * Starts a new poll. Within a poll each request is made only once, even if it fails. Block headers stay cached across polls as long as
    * the new head descends from the previous one.
@@ -19,7 +19,7 @@ export interface Trail extends ChainReader {
 }
 
 /** Wraps a `ChainReader` with an LRU cache of block headers, which is cleared when a reorg is detected. */
-export function createTrail(reader: ChainReader): Trail {
+export function createCachedChainReader(reader: ChainReader): CachedChainReader {
   const headers = createLruCache<Header>(2_000)
   const requests = createLruCache<{ header: Promise<Header | null> }>(10_000)
   const readings = createLruCache<{ reading: Promise<Hex> }>(10_000)

@@ -1,13 +1,13 @@
 import type { ChainWatch, SightedBlock, Sighting } from '../../../bricks/kit'
 import type { WatchCursor } from '../../chain-watch/place'
 import { nameOf, type PlannedWatch, SLACK_MS, sightingKey } from '../../chain-watch/sighting'
-import type { ChainCursor, Following, NewRun, Sighted } from '../../world'
+import type { ChainCursor, Following, NewRun, QueuedSighting } from '../../world'
 import { requireTrigger } from '../runs/bundle-start'
 import { versionStart } from '../use-cases/version-start'
 import type { RuntimeWorld } from '../world'
 
 /** The dependencies of the code that polls chains for triggers. */
-export type FollowWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'catalogue' | 'log' | 'chains'>
+export type ChainTriggerWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'catalogue' | 'log' | 'chains'>
 
 /** The input of one polling step for one deployment. `place` is the position from which the step starts. */
 export interface Step<Watch extends ChainWatch = ChainWatch> {
@@ -21,10 +21,10 @@ export interface Step<Watch extends ChainWatch = ChainWatch> {
 }
 
 /** The result of a polling step: the new cursor position and the sightings found. */
-export interface Stepped {
+export interface StepResult {
   step: Step
   place: WatchCursor
-  sighted: Sighted[]
+  sighted: QueuedSighting[]
 }
 
 /**
@@ -32,7 +32,7 @@ export interface Stepped {
  * @throws {Fault} `brick_unknown`.
  */
 export async function watchOf(
-  world: FollowWorld,
+  world: ChainTriggerWorld,
   { deployment, version }: Following,
 ): Promise<{ watch: PlannedWatch; exclusive: boolean }> {
   const { trigger, exclusive } = await versionStart(world, deployment, version)
@@ -45,7 +45,7 @@ export async function watchOf(
 const MAX_QUEUE_WAIT_MS = (3 * SLACK_MS) / 4
 
 /** Builds the queue entry for a sighting, with its idempotency key and expiry time. */
-export const toSighted = ({ watch, final }: Step, sighting: Sighting, nowMs: number, position: readonly number[] = []): Sighted => ({
+export const toSighted = ({ watch, final }: Step, sighting: Sighting, nowMs: number, position: readonly number[] = []): QueuedSighting => ({
   key: sightingKey(watch, sighting),
   name: nameOf(watch, sighting),
   sighting,

@@ -8,7 +8,7 @@ const INITIAL_BACKOFF_MS = 200
 const MAX_BACKOFF_MS = 5_000
 
 /** A member’s response and the time it arrived. */
-export interface Answered<Answer> {
+export interface MemberResponse<Answer> {
   answer: Answer
   atMs: number
 }
@@ -21,8 +21,8 @@ export interface MemberRefusal {
 }
 
 /** A live view of one request to all members: the responses and failures so far. */
-export interface Asked<Answer> {
-  readonly answers: readonly Answered<Answer>[]
+export interface MemberResponses<Answer> {
+  readonly answers: readonly MemberResponse<Answer>[]
   readonly refusals: readonly MemberRefusal[]
   /** The number of members with a request in flight. */
   readonly working: number
@@ -41,8 +41,8 @@ export function askMembers<Answer>(
   members: readonly WorkerCard[],
   clock: Clock,
   ask: (worker: WorkerCard) => Promise<Answer>,
-): Asked<Answer> {
-  const answers: Answered<Answer>[] = []
+): MemberResponses<Answer> {
+  const answers: MemberResponse<Answer>[] = []
   const refusals: MemberRefusal[] = []
   const troubles = new Map<WorkerCard, Fault>()
   const stopping = new AbortController()
@@ -99,13 +99,13 @@ export function askMembers<Answer>(
 }
 
 /** Counts of the members that may still respond. */
-export type Late = Pick<Asked<unknown>, 'working' | 'again'>
+export type PendingMembers = Pick<MemberResponses<unknown>, 'working' | 'again'>
 
 /** Returns the number of members that may still respond. */
-export const countLate = ({ working, again }: Late): number => working + again
+export const countPendingMembers = ({ working, again }: PendingMembers): number => working + again
 
 /** Describes the members that have not responded. `isMachine` means that this machine, not a data source, caused the delay. */
-export function describeLate({ working, again }: Late, isMachine: boolean): string {
+export function describePendingMembers({ working, again }: PendingMembers, isMachine: boolean): string {
   const parts = [
     ...(working > 0 ? [`${working} had not finished`] : []),
     ...(again > 0 ? [`${again} failed and ${again === 1 ? 'was' : 'were'} asked again`] : []),
@@ -115,7 +115,7 @@ export function describeLate({ working, again }: Late, isMachine: boolean): stri
 }
 
 /** Returns an error message that more than `f` members reported, so that at least one honest member did. Empty if there is none. */
-export function commonReason({ refusals, troubles }: Pick<Asked<unknown>, 'refusals' | 'troubles'>, f: number): string {
+export function commonReason({ refusals, troubles }: Pick<MemberResponses<unknown>, 'refusals' | 'troubles'>, f: number): string {
   const faults = [...refusals.map(({ fault }) => fault), ...troubles]
   const messages = faults.filter(({ code }) => code !== 'worker_silent').map(({ message }) => message)
   return messages.find((message) => messages.filter((other) => other === message).length > f) ?? ''

@@ -11,9 +11,18 @@ import { endRun, joinSentences, statesOf } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import type { RuntimeWorld } from '../world'
-import { type Answered, type Asked, askMembers, commonReason, countLate, describeLate, type MemberRefusal, slowRemedy } from './ask-members'
+import {
+  askMembers,
+  commonReason,
+  countPendingMembers,
+  describePendingMembers,
+  type MemberRefusal,
+  type MemberResponse,
+  type MemberResponses,
+  slowRemedy,
+} from './ask-members'
 import { effectsOf } from './effect'
-import { accuse } from './equivocation'
+import { recordEquivocation } from './equivocation'
 import type { SharedTask } from './member-task'
 import { settleAttested } from './settle'
 
@@ -44,7 +53,7 @@ export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: Sha
       const answer = await world.workers.attest({ ...task, worker }, agreement)
       if (answer.length === outcome.reports.length + 1) return verifiedAttestations(answer, outcome, worker.address, world)
       const place = { deployment: run.deploymentId, run: run.id, bundle: loaded.bundle.digest, setHash: agreement.setHash }
-      await accuse(world, worker, answer, outcome, place)
+      await recordEquivocation(world, worker, answer, outcome, place)
       throw mismatchFault()
     },
   )
@@ -65,14 +74,14 @@ export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: Sha
 async function waitForQuorum(
   world: RuntimeWorld,
   { terms }: PreparedRun,
-  responses: Asked<Attestation[]>,
+  responses: MemberResponses<Attestation[]>,
   agreement: Agreement,
   need: number,
 ) {
   const nowMs = monotonicClock(world.clock)
   const deadlineMs = nowMs() + world.timeouts.attestMs
   const endMs = Math.max(deadlineMs, agreement.nowMs + terms.validityMs)
-  while (responses.answers.length < need && countLate(responses) > 0 && nowMs() < endMs)
+  while (responses.answers.length < need && countPendingMembers(responses) > 0 && nowMs() < endMs)
     await responses.changed(Math.min(endMs - nowMs(), MAX_WAIT_MS))
   for (const untilMs = nowMs() + STRAGGLER_WAIT_MS; responses.working > 0 && nowMs() < untilMs; ) await responses.changed(untilMs - nowMs())
 }
@@ -91,7 +100,7 @@ function verifiedAttestations(signed: readonly Attestation[], outcome: Outcome, 
 const mismatchFault = (): Fault =>
   new Fault('attestation_differs', 'It signed something else than what follows from the set.', { remedy: 'Nothing: it does not count.' })
 
-const receivedEvents = ({ answer, atMs }: Answered<Attestation[]>): NewRunEvent[] =>
+const receivedEvents = ({ answer, atMs }: MemberResponse<Attestation[]>): NewRunEvent[] =>
   answer.map(({ worker, slot, digest, signature }) => ({ type: 'attestation.received', data: { worker, slot, digest, signature }, atMs }))
 
 const refusalEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
@@ -102,17 +111,17 @@ const refusalEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
 function explainShortfall(
   world: RuntimeWorld,
   { run, terms }: PreparedRun,
-  responses: Asked<Attestation[]>,
+  responses: MemberResponses<Attestation[]>,
   agreement: Agreement,
   before: number,
 ) {
   const { n, f, q } = run.prepared.committee
   const isOutdated = world.clock.nowMs() >= agreement.nowMs + terms.validityMs
   // Attesting is pure computation without I/O, so a member that is still working is limited by this machine.
-  const isMachine = countLate(responses) > 0 ? responses.working > 0 : isOutdated
+  const isMachine = countPendingMembers(responses) > 0 ? responses.working > 0 : isOutdated
   const cause =
-    countLate(responses) > 0
-      ? joinSentences([commonReason(responses, f), describeLate(responses, isMachine)])
+    countPendingMembers(responses) > 0
+      ? joinSentences([commonReason(responses, f), describePendingMembers(responses, isMachine)])
       : isOutdated
         ? 'It went out of date before more could.'
         : commonReason(responses, f)

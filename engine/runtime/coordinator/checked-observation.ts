@@ -8,13 +8,13 @@ import { eventDataSchemas, type NewRunEvent } from '../../record/events'
 import type { MemberObservation, RunRecord } from '../../world'
 import type { basisOf } from '../runs/basis'
 import type { RuntimeWorld } from '../world'
-import type { Answered, MemberRefusal } from './ask-members'
+import type { MemberRefusal, MemberResponse } from './ask-members'
 
 /**
  * Validates a member’s observation: its schema, its signature, and that it belongs to this worker, run, input and state.
  * @throws {Fault} `observation_unfit`.
  */
-export function checkedObservation(
+export function validateObservation(
   { tookMs, trace, ...untrusted }: MemberObservation,
   worker: Hex,
   run: Pick<RunRecord, 'id'>,
@@ -42,7 +42,10 @@ const invalidObservation = (why: string): Fault =>
   new Fault('observation_unfit', `Its observation ${why}`, { remedy: 'Nothing: it does not count.' })
 
 /** Builds the `observation.received` run event. */
-export function receivedEvent({ answer: { body, hash, worker, trace, tookMs }, atMs }: Answered<MemberObservation>): NewRunEvent {
+export function observationReceivedEvent({
+  answer: { body, hash, worker, trace, tookMs },
+  atMs,
+}: MemberResponse<MemberObservation>): NewRunEvent {
   const faults = Object.entries(trace).flatMap(([step, { fault }]) => (fault ? [[step, fault.message] as const] : []))
   const data = eventDataSchemas['observation.received'].parse({
     worker,
@@ -56,5 +59,5 @@ export function receivedEvent({ answer: { body, hash, worker, trace, tookMs }, a
 }
 
 /** Builds the `observation.rejected` run event. A member that did not respond at all gets no event. */
-export const rejectedEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
+export const observationRejectedEvent = ({ worker, fault, atMs }: MemberRefusal): NewRunEvent[] =>
   fault.code === 'worker_silent' ? [] : [{ type: 'observation.rejected', data: { worker: worker.address, reason: fault.message }, atMs }]

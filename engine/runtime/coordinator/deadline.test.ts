@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { type AnswerTimes, answerBy } from './deadline'
+import { type DeadlineInputs, observationDeadline } from './deadline'
 
 const minute = 60_000
-const given: AnswerTimes = { askedMs: 0, nextMs: null, validityMs: 10 * minute, firstSeenMs: undefined }
+const given: DeadlineInputs = { askedMs: 0, nextMs: null, validityMs: 10 * minute, firstSeenMs: undefined }
 
 test.each([
   ['as long as a report is good for, where nothing is due next', {}, 10 * minute],
@@ -11,5 +11,5 @@ test.each([
   ['no longer than a report is good for', { nextMs: 60 * minute, validityMs: minute }, minute],
   ['no longer than one set can span', { firstSeenMs: 7_000 }, 7_000 + minute],
 ])('members may answer %s', (_, change, until) => {
-  expect(answerBy({ ...given, ...change })).toBe(until)
+  expect(observationDeadline({ ...given, ...change })).toBe(until)
 })

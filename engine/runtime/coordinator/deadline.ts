@@ -9,8 +9,8 @@ import type { RuntimeWorld } from '../world'
  */
 const MIN_WAIT_MS = 300_000
 
-/** The inputs of `answerBy`. Points in time are Unix ms. */
-export interface AnswerTimes {
+/** The inputs of `observationDeadline`. Points in time are Unix ms. */
+export interface DeadlineInputs {
   /** When the request was first sent to the members. */
   askedMs: number
   /** When the trigger is next due; null for a trigger without a schedule. */
@@ -25,21 +25,21 @@ export interface AnswerTimes {
  * Returns the final deadline for observations, in Unix ms. It is the earliest of: the next scheduled run (but see `MIN_WAIT_MS`), the end
  * of the report’s validity, and twice `MAX_SKEW_MS` after the first observation, since no agreed set may span more than that.
  */
-export function answerBy({ askedMs, nextMs, validityMs, firstSeenMs }: AnswerTimes): number {
+export function observationDeadline({ askedMs, nextMs, validityMs, firstSeenMs }: DeadlineInputs): number {
   const untilNextMs = nextMs === null ? Number.POSITIVE_INFINITY : nextMs - askedMs
   const byTrigger = askedMs + Math.min(validityMs, Math.max(untilNextMs, MIN_WAIT_MS))
   return firstSeenMs === undefined ? byTrigger : Math.min(byTrigger, firstSeenMs + 2 * MAX_SKEW_MS)
 }
 
-/** Computes `answerBy` for a loaded run whose members were first sent the request at `askedMs`. */
-export function answerByOf(
+/** Computes `observationDeadline` for a loaded run whose members were first sent the request at `askedMs`. */
+export function observationDeadlineOf(
   world: Pick<RuntimeWorld, 'catalogue'>,
   { run, deployment, bundle, terms }: LoadedRun,
   askedMs: number,
   observedMs: readonly number[],
 ): number {
   const trigger = run.act ? null : triggerOf(bundle.content, world.catalogue, deployment.id)
-  return answerBy({
+  return observationDeadline({
     askedMs,
     nextMs: trigger?.next(run.dueMs) ?? null,
     validityMs: terms.validityMs,

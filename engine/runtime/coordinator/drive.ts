@@ -1,11 +1,11 @@
 import type { RunRecord } from '../../world'
-import { advance } from '../runs/advance'
+import { advanceRun } from '../runs/advance'
 import { whyOverspent } from '../runs/budget'
 import { endRun } from '../runs/finish'
 import { isPrepared, type LoadedRun, loadVersion, type PreparedRun } from '../runs/load'
 import type { RuntimeWorld } from '../world'
 import { attest } from './attest'
-import { attested, performEffects } from './effect'
+import { ATTESTED_STATUSES, performEffects } from './effect'
 import { memberTask, type SharedTask } from './member-task'
 import { observe } from './observe'
 import { prepare } from './prepare'
@@ -15,7 +15,7 @@ import { settle } from './settle'
  * Executes a claimed run through its phases: prepare, observe, attest, then settle and perform effects. Each phase is stored when it
  * completes, so a run that another process left resumes from its stored status. The transaction monitor tracks the signed settlements.
  */
-export async function drive(world: RuntimeWorld, run: RunRecord): Promise<void> {
+export async function driveRun(world: RuntimeWorld, run: RunRecord): Promise<void> {
   const attestedRun = await runUntilAttested(world, { run, ...(await loadVersion(world, run.deploymentId, run.version)) })
   if (!attestedRun) return
   const times = await Promise.all([
@@ -23,7 +23,12 @@ export async function drive(world: RuntimeWorld, run: RunRecord): Promise<void> 
     performEffects(world, attestedRun),
   ])
   const next = times.filter((time) => time !== null)
-  await advance(world, { run: run.id, from: attested, wakeMs: next.length > 0 ? Math.min(...next) : null, seenWakeMs: run.wakeMs })
+  await advanceRun(world, {
+    run: run.id,
+    from: ATTESTED_STATUSES,
+    wakeMs: next.length > 0 ? Math.min(...next) : null,
+    seenWakeMs: run.wakeMs,
+  })
 }
 
 /** Runs the phases up to and including attestation. Returns null if this process has nothing more to do for the run. */

@@ -3,16 +3,16 @@ import { Fault } from '../../../bricks/kit'
 import type { WorkerCard } from '../../committee/committee'
 import type { NewRunEvent } from '../../record/events'
 import type { EffectChange, EffectRecord, RunChange, RunStatus } from '../../world'
-import { advance } from '../runs/advance'
+import { advanceRun } from '../runs/advance'
 import { crashAfter } from '../runs/crash-point'
-import { finish } from '../runs/finish'
+import { finishIfSettled } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { agreementOf } from '../runs/outcome'
 import type { RuntimeWorld } from '../world'
 import { memberTask } from './member-task'
 
 /** The statuses that a run can have after a quorum has attested it. */
-export const attested: readonly RunStatus[] = ['settling', 'settled', 'partly_settled', 'skipped', 'failed']
+export const ATTESTED_STATUSES: readonly RunStatus[] = ['settling', 'settled', 'partly_settled', 'skipped', 'failed']
 const MAX_BACKOFF_MS = 60_000
 /** The number of attempts after which an effect that keeps failing with transient errors is abandoned. */
 const MAX_ATTEMPTS = 8
@@ -41,7 +41,7 @@ export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): 
       return leftMs > 0 && leftMs <= MAX_BACKOFF_MS ? atMs + leftMs : perform(world, loaded, row)
     }),
   )
-  await finish(world, id)
+  await finishIfSettled(world, id)
   const left = times.filter((time) => time !== null)
   return left.length > 0 ? Math.min(...left) : null
 }
@@ -95,4 +95,4 @@ async function retryOrFail(
 }
 
 const saveEffect = (world: RuntimeWorld, run: Hex, change: EffectChange, events: NewRunEvent[] = []): Promise<boolean> =>
-  advance(world, { run, from: attested, effects: [change], events })
+  advanceRun(world, { run, from: ATTESTED_STATUSES, effects: [change], events })

@@ -11,7 +11,7 @@ import type { RuntimeWorld } from '../world'
  * Detects equivocation: a member that signed two different outcomes for the same run and slot. Returns the proof and the id of the affected
  * brick, or undefined if there is none.
  */
-export function findSignedTwice(
+export function findEquivocation(
   signed: readonly MemberAttestation[],
   outcome: Outcome,
   place: OutcomePlace,
@@ -34,14 +34,14 @@ export function findSignedTwice(
 }
 
 /** Stores the proof if a member has equivocated. A failure to store it is only logged, and the run continues without that member. */
-export async function accuse(
+export async function recordEquivocation(
   { store, clock, log }: Pick<RuntimeWorld, 'store' | 'clock' | 'log'>,
   { index, address }: WorkerCard,
   signed: readonly MemberAttestation[],
   outcome: Outcome,
   place: OutcomePlace,
 ): Promise<void> {
-  const found = findSignedTwice(signed, outcome, place, address)
+  const found = findEquivocation(signed, outcome, place, address)
   if (!found) return
   const offence = { run: place.run, worker: index, address, node: found.node, atMs: clock.nowMs() }
   await store.saveSignedTwice(offence, found.proof).catch((error: unknown) =>

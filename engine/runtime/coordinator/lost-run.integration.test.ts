@@ -3,7 +3,7 @@ import { openCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, drawnRun, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
 import { openAccount } from '../relayer/open-account'
 import { endRun } from '../runs/finish'
-import { drive } from './drive'
+import { driveRun } from './drive'
 
 test('an engine that has lost a run cannot call it failed once another has taken it further', { timeout: 120_000 }, async () => {
   const coordinator = await openCoordinator()
@@ -17,7 +17,7 @@ test('an engine that has lost a run cannot call it failed once another has taken
   const attesting = await observeRun(coordinator, id)
   expect(await endRun(world, observing, 'refused', why)).toBe(false)
 
-  await drive(world, attesting)
+  await driveRun(world, attesting)
   expect(await world.store.settlements(id)).toMatchObject([{ status: 'signed' }])
   expect(await endRun(world, attesting, 'failed', why)).toBe(false)
   // As one that found no settlement a moment before.

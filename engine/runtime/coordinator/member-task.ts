@@ -1,7 +1,7 @@
 import { effectsHash } from '../../attest/evaluate-tail'
 import type { MemberTask, StateProof } from '../../world'
 import { loadVersion, type PreparedRun } from '../runs/load'
-import { drawIn, sealThen } from '../signer-sets/draw'
+import { drawForEpoch, loadSeal } from '../signer-sets/draw'
 import type { RuntimeWorld } from '../world'
 
 /** The part of a `MemberTask` that is the same for all members of a committee. Each request adds the `worker`. */
@@ -12,7 +12,7 @@ export async function memberTask(world: RuntimeWorld, { run, deployment, version
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
   const [seal, newestAct, state, secrets, faults] = await Promise.all([
-    sealThen(world, epoch, prepared.randomness),
+    loadSeal(world, epoch, prepared.randomness),
     world.store.newestAct(deployment.id),
     stateProof(world, deployment.id, prepared.stateVersion),
     names ? world.store.secrets(deployment.owner, names) : [],
@@ -25,7 +25,7 @@ export async function memberTask(world: RuntimeWorld, { run, deployment, version
     newestAct: newestAct ?? version.signedAct,
     bundleText: version.bundleText,
     prepared,
-    draw: drawIn(world, seal, terms.committee, deployment.id).draw,
+    draw: drawForEpoch(world, seal, terms.committee, deployment.id).draw,
     state,
     secrets,
     faults,
@@ -51,7 +51,7 @@ export async function stateProof(world: RuntimeWorld, deployment: `0x${string}`,
       epoch: writer.epoch,
       randomness: writer.prepared.randomness,
       epochBlock: writer.prepared.epochBlock,
-      draw: drawIn(world, await sealThen(world, writer.epoch, writer.prepared.randomness), terms.committee, deployment).draw,
+      draw: drawForEpoch(world, await loadSeal(world, writer.epoch, writer.prepared.randomness), terms.committee, deployment).draw,
       effects: agreement && effectsHash(bundle.digest, agreement.setHash),
       attestations: await store.attestations(writer.id),
     },

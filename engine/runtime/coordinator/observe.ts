@@ -4,16 +4,16 @@ import type { Observation } from '../../observe/observation'
 import type { MemberObservation, RunChange } from '../../world'
 import { monotonicClock } from '../async/monotonic-clock'
 import { TIME_SLACK_MS } from '../member/time-limit'
-import { advance } from '../runs/advance'
+import { advanceRun } from '../runs/advance'
 import { basisOf } from '../runs/basis'
 import { endRun } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { rememberAgreement } from '../runs/outcome'
 import type { RuntimeWorld } from '../world'
-import { reachedEvent, refusedEvent, whyRefused } from './agree'
-import { type Asked, askMembers, countLate } from './ask-members'
-import { checkedObservation, receivedEvent, rejectedEvent } from './checked-observation'
-import { answerByOf } from './deadline'
+import { agreementReachedEvent, agreementRefusedEvent, whyRefused } from './agree'
+import { askMembers, countPendingMembers, type MemberResponses } from './ask-members'
+import { observationReceivedEvent, observationRejectedEvent, validateObservation } from './checked-observation'
+import { observationDeadlineOf } from './deadline'
 import type { SharedTask } from './member-task'
 
 /** While observing takes longer than this, progress is stored at this interval so that the run’s page can show it. */
@@ -42,7 +42,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
   const responses = askMembers(
     committee.members.filter(({ address }) => !received.has(address)),
     { ...world.clock, nowMs },
-    async (worker) => checkedObservation(await world.workers.observe({ ...task, worker }), worker.address, run, basis, world),
+    async (worker) => validateObservation(await world.workers.observe({ ...task, worker }), worker.address, run, basis, world),
   )
   const progress = createProgressWriter(world, loaded, responses, { askedMs, deadlineMs })
   const tryAgree = (observations: Observation[]) =>
@@ -55,8 +55,8 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
       const observations = [...stored, ...responses.answers.map(({ answer: { body, signature } }) => ({ body, signature }))]
       const seenMs = observations.map(({ body }) => body.observedAtMs)
       const atMs = nowMs()
-      const endMs = atMs < deadlineMs ? deadlineMs : answerByOf(world, loaded, askedMs, seenMs)
-      const isFinished = countLate(responses) === 0 || atMs >= endMs
+      const endMs = atMs < deadlineMs ? deadlineMs : observationDeadlineOf(world, loaded, askedMs, seenMs)
+      const isFinished = countPendingMembers(responses) === 0 || atMs >= endMs
       if (await progress.isUnseen(atMs >= deadlineMs)) return null
       if (observations.length >= q) quorumMs ??= atMs
       const graceMs = quorumMs === undefined ? Number.POSITIVE_INFINITY : quorumMs + world.timeouts.graceMs - atMs
@@ -69,7 +69,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
           // A workflow’s head is aborted at its time limit, so a member that is still working after that is limited by this machine.
           const isMachine = responses.working > 0 && atMs - deadlineMs > bundle.content.limits.timeMs + TIME_SLACK_MS
           const why = whyRefused(shortfall, responses, f, isMachine)
-          await endRun(world, run, 'refused', why, progress.rest([refusedEvent({ ...shortfall, message: why.reason })]))
+          await endRun(world, run, 'refused', why, progress.rest([agreementRefusedEvent({ ...shortfall, message: why.reason })]))
           return null
         }
       }
@@ -87,7 +87,7 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
 function createProgressWriter(
   world: RuntimeWorld,
   loaded: PreparedRun,
-  responses: Asked<MemberObservation>,
+  responses: MemberResponses<MemberObservation>,
   { askedMs, deadlineMs }: { askedMs: number; deadlineMs: number },
 ) {
   const { run } = loaded
@@ -118,7 +118,7 @@ function createProgressWriter(
     return {
       ...change,
       ...(received.length > 0 ? { observations: received.map(({ answer: { tookMs: _, ...kept } }) => kept) } : {}),
-      events: [...opening, ...received.map(receivedEvent), ...refused.flatMap(rejectedEvent), ...events],
+      events: [...opening, ...received.map(observationReceivedEvent), ...refused.flatMap(observationRejectedEvent), ...events],
     }
   }
   const from = () => [isOpen ? ('observing' as const) : ('due' as const)]
@@ -131,9 +131,9 @@ function createProgressWriter(
         to: 'attesting',
         agreement,
         reason: run.prepared.note,
-        ...rest([reachedEvent(agreement)]),
+        ...rest([agreementReachedEvent(agreement)]),
       } as const
-      if (!(await advance(world, change))) return null
+      if (!(await advanceRun(world, change))) return null
       rememberAgreement(world, run.id, agreement)
       return { ...loaded, run: { ...run, status: 'attesting' } }
     },
@@ -150,7 +150,7 @@ function createProgressWriter(
       if (replaced) await endRun(world, run, 'skipped', { reason: replaced.message, code: replaced.code, remedy: replaced.remedy }, rest())
       else if (behind) {
         const wakeMs = world.clock.nowMs() + MAX_WAIT_MS
-        await advance(world, { run: run.id, from: from(), to: 'observing', reason: behind.message, wakeMs, ...rest() })
+        await advanceRun(world, { run: run.id, from: from(), to: 'observing', reason: behind.message, wakeMs, ...rest() })
       }
       return Boolean(replaced ?? behind)
     },
@@ -162,7 +162,7 @@ function createProgressWriter(
       const hasUnsaved = !isOpen || responses.answers.length > answers || responses.refusals.length > refusals
       if (atMs < nextMs) return hasUnsaved ? nextMs : Number.POSITIVE_INFINITY
       if (!hasUnsaved) return Number.POSITIVE_INFINITY
-      if (!(await advance(world, { run: run.id, from: from(), to: 'observing', ...rest() }))) return null
+      if (!(await advanceRun(world, { run: run.id, from: from(), to: 'observing', ...rest() }))) return null
       nextMs = atMs + PROGRESS_INTERVAL_MS
       return Number.POSITIVE_INFINITY
     },

@@ -6,7 +6,7 @@ import { createLruCachePerWorld } from '../async/lru-cache'
 import { endRun } from '../runs/finish'
 import type { LoadedRun, LoadedVersion, PreparedRun } from '../runs/load'
 import { resolveTargets } from '../runs/targets'
-import { drawIn } from '../signer-sets/draw'
+import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
 import { findLostSet } from '../signer-sets/lost-sets'
 import type { RuntimeWorld } from '../world'
@@ -65,7 +65,7 @@ function committeeOf(
 ): Promise<Committee> {
   const { randomness, n: epoch } = seal
   return committees(world).once(`${deployment.id}/${epoch}/${randomness}/${JSON.stringify(terms.committee)}`, async () => {
-    const { drawn } = drawIn(world, seal, terms.committee, deployment.id)
+    const { drawn } = drawForEpoch(world, seal, terms.committee, deployment.id)
     const addresses = await world.workers.addresses(drawn.map(({ index }) => index))
     const members: WorkerCard[] = drawn.flatMap((entry, i) => {
       const address = addresses[i]

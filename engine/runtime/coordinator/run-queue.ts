@@ -1,13 +1,13 @@
-// This file is where runs are claimed: `startRunQueue` takes due runs from the queue in the database and executes them with `drive`.
+// This file is where runs are claimed: `startRunQueue` takes due runs from the queue in the database and executes them with `driveRun`.
 
 import { setMaxListeners } from 'node:events'
 import { Fault } from '../../../bricks/kit'
 import type { Claims, RunRecord } from '../../world'
 import { createPause } from '../async/pause'
-import { endRun, phases } from '../runs/finish'
+import { ACTIVE_STATUSES, endRun } from '../runs/finish'
 import { loadVersion } from '../runs/load'
 import type { RuntimeWorld } from '../world'
-import { drive } from './drive'
+import { driveRun } from './drive'
 
 /** The maximum number of runs that this process works on concurrently. */
 const MAX_CONCURRENT_RUNS = 96
@@ -43,7 +43,7 @@ export interface RunQueue {
 }
 
 /**
- * Starts the loop that claims due runs from the queue that all engines share (`claims.take`) and executes each with `drive`. It claims only
+ * Starts the loop that claims due runs from the queue that all engines share (`claims.take`) and executes each with `driveRun`. It claims only
  * as many as this process has capacity for.
  */
 export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
@@ -90,7 +90,7 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
     let run: RunRecord | null = first
     for (let delayMs = INITIAL_BACKOFF_MS; run; delayMs *= 2) {
       try {
-        return await drive(world, run)
+        return await driveRun(world, run)
       } catch (error) {
         const fault = Fault.from(error)
         if (!fault.retry || delayMs === INITIAL_BACKOFF_MS)
@@ -112,7 +112,7 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
       code: 'run_unstorable',
       remedy: 'See what its sources answer; if that is plain text, report this with the log.',
     }
-    const isEnded = await endRun(world, run, 'failed', why, { from: phases }).catch(() => false)
+    const isEnded = await endRun(world, run, 'failed', why, { from: ACTIVE_STATUSES }).catch(() => false)
     if (!isEnded) await requeue(run)
   }
 

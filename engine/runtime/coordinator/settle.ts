@@ -3,11 +3,11 @@ import type { Attestation, Outcome, SlotReport } from '../../attest/attestation'
 import { encodeSettle } from '../../settle/encode'
 import type { RunChange } from '../../world'
 import { relay, send } from '../relayer/relay'
-import { advance } from '../runs/advance'
-import { finish, joinSentences } from '../runs/finish'
+import { advanceRun } from '../runs/advance'
+import { finishIfSettled, joinSentences } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { readyTarget } from '../signer-sets/ready-target'
+import { ensureTargetReady } from '../signer-sets/ready-target'
 import { chainOf, type RuntimeWorld } from '../world'
 
 /**
@@ -33,12 +33,12 @@ export async function settleAttested(
   const transition = { ...change, from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   if (!report || others.length > 0 || change.effects)
-    return (await advance(world, { ...transition, run: run.id })) ? { ...loaded, run: { ...run, status: 'settling' } } : null
+    return (await advanceRun(world, { ...transition, run: run.id })) ? { ...loaded, run: { ...run, status: 'settling' } } : null
   try {
     await submitReport(world, loaded, report, attestations, { change: { ...transition, wakeMs: null } })
   } catch (error) {
     const reason = describeFailure(world, run.id, report, error)
-    await advance(world, { ...transition, run: run.id, reason, wakeMs: world.clock.nowMs() + retryDelayMs(world, report, error) })
+    await advanceRun(world, { ...transition, run: run.id, reason, wakeMs: world.clock.nowMs() + retryDelayMs(world, report, error) })
   }
   return null
 }
@@ -72,9 +72,9 @@ export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<
   }
   // Chains are handled concurrently, so that one that hangs cannot make another’s reports expire.
   const failures = (await Promise.all([...new Set(outcome.reports.map(({ chain }) => chain))].map(submitToChain))).flat()
-  if (await finish(world, id)) return null
+  if (await finishIfSettled(world, id)) return null
   const reason = [...new Set(failures.map((failure) => failure.reason))].join(' ')
-  if (reason !== '' || (isSubmitted && loaded.run.reason !== '')) await advance(world, { run: id, from: ['settling'], reason })
+  if (reason !== '' || (isSubmitted && loaded.run.reason !== '')) await advanceRun(world, { run: id, from: ['settling'], reason })
   return failures.length === 0 ? null : world.clock.nowMs() + Math.min(...failures.map(({ waitMs }) => waitMs))
 }
 
@@ -99,7 +99,7 @@ async function submitReport(
   const target = targets[node]?.[targetIndex]
   if (!target) throw new Error(`Run ${run.id} has no target ${targetIndex} for brick ${node}.`)
   const chain = chainOf(world, chainId)
-  await readyTarget(world, loaded, node, target)
+  await ensureTargetReady(world, loaded, node, target)
   // The contract needs only a quorum of signatures; more would only cost gas.
   const signatures = attestations
     .filter((one) => one.slot === slot && one.digest === digest)

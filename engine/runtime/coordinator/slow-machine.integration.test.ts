@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, observeRun, prepareRun, settleRun } from '../member/drive.fixture'
-import { noAnswer } from '../member/observe'
+import { simulatedCrashFault } from '../member/observe'
 import { deployGraph, guardedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { defaultTimeouts } from '../world'
 
@@ -82,7 +82,7 @@ describe('a run whose members do not answer', () => {
     const { world } = coordinator
     const run = await prepareRun(coordinator, await deployMinutely(coordinator, 4))
     world.workers.observe = async () => {
-      throw noAnswer()
+      throw simulatedCrashFault()
     }
     await observeRun(coordinator, run)
     expect(await endOf(coordinator, run)).toMatchObject({

@@ -4,7 +4,7 @@ import { addSettledRuns } from '../../adapters/prisma/settled-runs.fixture'
 import { createStore } from '../../adapters/prisma/store'
 import { createTestDatabase } from '../../adapters/prisma/test-database'
 import { createManualClock } from '../testing/test-clock.fixture'
-import { keepClearing } from './retention'
+import { startPruning } from './retention'
 
 const nowMs = Date.UTC(2026, 0, 1)
 const MINUTE_MS = 60_000
@@ -24,12 +24,12 @@ test('a new installation clears what is older than 30 days, until its operator s
     await store.saveInstance({ id: 'phat-test', rosterSeed: '0x01', rosterSize: 1 }, 0)
     expect(await store.retention()).toEqual({ days: 30, runs: null })
 
-    const kept = keepClearing({ ...world, retention: { days: null, runs: null } })
+    const kept = startPruning({ ...world, retention: { days: null, runs: null } })
     await clock.advance(HOUR_MS + MINUTE_MS)
     await kept.stop()
     expect(await whole()).toBe(100)
 
-    const clearing = keepClearing(world)
+    const clearing = startPruning(world)
     await clock.advance(HOUR_MS + MINUTE_MS)
     expect(await whole()).toBe(30)
     // Nobody may ask workers for older ones.
@@ -41,7 +41,7 @@ test('a new installation clears what is older than 30 days, until its operator s
     await clearing.stop()
 
     await store.saveRetention({ days: 5, runs: null })
-    const wary = keepClearing(world)
+    const wary = startPruning(world)
     await clock.advance(HOUR_MS / 2)
     clock.shiftWallClock(365 * 86_400_000)
     await clock.advance(0.7 * HOUR_MS)

@@ -26,7 +26,7 @@ export const keepsAll = ({ days, runs }: RetentionRule): boolean => days === nul
  * Prunes old data in small batches until stopped: the details of runs that the retention rule no longer keeps, the workers’ own copies of
  * observations and signatures, and usage figures. `retention`, which comes from the environment, overrides the operator’s stored rule.
  */
-export function keepClearing({ store, clock, log, retention }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'retention'>): PollLoop {
+export function startPruning({ store, clock, log, retention }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'retention'>): PollLoop {
   const isClockSteady = watchClockJumps(clock)
   const onError = (message: string) => log(`Clearing old runs: ${message}`)
   return startPollLoop({ clock, onError, initialDelayMs: INTERVAL_MS, retryMs: INTERVAL_MS }, async () => {

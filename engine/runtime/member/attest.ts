@@ -6,9 +6,9 @@ import type { Hex } from '../../observe/witness'
 import type { MemberAttestation, MemberTask } from '../../world'
 import { crashAfter } from '../runs/crash-point'
 import { bindSighting } from './check-sighting'
-import { followSet } from './follow-set'
-import { noAnswer } from './observe'
-import { faultOf } from './own-fault'
+import { evaluateProposal } from './follow-set'
+import { simulatedCrashFault } from './observe'
+import { injectedFaultOf } from './own-fault'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
@@ -21,9 +21,9 @@ const MAX_CLOCK_SKEW_MS = 30_000
  */
 export async function attestAsMember(task: MemberTask, proposal: Agreement, world: MemberWorld): Promise<MemberAttestation[]> {
   const { run, worker } = task
-  const fault = faultOf(task, world)
-  if (fault?.kind === 'crash') throw noAnswer()
-  const { agreement, outcome, terms, bundle, trigger } = await followSet(task, proposal, world)
+  const fault = injectedFaultOf(task, world)
+  if (fault?.kind === 'crash') throw simulatedCrashFault()
+  const { agreement, outcome, terms, bundle, trigger } = await evaluateProposal(task, proposal, world)
   const nowMs = world.clock.nowMs()
   if (agreement.nowMs > nowMs + MAX_CLOCK_SKEW_MS) throw refuse('The set was observed later than now.')
   if (agreement.nowMs + terms.validityMs < nowMs) throw refuse('The report would be out of date already.')

@@ -18,13 +18,13 @@ export async function checkActs(task: MemberTask, world: MemberWorld): Promise<v
   const { act } = newestAct
   await verifyOwner(act, newestAct, deployment, world)
   const shown = { act: act.nonce, terms: signedAct.act.nonce }
-  refuseOlder(task, await recordSeenActs(deployment.id, worker.address, shown, world))
+  refuseOlderActs(task, await recordSeenActs(deployment.id, worker.address, shown, world))
   if ('terms' in act && shown.terms < shown.act) throw refuse('The owner has signed newer terms for this deployment.')
   if (act.action === 'pause' || act.action === 'close') throw refuse(`The owner has ${act.action}d this deployment.`)
 }
 
 /** Refuses a task whose newest act or terms are older than those in `seen`. @throws {Fault} `task_refused`. */
-export function refuseOlder({ signedAct, newestAct }: MemberTask, seen: SeenActs): void {
+export function refuseOlderActs({ signedAct, newestAct }: MemberTask, seen: SeenActs): void {
   if (newestAct.act.nonce < seen.act) throw refuse(`The owner has signed a newer act about this deployment, number ${seen.act}.`)
   if (signedAct.act.nonce < seen.terms) throw refuse('The owner has signed newer terms for this deployment.')
 }

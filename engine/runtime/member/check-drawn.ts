@@ -11,7 +11,7 @@ import type { MemberWorld } from './world'
  * with the correct address.
  * @throws {Fault} `task_refused`.
  */
-export async function checkDrawn(
+export async function checkCommitteeDraw(
   { epoch, randomness, epochBlock, draw, members }: Pick<DrawnSet, 'epoch' | 'randomness' | 'epochBlock' | 'draw' | 'members'>,
   terms: DeploymentTerms,
   { id }: MemberTask['deployment'],

@@ -5,7 +5,7 @@ import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
 /** The inputs of a committee draw, as the coordinator claims them. They are untrusted until `checkSeal` has passed. */
-export interface ShownEpoch {
+export interface ClaimedEpoch {
   epoch: number
   randomness: string
   draw: SealedDraw
@@ -14,7 +14,7 @@ export interface ShownEpoch {
 const verifiedSeals = createLruCache<true>(1_000)
 
 /** Verifies that a majority of the gatekeepers signed the epoch’s roster and randomness. @throws {Fault} `task_refused`. */
-export function checkSeal({ epoch, randomness, draw }: ShownEpoch, { vault, recover }: MemberWorld): void {
+export function checkSeal({ epoch, randomness, draw }: ClaimedEpoch, { vault, recover }: MemberWorld): void {
   const network = vault.rosterSeed
   verifiedSeals.once(`${network}/${epoch}/${randomness}/${draw.roster && hashRoster(draw.roster.groups)}`, () => {
     const known = new Set<string>(vault.registrars().map(({ address }) => address))

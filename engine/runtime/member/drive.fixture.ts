@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { vi } from 'vitest'
 import { scheduledKey } from '../../schedule/due'
 import type { MemberTask, RunRecord } from '../../world'
-import { drive } from '../coordinator/drive'
+import { driveRun } from '../coordinator/drive'
 import { memberTask } from '../coordinator/member-task'
 import { observe } from '../coordinator/observe'
 import { prepare } from '../coordinator/prepare'
@@ -70,7 +70,7 @@ export async function settleRun({ world }: Pick<TestCoordinator, 'world'>, run: 
   try {
     return await vi.waitFor(
       async () => {
-        await drive(world, await storedRun(world, run))
+        await driveRun(world, await storedRun(world, run))
         await miner.mine({ blocks: 1, interval: 0 })
         for (const watcher of watchers) watcher.kick()
         const now = await storedRun(world, run)

@@ -6,14 +6,14 @@ import { observationHash } from '../../observe/witness'
 import type { MemberTask } from '../../world'
 import { basisOf } from '../runs/basis'
 import { refuse } from './refuse'
-import { createShown } from './shown'
-import { sharedParts, type Verified, verifyTask } from './verify-task'
+import { createIdentityMemo } from './shown'
+import { sharedParts, type VerifiedTask, verifyTask } from './verify-task'
 import type { MemberWorld } from './world'
 
-const memoizeEvaluation = createShown<Followed>()
+const memoizeEvaluation = createIdentityMemo<EvaluatedProposal>()
 
 /** A verified task with the agreement and the outcome that the member computed from the proposed set of observations. */
-export interface Followed extends Verified {
+export interface EvaluatedProposal extends VerifiedTask {
   agreement: Agreement
   outcome: TailResult
 }
@@ -23,7 +23,7 @@ export interface Followed extends Verified {
  * computed are ignored.
  * @throws {Fault} `task_refused`.
  */
-export async function followSet(task: MemberTask, { set, setHash }: Agreement, world: MemberWorld): Promise<Followed> {
+export async function evaluateProposal(task: MemberTask, { set, setHash }: Agreement, world: MemberWorld): Promise<EvaluatedProposal> {
   const verified = await verifyTask(task, world)
   return memoizeEvaluation([set, setHash, ...sharedParts(task, world)], () => evaluate(task, { set, setHash }, verified, world))
 }
@@ -31,9 +31,9 @@ export async function followSet(task: MemberTask, { set, setHash }: Agreement, w
 async function evaluate(
   task: MemberTask,
   proposal: Pick<Agreement, 'set' | 'setHash'>,
-  verified: Verified,
+  verified: VerifiedTask,
   world: MemberWorld,
-): Promise<Followed> {
+): Promise<EvaluatedProposal> {
   const { run, deployment, prepared, state } = task
   const { bundle, catalogue, terms } = verified
   checkSet(task, proposal, world)

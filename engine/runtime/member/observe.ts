@@ -7,13 +7,13 @@ import { isStorable } from '../../observe/storable'
 import { observationHash, signObservation } from '../../observe/witness'
 import type { MemberObservation, MemberTask } from '../../world'
 import { crashAfter } from '../runs/crash-point'
-import { checkActs, refuseOlder } from './check-acts'
+import { checkActs, refuseOlderActs } from './check-acts'
 import { checkSighting } from './check-sighting'
 import { openSecrets } from './open-secrets'
-import { faultOf } from './own-fault'
+import { injectedFaultOf } from './own-fault'
 import { refuse } from './refuse'
 import { readSettled } from './settled-reads'
-import { withinTime } from './time-limit'
+import { withTimeLimit } from './time-limit'
 import { verifyTask } from './verify-task'
 import type { MemberWorld } from './world'
 
@@ -24,8 +24,8 @@ import type { MemberWorld } from './world'
 export async function observeAsMember(task: MemberTask, world: MemberWorld): Promise<MemberObservation> {
   const { run, prepared, state, worker } = task
   const { bundle, catalogue, trigger } = await verifyTask(task, world)
-  const fault = faultOf(task, world)
-  if (fault?.kind === 'crash') throw noAnswer()
+  const fault = injectedFaultOf(task, world)
+  if (fault?.kind === 'crash') throw simulatedCrashFault()
   await checkActs(task, world)
   if (trigger.watch) await checkSighting(task, trigger.watch, world)
   const settled = await readSettled(bundle, prepared, run.dueMs, world)
@@ -43,7 +43,7 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
     http: world.cache ? world.cache.of(`${worker.address}/${task.deployment.id}`, http) : http,
     tick: () => world.clock.monotonicMs(),
   })
-  const { body, exchanges, traces } = await withinTime(world.clock, bundle.content.limits.timeMs, observing)
+  const { body, exchanges, traces } = await withTimeLimit(world.clock, bundle.content.limits.timeMs, observing)
   const tookMs = Math.round((world.clock.monotonicMs() - startedMs) * 10) / 10
   if (fault?.kind === 'lag') await world.clock.sleep(fault.lagMs)
   const reportedBody =
@@ -55,13 +55,13 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
   refuseUnstorable(observation)
   const { said, seen } = await world.journal.observe(task.deployment.id, observation, world.clock.nowMs())
   crashAfter('worker.observed')
-  refuseOlder(task, seen)
+  refuseOlderActs(task, seen)
   if (said) return said
   throw refuse('This worker has looked for the run long ago, and says nothing else now.')
 }
 
 /** Builds the fault that simulates a member that does not respond. */
-export const noAnswer = (): Fault =>
+export const simulatedCrashFault = (): Fault =>
   new Fault('worker_silent', 'The worker does not answer.', { remedy: 'Nothing: the others go on without it, up to f of them.' })
 
 function refuseUnstorable(observation: MemberObservation) {

@@ -7,7 +7,7 @@ import { openWorkerFaults } from '../network/worker-faults-text'
 import type { MemberWorld } from './world'
 
 /** Fault injection: returns the misbehaviour that this member simulates in this run, if any. Only the member’s own code calls it. */
-export function faultOf(task: MemberTask, world: MemberWorld): FaultProfile | undefined {
+export function injectedFaultOf(task: MemberTask, world: MemberWorld): FaultProfile | undefined {
   const { run, prepared, worker } = task
   const members = prepared.committee.members.map(({ address }) => address)
   return assignFaults(members, world.faults, run.id, world.lagMs).get(worker.address) ?? configuredFault(task, world)

@@ -8,10 +8,10 @@ import { mailWithSecrets, withSecrets } from '../../observe/secrets'
 import { hashOf } from '../../observe/witness'
 import { epochMs } from '../../schedule/due'
 import type { EffectTask, MemberTask } from '../../world'
-import { followSet } from './follow-set'
-import { noAnswer } from './observe'
+import { evaluateProposal } from './follow-set'
+import { simulatedCrashFault } from './observe'
 import { openSecrets } from './open-secrets'
-import { faultOf } from './own-fault'
+import { injectedFaultOf } from './own-fault'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
@@ -28,8 +28,8 @@ export async function performAsMember(
   world: MemberWorld,
 ): Promise<string> {
   const { run, deployment, prepared } = task
-  if (faultOf(task, world)?.kind === 'crash') throw noAnswer()
-  const evaluated = await followSet(task, agreement, world)
+  if (injectedFaultOf(task, world)?.kind === 'crash') throw simulatedCrashFault()
+  const evaluated = await evaluateProposal(task, agreement, world)
   const { bundle, catalogue, terms, outcome } = evaluated
   if (evaluated.agreement.nowMs + MAX_EFFECT_AGE_MS < world.clock.nowMs()) throw refuse('The effect was due too long ago.')
   const members = new Set<string>(prepared.committee.members.map(({ address }) => address))

@@ -4,8 +4,8 @@ import { chainNumber } from '../../attest/evaluate-tail'
 import { signerSetDigest } from '../../attest/report-digest'
 import { epochMs, epochOf } from '../../schedule/due'
 import type { DrawnSet, SignSetTask } from '../../world'
-import { gapAt, hashOf, registeredSet } from '../signer-sets/registered-sets'
-import { checkDrawn } from './check-drawn'
+import { gapAt, registeredSet, signerSetHash } from '../signer-sets/registered-sets'
+import { checkCommitteeDraw } from './check-drawn'
 import { refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
 import type { MemberWorld } from './world'
@@ -27,11 +27,11 @@ export async function signSetAsMember(task: SignSetTask, world: MemberWorld): Pr
   if (next.epoch * epochMs > world.clock.nowMs() + MAX_CLOCK_SKEW_MS) throw refuse(`Epoch ${next.epoch} has not begun.`)
   if ('signedAct' in outgoing) await checkSuccession(task, outgoing, world)
   const terms = await verifyTerms(next.signedAct, deployment, world)
-  await checkDrawn(next, terms, deployment, world)
+  await checkCommitteeDraw(next, terms, deployment, world)
   const registeredMs = await checkRegistered(task, world)
   if (!('signedAct' in outgoing)) checkLostSet(task, registeredMs, world)
 
-  const hash = hashOf(next)
+  const hash = signerSetHash(next)
   const place = { chain, anchor, deploymentId: deployment.id, version: next.version }
   const signedHash = await world.journal.vouch(place, worker.address, hash, world.clock.nowMs())
   if (signedHash !== hash) {
@@ -50,7 +50,7 @@ async function checkSuccession({ deployment, next }: SignSetTask, outgoing: Draw
     throw refuse(`Epoch ${next.epoch} is not newer than the outgoing set’s, and neither are the owner’s terms.`)
   // An owner’s acts have increasing nonces. Terms that have been superseded may not select the next set.
   if (next.signedAct.act.nonce < outgoing.signedAct.act.nonce) throw refuse('The new set is drawn by terms older than the outgoing set’s.')
-  await checkDrawn(outgoing, await verifyTerms(outgoing.signedAct, deployment, world), deployment, world)
+  await checkCommitteeDraw(outgoing, await verifyTerms(outgoing.signedAct, deployment, world), deployment, world)
 }
 
 /**
@@ -69,6 +69,6 @@ async function checkRegistered({ deployment, chain: id, anchor, outgoing }: Sign
   const chain = chains.get(id)
   if (chain?.settings.anchor.toLowerCase() !== anchor) throw refuse(`This worker knows no anchor ${anchor} on ${id}.`)
   const registered = await registeredSet(chain, anchor, deployment.id, outgoing.version)
-  if (registered?.signersHash !== hashOf(outgoing)) throw refuse(`Set ${outgoing.version} is not registered on ${id}.`)
+  if (registered?.signersHash !== signerSetHash(outgoing)) throw refuse(`Set ${outgoing.version} is not registered on ${id}.`)
   return registered.atMs
 }

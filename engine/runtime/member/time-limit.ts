@@ -12,7 +12,12 @@ export const TIME_SLACK_MS = 15_000
  * partial one, because a result that depends on timing could not be verified by a replay.
  * @throws {Fault} `time_exceeded`.
  */
-export async function withinTime<Result>(clock: Clock, limitMs: number, work: Promise<Result>, slackMs = TIME_SLACK_MS): Promise<Result> {
+export async function withTimeLimit<Result>(
+  clock: Clock,
+  limitMs: number,
+  work: Promise<Result>,
+  slackMs = TIME_SLACK_MS,
+): Promise<Result> {
   const finished = new AbortController()
   const timeout = clock.sleep(limitMs + slackMs, { signal: finished.signal }).then(() => {
     if (finished.signal.aborted) return work

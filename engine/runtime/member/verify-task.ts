@@ -10,10 +10,10 @@ import { epochOf, OLDEST_DUE_MS, refuseTrigger, type Trigger, triggerOf } from '
 import type { MemberTask } from '../../world'
 import { createLruCache } from '../async/lru-cache'
 import { resolveTargets } from '../runs/targets'
-import { checkDrawn } from './check-drawn'
+import { checkCommitteeDraw } from './check-drawn'
 import { checkState } from './check-state'
 import { refuse } from './refuse'
-import { createShown } from './shown'
+import { createIdentityMemo } from './shown'
 import { verifyOwner, verifyTerms } from './verify-terms'
 import type { MemberWorld } from './world'
 
@@ -21,7 +21,7 @@ import type { MemberWorld } from './world'
 const MAX_CLOCK_SKEW_MS = 30_000
 
 /** The contents of a task that passed verification: the owner signed them, and this worker is in the correctly drawn committee. */
-export interface Verified {
+export interface VerifiedTask {
   bundle: Bundle
   /** The brick definitions that the bundle uses. */
   catalogue: Catalogue
@@ -30,14 +30,14 @@ export interface Verified {
 }
 
 const bundles = createLruCache<Bundle>(1_000)
-const memoizeVerification = createShown<Verified>()
+const memoizeVerification = createIdentityMemo<VerifiedTask>()
 
 /** Returns the parts of a task that are the same for all members, as a memoization key. */
 export const sharedParts = ({ prepared, draw, run, deployment, signedAct, bundleText, state }: MemberTask, world: MemberWorld) =>
   [prepared, draw, run, deployment, signedAct, bundleText, state, world] as const
 
 /** Verifies everything in a task that a dishonest coordinator could forge, before any work is done. @throws {Fault} `task_refused`. */
-export async function verifyTask(task: MemberTask, world: MemberWorld): Promise<Verified> {
+export async function verifyTask(task: MemberTask, world: MemberWorld): Promise<VerifiedTask> {
   const { worker, prepared } = task
   checkTime(task, OLDEST_DUE_MS, world)
   const verified = await memoizeVerification(sharedParts(task, world), () => verifyShared(task, world))
@@ -47,7 +47,7 @@ export async function verifyTask(task: MemberTask, world: MemberWorld): Promise<
   return verified
 }
 
-async function verifyShared(task: MemberTask, world: MemberWorld): Promise<Verified> {
+async function verifyShared(task: MemberTask, world: MemberWorld): Promise<VerifiedTask> {
   const { run, deployment, prepared } = task
   const terms = await verifyTerms(task.signedAct, deployment, world)
   const bundle = bundles.once(`${terms.bundleId}/${task.bundleText}`, () => readBundle(task.bundleText, terms.bundleId))
@@ -56,7 +56,12 @@ async function verifyShared(task: MemberTask, world: MemberWorld): Promise<Verif
   const trigger = await verifyTrigger(task, bundle, catalogue, world)
   if (run.epoch !== epochOf(run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')
   const { randomness, epochBlock, committee } = prepared
-  await checkDrawn({ epoch: run.epoch, randomness, epochBlock, draw: task.draw, members: committee.members }, terms, deployment, world)
+  await checkCommitteeDraw(
+    { epoch: run.epoch, randomness, epochBlock, draw: task.draw, members: committee.members },
+    terms,
+    deployment,
+    world,
+  )
   const { n, f, q } = quorumOf(terms.committee.n)
   if (committee.n !== n || committee.f !== f || committee.q !== q) throw refuse('The quorum is not that of the committee’s size.')
 

@@ -7,7 +7,7 @@ import { verifyAct } from '../../deploy/verify-act'
 import { rosterOf } from '../../network/roster'
 import type { MemberTask } from '../../world'
 import { createLruCache } from '../async/lru-cache'
-import { checkSeal, type ShownEpoch } from './check-seal'
+import { type ClaimedEpoch, checkSeal } from './check-seal'
 import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
@@ -32,7 +32,7 @@ export async function verifyOwner(act: OwnerAct, signed: SignedAct, { id, owner,
 }
 
 /** Verifies the epoch’s seal, repeats the committee draw and returns the members’ worker indexes in ascending order. */
-export function drawnIndexes(world: MemberWorld, terms: DeploymentTerms, deployment: string, claimed: ShownEpoch): number[] {
+export function drawnIndexes(world: MemberWorld, terms: DeploymentTerms, deployment: string, claimed: ClaimedEpoch): number[] {
   checkSeal(claimed, world)
   const { epoch, randomness, draw } = claimed
   const { rosterSeed, rosterSize } = world.vault

@@ -7,8 +7,8 @@ import { catalogueOf } from '../../compile/resolve'
 import { judgeEvidence } from '../../network/offences/judge-evidence'
 import type { JudgedRun, NetworkWork, RunToJudge, Store } from '../../world'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
-import { judgeRuns, type WorkOut } from './judge-runs'
-import { playNetwork } from './play'
+import { judgeRuns, type ReplayRun } from './judge-runs'
+import { createInlineNetworkPlayer } from './play'
 
 const look = (block: number) => ({
   block,
@@ -26,7 +26,7 @@ let store: Store
 let runs: `0x${string}`[]
 let works: NetworkWork[]
 let judged: string[]
-let workOut: WorkOut
+let workOut: ReplayRun
 beforeAll(async () => {
   installation = await openInstallation({ faults: { lie: 2 } })
   const { engine, settings, source } = installation
@@ -78,7 +78,7 @@ test('each run is judged once: its liars are named, and everybody’s part is co
 })
 
 test('whoever was wrong loses a tenth of its V each time, and a restart before it was written down comes to the same', async () => {
-  const network = playNetwork()
+  const network = createInlineNetworkPlayer()
   await network.open({ ...roster, block: 40, works: [] })
   const { slashes, figures } = await network.play(5, works)
   await store.saveSlashes(slashes)
@@ -86,7 +86,7 @@ test('whoever was wrong loses a tenth of its V each time, and a restart before i
   expect(lost.every(({ slashedPha }) => (slashedPha ?? 0) > 100)).toBe(true)
   expect(figures.slashed).toBeGreaterThan(lost.reduce((sum, { slashedPha }) => sum + (slashedPha ?? 0), 0) - 1)
 
-  const again = await playNetwork().open({ ...roster, block: 45, works: await store.networkWorks() })
+  const again = await createInlineNetworkPlayer().open({ ...roster, block: 45, works: await store.networkWorks() })
   expect(again).toEqual({ figures, slashes })
 })
 
@@ -97,7 +97,7 @@ test('a run that cannot be worked out convicts nobody, and holds up no other', a
   await client.end()
   const [first, second] = runs
   const said: string[] = []
-  const failing: WorkOut = async (run) => {
+  const failing: ReplayRun = async (run) => {
     if (run !== first) return workOut(run)
     throw new Fault('no_evidence', 'No worker has been asked yet.', { remedy: 'Wait.', retry: true })
   }

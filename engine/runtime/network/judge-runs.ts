@@ -9,7 +9,7 @@ import type { JudgedRun, NetworkWork, RunToJudge, WorkerRecordStore } from '../.
 const BATCH_SIZE = 50
 
 /** Replays a run from its evidence and returns the offences found. */
-export type WorkOut = (run: Hex) => Promise<Strike[]>
+export type ReplayRun = (run: Hex) => Promise<Strike[]>
 
 /** The options of one pass over the runs that have ended. */
 interface JudgeOptions {
@@ -29,7 +29,7 @@ interface JudgeOptions {
  * counts as wrong if a replay shows that its value does not follow from its recorded responses, as if every member appealed. If the replay
  * fails, no member counts as wrong.
  */
-async function judgeRun(run: RunToJudge, replay: WorkOut, log: JudgeOptions['log']): Promise<JudgedRun> {
+async function judgeRun(run: RunToJudge, replay: ReplayRun, log: JudgeOptions['log']): Promise<JudgedRun> {
   const { id, epoch, members, agreement } = run
   if (run.refusal) return judgeRefused(run, run.refusal, replay, log)
   if (!agreement) return { id, epoch, members: [] }
@@ -57,7 +57,7 @@ async function judgeRun(run: RunToJudge, replay: WorkOut, log: JudgeOptions['log
 async function judgeRefused(
   { id, epoch, members }: RunToJudge,
   { heard, isDisputed }: NonNullable<RunToJudge['refusal']>,
-  replay: WorkOut,
+  replay: ReplayRun,
   log: JudgeOptions['log'],
 ): Promise<JudgedRun> {
   const disproved = isDisputed ? await replayOffences(id, replay, log) : new Map<Hex, Strike>()
@@ -73,7 +73,7 @@ async function judgeRefused(
 }
 
 /** Replays a run and returns the offences by worker. If the replay fails, it logs the error and returns none. */
-async function replayOffences(run: Hex, replay: WorkOut, log: JudgeOptions['log']): Promise<Map<Hex, Strike>> {
+async function replayOffences(run: Hex, replay: ReplayRun, log: JudgeOptions['log']): Promise<Map<Hex, Strike>> {
   const found = await replay(run).catch((error: unknown) => {
     log(`Run ${run} convicts nobody: ${Fault.from(error).message}`, { run })
     return []
@@ -100,7 +100,7 @@ function majorityBasis(bodies: readonly ObservationBody[]): Basis {
  */
 export async function judgeRuns(
   store: WorkerRecordStore,
-  replay: WorkOut,
+  replay: ReplayRun,
   { block, nowMs, monotonicMs, withinMs, isOver, log }: JudgeOptions,
 ): Promise<NetworkWork[]> {
   const signedTwice = await store.hearSignedTwice(block)

@@ -10,7 +10,7 @@ import { type FaultParts, faultAt } from '../../network/worker-faults'
 import { epochOf } from '../../schedule/due'
 import type { OffenceRecord, Store } from '../../world'
 import { drawFault } from '../member/own-fault'
-import { drawIn } from '../signer-sets/draw'
+import { drawForEpoch } from '../signer-sets/draw'
 import {
   deployGraph,
   feedGraph,
@@ -52,7 +52,7 @@ beforeAll(async () => {
   for (const { brick, config } of graph.nodes) if (brick === 'http-fetch') config.timeoutMs = 30_000
   for (let i = 0; i < 30; i++) {
     const id = await deployGraph(installation, graph, n)
-    const { drawn } = drawIn({ store, roster: { seed, size } }, seal, { n, minConfidence: 5 }, id)
+    const { drawn } = drawForEpoch({ store, roster: { seed, size } }, seal, { n, minConfidence: 5 }, id)
     committees.set(
       id,
       drawn.map(({ index }) => index),

@@ -1,16 +1,16 @@
 import type { NetworkRecord } from '../../world'
 
 /** The default block time of the simulated network. */
-export const usualBlockMs = 12_000
+export const DEFAULT_NETWORK_BLOCK_MS = 12_000
 /** The simulation advances this many blocks per step. Blocks follow deterministically from the previous state, and a batch is cheaper. */
 const BLOCKS_PER_STEP = 5
 const MIN_STEP_MS = 1_000
 
 /** Returns the number of blocks simulated per step: at least `BLOCKS_PER_STEP`, and enough to fill `MIN_STEP_MS`. */
-export const lookBlocks = (blockMs: number): number => Math.max(BLOCKS_PER_STEP, Math.ceil(MIN_STEP_MS / blockMs))
+export const blocksPerStep = (blockMs: number): number => Math.max(BLOCKS_PER_STEP, Math.ceil(MIN_STEP_MS / blockMs))
 
 /** Extrapolates the simulated network’s current block from its stored record, by at most one step, so it stops when no engine runs. */
 export function blockAt({ blocks, blockMs, atMs }: NetworkRecord, nowMs: number): number {
   const since = Math.max(0, Math.floor((nowMs - atMs) / blockMs))
-  return blocks + Math.min(since, lookBlocks(blockMs))
+  return blocks + Math.min(since, blocksPerStep(blockMs))
 }

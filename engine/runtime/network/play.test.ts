@@ -4,7 +4,7 @@ import { inflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { resumeStored } from '../../network/machine/stored-snapshot'
 import { censusOf, checkQuote, quoteOf, workerOf } from '../../network/view'
-import { playNetwork } from './play'
+import { createInlineNetworkPlayer } from './play'
 import { rosterNow } from './roster'
 
 // The bytes that an engine without quotes, votes and demand stored.
@@ -12,7 +12,7 @@ const state = readFileSync(new URL('./before-quotes.fixture.bin', import.meta.ur
 const stored = { seed: '0x01', size: 40, state, block: 14_000, works: [] }
 
 test('a network that an earlier engine stored goes on with the figures that it had there', async () => {
-  const player = playNetwork()
+  const player = createInlineNetworkPlayer()
   expect((await player.open(stored)).figures).toEqual({
     ...{ blocks: 14_000, workers: 40, online: 40 },
     ...{ totalV: 236_684.03258993683, paid: 1_099_541.009511, treasury: 274_885.252365, slashed: 0 },
@@ -20,7 +20,7 @@ test('a network that an earlier engine stored goes on with the figures that it h
   const saved = await player.save()
   const later = await player.play(7_200, [])
   expect(later.figures.paid).toBeGreaterThan(1_600_000)
-  expect(await playNetwork().open({ ...stored, state: saved.state, block: 21_200 })).toEqual(later)
+  expect(await createInlineNetworkPlayer().open({ ...stored, state: saved.state, block: 21_200 })).toEqual(later)
 })
 
 test('its workers have good quotes and follow the demand, and no vault takes a commission of earlier gains', () => {

@@ -10,7 +10,7 @@ import { packCensus } from './census'
 import { packRoster, rosterNow } from './roster'
 
 /** Creates a `NetworkPlayer` that runs the network simulation on the calling thread, which is blocked during each call. */
-export function playNetwork(): Omit<NetworkPlayer, 'stop'> {
+export function createInlineNetworkPlayer(): Omit<NetworkPlayer, 'stop'> {
   let open: Network | undefined
   const network = () => {
     if (open) return open

@@ -5,13 +5,13 @@ import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/tes
 import { createNetworkPlayer } from '../../adapters/worker-threads'
 import type { NetworkPlayer, Store } from '../../world'
 import { viewGovernance, viewNetwork } from '../use-cases/view-network'
-import { blockAt, lookBlocks } from './pace'
-import { playNetwork } from './play'
+import { blockAt, blocksPerStep } from './pace'
+import { createInlineNetworkPlayer } from './play'
 import { startSimulationLoop } from './simulation-loop'
 
 const roster = { seed: '0x01', size: 200 }
 const clock = systemClock
-const play = (): NetworkPlayer => ({ ...playNetwork(), stop: async () => {} })
+const play = (): NetworkPlayer => ({ ...createInlineNetworkPlayer(), stop: async () => {} })
 
 let database: TestDatabase
 let store: Store
@@ -45,7 +45,7 @@ test('a network goes on where it was, as if no engine had ever stopped', async (
   await second.stop()
 
   const after = await store.network()
-  const whole = playNetwork()
+  const whole = createInlineNetworkPlayer()
   const alone = await whole.open({ ...roster, state: null, block: after?.blocks ?? 0, works: [] })
   expect(after).toMatchObject(alone.figures)
   expect(alone.figures.paid).toBeGreaterThan(0)
@@ -102,7 +102,7 @@ test('an idle engine writes once a minute, and its own thread plays', async () =
   await reached(0)
   await network.stop()
   expect(save).toHaveBeenCalledTimes(1)
-  expect(lookBlocks(12_000) * 12_000).toBe(60_000)
+  expect(blocksPerStep(12_000) * 12_000).toBe(60_000)
   expect(await store.network()).toMatchObject({ blocks: 0, online: 200, blockMs: 12_000 })
 })
 
@@ -113,7 +113,9 @@ test('a state that cannot be read is said, and the network begins anew', async (
   await vi.waitFor(async () => expect((await store.network())?.blocks).toBe(0), 20_000)
   await network.stop()
   expect(said.join()).toMatch(/cannot be read. It begins anew/)
-  expect(await playNetwork().open({ ...roster, state: (await store.networkState())?.state ?? null, block: 0, works: [] })).toMatchObject({
+  expect(
+    await createInlineNetworkPlayer().open({ ...roster, state: (await store.networkState())?.state ?? null, block: 0, works: [] }),
+  ).toMatchObject({
     figures: { online: 200 },
   })
 })

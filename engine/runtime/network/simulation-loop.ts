@@ -5,8 +5,8 @@ import { epochOf } from '../../schedule/due'
 import type { NetworkPlayer } from '../../world'
 import { type PollContext, startPollLoop } from '../async/poll-loop'
 import type { RuntimeWorld } from '../world'
-import { judgeRuns, type WorkOut } from './judge-runs'
-import { blockAt, lookBlocks, usualBlockMs } from './pace'
+import { judgeRuns, type ReplayRun } from './judge-runs'
+import { blockAt, blocksPerStep, DEFAULT_NETWORK_BLOCK_MS } from './pace'
 
 /** The simulation starts this long after the engine, so that it does not compete with the backlog of runs. */
 const START_DELAY_MS = 20_000
@@ -21,7 +21,7 @@ const MAX_CATCH_UP_STEPS = 10
 const REPLAY_SLEEP_FACTOR = 3
 
 /** Options of the simulation: its block time, and in `afterMs` the delay before it starts. */
-export interface PlayOptions {
+export interface SimulationLoopOptions {
   blockMs?: number | undefined
   afterMs?: number
 }
@@ -31,12 +31,12 @@ export interface PlayOptions {
  * from the stored state.
  */
 export function startSimulationLoop(
-  { store, clock, log, roster, workOut }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'roster'> & { workOut: WorkOut },
+  { store, clock, log, roster, workOut }: Pick<RuntimeWorld, 'store' | 'clock' | 'log' | 'roster'> & { workOut: ReplayRun },
   createPlayer: () => NetworkPlayer,
-  { blockMs = usualBlockMs, afterMs = START_DELAY_MS }: PlayOptions = {},
+  { blockMs = DEFAULT_NETWORK_BLOCK_MS, afterMs = START_DELAY_MS }: SimulationLoopOptions = {},
 ): { stop(): Promise<void> } {
   let playing: NetworkPlayer | undefined
-  const stepMs = lookBlocks(blockMs) * blockMs
+  const stepMs = blocksPerStep(blockMs) * blockMs
 
   async function open(player: NetworkPlayer) {
     const [record, stored, works] = await Promise.all([store.network(), store.networkState(), store.networkWorks()])
@@ -86,7 +86,7 @@ export function startSimulationLoop(
       await context.sleep(stepMs - (clock.monotonicMs() - playedMs))
       if (isOver()) return
       const due = Math.floor((clock.monotonicMs() - playedMs) / blockMs)
-      const blocks = Math.min(due, MAX_CATCH_UP_STEPS * lookBlocks(blockMs))
+      const blocks = Math.min(due, MAX_CATCH_UP_STEPS * blocksPerStep(blockMs))
       playedMs = due > blocks ? clock.monotonicMs() : playedMs + blocks * blockMs
       const look = { block: figures.blocks, nowMs: clock.nowMs(), monotonicMs: clock.monotonicMs, withinMs: stepMs, isOver, log }
       const works = await judgeRuns(store, (run) => replayThrottled(run, context), look)

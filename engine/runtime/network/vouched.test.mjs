@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { addressOfKey, signDigest } from '../../observe/signature'
-import { vouchedNetwork } from './vouched'
+import { signedNetworkStore } from './vouched'
 
 const signer = (byte) => {
   const key = new Uint8Array(32).fill(byte)
@@ -19,20 +19,20 @@ function memory() {
 
 test('what an engine wrote is read by every engine with its keys, and by none without', async () => {
   const store = memory()
-  const network = vouchedNetwork(store, [signer(1)])
+  const network = signedNetworkStore(store, [signer(1)])
   expect([await network.networkState(), await network.networkRoster()]).toEqual([null, null])
   const [state, roster] = [Uint8Array.of(1, 2, 3), Uint8Array.of(4, 5)]
   await network.saveNetwork({}, { state, roster })
-  const read = vouchedNetwork(store, [signer(1)])
+  const read = signedNetworkStore(store, [signer(1)])
   expect((await read.networkState()).state).toEqual(Buffer.from(state))
   expect(await read.networkRoster()).toEqual(Buffer.from(roster))
-  const foreign = vouchedNetwork(store, [signer(2)])
+  const foreign = signedNetworkStore(store, [signer(2)])
   expect([await foreign.networkState(), await foreign.networkRoster()]).toEqual([null, null])
 })
 
 test('a roster that somebody else put into the database is not taken, nor one part for the other', async () => {
   const store = memory()
-  const network = vouchedNetwork(store, [signer(1)])
+  const network = signedNetworkStore(store, [signer(1)])
   await network.saveNetwork({}, { state: Uint8Array.of(1, 2, 3), roster: Uint8Array.of(4, 5) })
   const { state, roster } = store.kept
   store.kept.roster = Buffer.from(roster).fill(9, 0, 1)

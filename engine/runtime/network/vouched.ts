@@ -14,7 +14,7 @@ function signatureOf({ sign }: Signer, label: string, content: Uint8Array): Uint
  * so write access to the database must not be enough to change it. Data without a valid signature is treated as missing. The signature is
  * appended to the compressed bytes, where decompression ignores it.
  */
-export function vouchedNetwork(
+export function signedNetworkStore(
   store: Pick<NetworkStore, 'networkState' | 'networkRoster' | 'saveNetwork'>,
   [gatekeeper]: readonly Signer[],
 ): Pick<NetworkStore, 'networkState' | 'networkRoster' | 'saveNetwork'> {

@@ -1,5 +1,5 @@
 import type { ChainCursor, Incident, Store } from '../../world'
-import type { PassedOver } from '../../world/notice-store'
+import type { SkippedTrigger } from '../../world/notice-store'
 
 /** An RPC outage shorter than this is backfilled without notifying the owner. */
 const MIN_OUTAGE_MS = 300_000
@@ -14,7 +14,7 @@ const RESOLVED_TEXTS: Readonly<Record<string, string>> = {
 }
 
 /** Whether an incident concerns the chain that triggers a deployment. */
-export const isOfChain = ({ subject }: Incident): boolean => subject.startsWith(SUBJECT_PREFIX)
+export const isChainIncident = ({ subject }: Incident): boolean => subject.startsWith(SUBJECT_PREFIX)
 
 /**
  * Finds incidents of chain triggers: a chain that cannot be polled, and blocks or events that were skipped. A quiet chain is no incident.
@@ -41,7 +41,7 @@ function outageIncidents({ deployment, problem }: ChainCursor, nowMs: number): I
   ]
 }
 
-function skipIncidents({ deployment, code, reason, remedy, atMs }: PassedOver, nowMs: number): Incident[] {
+function skipIncidents({ deployment, code, reason, remedy, atMs }: SkippedTrigger, nowMs: number): Incident[] {
   const incident = { deploymentId: deployment, code, remedy, mend: null, sinceMs: atMs }
   const overText = RESOLVED_TEXTS[code]
   if (overText)

@@ -1,5 +1,5 @@
 import { formatDuration } from '../../../bricks/kit'
-import type { Incident, Watched } from '../../world'
+import type { Incident, WatchedDeployment } from '../../world'
 
 /** The number of consecutive runs that must fail for the same reason before the owner is notified. */
 export const MIN_FAILING = 5
@@ -11,7 +11,7 @@ const STALE_GRACE_MS = 600_000
  * expected interval between writes of a healthy deployment, or null if that is unknown.
  */
 export function incidentOf(
-  { id, failing, writtenMs, sinceMs, lastRun }: Watched,
+  { id, failing, writtenMs, sinceMs, lastRun }: WatchedDeployment,
   gapMs: number | null,
   nowMs: number,
 ): Incident | undefined {

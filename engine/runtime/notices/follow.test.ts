@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { Incident, NoticeRecord, Watched } from '../../world'
+import type { Incident, NoticeRecord, WatchedDeployment } from '../../world'
 import { incidentOf } from './find-incidents'
-import { follow, isDue, notTold, REST_MS, told } from './follow'
+import { isDue, markNoticeFailed, markNoticeSent, NOTICE_COOLDOWN_MS, nextNoticeState } from './follow'
 
 const MINUTE = 60_000
 const trouble: Incident = {
@@ -15,10 +15,10 @@ function tellOver(minutes: readonly boolean[], isTaken: (minute: number) => bool
   let notice: NoticeRecord | null = null
   for (const [minute, isThere] of minutes.entries()) {
     const nowMs = minute * MINUTE
-    notice = follow(notice ?? undefined, isThere ? trouble : undefined, nowMs)
+    notice = nextNoticeState(notice ?? undefined, isThere ? trouble : undefined, nowMs)
     if (!notice || !isDue(notice, nowMs)) continue
     said.push(`${minute} ${notice.state}${isTaken(minute) ? '' : ' lost'}`)
-    notice = isTaken(minute) ? told(notice, nowMs) : notTold(notice, 'no', nowMs)
+    notice = isTaken(minute) ? markNoticeSent(notice, nowMs) : markNoticeFailed(notice, 'no', nowMs)
   }
   return { said, notice }
 }
@@ -30,14 +30,14 @@ it('tells once that a trouble began and once that it is over', () => {
 it('does not tell again each time that it comes and goes', () => {
   const minutes = Array.from({ length: 180 }, (_, minute) => minute % 2 === 0)
   expect(tellOver(minutes).said).toHaveLength(6)
-  expect(REST_MS).toBe(60 * MINUTE)
+  expect(NOTICE_COOLDOWN_MS).toBe(60 * MINUTE)
 })
 it('tries again ever more seldom, and forgets what was over before anybody heard of it', () => {
   expect(tellOver(times(130, true), () => false).said.map((words) => Number.parseInt(words, 10))).toEqual([0, 1, 3, 7, 15, 31, 63, 123])
   expect(tellOver([...times(3, true), false], () => false).notice).toBeNull()
 })
 
-const watched: Watched = {
+const watched: WatchedDeployment = {
   ...{ id: '0x01', owner: '0x02', name: 'Feed', bundleId: 'b', sinceMs: 0, writtenMs: 100 * MINUTE },
   ...{ lastRun: { id: '0x03', reason: 'the relayer has no gas' }, failing: null },
 }

@@ -2,10 +2,10 @@ import { type Brick, Fault, hostOf, parseLossless, refuseStatus } from '../../..
 import type { BundleContent, BundleStep } from '../../bundle/bundle'
 import { type Catalogue, findBrick } from '../../compile/resolve'
 import type { Exchange } from '../../observe/observation'
-import type { Incident, NoticeFix, Watched } from '../../world'
+import type { Incident, NoticeFix, WatchedDeployment } from '../../world'
 
 /** The HTTP exchanges of one run, with one list per member. */
-export type Answers = readonly (readonly Exchange[])[]
+export type MemberExchanges = readonly (readonly Exchange[])[]
 type Source = NonNullable<ReturnType<NonNullable<Brick['asks']>>>[number]
 
 /**
@@ -14,10 +14,10 @@ type Source = NonNullable<ReturnType<NonNullable<Brick['asks']>>>[number]
  * the first two `runs`, which are ordered newest first.
  */
 export function goneSources(
-  { id: deploymentId }: Pick<Watched, 'id'>,
+  { id: deploymentId }: Pick<WatchedDeployment, 'id'>,
   { plan }: Pick<BundleContent, 'plan'>,
   catalogue: Catalogue,
-  runs: readonly { endedMs: number; answers: Answers }[],
+  runs: readonly { endedMs: number; answers: MemberExchanges }[],
 ): Incident[] {
   const [newest, earlier] = runs
   if (!newest || !earlier) return []
@@ -43,7 +43,7 @@ export function goneSources(
 }
 
 /** Returns the source’s permanent failure if a majority of the members that requested it got one. */
-function majorityFailure(source: Source, answers: Answers): Fault | undefined {
+function majorityFailure(source: Source, answers: MemberExchanges): Fault | undefined {
   const last = answers.flatMap((exchanges) => exchanges.findLast(({ request }) => request.url === source.url) ?? [])
   const refusals = last.flatMap((exchange) => permanentFailure(source, exchange) ?? [])
   return 2 * refusals.length > last.length ? refusals[0] : undefined

@@ -114,7 +114,7 @@ export async function findPlace(
 }
 
 /** Sends a message to the owner’s destination. Returns false if none is configured. @throws {Fault} if delivery fails. */
-export async function send(world: MessengerWorld, to: Addressee, message: Message): Promise<boolean> {
+export async function sendNotification(world: MessengerWorld, to: Addressee, message: Message): Promise<boolean> {
   const encrypted = await findPlace(world, to)
   if (!encrypted) return false
   const settings = placeSchema.parse(JSON.parse(world.secrets.open(encrypted)))
@@ -140,7 +140,7 @@ export function messageOf(
 }
 
 /** Combines several messages into one digest that lists their subjects. */
-export function messageOfMany(messages: readonly Message[]): Message {
+export function digestMessage(messages: readonly Message[]): Message {
   const lines = messages.slice(0, MAX_DIGEST_LINES).map(({ subject }) => `- ${subject}`)
   const more = messages.length - lines.length
   return {

@@ -25,7 +25,7 @@ import { skippedRun } from '../runs/new-run'
 import { bundleOf, feedGraph } from '../testing/installation.fixture'
 import { noticeCases } from '../use-cases/notices'
 import { secretCases } from '../use-cases/secrets'
-import { createLook, type NoticingWorld } from './notice-loop'
+import { createNoticeScanner, type NoticeWorld } from './notice-loop'
 
 const MINUTE = 60_000
 const owner = `0x${'a1'.repeat(32)}` as const
@@ -68,7 +68,7 @@ let http: ClosableHttp
 let told: { message: string; key: unknown }[]
 let status: number
 let nowMs: number
-let world: NoticingWorld
+let world: NoticeWorld
 
 beforeEach(async () => {
   database = await createTestDatabase()
@@ -129,13 +129,13 @@ async function end(how: 'settled' | 'refused', reason = 'the median of 5 of 7') 
 /** A minute passes, at whose end an engine looks that has only just begun. */
 async function look(minutes = 1) {
   nowMs += minutes * MINUTE
-  await createLook(world).atAll()
+  await createNoticeScanner(world).atAll()
 }
 const cases = () => noticeCases(world, vault)
 
 test('an owner is told once that runs keep failing, and once that it is over, by whatever engine', async () => {
   await cases().putPlace(owner, null, { channel: 'webhook', url: `${hook.origin}/hook/private` })
-  await createLook(world).atGreetings()
+  await createNoticeScanner(world).atGreetings()
   expect(told).toMatchObject([{ message: expect.stringContaining('tells you here') }])
   expect(await cases().listPlaces(owner)).toMatchObject([{ deployment: null, host: hook.host, sentMs: nowMs, problem: null }])
   expect(await secretCases(world, vault).listSecrets(owner)).toEqual([])
@@ -187,7 +187,7 @@ test('a message that is not taken is shown with why, without what is private, an
 
 test('what befalls many deployments at once comes as one message', async () => {
   await cases().putPlace(owner, null, { channel: 'webhook', url: hook.origin })
-  await createLook(world).atGreetings()
+  await createNoticeScanner(world).atGreetings()
   for (let nonce = 1; nonce <= 30; nonce++) {
     const other = `0x${nonce.toString(16).padStart(64, '0')}`
     await client.query(

@@ -2,14 +2,14 @@ import { Fault } from '../../../bricks/kit'
 import { readBundle } from '../../bundle/make-bundle'
 import { hashOf } from '../../observe/witness'
 import { writeGapOf } from '../../schedule/write-gap'
-import type { Clock, Incident, NoticeRecord, Stopped, Store, Watched } from '../../world'
+import type { Clock, Incident, NoticeRecord, StoppedDeployment, Store, WatchedDeployment } from '../../world'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
-import { chainIncidents, isOfChain } from './chain-incidents'
+import { chainIncidents, isChainIncident } from './chain-incidents'
 import { incidentOf } from './find-incidents'
-import { follow, isDue, notTold, told } from './follow'
-import { type Addressee, findPlace, type Message, type MessengerWorld, messageOf, messageOfMany, send } from './messenger'
-import { deploymentOf, isGreeting } from './places'
-import { CLOSED_NEWS_MS, incidentsOfStop, isNews, isStop } from './stops'
+import { isDue, markNoticeFailed, markNoticeSent, nextNoticeState } from './follow'
+import { type Addressee, digestMessage, findPlace, type Message, type MessengerWorld, messageOf, sendNotification } from './messenger'
+import { deploymentOf, isTestNotice } from './places'
+import { CLOSE_NOTICE_TTL_MS, incidentsOfStop, isOperatorStop, isStopNoticeActive } from './stops'
 import { watchSources } from './watch-sources'
 
 const FULL_SCAN_INTERVAL_MS = 60_000
@@ -23,15 +23,15 @@ const MAX_CACHED_BUNDLES = 10_000
 const MAX_MESSAGES = 3
 
 /** The dependencies of the notice loop. */
-export type NoticingWorld = MessengerWorld & { store: Store; clock: Clock; log(message: string): void }
+export type NoticeWorld = MessengerWorld & { store: Store; clock: Clock; log(message: string): void }
 
 /**
  * Scans deployments for incidents until stopped, and notifies the owner once when an incident begins and once when it ends. A leader lock
  * ensures that only one engine scans at a time.
  */
-export function startNoticeLoop(world: NoticingWorld): PollLoop {
+export function startNoticeLoop(world: NoticeWorld): PollLoop {
   const { store, clock, log } = world
-  const scanner = createLook(world)
+  const scanner = createNoticeScanner(world)
   // The first full scan is delayed, so that a restarted engine can work off its backlog before late runs are reported as incidents.
   let nextFullScanMs = clock.monotonicMs() + FULL_SCAN_INTERVAL_MS
 
@@ -54,12 +54,12 @@ interface Item {
   known: NoticeRecord | undefined
 }
 
-type NoticeSubject = Watched | Stopped
+type NoticeSubject = WatchedDeployment | StoppedDeployment
 
 /**
  * Creates the scans of the notice loop. They cover running deployments, those that the operator has stopped, and newly added destinations.
  */
-export function createLook(world: NoticingWorld) {
+export function createNoticeScanner(world: NoticeWorld) {
   const { store, clock } = world
   const gapOf = createWriteGapCache(world)
   const sources = watchSources(world)
@@ -68,7 +68,11 @@ export function createLook(world: NoticingWorld) {
    * Returns all current incidents. Stored incidents about a deployment’s sources are kept until the sources have been checked again, so a
    * restart does not report them as resolved.
    */
-  async function findIncidents(watched: readonly Watched[], known: readonly NoticeRecord[], nowMs: number): Promise<Map<string, Incident>> {
+  async function findIncidents(
+    watched: readonly WatchedDeployment[],
+    known: readonly NoticeRecord[],
+    nowMs: number,
+  ): Promise<Map<string, Incident>> {
     await sources.look(watched, nowMs)
     const incidents = new Map<string, Incident>()
     for (const one of watched) {
@@ -88,15 +92,15 @@ export function createLook(world: NoticingWorld) {
   /** Sends one message for notices that are due, and stores whether it was delivered. */
   async function sendAndRecord(items: readonly Item[], to: Addressee, message: Message) {
     const nowMs = clock.nowMs()
-    const outcome = await send(world, to, message).then(
-      (isTold) => (notice: NoticeRecord) => (isTold ? told(notice, nowMs) : notice),
-      (error: unknown) => (notice: NoticeRecord) => notTold(notice, Fault.from(error).message, nowMs),
+    const outcome = await sendNotification(world, to, message).then(
+      (isTold) => (notice: NoticeRecord) => (isTold ? markNoticeSent(notice, nowMs) : notice),
+      (error: unknown) => (notice: NoticeRecord) => markNoticeFailed(notice, Fault.from(error).message, nowMs),
     )
     for (const { notice, known } of items) await save({ notice: outcome(notice), known })
   }
 
   async function greet(notices: readonly NoticeRecord[]) {
-    for (const notice of notices.filter((one) => isGreeting(one) && isDue(one, clock.nowMs()))) {
+    for (const notice of notices.filter((one) => isTestNotice(one) && isDue(one, clock.nowMs()))) {
       const deployment = deploymentOf({ name: notice.subject }) ?? undefined
       const about = deployment === undefined ? 'your deployments' : `the deployment ${deployment}`
       const text = `Phat Bricks tells you here when something is wrong with ${about}, and when it is over.`
@@ -124,24 +128,24 @@ export function createLook(world: NoticingWorld) {
     const message = ({ notice, of }: { notice: NoticeRecord; of: NoticeSubject }) => messageOf(of.name, notice)
     for (const items of places.values()) {
       const [first] = items
-      if (first && items.length > MAX_MESSAGES) await sendAndRecord(items, addressee(first), messageOfMany(items.map(message)))
+      if (first && items.length > MAX_MESSAGES) await sendAndRecord(items, addressee(first), digestMessage(items.map(message)))
       else for (const item of items) await sendAndRecord([item], addressee(item), message(item))
     }
   }
 
   return {
     /** Whether a new destination is waiting for its greeting. */
-    isAwaited: async () => (await store.notices()).some((notice) => isGreeting(notice) && isDue(notice, clock.nowMs())),
+    isAwaited: async () => (await store.notices()).some((notice) => isTestNotice(notice) && isDue(notice, clock.nowMs())),
     atGreetings: async () => greet(await store.notices()),
     async atAll() {
       const nowMs = clock.nowMs()
-      const [watched, stopped, all] = await Promise.all([store.watched(), store.stopped(nowMs - CLOSED_NEWS_MS), store.notices()])
+      const [watched, stopped, all] = await Promise.all([store.watched(), store.stopped(nowMs - CLOSE_NOTICE_TTL_MS), store.notices()])
       await greet(all)
       const byId = new Map([...watched, ...stopped].map((one) => [one.id, one]))
-      const notices = all.filter((notice) => !isGreeting(notice))
+      const notices = all.filter((notice) => !isTestNotice(notice))
       const incidents = await findIncidents(
         watched,
-        notices.filter((notice) => !isStop(notice) && !isOfChain(notice)),
+        notices.filter((notice) => !isOperatorStop(notice) && !isChainIncident(notice)),
         nowMs,
       )
       for (const incident of [...stopped.flatMap(incidentsOfStop), ...(await chainIncidents(store, nowMs))])
@@ -152,7 +156,7 @@ export function createLook(world: NoticingWorld) {
         const known = before.get(key)
         const incident = incidents.get(key)
         const of = byId.get((known ?? incident)?.deploymentId ?? '0x')
-        const notice = isFollowed(of, known, incident) ? follow(known, incident, nowMs) : null
+        const notice = isFollowed(of, known, incident) ? nextNoticeState(known, incident, nowMs) : null
         if (of && notice && isDue(notice, nowMs)) due.push({ of, notice, known })
         else if (notice) await save({ notice, known })
         else if (known) await store.dropNotice(known)
@@ -164,7 +168,7 @@ export function createLook(world: NoticingWorld) {
 
 /** Whether a notice is still tracked. `of` is undefined when the owner has paused or closed the deployment, and so needs no notice. */
 const isFollowed = (of: NoticeSubject | undefined, known: Incident | undefined, incident: Incident | undefined): boolean =>
-  of !== undefined && (!('stop' in of) || isNews(of, known, incident))
+  of !== undefined && (!('stop' in of) || isStopNoticeActive(of, known, incident))
 
 const keyOf = ({ deploymentId, subject }: Pick<Incident, 'deploymentId' | 'subject'>): string => `${deploymentId} ${subject}`
 
@@ -172,9 +176,9 @@ const keyOf = ({ deploymentId, subject }: Pick<Incident, 'deploymentId' | 'subje
  * Returns a function that gives the longest expected time between two writes of a deployment, in ms. The result is cached by bundle id,
  * because a bundle never changes.
  */
-function createWriteGapCache({ store, catalogue }: Pick<NoticingWorld, 'store' | 'catalogue'>) {
+function createWriteGapCache({ store, catalogue }: Pick<NoticeWorld, 'store' | 'catalogue'>) {
   const known = new Map<string, number | null>()
-  return async ({ bundleId }: Watched, nowMs: number): Promise<number | null> => {
+  return async ({ bundleId }: WatchedDeployment, nowMs: number): Promise<number | null> => {
     const before = known.get(bundleId)
     if (before !== undefined) return before
     const { content } = readBundle(await store.bundleText(bundleId), bundleId)

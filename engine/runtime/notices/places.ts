@@ -20,7 +20,7 @@ export const deploymentOf = ({ name }: { name: string }): Hex | null =>
  * Builds the notice for the test message that a new destination gets. It is stored with the owner as its `deploymentId` and the
  * destination’s name as its `subject`.
  */
-export const greeting = (owner: Hex, place: string, atMs: number): NoticeRecord => ({
+export const testNotice = (owner: Hex, place: string, atMs: number): NoticeRecord => ({
   deploymentId: owner,
   subject: place,
   state: 'new',
@@ -36,4 +36,4 @@ export const greeting = (owner: Hex, place: string, atMs: number): NoticeRecord 
   problem: null,
 })
 /** Whether a notice is a destination’s test message. */
-export const isGreeting = ({ subject }: Pick<NoticeRecord, 'subject'>): boolean => isPlace({ name: subject })
+export const isTestNotice = ({ subject }: Pick<NoticeRecord, 'subject'>): boolean => isPlace({ name: subject })

@@ -1,14 +1,14 @@
-import type { Incident, Stopped } from '../../world'
+import type { Incident, StoppedDeployment } from '../../world'
 import { operatorStopped } from '../runs/operator-stop'
 
 /** How long to keep trying to notify an owner that the operator closed a deployment. */
-export const CLOSED_NEWS_MS = 7 * 86_400_000
+export const CLOSE_NOTICE_TTL_MS = 7 * 86_400_000
 
 /** Whether an incident is a pause or close by the operator. */
-export const isStop = ({ code }: Incident): boolean => code === 'operator_stopped'
+export const isOperatorStop = ({ code }: Incident): boolean => code === 'operator_stopped'
 
 /** Returns the operator’s stop of a deployment as an incident. Each stop has its own subject, so a close is reported even after a pause. */
-export function incidentsOfStop({ id, stop }: Stopped): Incident[] {
+export function incidentsOfStop({ id, stop }: StoppedDeployment): Incident[] {
   if (!stop) return []
   const { code, message: text, remedy } = operatorStopped(stop)
   const overText = 'The operator’s pause is over.'
@@ -16,5 +16,5 @@ export function incidentsOfStop({ id, stop }: Stopped): Incident[] {
 }
 
 /** Whether to keep processing a notice of a stopped deployment: only that of the current operator stop, or of one that has been lifted. */
-export const isNews = ({ stop }: Stopped, known: Incident | undefined, incident: Incident | undefined): boolean =>
-  incident !== undefined || (stop === null && known !== undefined && isStop(known))
+export const isStopNoticeActive = ({ stop }: StoppedDeployment, known: Incident | undefined, incident: Incident | undefined): boolean =>
+  incident !== undefined || (stop === null && known !== undefined && isOperatorStop(known))

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { readBundle } from '../../bundle/make-bundle'
 import type { Catalogue } from '../../compile/resolve'
-import type { Incident, Store, Watched } from '../../world'
+import type { Incident, Store, WatchedDeployment } from '../../world'
 import { goneSources } from './gone-sources'
 
 /** The interval between checks of a deployment’s sources. A source counts as gone once it has failed in two runs this far apart. */
@@ -13,7 +13,7 @@ const MAX_BATCH_SIZE = 30
 export function watchSources({ store, catalogue }: { store: Store; catalogue: Catalogue }) {
   const results = new Map<Hex, { atMs: number; troubles: Incident[] }>()
 
-  async function checkSources(one: Watched): Promise<Incident[]> {
+  async function checkSources(one: WatchedDeployment): Promise<Incident[]> {
     const runs = await store.answersOf(one.id, CHECK_INTERVAL_MS)
     if (runs.length < 2) return []
     const { content } = readBundle(await store.bundleText(one.bundleId), one.bundleId)
@@ -23,10 +23,10 @@ export function watchSources({ store, catalogue }: { store: Store; catalogue: Ca
   return {
     /** Returns the incidents found by the deployment’s last check, or undefined if this engine has not checked it yet. */
     of: (id: Hex): Incident[] | undefined => results.get(id)?.troubles,
-    async look(watched: readonly Watched[], nowMs: number): Promise<void> {
+    async look(watched: readonly WatchedDeployment[], nowMs: number): Promise<void> {
       const ids = new Set(watched.map(({ id }) => id))
       for (const id of results.keys()) if (!ids.has(id)) results.delete(id)
-      const checkedMs = ({ id }: Watched) => results.get(id)?.atMs ?? 0
+      const checkedMs = ({ id }: WatchedDeployment) => results.get(id)?.atMs ?? 0
       const due = watched.filter((one) => nowMs - checkedMs(one) >= CHECK_INTERVAL_MS).sort((a, b) => checkedMs(a) - checkedMs(b))
       for (const one of due.slice(0, MAX_BATCH_SIZE)) results.set(one.id, { atMs: nowMs, troubles: await checkSources(one) })
     },

@@ -1,15 +1,15 @@
 import { Fault } from '../../../bricks/kit'
 import type { Chain } from '../../world'
 import type { RuntimeWorld } from '../world'
-import { lower } from './relay'
+import { lowerAddress } from './relay'
 
 /**
  * Records `chain.relayer` as the chain’s current relayer, and returns one `Chain` for each former relayer account. The transaction monitor
  * uses these to track transactions that the former accounts signed. They cannot sign, so their fees cannot be raised.
  */
-export async function succeedRelayers({ store }: Pick<RuntimeWorld, 'store'>, chain: Chain): Promise<Chain[]> {
+export async function registerRelayer({ store }: Pick<RuntimeWorld, 'store'>, chain: Chain): Promise<Chain[]> {
   const { id, name } = chain.settings
-  await store.appointRelayer(id, lower(chain.relayer))
+  await store.appointRelayer(id, lowerAddress(chain.relayer))
   const accounts = (await store.accounts()).filter((account) => account.chain === id)
   const present = accounts.find(({ isFormer }) => !isFormer)
   // An account with a different genesis hash belongs to an earlier chain that this one has replaced.

@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { AccountRecord, Chain } from '../../world'
 import type { RuntimeWorld } from '../world'
-import { lower } from './relay'
+import { lowerAddress } from './relay'
 
 type AccountWorld = Pick<RuntimeWorld, 'store' | 'log'>
 
@@ -16,7 +16,7 @@ const RECENT_NONCES = 20
 export async function checkGenesis({ store }: AccountWorld, chain: Chain): Promise<{ genesis: Hex; mistaken: Hex | null }> {
   const { id, name, rpcUrls } = chain.settings
   const genesis = await chain.genesis()
-  const stored = await store.account(id, lower(chain.relayer))
+  const stored = await store.account(id, lowerAddress(chain.relayer))
   if (!stored || stored.genesis === genesis) return { genesis, mistaken: null }
   const isMistaken = (await store.isUntouched(id)) || (await hasOurTransactions(store, chain))
   // A running engine is connected to the chain that the database records, so the stored hash is only corrected while none runs.
@@ -33,7 +33,7 @@ export async function checkGenesis({ store }: AccountWorld, chain: Chain): Promi
 /** Verifies the chain’s genesis hash, then creates or updates the relayer’s account row. @throws {Fault} `chain_replaced`. */
 export async function openAccount(world: AccountWorld, chain: Chain): Promise<AccountRecord> {
   const { id, name } = chain.settings
-  const address = lower(chain.relayer)
+  const address = lowerAddress(chain.relayer)
   const { genesis, mistaken } = await checkGenesis(world, chain)
   const account = { chain: id, address, genesis, nextNonce: await chain.nonce(address, 'latest') }
   if (mistaken !== null && (await world.store.correctGenesis(account, mistaken)))
@@ -46,16 +46,16 @@ export async function openAccount(world: AccountWorld, chain: Chain): Promise<Ac
  * arises when the next nonce was read from a node of another chain. Call this only at startup, because later a node may simply lag behind
  * the transactions that this process has sent.
  */
-export async function closeGap(world: AccountWorld, chain: Chain): Promise<void> {
+export async function closeNonceGap(world: AccountWorld, chain: Chain): Promise<void> {
   const { id, name } = chain.settings
-  const address = lower(chain.relayer)
+  const address = lowerAddress(chain.relayer)
   const taken = await world.store.closeGap({ chain: id, address }, await chain.nonce(address, 'latest'))
   if (taken > 0) world.log(`${name} (${id}): ${taken} transactions waited behind a nonce that was never used. They are signed again.`)
 }
 
 /** Whether any recently mined transaction of the relayer has its block on this chain. Several are checked, in case of a reorg. */
 async function hasOurTransactions(store: AccountWorld['store'], chain: Chain): Promise<boolean> {
-  for (const { blockNumber, blockHash } of await store.minedNonces(chain.settings.id, lower(chain.relayer), RECENT_NONCES))
+  for (const { blockNumber, blockHash } of await store.minedNonces(chain.settings.id, lowerAddress(chain.relayer), RECENT_NONCES))
     if (blockNumber !== null && (await chain.block(blockNumber))?.hash === blockHash) return true
   return false
 }

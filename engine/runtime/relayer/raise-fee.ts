@@ -2,14 +2,14 @@
 
 import { type Hex, parseTransaction } from 'viem'
 import type { BlockRef, Chain, ChainCall, NonceRecord, SettlementRecord, TxRecord } from '../../world'
-import { advance } from '../runs/advance'
+import { advanceRun } from '../runs/advance'
 import type { RuntimeWorld } from '../world'
 import { getGasPrice } from './gas-price'
 import { relayerEmpty, send } from './relay'
-import { carriedOver, grossOf } from './withdraw'
+import { maxCostWei, replacementValue } from './withdraw'
 
 /** A nonce that has not been mined, with the newest transaction signed for it. */
-export interface Stuck {
+export interface StuckTransaction {
   record: NonceRecord
   newest: TxRecord
   settlement: SettlementRecord | null
@@ -18,7 +18,7 @@ export interface Stuck {
 /** A transaction that already offers this multiple of the current gas price is not stuck because of its fee. */
 const AMPLE_FEE_FACTOR = 3n
 
-const isExpired = ({ clock }: RuntimeWorld, { settlement }: Stuck): boolean =>
+const isExpired = ({ clock }: RuntimeWorld, { settlement }: StuckTransaction): boolean =>
   settlement !== null && clock.nowMs() >= settlement.validUntilMs
 
 /**
@@ -26,13 +26,13 @@ const isExpired = ({ clock }: RuntimeWorld, { settlement }: Stuck): boolean =>
  * while the relayer has no funds or a node fails to propagate, and the highest would be paid afterwards.
  * @throws {Fault} `fee_above_cap`, or the fault of a failed RPC request.
  */
-export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: Stuck): Promise<boolean> {
+export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: StuckTransaction): Promise<boolean> {
   const { newest } = stuck
   if (isExpired(world, stuck) && parseTransaction(newest.raw).data !== undefined) return true
   const { balanceWei, maxFeePerGasWei } = await getGasPrice(chain, world.clock)
   if (newest.gas * newest.maxFeePerGasWei >= balanceWei) return false
   // A withdrawal that exceeds the remaining balance is also replaced, by a smaller one.
-  return newest.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || grossOf(newest) > balanceWei
+  return newest.maxFeePerGasWei < AMPLE_FEE_FACTOR * maxFeePerGasWei || maxCostWei(newest) > balanceWei
 }
 
 /**
@@ -40,7 +40,7 @@ export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: S
  * it. If the settlement’s report has expired, the replacement is an empty self-transfer that only uses up the nonce. The transaction
  * monitor decides when to call this, in `tx-monitor/watch-nonces.ts`.
  */
-export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, head: BlockRef): Promise<void> {
+export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: StuckTransaction, head: BlockRef): Promise<void> {
   const { record, newest, settlement } = stuck
   const isCancelled = isExpired(world, stuck)
   const call: ChainCall = isCancelled ? { to: record.address, data: '0x' } : { to: record.to, data: record.data }
@@ -48,13 +48,13 @@ export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, 
   const simulated = await chain.simulate(call)
   const needed = simulated.ok ? BigInt(Math.ceil(Number(simulated.gas) * chain.settings.gas.estimateMultiplier)) : newest.gas
   const signed = await chain.sign(
-    { ...call, gas: isCancelled || needed > newest.gas ? needed : newest.gas, ...(await carriedOver(chain, newest)) },
+    { ...call, gas: isCancelled || needed > newest.gas ? needed : newest.gas, ...(await replacementValue(chain, newest)) },
     record.nonce,
     newest,
   )
   // Only the newest transaction of a nonce is rebroadcast, so never store one that a node would reject as unaffordable.
   const balanceWei = await chain.balanceWei(chain.relayer)
-  if (grossOf(signed) > balanceWei) throw relayerEmpty(chain, balanceWei, grossOf(signed))
+  if (maxCostWei(signed) > balanceWei) throw relayerEmpty(chain, balanceWei, maxCostWei(signed))
   await world.store.addTransaction(
     { ...signed, chain: record.chain, address: record.address, signedAtBlock: head.number },
     world.clock.nowMs(),
@@ -65,7 +65,7 @@ export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: Stuck, 
 
 /** Records that a settlement’s transaction, or its replacement with a higher fee, was broadcast. */
 export async function markBroadcast(world: RuntimeWorld, { run, slot }: SettlementRecord, hash: Hex) {
-  await advance(world, {
+  await advanceRun(world, {
     run,
     from: ['settling'],
     settlement: { slot, from: ['signed', 'broadcast'], status: 'broadcast', txHash: hash },

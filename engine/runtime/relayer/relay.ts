@@ -1,13 +1,13 @@
 import { formatEther, type Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { Chain, ChainCall, Purpose, Reservation, TxRecord } from '../../world'
+import type { Chain, ChainCall, NoncePurpose, Reservation, TxRecord } from '../../world'
 import { crashAfter } from '../runs/crash-point'
 import type { RuntimeWorld } from '../world'
 import { getGasPrice, invalidateGasPrice } from './gas-price'
 
 /** A contract call that the relayer must make exactly once. */
-export interface Relayed extends Pick<Reservation, 'settlement' | 'events' | 'change'> {
-  purpose: Purpose
+export interface RelayRequest extends Pick<Reservation, 'settlement' | 'events' | 'change'> {
+  purpose: NoncePurpose
   /** The idempotency key: only one nonce is ever reserved for it. */
   ref: string
   call: ChainCall
@@ -26,7 +26,7 @@ export interface Relayed extends Pick<Reservation, 'settlement' | 'events' | 'ch
 export async function relay(
   world: RuntimeWorld,
   chain: Chain,
-  { purpose, ref, call, followedBy = 0, ...rest }: Relayed,
+  { purpose, ref, call, followedBy = 0, ...rest }: RelayRequest,
 ): Promise<TxRecord | null> {
   const { settings, relayer } = chain
   const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain, world.clock)])
@@ -44,7 +44,7 @@ export async function relay(
   }
   const tx = await world.store.reserve({
     chain: settings.id,
-    address: lower(relayer),
+    address: lowerAddress(relayer),
     purpose,
     ref,
     to: call.to,
@@ -62,7 +62,7 @@ export async function relay(
 
 /** Broadcasts a stored transaction and records the time, from which the transaction monitor schedules a rebroadcast. */
 export async function send(world: RuntimeWorld, chain: Chain, { hash, raw }: Pick<TxRecord, 'hash' | 'raw'>): Promise<void> {
-  noteSent(world, hash)
+  recordBroadcast(world, hash)
   try {
     await chain.broadcast(raw)
   } catch (error) {
@@ -74,7 +74,7 @@ export async function send(world: RuntimeWorld, chain: Chain, { hash, raw }: Pic
 const SENT_TTL_MS = 600_000
 
 /** Records when this process broadcast a transaction, and evicts entries older than `SENT_TTL_MS`. */
-export function noteSent({ sent, clock }: RuntimeWorld, hash: Hex, atMs = clock.monotonicMs()): void {
+export function recordBroadcast({ sent, clock }: RuntimeWorld, hash: Hex, atMs = clock.monotonicMs()): void {
   sent.delete(hash)
   sent.set(hash, atMs)
   for (const [old, sentMs] of sent) {
@@ -84,7 +84,7 @@ export function noteSent({ sent, clock }: RuntimeWorld, hash: Hex, atMs = clock.
 }
 
 /** Lowercases an address, which is how the database stores addresses. */
-export const lower = (address: string): `0x${string}` => `0x${address.slice(2).toLowerCase()}`
+export const lowerAddress = (address: string): `0x${string}` => `0x${address.slice(2).toLowerCase()}`
 
 /** Builds the `relayer_empty` fault, which states how much the relayer is short. */
 export function relayerEmpty({ settings, relayer }: Chain, balanceWei: bigint, neededWei: bigint): Fault {

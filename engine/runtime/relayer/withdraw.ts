@@ -4,7 +4,7 @@ import { Fault } from '../../../bricks/kit'
 import { dataWei } from '../../settle/data-fee'
 import type { Chain, ChainCall, Receipt, SignedTransaction, Store, WallClock } from '../../world'
 import { dataPriceOf } from './data-price'
-import { lower } from './relay'
+import { lowerAddress } from './relay'
 
 /** A request to transfer native coin out of the account `chain.relayer`. */
 export interface Withdrawal {
@@ -14,7 +14,7 @@ export interface Withdrawal {
 }
 
 /** A signed withdrawal. */
-export interface Withdrawing {
+export interface SignedWithdrawal {
   transaction: SignedTransaction
   /** Whether the transaction is stored in the database. If so, an engine rebroadcasts it until it is mined. */
   isStored: boolean
@@ -71,11 +71,11 @@ export async function planWithdrawal(
 
 /** Returns the maximum that the account’s pending transactions can still cost, in wei. */
 async function pendingCostWei(store: WithdrawWorld['store'], chain: Chain, priceWei: bigint): Promise<bigint> {
-  const at = [chain.settings.id, lower(chain.relayer)] as const
+  const at = [chain.settings.id, lowerAddress(chain.relayer)] as const
   const [open, mined] = await Promise.all([store.openNonces(...at), chain.nonce(chain.relayer, 'latest')])
   const waiting = open.map(({ nonce }) => nonce).filter((nonce) => nonce >= mined)
   const newest = new Map((await store.transactions(...at, waiting)).map((tx) => [tx.nonce, tx]))
-  return [...newest.values()].reduce((sum, tx) => sum + grossOf(tx) + dataWei(priceWei, tx.raw.length / 2), 0n)
+  return [...newest.values()].reduce((sum, tx) => sum + maxCostWei(tx) + dataWei(priceWei, tx.raw.length / 2), 0n)
 }
 
 /**
@@ -96,7 +96,7 @@ async function reserveWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal:
     return offered
   }
   try {
-    const at = { chain: chain.settings.id, address: lower(chain.relayer), atMs: world.clock.nowMs(), signedAtBlock }
+    const at = { chain: chain.settings.id, address: lowerAddress(chain.relayer), atMs: world.clock.nowMs(), signedAtBlock }
     const stored = await world.store.reserve({ ...at, purpose: 'withdrawal', ref: randomUUID(), to: withdrawal.to, data: '0x', sign })
     if (stored) return stored
   } catch (cause) {
@@ -114,16 +114,16 @@ const behindFault = (why: string) => new Fault('withdrawal_behind', why, { remed
 /** Signs a withdrawal without storing it, for an account that is not the current relayer. @throws {Fault} `withdrawal_behind`. */
 async function signUnstored(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedTransaction> {
   const { settings, relayer } = chain
-  if ((await world.store.openNonces(settings.id, lower(relayer))).length > 0)
+  if ((await world.store.openNonces(settings.id, lowerAddress(relayer))).length > 0)
     throw behindFault(`Transactions that ${relayer} signed as the relayer are not mined yet.`)
   return chain.sign((await planWithdrawal(world, chain, withdrawal)).call, await chain.nonce(relayer, 'pending'))
 }
 
 /** Signs a withdrawal without broadcasting it. */
-export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<Withdrawing> {
+export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdrawal: Withdrawal): Promise<SignedWithdrawal> {
   const { store } = world
   const { id } = chain.settings
-  const address = lower(chain.relayer)
+  const address = lowerAddress(chain.relayer)
   const isStored = (await store.accounts()).some((account) => account.chain === id && account.address === address && !account.isFormer)
   const transaction = await (isStored ? reserveWithdrawal : signUnstored)(world, chain, withdrawal)
   return {
@@ -144,7 +144,7 @@ export async function signWithdrawal(world: WithdrawWorld, chain: Chain, withdra
  * Returns the value for a transaction that replaces `before`: the same amount, capped at what the account can pay. An unaffordable
  * transaction would block every later nonce.
  */
-export async function carriedOver(chain: Chain, before: SignedTransaction): Promise<Pick<ChainCall, 'valueWei' | 'withinWei'>> {
+export async function replacementValue(chain: Chain, before: SignedTransaction): Promise<Pick<ChainCall, 'valueWei' | 'withinWei'>> {
   const valueWei = valueWeiOf(before)
   if (valueWei === 0n) return {}
   return { valueWei, withinWei: (await chain.balanceWei(chain.relayer)) - dataWei(await priceOfBytes(chain), TRANSFER_BYTES) }
@@ -162,4 +162,4 @@ async function priceOfBytes(chain: Chain): Promise<bigint> {
 const valueWeiOf = ({ raw }: SignedTransaction): bigint => parseTransaction(raw).value ?? 0n
 
 /** Returns the maximum that a transaction can cost its sender: its value plus its gas at the maximum fee. */
-export const grossOf = (tx: SignedTransaction): bigint => valueWeiOf(tx) + tx.gas * tx.maxFeePerGasWei
+export const maxCostWei = (tx: SignedTransaction): bigint => valueWeiOf(tx) + tx.gas * tx.maxFeePerGasWei

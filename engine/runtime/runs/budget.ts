@@ -1,7 +1,7 @@
 import { budgetsOf, dayOf, type GasBudget, type Spender, sayBudget, spentBudget } from '../../settle/budget'
 import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
-import type { Why } from './finish'
+import type { EndReason } from './finish'
 import type { LoadedVersion } from './load'
 
 type BudgetWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'chains'>
@@ -9,7 +9,7 @@ type BudgetWorld = Pick<RuntimeWorld, 'store' | 'clock' | 'chains'>
 const budgetCache = createLruCachePerWorld<Promise<GasBudget[]>>(1)
 
 /** Invalidates the cached gas budgets. Call it when they have changed or may have. */
-export const forgetBudgets = ({ store }: Pick<RuntimeWorld, 'store'>): void => budgetCache(store).clear()
+export const invalidateBudgets = ({ store }: Pick<RuntimeWorld, 'store'>): void => budgetCache(store).clear()
 
 /**
  * Returns the reason to skip a run if a gas budget on one of its target chains is exhausted. Spending is only queried if a budget applies.
@@ -19,18 +19,18 @@ export async function whyOverspent(world: BudgetWorld, { deployment, terms }: Pi
   if (budgets.length === 0) return undefined
   const chains = new Set(Object.values(terms.targets).flatMap((targets) => targets.map(({ chain }) => chain)))
   for (const chain of chains) {
-    const why = await judgeSpender(world, budgets, { chain, owner: deployment.owner, deployment: deployment.id })
+    const why = await checkSpenderBudget(world, budgets, { chain, owner: deployment.owner, deployment: deployment.id })
     if (why) return why
   }
   return undefined
 }
 
 /** Returns the reason why a spender may not use gas on a chain today, or undefined if all of its budgets have funds left. */
-export async function judgeSpender(
+export async function checkSpenderBudget(
   { store, clock, chains }: BudgetWorld,
   budgets: readonly GasBudget[],
   spender: Spender,
-): Promise<(Why & { code: string; remedy: string }) | undefined> {
+): Promise<(EndReason & { code: string; remedy: string }) | undefined> {
   const applicable = budgetsOf(budgets, spender)
   if (applicable.length === 0) return undefined
   const budget = spentBudget(applicable, await store.spentOn(dayOf(clock.nowMs()), spender))

@@ -15,7 +15,7 @@ export interface BundleStart {
 }
 
 /** Parses a bundle into a `BundleStart`. Only the trigger step of the plan is retained, which keeps cached entries small. */
-export function readStart(bundleText: string, bundleId: string, catalogue: Catalogue): BundleStart {
+export function readBundleStart(bundleText: string, bundleId: string, catalogue: Catalogue): BundleStart {
   const { content } = readBundle(bundleText, bundleId)
   const plan = { ...content.plan, steps: content.plan.steps.filter(({ part }) => part === 'trigger') }
   const waits = content.plan.steps.map(

@@ -5,12 +5,12 @@ import { anyJson } from '../../observe/storable'
 import type { RunEnd } from '../../record/statuses'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../world'
 import type { RuntimeWorld } from '../world'
-import { advance } from './advance'
+import { advanceRun } from './advance'
 import { isPrepared, type LoadedRun, loadRun } from './load'
 import { outcomeOf } from './outcome'
 
 /** The reason why a run ended. It has a `code` and a `remedy` if the owner can act on it. */
-export interface Why {
+export interface EndReason {
   reason: string
   code?: string
   remedy?: string
@@ -24,7 +24,7 @@ export const joinSentences = (parts: readonly string[]): string =>
     .join(' ')
 
 /** The statuses of an active run, in order. */
-export const phases: readonly RunStatus[] = ['due', 'observing', 'attesting', 'settling']
+export const ACTIVE_STATUSES: readonly RunStatus[] = ['due', 'observing', 'attesting', 'settling']
 
 /**
  * Ends a run, and stores `change` in the same transaction. Returns false, without writing, if another process has already advanced the run
@@ -34,15 +34,15 @@ export async function endRun(
   world: RuntimeWorld,
   run: RunRecord,
   end: RunEnd,
-  why: Why,
+  why: EndReason,
   change: Partial<RunChange> = {},
 ): Promise<boolean> {
   const note = run.prepared?.note ?? (run.status === 'due' ? run.reason : '')
   const reason = joinSentences([why.reason, note])
   const endedMs = world.clock.nowMs()
-  const isEnded = await advance(world, {
+  const isEnded = await advanceRun(world, {
     run: run.id,
-    from: phases.slice(0, phases.indexOf(run.status === 'due' ? 'observing' : run.status) + 1),
+    from: ACTIVE_STATUSES.slice(0, ACTIVE_STATUSES.indexOf(run.status === 'due' ? 'observing' : run.status) + 1),
     to: end,
     reason,
     endedMs,
@@ -60,7 +60,7 @@ export function statesOf({ state, stateVersion }: Outcome): Pick<RunChange, 'sta
 }
 
 /** Ends a settling run if every report is final, abandoned or expired. Returns false while a report or an effect is still pending. */
-export async function finish(world: RuntimeWorld, id: Hex): Promise<boolean> {
+export async function finishIfSettled(world: RuntimeWorld, id: Hex): Promise<boolean> {
   const loaded = await loadRun(world, id, ['settling'])
   if (!loaded || !isPrepared(loaded)) return true
   const { run } = loaded
@@ -93,7 +93,7 @@ export async function finish(world: RuntimeWorld, id: Hex): Promise<boolean> {
  * Fast path for a run with a single report that has become final: ends the run and stores `change` in one write. False if it does not
  * apply.
  */
-export async function finishFinal(world: RuntimeWorld, settlement: SettlementRecord, change: Partial<RunChange>): Promise<boolean> {
+export async function finishSingleReport(world: RuntimeWorld, settlement: SettlementRecord, change: Partial<RunChange>): Promise<boolean> {
   const loaded = await loadRun(world, settlement.run, ['settling'])
   if (!loaded || !isPrepared(loaded)) return false
   const outcome = await outcomeOf(world, loaded)
@@ -122,7 +122,7 @@ async function finishEffects(world: RuntimeWorld, { run, bundle }: LoadedRun, ou
   return true
 }
 
-function whySettled({ reason }: Outcome, undelivered: readonly SettlementRecord[]): Why {
+function whySettled({ reason }: Outcome, undelivered: readonly SettlementRecord[]): EndReason {
   if (undelivered.length === 0) return { reason }
   const receivers = undelivered.map(({ receiver }) => receiver).join(', ')
   return {
@@ -132,7 +132,7 @@ function whySettled({ reason }: Outcome, undelivered: readonly SettlementRecord[
   }
 }
 
-function whyExpired(run: RunRecord, finalized: number, { reports }: Outcome): Why {
+function whyExpired(run: RunRecord, finalized: number, { reports }: Outcome): EndReason {
   const missing = reports.length - finalized
   const cause = run.reason && run.reason !== run.prepared?.note ? ` ${run.reason}` : ''
   return {

@@ -13,7 +13,7 @@ export interface Skip {
 }
 
 /** The skip reason for a deployment whose runs must not overlap and whose previous run is still active. */
-export const underWay: Skip = {
+export const previousRunActive: Skip = {
   reason: 'The last run has not settled yet, and runs of this deployment follow one another.',
   code: 'run_under_way',
 }

@@ -1,20 +1,20 @@
 import { admitDueRuns } from '../../schedule/admit'
 import type { Turn } from '../../schedule/turn'
-import type { Scheduled, ScheduleWorld } from './schedule-of'
+import type { ScheduledDeployment, ScheduleWorld } from './schedule-of'
 
 /** The default of `PHAT_RUNS_AT_ONCE`: the number of concurrent runs across all engines above which scheduled runs are queued. */
 const DEFAULT_MAX_CONCURRENT_RUNS = 500
 
 /** A deployment that is due, with the `Turn` that says which due time to run or skip. */
-export interface Look extends Scheduled {
+export interface DueDeployment extends ScheduledDeployment {
   turn: Turn
 }
 
 /** Returns the interval between this due time and the deployment’s next one, in ms. */
-export const periodOf = ({ turn }: Pick<Look, 'turn'>): number => (turn.nextMs ?? Number.POSITIVE_INFINITY) - turn.dueMs
+export const periodOf = ({ turn }: Pick<DueDeployment, 'turn'>): number => (turn.nextMs ?? Number.POSITIVE_INFINITY) - turn.dueMs
 
 /** Admission control: selects the due runs that fit under the concurrency limit, and logs if others have to wait. */
-export function chooseStarting(world: ScheduleWorld, looks: readonly Look[], activeRuns: number): Set<Look> {
+export function chooseStarting(world: ScheduleWorld, looks: readonly DueDeployment[], activeRuns: number): Set<DueDeployment> {
   const limit = world.runsAtOnce ?? DEFAULT_MAX_CONCURRENT_RUNS
   const claims = looks.map((look) => ({ look, ...look.cursor }))
   const starting = new Set(admitDueRuns(claims, limit - activeRuns, world.clock.nowMs()).map(({ look }) => look))

@@ -29,7 +29,7 @@ const reasons: Record<NonNullable<Turn['lost']>, Skip> = {
 }
 
 /** Returns the reason for skipping a due time, including the note about earlier missed ones. */
-export function whyLost(lost: NonNullable<Turn['lost']>, turn: Turn): Skip {
+export function missedRunReason(lost: NonNullable<Turn['lost']>, turn: Turn): Skip {
   const why = reasons[lost]
   return { ...why, reason: [why.reason, missedNote(turn)].filter(Boolean).join(' ') }
 }

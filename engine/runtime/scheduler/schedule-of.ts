@@ -4,7 +4,7 @@ import type { Trigger } from '../../schedule/due'
 import type { DueCursor } from '../../world'
 import { inBatches } from '../async/in-batches'
 import { createLruCachePerWorld } from '../async/lru-cache'
-import { type BundleStart, readStart, requireTrigger } from '../runs/bundle-start'
+import { type BundleStart, readBundleStart, requireTrigger } from '../runs/bundle-start'
 import type { RuntimeWorld } from '../world'
 
 /** The dependencies of the scheduler. */
@@ -17,10 +17,10 @@ const starts = createLruCachePerWorld<Promise<BundleStart>>(10_000)
 
 /** Returns a bundle’s `BundleStart`, from an LRU cache. */
 const startOf = ({ store, catalogue }: ScheduleWorld, bundleId: string): Promise<BundleStart> =>
-  starts(store).once(bundleId, async () => readStart(await store.bundleText(bundleId), bundleId, catalogue))
+  starts(store).once(bundleId, async () => readBundleStart(await store.bundleText(bundleId), bundleId, catalogue))
 
 /** A deployment’s schedule cursor together with its trigger. */
-export interface Scheduled {
+export interface ScheduledDeployment {
   cursor: DueCursor
   trigger: Trigger
   /** Whether the deployment’s runs must not overlap. */
@@ -34,7 +34,7 @@ export interface Scheduled {
 export async function readSchedules<T>(
   world: ScheduleWorld,
   cursors: readonly DueCursor[],
-  compute: (scheduled: Scheduled) => T,
+  compute: (scheduled: ScheduledDeployment) => T,
 ): Promise<T[]> {
   const found: T[] = []
   let sinceMs = world.clock.monotonicMs()

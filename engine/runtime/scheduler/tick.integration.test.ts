@@ -5,7 +5,7 @@ import { createStore } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
 import { catalogueOf } from '../../compile/resolve'
 import type { Store } from '../../world'
-import { underWay } from '../runs/new-run'
+import { previousRunActive } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
 import { feedGraph, guardedGraph } from '../testing/installation.fixture'
 import { repairCursors } from './repair-cursors'
@@ -151,8 +151,8 @@ test('without downtime no backlog builds up where runs follow one another and ta
   }
   const runs = await store.runs({ deployment: id, limit: 10 })
   expect(runs.map(({ status, reason }) => [status, reason])).toEqual([
-    ['skipped', underWay.reason],
-    ['skipped', underWay.reason],
+    ['skipped', previousRunActive.reason],
+    ['skipped', previousRunActive.reason],
     ['due', ''],
   ])
 })

@@ -6,9 +6,9 @@ import { isMadeUp, turnOf } from '../../schedule/turn'
 import type { CursorMove, Store } from '../../world'
 import { inBatches } from '../async/in-batches'
 import { crashAfter } from '../runs/crash-point'
-import { newRun, skippedRun, underWay } from '../runs/new-run'
-import { chooseStarting, type Look, periodOf } from './capacity'
-import { missedNote, whyLost } from './missed-runs'
+import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
+import { chooseStarting, type DueDeployment, periodOf } from './capacity'
+import { missedNote, missedRunReason } from './missed-runs'
 import { readSchedules, type ScheduleWorld } from './schedule-of'
 
 /** A due check of a trigger that first tests a condition, and starts a run only if the condition holds. See `checkWake`. */
@@ -76,9 +76,13 @@ async function loadDue(
   world: ScheduleWorld,
   nowMs: number,
   sinceMs: number,
-): Promise<Awaited<ReturnType<Store['due']>> & { looks: Look[] }> {
+): Promise<Awaited<ReturnType<Store['due']>> & { looks: DueDeployment[] }> {
   const due = await world.store.due(nowMs, MAX_BATCH_SIZE)
-  const looks = await readSchedules(world, due.cursors, (one): Look => ({ ...one, turn: turnOf(one.trigger, one.cursor, nowMs, sinceMs) }))
+  const looks = await readSchedules(
+    world,
+    due.cursors,
+    (one): DueDeployment => ({ ...one, turn: turnOf(one.trigger, one.cursor, nowMs, sinceMs) }),
+  )
   let moved = 0
   for (const batch of inBatches(looks.filter(({ turn }) => turn.lost === 'crowded'))) {
     const moves = batch.map((entry) => moveOf(entry, nowMs, 0))
@@ -91,18 +95,18 @@ const earliest = (times: readonly (number | null)[]): number | null =>
   times.reduce((min, time) => (min === null || (time !== null && time < min) ? time : min), null)
 
 /** Whether this due time would start a run, and therefore needs capacity. */
-const startsRun = ({ cursor, trigger, exclusive, turn }: Look): boolean =>
+const startsRun = ({ cursor, trigger, exclusive, turn }: DueDeployment): boolean =>
   !trigger.wake && turn.lost === null && !(exclusive && cursor.isBusy)
 
 /** Whether this due time must wait for the previous run to end: it is a catch-up run, which may not be skipped. */
-const waitsForPreviousRun = ({ cursor, trigger, exclusive, turn }: Look): boolean =>
+const waitsForPreviousRun = ({ cursor, trigger, exclusive, turn }: DueDeployment): boolean =>
   exclusive && cursor.isBusy && turn.lost === null && isMadeUp(trigger, turn)
 
 /** Whether the cursor does not yet record that this due time is waiting for capacity. */
-const isWaitUnrecorded = ({ cursor }: Look): boolean => cursor.waitsMs === null || cursor.lastMs < cursor.nextMs
+const isWaitUnrecorded = ({ cursor }: DueDeployment): boolean => cursor.waitsMs === null || cursor.lastMs < cursor.nextMs
 
 /** Builds a cursor update that keeps the due time and records since when it has been waiting. */
-const markWaiting = ({ cursor: { deployment, version, nextMs, waitsMs } }: Look, nowMs: number): CursorMove => ({
+const markWaiting = ({ cursor: { deployment, version, nextMs, waitsMs } }: DueDeployment, nowMs: number): CursorMove => ({
   deployment,
   version,
   seenMs: nextMs,
@@ -111,7 +115,7 @@ const markWaiting = ({ cursor: { deployment, version, nextMs, waitsMs } }: Look,
   runs: [],
 })
 
-const wakeOf = ({ cursor, trigger, exclusive, turn }: Look): DueWake => ({
+const wakeOf = ({ cursor, trigger, exclusive, turn }: DueDeployment): DueWake => ({
   deployment: cursor.deployment,
   version: cursor.version,
   trigger,
@@ -120,7 +124,7 @@ const wakeOf = ({ cursor, trigger, exclusive, turn }: Look): DueWake => ({
   state: cursor.wakeState,
 })
 
-function moveOf(entry: Look, nowMs: number, staggered: number): CursorMove {
+function moveOf(entry: DueDeployment, nowMs: number, staggered: number): CursorMove {
   const { cursor, trigger, exclusive, turn } = entry
   const { deployment, version } = cursor
   const { dueMs, nextMs, lost } = turn
@@ -129,9 +133,9 @@ function moveOf(entry: Look, nowMs: number, staggered: number): CursorMove {
   const triggerKey = scheduledKey(trigger.brick, dueMs)
   const start = { deployment, version, triggerKey, input: trigger.input(dueMs), dueMs, atMs: nowMs }
   // A deployment that missed a due time for lack of capacity keeps its waiting time, and with it its priority.
-  if (lost) return { ...move, waitsMs: lost === 'crowded' ? cursor.waitsMs : null, runs: [skippedRun(start, whyLost(lost, turn))] }
+  if (lost) return { ...move, waitsMs: lost === 'crowded' ? cursor.waitsMs : null, runs: [skippedRun(start, missedRunReason(lost, turn))] }
   const delayMs = trigger.punctual ? 0 : startDelay(deployment, staggered, periodOf(entry))
   const run = newRun({ ...start, exclusive, reason: missedNote(turn), delayMs })
   // If another run is active, the skipped run is stored instead. A catch-up run has no such fallback, so it waits.
-  return { ...move, runs: exclusive && !isMadeUp(trigger, turn) ? [run, skippedRun(start, underWay)] : [run] }
+  return { ...move, runs: exclusive && !isMadeUp(trigger, turn) ? [run, skippedRun(start, previousRunActive)] : [run] }
 }

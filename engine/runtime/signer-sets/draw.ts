@@ -24,7 +24,7 @@ function rosterIn({ store }: DrawWorld, { n, randomness, roster }: Pick<EpochSea
 }
 
 /** Draws a deployment’s committee for an epoch. Returns the members, and the proof with which workers and third parties repeat the draw. */
-export function drawIn(
+export function drawForEpoch(
   world: DrawWorld,
   seal: EpochSeal,
   policy: CommitteePolicy,
@@ -50,15 +50,15 @@ export function signSeal(world: RuntimeWorld, seal: EpochSeal): EpochSeal {
  * Returns a stored seal in the form that members accept. A seal from an earlier release has neither a roster nor signatures, and is signed
  * now. A seal that has a roster is never signed here: missing or wrong signatures on it mean tampering, and members refuse it.
  */
-export const standingSeal = (world: RuntimeWorld, seal: EpochSeal): EpochSeal =>
+export const withSealSignatures = (world: RuntimeWorld, seal: EpochSeal): EpochSeal =>
   seal.roster === null && seal.gatekeepers.length === 0 ? signSeal(world, seal) : seal
 
 const seals = createLruCachePerWorld<Promise<EpochSeal>>(100)
 
 /** Loads the seal under which an earlier draw was made. It is looked up by randomness too, because an epoch can be sealed again. */
-export const sealThen = (world: RuntimeWorld, n: number, randomness: Hex): Promise<EpochSeal> =>
+export const loadSeal = (world: RuntimeWorld, n: number, randomness: Hex): Promise<EpochSeal> =>
   seals(world).once(`${n}/${randomness}`, async () => {
     const seal = await world.store.epoch(n, randomness)
     if (!seal) throw new Error(`Epoch ${n} has no seal.`)
-    return standingSeal(world, seal)
+    return withSealSignatures(world, seal)
   })

@@ -4,7 +4,7 @@ import type { BlockRef, Chain, EpochSeal } from '../../world'
 import { firstRoster, packRoster } from '../network/roster'
 import { relay, send } from '../relayer/relay'
 import { chainOf, type RuntimeWorld } from '../world'
-import { signSeal, standingSeal } from './draw'
+import { signSeal, withSealSignatures } from './draw'
 
 // The minimum age of an epoch’s block. A local chain that is killed can lose its last second of blocks, even final ones.
 const MIN_BLOCK_AGE_MS = 2_000
@@ -13,7 +13,7 @@ const MIN_BLOCK_AGE_MS = 2_000
 const verifiedSeals = new WeakMap<object, Map<number, EpochSeal>>()
 
 /** Clears the seal cache. Call it after a reorg, which may have removed a seal’s block. */
-export const forgetSeals = (world: RuntimeWorld): boolean => verifiedSeals.delete(world)
+export const invalidateSeals = (world: RuntimeWorld): boolean => verifiedSeals.delete(world)
 
 /**
  * Returns the seal of epoch `n`, and creates it if needed. A seal fixes the roster and the randomness, which is the hash of the first final
@@ -27,7 +27,7 @@ export async function sealEpoch(world: RuntimeWorld, n: number): Promise<EpochSe
   if (cached) return cached
   const stored = await world.store.epoch(n)
   if (stored && (await chainOf(world, world.homeChain).block(stored.blockNumber))?.hash === stored.blockHash) {
-    const seal = standingSeal(world, stored)
+    const seal = withSealSignatures(world, stored)
     seals.set(n, seal)
     return seal
   }
@@ -42,7 +42,7 @@ export async function sealEpoch(world: RuntimeWorld, n: number): Promise<EpochSe
   // Use the latest stored roster, which is saved just before an epoch starts. An epoch first sealed without a roster stays without one.
   const roster = stored?.roster === null ? null : ((await world.store.networkRoster()) ?? packRoster(firstRoster(world.roster)))
   const seal = { n, randomness: block.hash, blockNumber: block.number, blockHash: block.hash, roster, gatekeepers: [] }
-  return standingSeal(world, await world.store.sealEpoch(signSeal(world, seal), world.clock.nowMs(), stored?.blockHash))
+  return withSealSignatures(world, await world.store.sealEpoch(signSeal(world, seal), world.clock.nowMs(), stored?.blockHash))
 }
 
 /** Forces the first block of an epoch on a home chain that mines only on demand, with one empty self-transfer by the relayer. */
@@ -61,7 +61,7 @@ const lastSealedEpoch = new WeakMap<object, number>()
  * Seals the epoch that contains `atMs` before any run needs it. Hours later, a chain that prunes blocks could no longer serve the epoch’s
  * first one. After a failure, the next poll or the epoch’s first run tries again.
  */
-export async function sealSoon(world: RuntimeWorld, atMs: number): Promise<void> {
+export async function sealEpochEarly(world: RuntimeWorld, atMs: number): Promise<void> {
   const n = epochOf(atMs)
   if (lastSealedEpoch.get(world) === n) return
   try {

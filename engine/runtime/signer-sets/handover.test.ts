@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { EpochSeal } from '../../world'
 import { packRoster } from '../network/roster'
 import type { RuntimeWorld } from '../world'
-import { drawIn } from './draw'
+import { drawForEpoch } from './draw'
 import { drawnSetOf } from './handover'
 
 test('a set that older terms drew is found although the newest ask for more workers than its epoch had', async () => {
@@ -19,7 +19,7 @@ test('a set that older terms drew is found although the newest ask for more work
   } as unknown as RuntimeWorld
 
   const id = `0x${'11'.repeat(32)}` as const
-  const { drawn } = drawIn(world, seal, older.signedAct.act.terms.committee, id)
+  const { drawn } = drawForEpoch(world, seal, older.signedAct.act.terms.committee, id)
   const members = drawn.map(({ index }) => ({ index, address: `0x${String(index).padStart(40, '0')}` as const }))
   const record = { version: 1, epoch: 7, members } as Parameters<typeof drawnSetOf>[2]
   const { set, terms } = await drawnSetOf(world, { id, owner: '0x01', nonce: 0 }, record)

@@ -8,7 +8,7 @@ import { type MemberSignature, signersHash } from '../../settle/encode'
 import type { DrawnSet, EpochSeal, SignerSetRecord, SignSetTask } from '../../world'
 import type { LoadedVersion } from '../runs/load'
 import type { RuntimeWorld } from '../world'
-import { drawIn } from './draw'
+import { drawForEpoch } from './draw'
 import { sealEpoch } from './epoch'
 
 /** Reconstructs the inputs from which a stored signer set was drawn, and the terms that were used. */
@@ -32,9 +32,14 @@ export async function drawnSetOf(
 }
 
 /** Draws the committee for these terms, or returns null if too few workers meet them. */
-function tryDraw(world: RuntimeWorld, seal: EpochSeal, { committee }: DeploymentTerms, deployment: Hex): ReturnType<typeof drawIn> | null {
+function tryDraw(
+  world: RuntimeWorld,
+  seal: EpochSeal,
+  { committee }: DeploymentTerms,
+  deployment: Hex,
+): ReturnType<typeof drawForEpoch> | null {
   try {
-    return drawIn(world, seal, committee, deployment)
+    return drawForEpoch(world, seal, committee, deployment)
   } catch (error) {
     if (error instanceof Fault && error.code === 'committee_too_small') return null
     throw error
@@ -47,7 +52,7 @@ const ascending = (members: readonly { index: number }[]) => members.map(({ inde
  * Requests a signature over the next signer set from each member of the outgoing set, and returns a quorum of them.
  * @throws {Fault} `set_unvouched` if fewer than a quorum sign.
  */
-export async function collectVouches(
+export async function collectHandoverSignatures(
   world: RuntimeWorld,
   task: Omit<SignSetTask, 'worker'>,
   validityMs: number,

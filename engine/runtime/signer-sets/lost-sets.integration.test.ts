@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import { assert, expect, onTestFinished, test } from 'vitest'
 import { createStore } from '../../adapters/prisma/store'
-import { noteRestore, openVault } from '../../adapters/vault'
+import { openVault, recordRestore } from '../../adapters/vault'
 import { ask, backUpTo, fingerprint, plainDatabase, restoreFrom, scratch } from '../../backup/backup.fixture'
 import { epochMs } from '../../schedule/due'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
@@ -11,7 +11,7 @@ import { bundleOf, feedGraph, termsOf } from '../testing/installation.fixture'
 import { chainOf } from '../world'
 import { drawnSetOf } from './handover'
 import { findLostSet, readLostSet } from './lost-sets'
-import { readyTarget } from './ready-target'
+import { ensureTargetReady } from './ready-target'
 
 /** Settles a run; the number of the signer set that it had. */
 async function settleOne(coordinator: TestCoordinator, deployment: Hex) {
@@ -44,7 +44,7 @@ test('a restored installation settles on a chain that has gone on for two days s
   const store = createStore(url)
   onTestFinished(() => store.close())
   const restoredAt = (restoredMs: number): TestCoordinator => {
-    noteRestore(phatDir, { fromMs: backedUpMs, toMs: restoredMs, terms: {} })
+    recordRestore(phatDir, { fromMs: backedUpMs, toMs: restoredMs, terms: {} })
     return {
       ...original,
       world: { ...original.world, store, gaps: openVault(phatDir).gaps, workers: { ...original.restart(), stop: async () => {} } },
@@ -69,7 +69,7 @@ test('a restored installation settles on a chain that has gone on for two days s
   const drawn = await drawnRun(copy.world, await prepareRun(copy, neverRan))
   const target = drawn.run.prepared.targets.write?.[0]
   assert(target)
-  await expect(readyTarget(copy.world, drawn, 'write', { ...target, setVersion: 1 })).rejects.toMatchObject({ code: 'original_runs' })
+  await expect(ensureTargetReady(copy.world, drawn, 'write', { ...target, setVersion: 1 })).rejects.toMatchObject({ code: 'original_runs' })
 
   expect(await settleOne(copy, ran)).toBe(4)
   expect(await settleOne(copy, neverRan)).toBe(2)
@@ -104,9 +104,9 @@ test('a restore excuses no set from before its backup, and no terms older than t
   expect(terms).toEqual({ [id]: signed.act.nonce })
 
   const toMs = world.clock.nowMs()
-  noteRestore(settings.phatDir, { fromMs: toMs - 3_600_000, toMs, terms })
+  recordRestore(settings.phatDir, { fromMs: toMs - 3_600_000, toMs, terms })
   await expect(original.restart().signSet(task)).rejects.toThrow(/no restore has lost/)
-  noteRestore(settings.phatDir, { fromMs: toMs - 2 * epochMs, toMs, terms })
+  recordRestore(settings.phatDir, { fromMs: toMs - 2 * epochMs, toMs, terms })
   await expect(original.restart().signSet(task)).rejects.toThrow(/older than the backup’s/)
   await ask(settings.databaseUrl, 'delete from signer_set')
   const restored = { ...world, gaps: openVault(settings.phatDir).gaps }

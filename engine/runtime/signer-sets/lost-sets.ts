@@ -2,9 +2,9 @@ import { encodeEventTopics, type Hex, keccak256 } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import { epochOf } from '../../schedule/due'
-import type { Chain, LostSet, SetPlace } from '../../world'
+import type { Chain, LostSet, SignerSetKey } from '../../world'
 import { chainOf, type RuntimeWorld } from '../world'
-import { currentVersion, gapAt, hashOf, registeredSet } from './registered-sets'
+import { currentVersion, gapAt, registeredSet, signerSetHash } from './registered-sets'
 
 // A lost set is a signer set that was registered on chain after a backup was made, so the restored database does not know it. Only the
 // anchor’s newest set can sign its successor, so this file recovers that set from the chain.
@@ -12,7 +12,7 @@ import { currentVersion, gapAt, hashOf, registeredSet } from './registered-sets'
 const MAX_VERSION = 2 ** 31 - 1
 
 /** Builds the fault for an anchor with an unknown set that no restore explains: another copy of this installation must be running. */
-export const originalRuns = (chain: Chain, version: number): Fault =>
+export const otherCopyRunningFault = (chain: Chain, version: number): Fault =>
   new Fault('original_runs', `Another copy of this installation has registered committee ${version} on ${chain.settings.name}.`, {
     remedy: 'Stop both. Restore a new backup of the other copy, or once more the backup that the copy was made from.',
   })
@@ -24,7 +24,7 @@ export const originalRuns = (chain: Chain, version: number): Fault =>
  */
 export async function findLostSet(
   world: RuntimeWorld,
-  at: Omit<SetPlace, 'version'>,
+  at: Omit<SignerSetKey, 'version'>,
   termsNonce: number,
 ): Promise<{ version: number; epoch: number } | null> {
   const last = world.gaps?.at(-1)
@@ -36,10 +36,10 @@ export async function findLostSet(
   // Read the database after the chain. This installation stores a set before registering it, so its own sets never appear lost.
   const known = await newestKnown()
   if (version < (known?.version ?? 1)) return null
-  const { atMs, signersHash } = await shownSet(chain, { ...at, version })
-  if (known?.version === version && hashOf(known) === signersHash) return null
+  const { atMs, signersHash } = await requireRegisteredSet(chain, { ...at, version })
+  if (known?.version === version && signerSetHash(known) === signersHash) return null
   const gap = gapAt(atMs, world.gaps)
-  if (!gap) throw originalRuns(chain, version)
+  if (!gap) throw otherCopyRunningFault(chain, version)
   // Members would refuse to sign a set drawn under superseded terms, and that set would then block every later one.
   if (termsNonce < (gap.terms[at.deploymentId] ?? 0))
     throw new Fault('set_unvouched', 'The owner replaced this run’s terms before the backup.', { remedy: 'The next run has the new ones.' })
@@ -47,7 +47,10 @@ export async function findLostSet(
 }
 
 /** Reads a set that is known to be registered on the anchor. @throws {Fault} `not_mined_yet` if the RPC node is lagging and lacks it. */
-export async function shownSet(chain: Chain, { anchor, deploymentId, version }: SetPlace): Promise<{ signersHash: Hex; atMs: number }> {
+export async function requireRegisteredSet(
+  chain: Chain,
+  { anchor, deploymentId, version }: SignerSetKey,
+): Promise<{ signersHash: Hex; atMs: number }> {
   const set = await registeredSet(chain, anchor, deploymentId, version)
   if (set?.atMs) return set
   throw new Fault('not_mined_yet', `${chain.settings.name} does not show committee ${version} yet.`, {
@@ -60,10 +63,10 @@ export async function shownSet(chain: Chain, { anchor, deploymentId, version }: 
  * Recovers the members of a lost set from the calldata of the transaction that registered it.
  * @throws {Fault} `original_runs`, `set_unvouched`.
  */
-export async function readLostSet(world: RuntimeWorld, chain: Chain, place: SetPlace): Promise<LostSet> {
+export async function readLostSet(world: RuntimeWorld, chain: Chain, place: SignerSetKey): Promise<LostSet> {
   const { anchor, deploymentId, version } = place
-  const { atMs, signersHash } = await shownSet(chain, place)
-  if (!gapAt(atMs, world.gaps)) throw originalRuns(chain, version)
+  const { atMs, signersHash } = await requireRegisteredSet(chain, place)
+  if (!gapAt(atMs, world.gaps)) throw otherCopyRunningFault(chain, version)
   const { number: head } = await chain.head()
   // Nodes limit the range of a log search, so narrow it to the blocks of the registration’s second, of which there may be several.
   const [from, after] = await Promise.all([firstBlockAt(chain, atMs, head), firstBlockAt(chain, atMs + 1_000, head)])

@@ -7,13 +7,13 @@ import { phatFeedAbi } from '../../contracts/abi.gen'
 import { encodeCreateFeed, encodeRegisterSet, signersHash } from '../../settle/encode'
 import { firstGas } from '../../settle/gas'
 import type { Chain, ChainCall, SignerSetRecord } from '../../world'
-import { type Relayed, relay, send } from '../relayer/relay'
+import { type RelayRequest, relay, send } from '../relayer/relay'
 import type { LoadedVersion } from '../runs/load'
 import { feedKeyOf } from '../runs/targets'
 import { chainOf, type RuntimeWorld } from '../world'
-import { collectVouches, drawnSetOf } from './handover'
-import { originalRuns, readLostSet, shownSet } from './lost-sets'
-import { currentVersion, hashOf } from './registered-sets'
+import { collectHandoverSignatures, drawnSetOf } from './handover'
+import { otherCopyRunningFault, readLostSet, requireRegisteredSet } from './lost-sets'
+import { currentVersion, signerSetHash } from './registered-sets'
 
 const readyTargets = new WeakMap<object, Set<string>>()
 const MINING_TIMEOUT_MS = 8_000
@@ -22,10 +22,10 @@ const REMOTE_POLL_MS = 500
 const MAX_ATTEMPTS = 5
 
 /** Clears the cache of targets that are known to be ready. Call it after a reorg, which may have removed a feed or a signer set. */
-export const forgetReady = (world: RuntimeWorld): boolean => readyTargets.delete(world)
+export const invalidateReadyTargets = (world: RuntimeWorld): boolean => readyTargets.delete(world)
 
 /** Ensures that a target can receive a report: creates its feed and registers its signer set on chain if either is missing. */
-export async function readyTarget(world: RuntimeWorld, loaded: LoadedVersion, node: string, target: ResolvedTarget): Promise<void> {
+export async function ensureTargetReady(world: RuntimeWorld, loaded: LoadedVersion, node: string, target: ResolvedTarget): Promise<void> {
   const known = readyTargets.get(world) ?? new Set<string>()
   readyTargets.set(world, known)
   const key = `${target.chain}/${loaded.deployment.id}/${target.receiver}/${target.setVersion}`
@@ -64,12 +64,12 @@ async function ensureSignerSet(world: RuntimeWorld, chain: Chain, loaded: Loaded
     const ref = `${set.deploymentId}/${set.version}`
     await sendOnce(world, chain, { purpose: 'signer_set', ref, call, followedBy: settlement / own }, registered)
     if (await isOnChain(chain, set)) await world.store.markRegistered({ ...at, version: set.version })
-    else if (set.version === setVersion) throw originalRuns(chain, set.version)
+    else if (set.version === setVersion) throw otherCopyRunningFault(chain, set.version)
   }
 }
 
 /** Whether the anchor has these exact members under the set’s version. Another copy of the installation may have registered others. */
-const isOnChain = async (chain: Chain, set: SignerSetRecord) => (await shownSet(chain, set)).signersHash === hashOf(set)
+const isOnChain = async (chain: Chain, set: SignerSetRecord) => (await requireRegisteredSet(chain, set)).signersHash === signerSetHash(set)
 
 /**
  * Encodes the call that registers a signer set. A majority of the registrars signs version 1; a quorum of the previous set signs each later
@@ -102,14 +102,14 @@ async function encodeRegistration(
     const task = { deployment, chain: chain.settings.id, anchor, outgoing, next }
     return {
       addresses: outgoing.members.map(({ address }) => address),
-      signatures: await collectVouches(world, task, terms.validityMs),
+      signatures: await collectHandoverSignatures(world, task, terms.validityMs),
     }
   }
   return encodeRegisterSet({ ...body, signers, authority: await authority() })
 }
 
 /** A one-time setup transaction. Its `call` is lazy, so that it is only built if it has to be sent. */
-type SetupTransaction = Omit<Relayed, 'call'> & { call(): Promise<ChainCall> }
+type SetupTransaction = Omit<RelayRequest, 'call'> & { call(): Promise<ChainCall> }
 
 /**
  * Sends a setup transaction unless `done` already holds or it has been sent, and waits until it is mined, whichever process sent it. A

@@ -2,7 +2,7 @@ import { decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import { signersHash } from '../../settle/encode'
-import type { Chain, DrawnSet, Gap } from '../../world'
+import type { Chain, DrawnSet, RestoreGap } from '../../world'
 
 /** The clock skew tolerated between a chain and the machine that made or restored a backup. */
 const MAX_CLOCK_SKEW_MS = 60_000
@@ -11,11 +11,11 @@ const MAX_CLOCK_SKEW_MS = 60_000
  * Returns the restore gap (the period between a backup and its restore) in which a set was registered, if any. The database has lost the
  * draw of such a set.
  */
-export const gapAt = (registeredAtMs: number, gaps: readonly Gap[] = []): Gap | undefined =>
+export const gapAt = (registeredAtMs: number, gaps: readonly RestoreGap[] = []): RestoreGap | undefined =>
   gaps.find(({ fromMs, toMs }) => registeredAtMs >= fromMs - MAX_CLOCK_SKEW_MS && registeredAtMs <= toMs + MAX_CLOCK_SKEW_MS)
 
 /** Returns the hash by which the anchor identifies a signer set. */
-export const hashOf = ({ members }: Pick<DrawnSet, 'members'>): Hex => signersHash(members.map(({ address }) => address))
+export const signerSetHash = ({ members }: Pick<DrawnSet, 'members'>): Hex => signersHash(members.map(({ address }) => address))
 
 /** Reads one version of a deployment’s signer set from the anchor. Returns null if there is no contract at that address. */
 export async function registeredSet(

@@ -7,7 +7,7 @@ import { createStore } from '../../adapters/prisma/store'
 import { openVault } from '../../adapters/vault'
 import type { ChainSettings } from '../../world'
 import { startPollLoop } from '../async/poll-loop'
-import { lower } from '../relayer/relay'
+import { lowerAddress } from '../relayer/relay'
 import { startEngineInProcess } from './in-process-workers.fixture'
 import { deployGraph, feedGraph, openInstallation, pressRun } from './installation.fixture'
 import { openTestEngine } from './test-engine.fixture'
@@ -39,7 +39,7 @@ export async function openFarChain({ blockTimeSeconds }: { blockTimeSeconds?: nu
     ...change,
   })
   if (blockTimeSeconds) await miner.mine({ blocks: 10, interval: blockTimeSeconds })
-  const relayer = lower(privateKeyToAddress(vault.keys.relayer))
+  const relayer = lowerAddress(privateKeyToAddress(vault.keys.relayer))
   const options = {
     ...{ rpcUrl: node.url, deployerKey: vault.keys.deployer, chain: await surveyed(), relayer },
     registrars: vault.registrars().map(({ address }) => address),

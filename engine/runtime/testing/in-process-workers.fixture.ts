@@ -2,7 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import type { OpenOptions } from '../../server'
 import { openMembers } from '../../start/open-members'
 import { startEngine, type ThreadFactory } from '../../start/start-engine'
-import { playNetwork } from '../network/play'
+import { createInlineNetworkPlayer } from '../network/play'
 
 /**
  * Runs the real worker code in the test’s own thread, where its modules are already loaded and compiled. A new worker thread costs about a
@@ -31,7 +31,7 @@ const startWorkers: ThreadFactory['startWorkers'] = (settings, _threads, clock) 
   }
 }
 
-const startNetworkPlayer: ThreadFactory['startNetworkPlayer'] = () => ({ ...playNetwork(), stop: async () => {} })
+const startNetworkPlayer: ThreadFactory['startNetworkPlayer'] = () => ({ ...createInlineNetworkPlayer(), stop: async () => {} })
 
 /** Starts an engine whose workers and simulated network run without threads. The workers share the engine’s clock. */
 export const startEngineInProcess: NonNullable<OpenOptions['run']> = (settings, cases, access) =>

@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain, ChainSettings, Clock, RunChange } from '../../world'
 import { createLruCachePerWorld } from '../async/lru-cache'
-import { advance } from '../runs/advance'
+import { advanceRun } from '../runs/advance'
 import { joinSentences } from '../runs/finish'
 import type { RuntimeWorld } from '../world'
 
@@ -10,16 +10,16 @@ import type { RuntimeWorld } from '../world'
 const storedReasons = createLruCachePerWorld<string>(10_000)
 
 /** Stores a fault as the `reason` of a settling run, so that the run’s page shows why the settlement is delayed. Repeats are skipped. */
-export async function tellRun(world: RuntimeWorld, run: Hex, { message, remedy }: Fault): Promise<void> {
+export async function setDelayReason(world: RuntimeWorld, run: Hex, { message, remedy }: Fault): Promise<void> {
   const reasons = storedReasons(world)
   const reason = joinSentences([message, remedy])
   if (reasons.get(run) === reason) return
-  await advance(world, { run, from: ['settling'], reason }).catch(() => false)
+  await advanceRun(world, { run, from: ['settling'], reason }).catch(() => false)
   reasons.set(run, reason)
 }
 
-/** Returns the fields that clear a reason stored by `tellRun`, to be merged into the run’s next change. Empty if no reason was stored. */
-export function whenRecovered(world: RuntimeWorld, run: Hex): Pick<RunChange, 'reason'> {
+/** Returns the fields that clear a reason stored by `setDelayReason`, to be merged into the run’s next change. Empty if no reason was stored. */
+export function clearDelayReason(world: RuntimeWorld, run: Hex): Pick<RunChange, 'reason'> {
   if (storedReasons(world).get(run) === undefined) return {}
   storedReasons(world).delete(run)
   return { reason: '' }
@@ -33,7 +33,7 @@ const stalledFault = (message: string): Fault =>
   })
 
 /** Returns a `chain_stalled` fault if the newest final block is older than the chain’s finality timeout. Always null for a local chain. */
-export const overdueOn = ({ name, local, finality }: ChainSettings, ageMs: number): Fault | null =>
+export const finalityOverdueFault = ({ name, local, finality }: ChainSettings, ageMs: number): Fault | null =>
   local || ageMs <= finality.timeoutMs
     ? null
     : stalledFault(`${name} takes longer than ${Math.ceil(finality.timeoutMs / 1_000)} s to call a block final.`)
@@ -42,7 +42,7 @@ export const overdueOn = ({ name, local, finality }: ChainSettings, ageMs: numbe
  * Creates a stall detector, to be called after each poll with the newest block. It returns a `chain_stalled` fault once that block has not
  * changed for five block times (at least 30 s) while a transaction or settlement is pending.
  */
-export function createStandstill(
+export function createStallDetector(
   { name, local, blockTimeMs }: ChainSettings,
   clock: Clock,
 ): (head: BlockRef, isAwaited: boolean) => Fault | null {
@@ -64,14 +64,14 @@ export function createIncidentTracker(world: RuntimeWorld, chain: Chain): { meet
     /** Records a failure and returns the number of consecutive failures before it, for exponential backoff. */
     async meet(fault) {
       for (const { run } of await world.store.openSettlements(chain.settings.id).catch(() => [])) runs.add(run)
-      for (const run of runs) await tellRun(world, run, fault)
+      for (const run of runs) await setDelayReason(world, run, fault)
       return failures++
     },
     async end() {
       failures = 0
       for (const run of runs) {
-        const change = whenRecovered(world, run)
-        if (change.reason !== undefined) await advance(world, { run, from: ['settling'], ...change })
+        const change = clearDelayReason(world, run)
+        if (change.reason !== undefined) await advanceRun(world, { run, from: ['settling'], ...change })
       }
       runs.clear()
     },

@@ -3,9 +3,9 @@ import { Fault } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/hex'
 import type { Store } from '../../world'
 import { raiseFee } from '../relayer/raise-fee'
-import { lower, send } from '../relayer/relay'
+import { lowerAddress, send } from '../relayer/relay'
 import type { RuntimeWorld } from '../world'
-import { tellRun } from './chain-incidents'
+import { setDelayReason } from './chain-incidents'
 
 /** An operator’s request to resend a pending transaction, raise its fee or cancel it. */
 export const pushSchema = z.object({
@@ -24,7 +24,7 @@ export type Push = z.output<typeof pushSchema>
  * Validates an operator’s request and publishes it to all engines on the `phat_pushes` channel, where `pushTransaction` handles it.
  * @throws {Fault} `transaction_over`, `engine_down`.
  */
-export async function askForPush(store: Store, push: Push): Promise<void> {
+export async function requestPush(store: Store, push: Push): Promise<void> {
   const { chain, nonce, hash, act } = push
   const accounts = (await store.accounts()).filter((account) => account.chain === chain && !account.isFormer)
   const found = await Promise.all(
@@ -54,7 +54,7 @@ export async function pushTransaction(world: RuntimeWorld, text: string): Promis
   const lease = chain && (await world.store.tryLead(`push:${id}/${nonce}`))
   if (!chain || !lease) return
   try {
-    const address = lower(chain.relayer)
+    const address = lowerAddress(chain.relayer)
     const record = (await world.store.openNonces(id, address)).find((open) => open.nonce === nonce)
     const newest = (await world.store.transactions(id, address, [nonce])).at(-1)
     if (!record || newest?.hash !== hash) return
@@ -62,7 +62,7 @@ export async function pushTransaction(world: RuntimeWorld, text: string): Promis
     if (act === 'cancel') await world.store.expireSettlement(id, address, nonce, world.clock.nowMs())
     const settlement = record.purpose === 'settlement' ? await world.store.settlementByNonce(id, address, nonce) : null
     await raiseFee(world, chain, { record, newest, settlement }, await chain.head()).catch(async (error: unknown) => {
-      if (settlement) await tellRun(world, settlement.run, Fault.from(error))
+      if (settlement) await setDelayReason(world, settlement.run, Fault.from(error))
       throw error
     })
   } finally {

@@ -2,12 +2,12 @@ import { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain, NonceRecord, SettlementRecord, TxRecord } from '../../world'
 import { openAccount } from '../relayer/open-account'
 import { markBroadcast } from '../relayer/raise-fee'
-import { lower, send } from '../relayer/relay'
-import { advance } from '../runs/advance'
-import { forgetSeals } from '../signer-sets/epoch'
-import { forgetReady } from '../signer-sets/ready-target'
+import { lowerAddress, send } from '../relayer/relay'
+import { advanceRun } from '../runs/advance'
+import { invalidateSeals } from '../signer-sets/epoch'
+import { invalidateReadyTargets } from '../signer-sets/ready-target'
 import type { RuntimeWorld } from '../world'
-import { isFinalAtOnce } from './watch-pace'
+import { hasInstantFinality } from './watch-pace'
 
 const PAGE_SIZE = 20
 
@@ -15,7 +15,7 @@ const PAGE_SIZE = 20
  * Whether the RPC node may lag behind the chain, so that a missing block is no evidence of a reorg. A public RPC URL is usually
  * load-balanced over many nodes, and some of them are behind.
  */
-export const mayLag = ({ settings }: Chain): boolean => !settings.local && !isFinalAtOnce(settings)
+export const nodeMayLag = ({ settings }: Chain): boolean => !settings.local && !hasInstantFinality(settings)
 
 /**
  * Detects a reorg and recovers from it. Compares the transactions stored as mined with the chain, newest first, until one’s block hash
@@ -27,12 +27,12 @@ export async function checkChainForReorg(world: RuntimeWorld, chain: Chain): Pro
   await openAccount(world, chain)
   const lost = await findDroppedNonces(world, chain, head)
   if (lost.length > 0) {
-    forgetReady(world)
-    forgetSeals(world)
+    invalidateReadyTargets(world)
+    invalidateSeals(world)
     world.log(`${chain.settings.name} went back in time: ${lost.length} transactions are sent again.`)
     for (const record of lost) await reopen(world, record)
   }
-  const address = lower(chain.relayer)
+  const address = lowerAddress(chain.relayer)
   const open = await world.store.openNonces(chain.settings.id, address)
   const sent = await world.store.transactions(
     chain.settings.id,
@@ -62,9 +62,9 @@ async function findDroppedNonces(world: RuntimeWorld, chain: Chain, head: BlockR
   const lost: NonceRecord[] = []
   let below: number | undefined
   for (;;) {
-    const mined = await world.store.minedNonces(chain.settings.id, lower(chain.relayer), PAGE_SIZE, below)
+    const mined = await world.store.minedNonces(chain.settings.id, lowerAddress(chain.relayer), PAGE_SIZE, below)
     for (const record of mined) {
-      if (record.blockNumber === null || (record.blockNumber > head.number && mayLag(chain))) continue
+      if (record.blockNumber === null || (record.blockNumber > head.number && nodeMayLag(chain))) continue
       const canonical = await chain.block(record.blockNumber)
       // A block that is missing below the head was pruned by the node, which is not a reorg.
       if (canonical ? canonical.hash === record.blockHash : record.blockNumber <= head.number) return lost.reverse()
@@ -92,7 +92,7 @@ async function reopen(world: RuntimeWorld, record: NonceRecord) {
 async function reopenSettlement(world: RuntimeWorld, { run, slot, txHash, blockNumber }: SettlementRecord) {
   // A run whose details were pruned could not be finished a second time, so it stays as it is. Its transaction is still rebroadcast.
   if (((await world.store.run(run))?.clearedMs ?? null) !== null) return
-  await advance(world, {
+  await advanceRun(world, {
     run,
     from: ['settling', 'settled', 'partly_settled', 'failed'],
     to: 'settling',

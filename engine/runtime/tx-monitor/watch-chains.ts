@@ -1,8 +1,8 @@
 import type { Chain, ChainId } from '../../world'
 import { startPollLoop } from '../async/poll-loop'
-import { closeGap, openAccount } from '../relayer/open-account'
+import { closeNonceGap, openAccount } from '../relayer/open-account'
 import type { RuntimeWorld } from '../world'
-import { type Watcher, watchChain } from './watch'
+import { type ChainWatcher, watchChain } from './watch'
 
 /** The transaction monitors of this process, one for each chain. */
 export interface ChainWatchers {
@@ -18,22 +18,22 @@ const OPEN_RETRY_MS = 10_000
 
 /** Monitors the relayer’s transactions on every chain. An unreachable chain is retried in the background and delays no other. */
 export function watchChains(world: RuntimeWorld): ChainWatchers {
-  const watched = new Map<ChainId, { chain: Chain; watcher: Watcher }>()
+  const watched = new Map<ChainId, { chain: Chain; watcher: ChainWatcher }>()
   const stopping = new Set<Promise<void>>()
   /** Chains whose nonce gap has been closed. That is done once per engine start, and not again when a chain’s settings change. */
   const gapClosed = new Set<ChainId>()
   let isStopped = false
 
-  async function startWatcher(chain: Chain): Promise<Watcher> {
+  async function startWatcher(chain: Chain): Promise<ChainWatcher> {
     await openAccount(world, chain)
-    if (!gapClosed.has(chain.settings.id)) await closeGap(world, chain)
+    if (!gapClosed.has(chain.settings.id)) await closeNonceGap(world, chain)
     gapClosed.add(chain.settings.id)
     return watchChain(world, chain)
   }
 
   /** Returns a watcher immediately, and opens the chain in the background, retrying until it responds. */
-  function startInBackground(chain: Chain): Watcher {
-    let watcher: Watcher | undefined
+  function startInBackground(chain: Chain): ChainWatcher {
+    let watcher: ChainWatcher | undefined
     const onError = (message: string) => world.log(`Opening ${chain.settings.name}: ${message}`)
     const opening = startPollLoop({ clock: world.clock, onError, retryMs: OPEN_RETRY_MS }, async () => {
       watcher ??= await startWatcher(chain)
@@ -48,7 +48,7 @@ export function watchChains(world: RuntimeWorld): ChainWatchers {
     }
   }
 
-  function drop(id: ChainId, watcher: Watcher) {
+  function drop(id: ChainId, watcher: ChainWatcher) {
     watched.delete(id)
     const end = watcher.stop().finally(() => stopping.delete(end))
     stopping.add(end)

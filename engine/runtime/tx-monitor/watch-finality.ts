@@ -1,14 +1,14 @@
 import type { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain, RunChange, SettlementRecord } from '../../world'
-import { advance } from '../runs/advance'
-import { finish, finishFinal } from '../runs/finish'
+import { advanceRun } from '../runs/advance'
+import { finishIfSettled, finishSingleReport } from '../runs/finish'
 import type { RuntimeWorld } from '../world'
-import { overdueOn } from './chain-incidents'
+import { finalityOverdueFault } from './chain-incidents'
 import { recheckSettlement } from './reorg'
-import type { Look } from './watch-pace'
+import type { ChainPoll } from './watch-pace'
 
 /** The result of a finality check: how many settlements are not final, and in how many ms the next mined one may be. */
-export interface Waiting extends Pick<Look, 'settling' | 'finalInMs'> {
+export interface FinalityStatus extends Pick<ChainPoll, 'settling' | 'finalInMs'> {
   /** Set when finality takes longer than the chain’s timeout. */
   overdue: Fault | null
 }
@@ -23,7 +23,7 @@ export async function watchFinality(
   chain: Chain,
   open: readonly SettlementRecord[],
   head: BlockRef,
-): Promise<Waiting> {
+): Promise<FinalityStatus> {
   const included = open.filter(({ status }) => status === 'included')
   if (included.length === 0) return { settling: open.length, finalInMs: null, overdue: null }
   const oldest = included.reduce((min, { blockNumber }) => (blockNumber !== null && blockNumber < min ? blockNumber : min), head.number)
@@ -50,7 +50,7 @@ export async function watchFinality(
   const settling = open.length - included.length + waits.filter(Boolean).length
   if (!waits.includes(true)) return { settling, finalInMs: null, overdue: null }
   const finalInMs = nextCheckDelayMs(chain, oldest - final.number)
-  const overdue = overdueOn(chain.settings, world.clock.nowMs() - final.timeMs)
+  const overdue = finalityOverdueFault(chain.settings, world.clock.nowMs() - final.timeMs)
   if (!chain.settings.local) nextFinalityCheck.set(chain, { atMs: world.clock.monotonicMs() + finalInMs, number: oldest, overdue })
   return { settling, finalInMs, overdue }
 }
@@ -70,7 +70,7 @@ async function markFinal(world: RuntimeWorld, settlement: SettlementRecord, bloc
     settlement: { slot, from: ['included'], status: 'final' },
     events: [{ type: 'settlement.final', data: { slot, hash: txHash ?? '0x', block } }],
   }
-  if (await finishFinal(world, settlement, change)) return
-  await advance(world, { run, from: ['settling'], ...change })
-  await finish(world, run)
+  if (await finishSingleReport(world, settlement, change)) return
+  await advanceRun(world, { run, from: ['settling'], ...change })
+  await finishIfSettled(world, run)
 }

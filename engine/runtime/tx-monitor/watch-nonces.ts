@@ -5,11 +5,11 @@ import { decodeEventLog, decodeFunctionResult, encodeFunctionData } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import { oracleAnchorAbi } from '../../contracts/abi.gen'
 import type { BlockRef, Chain, NonceRecord, Receipt, SettlementRecord, TxRecord } from '../../world'
-import { isWorthRaising, markBroadcast, raiseFee, type Stuck } from '../relayer/raise-fee'
-import { lower, noteSent, send } from '../relayer/relay'
-import { advance } from '../runs/advance'
+import { isWorthRaising, markBroadcast, raiseFee, type StuckTransaction } from '../relayer/raise-fee'
+import { lowerAddress, recordBroadcast, send } from '../relayer/relay'
+import { advanceRun } from '../runs/advance'
 import type { RuntimeWorld } from '../world'
-import { tellRun, whenRecovered } from './chain-incidents'
+import { clearDelayReason, setDelayReason } from './chain-incidents'
 
 /** The interval at which a pending transaction is rebroadcast, in ms. A node may have dropped it from its mempool. */
 const rebroadcastIntervalMs = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
@@ -25,7 +25,7 @@ const MARK_BROADCAST_AFTER_MS = 500
 const missingSince = new Map<string, number>()
 
 /** The pending work on one chain: the relayer’s unmined nonces and the settlements that are not final. */
-export interface Open {
+export interface PendingTransactions {
   nonces: readonly NonceRecord[]
   /** All settlements that are not final, including those that belong to `nonces`. */
   settlements: readonly SettlementRecord[]
@@ -35,9 +35,14 @@ export interface Open {
  * Checks each pending nonce of the relayer: records the receipt if it was mined, and otherwise rebroadcasts the transaction or raises its
  * fee (see `sendOrRaise`). Returns the number of nonces that are still pending.
  */
-export async function watchNonces(world: RuntimeWorld, chain: Chain, head: BlockRef, { nonces: open, settlements }: Open): Promise<number> {
+export async function watchNonces(
+  world: RuntimeWorld,
+  chain: Chain,
+  head: BlockRef,
+  { nonces: open, settlements }: PendingTransactions,
+): Promise<number> {
   const { id } = chain.settings
-  const address = lower(chain.relayer)
+  const address = lowerAddress(chain.relayer)
   if (open.length === 0 || !shouldCheckNonces(chain, head, world.clock.monotonicMs())) return open.length
   const [mined, transactions] = await Promise.all([
     chain.nonce(address, 'latest'),
@@ -66,7 +71,7 @@ export async function watchNonces(world: RuntimeWorld, chain: Chain, head: Block
         const fault = Fault.from(error)
         world.log(`Nonce ${record.nonce} on ${id}: ${fault.message}`, { chain: id })
         const settlement = settlements.find(({ account, nonce }) => account === address && nonce === record.nonce)
-        if (settlement) await tellRun(world, settlement.run, fault)
+        if (settlement) await setDelayReason(world, settlement.run, fault)
         return true
       }),
     ),
@@ -125,7 +130,7 @@ async function recordSettlementReceipt(
   if (delivered === null) {
     // The transaction did not settle the report: it reverted, or it is the self-transfer that replaced an expired report.
     const expired = world.clock.nowMs() > settlement.validUntilMs
-    await advance(world, {
+    await advanceRun(world, {
       run,
       from: ['settling'],
       settlement: { slot, from: ['signed', 'broadcast'], status: expired ? 'abandoned' : 'reverted' },
@@ -134,10 +139,10 @@ async function recordSettlementReceipt(
     return false
   }
   const { hash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
-  return advance(world, {
+  return advanceRun(world, {
     run,
     from: ['settling'],
-    ...whenRecovered(world, run),
+    ...clearDelayReason(world, run),
     settlement: {
       slot,
       from: ['signed', 'broadcast'],
@@ -176,7 +181,7 @@ async function recordSettlementReceipt(
 async function deliveryOf(chain: Chain, { anchor, report, run, slot }: SettlementRecord, { logs }: Receipt): Promise<boolean | null> {
   for (const { address, topics, data } of logs) {
     const [signature, ...rest] = topics
-    if (lower(address) !== anchor || signature === undefined) continue
+    if (lowerAddress(address) !== anchor || signature === undefined) continue
     const event = decodeEventLog({ abi: oracleAnchorAbi, topics: [signature, ...rest], data, strict: false })
     if (event.eventName === 'Settled' && event.args.run === run && event.args.slot === slot) return event.args.delivered ?? false
   }
@@ -200,7 +205,7 @@ async function handleMissingReceipt(world: RuntimeWorld, chain: Chain, record: N
   if (settlement) {
     const { run, slot } = settlement
     const change = { settlement: { slot, from: ['signed', 'broadcast'], status: 'reverted' }, wakeMs: world.clock.nowMs() } as const
-    await advance(world, { run, from: ['settling'], ...change })
+    await advanceRun(world, { run, from: ['settling'], ...change })
   }
   await world.store.markNonce({ ...record, status: 'abandoned' })
 }
@@ -236,7 +241,7 @@ async function retryPending(
   const isOnlySigned = settlement?.status === 'signed'
   const intervalMs = rebroadcastIntervalMs(chain)
   // Another process may be about to broadcast a transaction that is only signed. Give it one second before sending from here.
-  if (sentMs === undefined) return noteSent(world, newest.hash, isOnlySigned ? nowMs - intervalMs + 1_000 : nowMs)
+  if (sentMs === undefined) return recordBroadcast(world, newest.hash, isOnlySigned ? nowMs - intervalMs + 1_000 : nowMs)
   if (nowMs - sentMs > intervalMs && (await sendOrRaise(world, chain, { record, newest, settlement }, position)) === 'raised') return
   if (isOnlySigned && nowMs - sentMs > MARK_BROADCAST_AFTER_MS) await markBroadcast(world, settlement, newest.hash)
 }
@@ -245,7 +250,12 @@ async function retryPending(
  * Decides when fees are raised: calls `raiseFee` if the transaction has been next in line, and has not been replaced, for more than
  * `bumpAfterBlocks` blocks and a higher fee can help. Otherwise rebroadcasts it unchanged.
  */
-async function sendOrRaise(world: RuntimeWorld, chain: Chain, stuck: Stuck, { head, awaitedBlocks }: Position): Promise<'sent' | 'raised'> {
+async function sendOrRaise(
+  world: RuntimeWorld,
+  chain: Chain,
+  stuck: StuckTransaction,
+  { head, awaitedBlocks }: Position,
+): Promise<'sent' | 'raised'> {
   const bumpAfter = BigInt(world.timeouts.bumpAfterBlocks)
   const isLate = awaitedBlocks > bumpAfter && head.number - stuck.newest.signedAtBlock > bumpAfter
   try {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { ChainSettings } from '../../world'
-import { type Look, paceOf, unannouncedMs } from './watch-pace'
+import { type ChainPoll, FALLBACK_POLL_MS, pollScheduleOf } from './watch-pace'
 
 const hash = `0x${'00'.repeat(32)}` as const
 const begunMs = Date.now()
 const finality = { tag: 'finalized', confirmations: 0, timeoutMs: 1_200_000 } as const
-const paceFor = (over: Partial<ChainSettings> = {}) => paceOf({ local: false, blockTimeMs: 1_000, finality, ...over })
+const paceFor = (over: Partial<ChainSettings> = {}) => pollScheduleOf({ local: false, blockTimeMs: 1_000, finality, ...over })
 
-const look = (number: bigint, agoMs: number, over: Partial<Look> = {}): Look => ({
+const look = (number: bigint, agoMs: number, over: Partial<ChainPoll> = {}): ChainPoll => ({
   head: { number, hash, parentHash: hash, timeMs: begunMs - agoMs },
   ...{ open: 1, settling: 1, finalInMs: null, isFollowed: false },
   ...over,
@@ -22,7 +22,7 @@ test('a chain that makes a block each 12 s is looked at no more often, whatever 
 
 test('one where nothing waits is not looked at, and one that mines on demand soon after its last block', () => {
   const idle = { open: 0, settling: 0 }
-  expect(paceFor().pauseMs(look(1n, 0, idle), 0)).toBe(unannouncedMs)
+  expect(paceFor().pauseMs(look(1n, 0, idle), 0)).toBe(FALLBACK_POLL_MS)
   const onDemand = paceFor({ finality: { tag: 'latest', confirmations: 0, timeoutMs: 3_000 } })
   onDemand.pauseMs(look(1n, 900_000), 0)
   onDemand.pauseMs(look(2n, 0), 1)

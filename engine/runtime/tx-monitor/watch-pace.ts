@@ -1,7 +1,7 @@
 import type { BlockRef, ChainSettings } from '../../world'
 
 /** The results of one poll of a chain that determine when to poll again. */
-export interface Look {
+export interface ChainPoll {
   head: BlockRef
   /** The number of transactions that are not known to be mined. */
   open: number
@@ -16,7 +16,7 @@ export interface Look {
 type Chain = Pick<ChainSettings, 'local' | 'blockTimeMs' | 'finality'>
 
 /** While nothing is pending on a chain, the database is polled this often for work whose notification was lost. */
-export const unannouncedMs = 20_000
+export const FALLBACK_POLL_MS = 20_000
 const LOCAL_IDLE_MS = 1_000
 const REORG_POLL_MS = 60_000
 const MAX_BLOCK_TIME_MS = 15_000
@@ -30,10 +30,10 @@ const FEW_PENDING = 3
  * Returns the polling schedule of a chain. A local chain is polled as soon as something may have happened. Any other is polled at most once
  * per block, because its nodes have rate limits. A kick ends `pauseMs` early, but never `leastMs`, the minimum time between two polls.
  */
-export const paceOf = (chain: Chain): { pauseMs(look: Look, looks: number): number; leastMs(look: Look): number } =>
+export const pollScheduleOf = (chain: Chain): { pauseMs(look: ChainPoll, looks: number): number; leastMs(look: ChainPoll): number } =>
   chain.local ? localPace(chain) : publicPace(chain)
 
-const localPace = ({ blockTimeMs }: Chain): ReturnType<typeof paceOf> => {
+const localPace = ({ blockTimeMs }: Chain): ReturnType<typeof pollScheduleOf> => {
   const busyMs = Math.min(Math.max(blockTimeMs / 4, 100), 4_000)
   return {
     pauseMs: (look, looks) => (countPending(look) > 0 ? (AFTER_KICK_MS[looks] ?? busyMs) : LOCAL_IDLE_MS),
@@ -41,22 +41,22 @@ const localPace = ({ blockTimeMs }: Chain): ReturnType<typeof paceOf> => {
   }
 }
 
-const publicPace = (chain: Chain): ReturnType<typeof paceOf> => {
+const publicPace = (chain: Chain): ReturnType<typeof pollScheduleOf> => {
   const leastMs = Math.max(chain.blockTimeMs, 1_000)
   /** The observed block time. The configured one may be too short, because it may have been measured on a very young chain. */
   let observedBlockMs = leastMs
   let last: BlockRef | undefined
-  const measureBlockTime = ({ head }: Look) => {
+  const measureBlockTime = ({ head }: ChainPoll) => {
     const blocks = last ? Number(head.number - last.number) : 0
     if (last && blocks > 0) observedBlockMs = Math.max(Math.min((head.timeMs - last.timeMs) / blocks, MAX_BLOCK_TIME_MS), leastMs)
     last = head
   }
   return {
     pauseMs: (look) => {
-      if (!isFinalAtOnce(chain)) measureBlockTime(look)
+      if (!hasInstantFinality(chain)) measureBlockTime(look)
       if (look.open > 0) return 0
       if (look.settling > 0) return look.finalInMs ?? 0
-      return look.isFollowed ? Math.max(REORG_POLL_MS, 8 * observedBlockMs) : unannouncedMs
+      return look.isFollowed ? Math.max(REORG_POLL_MS, 8 * observedBlockMs) : FALLBACK_POLL_MS
     },
     leastMs: () => observedBlockMs,
   }
@@ -66,6 +66,7 @@ const publicPace = (chain: Chain): ReturnType<typeof paceOf> => {
  * Whether the newest block counts as final. That is the setting for a chain that mines on demand: no later block would come to confirm it,
  * and the time between its blocks predicts nothing.
  */
-export const isFinalAtOnce = ({ finality }: Pick<Chain, 'finality'>): boolean => finality.tag === 'latest' && finality.confirmations === 0
+export const hasInstantFinality = ({ finality }: Pick<Chain, 'finality'>): boolean =>
+  finality.tag === 'latest' && finality.confirmations === 0
 
-const countPending = ({ open, settling }: Look): number => open + settling
+const countPending = ({ open, settling }: ChainPoll): number => open + settling

@@ -1,18 +1,18 @@
 import { Fault } from '../../../bricks/kit'
 import type { BlockRef, Chain } from '../../world'
 import { createPause } from '../async/pause'
-import { succeedRelayers } from '../relayer/former-relayers'
-import { lower } from '../relayer/relay'
-import { sealSoon } from '../signer-sets/epoch'
+import { registerRelayer } from '../relayer/former-relayers'
+import { lowerAddress } from '../relayer/relay'
+import { sealEpochEarly } from '../signer-sets/epoch'
 import type { RuntimeWorld } from '../world'
-import { createIncidentTracker, createStandstill } from './chain-incidents'
-import { checkChainForReorg, mayLag, resumeSettling } from './reorg'
-import { type Waiting, watchFinality } from './watch-finality'
-import { type Open, watchNonces } from './watch-nonces'
-import { isFinalAtOnce, type Look, paceOf, unannouncedMs } from './watch-pace'
+import { createIncidentTracker, createStallDetector } from './chain-incidents'
+import { checkChainForReorg, nodeMayLag, resumeSettling } from './reorg'
+import { type FinalityStatus, watchFinality } from './watch-finality'
+import { type PendingTransactions, watchNonces } from './watch-nonces'
+import { type ChainPoll, FALLBACK_POLL_MS, hasInstantFinality, pollScheduleOf } from './watch-pace'
 
 /** A handle to this process’s transaction monitor for one chain. */
-export interface Watcher {
+export interface ChainWatcher {
   /** Ends the current pause, so that the chain is polled as soon as possible. */
   kick(): void
   stop(): Promise<void>
@@ -30,26 +30,26 @@ const REORG_WINDOW_BLOCKS = 64n
  * Starts the transaction monitor for one chain, which tracks the relayer’s transactions: inclusion, finality, reorgs and fee increases. A
  * leader lock ensures that only one process monitors a chain. If that process dies, the lock is released and another takes over.
  */
-export function watchChain(world: RuntimeWorld, chain: Chain): Watcher {
+export function watchChain(world: RuntimeWorld, chain: Chain): ChainWatcher {
   const stopping = new AbortController()
   let isKicked = false
   /** The number of polls since the last `kick`. */
   let polls = 0
   const pause = createPause(world.clock, stopping.signal)
   const { name, local } = chain.settings
-  const pace = paceOf(chain.settings)
+  const pace = pollScheduleOf(chain.settings)
 
   async function runAsLeader(isLost: () => boolean) {
-    const former = await succeedRelayers(world, chain)
+    const former = await registerRelayer(world, chain)
     for (const one of former) await checkChainForReorg(world, one)
     let seen: PollState = { head: await checkChainForReorg(world, chain), followTo: 0n }
     await resumeSettling(world)
     let isBusy = true
     let queriedMs = 0
-    const detectStall = createStandstill(chain.settings, world.clock)
+    const detectStall = createStallDetector(chain.settings, world.clock)
     while (!stopping.signal.aborted && !isLost()) {
       const fromMs = world.clock.monotonicMs()
-      const isQuiet = local && !isBusy && !isKicked && fromMs - queriedMs < unannouncedMs
+      const isQuiet = local && !isBusy && !isKicked && fromMs - queriedMs < FALLBACK_POLL_MS
       isKicked = false
       if (!isQuiet) queriedMs = fromMs
       const found = await poll(world, chain, former, seen, isQuiet)
@@ -107,9 +107,9 @@ interface PollState {
   followTo: bigint
 }
 
-const readOpen = async ({ store }: RuntimeWorld, chain: Chain, former: readonly Chain[]): Promise<Open> => {
+const readOpen = async ({ store }: RuntimeWorld, chain: Chain, former: readonly Chain[]): Promise<PendingTransactions> => {
   const { settings } = chain
-  const nonces = (await Promise.all([chain, ...former].map(({ relayer }) => store.openNonces(settings.id, lower(relayer))))).flat()
+  const nonces = (await Promise.all([chain, ...former].map(({ relayer }) => store.openNonces(settings.id, lowerAddress(relayer))))).flat()
   // Settlements are read after the nonces, so that the settlement of every listed nonce is included.
   return { nonces, settlements: await store.openSettlements(settings.id) }
 }
@@ -124,29 +124,32 @@ async function poll(
   former: readonly Chain[],
   seen: PollState,
   isQuiet: boolean,
-): Promise<Look & PollState & Waiting> {
+): Promise<ChainPoll & PollState & FinalityStatus> {
   const { id, local, finality } = chain.settings
   let open = isQuiet ? null : await readOpen(world, chain, former)
   const nothing = { ...seen, open: 0, settling: 0, finalInMs: null, overdue: null, isFollowed: false }
   if (!local && open?.nonces.length === 0 && open.settlements.length === 0 && seen.head.number >= seen.followTo) return nothing
   const head = await chain.head()
   // The node may only be lagging. A reorg can be detected once its head is as high as the last one seen.
-  if (head.number < seen.head.number && mayLag(chain))
+  if (head.number < seen.head.number && nodeMayLag(chain))
     return { ...nothing, open: open?.nonces.length ?? 0, settling: open?.settlements.length ?? 0, isFollowed: true }
   if (await wasReorged(chain, seen.head, head)) {
     for (const one of [...former, chain]) await checkChainForReorg(world, one)
     open = await readOpen(world, chain, former)
   }
-  if (id === world.homeChain) await sealSoon(world, head.timeMs)
+  if (id === world.homeChain) await sealEpochEarly(world, head.timeMs)
   const found = { ...nothing, head }
   if (open === null) return found
   const settled = await watchFinality(world, chain, open.settlements, head)
   let waiting = 0
   for (const one of [chain, ...former])
-    waiting += await watchNonces(world, one, head, { ...open, nonces: open.nonces.filter(({ address }) => address === lower(one.relayer)) })
+    waiting += await watchNonces(world, one, head, {
+      ...open,
+      nonces: open.nonces.filter(({ address }) => address === lowerAddress(one.relayer)),
+    })
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
   const followTo =
-    isWaiting && finality.tag === 'latest' && !isFinalAtOnce(chain.settings) ? head.number + REORG_WINDOW_BLOCKS : seen.followTo
+    isWaiting && finality.tag === 'latest' && !hasInstantFinality(chain.settings) ? head.number + REORG_WINDOW_BLOCKS : seen.followTo
   return { ...found, open: waiting, ...settled, followTo, isFollowed: head.number < followTo }
 }
 

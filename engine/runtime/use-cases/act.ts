@@ -4,8 +4,8 @@ import type { SignedAct } from '../../deploy/act'
 import { actMessage } from '../../deploy/message'
 import type { DeploymentRecord } from '../../world'
 import { operatorStopped } from '../runs/operator-stop'
-import { type ActWorld, admitAct, apply, checkName, notRunning, ownDeployment } from './admit'
-import { press, requireRoom } from './manual-run'
+import { type ActWorld, admitAct, checkName, commitAct, notRunning, ownDeployment } from './admit'
+import { checkRunLimit, startManualRun } from './manual-run'
 import { nextDue } from './version-start'
 
 /** The result of an owner’s act. `run` is set if the act started a run. */
@@ -21,16 +21,16 @@ export interface ActResult {
  */
 export async function act(world: ActWorld, signed: SignedAct): Promise<ActResult> {
   // Check the rate limit first, because verifying the signature is more expensive.
-  if (signed.act.action === 'run') requireRoom(world, signed.act, world.clock.nowMs())
+  if (signed.act.action === 'run') checkRunLimit(world, signed.act, world.clock.nowMs())
   const { act: wanted } = await admitAct(world, signed)
   if ('terms' in wanted) throw new Fault('act_unfit', 'This act sets terms.', { remedy: 'Send it as a deployment, with its bundle.' })
   const { action } = wanted
-  if (action === 'run') return press(world, signed, wanted)
+  if (action === 'run') return startManualRun(world, signed, wanted)
   const seen = await ownDeployment(world, wanted)
   const { id, name, stakePha, version } = seen
   checkName(wanted, name)
   const next = stateAfter(action, seen)
-  const isApplied = await apply(world, {
+  const isApplied = await commitAct(world, {
     signed,
     message: actMessage(wanted),
     atMs: world.clock.nowMs(),

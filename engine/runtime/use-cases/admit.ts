@@ -9,7 +9,7 @@ import type { CaseWorld } from './world'
 /** The dependencies of the use cases that execute owners’ acts. */
 export type ActWorld = CaseWorld & { known: KnownDeployments; runs: RunGate }
 
-/** Verifies that an act is signed by its owner, is meant for this installation and has not expired. `apply` detects a reused nonce. */
+/** Verifies that an act is signed by its owner, is meant for this installation and has not expired. `commitAct` detects a reused nonce. */
 export async function admitAct(world: CaseWorld, signed: SignedAct): Promise<SignedAct> {
   const { id } = await world.instance()
   await verifyAct(signed, { instance: id, nowMs: world.clock.nowMs(), recover: world.recover })
@@ -55,10 +55,10 @@ export function checkName({ text }: OwnerAct, name: string): void {
  * Stores an act and its changes atomically, with optimistic concurrency. Returns false if the deployment has changed since it was read; the
  * caller must then evaluate the act again.
  */
-export async function apply({ store, known }: ActWorld, change: ActChange): Promise<boolean> {
+export async function commitAct({ store, known }: ActWorld, change: ActChange): Promise<boolean> {
   const outcome = await store.applyAct(change)
   const { act } = change.signed
-  if (outcome === 'replayed') throw replayed(act)
+  if (outcome === 'replayed') throw actReplayedFault(act)
   if (outcome === 'overtaken') {
     throw new Fault('act_replayed', 'The owner has signed a newer act about this deployment, and it came first.', {
       remedy: 'Reload the page, so that it shows the state of today, and sign again.',
@@ -76,7 +76,7 @@ export async function apply({ store, known }: ActWorld, change: ActChange): Prom
 }
 
 /** Builds the fault for an act whose nonce has already been used. */
-export const replayed = ({ nonce }: OwnerAct): Fault =>
+export const actReplayedFault = ({ nonce }: OwnerAct): Fault =>
   new Fault('act_replayed', `The owner’s nonce ${nonce} was used before.`, { remedy: 'Reload the page and sign again.' })
 
 /** Builds the fault for an act that is not allowed in the deployment’s current state. */

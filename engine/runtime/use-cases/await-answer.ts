@@ -3,11 +3,11 @@ import type { CallerAnswer } from '../../../bricks/kit'
 import { findBrick } from '../../compile/resolve'
 import { isPrepared, loadVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { type EventBell, streamEvents } from './stream-events'
+import { type RunEventListener, streamEvents } from './stream-events'
 import type { CaseWorld } from './world'
 
 /** Waits for the response that a run gives to its webhook caller. Returns null if the run ends without one or `withinMs` passes. */
-export async function awaitAnswer(world: CaseWorld, bell: EventBell, run: Hex, withinMs: number): Promise<CallerAnswer | null> {
+export async function awaitAnswer(world: CaseWorld, bell: RunEventListener, run: Hex, withinMs: number): Promise<CallerAnswer | null> {
   for await (const { type } of streamEvents(world.store, bell, { run, afterSeq: 0, signal: AbortSignal.timeout(withinMs) }))
     if (type === 'effect.done' || type === 'run.ended') break
   return answerOf(world, run)

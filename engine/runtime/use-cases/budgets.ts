@@ -1,6 +1,6 @@
 import { dayOf, type GasBudget, type Spender } from '../../settle/budget'
 import type { SpentRecord } from '../../world'
-import { judgeSpender } from '../runs/budget'
+import { checkSpenderBudget } from '../runs/budget'
 import type { CaseWorld } from './world'
 
 /** The gas budgets of a chain and today’s spending on it. */
@@ -17,7 +17,7 @@ export interface BudgetCases {
   saveBudget(budget: GasBudget): Promise<void>
   deleteBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
   /** Returns the reason why a spender’s runs would be skipped today, or undefined if they would not be. */
-  whyNoBudget(spender: Spender): ReturnType<typeof judgeSpender>
+  whyNoBudget(spender: Spender): ReturnType<typeof checkSpenderBudget>
 }
 
 const MAX_SPENDERS = 10
@@ -37,6 +37,6 @@ export function budgetCases(world: Pick<CaseWorld, 'store' | 'clock' | 'chains'>
     },
     saveBudget: (budget) => store.saveGasBudget(budget, clock.nowMs()),
     deleteBudget: (budget) => store.deleteGasBudget(budget),
-    whyNoBudget: async (spender) => judgeSpender(world, await store.gasBudgets(), spender),
+    whyNoBudget: async (spender) => checkSpenderBudget(world, await store.gasBudgets(), spender),
   }
 }

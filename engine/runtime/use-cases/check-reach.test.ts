@@ -6,7 +6,7 @@ import { makeBundle } from '../../bundle/make-bundle'
 import { compile } from '../../compile/compile'
 import { catalogueOf } from '../../compile/resolve'
 import { graphSchema } from '../../graph/graph'
-import { letThrough } from '../../start/allowed-addresses'
+import { ssrfExemptionFor } from '../../start/allowed-addresses'
 import { checkReach } from './check-reach'
 
 const catalogue = catalogueOf([manual, httpFetch, notify])
@@ -30,7 +30,7 @@ function deploy(asked: string, told = 'https://hooks.example.com/', allowed: str
     catalogue,
   )
   if (!compiled) throw new Error(JSON.stringify(diagnostics))
-  return () => checkReach(makeBundle(compiled), catalogue, letThrough(allowed))
+  return () => checkReach(makeBundle(compiled), catalogue, ssrfExemptionFor(allowed))
 }
 
 it('refuses a source that no worker may reach, before any stake is locked', () => {

@@ -6,7 +6,7 @@ import { systemClock } from '../../adapters/clock/system-clock'
 import { catalogueOf } from '../../compile/resolve'
 import { messageGraph, signedMessage } from '../testing/webhook.fixture'
 import { countedStore, idOf } from './counted-store.fixture'
-import { deliver } from './deliver'
+import { deliverWebhook } from './deliver'
 import { createKnownDeployments } from './known-deployments'
 import { createMessageGate } from './message-gate'
 import { createRunGate, type RunLimits } from './run-gate'
@@ -32,7 +32,7 @@ function openGateway(perMinute: number, limits?: RunLimits) {
         read++
         return body
       }
-      return deliver(world, id, { headers, body: readBody }).catch((error: unknown) => Fault.from(error))
+      return deliverWebhook(world, id, { headers, body: readBody }).catch((error: unknown) => Fault.from(error))
     },
   }
 }

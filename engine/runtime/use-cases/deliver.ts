@@ -2,14 +2,14 @@ import type { Hex } from 'viem'
 import { type Delivery, Fault, type Greeting, type Receipt } from '../../../bricks/kit'
 import { runIdOf } from '../../observe/witness'
 import { type DeliveryGate, deliveryKey } from '../../schedule/due'
-import { newRun, skippedRun, underWay } from '../runs/new-run'
+import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
 import type { KnownDeployment, KnownDeployments } from './known-deployments'
 import type { MessageGate } from './message-gate'
 import type { RunGate } from './run-gate'
 import type { CaseWorld } from './world'
 
 /** An incoming webhook request. */
-export interface Incoming extends Pick<Delivery, 'headers' | 'query'> {
+export interface IncomingWebhook extends Pick<Delivery, 'headers' | 'query'> {
   /** The body, or a function that reads it up to a size limit. A request refused for its rate or content type is then never read. */
   body: string | ((maxBytes: number) => Promise<string>)
 }
@@ -35,7 +35,7 @@ export type GatewayWorld = Pick<CaseWorld, 'store' | 'clock'> & { gate: MessageG
  * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `message_type`,
  * `message_too_large`, `secret_missing`, and the trigger’s own faults.
  */
-export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming): Promise<Delivered | Greeting> {
+export async function deliverWebhook(world: GatewayWorld, id: Hex, incoming: IncomingWebhook): Promise<Delivered | Greeting> {
   const { store, clock, gate, runs, known } = world
   const { deployment, brick, delivery, exclusive, answerMs, secret } = requireWebhook(await known.find(id), id)
   const sender = { deployment: id, owner: deployment.owner, messagesPerMinute: delivery.perMinute }
@@ -55,10 +55,10 @@ export async function deliver(world: GatewayWorld, id: Hex, incoming: Incoming):
   // At the run limit, still look for an existing run, so that a duplicate gets its run id instead of a refusal.
   const outcome = limitFault
     ? 'exists'
-    : await runs.count(sender, atMs, () => store.startRun(newRun({ ...start, exclusive }), skippedRun(start, underWay)))
+    : await runs.count(sender, atMs, () => store.startRun(newRun({ ...start, exclusive }), skippedRun(start, previousRunActive)))
   if (outcome === 'stale') {
     known.forget(id)
-    return deliver(world, id, message)
+    return deliverWebhook(world, id, message)
   }
   const receipt = { ...delivery.receipt(message), ...(answerMs > 0 ? { answerMs } : {}) }
   if (outcome !== 'exists') return { run, repeated: false, skipped: outcome === 'skipped', receipt }
@@ -85,7 +85,7 @@ function requireWebhook(found: KnownDeployment | null, id: Hex): KnownDeployment
   throw new Fault('no_hook', 'This deployment is not started by messages.', { remedy: 'Give its workflow a trigger such as Webhook.' })
 }
 
-function checkType({ headers }: Incoming, { contentTypes }: DeliveryGate) {
+function checkType({ headers }: IncomingWebhook, { contentTypes }: DeliveryGate) {
   const given = headers['content-type']?.split(';')[0]?.trim().toLowerCase() ?? ''
   const wanted = contentTypes(headers)
   if (!wanted || wanted.includes(given)) return
@@ -94,7 +94,7 @@ function checkType({ headers }: Incoming, { contentTypes }: DeliveryGate) {
   })
 }
 
-async function readBody({ body, ...rest }: Incoming, { maxBytes }: DeliveryGate): Promise<Delivery> {
+async function readBody({ body, ...rest }: IncomingWebhook, { maxBytes }: DeliveryGate): Promise<Delivery> {
   const text = typeof body === 'string' ? body : await body(maxBytes)
   if (new TextEncoder().encode(text).length > maxBytes) throw messageTooLarge(maxBytes)
   return { ...rest, body: text }

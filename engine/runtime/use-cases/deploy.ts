@@ -11,7 +11,7 @@ import type { Graph } from '../../graph/graph'
 import { triggerOf } from '../../schedule/due'
 import type { ActChange } from '../../world'
 import { resolveTargets } from '../runs/targets'
-import { type ActWorld, admitAct, apply, checkName, ownDeployment } from './admit'
+import { type ActWorld, admitAct, checkName, commitAct, ownDeployment } from './admit'
 import { checkReach, type MayReach } from './check-reach'
 import { checkSecrets } from './check-secrets'
 import { viewRoster } from './view-roster'
@@ -72,7 +72,7 @@ export async function deploy(
     seen: before,
     deployment,
   }
-  return (await apply(world, change)) ? { deployment: id, version } : deploy(world, request)
+  return (await commitAct(world, change)) ? { deployment: id, version } : deploy(world, request)
 }
 
 async function checkTerms(world: CaseWorld, bundle: Bundle, terms: DeploymentTerms, deployment: Hex) {

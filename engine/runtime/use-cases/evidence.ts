@@ -5,7 +5,7 @@ import { readBundle } from '../../bundle/make-bundle'
 import { quorumOf } from '../../committee/committee'
 import { type Evidence, evidenceSchema, sealEvidence, writeReport } from '../../record/evidence'
 import { runEndSchema } from '../../record/statuses'
-import { drawIn } from '../signer-sets/draw'
+import { drawForEpoch } from '../signer-sets/draw'
 import { runUnknown } from './own-run'
 import { detailsCleared } from './retention'
 import type { CaseWorld } from './world'
@@ -62,7 +62,7 @@ export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence
   const end = runEndSchema.safeParse(run.status)
   const draw =
     seal?.roster && seal.randomness === prepared.randomness
-      ? drawIn({ store, roster: { seed: rosterSeed, size: rosterSize } }, seal, act.terms.committee, deployment.id).draw
+      ? drawForEpoch({ store, roster: { seed: rosterSeed, size: rosterSize } }, seal, act.terms.committee, deployment.id).draw
       : undefined
   const isFormat1 = draw === undefined && observations.every(({ body }) => body.bundle === undefined)
   const parts = {

@@ -6,7 +6,7 @@ import { feedGraph } from '../testing/installation.fixture'
 import type { ActWorld } from './admit'
 import { countedStore, idOf } from './counted-store.fixture'
 import { createKnownDeployments } from './known-deployments'
-import { press } from './manual-run'
+import { startManualRun } from './manual-run'
 import { createRunGate, type RunLimits } from './run-gate'
 
 /** Starts runs of deployment 1 for its owner. */
@@ -20,7 +20,7 @@ function openDeployment(limits?: RunLimits) {
     ...kept,
     run(nonce: number) {
       const act = { action: 'run', instance: 'phat-test', owner: idOf(0), nonce, expiryMs: 0, deployment: idOf(1) } as const
-      return press(world, { act, signature: '0x' }, act)
+      return startManualRun(world, { act, signature: '0x' }, act)
     },
   }
 }

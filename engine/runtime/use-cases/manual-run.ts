@@ -6,7 +6,7 @@ import { actKey } from '../../schedule/due'
 import { requireTrigger } from '../runs/bundle-start'
 import { newRun } from '../runs/new-run'
 import { operatorStopped } from '../runs/operator-stop'
-import { type ActWorld, checkName, type DeploymentAct, notRunning, replayed, requireOwn } from './admit'
+import { type ActWorld, actReplayedFault, checkName, type DeploymentAct, notRunning, requireOwn } from './admit'
 import type { KnownDeployment } from './known-deployments'
 
 /**
@@ -14,7 +14,7 @@ import type { KnownDeployment } from './known-deployments'
  * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`, `act_replayed`,
  * `run_under_way`, `too_many_runs`, `operator_stopped`.
  */
-export async function press(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
+export async function startManualRun(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(world, wanted.deployment)
   const { id, name, status, operatorStop, version } = requireOwn(found?.deployment ?? null, wanted)
   checkName(wanted, name)
@@ -39,10 +39,10 @@ export async function press(world: ActWorld, signed: SignedAct, wanted: Deployme
   const triggerKey = actKey(signed.act.nonce)
   const start = { deployment: id, version, triggerKey, input: trigger.input(atMs), dueMs: atMs, atMs }
   const run = { ...newRun({ ...start, exclusive: found.exclusive }), act: signed }
-  requireRoom(world, wanted, atMs)
+  checkRunLimit(world, wanted, atMs)
   const outcome = await world.runs.count(wanted, atMs, () => world.store.pressRun(run, actMessage(wanted)))
   if (outcome === 'created') return { deployment: id, run: run.run }
-  if (outcome === 'replayed') throw replayed(signed.act)
+  if (outcome === 'replayed') throw actReplayedFault(signed.act)
   if (outcome === 'busy') {
     throw new Fault('run_under_way', 'The last run has not settled yet, and runs of this deployment follow one another.', {
       remedy: 'Wait for it to end.',
@@ -50,11 +50,11 @@ export async function press(world: ActWorld, signed: SignedAct, wanted: Deployme
     })
   }
   world.known.forget(id)
-  return press(world, signed, wanted)
+  return startManualRun(world, signed, wanted)
 }
 
 /** Checks the per-minute run limits of the deployment and its owner. @throws {Fault} `too_many_runs`. */
-export function requireRoom({ runs }: Pick<ActWorld, 'runs'>, { deployment, owner }: DeploymentAct, atMs: number): void {
+export function checkRunLimit({ runs }: Pick<ActWorld, 'runs'>, { deployment, owner }: DeploymentAct, atMs: number): void {
   const limitFault = runs.refusal({ deployment, owner }, atMs)
   if (limitFault) throw limitFault
 }

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
-import { type RunGate, type Starter, tooManyMessages } from './run-gate'
+import { type RunGate, type RunRequester, tooManyMessages } from './run-gate'
 
 /** How many requests are examined for each run that the trigger allows, so that a few invalid ones cannot lock out the real sender. */
 const REQUESTS_PER_RUN = 10
@@ -11,7 +11,7 @@ const MIN_REQUESTS_AT_LIMIT = 10
 /** A per-process rate limiter for the webhook requests that are examined at all, valid or not. */
 export interface MessageGate {
   /** Counts a request, before its body is read. @throws {Fault} `too_many_messages`, `too_many_runs`. */
-  look(sender: Starter & { messagesPerMinute: number }, atMs: number): void
+  look(sender: RunRequester & { messagesPerMinute: number }, atMs: number): void
 }
 
 export function createMessageGate(runs: Pick<RunGate, 'refusal'>): MessageGate {

@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { NoticeRecord, SecretVault } from '../../world'
 import { type PlaceSettings, readPlace } from '../notices/messenger'
-import { deploymentOf, greeting, isPlace, placeName } from '../notices/places'
+import { deploymentOf, isPlace, placeName, testNotice } from '../notices/places'
 import type { CaseWorld } from './world'
 
 /** A notification destination (a place), without its credentials. */
@@ -53,7 +53,7 @@ export function noticeCases(
       const name = placeName(deployment ?? undefined)
       const atMs = clock.nowMs()
       const { updatedMs } = await store.putSecret(vault.seal(JSON.stringify(settings), { owner, name, hosts: [host] }), atMs)
-      await store.saveNotice(greeting(owner, name, atMs))
+      await store.saveNotice(testNotice(owner, name, atMs))
       return { deployment, host, updatedMs, sentMs: null, problem: null }
     },
     async deletePlace(owner, deployment) {

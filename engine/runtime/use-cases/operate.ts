@@ -11,7 +11,7 @@ export type OperatorOrder = { action: 'pause' | 'close'; reason: string } | { ac
 type State = Pick<DeploymentRecord, 'status' | 'operatorStop'>
 
 /** A deployment’s state after an operator’s command, and the number of runs that were cancelled. */
-export interface Operated extends State {
+export interface OperatorOrderResult extends State {
   cancelledRuns: number
 }
 
@@ -20,7 +20,7 @@ export interface Operated extends State {
  * merely stops starting runs, which it can always do. Workers still see the owner’s newest act.
  * @throws {Fault} `deployment_unknown`, `not_running`.
  */
-export async function operate(world: Omit<ActWorld, 'runs'>, id: Hex, order: OperatorOrder): Promise<Operated> {
+export async function operate(world: Omit<ActWorld, 'runs'>, id: Hex, order: OperatorOrder): Promise<OperatorOrderResult> {
   const seen = await world.store.deployment(id)
   if (!seen) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Look at the list of deployments.' })
   const atMs = world.clock.nowMs()

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { PressOutcome, StartOutcome } from '../../world'
+import type { ManualRunOutcome, StartOutcome } from '../../world'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
 
 /** How many runs per minute webhooks and owners’ acts may start. Scheduled runs are not counted. */
@@ -10,21 +10,21 @@ export interface RunLimits {
 }
 
 /** The deployment and the owner against whose limits a run is counted. */
-export interface Starter {
+export interface RunRequester {
   deployment: Hex
   owner: Hex
   /** The trigger’s own limit, if a webhook request starts the run. */
   messagesPerMinute?: number
 }
 
-type Outcome = StartOutcome | PressOutcome
+type Outcome = StartOutcome | ManualRunOutcome
 
 /** A per-process rate limiter for starting runs, so that one deployment or owner cannot monopolize the installation. */
 export interface RunGate {
   /** Returns the fault if a limit has been reached for the current minute, else undefined. */
-  refusal(starter: Starter, atMs: number): Fault | undefined
+  refusal(starter: RunRequester, atMs: number): Fault | undefined
   /** Counts a run before calling `start`, and reverts the count if no run was stored. */
-  count<Started extends Outcome>(starter: Starter, atMs: number, start: () => Promise<Started>): Promise<Started>
+  count<Started extends Outcome>(starter: RunRequester, atMs: number, start: () => Promise<Started>): Promise<Started>
 }
 
 interface Limit {
@@ -36,7 +36,7 @@ interface Limit {
 /** Creates the rate limiter. Without `RunLimits`, only the triggers’ own limits apply. */
 export function createRunGate({ perDeployment, perOwner }: RunLimits = { perDeployment: Infinity, perOwner: Infinity }): RunGate {
   const counts = createMinuteCounts()
-  const limitsOf = ({ deployment, owner, messagesPerMinute = Infinity }: Starter): Limit[] => [
+  const limitsOf = ({ deployment, owner, messagesPerMinute = Infinity }: RunRequester): Limit[] => [
     { key: `message/${deployment}`, most: messagesPerMinute, refuse: tooManyMessages },
     { key: `deployment/${deployment}`, most: perDeployment, refuse: tooManyRuns('deployment', 'PHAT_DEPLOYMENT_RUNS') },
     { key: `owner/${owner}`, most: perOwner, refuse: tooManyRuns('owner', 'PHAT_OWNER_RUNS') },

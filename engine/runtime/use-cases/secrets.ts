@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { OpenSecret } from '../../observe/secrets'
-import type { SecretPlace, SecretRecord, SecretVault } from '../../world'
+import type { SecretRecord, SecretScope, SecretVault } from '../../world'
 import { isPlace } from '../notices/places'
 import type { CaseWorld } from './world'
 
@@ -8,7 +8,7 @@ import type { CaseWorld } from './world'
 export interface SecretCases {
   listSecrets(owner: Hex): Promise<SecretRecord[]>
   /** Adds or replaces a secret. There is no partial update, because the encryption binds the value to its allowed hosts. */
-  putSecret(secret: SecretPlace & { value: string }): Promise<SecretRecord>
+  putSecret(secret: SecretScope & { value: string }): Promise<SecretRecord>
   /** Deletes a secret. Returns false if it did not exist. */
   deleteSecret(owner: Hex, name: string): Promise<boolean>
   /** Decrypts an owner’s secrets for requests that this process makes itself, as in a dry run. */

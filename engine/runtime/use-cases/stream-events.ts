@@ -3,14 +3,14 @@ import type { RunEvent } from '../../record/events'
 import type { Store } from '../../world'
 
 /** Notifies subscribers of new run events. One Postgres `LISTEN` serves all subscribers in a process. */
-export interface EventBell {
+export interface RunEventListener {
   /** Calls back whenever the run may have new events. Returns a function that unsubscribes. */
   onRun(run: Hex, notify: () => void): () => void
   close(): Promise<void>
 }
 
-/** Creates an `EventBell`. It starts listening when the first subscriber arrives. */
-export function createEventBell(store: Pick<Store, 'listen'>): EventBell {
+/** Creates an `RunEventListener`. It starts listening when the first subscriber arrives. */
+export function createRunEventListener(store: Pick<Store, 'listen'>): RunEventListener {
   const subscribers = new Map<string, Set<() => void>>()
   let listening: Promise<() => Promise<void>> | undefined
   const notify = (id: string) => {
@@ -43,7 +43,7 @@ const POLL_INTERVAL_MS = 5_000
 /** Yields a run’s events after `afterSeq`, then each new one as it is stored, until `signal` aborts. */
 export async function* streamEvents(
   store: Pick<Store, 'events'>,
-  bell: EventBell,
+  bell: RunEventListener,
   { run, afterSeq, signal }: { run: Hex; afterSeq: number; signal: AbortSignal },
 ): AsyncGenerator<RunEvent> {
   let seq = afterSeq

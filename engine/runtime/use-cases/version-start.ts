@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { Trigger } from '../../schedule/due'
 import { createLruCachePerWorld } from '../async/lru-cache'
-import { type BundleStart, readStart, requireTrigger } from '../runs/bundle-start'
+import { type BundleStart, readBundleStart, requireTrigger } from '../runs/bundle-start'
 import type { CaseWorld } from './world'
 
 /** The properties of a deployment version that are needed to start its runs, including its trigger. */
@@ -17,7 +17,7 @@ export const versionStart = ({ store, catalogue }: Pick<CaseWorld, 'store' | 'ca
   starts(store).once(`${id}/${n}`, async () => {
     const found = await store.version(id, n)
     if (!found) throw new Error(`Deployment ${id} has no version ${n}.`)
-    const { triggerFor, ...start } = readStart(found.version.bundleText, found.version.bundleId, catalogue)
+    const { triggerFor, ...start } = readBundleStart(found.version.bundleText, found.version.bundleId, catalogue)
     return { ...start, trigger: triggerFor(id) }
   })
 

@@ -2,10 +2,10 @@ import { Fault } from '../../../bricks/kit'
 import { type ChainSurvey, probeChain, settingsFor, surveyChain } from '../../adapters/evm'
 import { warn } from '../../telemetry/log'
 import type { ChainSettings, SecretVault, Store, WallClock } from '../../world'
-import { begun, type ChainSetup, chainSetupSchema } from './chain-setup'
+import { type ChainSetup, chainSetupSchema, initialChainSetup } from './chain-setup'
 import { type ComparedNode, compareNodes } from './compare-nodes'
 import type { ChainAccess } from './follow-chains'
-import { readStoredChains, type StoredChain, type StoredSettings, settingsOf, storeChain, withTyped } from './stored-chains'
+import { readStoredChains, type StoredChain, type StoredSettings, settingsOf, storeChain, withEnteredUrls } from './stored-chains'
 
 /** A chain’s settings as the app shows them. RPC URLs may contain API keys, so only their hosts are included. */
 export interface ChainSettingsView {
@@ -108,10 +108,10 @@ export function chainCases({ first, store, vault, clock, followed, nodes }: Case
           remedy: 'Look at it on the page Chain. Another RPC address is added there too.',
         })
       await save({
-        ...{ id, state: 'adding', takenFrom: existing?.takenFrom ?? null, setup: begun },
+        ...{ id, state: 'adding', takenFrom: existing?.takenFrom ?? null, setup: initialChainSetup },
         settings: { name, local: false, ...settingsFor(found) },
         // A chain that was read-only keeps its nodes, so existing workflows continue to read from them.
-        nodes: withTyped(existing?.state === 'reading' ? existing.nodes : [], rpcUrls),
+        nodes: withEnteredUrls(existing?.state === 'reading' ? existing.nodes : [], rpcUrls),
       })
       return id
     },
@@ -125,7 +125,7 @@ export function chainCases({ first, store, vault, clock, followed, nodes }: Case
         throw new Fault('chain_without_node', `${existing.settings.name ?? id} would have no RPC address left.`, {
           remedy: 'Add another one first, or remove the chain.',
         })
-      await save({ ...existing, settings: { ...existing.settings, ...settings }, nodes: withTyped(kept, addRpcUrls) })
+      await save({ ...existing, settings: { ...existing.settings, ...settings }, nodes: withEnteredUrls(kept, addRpcUrls) })
     },
     async removeChain(id) {
       const existing = await find(id)

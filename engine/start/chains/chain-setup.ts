@@ -20,4 +20,4 @@ export const chainSetupSchema = z.object({
 export type ChainSetup = z.output<typeof chainSetupSchema>
 
 /** The initial progress, before any engine has started on the chain. */
-export const begun: ChainSetup = { step: 'fund', accounts: [], problem: null, remedy: null, trial: null }
+export const initialChainSetup: ChainSetup = { step: 'fund', accounts: [], problem: null, remedy: null, trial: null }

@@ -14,7 +14,7 @@ import {
 } from '../../runtime/testing/installation.fixture'
 import type { ChainSettings, Store } from '../../world'
 import { firstChain } from '../settings'
-import { joinChains, readStoredChains, type StoredChain, storeChain, takeOverFiles } from './stored-chains'
+import { importChainFiles, mergeChains, readStoredChains, type StoredChain, storeChain } from './stored-chains'
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 })
 
@@ -77,11 +77,11 @@ describe('chains of settings files', () => {
     chains: [...installation.settings.chains, { ...settings, id: 'eip155:77', rpcUrls: ['https://node.example/v3/a-secret-key'] }],
     readOnlyChains: [{ id: 'eip155:1', rpcUrls: ['https://reads.example'] }],
   })
-  const takeOver = (from = given()) => takeOverFiles(from, store, secrets(), Date.now())
+  const takeOver = (from = given()) => importChainFiles(from, store, secrets(), Date.now())
 
   test('are taken over whole, their RPC addresses sealed', async () => {
     await takeOver()
-    const known = joinChains({ chains: installation.settings.chains }, await read())
+    const known = mergeChains({ chains: installation.settings.chains }, await read())
     expect(known.chains[1]).toEqual({ ...given().chains[1], typedUrls: [] })
     expect(known.readable.map(({ id }) => id)).toEqual(['eip155:31337', 'eip155:77', 'eip155:1'])
     expect(await query('select chain::text, secret::text from chain, secret')).not.toContain('a-secret-key')
@@ -92,23 +92,23 @@ describe('chains of settings files', () => {
     if (!changed) throw new Error('It was not taken over.')
     await storeChain(store, secrets(), { ...changed, settings: { ...changed.settings, name: 'Renamed' } }, Date.now())
     await takeOver()
-    expect(joinChains(given(), await read()).chains[1]?.name).toBe('Renamed')
+    expect(mergeChains(given(), await read()).chains[1]?.name).toBe('Renamed')
 
     const { chains, readOnlyChains } = given()
     await takeOver({ chains: chains.map((chain) => ({ ...chain, name: 'By the file' })), readOnlyChains })
-    expect(joinChains(given(), await read()).chains[1]?.name).toBe('By the file')
+    expect(mergeChains(given(), await read()).chains[1]?.name).toBe('By the file')
   })
 
   test('keep their contracts when nodes.json names nodes for them', async () => {
     await takeOver({ chains: installation.settings.chains, readOnlyChains: [{ id: 'eip155:77', rpcUrls: ['https://new.example'] }] })
-    expect(joinChains(given(), await read()).chains[1]).toMatchObject({ anchor: settings.anchor, rpcUrls: ['https://new.example'] })
+    expect(mergeChains(given(), await read()).chains[1]).toMatchObject({ anchor: settings.anchor, rpcUrls: ['https://new.example'] })
   })
 
   test('stay away once they were removed', async () => {
     await takeOver()
     expect(await store.changeChain('eip155:77', 'ready', { state: 'removed' }, Date.now())).toBe(true)
     await takeOver()
-    expect(joinChains(given(), await read()).chains.map(({ id }) => id)).toEqual(['eip155:31337'])
+    expect(mergeChains(given(), await read()).chains.map(({ id }) => id)).toEqual(['eip155:31337'])
   })
 })
 
@@ -118,7 +118,7 @@ test('a change of the first chain counts beside what the process was started wit
   const finality = { tag: 'safe', confirmations: 2, timeoutMs: 60_000 } as const
   const nodes = [{ url: 'https://second.example', isTyped: true }]
   const stored = storedAs(home, { settings: { finality }, nodes })
-  const [changed] = joinChains({ chains: [home] }, [stored]).chains
+  const [changed] = mergeChains({ chains: [home] }, [stored]).chains
   expect(changed).toEqual({
     ...home,
     finality,

@@ -3,7 +3,7 @@ import { warn } from '../../telemetry/log'
 import type { Chain, ChainSettings, SecretVault, Store } from '../../world'
 import type { EngineSettings } from '../settings'
 import type { NodeFetch } from './node-fetch'
-import { joinChains, type KnownChains, readStoredChains, settingsToJson } from './stored-chains'
+import { type KnownChains, mergeChains, readStoredChains, settingsToJson } from './stored-chains'
 
 /** The process-wide list of chains, and the `fetch` through which the process calls their RPC nodes. */
 export interface ChainAccess {
@@ -28,14 +28,14 @@ export function followChains(
   vault: SecretVault,
   log: (message: string) => void = warn,
 ): FollowedChains {
-  let known = joinChains(given, [])
+  let known = mergeChains(given, [])
   const listeners: ((known: KnownChains) => Promise<void> | void)[] = []
   let firstLoad: Promise<void> | undefined
   let lastLoad: Promise<void> = Promise.resolve()
   let unlisten: (() => Promise<void>) | undefined
 
   async function reload() {
-    known = joinChains(given, await readStoredChains(store, vault, log))
+    known = mergeChains(given, await readStoredChains(store, vault, log))
     for (const listener of listeners) await listener(known)
   }
   /** Queues a reload. Reloads run one at a time, so an older result never overwrites a newer one. */
@@ -70,7 +70,11 @@ export function followChains(
 }
 
 /** Syncs a map of chain clients with the `wanted` settings. A chain whose settings are unchanged keeps the same client object. */
-export function keepOpen(chains: Map<string, Chain>, wanted: readonly ChainSettings[], open: (settings: ChainSettings) => Chain): void {
+export function syncChainClients(
+  chains: Map<string, Chain>,
+  wanted: readonly ChainSettings[],
+  open: (settings: ChainSettings) => Chain,
+): void {
   for (const id of chains.keys()) if (!wanted.some((settings) => settings.id === id)) chains.delete(id)
   for (const settings of wanted) {
     const known = chains.get(settings.id)

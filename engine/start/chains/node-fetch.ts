@@ -1,11 +1,11 @@
 import * as z from 'zod'
-import { limitsRequests, turnsAway } from '../../adapters/evm/node-limits'
+import { isClientRejectedStatus, isRateLimitError } from '../../adapters/evm/node-limits'
 import { guardedFetch } from '../../adapters/http'
-import { letThrough } from '../allowed-addresses'
+import { ssrfExemptionFor } from '../allowed-addresses'
 import type { ReadableChain } from '../settings'
 
 /** Request statistics of one RPC node, as seen by this process. */
-export interface NodeFigures {
+export interface NodeStats {
   chain: string
   host: string
   /** The number of requests in the last minute. */
@@ -23,7 +23,7 @@ export interface NodeFetch {
   fetchAnyway: typeof fetch
   /** Registers which RPC URLs belong to which chain, and which of them were entered in the app (`typedUrls`). */
   know(chains: readonly ReadableChain[]): void
-  figures(): NodeFigures[]
+  figures(): NodeStats[]
 }
 
 const MINUTE_MS = 60_000
@@ -56,7 +56,7 @@ interface Node {
  * (a circuit breaker). URLs entered in the app may reach only the public internet and the addresses in `allow` (SSRF protection).
  */
 export function createNodeFetch(allow: readonly string[], nowMs: () => number = () => performance.now()): NodeFetch {
-  const guarded = guardedFetch(letThrough(allow))
+  const guarded = guardedFetch(ssrfExemptionFor(allow))
   let nodes = new Map<string, Node>()
   const recent = (times: number[]): number[] => times.filter((atMs) => nowMs() - atMs < MINUTE_MS)
 
@@ -93,7 +93,7 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
         const reply = await sendThrottled(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
         if (reply.status === 429) node.line.untilMs = nowMs() + SERIALIZE_FOR_MS
         const diagnosis = node.isOnlyNode || !isBasicRequest(init?.body) ? undefined : await diagnoseResponse(reply.clone(), node.chain)
-        if (turnsAway(reply.status) || reply.status >= 500) fail(`HTTP status ${reply.status}`)
+        if (isClientRejectedStatus(reply.status) || reply.status >= 500) fail(`HTTP status ${reply.status}`)
         else if (diagnosis && diagnosis !== 'old') fail(diagnosis)
         else Object.assign(node, { problem: null, cooldownUntilMs: diagnosis === 'old' ? nowMs() + COOLDOWN_MS.long : 0 })
         return reply
@@ -153,7 +153,7 @@ async function diagnoseResponse(
 ): Promise<'too many requests' | 'no answer of this chain' | 'old' | undefined> {
   const json: unknown = await reply.json().catch(() => null)
   const { result, error } = rpcResponseSchema.safeParse(json).data ?? {}
-  if (error && limitsRequests(error)) return 'too many requests'
+  if (error && isRateLimitError(error)) return 'too many requests'
   if (result && typeof result === 'object') return Date.now() - result.timestamp * 1_000 > MINUTE_MS ? 'old' : undefined
   return `eip155:${Number(result)}` === chain ? undefined : 'no answer of this chain'
 }

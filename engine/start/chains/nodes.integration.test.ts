@@ -7,7 +7,7 @@ import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { firstChain } from '../settings'
 import { compareNodes } from './compare-nodes'
 import { createNodeFetch } from './node-fetch'
-import { shownChain } from './shown-chain'
+import { withReadCache } from './shown-chain'
 
 const started: PublicNode[] = []
 const anHourAgo = { startedAtS: Math.floor(Date.now() / 1_000) - 3_600 }
@@ -66,7 +66,7 @@ test('a node with other blocks than the rest stands out', async () => {
 
 test('pages share one question a block, and do not wait for a node that hangs', async () => {
   const node = await start()
-  const chain = shownChain(chainOn(node), 50)
+  const chain = withReadCache(chainOn(node), 50)
   node.freeze(true)
   await expect(chain.head()).rejects.toMatchObject({ code: 'chain_unreachable' })
   node.freeze(false)

@@ -6,10 +6,10 @@ import { readBalances } from '../../adapters/evm/accounts-to-fund'
 import { createPause, type Pause } from '../../runtime/async/pause'
 import type { Clock, Signer, Store } from '../../world'
 import type { RelayerOn } from '../relayers'
-import { begun, type ChainSetup, chainSetupSchema } from './chain-setup'
+import { type ChainSetup, chainSetupSchema, initialChainSetup } from './chain-setup'
 import type { FollowedChains } from './follow-chains'
 import { type StoredChain, settingsOf, settingsToJson } from './stored-chains'
-import { tryOut } from './try-out'
+import { smokeTestChain } from './try-out'
 
 /** The dependencies needed to set up a chain. */
 export interface SetUpWorld {
@@ -31,7 +31,7 @@ const REESTIMATE_EVERY_POLLS = 20
  * Sets up every chain in the state `adding`, in the background. A leader lock per chain ensures that only one engine works on it. A chain’s
  * nodes are called only while its setup is in progress.
  */
-export function keepSettingUp(world: SetUpWorld, followed: FollowedChains): { stop(): Promise<void> } {
+export function runChainSetups(world: SetUpWorld, followed: FollowedChains): { stop(): Promise<void> } {
   const inProgress = new Map<string, { done: Promise<void>; pause: Pause }>()
   let isStopped = false
 
@@ -78,7 +78,7 @@ export function keepSettingUp(world: SetUpWorld, followed: FollowedChains): { st
  * earlier attempt completed.
  */
 async function setUp(world: SetUpWorld, find: () => StoredChain | undefined, pause: Pause): Promise<void> {
-  let setup: ChainSetup = chainSetupSchema.safeParse(find()?.setup).data ?? begun
+  let setup: ChainSetup = chainSetupSchema.safeParse(find()?.setup).data ?? initialChainSetup
   let failures = 0
   let polls = 0
   // Rejecting all requests aborts the current step once the chain is removed or the engine stops, so no more gas or time is spent.
@@ -150,7 +150,7 @@ async function advance(
   const finality = survey.isOnDemand || settings.finality.tag === 'latest' ? found : settings.finality
   await saveProgress({ step: 'try' })
   const chain = createEvmChain({ settings: { ...settings, ...contracts }, payer, fetch })
-  const { hash: trial, deliveryMultiplier, gasRatio } = await tryOut(chain, registrars)
+  const { hash: trial, deliveryMultiplier, gasRatio } = await smokeTestChain(chain, registrars)
   const gas = { ...settings.gas, ...(deliveryMultiplier === 1 ? {} : { deliveryMultiplier }) }
   const done: ChainSetup = { ...setup, step: 'done', problem: null, remedy: null, trial, gasRatio }
   return { settings: settingsToJson({ ...stored.settings, ...contracts, gas, blockTimeMs, finality }), setup: done }

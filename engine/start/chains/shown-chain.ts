@@ -15,7 +15,7 @@ interface CacheEntry<T> {
  * about once per block, and a hanging node delays a page by at most `timeoutMs`. Results may be stale, so never sign anything based on
  * them.
  */
-export function shownChain(chain: Chain, timeoutMs = 3_000): Chain {
+export function withReadCache(chain: Chain, timeoutMs = 3_000): Chain {
   const { name, local, blockTimeMs } = chain.settings
   if (local) return chain
   const timeoutFault = () =>

@@ -85,7 +85,7 @@ const digestOf = ({ id, settings, nodes }: Omit<StoredChain, 'takenFrom'>): stri
  * Imports the entries of `chains.json` and `nodes.json` into the database. Each entry is imported once, tracked by its hash in `takenFrom`,
  * so later edits in the app are kept until the entry in the file changes.
  */
-export async function takeOverFiles(
+export async function importChainFiles(
   settings: Pick<EngineSettings, 'chains' | 'readOnlyChains'>,
   store: ChainStore,
   vault: SecretVault,
@@ -107,11 +107,11 @@ export async function takeOverFiles(
 const withNodesOf = ({ nodes, takenFrom }: StoredChain, existing: StoredChain): StoredChain => ({
   ...existing,
   takenFrom,
-  nodes: withTyped(nodes, urlsOf(existing.nodes).typedUrls),
+  nodes: withEnteredUrls(nodes, urlsOf(existing.nodes).typedUrls),
 })
 
 /** Returns `nodes` followed by the `urls` that are not among them yet, marked as entered in the app. */
-export const withTyped = (nodes: readonly StoredNode[], urls: readonly string[]): StoredNode[] => [
+export const withEnteredUrls = (nodes: readonly StoredNode[], urls: readonly string[]): StoredNode[] => [
   ...nodes,
   ...[...new Set(urls)].filter((url) => !nodes.some((node) => node.url === url)).map((url) => ({ url, isTyped: true })),
 ]
@@ -128,7 +128,7 @@ export interface KnownChains {
  * Merges the process’s startup settings with the stored chains. A chain from a settings file is used as given until an engine has imported
  * it into the database.
  */
-export function joinChains(given: Pick<EngineSettings, 'chains' | 'readOnlyChains'>, stored: readonly StoredChain[]): KnownChains {
+export function mergeChains(given: Pick<EngineSettings, 'chains' | 'readOnlyChains'>, stored: readonly StoredChain[]): KnownChains {
   const [home] = given.chains
   const isStored = ({ id }: ReadableChain) => stored.some((chain) => chain.id === id)
   const chains = [

@@ -26,7 +26,7 @@ const RAISE_FEE_EVERY_POLLS = 10
 const MAX_SEND_ATTEMPTS = 6
 
 /** The result of the test settlement on a new chain. */
-export interface Trial {
+export interface SmokeTestResult {
   hash: Hex
   /** The factor by which a delivery’s gas limit must exceed its limit on Ethereum. */
   deliveryMultiplier: number
@@ -39,7 +39,7 @@ export interface Trial {
  * pays. A feed or signer set created by an earlier attempt is reused.
  * @throws {Fault} `trial_failed`, and the chain’s own faults.
  */
-export async function tryOut(chain: Chain, registrars: readonly Signer[]): Promise<Trial> {
+export async function smokeTestChain(chain: Chain, registrars: readonly Signer[]): Promise<SmokeTestResult> {
   const { id, anchor, feedFactory: factory, name } = chain.settings
   const deployment = keccak256(stringToHex(`phat.trial/1 ${anchor.toLowerCase()}`))
   const key: FeedKey = { deployment, nodeKey: keccak256(stringToHex('trial')), decimals: 0, description: 'Trial' }

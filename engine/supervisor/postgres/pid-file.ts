@@ -6,7 +6,7 @@ import { commandOf, isAlive } from '../processes'
  * The Postgres server that is running on a data folder, according to its postmaster.pid. A stale file whose process id now belongs to another
  * program is deleted, because Postgres would mistake that program for a running server and refuse to start.
  */
-export function readServer(data: string): { pid: number; port: number } | undefined {
+export function readPidFile(data: string): { pid: number; port: number } | undefined {
   const file = path.join(data, 'postmaster.pid')
   if (!existsSync(file)) return undefined
   const lines = readFileSync(file, 'utf8').split('\n')

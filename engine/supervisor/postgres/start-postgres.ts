@@ -10,7 +10,7 @@ import { createWatchdog, type Watchdog } from '../watchdog'
 import { executable } from './binaries'
 import { type Cluster, provideCluster } from './cluster'
 import { connectionUrl, DATABASE } from './connection-url'
-import { readServer } from './pid-file'
+import { readPidFile } from './pid-file'
 
 interface Server {
   port: number
@@ -149,7 +149,7 @@ export async function startPostgres(options: PostgresOptions): Promise<Postgres>
 
   let recovery: Watchdog | undefined
   for (const start = Date.now(); recovery !== undefined || Date.now() - start < START_TIMEOUT_MS; await sleep(100)) {
-    const running = readServer(cluster.data)
+    const running = readPidFile(cluster.data)
     if (running !== undefined) {
       const status = await probe(cluster, running.port)
       if (status === 'wrong password') throw wrongPasswordError(cluster)

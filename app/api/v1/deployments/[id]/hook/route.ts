@@ -1,9 +1,9 @@
 import { chunksOf } from '@/app/_server/http/body'
 import { problemResponse } from '@/app/_server/http/problem'
-import { openFastPath } from '@/app/_server/webhooks/fast-path'
+import { registerWebhookFastPath } from '@/app/_server/webhooks/fast-path'
 import { receiveMessage } from '@/app/_server/webhooks/messages'
 
-openFastPath()
+registerWebhookFastPath()
 
 /** Takes the first message, and all while developing. */
 export const POST = (request: Request): Promise<Response> =>
