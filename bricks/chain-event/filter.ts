@@ -1,5 +1,5 @@
 import { type EventWatch, readDecimal, rescale, type SightedLog } from '../kit'
-import { sampleAbiValue } from '../kit/abi/made-up'
+import { sampleAbiValue } from '../kit/abi/sample-value'
 import type { NamedAbiParameter } from '../kit/abi/signature'
 import { arrayItemOf, decimalsFor, isHashed, rangeOf } from '../kit/abi/values'
 import { type Condition, readCondition } from './condition'

@@ -1,5 +1,5 @@
 import { type ConfigIssue, checkEvmAddress, defineBrick, readSighting } from '../kit'
-import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/say'
+import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/display'
 import type { NamedAbiParameter } from '../kit/abi/signature'
 import { wireOf } from '../kit/abi/values'
 import { blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'

@@ -1,5 +1,5 @@
 import { type ConfigIssue, checkEvmAddress, readDecimal } from '../kit'
-import { issuesThrownBy } from '../kit/abi/say'
+import { issuesThrownBy } from '../kit/abi/display'
 import { readFunction } from '../kit/abi/signature'
 import type { ThresholdConfig } from './config'
 import { gaugeOf, questionOf } from './gauge'

@@ -1,7 +1,7 @@
 import { decodeAbiParameters, encodeAbiParameters } from 'viem'
 import { type Exact, Fault, type Hex, type StateWatch } from '../kit'
 import { encodeCall } from '../kit/abi/arguments'
-import { sampleAbiValue } from '../kit/abi/made-up'
+import { sampleAbiValue } from '../kit/abi/sample-value'
 import { type NamedAbiParameter, type ReadFunction, readFunction } from '../kit/abi/signature'
 import { abiMismatch, rangeOf } from '../kit/abi/values'
 import type { ThresholdConfig } from './config'

@@ -1,5 +1,5 @@
 import { defineBrick, readSighting, writeDecimal } from '../kit'
-import { shortenAbiAddress, signatureName } from '../kit/abi/say'
+import { shortenAbiAddress, signatureName } from '../kit/abi/display'
 import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
 import { baseWatchOf, checkFinality, watchRows } from '../kit/watch/settings'
 import { checkThreshold } from './check'

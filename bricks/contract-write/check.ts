@@ -1,6 +1,6 @@
 import type { ConfigIssue, InputTypes, WireType } from '../kit'
 import type { Shape } from '../kit/codec/shape'
-import { titleOf } from '../kit/type-facts/words'
+import { titleOf } from '../kit/type-facts/display'
 import type { ContractWriteConfig } from './config'
 import { parametersOf } from './encode'
 import { isScaledId, isTokenAmount } from './ids'

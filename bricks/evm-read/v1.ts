@@ -17,7 +17,7 @@ import {
   writeDecimal,
 } from '../kit'
 import { encodeCall, portOf } from '../kit/abi/arguments'
-import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/say'
+import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/display'
 import { readEvent, readFunction } from '../kit/abi/signature'
 import { logRecordOf } from '../kit/abi/values'
 import { type EvmReadConfig, evmReadConfig } from './config'

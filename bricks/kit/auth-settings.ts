@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { ConfigIssue } from './definition/config-issue'
 import { checkExchangeAuth, type ExchangeAuth, exchangeAuthSettings } from './exchange-auth'
 import type { HttpRequest } from './host'
-import { plainKey } from './plain-key'
+import { plainKey } from './plaintext-key'
 import { refuseHeader } from './request-parts'
 import { secretNames } from './secret'
 

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { ConfigIssue } from './definition/config-issue'
 import type { SigningExchange } from './host'
-import { plainKey } from './plain-key'
+import { plainKey } from './plaintext-key'
 import { secretNames } from './secret'
 
 /** The display names of the exchanges whose request signing is supported. */

@@ -1,7 +1,7 @@
 import type { ConfigIssue } from './definition/config-issue'
 import { Fault } from './fault'
 import { isLosslessNumber } from './json'
-import { keysInFields, keysInUrl } from './plain-key'
+import { keysInFields, keysInUrl } from './plaintext-key'
 import { namesSecret } from './secret'
 import type { Value } from './values'
 

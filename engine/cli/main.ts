@@ -1,6 +1,6 @@
 import { Fault } from '../../bricks/kit/fault'
 import packageJson from '../../package.json'
-import { loadSavedEnv } from '../start/kept-variables'
+import { loadSavedEnv } from '../start/saved-env'
 import type { Command } from './command'
 import { EXIT, UsageError } from './command'
 import { withSafeConsole } from './safe-console'

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { makeEvidence } from '../dry-run/evidence.fixture'
 import { wrongWorkFile } from '../network/offences/offence-file'
-import { detailsCleared } from '../runtime/use-cases/retention'
+import { detailsCleared } from '../runtime/use-cases/retention-settings'
 import { EXIT } from './command'
 import { command } from './verify'
 

@@ -1,7 +1,7 @@
 /** The entry point of the thread that simulates the worker network. */
 import os from 'node:os'
 import { serveCalls } from '../adapters/worker-threads'
-import { createInlineNetworkPlayer } from '../runtime/network/play'
+import { createInlineNetworkPlayer } from '../runtime/network/network-player'
 import type { NetworkPlayer } from '../world'
 
 // Lower this thread’s priority so that runs take precedence. Only Linux has per-thread priorities; elsewhere the call would slow down the

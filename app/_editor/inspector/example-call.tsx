@@ -1,7 +1,7 @@
 'use client'
 import * as z from 'zod'
 import { type Brick, type PortValues, readValue, type WireType } from '@/bricks/kit'
-import { formatValue } from '@/bricks/kit/type-facts/words'
+import { formatValue } from '@/bricks/kit/type-facts/display'
 import { exampleCall, type GraphNode, inputValues, typeOf } from '@/engine/core'
 import { useNow } from '../../_ui/use-now'
 import { widgetTexts } from '../texts/widgets'

@@ -1,4 +1,4 @@
-import { titleOf } from '@/bricks/kit/type-facts/words'
+import { titleOf } from '@/bricks/kit/type-facts/display'
 import { parseType } from '@/bricks/kit/types'
 
 /** A type string in words: “price of ETH in USD”; the string itself where it is newer than this page. */

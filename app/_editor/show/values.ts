@@ -1,4 +1,4 @@
-import { formatValue } from '@/bricks/kit/type-facts/words'
+import { formatValue } from '@/bricks/kit/type-facts/display'
 import { parseType, type WireType } from '@/bricks/kit/types'
 
 /** A value on one line, by its type string; `short` is for wires and bricks. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { readingsOfTimestamp } from './moments'
+import { readingsOfDuration } from './durations'
 import { readingsOfAddress, readingsOfChain, readingsOfChoice, readingsOfPair, readingsOfType, readingsOfUrl } from './names'
 import { readingsOfNumber } from './numbers'
 import type { ReadingGroups } from './reading'
 import { readingsOfSchedule } from './schedules'
 import { readingsOfSignature } from './signatures'
-import { readingsOfDuration } from './spans'
+import { readingsOfTimestamp } from './timestamps'
 
 const first = (attempts: ReadingGroups) => attempts[0]?.map(({ value }) => value)
 

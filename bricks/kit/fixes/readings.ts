@@ -1,14 +1,14 @@
 import * as z from 'zod'
 import { canonicalDecimal } from '../decimal'
+import { readingsForDuration } from './durations'
 import { readingsOfPath } from './json-paths'
-import { readingsOfTimestamp } from './moments'
 import { readingsOfAddress, readingsOfChain, readingsOfChoice, readingsOfPair, readingsOfType, readingsOfUrl } from './names'
 import { readingsForNumber } from './numbers'
 import { cleanPastedText, type ReadingGroups, separateReadings, unquoted } from './reading'
 import { readingsOfSchedule } from './schedules'
 import { unwrapSchema } from './schema-parts'
 import { readingsOfSignature } from './signatures'
-import { readingsForDuration } from './spans'
+import { readingsOfTimestamp } from './timestamps'
 
 type Schema = z.core.$ZodType
 

@@ -1,5 +1,5 @@
+import { readingsOfDuration } from './durations'
 import { cleanPastedText, type ReadingGroups, separateReadings } from './reading'
-import { readingsOfDuration } from './spans'
 
 const CRON_ALIASES: Readonly<Record<string, string>> = {
   yearly: '0 0 1 1 *',

@@ -6,7 +6,7 @@ import { badFormula, describeError, readable } from './errors'
 import { makeLiteralsExact } from './literals'
 import { refusePowers } from './power-signs'
 import { refuseUnsafe } from './refuse-unsafe'
-import { sameUnitGroups } from './together'
+import { sameUnitGroups } from './same-unit-groups'
 
 /** The wire types that a formula can return. */
 export type FormulaResult = 'decimal' | 'bool' | 'text' | 'list<decimal>'

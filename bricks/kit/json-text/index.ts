@@ -2,10 +2,10 @@ import { LosslessNumber } from 'lossless-json'
 import { canonicalDecimal } from '../decimal'
 import { Fault } from '../fault'
 import { isLosslessNumber, type Json, MAX_DEPTH, readNumber } from '../json'
-import { positionAt, TextFault } from './place'
+import { positionAt, TextFault } from './position'
 import { JsonReader, type JsonRules } from './reader'
 
-export { TextFault, type TextPlace } from './place'
+export { TextFault, type TextPlace } from './position'
 export { textOfBytes } from './text-of-bytes'
 
 /**

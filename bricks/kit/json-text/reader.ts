@@ -1,6 +1,6 @@
 import type { Json } from '../json'
 import { withOrder } from '../key-order'
-import { afterAssignment, locateJson } from './frame'
+import { afterAssignment, locateJson } from './locate-json'
 import {
   decimalComma,
   type Mistake,
@@ -11,7 +11,7 @@ import {
   mistakeInNumber,
   mistakeInValue,
 } from './mistakes'
-import { positionAt, TextFault } from './place'
+import { positionAt, TextFault } from './position'
 import { closersOf, straightQuote } from './quotes'
 
 /** How the parser handles number literals, duplicate keys and nesting depth. */

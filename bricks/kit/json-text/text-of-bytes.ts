@@ -1,5 +1,5 @@
 import { Fault } from '../fault'
-import { positionAt, TextFault } from './place'
+import { positionAt, TextFault } from './position'
 
 /** The magic bytes, as Latin-1 strings, of file formats that users may supply by mistake instead of text. */
 const OTHER_FORMATS: readonly { start: string; is: string; remedy: string }[] = [

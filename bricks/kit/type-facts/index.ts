@@ -1,4 +1,4 @@
 export * from './abi'
 export * from './canonical'
+export * from './display'
 export * from './glyph'
-export * from './words'

@@ -7,7 +7,7 @@ import type { ChainId } from '../../world/chain'
 import type { WallClock } from '../../world/clock'
 import type { Http, HttpReply, HttpRequest } from '../../world/http'
 import { isClientRejectedStatus, isNodeSpecificLimit, isRateLimitError } from './node-limits'
-import { chainIdMismatchFault, hostOf } from './served-chain'
+import { chainIdMismatchFault, hostOf } from './verify-chain-id'
 
 /** A readable chain and its RPC URLs in failover order. The URLs may contain API keys and must never be shown. */
 export interface ChainNode {

@@ -2,9 +2,9 @@ import { BaseError, createPublicClient, fallback, type Hex, http, type PublicCli
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainSettings } from '../../world/chain'
 import { chainNumber } from './chain-number'
-import { describeNetworkError } from './no-answer'
+import { describeNetworkError } from './network-errors'
 import { isRateLimitError } from './node-limits'
-import { fetchVerifyingChainId, hostOf } from './served-chain'
+import { fetchVerifyingChainId, hostOf } from './verify-chain-id'
 
 /** The chain settings that are needed to connect to its nodes. */
 export type RpcSettings = Pick<ChainSettings, 'id' | 'name' | 'rpcUrls'>

@@ -3,7 +3,7 @@ import { type Hex, HttpRequestError, hexToBigInt, hexToNumber, numberToHex, type
 import type { ChainSettings } from '../../world/chain'
 import { isRateLimitError } from './node-limits'
 import { createRpc, readRpcError, toChainFault } from './rpc'
-import { chainIdAt } from './served-chain'
+import { chainIdAt } from './verify-chain-id'
 
 /** The properties of a chain that `surveyChain` detects by querying one of its nodes. */
 export interface ChainSurvey {

@@ -4,9 +4,9 @@ import { Fault } from '../../../bricks/kit'
 import { answerDemo, DEFAULT_DEMO_SEED, DEMO_HOST, isDemoUrl } from '../../network/market'
 import type { WallClock } from '../../world/clock'
 import type { Http } from '../../world/http'
-import { type Exemption, guardedConnector, type Resolve } from './connector'
 import { exchange } from './exchange'
 import { createHostRateLimiter, createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate } from './rate-limit'
+import { type Exemption, guardedConnector, type Resolve } from './ssrf-guard'
 
 /** Upper limits for every request, regardless of what its brick specifies. */
 export interface HttpLimits {

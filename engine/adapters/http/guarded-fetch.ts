@@ -1,5 +1,5 @@
 import { Agent, request } from 'undici'
-import { type Exemption, guardedConnector, type Resolve } from './connector'
+import { type Exemption, guardedConnector, type Resolve } from './ssrf-guard'
 
 /** The limit on a response’s size. No legitimate response of a chain’s RPC node needs more. */
 const MAX_BYTES = 16_777_216

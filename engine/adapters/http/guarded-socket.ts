@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import { type Exemption, guardedConnector, type Resolve } from './connector'
+import { type Exemption, guardedConnector, type Resolve } from './ssrf-guard'
 
 /** Opens a plain TCP connection to a host and port that are public or exempt from the SSRF guard. */
 export type OpenSocket = (host: string, port: number) => Promise<Socket>

@@ -1,6 +1,6 @@
 export { createHttpCache } from './cache'
-export type { Exemption } from './connector'
 export { type ClosableHttp, createHttp, type HttpLimits, type HttpOptions } from './create-http'
 export { guardedFetch } from './guarded-fetch'
 export { guardedSocket } from './guarded-socket'
 export { createRateLimitBuffer, type HostRate, longestWaitMs } from './rate-limit'
+export type { Exemption } from './ssrf-guard'

@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import type { CensusStore } from '../../world/census-store'
 import type { Database } from './client'
+import { hex } from './column-schemas'
 import { toHex } from './rows'
-import { hex } from './shapes'
 
 const HOUR_MS = 3_600_000
 /** Retention of the census history, in hours: one census per hour for about a day, and the first of each day for a month. */

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { ask, migrationsDir, plainDatabase } from '../../backup/backup.fixture'
-import { createdNames } from './created-names'
 import { applyMigrations, readMigrations } from './migrate'
+import { createdNames } from './migration-objects'
 import { createTestDatabase, testDatabaseServer } from './test-database'
 import { checkWorkersRole } from './workers-role'
 

@@ -1,5 +1,5 @@
 import type { Client } from 'pg'
-import { type CreatedName, createdNames } from './created-names'
+import { type CreatedName, createdNames } from './migration-objects'
 
 /** An error for a database that cannot be used in its current state, with the remedy for the operator. */
 export class UnusableDatabaseError extends Error {

@@ -6,14 +6,14 @@ import { ownerActSchema, type SignedAct, signedActSchema } from '../../deploy/ac
 import { setStatusSchema } from '../../record/statuses'
 import type { DeploymentStore, SignerSetRecord } from '../../world/deployment-store'
 import type { EpochSeal } from '../../world/run-store'
-import { applyAct, startingBalancePha } from './acts'
+import { applyAct, startingBalancePha } from './apply-act'
+import { applyStop } from './apply-operator-stop'
 import type { Database, Transaction } from './client'
+import { hex } from './column-schemas'
 import { groupCommit } from './group-commit'
 import { toDeployment, toHex, toVersion } from './rows'
-import { hex } from './shapes'
 import type { Sql } from './sql'
-import { createStarts } from './starts'
-import { applyStop } from './stops'
+import { createStarts } from './start-runs'
 
 const memberSchema = z.array(z.object({ index: z.int(), address: hex }))
 

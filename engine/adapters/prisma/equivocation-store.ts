@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { WorkerRecordStore } from '../../world/worker-record-store'
 import type { Database } from './client'
-import { hex } from './shapes'
+import { hex } from './column-schemas'
 
 const heardSchema = z.array(z.object({ run: hex, worker: z.int(), level: z.literal(4) }))
 

@@ -1,4 +1,4 @@
-import { createBatchDelay } from './pace'
+import { createBatchDelay } from './batch-delay'
 import { wasRefused } from './sql'
 
 interface PendingItem<Item, Result> {

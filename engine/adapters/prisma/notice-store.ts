@@ -4,8 +4,8 @@ import { exchangeSchema } from '../../observe/observation'
 import { operatorStopSchema } from '../../record/statuses'
 import type { NoticeRecord, NoticeStore } from '../../world/notice-store'
 import { type Database, Prisma } from './client'
+import { hex } from './column-schemas'
 import { toHex } from './rows'
-import { hex } from './shapes'
 
 const stateSchema = z.enum(['new', 'told', 'over', 'rest'])
 const fixSchema = z.object({ title: z.string(), node: z.string(), settings: z.record(z.string(), z.json()) }).nullable()

@@ -5,7 +5,7 @@ import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlement
 import type { DeploymentRecord, VersionRecord } from '../../world/deployment-store'
 import type { SettlementRecord, TxRecord } from '../../world/relay-store'
 import type { RunRecord } from '../../world/run-store'
-import { hex, preparedSchema, reportFromJson } from './shapes'
+import { hex, preparedSchema, reportFromJson } from './column-schemas'
 
 /** Parses a column that holds 0x-hex. */
 export const toHex = (text: string): `0x${string}` => hex.parse(text)

@@ -8,9 +8,9 @@ import { eventDataSchemas, type RunEvent } from '../../record/events'
 import { effectStatusSchema } from '../../record/statuses'
 import type { NewRun, RunChange, RunRecord, RunStore } from '../../world/run-store'
 import type { Database, Transaction } from './client'
+import { agreementRest } from './column-schemas'
 import { groupCommit } from './group-commit'
 import { RUN_COLUMNS, toHex, toHexOrNull, toRun } from './rows'
-import { agreementRest } from './shapes'
 import type { Sql } from './sql'
 
 const createdSchema = z.array(z.object({ outcome: z.enum(['created', 'exists', 'busy']) })).length(1)

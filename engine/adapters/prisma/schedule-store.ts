@@ -1,8 +1,8 @@
 import * as z from 'zod'
 import type { ScheduleStore } from '../../world/schedule-store'
 import { type Database, Prisma } from './client'
-import { hex } from './shapes'
-import { keepWake } from './wakes'
+import { hex } from './column-schemas'
+import { keepWake } from './save-trigger-state'
 
 const cursorsSchema = z.array(
   z.object({

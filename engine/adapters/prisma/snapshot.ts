@@ -1,7 +1,7 @@
 import { to as copyTo } from 'pg-copy-streams'
 import { appliedNames, UnusableDatabaseError } from './check-database'
-import { createdNames } from './created-names'
 import { MIGRATION_LOCK, readMigrations } from './migrate'
+import { createdNames } from './migration-objects'
 import { connectOrExplain } from './open-connection'
 import { readFacts, type SnapshotFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { RetentionRule, StorageFigures } from '../../world/retention-store'
 import { type Database, Prisma } from './client'
-import { isPrunable } from './prunable'
+import { isPrunable } from './prunable-runs'
 
 const DAY_MS = 86_400_000
 const HOUR_MS = 3_600_000

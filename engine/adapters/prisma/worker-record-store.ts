@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { RunToJudge, WorkerRecordStore } from '../../world/worker-record-store'
 import type { Database } from './client'
+import { hex } from './column-schemas'
+import { addToDeploymentTotals } from './deployment-totals'
 import { createEquivocationStore } from './equivocation-store'
 import { toHex } from './rows'
 import { agreementSchema } from './run-store'
-import { hex } from './shapes'
-import { addToDeploymentTotals } from './work-tally'
 
 const runSchema = z.object({ id: hex, epoch: z.int(), members: z.array(z.object({ index: z.int(), address: hex })).nullable() })
 const agreedSchema = z.array(runSchema.extend({ agreement: agreementSchema.nullable() }))

@@ -5,7 +5,7 @@ import { hexToBytes } from 'viem'
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import type { SecretVault } from '../../world'
-import { keyIdOf, seal, unseal } from './sealing'
+import { keyIdOf, seal, unseal } from './encryption'
 
 /** Returns the keys for secrets as 0x-hex. The first key encrypts; the others are older keys that only decrypt. */
 export type ReadSecretKeys = () => readonly `0x${string}`[]

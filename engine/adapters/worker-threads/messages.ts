@@ -1,5 +1,5 @@
 import type { FaultData } from '../../../bricks/kit'
-import type { Packed } from './lending'
+import type { Packed } from './argument-cache'
 
 /** A method call that the main thread sends to a worker thread. */
 export interface Call {

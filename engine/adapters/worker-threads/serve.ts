@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
-import { createArgumentUnpacker } from './lending'
+import { createArgumentUnpacker } from './argument-cache'
 import type { Call, Ping, ThreadMessage } from './messages'
 
 /** Runs inside a worker thread and dispatches calls from the main thread to the methods of `served`. Calls run concurrently. */

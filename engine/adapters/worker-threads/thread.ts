@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
-import { createArgumentPacker } from './lending'
+import { createArgumentPacker } from './argument-cache'
 import type { Call, Ping, ThreadMessage } from './messages'
 
 /** Options of one worker thread. */

@@ -1,10 +1,10 @@
 import type { Hex } from 'viem'
 import type { ChainReader } from '../../chain-watch/reader'
 import { type PollLoop, type PollOptions, startPollLoop } from '../async/poll-loop'
+import { createCachedChainReader } from './cached-chain-reader'
 import { createChainPoller } from './poll-chain'
-import { createSecondSearch } from './search-again'
+import { createSecondSearch } from './rescan-logs'
 import { createRunStarter } from './start-runs'
-import { createCachedChainReader } from './trail'
 import type { ChainTriggerWorld } from './world'
 
 /** How often an engine that is not the leader tries to take the leader lock. */

@@ -11,8 +11,8 @@ import type { Http } from '../../world'
 import { lowerAddress } from '../relayer/relay'
 import { FAR } from '../testing/far-chain.fixture'
 import { type Installation, openInstallation } from '../testing/installation.fixture'
+import { createCachedChainReader } from './cached-chain-reader'
 import { createChainPoller } from './poll-chain'
-import { createCachedChainReader } from './trail'
 import { openEmitter, openWatched, PRICE_SET, soon, wokenGraph } from './watched.fixture'
 
 vi.setConfig({ testTimeout: 180_000 })

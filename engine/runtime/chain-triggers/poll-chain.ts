@@ -5,8 +5,8 @@ import type { ChainCursor, CursorChange } from '../../world'
 import { inBatches } from '../async/in-batches'
 import { mapConcurrent } from '../async/map-concurrent'
 import { beginStep } from './begin-step'
+import type { CachedChainReader } from './cached-chain-reader'
 import { groupLogSearches, stepBlocks, stepEvents, stepState, stepsOfKind } from './take-step'
-import type { CachedChainReader } from './trail'
 import type { ChainTriggerWorld, Step, StepResult } from './world'
 
 /** How often cursors that advanced without finding anything are stored. After a failover, up to this much is searched again. */

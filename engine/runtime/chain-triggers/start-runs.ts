@@ -7,7 +7,7 @@ import { createLruCache } from '../async/lru-cache'
 import { mapConcurrent } from '../async/map-concurrent'
 import { newRun, type Skip, skippedRun } from '../runs/new-run'
 import { createMinuteCounts } from '../use-cases/minute-counts'
-import { findOwnWrite } from './own-write'
+import { findOwnWrite } from './loop-detection'
 import { type ChainTriggerWorld, watchOf } from './world'
 
 /** Bounds of the exponential backoff after a deployment’s run could not be started. */

@@ -4,7 +4,7 @@ import { lookForCrossing } from '../../chain-watch/cross'
 import { eventsOf } from '../../chain-watch/events'
 import { groups, type LogSearch } from '../../chain-watch/search-logs'
 import type { QueuedSighting } from '../../world'
-import type { CachedChainReader } from './trail'
+import type { CachedChainReader } from './cached-chain-reader'
 import { type Step, type StepResult, toSighted } from './world'
 
 /** The maximum number of block headers fetched in one step. */

@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { joinEngines } from '../../adapters/prisma/claims'
+import { joinEngines } from '../../adapters/prisma/claim-runs'
 import type { Claims } from '../../world'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, prepareRun } from '../member/drive.fixture'

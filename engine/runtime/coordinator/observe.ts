@@ -10,11 +10,11 @@ import { endRun } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { rememberAgreement } from '../runs/outcome'
 import type { RuntimeWorld } from '../world'
-import { agreementReachedEvent, agreementRefusedEvent, whyRefused } from './agree'
+import { agreementReachedEvent, agreementRefusedEvent, whyRefused } from './agreement-events'
 import { askMembers, countPendingMembers, type MemberResponses } from './ask-members'
-import { observationReceivedEvent, observationRejectedEvent, validateObservation } from './checked-observation'
 import { observationDeadlineOf } from './deadline'
 import type { SharedTask } from './member-task'
+import { observationReceivedEvent, observationRejectedEvent, validateObservation } from './validate-observation'
 
 /** While observing takes longer than this, progress is stored at this interval so that the run’s page can show it. */
 const PROGRESS_INTERVAL_MS = 400

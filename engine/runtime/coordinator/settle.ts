@@ -7,7 +7,7 @@ import { advanceRun } from '../runs/advance'
 import { finishIfSettled, joinSentences } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
-import { ensureTargetReady } from '../signer-sets/ready-target'
+import { ensureTargetReady } from '../signer-sets/ensure-target'
 import { chainOf, type RuntimeWorld } from '../world'
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Fault } from '../../../bricks/kit'
-import { whyRefused } from './agree'
+import { whyRefused } from './agreement-events'
 
 const tooFew = new Fault('too_few_sources', '2 of 3 needed markets gave a price.', {
   remedy: '',

@@ -10,7 +10,7 @@ import { isPrepared, loadVersion, type PreparedRun } from '../runs/load'
 import { newRun } from '../runs/new-run'
 import { deployGraph, feedGraph } from '../testing/installation.fixture'
 import { minerOf } from '../testing/saved-chain.fixture'
-import { watchChain } from '../tx-monitor/watch'
+import { watchChain } from '../tx-monitor/watch-chain'
 import { chainOf, type RuntimeWorld } from '../world'
 import type { TestCoordinator } from './coordinator.fixture'
 

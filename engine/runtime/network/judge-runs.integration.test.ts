@@ -8,7 +8,7 @@ import { judgeEvidence } from '../../network/offences/judge-evidence'
 import type { JudgedRun, NetworkWork, RunToJudge, Store } from '../../world'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, untilEnded } from '../testing/installation.fixture'
 import { judgeRuns, type ReplayRun } from './judge-runs'
-import { createInlineNetworkPlayer } from './play'
+import { createInlineNetworkPlayer } from './network-player'
 
 const look = (block: number) => ({
   block,

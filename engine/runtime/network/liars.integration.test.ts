@@ -9,7 +9,7 @@ import { verifyOffence } from '../../network/offences/verify-offence'
 import { type FaultParts, faultAt } from '../../network/worker-faults'
 import { epochOf } from '../../schedule/due'
 import type { OffenceRecord, Store } from '../../world'
-import { drawFault } from '../member/own-fault'
+import { drawFault } from '../member/fault-injection'
 import { drawForEpoch } from '../signer-sets/draw'
 import {
   deployGraph,

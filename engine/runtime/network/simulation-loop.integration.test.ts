@@ -5,8 +5,8 @@ import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/tes
 import { createNetworkPlayer } from '../../adapters/worker-threads'
 import type { NetworkPlayer, Store } from '../../world'
 import { viewGovernance, viewNetwork } from '../use-cases/view-network'
+import { createInlineNetworkPlayer } from './network-player'
 import { blockAt, blocksPerStep } from './pace'
-import { createInlineNetworkPlayer } from './play'
 import { startSimulationLoop } from './simulation-loop'
 
 const roster = { seed: '0x01', size: 200 }

@@ -5,7 +5,7 @@ import { type Catalogue, newestBrick } from '../../compile/resolve'
 import { mailWithSecrets, type OpenSecret, withSecrets } from '../../observe/secrets'
 import { hashOf } from '../../observe/witness'
 import type { NoticeRecord, SecretRecord, SecretVault, Store, WallClock } from '../../world'
-import { isPlace, placeName } from './places'
+import { isPlace, placeName } from './destinations'
 
 /** The settings of a notification destination, called a place: the Notify brick’s configuration without the message and subject. */
 export type PlaceSettings = Readonly<Record<string, unknown>>

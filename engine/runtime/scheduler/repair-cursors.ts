@@ -1,5 +1,5 @@
 import { inBatches } from '../async/in-batches'
-import { readSchedules, type ScheduleWorld } from './schedule-of'
+import { readSchedules, type ScheduleWorld } from './read-schedules'
 
 /** The clock skew that is tolerated between machines. */
 const MAX_CLOCK_SKEW_MS = 10_000

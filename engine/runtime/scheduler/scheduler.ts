@@ -1,8 +1,8 @@
 import { ON_TIME_MS } from '../../schedule/turn'
 import type { Http } from '../../world'
 import { startPollLoop } from '../async/poll-loop'
+import type { ScheduleWorld } from './read-schedules'
 import { repairCursors } from './repair-cursors'
-import type { ScheduleWorld } from './schedule-of'
 import { tick } from './tick'
 import { createWaker } from './wake'
 

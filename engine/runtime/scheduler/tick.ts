@@ -9,7 +9,7 @@ import { crashAfter } from '../runs/crash-point'
 import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
 import { chooseStarting, type DueDeployment, periodOf } from './capacity'
 import { missedNote, missedRunReason } from './missed-runs'
-import { readSchedules, type ScheduleWorld } from './schedule-of'
+import { readSchedules, type ScheduleWorld } from './read-schedules'
 
 /** A due check of a trigger that first tests a condition, and starts a run only if the condition holds. See `checkWake`. */
 export interface DueWake {

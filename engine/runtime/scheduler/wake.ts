@@ -3,7 +3,7 @@ import { permitOnly } from '../../observe/permit'
 import { scheduledKey } from '../../schedule/due'
 import type { Http } from '../../world'
 import { newRun } from '../runs/new-run'
-import type { ScheduleWorld } from './schedule-of'
+import type { ScheduleWorld } from './read-schedules'
 import type { DueWake } from './tick'
 
 /**

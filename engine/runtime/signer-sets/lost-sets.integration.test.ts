@@ -9,9 +9,9 @@ import { deployMinutely, drawnRun, observeRun, prepareRun, settleRun } from '../
 import { openAccount } from '../relayer/open-account'
 import { bundleOf, feedGraph, termsOf } from '../testing/installation.fixture'
 import { chainOf } from '../world'
+import { ensureTargetReady } from './ensure-target'
 import { drawnSetOf } from './handover'
 import { findLostSet, readLostSet } from './lost-sets'
-import { ensureTargetReady } from './ready-target'
 
 /** Settles a run; the number of the signer set that it had. */
 async function settleOne(coordinator: TestCoordinator, deployment: Hex) {

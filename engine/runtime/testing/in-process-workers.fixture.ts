@@ -2,7 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import type { OpenOptions } from '../../server'
 import { openMembers } from '../../start/open-members'
 import { startEngine, type ThreadFactory } from '../../start/start-engine'
-import { createInlineNetworkPlayer } from '../network/play'
+import { createInlineNetworkPlayer } from '../network/network-player'
 
 /**
  * Runs the real worker code in the test’s own thread, where its modules are already loaded and compiled. A new worker thread costs about a

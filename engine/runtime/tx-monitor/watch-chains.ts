@@ -2,7 +2,7 @@ import type { Chain, ChainId } from '../../world'
 import { startPollLoop } from '../async/poll-loop'
 import { closeNonceGap, openAccount } from '../relayer/open-account'
 import type { RuntimeWorld } from '../world'
-import { type ChainWatcher, watchChain } from './watch'
+import { type ChainWatcher, watchChain } from './watch-chain'
 
 /** The transaction monitors of this process, one for each chain. */
 export interface ChainWatchers {

@@ -4,7 +4,7 @@ import type { SignedAct } from '../../deploy/act'
 import { actMessage } from '../../deploy/message'
 import type { DeploymentRecord } from '../../world'
 import { operatorStopped } from '../runs/operator-stop'
-import { type ActWorld, admitAct, checkName, commitAct, notRunning, ownDeployment } from './admit'
+import { type ActWorld, admitAct, checkName, commitAct, notRunning, ownDeployment } from './admit-act'
 import { checkRunLimit, startManualRun } from './manual-run'
 import { nextDue } from './version-start'
 

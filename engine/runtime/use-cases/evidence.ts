@@ -7,7 +7,7 @@ import { type Evidence, evidenceSchema, sealEvidence, writeReport } from '../../
 import { runEndSchema } from '../../record/statuses'
 import { drawForEpoch } from '../signer-sets/draw'
 import { runUnknown } from './own-run'
-import { detailsCleared } from './retention'
+import { detailsCleared } from './retention-settings'
 import type { CaseWorld } from './world'
 
 /**

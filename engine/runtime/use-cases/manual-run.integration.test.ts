@@ -3,11 +3,11 @@ import { bricks } from '../../../bricks'
 import { systemClock } from '../../adapters/clock/system-clock'
 import { catalogueOf } from '../../compile/resolve'
 import { feedGraph } from '../testing/installation.fixture'
-import type { ActWorld } from './admit'
+import type { ActWorld } from './admit-act'
 import { countedStore, idOf } from './counted-store.fixture'
-import { createKnownDeployments } from './known-deployments'
+import { createKnownDeployments } from './deployment-cache'
 import { startManualRun } from './manual-run'
-import { createRunGate, type RunLimits } from './run-gate'
+import { createRunGate, type RunLimits } from './run-rate-limit'
 
 /** Starts runs of deployment 1 for its owner. */
 function openDeployment(limits?: RunLimits) {

@@ -6,8 +6,8 @@ import { actKey } from '../../schedule/due'
 import { requireTrigger } from '../runs/bundle-start'
 import { newRun } from '../runs/new-run'
 import { operatorStopped } from '../runs/operator-stop'
-import { type ActWorld, actReplayedFault, checkName, type DeploymentAct, notRunning, requireOwn } from './admit'
-import type { KnownDeployment } from './known-deployments'
+import { type ActWorld, actReplayedFault, checkName, type DeploymentAct, notRunning, requireOwn } from './admit-act'
+import type { KnownDeployment } from './deployment-cache'
 
 /**
  * Starts a manual run from an owner’s signed `run` act. The act and the run are stored in one SQL statement.

@@ -1,8 +1,8 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { NoticeRecord, SecretVault } from '../../world'
+import { deploymentOf, isPlace, placeName, testNotice } from '../notices/destinations'
 import { type PlaceSettings, readPlace } from '../notices/messenger'
-import { deploymentOf, isPlace, placeName, testNotice } from '../notices/places'
 import type { CaseWorld } from './world'
 
 /** A notification destination (a place), without its credentials. */

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import type { OpenSecret } from '../../observe/secrets'
 import type { SecretRecord, SecretScope, SecretVault } from '../../world'
-import { isPlace } from '../notices/places'
+import { isPlace } from '../notices/destinations'
 import type { CaseWorld } from './world'
 
 /** The use cases for owners’ secrets. Values are write-only: they are only decrypted to be sent in a request. */

@@ -1,7 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { FaultParts, WorkerFaults } from '../../network/worker-faults'
 import type { SecretVault } from '../../world'
-import { openWorkerFaults, sealWorkerFaults } from '../network/worker-faults-text'
+import { openWorkerFaults, sealWorkerFaults } from '../network/worker-faults-mac'
 import type { CaseWorld } from './world'
 
 /** The use cases for fault injection, which makes a share of the workers misbehave. */

@@ -5,9 +5,9 @@ import { createEvmChain } from '../../adapters/evm'
 import { type PublicNode, refuse, startPublicNode } from '../../adapters/evm/public-node.fixture'
 import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { firstChain } from '../settings'
+import { withReadCache } from './cached-chain'
 import { compareNodes } from './compare-nodes'
 import { createNodeFetch } from './node-fetch'
-import { withReadCache } from './shown-chain'
 
 const started: PublicNode[] = []
 const anHourAgo = { startedAtS: Math.floor(Date.now() / 1_000) - 3_600 }

@@ -8,8 +8,8 @@ import type { Clock, Signer, Store } from '../../world'
 import type { RelayerOn } from '../relayers'
 import { type ChainSetup, chainSetupSchema, initialChainSetup } from './chain-setup'
 import type { FollowedChains } from './follow-chains'
+import { smokeTestChain } from './smoke-test-chain'
 import { type StoredChain, settingsOf, settingsToJson } from './stored-chains'
-import { smokeTestChain } from './try-out'
 
 /** The dependencies needed to set up a chain. */
 export interface SetUpWorld {

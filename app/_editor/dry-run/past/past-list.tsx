@@ -1,7 +1,7 @@
 'use client'
 import { useEffect, useState } from 'react'
 import type { Sighting } from '@/bricks/kit'
-import { formatValue } from '@/bricks/kit/type-facts/words'
+import { formatValue } from '@/bricks/kit/type-facts/display'
 import type { Graph, LookedBack } from '@/engine/core'
 import { callApi, type Problem, routes, toProblem } from '../../../_client/api'
 import { Button } from '../../../_ui/button'

@@ -5,7 +5,7 @@ import { Network, ordinaryNetwork } from '../../network/machine/network'
 import { censusOf, latelyOf } from '../../network/view'
 import type { Store } from '../../world'
 import { packCensus, unpackCensus } from '../network/census'
-import { viewPeople, viewWorkerPast } from './view-people'
+import { viewPeople, viewWorkerPast } from './view-workers'
 
 const HOUR_MS = 3_600_000
 const beganMs = Date.UTC(2026, 4, 1)

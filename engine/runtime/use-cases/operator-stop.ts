@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { DeploymentRecord } from '../../world'
 import { operatorStopped } from '../runs/operator-stop'
-import { type ActWorld, notRunning } from './admit'
+import { type ActWorld, notRunning } from './admit-act'
 import { nextDue } from './version-start'
 
 /** An operator’s command for a deployment. */

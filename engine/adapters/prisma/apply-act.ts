@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { ActChange } from '../../world/deployment-store'
+import { resetChainCursor, updateChainCursorForVersion } from './chain-trigger-store'
 import { type Database, Prisma, type Transaction } from './client'
-import { resetChainCursor, updateChainCursorForVersion } from './follow-store'
 import { deploymentUnchanged } from './optimistic-check'
 
 /** The balance that a new owner starts with, in test PHA. */

@@ -1,4 +1,4 @@
-import { positionAt, TextFault } from './place'
+import { positionAt, TextFault } from './position'
 
 // Matches a Markdown code fence. No line of JSON can start like one, because JSON strings escape their line breaks.
 const FENCE = /^[ \t]*(?:```|~~~).*$/gm

@@ -1,4 +1,4 @@
-import { ENGINE_LOCK } from './claims'
+import { ENGINE_LOCK } from './claim-runs'
 import { connect } from './connect'
 
 /** The installation that a migrated database belongs to, and the number of engines connected to it. */

@@ -3,8 +3,8 @@ import { blockBefore, finalBlock, needBlock } from '../../chain-watch/blocks'
 import type { ChainReader } from '../../chain-watch/reader'
 import { createLogSearch, FilterRefused } from '../../chain-watch/search-logs'
 import type { ChainCursor } from '../../world'
+import { type CachedChainReader, createCachedChainReader } from './cached-chain-reader'
 import { stepEvents } from './take-step'
-import { type CachedChainReader, createCachedChainReader } from './trail'
 import { type ChainTriggerWorld, type Step, watchOf } from './world'
 
 /** The pause between two log searches, which leaves the RPC node’s capacity to runs. */

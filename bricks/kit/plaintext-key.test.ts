@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { keyIn, keysInJson } from './plain-key'
+import { keyIn, keysInJson } from './plaintext-key'
 import { checkHeaders, checkUrl } from './request-parts'
 
 const HEX = 'd41d8cd98f00b204e9800998ecf8427e'

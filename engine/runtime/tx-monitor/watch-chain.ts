@@ -6,9 +6,9 @@ import { lowerAddress } from '../relayer/relay'
 import { sealEpochEarly } from '../signer-sets/epoch'
 import type { RuntimeWorld } from '../world'
 import { createIncidentTracker, createStallDetector } from './chain-incidents'
+import { type PendingTransactions, watchNonces } from './pending-transactions'
 import { checkChainForReorg, nodeMayLag, resumeSettling } from './reorg'
 import { type FinalityStatus, watchFinality } from './watch-finality'
-import { type PendingTransactions, watchNonces } from './watch-nonces'
 import { type ChainPoll, FALLBACK_POLL_MS, hasInstantFinality, pollScheduleOf } from './watch-pace'
 
 /** A handle to this process’s transaction monitor for one chain. */

@@ -3,8 +3,8 @@ import { toStorableJson } from '../../observe/storable'
 import { CANCELLABLE } from '../../record/run-status'
 import type { StopChange } from '../../world/deployment-store'
 import type { RunChange } from '../../world/run-store'
+import { resetChainCursor } from './chain-trigger-store'
 import type { Database, Transaction } from './client'
-import { resetChainCursor } from './follow-store'
 import { deploymentUnchanged } from './optimistic-check'
 
 const countSchema = z.tuple([z.object({ runs: z.int() })])

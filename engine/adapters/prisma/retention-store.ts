@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import type { RetentionRule, RetentionStore } from '../../world/retention-store'
 import { type Database, Prisma, type Transaction } from './client'
-import { isPrunable, MIN_PRUNE_AGE_MS } from './prunable'
+import { isPrunable, MIN_PRUNE_AGE_MS } from './prunable-runs'
 import { storageFigures } from './storage-figures'
 import { withUsageBytesAdjusted } from './usage-store'
 

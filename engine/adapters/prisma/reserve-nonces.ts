@@ -2,8 +2,8 @@ import { toStorableJson } from '../../observe/storable'
 import type { SignedTransaction } from '../../world/chain'
 import type { Reservation, TxRecord } from '../../world/relay-store'
 import type { RunChange } from '../../world/run-store'
-import { createBatchDelay } from './pace'
-import { reportToJson } from './shapes'
+import { createBatchDelay } from './batch-delay'
+import { reportToJson } from './column-schemas'
 import { type Sql, wasRefused } from './sql'
 
 interface PendingReservation {

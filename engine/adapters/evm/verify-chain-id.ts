@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit/fault'
-import { NotANode } from './no-answer'
+import { NotANode } from './network-errors'
 
 /** Requests the chain id of the node at `url`. @throws {NotANode} when the response is no chain id. Errors of `fetch` are passed on. */
 export async function chainIdAt(url: string, { fetch = globalThis.fetch, signal }: RequestOptions = {}): Promise<number> {

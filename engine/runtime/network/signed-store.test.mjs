@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { addressOfKey, signDigest } from '../../observe/signature'
-import { signedNetworkStore } from './vouched'
+import { signedNetworkStore } from './signed-store'
 
 const signer = (byte) => {
   const key = new Uint8Array(32).fill(byte)

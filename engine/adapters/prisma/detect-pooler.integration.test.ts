@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { connect } from './connect'
-import { isBehindTransactionPooler } from './shared-sessions'
+import { isBehindTransactionPooler } from './detect-pooler'
 
 const url = process.env.PHAT_TEST_DATABASE_URL ?? ''
 

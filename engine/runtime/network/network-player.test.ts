@@ -4,7 +4,7 @@ import { inflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { resumeStored } from '../../network/machine/stored-snapshot'
 import { censusOf, checkQuote, quoteOf, workerOf } from '../../network/view'
-import { createInlineNetworkPlayer } from './play'
+import { createInlineNetworkPlayer } from './network-player'
 import { rosterNow } from './roster'
 
 // The bytes that an engine without quotes, votes and demand stored.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Incident, NoticeRecord, WatchedDeployment } from '../../world'
 import { incidentOf } from './find-incidents'
-import { isDue, markNoticeFailed, markNoticeSent, NOTICE_COOLDOWN_MS, nextNoticeState } from './follow'
+import { isDue, markNoticeFailed, markNoticeSent, NOTICE_COOLDOWN_MS, nextNoticeState } from './notice-state'
 
 const MINUTE = 60_000
 const trouble: Incident = {

@@ -3,7 +3,7 @@ import { faultAt, type WorkerFaults } from '../../network/worker-faults'
 import { hashOf } from '../../observe/witness'
 import type { MemberTask, Signer } from '../../world'
 import { createLruCachePerWorld } from '../async/lru-cache'
-import { openWorkerFaults } from '../network/worker-faults-text'
+import { openWorkerFaults } from '../network/worker-faults-mac'
 import type { MemberWorld } from './world'
 
 /** Fault injection: returns the misbehaviour that this member simulates in this run, if any. Only the member’s own code calls it. */

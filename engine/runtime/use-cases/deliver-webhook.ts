@@ -3,9 +3,9 @@ import { type Delivery, Fault, type Greeting, type Receipt } from '../../../bric
 import { runIdOf } from '../../observe/witness'
 import { type DeliveryGate, deliveryKey } from '../../schedule/due'
 import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
-import type { KnownDeployment, KnownDeployments } from './known-deployments'
-import type { MessageGate } from './message-gate'
-import type { RunGate } from './run-gate'
+import type { KnownDeployment, KnownDeployments } from './deployment-cache'
+import type { RunGate } from './run-rate-limit'
+import type { MessageGate } from './webhook-rate-limit'
 import type { CaseWorld } from './world'
 
 /** An incoming webhook request. */

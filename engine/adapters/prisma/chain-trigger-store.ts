@@ -4,7 +4,7 @@ import { placeSchema } from '../../chain-watch/place'
 import { toStorableJson } from '../../observe/storable'
 import type { ActChange, ChainTriggerStore } from '../../world'
 import type { Database, Transaction } from './client'
-import { hex } from './shapes'
+import { hex } from './column-schemas'
 
 /** The maximum length of a deployment’s queue of sightings. Beyond it, scanning pauses and the backlog stays on the chain. */
 const MAX_QUEUE_LENGTH = 1_000

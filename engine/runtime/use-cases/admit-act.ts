@@ -2,8 +2,8 @@ import { Fault } from '../../../bricks/kit'
 import type { OwnerAct, SignedAct } from '../../deploy/act'
 import { verifyAct } from '../../deploy/verify-act'
 import type { ActChange, DeploymentRecord } from '../../world'
-import type { KnownDeployments } from './known-deployments'
-import type { RunGate } from './run-gate'
+import type { KnownDeployments } from './deployment-cache'
+import type { RunGate } from './run-rate-limit'
 import type { CaseWorld } from './world'
 
 /** The dependencies of the use cases that execute owners’ acts. */

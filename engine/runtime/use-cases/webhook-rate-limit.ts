@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
-import { type RunGate, type RunRequester, tooManyMessages } from './run-gate'
+import { type RunGate, type RunRequester, tooManyMessages } from './run-rate-limit'
 
 /** How many requests are examined for each run that the trigger allows, so that a few invalid ones cannot lock out the real sender. */
 const REQUESTS_PER_RUN = 10

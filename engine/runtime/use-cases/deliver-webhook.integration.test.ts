@@ -6,10 +6,10 @@ import { systemClock } from '../../adapters/clock/system-clock'
 import { catalogueOf } from '../../compile/resolve'
 import { messageGraph, signedMessage } from '../testing/webhook.fixture'
 import { countedStore, idOf } from './counted-store.fixture'
-import { deliverWebhook } from './deliver'
-import { createKnownDeployments } from './known-deployments'
-import { createMessageGate } from './message-gate'
-import { createRunGate, type RunLimits } from './run-gate'
+import { deliverWebhook } from './deliver-webhook'
+import { createKnownDeployments } from './deployment-cache'
+import { createRunGate, type RunLimits } from './run-rate-limit'
+import { createMessageGate } from './webhook-rate-limit'
 
 /** A gateway to the deployments 1 and 2, at the beginning of a minute. */
 function openGateway(perMinute: number, limits?: RunLimits) {

@@ -1,6 +1,6 @@
 import { Fault } from '../../bricks/kit'
 import { probeChain } from '../adapters/evm'
-import { isBehindTransactionPooler } from '../adapters/prisma/shared-sessions'
+import { isBehindTransactionPooler } from '../adapters/prisma/detect-pooler'
 import { checkGenesis } from '../runtime/relayer/open-account'
 import type { CaseWorld } from '../runtime/use-cases/world'
 import type { Chain, Vault } from '../world'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createArgumentPacker, createArgumentUnpacker } from './lending'
+import { createArgumentPacker, createArgumentUnpacker } from './argument-cache'
 
 const travel = <Value>(value: Value): Value => structuredClone(value)
 
