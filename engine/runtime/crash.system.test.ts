@@ -5,7 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
-import { type EngineChild, LIGHTWEIGHT, spawnEngine } from './testing/spawn-engine.fixture'
+import { type EngineChild, spawnEngine } from './testing/spawn-engine.fixture'
 import { defaultTimeouts } from './world'
 
 let installation: Installation | undefined
@@ -20,7 +20,7 @@ afterEach(async () => {
 })
 
 async function start(settings: Installation['settings'], crashAfter?: string): Promise<EngineChild> {
-  const child = await spawnEngine(settings, crashAfter, LIGHTWEIGHT)
+  const child = await spawnEngine(settings, crashAfter)
   children.push(child)
   return child
 }

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { joinEngines } from '../../adapters/prisma/claim-runs'
+import { connectLockSession } from '../../adapters/prisma/connect'
 import type { Claims } from '../../world'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, prepareRun } from '../member/drive.fixture'
@@ -39,6 +40,12 @@ test('an engine that hangs loses its runs to others, and goes on once it is back
   await expect(take(hanging)).rejects.toThrow()
   expect(await take(hanging)).toEqual([])
   await Promise.all([hanging.close(), other.close()])
+})
+
+test('an engine counts as hanging after ten seconds by default', async () => {
+  const session = await connectLockSession(coordinator.installation.settings.databaseUrl)
+  const { rows } = await session.query('show idle_session_timeout').finally(() => session.end())
+  expect(rows).toEqual([{ idle_session_timeout: '10s' }])
 })
 
 test('who is done with a run forgets nobody’s wish to have it looked at again', async () => {

@@ -50,7 +50,8 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
   const { clock } = world
   const stopping = new AbortController()
   // Every claimed run may be in a retry backoff at the same time, and each then listens to this signal.
-  setMaxListeners(MAX_CLAIMED_RUNS, stopping.signal)
+  // Each claimed run may be waiting to retry, and the loop's own pause listens too.
+  setMaxListeners(MAX_CLAIMED_RUNS + 1, stopping.signal)
   const activeRuns = new Set<Promise<void>>()
   let usedSlots = 0
   const pause = createPause(clock, stopping.signal)

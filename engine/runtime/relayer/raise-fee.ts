@@ -38,7 +38,7 @@ export async function isWorthRaising(world: RuntimeWorld, chain: Chain, stuck: S
 /**
  * Raises the fee of a stuck transaction (replace-by-fee): signs a replacement with the same nonce and higher fees, stores it and broadcasts
  * it. If the settlement’s report has expired, the replacement is an empty self-transfer that only uses up the nonce. The transaction
- * monitor decides when to call this, in `tx-monitor/watch-nonces.ts`.
+ * monitor decides when to call this, in `tx-monitor/pending-transactions.ts`.
  */
 export async function raiseFee(world: RuntimeWorld, chain: Chain, stuck: StuckTransaction, head: BlockRef): Promise<void> {
   const { record, newest, settlement } = stuck

@@ -3,16 +3,11 @@ import { type OpenOptions, openEngine } from '../../server'
 import { chainSettingsSchema, type EngineSettings } from '../../start/settings'
 import { startEngine } from '../../start/start-engine'
 import { shiftClock } from '../chaos/shifted-clock.fixture'
-import { createRunningClock } from './test-clock.fixture'
 
-/** Runs the workers without threads, on a clock that the test advances by sending the milliseconds as an IPC message. */
+/** Runs the workers without threads. */
 async function lightweightOptions(): Promise<OpenOptions> {
   const { startEngineInProcess } = await import('./in-process-workers.fixture')
-  const clock = createRunningClock()
-  process.on('message', (ms) => void clock.advance(Number(ms)).then(() => process.send?.('advanced')))
-  // The channel must not keep a process alive whose engine has stopped.
-  process.channel?.unref()
-  return { run: startEngineInProcess, clock, connections: 4 }
+  return { run: startEngineInProcess, connections: 4 }
 }
 
 shiftClock()

@@ -32,7 +32,7 @@ export interface Installation {
   settings: EngineSettings
   engine: TestEngine
   source: Loopback
-  /** The engine’s clock. It runs in real time, and a test can fast-forward it. */
+  /** The engine’s clock. It runs in real time, and a test can fast-forward it. An engine with threads uses the system clock instead. */
   clock: TestClock
   /** Sets the price that the source returns from now on. */
   setPrice(next: string): void
@@ -46,7 +46,7 @@ export interface Installation {
 export interface InstallationOptions {
   /** The Postgres server for its database. The default is the one that the test run shares. */
   databaseServer?: string
-  /** Runs the workers in threads, with the product’s pool of database connections. By default they run in the test’s own thread. */
+  /** Runs the workers in threads, with the product’s clock and connection pool. By default they run in the test’s own thread. */
   hasThreads?: boolean
   /** The number of simulated workers. The default is far below the product’s, whose roster takes a CPU second to build and read. */
   rosterSize?: number
@@ -106,7 +106,7 @@ export async function openInstallation(
     ...change,
   }
   const clock = createRunningClock()
-  const engine = openTestEngine(settings, hasThreads ? { clock, run: startEngine } : { clock, run: startEngineInProcess, connections: 4 })
+  const engine = openTestEngine(settings, hasThreads ? { run: startEngine } : { clock, run: startEngineInProcess, connections: 4 })
   const installation: Installation = {
     settings,
     engine,

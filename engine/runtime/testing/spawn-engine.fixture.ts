@@ -1,5 +1,4 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
 import path from 'node:path'
 import type { EngineSettings } from '../../start/settings'
 
@@ -9,8 +8,6 @@ export interface EngineChild {
   /** Resolves with the signal or exit code once the process has ended. */
   ended: Promise<string>
   kill(signal: NodeJS.Signals): void
-  /** Advances the clock of a {@link LIGHTWEIGHT} engine. Resolves when its loops are idle again, or when the process has ended. */
-  advance(ms: number): Promise<void>
 }
 
 /** The environment for an engine that starts faster because its workers run without threads. */
@@ -23,7 +20,7 @@ export async function spawnEngine(settings: EngineSettings, crashAfter?: string,
   const text = JSON.stringify(settings, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))
   const child: ChildProcess = spawn(process.execPath, [entry], {
     env: { ...process.env, ...env, PHAT_TEST_SETTINGS: text, ...(crashAfter === undefined ? {} : { PHAT_CRASH_AFTER: crashAfter }) },
-    stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+    stdio: ['ignore', 'pipe', 'inherit'],
   })
   const ended = new Promise<string>((resolve) => child.once('exit', (code, signal) => resolve(signal ?? String(code))))
   const ready = new Promise<void>((resolve) => child.stdout?.on('data', (chunk: Buffer) => String(chunk).includes('ready') && resolve()))
@@ -32,9 +29,5 @@ export async function spawnEngine(settings: EngineSettings, crashAfter?: string,
     pid: child.pid ?? 0,
     ended,
     kill: (signal) => child.kill(signal),
-    async advance(ms) {
-      child.send(ms)
-      await Promise.race([once(child, 'message'), ended])
-    },
   }
 }

@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
 import { deployGraph, feedGraph, openInstallation, pressRun, untilEnded } from './testing/installation.fixture'
-import { LIGHTWEIGHT, spawnEngine } from './testing/spawn-engine.fixture'
+import { spawnEngine } from './testing/spawn-engine.fixture'
 
 let dir
 let server
@@ -16,7 +17,7 @@ beforeAll(async () => {
   dir = mkdtempSync(path.join(os.tmpdir(), 'phat-postgres-'))
   server = await startPostgres({ dir, database: 'postgres', settings: { fsync: 'off' } })
   installation = await openInstallation({}, { databaseServer: server.url })
-  child = await spawnEngine(installation.settings, undefined, LIGHTWEIGHT)
+  child = await spawnEngine(installation.settings)
 }, 120_000)
 
 afterAll(async () => {
@@ -37,7 +38,8 @@ test('an engine whose database goes away goes on once it is back, with the run t
   void child.ended.then((how) => {
     ended = how
   })
-  await child.advance(12_000)
+  // The outage is real, and longer than the Postgres adapter's 10 s timeouts.
+  await sleep(12_000)
   server = await startPostgres({ dir, port: server.port, database: 'postgres', settings: { fsync: 'off' } })
   expect(ended).toBe('')
 
