@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { WireType } from './types'
 
-/** Any wire type. */
+/** A fast-check generator of wire types, including nested ones. */
 export const { type: anyType } = fc.letrec<{ type: WireType }>((tie) => ({
   type: fc.oneof(
     { maxDepth: 4 },

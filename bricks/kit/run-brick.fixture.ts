@@ -3,7 +3,7 @@ import type { FaultData } from './fault'
 import type { Host, HttpReply, HttpRequest } from './host'
 import type { PortValues, Value } from './values'
 
-/** What a brick did, for tests. */
+/** The result of running a brick in a test: its outputs, the reasons that it reported and the state that it stored. */
 export interface Ran {
   outputs: PortValues
   reasons: string[]
@@ -51,7 +51,7 @@ const noHttp: Host['http'] = { request: (request) => Promise.reject(new Error(`U
 const noChain: Host['chain'] = { request: ({ method }) => Promise.reject(new Error(`Unexpected read of a chain: ${method}`)) }
 const noScript: Host['script'] = { run: () => Promise.reject(new Error('Unexpected script')) }
 
-/** A host whose replies a function gives; every request is kept in `asked`. */
+/** A fake HTTP host that responds with the result of `answer` and records every request in `asked`. */
 export function fakeHttp(answer: (request: HttpRequest) => Partial<HttpReply> | Error): { http: Host['http']; asked: HttpRequest[] } {
   const asked: HttpRequest[] = []
   return {

@@ -2,14 +2,14 @@ import type { Brick } from './brick'
 import { type Ran, runBrick } from './run-brick.fixture'
 import type { PortValues, Value } from './values'
 
-/** One run of several in a row. */
+/** The inputs and the time of one run in a sequence of runs. */
 export interface RunStep {
   inputs?: PortValues
-  /** Unix ms; the step before it when absent. */
+  /** The run’s time in Unix milliseconds. Defaults to the time of the previous step. */
   nowMs?: number
 }
 
-/** Runs a brick several times in a row, each time with what it remembered before, through JSON as a store would keep it. */
+/** Runs a brick once per step. Each run receives the state left by the previous runs, after a JSON round trip as in the real store. */
 export async function runSteps(
   brick: Brick,
   config: Record<string, unknown>,

@@ -4,17 +4,17 @@ import type { AgreeOutcome, QuorumPolicy, Vote } from '../definition/agree'
 import { parseType } from '../types'
 import type { Value } from '../values'
 
-/** The policy of a committee of n. */
+/** The quorum policy of a committee of `n` members: it tolerates `f` faulty members and needs `q` for a quorum. */
 export const policyOf = (n: number): QuorumPolicy => {
   const f = Math.floor((n - 1) / 3)
   return { n, f, q: Math.floor((n + f) / 2) + 1 }
 }
 
-/** A vote for each value, by w0, w1 …; undefined is a worker whose value is missing. */
+/** Builds one vote per value, from workers named w0, w1 and so on. `undefined` produces a vote without a value. */
 export const votesOf = (values: readonly (Value | undefined)[]): Vote[] =>
   values.map((value, index) => ({ worker: `w${index}`, inputs: value === undefined ? {} : { value } }))
 
-/** What an agree brick makes of seven workers’ values, unless told otherwise. */
+/** Runs a brick’s `agree` on one value per worker. The default policy is that of a committee of seven. */
 export function agreeWith(
   brick: Brick,
   values: readonly (Value | undefined)[],
@@ -26,10 +26,10 @@ export function agreeWith(
   return outcome
 }
 
-/** The workers that count. */
+/** The workers whose votes the agree brick accepted as inliers. */
 export const inliersOf = ({ judgements }: AgreeOutcome): string[] => judgements.filter(({ inlier }) => inlier).map(({ worker }) => worker)
 
-/** A committee of 4 to 13 with up to f colluders, who stand anywhere among the honest and state what they like. */
+/** Generates the votes of a committee of 4 to 13 members. Up to `f` members, at any position, are dishonest and vote a value from `lie`. */
 export function committee<T>(honest: fc.Arbitrary<T>, lie: fc.Arbitrary<T>): fc.Arbitrary<{ policy: QuorumPolicy; honest: T[]; all: T[] }> {
   return fc.integer({ min: 4, max: 13 }).chain((n) => {
     const policy = policyOf(n)

@@ -7,11 +7,11 @@ import type { PortValues, Value } from '../values'
 import { anyConfig } from './any-config.fixture'
 import { anyAccepted, anyHostile } from './any-value.fixture'
 
-/** One run of a brick by itself: settings, what is wired, and what arrives, run after run. */
+/** A fuzz case for a single brick: its settings, the types of its wired inputs, and the input values of several runs. */
 export interface Attempt {
   config: Record<string, unknown>
   types: InputTypes
-  /** A value by port for each run in a row, or for each worker; an absent port is a branch that was not taken. */
+  /** The input values by port, with one entry per consecutive run or per worker. An absent port simulates a branch that was not taken. */
   inputs: PortValues[]
   failures: Record<string, FaultData>
   state: Value
@@ -19,7 +19,7 @@ export interface Attempt {
 }
 const FAILURE: FaultData = { code: 'http_status', message: 'The source answered 500.', remedy: 'Try again.', retry: true }
 
-/** Any attempt at a brick that its ports take; the compiler may still refuse its settings. */
+/** Generates fuzz cases whose input types the brick’s ports accept. The compiler may still reject the generated settings. */
 export const anyAttempt = (brick: Brick): fc.Arbitrary<Attempt> =>
   anyConfig(brick).chain((config) => {
     const ports = Object.entries(portsOf(brick, config)).filter(([name]) => name !== 'run')
@@ -66,7 +66,7 @@ const anyWire = (name: string, { accepts, optional, absent }: InputPort) =>
       ),
     )
 
-/** What a store might hand back: nothing, the memory of another brick, or one that someone tampered with. */
+/** Generates stored state that a brick must cope with: none, the state of a different brick, or state that was tampered with. */
 const anyState: fc.Arbitrary<Value> = fc.oneof(
   { arbitrary: fc.constant(null), weight: 4 },
   fc.constantFrom<Value>(

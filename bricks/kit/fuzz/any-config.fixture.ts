@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import * as z from 'zod'
 import type { Brick } from '../brick'
 
-/** Numbers as people and liars write them. */
+/** Number strings for fuzzing, both ordinary and malicious. */
 export const NUMBERS = [
   '0',
   '1',
@@ -62,7 +62,7 @@ const CODED = [
   'string toString',
   'bytes4[2] x',
 ]
-/** Texts of settings, right and wrong. */
+/** Valid and invalid strings for text settings. */
 export const TEXTS = [
   '',
   'a',
@@ -109,7 +109,7 @@ const anyText = fc.oneof(
 
 type Schema = z.core.JSONSchema.JSONSchema
 
-/** Something like what a schema asks for; its refinements are left to the brick. */
+/** Generates values of roughly the shape of a JSON Schema. Refinements are ignored, so the brick’s own schema may reject a value. */
 function anySetting(schema: Schema | boolean): fc.Arbitrary<unknown> {
   if (typeof schema === 'boolean') return anyText
   if (schema.enum) return fc.constantFrom(...schema.enum)
@@ -150,7 +150,7 @@ const anyObject = (properties: Record<string, Schema | boolean>, required: Reado
     )
     .map((entries) => Object.fromEntries(entries.filter(([, value]) => value !== undefined)))
 
-/** Complete settings of a brick; what its schema refuses is left at its default. */
+/** Generates complete settings for a brick. A generated setting that the brick’s schema rejects is replaced with its default. */
 export function anyConfig(brick: Brick): fc.Arbitrary<Record<string, unknown>> {
   const schema = z.toJSONSchema(brick.config, { io: 'input', unrepresentable: 'any' })
   const shape: Record<string, z.ZodType> = brick.config.shape

@@ -7,7 +7,7 @@ import { parseType, type WireType } from '../types'
 import { isPrice, refuseValue, type Value } from '../values'
 import { NUMBERS, TEXTS } from './any-config.fixture'
 
-/** A type that fits a port that accepts another. */
+/** Generates wire types that may be connected to an input port whose declared type is `accepts`. */
 export const anyAccepted = (accepts: string): fc.Arbitrary<WireType> => {
   if (accepts === 'any') return anyType.filter(({ kind }) => kind !== 'signal')
   const type = parseType(accepts)
@@ -18,7 +18,7 @@ export const anyAccepted = (accepts: string): fc.Arbitrary<WireType> => {
   )
 }
 
-/** Types that fit a port of a type, such as decimals of a unit. */
+/** Lists more specific types that a port of `type` also accepts, such as `decimal(USD)` for `decimal`. */
 function sharper(type: WireType): WireType[] {
   const of = (...texts: string[]) => texts.map(parseType)
   switch (type.kind) {
@@ -96,10 +96,10 @@ const HOSTILE: readonly unknown[] = [
   { amount: '0', base: 'BTC', quote: 'ETH', timeMs: Number.MAX_SAFE_INTEGER, sources: [] },
 ]
 
-/** Values of a type, among them whatever of the hostile ones fits it. */
+/** Generates values of `type`, mixed with the edge cases in `HOSTILE` that are valid for that type. */
 export function anyHostile(type: WireType): fc.Arbitrary<Value> {
   const bare = type.kind === 'optional' ? type.of : type
-  // JSON that looks like a price is left out: List cannot tell it from one.
+  // JSON values with the shape of a price are excluded, because the List brick cannot distinguish them from real prices.
   const fitting = HOSTILE.filter(
     (value): value is Value => strictly(type, value) === undefined && !(bare.kind === 'json' && isPrice(value)),
   )
@@ -107,7 +107,7 @@ export function anyHostile(type: WireType): fc.Arbitrary<Value> {
   return fc.oneof(anyValueOf(type), ...nested, ...(fitting.length > 0 ? [fc.constantFrom(...fitting)] : []))
 }
 
-/** {@link refuseValue}, which leaves the number of digits to the compiler, with that number. */
+/** Validates a value like {@link refuseValue}, and also checks the number of decimal places, which `refuseValue` leaves to the compiler. */
 export function strictly(type: WireType, value: unknown): string | undefined {
   return refuseValue(type, value) ?? refuseScale(type, value)
 }

@@ -7,13 +7,13 @@ import type { Value } from '../values'
 const hex = (bytes: number) => fc.uint8Array({ minLength: bytes, maxLength: bytes }).map(hexOf)
 const hexOf = (bytes: Uint8Array) => `0x${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}`
 
-/** Decimals with at most so many digits after the point. */
+/** Generates decimal strings with at most `scale` decimal places. */
 export const decimalOf = (scale: number): fc.Arbitrary<string> =>
   fc
     .tuple(fc.bigInt({ min: -(10n ** 40n), max: 10n ** 40n }), fc.nat(scale))
     .map(([coefficient, digits]) => writeDecimal({ coefficient, scale: digits }))
 
-/** Any plain value of a type; decimals fit their scale, or 18 digits. Times are whole seconds. */
+/** Generates ordinary values of `type`. Decimals respect the type’s scale (18 places if it has none), and times are whole seconds. */
 export function anyValueOf(type: WireType): fc.Arbitrary<Value> {
   switch (type.kind) {
     case 'signal':

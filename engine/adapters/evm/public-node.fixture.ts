@@ -2,15 +2,15 @@ import { createServer, type IncomingMessage } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { type Anvil, type AnvilOptions, startAnvil } from './anvil'
 
-/** A chain of its own behind a node that answers like a public one. */
+/** A private anvil chain behind a proxy that behaves like a public RPC node. */
 export interface PublicNode {
   url: string
-  /** The chain itself, for what a public node lets nobody do. */
+  /** Direct access to the chain, for methods that the proxy rejects, such as mining a block. */
   anvil: Anvil
-  /** How often each method was asked since the start or the last `forget`; the newest block counts as `head`. */
+  /** Request counts by RPC method since the start or the last `forget`. Requests for the latest block are counted under `head`. */
   asked: Map<string, number>
   forget(): void
-  /** Keeps every request waiting until it is called again with false. */
+  /** `freeze(true)` holds every request until `freeze(false)` is called. */
   freeze(isFrozen: boolean): void
   close(): Promise<void>
 }
@@ -21,20 +21,20 @@ interface Question {
   params: unknown[]
 }
 
-/** What Geth and services in front of it do not let anybody ask, or have never heard of. */
+/** Matches the RPC methods that Geth and hosted RPC providers block or do not implement. */
 const unknown = /^(anvil|evm|hardhat|debug|admin|txpool|miner|personal)_|^eth_(accounts|sendTransaction|sendUnsignedTransaction)$/
 
-/** Says something else than the chain, which `pass` asks; undefined leaves it to the chain. */
+/** Overrides the response to an RPC method. `pass` forwards the request to the chain. Returning undefined keeps the chain’s response. */
 export type Answer = (params: unknown[], pass: (params: unknown[]) => Promise<unknown>) => unknown
 
-/** Refuses a question as a node or a service before it does. */
+/** Creates an `Answer` that fails with a JSON-RPC error, as a node or an RPC provider would. */
 export const refuse =
   (message: string, code = -32_000) =>
   (): never => {
     throw Object.assign(new Error(message), { code })
   }
 
-/** A chain from before base fees, which takes no other transactions than those of that time. */
+/** Overrides that simulate a chain without EIP-1559: blocks have no base fee, and type 2 transactions are rejected. */
 export const legacyAnswers: Record<string, Answer> = {
   eth_getBlockByNumber: async (params, pass) => {
     const block = await pass(params)
@@ -44,7 +44,7 @@ export const legacyAnswers: Record<string, Answer> = {
   eth_sendRawTransaction: ([raw]) => (String(raw).startsWith('0x02') ? refuse('transaction type not supported')() : undefined),
 }
 
-/** `answers` replaces what the node says: the result, or an error as Geth words it. */
+/** Starts a chain and its proxy. `answers` overrides the responses by RPC method, with a result or a Geth-style error. */
 export async function startPublicNode(options: AnvilOptions = {}, answers: Record<string, Answer> = {}): Promise<PublicNode> {
   const anvil = await startAnvil({ chainId: 7_331, accounts: 0, ...options })
   const asked = new Map<string, number>()

@@ -6,19 +6,20 @@ export interface Loopback {
   origin: string
   host: string
   port: number
-  /** Paths asked for, in order. */
+  /** The requested paths, in order of arrival. */
   asked: string[]
   close(): Promise<void>
 }
 
-/** Starts a server that answers every request with `answer`. */
+/** Starts an HTTP server that handles every request with `answer`. */
 export async function startLoopback(answer: (request: IncomingMessage, response: ServerResponse) => void): Promise<Loopback> {
   const asked: string[] = []
   const server = createServer((request, response) => {
     asked.push(request.url ?? '')
     answer(request, response)
   })
-  // It shares its process with a test: after a stall it would close idle connections on which a request has come meanwhile.
+  // Disable the keep-alive timeout. The server shares its event loop with the test, so after a stall the timeout could close a connection
+  // on which a new request has already arrived.
   server.keepAliveTimeout = 0
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done))
   const { port } = server.address() as AddressInfo

@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 
-/** A server on a free loopback port that speaks its own idea of HTTP, for tests. */
+/** A raw TCP server on a free loopback port, for tests that need malformed or unusual HTTP responses. */
 export interface RawServer {
   origin: string
   host: string
@@ -8,7 +8,7 @@ export interface RawServer {
   close(): Promise<void>
 }
 
-/** Starts a server that hands every connection to `talk`, with its first bytes as text, once they have come. */
+/** Starts a TCP server. When a connection’s first chunk arrives, the server calls `talk` with the socket and that chunk as text. */
 export async function startRawServer(talk: (socket: Socket, asked: string) => void): Promise<RawServer> {
   const sockets = new Set<Socket>()
   const server = createServer((socket) => {

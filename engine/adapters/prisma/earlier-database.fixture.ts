@@ -8,19 +8,19 @@ import { testDatabaseServer } from './test-database'
 
 const all = path.resolve(import.meta.dirname, '../../../prisma/migrations')
 
-/** A database as it was before a migration. */
+/** A test database with the schema as it was before a given migration. */
 export interface EarlierDatabase {
   client: Client
-  /** One more client. */
+  /** Opens an additional connection to the database. */
   connect(): Promise<Client>
-  /** Fills tables without the rows that theirs refer to. */
+  /** Runs `work` with foreign key checks disabled, so that a test can insert rows without their parent rows. */
   fill(work: () => Promise<unknown>): Promise<void>
-  /** Brings it up to date. */
+  /** Applies the remaining migrations. */
   migrate(): Promise<unknown>
   drop(): Promise<void>
 }
 
-/** Makes a database with the migrations before the one named. */
+/** Creates a database and applies only the migrations that precede `migration`. */
 export async function openDatabaseBefore(migration: string): Promise<EarlierDatabase> {
   const name = `before_${migration}_${process.pid}`
   const folder = await mkdtemp(path.join(os.tmpdir(), 'phat-migrations-'))

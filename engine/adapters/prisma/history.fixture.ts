@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from './connect'
 
-/** How much to add; each is made after the newest settled run that the database holds, and lies before it in time. */
+/** How much history `addPast` generates. Deployments and runs are backdated copies, modelled on the newest settled run in the database. */
 export interface Past {
   deployments?: number
-  /** Half of them belong to the deployment of that run, the others to all in turn. */
+  /** Half of the new runs belong to the copied run’s deployment. The rest are spread round-robin over all deployments. */
   runs?: number
-  /** Each with five revisions of this graph. */
+  /** The workflows to add. Each gets five revisions of `graph`. */
   workflows?: { count: number; graph: object }
 }
 
@@ -55,7 +55,7 @@ const RUNS = [
     select chain, account, nonce, 'settlement', run_id || '/' || slot, 'mined', anchor, '0x', tx_hash, block_number, block_hash, t.created_ms
     from past p join settlement t on t.run_id = p.id`,
   `insert into state select deployment_id, 'past', 1000000 - n, '{}', id from past where status = 'settled'`,
-  // A set for each epoch that went by, here one for each hundred runs.
+  // Add signer sets for past epochs, one per hundred runs.
   `insert into signer_set select chain, anchor, t.deployment_id, -p.n, t.epoch - p.n, members, t.status, t.created_ms
     from past p, source s join signer_set t on t.deployment_id = s.deployment_id where p.n % 100 = 0 and t.version > 0`,
 ]
@@ -67,12 +67,13 @@ const WORKFLOWS = `with made as (
   )
   insert into revision (workflow_id, n, graph, created_ms) select id, r, $2::jsonb, r from made, generate_series(1, 5) r`
 
-/** Gives an installation a past, as if it had run for months. */
+/** Fills an installation’s database with history, as if the installation had run for months. */
 export async function addPast(databaseUrl: string, { deployments = 0, runs = 0, workflows }: Past): Promise<void> {
   const client = await connect(databaseUrl)
   try {
     await client.query('begin')
-    // Without triggers: hundreds of thousands of rows are checked one by one by plans made for an empty table.
+    // Disable triggers. Foreign key checks would otherwise run for each of hundreds of thousands of rows, with query plans made for an
+    // empty table.
     await client.query('set local session_replication_role = replica')
     await client.query(SOURCE)
     if (deployments > 0) await client.query(DEPLOYMENTS, [deployments])
@@ -86,8 +87,8 @@ export async function addPast(databaseUrl: string, { deployments = 0, runs = 0, 
 }
 
 /**
- * How many rows of tables and indexes the database reads for some work. Others must leave it alone meanwhile, and the work must end its own
- * connections: their counts come with their end.
+ * Counts the table and index rows that Postgres reads during `work`. Nothing else may use the database meanwhile. `work` must close its own
+ * connections, because Postgres only guarantees to flush a connection’s statistics when the connection closes.
  */
 export async function rowsRead(databaseUrl: string, work: () => Promise<unknown>): Promise<number> {
   const client = await connect(databaseUrl)

@@ -16,13 +16,13 @@ const RUNS = [
     from run where deployment_id = $1`,
 ]
 
-/** A deployment with `count` settled runs, one every `stepMs`, of which the newest began that long before `nowMs`. Returns its id. */
+/** Inserts a deployment with `count` settled runs, `stepMs` apart, and returns its id. The newest run began `stepMs` before `nowMs`. */
 export async function addSettledRuns(
   client: Client,
   { name, count, nowMs, stepMs = 3_600_000 }: { name: string; count: number; nowMs: number; stepMs?: number | undefined },
 ): Promise<string> {
   const id = `0x${Buffer.from(name).toString('hex').padStart(64, '0')}`
-  // Without triggers: rows are checked one by one otherwise.
+  // Disable triggers, because foreign key checks would otherwise run for every row.
   await client.query('set session_replication_role = replica')
   for (const sql of RUNS) {
     const values = [id, count, nowMs, stepMs]

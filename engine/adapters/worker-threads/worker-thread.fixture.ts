@@ -4,7 +4,7 @@ import { serveCalls } from './serve'
 
 const never = () => Promise.reject(new Error('Not asked of this one.'))
 
-// What a call does is written in its worker’s index: 0 answers, 1 takes its time, 2 never ends, 3 runs a script.
+// The worker index selects the behaviour: 0 returns immediately, 1 returns after 2.5 seconds, 2 loops forever, and 3 runs a script.
 serveCalls<Workers>({
   async addresses([index]) {
     if (index === 1) await new Promise((done) => setTimeout(done, 2500))

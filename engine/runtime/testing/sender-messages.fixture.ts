@@ -34,10 +34,10 @@ const SIGNED: Readonly<Record<string, Sign>> = {
 /** The senders that have a preset. */
 export const KNOWN_SENDERS = Object.keys(SIGNED)
 
-/** A secret that every known sender could have given out. */
+/** A webhook secret in a format that is valid for every known sender. */
 export const senderSecret = 'whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw'
 
-/** A message as a known sender sends it now. */
+/** Builds a webhook message as `sender` would send it, signed with the current time. */
 export function messageOf(sender: string, body: string, secret = senderSecret): Delivery {
   const headers = SIGNED[sender]?.(body, secret, Math.floor(Date.now() / 1000))
   if (!headers) throw new Error(`Nobody knows how ${sender} signs.`)

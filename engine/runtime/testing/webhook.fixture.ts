@@ -18,7 +18,7 @@ export function signedMessage(body: string, atMs = Date.now(), key = privateKey)
 /** A webhook message signed with the wrong key. */
 export const foreignMessage = (body: string): Delivery => signedMessage(body, Date.now(), generateKeyPairSync('ed25519').privateKey)
 
-/** The result of delivering a message that is expected to start a run. */
+/** Awaits a webhook delivery and returns its result. @throws when the message started no run. */
 export async function started(delivered: Promise<Delivered | Greeting>): Promise<Delivered> {
   const outcome = await delivered
   if ('run' in outcome) return outcome
