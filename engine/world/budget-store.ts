@@ -15,7 +15,7 @@ export interface BudgetStore {
   /** Creates or replaces a budget, and notifies all processes. */
   saveGasBudget(budget: GasBudget, atMs: number): Promise<void>
   deleteGasBudget(budget: Omit<GasBudget, 'weiPerDay'>): Promise<void>
-  /** Returns a day’s spending on one chain: by the spender’s deployment, by its owner, and by the whole installation. */
+  /** Returns three totals of gas spending for one day and chain: the deployment’s, its owner’s and the whole installation’s. */
   spentOn(day: number, spender: Spender): Promise<Spent>
   /** Returns the deployments that spent the most on a chain on a day, highest first. */
   spendersOn(day: number, chain: string, limit: number): Promise<SpentRecord[]>

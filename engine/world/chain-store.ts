@@ -12,7 +12,7 @@ export interface ChainRecord {
   id: ChainId
   state: ChainState
   settings: Json
-  /** The digest of the settings-file entry that was last imported into this row. Null for a chain that is in no settings file. */
+  /** The digest of the settings-file entry that was last imported into this row. Null if the chain did not come from a settings file. */
   takenFrom: string | null
   /** The progress of the engine that is setting the chain up. */
   setup: Json

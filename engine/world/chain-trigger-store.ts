@@ -5,8 +5,8 @@ import type { ChainId } from './chain'
 import type { NewRun } from './run-store'
 
 /**
- * Identifies one uninterrupted period in which a deployment version follows a chain. It serves as a fencing token: results that were found
- * for another version, or before a pause, are discarded.
+ * Identifies one uninterrupted period in which a deployment version watches a chain. It serves as a fencing token: the store discards scan
+ * results that belong to another version, or to the time before the deployment was paused.
  */
 export interface Following {
   deployment: Hex
@@ -22,7 +22,7 @@ export interface FollowProblem {
   sinceMs: number
 }
 
-/** The position of a running deployment with a chain trigger in the chain that it follows. */
+/** Records how far a running deployment’s chain trigger has scanned its chain. */
 export interface ChainCursor extends Following {
   /** When the owner or the operator last changed the deployment. */
   changedMs: number
@@ -31,14 +31,14 @@ export interface ChainCursor extends Following {
   problem: FollowProblem | null
 }
 
-/** A sighting that is queued to start a run. */
+/** A sighting (an on-chain occurrence that a chain trigger detected) that is queued to start a run. */
 export interface QueuedSighting {
-  /** The trigger key that its run will have. */
+  /** The trigger key (idempotency key) of the run that this sighting will start. */
   key: string
   /** Identifies the on-chain occurrence. It stays the same if a reorg moves the occurrence to another block. */
   name: string
   sighting: Sighting
-  /** Its position within its block, which orders the queue. */
+  /** The sighting’s position within its block, used to order the queue. */
   position: readonly number[]
   /** After this time, in Unix ms, the sighting is too old and its run is skipped. */
   untilMs: number
@@ -47,9 +47,9 @@ export interface QueuedSighting {
 /** The result of one poll of a chain for one deployment. */
 export interface CursorChange extends Following {
   sighted: readonly QueuedSighting[]
-  /** The cursor’s new state. Absent when blocks that were already scanned were only scanned again. */
+  /** The cursor’s new state. Absent if the poll only rescanned earlier blocks, which does not move the cursor. */
   moved?: Pick<ChainCursor, 'place' | 'problem'>
-  /** A skipped run which records that some blocks were not scanned. */
+  /** A run with the status `skipped`, stored to show in the run history that some blocks were not scanned. */
   gap?: NewRun | undefined
 }
 

@@ -56,7 +56,7 @@ export interface Receipt {
   logs: { address: Address; topics: Hex[]; data: Hex }[]
 }
 
-/** When a block counts as final on a chain: once `tag` has reached it and it has `confirmations` blocks on top of it. */
+/** A chain’s finality policy. A block is final once the RPC block `tag` has reached it and it has `confirmations` blocks on top of it. */
 export interface FinalityPolicy {
   tag: 'latest' | 'safe' | 'finalized'
   confirmations: number

@@ -85,7 +85,7 @@ export interface ActChange {
   }
 }
 
-/** The operator’s change to a deployment: a pause, its reversal, or closing. Closing returns the stake to the owner. */
+/** An operator’s action on a deployment: pausing it, lifting that pause, or closing it. Closing returns the stake to the owner. */
 export interface StopChange extends Pick<DeploymentRecord, 'status' | 'operatorStop' | 'nextMs'> {
   /** The deployment as it was read when the change was computed, for optimistic concurrency. */
   seen: DeploymentRecord
@@ -142,7 +142,10 @@ export interface DeploymentStore {
   newestAct(id: Hex): Promise<SignedAct | null>
   /** Returns the act for which an owner used a nonce. */
   act(owner: Hex, nonce: number): Promise<OwnerAct | null>
-  /** Returns the current seal of epoch `n`. If `randomness` belongs to an earlier seal that was replaced, returns that seal instead. */
+  /**
+   * Returns the seal (randomness and worker roster) of epoch `n`. If `randomness` belongs to an earlier seal that a reorg replaced, returns
+   * that earlier seal instead.
+   */
   epoch(n: number, randomness?: Hex): Promise<EpochSeal | null>
   /**
    * Stores an epoch’s seal unless it already has one, and returns the seal in effect. After a reorg, pass the old seal’s block hash as
@@ -156,7 +159,10 @@ export interface DeploymentStore {
    */
   ensureSignerSets(
     set: Omit<SignerSetRecord, 'version' | 'chain' | 'anchor' | 'status'>,
-    /** `lost` is the anchor’s newest set if the database lacks it, as after a restore. Stored sets up to that version are not reused. */
+    /**
+     * `lost` is the anchor’s newest signer set if the database has no record of it, for example after a restore from a backup. Stored sets
+     * up to that version are not reused.
+     */
     anchors: { chain: string; anchor: Hex; lost?: { version: number; epoch: number } | null }[],
     atMs: number,
   ): Promise<Record<string, number>>

@@ -17,8 +17,8 @@ export interface HttpCache {
    * Wraps `http` with the cache of one scope. A GET or HEAD request with `maxAgeMs` may get a cached response up to that age, with its
    * original `receivedAtMs`.
    *
-   * A scope is one worker in one deployment. If workers shared responses, a single observation would count as several. If deployments did,
-   * one owner could read a response that was fetched with another owner’s secret.
+   * A scope is one worker in one deployment. If workers shared a cache, one response would count as several independent observations. If
+   * deployments shared a cache, one owner could read a response that was fetched with another owner’s secret.
    */
   of(scope: string, http: Http): Http
 }

@@ -36,6 +36,6 @@ export interface MonitorStore {
   answers(): Promise<boolean>
   /** Reads the metrics without scanning ended runs. A deployment counts as failing after `minFailingRuns` consecutive failed runs. */
   tallies(nowMs: number, minFailingRuns: number): Promise<Tallies>
-  /** Returns the marks of the given runs, in event order within each run. */
+  /** Returns the type and time of each event of the given runs, in event order within each run. */
   marks(runs: readonly Hex[]): Promise<RunMark[]>
 }

@@ -43,7 +43,7 @@ export interface NetworkStore {
   saveGovernance(content: string, atMs: number): Promise<void>
 }
 
-/** The result of advancing the simulation: the new totals, and the slashes that offences caused along the way. */
+/** The result of advancing the simulation: the new totals, and the penalties (slashes) imposed for workers’ offences in those blocks. */
 export interface SimulationProgress {
   figures: NetworkFigures
   slashes: Slash[]

@@ -12,7 +12,7 @@ export interface NoticeFix {
 /** A problem with a deployment of which its owner is notified. */
 export interface Incident {
   deploymentId: Hex
-  /** The brick and source concerned, or an empty string for the deployment as a whole. */
+  /** The brick and data source that the incident concerns, or an empty string if it concerns the whole deployment. */
   subject: string
   code: string
   text: string
@@ -57,13 +57,13 @@ export interface WatchedDeployment {
   failing: { runs: number; code: string; reason: string; remedy: string; sinceMs: number } | null
 }
 
-/** A paused or closed deployment whose owner may need to be notified of the operator’s stop. */
+/** A deployment that the operator paused or closed, and whose owner may need to be notified of that. */
 export interface StoppedDeployment extends Pick<WatchedDeployment, 'id' | 'owner' | 'name'> {
-  /** The operator’s stop. Null if the operator has lifted it and only the owner’s own pause remains. */
+  /** The operator’s pause or closure. Null if the operator has lifted the pause but the owner still has the deployment paused. */
   stop: OperatorStop | null
 }
 
-/** A skipped run which shows that a running version did not act on something on its chain. Only the newest run per code is reported. */
+/** A skipped run which shows that a chain trigger missed an on-chain occurrence. Only the newest such run per error code is reported. */
 export interface SkippedTrigger {
   deployment: Hex
   code: string
@@ -75,7 +75,7 @@ export interface SkippedTrigger {
 /** Stores notices to owners, and reads the facts from which incidents are detected. */
 export interface NoticeStore {
   watched(): Promise<WatchedDeployment[]>
-  /** Searches the runs since `sinceMs`, and each deployment’s last run, for chain occurrences that were not acted on. */
+  /** Finds skipped runs that record missed on-chain occurrences, among the runs since `sinceMs` and each deployment’s last run. */
   passedOver(sinceMs: number): Promise<SkippedTrigger[]>
   /** Returns the deployments that the operator has paused, or has closed since `closedSinceMs`. */
   stopped(closedSinceMs: number): Promise<StoppedDeployment[]>

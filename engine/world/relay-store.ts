@@ -92,7 +92,7 @@ export interface RelayStore {
   appointRelayer(chain: string, address: Hex): Promise<void>
   /** Creates the account’s row if it is missing. An existing row with the same genesis hash has its nonce raised to `nextNonce`. */
   openAccount(account: AccountRecord): Promise<AccountRecord>
-  /** Whether no nonce has been reserved and no signer set has been registered on a chain. */
+  /** Whether the chain is still unused: no nonce has been reserved and no signer set has been registered on it. */
   isUntouched(chain: string): Promise<boolean>
   /** Replaces an account’s `mistaken` genesis hash with `account.genesis`. Returns false if another process already did. */
   correctGenesis(account: AccountRecord, mistaken: Hex): Promise<boolean>

@@ -18,7 +18,7 @@ export interface StorageFigures {
   runs: number
   /** The projected growth over 30 days, at the rate of the last day. */
   monthBytes: number
-  /** How much the given rule would prune now. */
+  /** The number of runs and bytes that would be pruned if the queried retention rule were applied now. */
   clears: { runs: number; bytes: number }
 }
 
@@ -39,9 +39,9 @@ export interface RetentionStore {
    */
   forgetFirstWords(beforeMs: number, limit: number): Promise<number>
   /**
-   * Prunes up to `limit` signatures from the workers’ journal that are older than `beforeMs`. Workers store these to return the same
-   * signatures on a retry. Each worker’s binding to its observation set is kept, so it still signs for no other set, and so are the runs’
-   * own attestations, which prove runs and states. Returns the number pruned.
+   * Prunes up to `limit` signatures older than `beforeMs` from the workers’ journal, and returns the number pruned. Workers store these to
+   * return the same signatures on a retry. The record of which observation set each worker signed is kept, so the worker still cannot sign
+   * a different set. The attestations stored with runs are also kept, because they prove runs and state snapshots.
    */
   forgetSignatures(beforeMs: number, limit: number): Promise<number>
   /** Pins a run so that it is never pruned, or unpins it. Returns `cleared` if its details have already been pruned. */

@@ -27,9 +27,11 @@ export interface EpochSeal {
 export interface Prepared {
   committee: Committee
   randomness: Hex
-  /** The number of the epoch’s block, as a decimal string. */
+  /** The number of the block that `randomness` comes from, as a decimal string. */
   epochBlock: string
-  /** The targets of each settle step, each with the version of the committee’s signer set on its anchor. */
+  /**
+   * The contracts that each settle step writes to. Each target includes the version of the committee’s signer set on its chain’s anchor.
+   */
   targets: Record<string, ResolvedTarget[]>
   /** The version of the state snapshot that the run starts from. Version 0 is the empty state. */
   stateVersion: number
@@ -131,7 +133,7 @@ export interface RunChange {
   attestations?: Attestation[]
   states?: { step: string; version: number; value: Value }[]
   settlement?: SettlementChange
-  /** Updates to the run’s effects. If none of these effects is still pending, the whole change is rejected. */
+  /** Updates to the run’s effects (side effects such as a webhook call). If none of them is still pending, the whole change is rejected. */
   effects?: EffectChange[]
 }
 
@@ -146,7 +148,7 @@ export interface EffectChange {
   detail?: string
 }
 
-/** An effect’s row. */
+/** The database row of an effect: a side effect, such as a webhook call, that one member performs after agreement. */
 export interface EffectRecord {
   step: string
   status: EffectStatus
@@ -178,6 +180,6 @@ export interface RunStore {
   effects(run: Hex): Promise<EffectRecord[]>
   /** Returns the snapshot of the given version, or the newest one. */
   state(deployment: Hex, version?: number): Promise<StateSnapshot>
-  /** Makes every run in `settling` claimable, so that engines check it again. */
+  /** Makes every run with the status `settling` claimable, so that engines check its settlements again. */
   wakeSettling(atMs: number): Promise<void>
 }

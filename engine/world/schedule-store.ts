@@ -33,7 +33,10 @@ export interface CursorMove {
   nextMs: number | null
   /** Since when the run has been waiting for capacity. Absent if it is no longer waiting. */
   waitsMs?: number | null
-  /** Candidate runs. The first one that another run does not block is created. If all are blocked, the cursor does not move. */
+  /**
+   * Candidate runs, in order of preference. The store creates the first candidate that is not blocked by another run. If all are blocked,
+   * the cursor does not move.
+   */
   runs: NewRun[]
 }
 

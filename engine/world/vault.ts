@@ -8,7 +8,7 @@ import type { Signer } from './signer'
 export interface RestoreGap {
   fromMs: number
   toMs: number
-  /** For each deployment, the nonce of the owner’s act that set the newest terms at the time of the backup. */
+  /** For each deployment, the nonce of the owner’s signed action that set the deployment terms in effect at the time of the backup. */
   terms: Record<string, number>
 }
 
@@ -16,7 +16,7 @@ export interface RestoreGap {
 export interface Vault {
   /** The installation’s id, which is part of every act that an owner signs. */
   readonly instance: string
-  /** The seed of the simulated roster. It is public. */
+  /** The public seed from which the simulated network’s list of workers (the roster) is generated. */
   readonly rosterSeed: Hex
   readonly rosterSize: number
   /** One gap for each restore from a backup, oldest first. */

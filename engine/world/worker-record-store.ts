@@ -44,14 +44,17 @@ export interface Slash extends WorkerOffence {
 export interface OffenceRecord extends WorkerOffence {
   address: Hex
   /**
-   * The brick at which the offence showed: the agree brick, or the write for which the worker signed two reports. Empty if the worker
-   * signed two different outcomes of the run.
+   * The id of the brick where the offence was detected: the agree brick, or the settle brick for which the worker signed two reports. Empty
+   * if the worker signed two different outcomes of the run.
    */
   node: string
   /** The deviation of the worker’s value, in percent. Null if it cannot be measured. */
   offPercent: string | null
   atMs: number
-  /** The amount slashed from the worker’s value V, in PHA. Null until the network simulation has processed the offence. */
+  /**
+   * The penalty in PHA, deducted from the worker’s value score (V in Phala’s tokenomics). Null until the network simulation has processed
+   * the offence.
+   */
   slashedPha: number | null
 }
 

@@ -14,7 +14,7 @@ import type { SealedWorkerFaults } from './worker-faults-store'
 export interface MemberTask {
   run: Pick<RunRecord, 'id' | 'triggerKey' | 'input' | 'dueMs' | 'epoch' | 'act'>
   deployment: { id: Hex; owner: Hex; nonce: number }
-  /** The owner’s act whose terms the run follows. */
+  /** The owner’s signed action that set the deployment terms for this run. */
   signedAct: SignedAct
   /** The owner’s newest act on the deployment. Workers refuse the run if this act paused or closed the deployment. */
   newestAct: SignedAct
@@ -53,7 +53,7 @@ export interface StateWitness {
   randomness: Hex
   epochBlock: string
   draw: SealedDraw
-  /** The `effectsHash` that is part of the outcome which the members signed. Null if the plan has no effects. */
+  /** The hash of the run’s effects, which is part of the outcome that the members signed. Null if the workflow has no effects. */
   effects: Hex | null
   attestations: Attestation[]
 }
@@ -61,7 +61,7 @@ export interface StateWitness {
 /** A member’s observation, with the time that it took to evaluate the workflow’s head. */
 export type MemberObservation = ObservationRecord & { worker: Hex; tookMs: number }
 
-/** An attestation as a member returns it. An honest member signs only what follows from the observation set, so it omits `of`. */
+/** An attestation as a member returns it. `of` is only present if a dishonest member signed something other than the expected content. */
 export type MemberAttestation = Attestation & {
   /** The full content that the member signed, if it differs from what the observation set implies. */
   of?: unknown
@@ -73,10 +73,10 @@ export interface DrawnSet {
   version: number
   epoch: number
   randomness: Hex
-  /** The number of the epoch’s block, as a decimal string. */
+  /** The number of the block that the draw’s randomness comes from, as a decimal string. */
   epochBlock: string
   draw: SealedDraw
-  /** The owner’s act whose terms the draw followed. */
+  /** The owner’s signed action that set the deployment terms under which this committee was drawn. */
   signedAct: SignedAct
   members: { index: number; address: Hex }[]
 }
@@ -97,7 +97,9 @@ export interface SignSetTask {
 /** Identifies one version of a deployment’s signer set on one anchor. */
 export type SignerSetKey = Pick<SignerSetRecord, 'chain' | 'anchor' | 'deploymentId' | 'version'>
 
-/** The coordinator’s interface to workers. Each call acts as one worker. If a call throws a Fault, that worker has not responded. */
+/**
+ * The coordinator’s interface to workers. Each call is made on behalf of one worker. A thrown Fault counts as no response from that worker.
+ */
 export interface Workers {
   /** Returns the addresses of the workers at the given roster indexes. */
   addresses(indexes: readonly number[]): Promise<Hex[]>
@@ -109,7 +111,10 @@ export interface Workers {
   stop(): Promise<void>
 }
 
-/** The nonces of the newest acts on a deployment that a worker has seen: the newest of any kind, and the newest that sets terms. */
+/**
+ * The nonces of the newest owner’s acts that a worker has seen for a deployment: the newest of any kind, and the newest that set the
+ * deployment terms.
+ */
 export interface SeenActs {
   act: number
   terms: number
