@@ -51,8 +51,8 @@ export interface Replaced<Config> {
 }
 
 /**
- * The definition of a brick, as exported by its folder. The `config` schema also holds each field’s `title`, `widget` and default. Where a
- * method returns a `path`, that names the config field responsible.
+ * The definition of a brick, as exported by its folder. The `config` schema also holds each field’s `title`, `widget` and default. Several
+ * methods return a `path`, which is the name of the config field that their result comes from.
  */
 export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs extends Need = Need> {
   /** Must equal the name of the brick’s folder. */
@@ -72,14 +72,15 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   needs: readonly Needs[]
   config: Schema
   /**
-   * Conditional settings, as `{ setting: { otherSetting: [values] } }`. Forms show a setting only while the other has one of the values.
+   * Conditional settings, as `{ setting: { otherSetting: [values] } }`. Forms show `setting` only while `otherSetting` has one of the
+   * listed values.
    */
   only?: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>
   inputs: Record<string, InputPort> | ((config: z.output<Schema>) => Record<string, InputPort>)
   /**
-   * The wire type of each output. List data outputs in order of preference for automatic wiring. Bricks added after a flow or state brick
-   * are wired to its first signal. The function form may throw a Fault if the config yields no valid type, which the compiler reports at
-   * this brick.
+   * The wire type of each output. The editor wires new bricks automatically: it prefers data outputs in the order listed here, and connects
+   * a brick added after a flow or state brick to that brick’s first signal. The function form may throw a Fault if the config yields no
+   * valid type. The compiler reports that Fault at this brick.
    */
   outputs: OutputTypes | ((context: { config: z.output<Schema>; inputs: InputTypes }) => OutputTypes)
   /** Validates the config against the input types at compile time. */
@@ -93,26 +94,31 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * message.
    */
   asks?(config: z.output<Schema>): readonly { url: string; title?: string; id?: string; read?(body: Json): unknown }[]
-  /** A phrase for the “In words” card, such as “read ETH/USD from 5 markets”. */
+  /** A phrase for the workflow’s plain-language summary (the “In words” card), such as “read ETH/USD from 5 markets”. */
   words?(config: z.output<Schema>): string
   /** The line under the title on the canvas. */
   subtitle?(config: z.output<Schema>): string
   /** The rows of the brick’s card on the canvas, at most five. */
   rows?(config: z.output<Schema>): BrickRow[]
-  /** Documentation of the codes that only this brick raises. Codes shared by several bricks are documented in the app. */
+  /** Documentation of the error codes that only this brick raises. Codes shared by several bricks are documented in the app. */
   codes?: Readonly<Record<string, CodeEntry>>
-  /** Set to receive the last settled values in the `settled` field of the execute context. */
+  /** Set to receive the values last written to the workflow’s on-chain feeds, in the `settled` field of the execute context. */
   reads?: 'settled'
   /** Set to keep state between runs, through `state` and `remember` in the execute context. */
   stateful?: boolean
   loop?: LoopEnd<z.output<Schema>>
-  /** The interval after which the brick lets a value pass even though nothing has changed. */
+  /**
+   * For bricks that suppress updates while a value is unchanged: the heartbeat interval, after which the brick triggers an update anyway.
+   */
   heartbeat?(config: z.output<Schema>): { everyMs: number; path: string }
   /** How far back one run searches for events, or undefined if it does not search. Runs spaced further apart would miss events. */
   looksBack?(config: z.output<Schema>): { forMs: number; path: string } | undefined
   /** The time window within which the brick compares values from different runs. */
   compares?(config: z.output<Schema>): { withinMs: number; path: string }
-  /** The deviation threshold, as a decimal string: the percentage by which a value must differ from the last written one to pass. */
+  /**
+   * For bricks that suppress small changes: the percentage, as a decimal string, by which a value must differ from the last written value
+   * to trigger an update.
+   */
   band?(config: z.output<Schema>): string
   /**
    * Returns the setting that makes the brick use randomness, or undefined if this config uses none. The random values are derived from the
@@ -120,8 +126,9 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    */
   draws?(config: z.output<Schema>): string | undefined
   /**
-   * By how many places a transform brick shifts its number’s decimal point to the right: 0 if it preserves the scale, or undefined if its
-   * result is arbitrary. `without` is the setting and value that would disable the shift. Other kinds of brick are not queried.
+   * The number of places by which a transform brick shifts its input’s decimal point to the right: 0 if it preserves the scale, or
+   * undefined if the result is not a rescaled input. `without` is the setting and value that would disable the shift. This method is only
+   * called on transform bricks.
    */
   shifts?(config: z.output<Schema>): { places: number; without?: { path: string; value: string } } | undefined
   /**

@@ -12,7 +12,7 @@ export interface EffectContext<Config, Needs extends Need> {
   run: `0x${string}`
   /** The same for every attempt and every member. Effects are delivered at least once, so receivers use this key to drop duplicates. */
   idempotencyKey: string
-  /** The median observation time of the agreed set of observations, in Unix ms. */
+  /** The median of the times at which the members made their agreed observations, in Unix ms. */
   nowMs: number
 }
 

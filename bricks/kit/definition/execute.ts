@@ -27,8 +27,8 @@ export interface ExecuteContext<Config, Needs extends Need> {
   /** Stores a value as the next run’s `state`. */
   remember(state: Value): void
   /**
-   * The last settled values of the feeds that this brick guards. Null if there is no feed to read, in which case the brick relies on
-   * `state`. Only for bricks with `reads: 'settled'`.
+   * The last settled values of the on-chain feeds whose writes this brick controls. Null if there is no feed to read, in which case the
+   * brick relies on `state`. Only for bricks with `reads: 'settled'`.
    */
   settled: readonly SettledValue[] | null
   /**
@@ -36,8 +36,8 @@ export interface ExecuteContext<Config, Needs extends Need> {
    */
   explain(reason: string): void
   /**
-   * Records the result for one choice in the brick’s settings, such as one market’s price under that market’s id. The note is shown beside
-   * that choice, and is not one of the run’s values.
+   * Records the result for one of the options selected in the brick’s settings, such as a market’s price under that market’s id. The UI
+   * shows the note beside that option. The note is for display only and is not an output of the brick.
    */
   note(choice: string, said: string): void
 }

@@ -26,7 +26,10 @@ export type OutputTypes = Record<string, string>
 /** The wire types connected to a brick’s inputs, by port name. */
 export type InputTypes = Record<string, WireType>
 
-/** Hints for wiring the next brick automatically, for a brick whose outputs’ order and types are not enough. */
+/**
+ * Hints for the editor when it wires the next brick automatically. Only needed if the order and types of the outputs would lead to the
+ * wrong choice.
+ */
 export interface Onward {
   /** The output to prefer over all others. */
   first?: string
@@ -35,7 +38,8 @@ export interface Onward {
   /** Outputs that are wired only on request: metadata such as the value’s age, or signals for alternative branches. */
   aside?: readonly string[]
   /**
-   * Set if the brick outputs its value even when its signal does not fire, so that its decision affects only bricks wired to the signal.
+   * Set if the brick outputs its value even when its signal does not fire. The brick’s condition then only affects bricks that are wired to
+   * the signal.
    */
   always?: true
 }

@@ -7,7 +7,7 @@ export interface SettleContext<Config> {
   config: Config
   inputs: PortValues
   inputTypes: InputTypes
-  /** The median observation time of the agreed set of observations, in Unix ms. */
+  /** The median of the times at which the members made their agreed observations, in Unix ms. */
   nowMs: number
   /** `deployment`, `bundle` and `run` are 32-byte ids in 0x-hex. */
   deployment: `0x${string}`

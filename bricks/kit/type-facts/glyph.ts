@@ -1,6 +1,6 @@
 import { parseType, type TypeKind, type WireType } from '../types'
 
-/** The type kinds that have their own shape. Lists and optionals use the shape of their inner type. */
+/** The kinds of wire type that have their own icon (glyph) in the editor. Lists and optionals reuse the icon of their inner type. */
 export type GlyphKind = Exclude<TypeKind, 'list' | 'optional'>
 
 /** The icon of a wire type: its shape, doubled for a list, and hollow if optional. Colour adds no information beyond the glyph. */
