@@ -12,7 +12,7 @@ import type { RuntimeWorld } from './world'
 
 /** A running engine. */
 export interface RunningEngine {
-  /** Stops the engine after its active runs have finished their current runQueue. */
+  /** Stops the engine after its active runs have finished the work in progress. */
   stop(): Promise<void>
   /** The RPC requests that the engine and its workers made in the last minute, by chain and host. */
   nodeFigures?(): Promise<{ chain: string; host: string; asked: number; failed: number; problem: string | null }[]>
@@ -24,8 +24,8 @@ export interface FollowingEngine extends RunningEngine {
 }
 
 /**
- * Starts the engine’s loops: the run queue, the scheduler, chain triggers, transaction monitors, pruning and usage usageCounter. Any number of
- * processes may run them on one database. `http` is used only to evaluate triggers; workers fetch every value that is attested themselves.
+ * Starts the engine’s loops: the run queue, the scheduler, chain triggers, transaction monitors, pruning and usage counting. Any number of
+ * processes may run these loops on one database. `http` is used only to evaluate triggers; workers fetch every attested value themselves.
  * @throws {Fault} `chain_replaced` or `chain_unreachable`, before any loop is started.
  */
 export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http: Http): Promise<FollowingEngine> {

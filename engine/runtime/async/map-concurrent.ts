@@ -1,6 +1,6 @@
 const CONCURRENCY = 8
 
-/** Calls `work` for every item, with at most `CONCURRENCY` calls in flight, which an RPC node handles well. */
+/** Calls `work` for every item, with at most `CONCURRENCY` calls in flight. The limit avoids overloading an RPC node. */
 export async function mapConcurrent<T>(all: readonly T[], work: (one: T) => Promise<void>): Promise<void> {
   const remaining = all.values()
   const workOn = async () => {

@@ -1,6 +1,6 @@
 import type { Clock } from '../../world'
 
-/** An interruptible sleep that one caller takes repeatedly. */
+/** A reusable sleep that can be interrupted. Only one caller may wait on it at a time. */
 export interface Pause {
   /** Interrupts the current pause. If none is in progress, the next `take` returns immediately, so that no wake-up is lost. */
   end(): void
@@ -14,7 +14,7 @@ export function createPause(clock: Clock, loop?: AbortSignal): Pause {
   let current: AbortController | undefined
   function end() {
     isEnded = true
-    // Passing a reason saves building a DOMException with its stack trace for every wake-up.
+    // Abort with an explicit reason. Without one, `abort` would build a DOMException with a stack trace for every wake-up.
     current?.abort('ended')
   }
   loop?.addEventListener('abort', end)

@@ -7,7 +7,8 @@ import { skippedRun } from '../runs/new-run'
 import { type ChainTriggerWorld, type Step, watchOf } from './world'
 
 /**
- * How many blocks the cursor moves back after a reorg. Events are searched in ranges, whereas block triggers need one request per block.
+ * How many blocks the cursor moves back after a reorg, by trigger kind. Event triggers can afford more, because one request searches a
+ * whole range of blocks, whereas block triggers need one request per block.
  */
 const REWIND_BLOCKS = { event: 256, block: 32 }
 /** A polling gap shorter than this does not count as downtime. It is also the clock skew tolerated between the chain and this machine. */

@@ -13,7 +13,7 @@ const DEBOUNCE_MS = 50
 /** How often the records of old sightings are pruned. */
 const PRUNE_INTERVAL_MS = 3_600_000
 
-/** Follows exactly those chains that trigger a deployment, until stopped. Call `kick` when deployments have changed. */
+/** Polls every chain that a deployment’s trigger watches, and no others, until stopped. Call `kick` when deployments have changed. */
 export function startChainTriggers(world: ChainTriggerWorld, http: Http): PollLoop {
   const { store, clock } = world
   const followed = new Map<string, PollLoop>()

@@ -9,10 +9,12 @@ import { type ChainTriggerWorld, type Step, watchOf } from './world'
 
 /** The pause between two log searches, which leaves the RPC node’s capacity to runs. */
 const PAUSE_MS = 200
-/** Added to the trigger’s backfill window, because the second search happens minutes after the first. */
+/** Added to the trigger’s backfill window, because the rescan of a block happens minutes after its regular scan. */
 const EXTRA_LOOKBACK_MS = 900_000
 
-/** Progress of the second search for one deployment: `done` is the last block that this engine searched, `upTo` the last it should. */
+/**
+ * Progress of the rescan for one deployment: `done` is the last block that this engine rescanned, and `upTo` is the last block to rescan.
+ */
 interface Progress {
   done: number
   upTo: number

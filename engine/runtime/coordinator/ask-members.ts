@@ -114,7 +114,10 @@ export function describePendingMembers({ working, again }: PendingMembers, isMac
   return isMachine ? `This machine was too slow, not the sources. ${summary}` : summary
 }
 
-/** Returns an error message that more than `f` members reported, so that at least one honest member did. Empty if there is none. */
+/**
+ * Returns an error message that more than `f` members reported, or an empty string if there is none. At most `f` members are faulty, so
+ * such a message comes from at least one honest member.
+ */
 export function commonReason({ refusals, troubles }: Pick<MemberResponses<unknown>, 'refusals' | 'troubles'>, f: number): string {
   const faults = [...refusals.map(({ fault }) => fault), ...troubles]
   const messages = faults.filter(({ code }) => code !== 'worker_silent').map(({ message }) => message)

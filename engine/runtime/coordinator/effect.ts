@@ -37,7 +37,7 @@ export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): 
   const times = await Promise.all(
     pending.map(async (row) => {
       const leftMs = row.tries === 0 ? 0 : row.updatedMs + backoffMs(world, row.tries) - atMs
-      // A remaining delay above the maximum means that the clock was set back, so the effect is tried now.
+      // A remaining delay above `MAX_BACKOFF_MS` can only mean that the clock was set back. In that case, try the effect now.
       return leftMs > 0 && leftMs <= MAX_BACKOFF_MS ? atMs + leftMs : perform(world, loaded, row)
     }),
   )

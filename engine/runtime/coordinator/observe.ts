@@ -18,7 +18,10 @@ import { observationReceivedEvent, observationRejectedEvent, validateObservation
 
 /** While observing takes longer than this, progress is stored at this interval so that the run’s page can show it. */
 const PROGRESS_INTERVAL_MS = 400
-/** The longest single wait, since the system clock may be changed. Also the retry delay when the members’ RPC nodes are behind. */
+/**
+ * The longest single sleep, kept short so that a change of the system clock is noticed. Also the retry delay when the members’ RPC nodes
+ * are behind.
+ */
 const MAX_WAIT_MS = 5_000
 
 /**
@@ -66,7 +69,8 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
         if (result.ok) return await progress.agreed(result.agreement)
         if (isFinished) {
           const { shortfall } = result
-          // A workflow’s head is aborted at its time limit, so a member that is still working after that is limited by this machine.
+          // `isMachine` means that this machine is overloaded. Members abort the workflow’s head at its time limit, so a slow data source
+          // cannot explain a member that is still working after that limit.
           const isMachine = responses.working > 0 && atMs - deadlineMs > bundle.content.limits.timeMs + TIME_SLACK_MS
           const why = whyRefused(shortfall, responses, f, isMachine)
           await endRun(world, run, 'refused', why, progress.rest([agreementRefusedEvent({ ...shortfall, message: why.reason })]))
@@ -97,7 +101,9 @@ function createProgressWriter(
   let refusals = 0
   let nextMs = world.clock.nowMs() + PROGRESS_INTERVAL_MS
 
-  /** Returns a change with everything that has not been stored yet, followed by `events`, and considers it stored from then on. */
+  /**
+   * Returns a run change with all unsaved progress, followed by `events`. The caller must store it, because later calls omit that progress.
+   */
   const rest = (events: NonNullable<RunChange['events']> = []): Partial<RunChange> => {
     const received = responses.answers.slice(answers)
     const refused = responses.refusals.slice(refusals)

@@ -21,8 +21,8 @@ const MIN_POLL_GAP_MS = 80
 /** A run that is still active after this long is waiting on I/O, so it stops counting against `MAX_CONCURRENT_RUNS`. */
 const RELEASE_SLOT_AFTER_MS = 1_000
 /**
- * Under overload a slow run is waiting for this process, and more runs would only make data sources seem slow. The run then keeps its slot
- * for up to this long.
+ * Replaces `RELEASE_SLOT_AFTER_MS` while this process is overloaded. A slow run is then waiting for the process itself rather than for I/O,
+ * and starting more runs would only make data sources seem slow.
  */
 const RELEASE_SLOT_WHEN_OVERLOADED_MS = 15_000
 /** The maximum number of runs claimed by this process, including those that have released their slot. */
@@ -49,7 +49,6 @@ export interface RunQueue {
 export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
   const { clock } = world
   const stopping = new AbortController()
-  // Every claimed run may be in a retry backoff at the same time, and each then listens to this signal.
   // Each claimed run may be waiting to retry, and the loop's own pause listens too.
   setMaxListeners(MAX_CLAIMED_RUNS + 1, stopping.signal)
   const activeRuns = new Set<Promise<void>>()
@@ -133,7 +132,7 @@ export function startRunQueue(world: RuntimeWorld, claims: Claims): RunQueue {
       if (waitMs > 0) await clock.sleep(waitMs, { loop: stopping.signal })
       polledMs = clock.monotonicMs()
       const freeSlots = (world.overload?.() === 'turns' ? CLAIM_BATCH_SIZE : MAX_CONCURRENT_RUNS) - usedSlots
-      // Claim one run now and then even without a free slot, so that one owner’s slow runs cannot starve the next in the queue.
+      // Occasionally claim one run even without a free slot, so that one owner’s slow runs cannot starve other owners’ queued runs.
       const limit = Math.min(
         Math.max(freeSlots, polledMs - claimedMs > POLL_INTERVAL_MS / 2 ? 1 : 0),
         MAX_CLAIMED_RUNS - activeRuns.size,

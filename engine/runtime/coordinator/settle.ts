@@ -100,7 +100,7 @@ async function submitReport(
   if (!target) throw new Error(`Run ${run.id} has no target ${targetIndex} for brick ${node}.`)
   const chain = chainOf(world, chainId)
   await ensureTargetReady(world, loaded, node, target)
-  // The contract needs only a quorum of signatures; more would only cost gas.
+  // Send only a quorum of signatures. The contract needs no more, and each extra one costs gas.
   const signatures = attestations
     .filter((one) => one.slot === slot && one.digest === digest)
     .slice(0, committee.q)

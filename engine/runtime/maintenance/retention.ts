@@ -8,9 +8,12 @@ const OBSERVATIONS_PER_BATCH = 300
 const SIGNATURES_PER_BATCH = 300
 /** A worker’s own copy of an observation is kept this long. The coordinator never requests it again for an older run. */
 const KEEP_OBSERVATIONS_MS = 86_400_000
-/** Workers sign no observation set whose reports have expired, and a report is valid for a day at most. */
+/**
+ * How long a worker’s copy of its signatures is kept. Reports are valid for a day at most, and workers refuse to sign expired ones, so
+ * older signatures are never requested again.
+ */
 const KEEP_SIGNATURES_MS = 2 * 86_400_000
-/** The operator’s usage figures reach back a month at most. */
+/** How long usage figures are kept. The operator’s pages show one month at most. */
 const KEEP_USAGE_MS = 31 * 86_400_000
 const INTERVAL_MS = 60_000
 const MIN_BATCH_DELAY_MS = 50

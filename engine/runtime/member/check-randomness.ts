@@ -4,7 +4,10 @@ import type { MemberWorld } from './world'
 
 const checked = new Set<string>()
 
-/** Verifies that `randomness` is the hash of the epoch’s first block on the home chain. For a younger chain, that is the genesis block. */
+/**
+ * Verifies that `randomness` is the hash of the epoch’s first block on the home chain. If the chain was created after the epoch began, that
+ * is the genesis block.
+ */
 export async function checkRandomness(
   { epoch, randomness, block }: { epoch: number; randomness: string; block: bigint },
   { chains, homeChain }: MemberWorld,

@@ -13,7 +13,10 @@ export interface ClaimedEpoch {
 
 const verifiedSeals = createLruCache<true>(1_000)
 
-/** Verifies that a majority of the gatekeepers signed the epoch’s roster and randomness. @throws {Fault} `task_refused`. */
+/**
+ * Verifies an epoch’s seal: a majority of the gatekeepers (the keys that certify each epoch) must have signed its worker roster and its
+ * randomness. @throws {Fault} `task_refused`.
+ */
 export function checkSeal({ epoch, randomness, draw }: ClaimedEpoch, { vault, recover }: MemberWorld): void {
   const network = vault.rosterSeed
   verifiedSeals.once(`${network}/${epoch}/${randomness}/${draw.roster && hashRoster(draw.roster.groups)}`, () => {

@@ -27,7 +27,8 @@ export async function checkSighting(task: MemberTask, watch: PlannedWatch, world
   // version continues from the previous version’s cursor.
   if (act.action !== 'upgrade' && watch.kind !== 'state' && timeMs < act.expiryMs - MAX_ACT_LIFE_MS - SKEW_MS)
     throw refuse(`Block ${number} is older than the owner’s signature.`)
-  // The due time selects the epoch and so the committee, so it may not be backdated. A development chain’s clock may be ahead.
+  // Reject a backdated due time: it determines the epoch, so a coordinator could use it to choose the committee. The block’s time is capped
+  // by the local clock, because a development chain’s clock may be ahead.
   if (run.dueMs < Math.min(timeMs, world.clock.nowMs() - SLACK_MS) - SKEW_MS)
     throw refuse(`The run was due before block ${number} was made.`)
   const doubt = await refetch(readerOf(chainOver(world.http), watch.chain), watch, sighting).catch((error: unknown): Doubt => {

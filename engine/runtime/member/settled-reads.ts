@@ -9,8 +9,8 @@ import { refuse } from './refuse'
 import type { MemberWorld } from './world'
 
 /**
- * Reads the latest settled value of each feed that a guard refers to. It reads at the newest final block at or before the run’s due time,
- * so that all members get the same value.
+ * Reads the latest settled value of each feed for the bricks that compare against it (`reads: 'settled'`). All members get the same value,
+ * because they read at the newest final block at or before the run’s due time.
  */
 export async function readSettled(
   bundle: Bundle,

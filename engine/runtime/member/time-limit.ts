@@ -2,8 +2,8 @@ import { Fault } from '../../../bricks/kit'
 import type { Clock } from '../../world'
 
 /**
- * Extra time that a workflow’s head gets beyond the limit its bricks declare. It covers the longest delays that servers may request across
- * a brick’s retries, and a busy machine.
+ * Extra time that a workflow’s head gets beyond the limit its bricks declare. It allows for a busy machine, and for the longest
+ * `Retry-After` delays that a brick honours across its retries.
  */
 export const TIME_SLACK_MS = 15_000
 

@@ -20,7 +20,10 @@ import type { MemberWorld } from './world'
 /** How far a run’s due time may be ahead of the worker’s clock. */
 const MAX_CLOCK_SKEW_MS = 30_000
 
-/** The contents of a task that passed verification: the owner signed them, and this worker is in the correctly drawn committee. */
+/**
+ * The result of verifying a task. The owner signed `bundle` and `terms`, while `catalogue` and `trigger` are derived from the bundle.
+ * Verification also confirms that this worker is in the correctly drawn committee.
+ */
 export interface VerifiedTask {
   bundle: Bundle
   /** The brick definitions that the bundle uses. */

@@ -13,12 +13,12 @@ import { CLOSE_NOTICE_TTL_MS, incidentsOfStop, isOperatorStop, isStopNoticeActiv
 import { watchSources } from './watch-sources'
 
 const FULL_SCAN_INTERVAL_MS = 60_000
-/** How often the loop checks for greetings. An owner who has just added a destination is waiting for its first message. */
+/** How often the loop checks for greetings, the test messages sent to new destinations. It is short because the owner is waiting. */
 const GREETING_POLL_MS = 5_000
 const MAX_CACHED_BUNDLES = 10_000
 /**
- * More notices than this for one destination are combined into one message. When the engine’s machine loses its network, every deployment
- * fails together.
+ * If more notices than this are due for one destination, they are combined into one message. This prevents a flood of messages when all
+ * deployments fail together, for example because the engine’s machine lost its network.
  */
 const MAX_MESSAGES = 3
 
@@ -32,7 +32,8 @@ export type NoticeWorld = MessengerWorld & { store: Store; clock: Clock; log(mes
 export function startNoticeLoop(world: NoticeWorld): PollLoop {
   const { store, clock, log } = world
   const scanner = createNoticeScanner(world)
-  // The first full scan is delayed, so that a restarted engine can work off its backlog before late runs are reported as incidents.
+  // A full scan checks every deployment for incidents, whereas the polls in between only send test messages to new destinations. The first
+  // full scan is delayed, so that a restarted engine can work off its backlog before late runs are reported as incidents.
   let nextFullScanMs = clock.monotonicMs() + FULL_SCAN_INTERVAL_MS
 
   async function scan() {
@@ -48,7 +49,7 @@ export function startNoticeLoop(world: NoticeWorld): PollLoop {
   )
 }
 
-/** A notice’s new state, and in `known` its stored state. */
+/** A notice being processed: `notice` is its new state, and `known` is the state stored in the database, if any. */
 interface Item {
   notice: NoticeRecord
   known: NoticeRecord | undefined
@@ -134,7 +135,7 @@ export function createNoticeScanner(world: NoticeWorld) {
   }
 
   return {
-    /** Whether a new destination is waiting for its greeting. */
+    /** Whether a newly added destination is waiting for its test message. */
     isAwaited: async () => (await store.notices()).some((notice) => isTestNotice(notice) && isDue(notice, clock.nowMs())),
     atGreetings: async () => greet(await store.notices()),
     async atAll() {

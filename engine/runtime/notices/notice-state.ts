@@ -3,7 +3,7 @@ import type { Incident, NoticeRecord } from '../../world'
 /** The minimum time before an incident that recurs is reported again. It keeps a flapping source from flooding the owner with messages. */
 export const NOTICE_COOLDOWN_MS = 3_600_000
 const FIRST_RETRY_MS = 60_000
-/** A message that an incident is resolved is dropped after this many attempts, which take about a day. */
+/** The maximum number of attempts to deliver an “incident resolved” message. With backoff, the attempts span about a day. */
 const MAX_TRIES = 24
 
 /**

@@ -15,6 +15,9 @@ export function incidentsOfStop({ id, stop }: StoppedDeployment): Incident[] {
   return [{ deploymentId: id, subject: `${stop.status} at ${stop.atMs}`, code, text, remedy, overText, mend: null, sinceMs: stop.atMs }]
 }
 
-/** Whether to keep processing a notice of a stopped deployment: only that of the current operator stop, or of one that has been lifted. */
+/**
+ * Whether a stopped deployment’s notice still needs processing. That is only so for a notice about the operator’s current pause or closure,
+ * or about a pause that the operator has lifted.
+ */
 export const isStopNoticeActive = ({ stop }: StoppedDeployment, known: Incident | undefined, incident: Incident | undefined): boolean =>
   incident !== undefined || (stop === null && known !== undefined && isOperatorStop(known))

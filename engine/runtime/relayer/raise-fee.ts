@@ -15,7 +15,7 @@ export interface StuckTransaction {
   settlement: SettlementRecord | null
 }
 
-/** A transaction that already offers this multiple of the current gas price is not stuck because of its fee. */
+/** If a transaction already offers this multiple of the current gas price, its fee is not why it is stuck, and the fee is not raised. */
 const AMPLE_FEE_FACTOR = 3n
 
 const isExpired = ({ clock }: RuntimeWorld, { settlement }: StuckTransaction): boolean =>

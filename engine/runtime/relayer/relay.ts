@@ -12,8 +12,8 @@ export interface RelayRequest extends Pick<Reservation, 'settlement' | 'events' 
   ref: string
   call: ChainCall
   /**
-   * The gas of later calls without which this one is useless, so that the balance check covers them too. It is given as a multiple of this
-   * call’s gas, because gas units differ between chains.
+   * The gas of the follow-up calls that this call prepares for, so that the balance check covers them too. It is a multiple of this call’s
+   * gas, because gas units differ between chains.
    */
   followedBy?: number
 }

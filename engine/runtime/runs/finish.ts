@@ -90,8 +90,8 @@ export async function finishIfSettled(world: RuntimeWorld, id: Hex): Promise<boo
 }
 
 /**
- * Fast path for a run with a single report that has become final: ends the run and stores `change` in one write. False if it does not
- * apply.
+ * Fast path for a run whose only report has become final: ends the run and stores `change` in one write. Returns false if the run does not
+ * qualify for the fast path.
  */
 export async function finishSingleReport(world: RuntimeWorld, settlement: SettlementRecord, change: Partial<RunChange>): Promise<boolean> {
   const loaded = await loadRun(world, settlement.run, ['settling'])

@@ -31,7 +31,10 @@ export function startScheduler(world: ScheduleWorld & { http: Http }): Scheduler
   let lastSuccessMs = 0
   let nextTickMs = 0
   let nextRepairMs = 0
-  /** Since when ticks have succeeded without a gap. A due time before this was missed, rather than merely handled late. */
+  /**
+   * The start of the current streak of successful ticks. Due times before it count as missed during downtime, and later ones as merely
+   * late.
+   */
   let runningSinceMs = 0
 
   async function tickAt(nowMs: number) {

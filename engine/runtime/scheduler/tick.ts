@@ -11,7 +11,7 @@ import { chooseStarting, type DueDeployment, periodOf } from './capacity'
 import { missedNote, missedRunReason } from './missed-runs'
 import { readSchedules, type ScheduleWorld } from './read-schedules'
 
-/** A due check of a trigger that first tests a condition, and starts a run only if the condition holds. See `checkWake`. */
+/** A due wake check. Some triggers poll a condition on their schedule, and start a run only if the condition holds. See `checkWake`. */
 export interface DueWake {
   deployment: Hex
   version: number

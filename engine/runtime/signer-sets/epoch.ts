@@ -6,7 +6,8 @@ import { relay, send } from '../relayer/relay'
 import { chainOf, type RuntimeWorld } from '../world'
 import { signSeal, withSealSignatures } from './draw'
 
-// The minimum age of an epoch’s block. A local chain that is killed can lose its last second of blocks, even final ones.
+// The minimum age of the block that provides an epoch’s randomness. A local chain that is killed can lose its last second of blocks, even
+// final ones.
 const MIN_BLOCK_AGE_MS = 2_000
 
 /** Caches the seals whose block was found on the home chain, by epoch. */

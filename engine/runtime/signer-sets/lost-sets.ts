@@ -18,8 +18,8 @@ export const otherCopyRunningFault = (chain: Chain, version: number): Fault =>
   })
 
 /**
- * Returns the version and epoch of the anchor’s newest signer set if a restore lost it, else null. `termsNonce` is the nonce of the act
- * whose terms the current run uses.
+ * Returns the version and epoch of the anchor’s newest signer set if a restore lost it, else null. `termsNonce` is the nonce of the owner’s
+ * signed action that set the deployment terms for the current run.
  * @throws {Fault} `original_runs`, `set_unvouched`.
  */
 export async function findLostSet(
@@ -33,7 +33,9 @@ export async function findLostSet(
   if (((await newestKnown())?.epoch ?? 0) > epochOf(last.toMs)) return null
   const chain = chainOf(world, at.chain)
   const version = await currentVersion(chain, at.anchor, at.deploymentId)
-  // Read the database after the chain. This installation stores a set before registering it, so its own sets never appear lost.
+  // Read the database again now that the chain has been read. This installation stores each set before registering it on chain, so this
+  // read includes every set of ours that the chain returned. In the opposite order, a set that another engine stored and registered between
+  // the two reads would be mistaken for a lost one.
   const known = await newestKnown()
   if (version < (known?.version ?? 1)) return null
   const { atMs, signersHash } = await requireRegisteredSet(chain, { ...at, version })

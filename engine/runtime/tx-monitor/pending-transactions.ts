@@ -240,7 +240,7 @@ async function retryPending(
   const sentMs = world.sent.get(newest.hash)
   const isOnlySigned = settlement?.status === 'signed'
   const intervalMs = rebroadcastIntervalMs(chain)
-  // Another process may be about to broadcast a transaction that is only signed. Give it one second before sending from here.
+  // Another process may be about to broadcast a transaction that is signed but not yet sent. Wait one second before broadcasting it here.
   if (sentMs === undefined) return recordBroadcast(world, newest.hash, isOnlySigned ? nowMs - intervalMs + 1_000 : nowMs)
   if (nowMs - sentMs > intervalMs && (await sendOrRaise(world, chain, { record, newest, settlement }, position)) === 'raised') return
   if (isOnlySigned && nowMs - sentMs > MARK_BROADCAST_AFTER_MS) await markBroadcast(world, settlement, newest.hash)

@@ -20,7 +20,7 @@ export const FALLBACK_POLL_MS = 20_000
 const LOCAL_IDLE_MS = 1_000
 const REORG_POLL_MS = 60_000
 const MAX_BLOCK_TIME_MS = 15_000
-// Delays of the first polls after a kick. The local chain usually mines a new transaction within milliseconds.
+// The delays of the first polls after `kick` is called. They are short because the local chain usually mines within milliseconds.
 const AFTER_KICK_MS = [10, 20, 40, 80, 160]
 /** The minimum time between two polls, so that kicks close together share one. It is longer while many transactions are pending. */
 const MIN_GAP_MS = { few: 15, many: 100 }

@@ -41,8 +41,8 @@ export function requireOwn(found: DeploymentRecord | null, act: DeploymentAct): 
 }
 
 /**
- * Checks that the name in the text that the owner signed is the deployment’s name, because the signer identified the deployment by that
- * name. An act without a text passes.
+ * Checks that the signed text names the deployment correctly, because the owner relied on that name when deciding to sign. An act without a
+ * text passes the check.
  */
 export function checkName({ text }: OwnerAct, name: string): void {
   if (!text || text.name === name) return

@@ -13,7 +13,10 @@ export async function awaitAnswer(world: CaseWorld, bell: RunEventListener, run:
   return answerOf(world, run)
 }
 
-/** Computes a run’s response, if it has one. Effects are stored together once a quorum has signed, so a stored effect is attested. */
+/**
+ * Computes a run’s response to its webhook caller, if it has one. Effect rows are only stored after a quorum has signed, so their presence
+ * shows that the response is attested.
+ */
 async function answerOf(world: CaseWorld, id: Hex): Promise<CallerAnswer | null> {
   const due = new Set((await world.store.effects(id)).map(({ step }) => step))
   const run = await world.store.run(id)

@@ -6,7 +6,10 @@ import type { Http, SecretVault } from '../../world'
 import { createLruCache } from '../async/lru-cache'
 import type { CaseWorld } from './world'
 
-/** The secret under which the model’s endpoint is stored. Its owner `0x` is no account, so no user can sign in and list it. */
+/**
+ * The secret under which the language model’s endpoint is stored. Nobody can sign in as the placeholder owner `0x`, so no user can list
+ * this secret.
+ */
 const MODEL_SECRET = { owner: '0x', name: 'model' } as const
 /** How long a failed request is cached, so that a broken model does not delay every repeat of that request. */
 const FAILURE_TTL_MS = 60_000

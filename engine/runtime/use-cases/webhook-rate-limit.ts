@@ -2,7 +2,10 @@ import type { Hex } from 'viem'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
 import { type RunGate, type RunRequester, tooManyMessages } from './run-rate-limit'
 
-/** How many requests are examined for each run that the trigger allows, so that a few invalid ones cannot lock out the real sender. */
+/**
+ * How many webhook requests are validated for each run that the trigger allows. The margin keeps a few invalid requests from locking out
+ * the real sender.
+ */
 const REQUESTS_PER_RUN = 10
 
 /** The minimum number of requests per minute that are still examined at the run limit, because a duplicate should get its run id. */
