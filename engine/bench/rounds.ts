@@ -53,31 +53,6 @@ const fixture: Fixture = root
 const world = root ? await importFrom(root, 'world.ts') : await import('../runtime/world')
 const timeouts: Timeouts = { ...(world.defaultTimeouts ?? world.defaultPatience), observeMs: 60_000, attestMs: 60_000 }
 
-/** Processor time of the engine, of Postgres and of the chain, ms a run. */
-  { engine: number; postgres: number; chain: number }
-  commits: number
-  /** Trigger → in a block, each run, ms. */
-  includedMs: number[]
-  memoryMb: number
-}
-
-/** What doing nothing takes. */
-export interface Idle {
-  commits: number
-  /** Part of one core. */
-  core: number
-}
-
-type Fixture = typeof import('../runtime/testing/installation.fixture')
-
-const root = process.env.PHAT_BENCH_ROOT
-const fixture: Fixture = root
-  ? await import(pathToFileURL(path.join(root, 'engine/runtime/testing/installation.fixture.ts')).href)
-  : await import('../runtime/testing/installation.fixture')
-const { defaultTimeouts }: typeof import('../runtime/world') = root
-  ? await import(pathToFileURL(path.join(root, 'engine/runtime/world.ts')).href)
-  : await import('../runtime/world')
-
 /** Processor time that a process has taken, all its threads together, ms. */
 function cpuOf(pid: number): number {
   try {
