@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { readPidFile } from '../engine/supervisor/postgres/pid-file'
@@ -10,11 +10,20 @@ import { provideTestPrograms } from './build/test-programs.mjs'
 const PREFIX = 'phat-tests-'
 const root = path.resolve(import.meta.dirname, '..')
 
+/** Tests create and drop hundreds of databases, which is cheaper in memory. Containers often have too little of it in /dev/shm. */
+function chooseParentFolder() {
+  if (!existsSync('/dev/shm')) return os.tmpdir()
+  const { bavail, bsize } = statfsSync('/dev/shm')
+  return bavail * bsize > 4 * 2 ** 30 ? '/dev/shm' : os.tmpdir()
+}
+
+const parent = chooseParentFolder()
+
 /** Stops the Postgres servers and removes the folders that killed test runs left behind. */
 function sweep() {
-  for (const name of readdirSync(os.tmpdir()).filter((entry) => entry.startsWith(PREFIX))) {
+  for (const name of readdirSync(parent).filter((entry) => entry.startsWith(PREFIX))) {
     if (isAlive(Number(name.slice(PREFIX.length)))) continue
-    const folder = path.join(os.tmpdir(), name)
+    const folder = path.join(parent, name)
     try {
       const server = readPidFile(path.join(folder, 'data'))
       if (server !== undefined) process.kill(server.pid, 'SIGKILL')
@@ -32,7 +41,7 @@ export default async function setup() {
   process.env.PHAT_TEST_SETUP_PID = String(process.pid)
   sweep()
   await Promise.all([providePrograms(root), provideTestPrograms(root)])
-  const dir = path.join(os.tmpdir(), `${PREFIX}${process.pid}`)
+  const dir = path.join(parent, `${PREFIX}${process.pid}`)
   mkdirSync(dir, { mode: 0o711 })
   const settings = { fsync: 'off', synchronous_commit: 'off', full_page_writes: 'off' }
   const server = await startPostgres({ dir, database: 'postgres', settings })

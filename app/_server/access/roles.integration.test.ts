@@ -1,9 +1,9 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Graph } from '@/engine/core'
 import { signInMessage } from '@/engine/core'
 import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
-import { member, places, proofBy, root, serveTeam, TOKEN, Visitor } from '../team/team.fixture'
+import { member, places, proofBy, requireToken, root, serveTeam, Visitor } from '../team/team.fixture'
 import { type TestKey, testKey } from '../testing/installed.fixture'
 import { workflowToShow } from '../workflows/workflows'
 import type { OperationName } from './rules'
@@ -56,7 +56,7 @@ beforeAll(async () => {
   })
   await give(hidden, { others: 'none' })
 }, 180_000)
-beforeEach(() => void vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN))
+beforeEach(requireToken)
 afterAll(() => team.close())
 
 const give = ({ workflow }: Made, body: object) => ada.does('changeWorkflowRoles', { params: { id: workflow }, body })

@@ -1,8 +1,8 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import type { ChainInfo } from '@/app/_schemas'
 import { deployGraph, feedGraph, type Installation, readerOf } from '@/engine/runtime/testing/installation.fixture'
 import { findChain } from '../chains/chain-reads'
-import { member, root, serveTeam, Visitor } from '../team/team.fixture'
+import { member, requireToken, root, serveTeam, Visitor } from '../team/team.fixture'
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 })
 
@@ -23,6 +23,8 @@ async function firstSighting(deployment: string) {
   await expect.poll(() => runsOf(deployment), SOON).not.toEqual([])
   return (await root.does('getRun', { params: { id: (await runsOf(deployment)).at(-1).id } })).sighting
 }
+
+beforeEach(requireToken)
 
 beforeAll(async () => {
   installation = await serveTeam({ hasSamples: true })

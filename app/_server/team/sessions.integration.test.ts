@@ -8,13 +8,13 @@ import { wrongTries } from '../access/wrong-tries'
 import { database } from '../database'
 import { testKey } from '../testing/installed.fixture'
 import { browserName } from './browser-name'
-import { member, proofBy, root, serveTeam, TOKEN, Visitor } from './team.fixture'
+import { member, proofBy, requireToken, root, serveTeam, TOKEN, Visitor } from './team.fixture'
 
 let team: Awaited<ReturnType<typeof serveTeam>>
 beforeAll(async () => {
   team = await serveTeam({ isRunning: false })
 })
-beforeEach(() => void vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN))
+beforeEach(requireToken)
 afterEach(() => void vi.useRealTimers().restoreAllMocks())
 afterAll(() => team.close())
 

@@ -9,10 +9,12 @@ import { serveInstallation, type TestKey } from '../testing/installed.fixture'
 export const TOKEN = 'sixteen-letters-or-more'
 export const places = { ...operations, ...streamed }
 
-/** An installation with an access token. */
+export const requireToken = (): void => void vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN)
+
+/** Serves an installation with an access token. Vitest unstubs the variable before each test, so call `requireToken` in `beforeEach`. */
 export async function serveTeam(how?: Parameters<typeof serveInstallation>[0]) {
   const installation = await serveInstallation(how)
-  vi.stubEnv('PHAT_ACCESS_TOKEN', TOKEN)
+  requireToken()
   return { ...installation, close: () => installation.close().finally(vi.unstubAllEnvs) }
 }
 
