@@ -7,11 +7,11 @@ import { type Anvil, startAnvil } from '@/engine/adapters/evm/anvil'
 import { fundLocal } from '@/engine/adapters/evm/deploy'
 import { findSeriousViolations } from '../accessibility'
 import { type Instance, startInstance } from '../instance'
+import { savedGraph } from '../journeys/editor.fixture'
+import { test } from '../journeys/test.fixture'
 import { messagesAt, startReceiver } from '../receiver'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
-import { savedGraph } from './editor.fixture'
-import { test } from './test.fixture'
 
 const abi = parseAbi(['function approve(address spender, uint256 value)', 'event PriceSet(address indexed caller, uint256 price)'])
 let receiver: Awaited<ReturnType<typeof startReceiver>>

@@ -3,9 +3,9 @@ import path from 'node:path'
 import { type Browser, expect, type Page } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
 import { type Instance, PHAT, startInstance } from '../instance'
+import { brick, waitSaved } from '../journeys/editor.fixture'
+import { test } from '../journeys/test.fixture'
 import { installTestWallet } from '../wallet/install-test-wallet'
-import { brick, waitSaved } from './editor.fixture'
-import { test } from './test.fixture'
 
 const TOKEN = 'schlüssel-für-das-ganze-team'
 const root = path.resolve(import.meta.dirname, '../..')
