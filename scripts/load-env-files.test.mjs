@@ -9,7 +9,12 @@ test('what the nearest `.env` file says reaches a program, and a variable that i
   try {
     writeFileSync(path.join(folder, '.env'), 'A=general\nB=general\nC=general\n')
     writeFileSync(path.join(folder, '.env.production.local'), 'B=here\nC=here\n')
-    const args = ['--import', path.join(import.meta.dirname, 'load-env-files.mjs'), '-p', '[process.env.A, process.env.B, process.env.C].join()']
+    const args = [
+      '--import',
+      path.join(import.meta.dirname, 'load-env-files.mjs'),
+      '-p',
+      '[process.env.A, process.env.B, process.env.C].join()',
+    ]
     const env = { PATH: process.env.PATH, NODE_ENV: 'production', C: 'set' }
     expect(execFileSync(process.execPath, args, { cwd: folder, env, encoding: 'utf8' }).trim()).toBe('general,here,set')
   } finally {
