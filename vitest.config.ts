@@ -29,6 +29,8 @@ export default defineConfig({
     setupFiles: ['scripts/test-worker.mjs'],
     pool: 'forks',
     maxWorkers: 2,
+    // A larger young generation needs fewer garbage collections.
+    execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
     // Importing took longer than testing, so test files share a process and its modules. A test restores whatever global state it changes.
     isolate: false,
     restoreMocks: true,

@@ -8,6 +8,7 @@ import { createHostRateLimiter, DEFAULT_HOST_RATE } from '../adapters/http/rate-
 import { catalogueOf } from '../compile/resolve'
 import { type Graph, graphSchema } from '../graph/graph'
 import { createDemoHttp, DEMO_HOST } from '../network/market'
+import { createManualClock } from '../runtime/testing/test-clock.fixture'
 import { dryCommittee } from './dry-committee'
 import type { DryRunInput } from './dry-input'
 import { dryRun } from './dry-run'
@@ -26,16 +27,26 @@ function feedWith(version: number, config: Record<string, unknown>): Graph {
   return graph
 }
 
-const rehearse = (graph: Graph, more: Partial<DryRunInput>) =>
-  dryRun({
+/** The time that passes while requests wait for a rate limit. */
+const waiting = createManualClock(0)
+
+/** Makes a dry run, and advances the time until it has ended. */
+async function rehearse(graph: Graph, more: Partial<DryRunInput>) {
+  let hasEnded = false
+  const result = dryRun({
     ...{ graph, catalogue, members: dryCommittee('markets', 7), rosterSize: 23_000, seed: 'markets', clock, deadlineMs: 60_000 },
-    ...{ httpOf: () => createDemoHttp({ clock }), tick: () => performance.now() },
+    ...{ httpOf: () => createDemoHttp({ clock }), tick: waiting.monotonicMs },
     ...more,
+  }).finally(() => {
+    hasEnded = true
   })
+  while (!hasEnded) await waiting.advance(10)
+  return result
+}
 
 /** The real exchanges as one address meets them: each refuses whoever asks more often than it publishes, but for those that are generous. */
 function exchangesWith(troubles: Partial<Record<ExchangeId, 'dead' | 'limiting'>>, { areGenerous = false } = {}) {
-  const turns = createHostRateLimiter(DEFAULT_HOST_RATE)
+  const turns = createHostRateLimiter(DEFAULT_HOST_RATE, { nowUs: () => BigInt(waiting.monotonicMs() * 1000), sleep: waiting.sleep })
   const demo = createDemoHttp({ clock })
   const asked = new Map<string, number[]>()
   return {
@@ -47,9 +58,8 @@ function exchangesWith(troubles: Partial<Record<ExchangeId, 'dead' | 'limiting'>
       await turns.pass(host, 3000)
       if (troubles[id] === 'dead') throw new Fault('http_unreachable', `${host} cannot be reached.`, { remedy: '', retry: true })
       const { requests, perMs } = exchanges[id].limit
-      const atMs = performance.now()
-      // Timers of a busy machine are late by a little, and then early for the next one.
-      const before = (asked.get(host) ?? []).filter((one) => one > atMs - 0.8 * perMs)
+      const atMs = waiting.monotonicMs()
+      const before = (asked.get(host) ?? []).filter((one) => one > atMs - perMs)
       asked.set(host, [...before, atMs])
       if (troubles[id] === 'limiting' || (!areGenerous && before.length >= requests))
         return { status: 429, headers: {}, body: 'Too many requests', receivedAtMs: clock.nowMs() }
@@ -68,7 +78,7 @@ it.each([
   expect(agreed).toMatchObject({ agree: { value: { base: 'ETH', quote: 'USD' } } })
 })
 
-it.concurrent.each([
+it.each([
   [1, { sources: ['kraken'], minSources: 1 }],
   [1, { sources: ['kraken', 'coinbase', 'bitstamp'], minSources: 3 }],
   [1, { sources: ['coingecko'], minSources: 1 }],

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises'
+import { setTimeout } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import { type PublishedLimit, publishedLimit } from '../../../bricks/kit/exchanges'
 import { hashText } from '../../network/market/random'
@@ -54,13 +54,17 @@ export const longestWaitMs = (memory: SharedArrayBuffer, nowUs = sharedNowUs): n
 export interface RateLimitOptions {
   memory?: SharedArrayBuffer
   nowUs?: () => bigint
+  sleep?: (ms: number) => Promise<void>
 }
 
 /**
  * Creates a per-host rate limiter (GCRA) that delays requests, first come first served. Only the installation’s own limit can reject a
  * request. A host’s published limit only delays it, because the host may allow more than it publishes.
  */
-export function createHostRateLimiter(rate: HostRate, { memory = createRateLimitBuffer(), nowUs = sharedNowUs }: RateLimitOptions = {}) {
+export function createHostRateLimiter(
+  rate: HostRate,
+  { memory = createRateLimitBuffer(), nowUs = sharedNowUs, sleep = setTimeout }: RateLimitOptions = {},
+) {
   // GCRA’s theoretical arrival time for each slot: when all admitted requests would have been sent at the steady rate.
   const busyUntil = new BigInt64Array(memory)
 
@@ -88,7 +92,7 @@ export function createHostRateLimiter(rate: HostRate, { memory = createRateLimit
       const published = publishedLimit(host)
       if (!published) return 0
       const waitMs = reserve(SLOTS + slotOf(host), publishedParams(published), maxWaitMs) ?? maxWaitMs
-      if (waitMs > 0) await wait(waitMs)
+      if (waitMs > 0) await sleep(waitMs)
       return waitMs
     },
     /**
@@ -99,7 +103,7 @@ export function createHostRateLimiter(rate: HostRate, { memory = createRateLimit
       const waitMs = reserve(slotOf(host), ownParams(rate), maxWaitMs)
       if (waitMs === undefined) throw rateLimitedFault(host, rate)
       if (waitMs > longestWaitMs(memory, nowUs)) Atomics.store(busyUntil, LONGEST_WAIT_INDEX, nowUs() + BigInt(waitMs * 1000))
-      if (waitMs > 0) await wait(waitMs)
+      if (waitMs > 0) await sleep(waitMs)
       return waitMs
     },
   }
