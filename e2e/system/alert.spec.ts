@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto'
 import { expect } from '@playwright/test'
+import { brick, openEmpty } from '../journeys/editor.fixture'
+import { add, answer, field, savedWith } from '../journeys/guide.fixture'
+import { test } from '../journeys/test.fixture'
 import { messagesAt } from '../receiver'
 import { installTestWallet } from '../wallet/install-test-wallet'
-import { brick, openEmpty } from './editor.fixture'
-import { add, answer, field, savedWith } from './guide.fixture'
-import { test } from './test.fixture'
 
 test('an alert that was drawn by mouse fires once when a line is crossed', async ({ page, context }) => {
   const receiver = process.env.PHAT_E2E_RECEIVER

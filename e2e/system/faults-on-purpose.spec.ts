@@ -2,9 +2,9 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, type Page } from '@playwright/test'
 import { PHAT } from '../instance'
+import { test } from '../journeys/test.fixture'
 import { installTestWallet } from '../wallet/install-test-wallet'
 import { signIn } from '../wallet/sign-in'
-import { test } from './test.fixture'
 
 const run = promisify(execFile)
 

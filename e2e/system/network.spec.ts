@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
-import { test } from './test.fixture'
+import { test } from '../journeys/test.fixture'
 
 test('a region that is cut off goes dark, is noticed, and comes back', async ({ page }) => {
   await page.goto('/network')
