@@ -3,9 +3,11 @@ import { resolveBrowser } from './e2e/resolve-browser'
 
 const { executablePath, args, env } = resolveBrowser()
 // A larger heap, collected on one thread, takes less CPU time in total than V8's defaults, which favour short pauses and little memory.
-const V8_FLAGS = '--single-threaded-gc --min-semi-space-size=64 --max-semi-space-size=64 --initial-old-space-size=512 --no-flush-bytecode'
+// Pages live too briefly for the top-tier compiler to pay off.
+const V8_FLAGS =
+  '--single-threaded-gc --min-semi-space-size=64 --max-semi-space-size=64 --initial-old-space-size=512 --no-flush-bytecode --no-turbofan'
 const launchOptions = {
-  args: [...args, `--js-flags=${V8_FLAGS}`],
+  args: [...args, '--disable-gpu', '--num-raster-threads=1', `--js-flags=${V8_FLAGS}`],
   ...(executablePath === undefined ? {} : { executablePath }),
   ...(env === undefined ? {} : { env: { ...process.env, ...env } }),
 }
@@ -15,7 +17,7 @@ export default defineConfig({
   projects: [
     // `npm test`: user journeys against one shared instance of this clone's build.
     { name: 'journeys', testDir: 'e2e/journeys', outputDir: 'test-results/journeys' },
-    // `npm run test:system`: tests that need an install, minutes of real time or several machines' worth of processes.
+    // `npm run test:system`: tests that need an install, real time or servers of their own.
     { name: 'system', testDir: 'e2e/system', outputDir: 'test-results/system' },
   ],
   // Tests often wait for blocks and processes, so three workers keep two cores busy.

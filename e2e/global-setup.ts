@@ -1,20 +1,18 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
-import type { FullConfig } from '@playwright/test'
 import { startInstance } from './instance'
 import { startReceiver } from './receiver'
 
 const root = path.resolve(import.meta.dirname, '..')
 
 /**
- * Builds this clone and, for the `journeys` project, starts the instance that its tests share. PHAT_E2E_URL names a running instance to
+ * Builds this clone and starts the instance that the tests share. PHAT_E2E_URL names a running instance to
  * use instead, and PHAT_E2E_PHAT a `phat` executable that needs no build.
  */
-export default async function setup({ filteredProjects }: FullConfig): Promise<(() => Promise<void>) | undefined> {
+export default async function setup(): Promise<(() => Promise<void>) | undefined> {
   if (process.env.PHAT_E2E_URL !== undefined) return undefined
   // `phat start` would build too, but a build can take longer than `startInstance` waits.
   if (process.env.PHAT_E2E_PHAT === undefined) execFileSync('npm', ['run', '--silent', 'build'], { cwd: root, stdio: 'inherit' })
-  if (!filteredProjects.some(({ name }) => name === 'journeys')) return undefined
 
   const receiver = await startReceiver()
   const instance = await startInstance({ log: path.join(root, 'test-results/instance.log'), env: { PHAT_ALLOW_HOSTS: receiver.host } })
