@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vit
 import { bricks } from '../../../bricks'
 import { systemClock } from '../../adapters/clock/system-clock'
 import { createHttp } from '../../adapters/http'
+import { connect } from '../../adapters/prisma/connect'
 import { createStore } from '../../adapters/prisma/store'
 import { catalogueOf } from '../../compile/resolve'
 import type { Graph } from '../../graph/graph'
@@ -191,7 +192,14 @@ test('an engine that runs looks by itself, and what it wakes settles', async () 
       await fresh.clock.advance(1_000)
     }
     await skipToNextCheck()
-    await expect.poll(() => source.asked.length).toBeGreaterThan(0)
+    // The first check must have stored its price before the next tick reads the state, or the new price would become the baseline.
+    const database = await connect(fresh.settings.databaseUrl)
+    const baselines = async () => (await database.query('select 1 from trigger_cursor where wake_state is not null')).rowCount
+    try {
+      await expect.poll(baselines).toBe(1)
+    } finally {
+      await database.end()
+    }
     fresh.setPrice('2100')
     await skipToNextCheck()
     const run = await vi.waitFor(

@@ -32,8 +32,10 @@ export function openTestEngine(settings: EngineSettings, options?: OpenOptions):
     },
     listRuns: store.runs,
     async getRun(id) {
-      const [run, events, settlements] = await Promise.all([store.run(id), store.events(id, 0), store.settlements(id)])
+      // These reads share no snapshot. The run is read first, so that its events and settlements are at least as new as its status.
+      const run = await store.run(id)
       if (!run) throw new Error(`There is no run ${id}.`)
+      const [events, settlements] = await Promise.all([store.events(id, 0), store.settlements(id)])
       return { run, events, settlements }
     },
   }
