@@ -126,7 +126,8 @@ test('another chain under the same address is refused by its first block, before
   installation = await openInstallation()
   const { settings } = installation
   await installation.engine.start()
-  const other = await startAnvil()
+  // Two chains that start within the same second would have the same first block.
+  const other = await startAnvil({ startedAtS: 1_700_000_000 })
   const stranger = openEngine(
     { ...settings, chains: settings.chains.map((chain) => ({ ...chain, rpcUrls: [other.url] })) },
     { run: startEngineInProcess },

@@ -26,7 +26,8 @@ afterEach(async () => {
 })
 
 async function otherChain(chainId: number): Promise<string> {
-  const anvil = await startAnvil({ chainId })
+  // Two chains that start within the same second would have the same first block.
+  const anvil = await startAnvil({ chainId, startedAtS: 1_700_000_000 })
   others.push(anvil)
   return anvil.url
 }
