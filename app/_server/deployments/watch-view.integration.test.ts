@@ -55,6 +55,9 @@ test('a press is refused with a wrong value, by a viewer, and on a chain that is
 })
 
 test('a run says which event woke it, and its deployment how far it has looked and how many wait', async () => {
+  // Block timestamps are whole seconds, so a trigger deployed too soon would also find the token's earlier transfers.
+  const { timestamp } = await readerOf(installation).getBlock()
+  await expect.poll(() => Date.now() / 1_000).toBeGreaterThan(Number(timestamp) + 1)
   const id = await deploy('chain-event', { contract: local.samples[0]?.address, decimals: 18, perMinute: 1 })
   const { transaction, block } = await emit({ event: 'Transfer', amount: '12.5', to })
   const { fields, ...listed } = await firstSighting(id)

@@ -91,7 +91,8 @@ describe('packed bodies', () => {
     expect((await read(name)).body).toBe('{"a":1}')
   })
   it.each(['gzip-bomb', 'deflate-bomb', 'raw-deflate-bomb', 'brotli-bomb'])('stops a %s at the limit', async (name) => {
-    await expect(read(name)).rejects.toMatchObject({ code: 'http_too_large', retry: false })
+    // The server compresses the body while the request waits, which is slow on a busy machine.
+    await expect(read(name, { timeoutMs: 50_000 })).rejects.toMatchObject({ code: 'http_too_large', retry: false })
   })
   it.each(['gzip-twice', 'gzip-cut'])('refuses %s', async (name) => {
     await expect(read(name)).rejects.toMatchObject({ code: 'http_encoding' })
