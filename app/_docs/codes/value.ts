@@ -8,7 +8,7 @@ export const valueCodes: CodeGroup = {
   codes: {
     not_json: {
       title: 'Not JSON',
-      cause: 'The reply, file or request is not JSON. From a source it is often a web page instead: a captcha, a login, an error.',
+      cause: 'The reply, file or request is not JSON. From a source it is often a web page instead: a captcha, a login, an error. CSV and XML are read as text, by the CSV and XML bricks.',
       remedy: 'Open the source in a browser and see what it says. In a file, mend the line that the message names.',
     },
     not_text: {
@@ -60,6 +60,26 @@ export const valueCodes: CodeGroup = {
       title: 'Not a number',
       cause: 'The text cannot be read as a decimal number without guessing.',
       remedy: 'Choose a field that holds only the number, such as 3482.24.',
+    },
+    number_ambiguous: {
+      title: 'The number has two readings',
+      cause: 'A number such as 1,234 depends on the decimal mark, and no other number in the CSV or XML text shows which mark is used.',
+      remedy: 'Set “Decimal mark” to the one that the source uses.',
+    },
+    value_empty: {
+      title: 'The cell or element is empty',
+      cause: 'A CSV cell or XML element is empty, absent from its item, or holds a placeholder such as N/A. It is never read as 0.',
+      remedy: 'Check the source. If gaps are expected, set “If a value is empty” to skip.',
+    },
+    several_values: {
+      title: 'Several values match',
+      cause: 'The CSV or XML brick expects one value, and several rows or elements match.',
+      remedy: 'Narrow the selection, or set “If several match” to first, last or all.',
+    },
+    text_too_large: {
+      title: 'The CSV or XML text is too large',
+      cause: 'The text exceeds a limit on characters, rows, columns, cells or elements. The message names the limit.',
+      remedy: 'Request less data from the source, such as a shorter period.',
     },
     time_unit: {
       title: 'Not a likely time',

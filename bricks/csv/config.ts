@@ -1,0 +1,28 @@
+import * as z from 'zod'
+import { textFieldSettings } from '../kit/text-fields'
+
+/** Settings of the CSV brick. */
+export const csvConfig = z.object({
+  column: z.string().max(200).default('').meta({
+    title: 'Column',
+    widget: 'text',
+    placeholder: 'Price',
+    description: 'The name in the header row. Leave it empty to get the rows as JSON.',
+  }),
+  where: z.record(z.string().max(200), z.string().max(1000)).default({}).meta({
+    title: 'Rows where',
+    widget: 'map',
+    description: 'A column and the text that its cell must have, such as Metal and Gold.',
+  }),
+  ...textFieldSettings(),
+  delimiter: z.enum(['auto', 'comma', 'semicolon', 'tab', 'pipe']).default('auto').meta({ title: 'Delimiter', widget: 'select', advanced: true }),
+  headerRow: z.int().min(0).max(1000).optional().meta({
+    title: 'Header row',
+    widget: 'number',
+    description: 'The number of the row with the column names. Leave it empty to detect the row. With 0, the columns are named 1, 2, 3.',
+    advanced: true,
+  }),
+})
+
+/** Settings of the CSV brick, with defaults applied. */
+export type CsvConfig = z.output<typeof csvConfig>

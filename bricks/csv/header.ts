@@ -1,0 +1,82 @@
+import { Fault, sayNearest } from '../kit'
+import type { CsvConfig } from './config'
+import { type CsvRecord, countFilled, previewRecords } from './records'
+
+const DELIMITERS = { tab: '\t', semicolon: ';', comma: ',', pipe: '|' }
+/** The header is looked for in this many rows. */
+const SEARCHED_ROWS = 100
+
+/** The form in which names and cells are compared: case and repeated white space are ignored. */
+export const foldText = (text: string): string => text.normalize('NFC').trim().replace(/\s+/g, ' ').toLowerCase()
+
+/**
+ * Finds the delimiter and the number of the header row, which is 0 for a file without one. The header is the widest row that has the
+ * columns named in the settings. If there is none, it is the first full row under the delimiter that splits most rows evenly.
+ */
+export function findLayout(text: string, declared: string | undefined, config: CsvConfig): { delimiter: string; headerRow: number } {
+  const chosen = config.delimiter === 'auto' ? declared : DELIMITERS[config.delimiter]
+  const wanted = [config.column, ...Object.keys(config.where)].map(foldText).filter((name) => name !== '')
+  const layouts = (chosen === undefined ? Object.values(DELIMITERS) : [chosen]).map((delimiter) => {
+    const records = previewRecords(text, delimiter, SEARCHED_ROWS + (config.headerRow ?? 0)).filter((record) => countFilled(record) > 0)
+    const { width, rows } = commonWidth(records)
+    const hasNames = ({ cells }: CsvRecord) => wanted.length > 0 && wanted.every((name) => cells.some((cell) => foldText(cell) === name))
+    const candidates = config.headerRow === undefined ? records.filter(hasNames) : []
+    // A wider row that follows a plausible header is data that happens to contain the names.
+    const named = candidates.find((record) => isFull(record, width)) ?? candidates.find((record) => countFilled(record) > 1)
+    const header = named ?? (candidates[0] === records[0] && rows < records.length ? candidates[0] : undefined)
+    const fallback = records.find((record) => isFull(record, width)) ?? records[0]
+    return {
+      delimiter,
+      headerRow: config.headerRow ?? (header ?? fallback)?.number ?? 1,
+      namedColumns: header ? countFilled(header) : 0,
+      rows,
+    }
+  })
+  // The sort is stable, so a one-column file keeps the tab, and its commas stay inside the numbers.
+  const [best] = layouts.sort((a, b) => b.namedColumns - a.namedColumns || (a.namedColumns === 1 ? 0 : b.rows - a.rows))
+  return best ?? { delimiter: ',', headerRow: 1 }
+}
+
+/** Returns the most frequent number of cells above one, and how many rows have it. */
+function commonWidth(records: readonly CsvRecord[]): { width: number; rows: number } {
+  const counts = new Map<number, number>()
+  for (const { cells } of records) if (cells.length > 1) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1)
+  const [[width, rows] = [1, 0]] = [...counts].sort((a, b) => b[1] - a[1] || b[0] - a[0])
+  return { width, rows }
+}
+
+/** Whether a row spans the table. Spreadsheets pad a title with delimiters, and statistics tables leave their first column unnamed. */
+const isFull = (record: CsvRecord, width: number): boolean =>
+  record.cells.length >= width - Number(width > 2) && countFilled(record) + Number(record.cells[0] === '') > Math.max(width / 2, 1)
+
+/** Names the columns of a header row. An unnamed column is named by its position, and duplicates become `Price (1)` and `Price (2)`. */
+export function nameColumns(cells: readonly string[]): string[] {
+  const names = cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1).map((cell, at) => cell || String(at + 1))
+  const taken = new Set(names)
+  return names.map((name, at) => {
+    if (names.indexOf(name) === at && names.lastIndexOf(name) === at) return name
+    let count = 1
+    while (taken.has(`${name} (${count})`)) count++
+    taken.add(`${name} (${count})`)
+    return `${name} (${count})`
+  })
+}
+
+/** Returns the index of a column. An exact name takes precedence. @throws {Fault} `column_missing`, `column_ambiguous`. */
+export function findColumn(columns: readonly string[], name: string): number {
+  if (columns.includes(name)) return columns.indexOf(name)
+  const folded = foldText(name)
+  const matches = columns.filter((column) => [column, column.replace(/ \(\d+\)$/, '')].map(foldText).includes(folded))
+  const [match] = matches
+  if (match === undefined)
+    throw new Fault('column_missing', `There is no column “${name}”. The header has ${quoteList(columns)}.${sayNearest(name, columns)}`, {
+      remedy: 'Correct the name, or check whether the source changed its columns or replied with an error.',
+    })
+  if (matches.length > 1)
+    throw new Fault('column_ambiguous', `${matches.length} columns are named “${name}”.`, { remedy: `Write one of ${quoteList(matches)}.` })
+  return columns.indexOf(match)
+}
+
+/** Quotes the first few texts of a list for a message. */
+export const quoteList = (texts: readonly string[]): string =>
+  [...texts.slice(0, 12).map((text) => `“${text.slice(0, 60)}”`), ...(texts.length > 12 ? ['…'] : [])].join(', ')

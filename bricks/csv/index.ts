@@ -1,0 +1,56 @@
+import { asOptionalAs, defineBrick, orMissing, passMissing } from '../kit'
+import { documentText, fieldType } from '../kit/text-fields'
+import { type CsvConfig, csvConfig } from './config'
+import { selectFromTable } from './select'
+import { readTable } from './table'
+
+export default defineBrick({
+  id: 'csv',
+  version: 1,
+  kind: 'transform',
+  title: 'CSV',
+  summary: 'Reads a cell, a column or all rows from CSV text, by column name.',
+  keywords: ['tsv', 'spreadsheet', 'excel', 'sheet', 'semicolon', 'parse'],
+  icon: 'table',
+  needs: [],
+  config: csvConfig,
+  inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
+  outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, typeOf(config)) }),
+  words: (config) => `read ${config.column === '' ? 'the rows' : `“${config.column}”`}${describeFilter(config)} from the CSV`,
+  subtitle: (config) => `${config.column || 'Rows'}${describeFilter(config)}`,
+  rows: (config) => [
+    { label: 'Column', value: config.column || 'all' },
+    { label: 'Read as', value: typeOf(config) },
+  ],
+  codes: {
+    not_csv: {
+      title: 'Not valid CSV',
+      cause: 'The text is a web page, XML or JSON, is truncated, or has a row with more cells than the header.',
+      remedy: 'Open the source in a browser. If the file is valid, set “Delimiter” and “Header row”.',
+    },
+    column_missing: {
+      title: 'The column does not exist',
+      cause: 'The header has no column with this name. The source may have changed, or replied with an error.',
+      remedy: 'Use one of the names that the message lists.',
+    },
+    column_ambiguous: {
+      title: 'Several columns have this name',
+      cause: 'The header repeats the name.',
+      remedy: 'Add the number of the occurrence, as in Price (2).',
+    },
+    row_missing: {
+      title: 'No row matches',
+      cause: 'The file has no data rows, or none has the text that “Rows where” requires.',
+      remedy: 'Compare “Rows where” with the file.',
+    },
+  },
+  execute: ({ config, inputs, explain }) =>
+    passMissing(inputs.value, 'value') ?? { value: selectFromTable(readTable(documentText(inputs.value), config), config, explain) },
+})
+
+const typeOf = (config: CsvConfig): string => (config.column === '' ? 'json' : fieldType(config))
+
+function describeFilter({ where }: CsvConfig): string {
+  const conditions = Object.entries(where).map(([name, text]) => `${name} is ${text}`)
+  return conditions.length === 0 ? '' : ` where ${conditions.join(' and ')}`
+}

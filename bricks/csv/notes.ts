@@ -1,0 +1,36 @@
+import { type CsvRecord, countFilled } from './records'
+
+const DATE = /^\d{4}(?:-(?:\d\d|[QHSW]\d+)(?:-\d\d)?)?$/
+const NUMERIC = /^[^\p{L}]*\d[^\p{L}]*$/u
+const NOTE_LABEL = /^(?:[#*©]\s|(?:sources?|notes?|quelle|hinweis|disclaimer|copyright)\s*(?::|$))/i
+const TOTAL = /^(?:(?:grand )?total|sum|summe|gesamt|insgesamt):?$/i
+
+/**
+ * Returns the rows below the header that hold data, without blank rows and notes. A row that could be data is kept, because a row that is
+ * dropped by mistake changes a result, whereas a note that is kept causes a fault.
+ */
+export function dataRecords(body: readonly CsvRecord[], header: readonly string[]): CsvRecord[] {
+  const records = body.filter((record) => countFilled(record) > 0)
+  // Time series with an unnamed date column, such as the Bundesbank's, have rows of metadata before and after the dated rows.
+  const isDated = ({ cells }: CsvRecord) => DATE.test(cells[0] ?? '')
+  const series = header[0] === '' ? records.slice(Math.max(0, records.findIndex(isDated)), records.findLastIndex(isDated) + 1) : []
+  if (series.length > 0 && series.every(isDated)) return series
+  if (header.length < 2) return records
+  const end = records.findLastIndex(({ cells }) => cells.length === header.length && cells.slice(1).some((cell) => NUMERIC.test(cell)) && !isLabelled(cells))
+  const firstNote = records.findIndex((record, at) => at > end && startsNotes(record, records[at - 1], header.length))
+  const notes = firstNote < 0 ? [] : records.slice(firstNote)
+  const holdsData = notes.some(({ cells }) => !isLabelled(cells) && (NUMERIC.test(cells[0] ?? '') || cells.slice(1).some((cell) => NUMERIC.test(cell))))
+  return firstNote < 0 || holdsData ? records : records.slice(0, firstNote)
+}
+
+const isLabelled = (cells: readonly string[]): boolean => NOTE_LABEL.test(cells[0] ?? '')
+
+function startsNotes(record: CsvRecord, previous: CsvRecord | undefined, width: number): boolean {
+  const { cells, number } = record
+  const followsBlank = previous !== undefined && number > previous.number + 1
+  if (followsBlank && (cells.length !== width || countFilled(record) === 1)) return true
+  return isLabelled(cells) || (cells.length === 1 && /\p{L}{2}[\s:]+\S+\s+\S/u.test(cells[0] ?? ''))
+}
+
+/** Whether a row is labelled as the sum of the others. */
+export const isTotal = ({ cells }: CsvRecord): boolean => TOTAL.test(cells[0] ?? '')

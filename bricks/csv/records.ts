@@ -1,0 +1,42 @@
+import Papa from 'papaparse'
+import { Fault } from '../kit'
+import { textTooLarge } from '../kit/text-fields'
+
+/** One row of a file. `number` counts from 1, as a spreadsheet does. */
+export interface CsvRecord {
+  number: number
+  cells: string[]
+}
+
+const MAX_ROWS = 100_000
+const MAX_COLUMNS = 1000
+
+function parse(text: string, delimiter: string, preview: number) {
+  const split = (by: string) => Papa.parse<string[]>(text, { delimiter: by, newline: '\n', preview })
+  const plain = split(delimiter)
+  // In a file written as `a, "b"`, the space is part of the delimiter. Otherwise the quote would not open a field.
+  const isSpaced = plain.data.some((cells) => cells.some((cell) => cell.startsWith(' "'))) && !text.includes(`${delimiter}"`)
+  return isSpaced ? split(`${delimiter} `) : plain
+}
+
+const toRecords = (rows: readonly string[][]): CsvRecord[] => rows.map((cells, at) => ({ number: at + 1, cells: cells.map((cell) => cell.trim()) }))
+
+/** Splits the first rows of a file and ignores errors, to try out a delimiter. */
+export const previewRecords = (text: string, delimiter: string, rows: number): CsvRecord[] =>
+  toRecords(parse(text.slice(0, 262_144), delimiter, rows).data)
+
+/** Splits a text with `\n` line breaks into rows of trimmed cells. @throws {Fault} `not_csv`, `text_too_large`. */
+export function readRecords(text: string, delimiter: string): CsvRecord[] {
+  const { data, errors } = parse(text, delimiter, MAX_ROWS + 2)
+  const [error] = errors
+  if (error)
+    throw new Fault('not_csv', `A quoted field in row ${(error.row ?? 0) + 1} is not closed properly.`, {
+      remedy: 'Check the source: the file may be truncated, or use another delimiter.',
+    })
+  if (data.length > MAX_ROWS + 1) throw textTooLarge(`${MAX_ROWS} rows`)
+  if (data.some((cells) => cells.length > MAX_COLUMNS)) throw textTooLarge(`${MAX_COLUMNS} columns`)
+  return toRecords(data)
+}
+
+/** Returns how many cells of a row are not empty. */
+export const countFilled = ({ cells }: CsvRecord): number => cells.filter((cell) => cell !== '').length

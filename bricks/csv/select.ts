@@ -1,0 +1,56 @@
+import { Fault, type Json, readNumber, type Value, withOrder } from '../kit'
+import { type MarkContext, numberReader, takeFields } from '../kit/text-fields'
+import type { CsvConfig } from './config'
+import { findColumn, foldText, quoteList } from './header'
+import { isTotal } from './notes'
+import type { CsvRecord } from './records'
+import { refuseWideRows, type Table } from './table'
+
+/** Returns the cells that the settings select, or the matching rows as JSON if no column is set. */
+export function selectFromTable(table: Table, config: CsvConfig, explain: (reason: string) => void): Value {
+  const column = config.column === '' ? undefined : findColumn(table.columns, config.column)
+  refuseWideRows(table)
+  const rows = matchingRows(table, config)
+  const total = Object.keys(config.where).length === 0 && rows.length > 1 ? rows.slice(-1).filter(isTotal) : []
+  const leftOut = [...total, ...table.notes].map(({ cells }) => cells.join(' ').trim())
+  if (leftOut.length > 0) explain(`Left out as notes or totals: ${quoteList(leftOut)}.`)
+  const data = rows.slice(0, rows.length - total.length)
+  if (column === undefined) return rowsAsJson(table, data, config)
+  const fields = data.map(({ number, cells }) => ({ text: cells[column] ?? '', place: `“${table.columns[column]}” in row ${number}` }))
+  return takeFields(fields, config, markContext(table, column), explain)
+}
+
+function matchingRows({ columns, rows }: Table, { where }: CsvConfig): CsvRecord[] {
+  const filters = Object.entries(where).map(([name, text]) => ({ name, text, column: findColumn(columns, name) }))
+  const remedy = 'Compare “Rows where” with the file, or check whether the source replied with an error.'
+  if (rows.length === 0) throw new Fault('row_missing', `The text has no rows below ${quoteList(columns) || 'a header'}.`, { remedy })
+  return filters.reduce((left, { name, text, column }) => {
+    // An exact match takes precedence, because case can be meaningful: GBp is a hundredth of GBP.
+    const exact = left.filter(({ cells }) => (cells[column] ?? '') === text.trim())
+    const found = exact.length > 0 ? exact : left.filter(({ cells }) => foldText(cells[column] ?? '') === foldText(text))
+    if (found.length > 0) return found
+    const present = [...new Set(left.map(({ cells }) => cells[column] ?? ''))]
+    throw new Fault('row_missing', `No row has “${text}” in the column “${name}”, which has ${quoteList(present)}.`, { remedy })
+  }, rows)
+}
+
+/** Files with semicolons often come from locales in which 1.234 is a whole number, so they must prove their decimal mark. */
+const markContext = ({ rows, delimiter }: Table, column: number): MarkContext => ({
+  related: [() => rows.map(({ cells }) => cells[column] ?? ''), () => rows.slice(0, 20).flatMap(({ cells }) => cells.slice(0, 50))],
+  pointIsUsual: delimiter !== ';',
+})
+
+/** Codes such as 007, +4930 and 12E4 look like numbers, and stay text. */
+const CODE = /^(?:0\d+|\+\d+|\d+[eE]\d+)$/
+
+function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig): Json {
+  const columns = table.columns.map((name, at) => ({ name, read: numberReader(decimalMark, markContext(table, at)) }))
+  return rows.map(({ cells }) => {
+    const entries = columns.map(({ name, read }, at): [string, Json] => {
+      const text = cells[at] ?? ''
+      const number = CODE.test(text) ? undefined : read(text)
+      return [name, number === undefined ? text || null : readNumber(number)]
+    })
+    return withOrder(Object.fromEntries(entries), table.columns)
+  })
+}

@@ -1,0 +1,73 @@
+import { Fault } from '../kit'
+import { isAttribute, namePath, subtree, type XmlNode } from './document'
+
+/** One step of a path. `deep` is set after `//`. */
+export interface Step {
+  deep: boolean
+  name: string
+  filters: ({ position: number | 'last' } | { name: string; equals: string })[]
+}
+
+const NAME = '@?(?:[\\p{L}_][\\p{L}\\p{N}_.-]*:)?[\\p{L}_][\\p{L}\\p{N}_.-]*'
+const STEP = new RegExp(`^(//?)(${NAME}|\\*)`, 'u')
+const FILTER = new RegExp(`^\\[\\s*(?:([1-9]\\d*)|last\\(\\)|(${NAME})\\s*=\\s*(?:'([^']*)'|"([^"]*)"|([\\w.-]+)))\\s*\\]`, 'u')
+const MAX_STEPS = 32
+
+/** Parses a path in the supported subset of XPath. A path without a leading slash starts anywhere. @throws {Fault} `bad_path`. */
+export function parsePath(path: string): Step[] {
+  let rest = path.trim().replace(/\/text\(\)$/, '').replace(/^(?:\.\/\/|(?!\/))/, '//')
+  const steps: Step[] = []
+  for (let step = STEP.exec(rest); step; step = STEP.exec(rest)) {
+    rest = rest.slice(step[0].length)
+    const filters: Step['filters'] = []
+    for (let filter = FILTER.exec(rest); filter; filter = FILTER.exec(rest)) {
+      rest = rest.slice(filter[0].length)
+      const [, position, name, single, double, bare] = filter
+      filters.push(name === undefined ? { position: position ? Number(position) : 'last' } : { name, equals: single ?? double ?? bare ?? '' })
+    }
+    steps.push({ deep: step[1] === '//', name: step[2] ?? '', filters })
+  }
+  if (rest === '' && steps.length <= MAX_STEPS) return steps
+  const problem = rest === '' ? `has more than ${MAX_STEPS} steps` : `cannot be read from “${rest.slice(0, 40)}” on`
+  throw new Fault('bad_path', `The path ${problem}.`, { remedy: "Write a path such as Point/price or Cube[@currency='USD']/@rate." })
+}
+
+/** A name without a prefix matches in every namespace. A name with a prefix matches as the document writes it. */
+function hasName(node: XmlNode, name: string): boolean {
+  if (name === '*') return !isAttribute(node)
+  return name === node.name || (node.prefix !== '' && name === node.name.replace(/^@?/, `$&${node.prefix}:`))
+}
+
+function childrenAt(parent: XmlNode, { name, filters }: Step): XmlNode[] {
+  return filters.reduce(
+    (nodes, filter) => {
+      if ('position' in filter) return filter.position === 'last' ? nodes.slice(-1) : nodes.slice(filter.position - 1, filter.position)
+      return nodes.filter(({ children }) => children.some((child) => hasName(child, filter.name) && child.text === filter.equals))
+    },
+    parent.children.filter((child) => hasName(child, name)),
+  )
+}
+
+/** Returns the nodes and their descendants, each once. `nodes` must be in document order. */
+function withDescendants(nodes: readonly XmlNode[]): XmlNode[] {
+  const all: XmlNode[] = []
+  for (const node of nodes) if (node.order > (all.at(-1)?.order ?? -1)) subtree(node, all)
+  return all
+}
+
+/**
+ * Returns the nodes at a path, in document order. `lacking` are the elements that are at the same place as a match's parent and have no
+ * match themselves, such as a `Point` without a price.
+ */
+export function followPath(document: XmlNode, steps: readonly Step[]): { matches: XmlNode[]; lacking: XmlNode[] } {
+  let parents: XmlNode[] = []
+  let matches = [document]
+  for (const step of steps) {
+    parents = step.deep ? withDescendants(matches) : matches
+    matches = parents.flatMap((parent) => childrenAt(parent, step)).sort((a, b) => a.order - b.order)
+  }
+  if (steps.at(-1)?.filters.length !== 0) return { matches, lacking: [] }
+  const having = new Set(matches.flatMap(({ parent }) => parent ?? []))
+  const places = new Set([...having].map(namePath))
+  return { matches, lacking: parents.filter((parent) => !having.has(parent) && places.has(namePath(parent))) }
+}

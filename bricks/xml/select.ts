@@ -1,0 +1,65 @@
+import * as z from 'zod'
+import { Fault, sayNearest, type Value } from '../kit'
+import { takeFields, textFieldSettings } from '../kit/text-fields'
+import { expandCurves } from './curve'
+import { isAttribute, namePath, subtree, toJson, type XmlNode } from './document'
+import { followPath, parsePath } from './path'
+
+/** Settings of the XML brick. */
+export const xmlConfig = z.object({
+  path: z.string().max(500).default('').meta({
+    title: 'Path',
+    widget: 'text',
+    placeholder: "Cube[@currency='USD']/@rate",
+    description: 'Element names separated by /, with @ before an attribute. Leave it empty to get the document as JSON.',
+  }),
+  ...textFieldSettings(),
+})
+
+/** Settings of the XML brick, with defaults applied. */
+export type XmlConfig = z.output<typeof xmlConfig>
+
+/** Returns the values at the path, or the document as JSON if no path is set. */
+export function selectFromDocument(document: XmlNode, config: XmlConfig, explain: (reason: string) => void): Value {
+  const { path, take } = config
+  if (path === '') return toJson(document)
+  const steps = parsePath(path)
+  const name = steps.at(-1)?.name ?? ''
+  const { matches, lacking } = followPath(document, steps)
+  if (matches.length === 0) throw pathMissing(document, path, name)
+  refuseUnclearMatches(matches, path)
+  const expanded = take === 'all' ? expandCurves(matches) : matches
+  if (expanded.length > matches.length) explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
+  const found = [
+    ...expanded.map((node) => ({ order: node.order, text: node.text, path: namePath(node) })),
+    ...lacking.map((node) => ({ order: node.order, text: '', path: `${namePath(node)}/${name}` })),
+  ].sort((a, b) => a.order - b.order)
+  const fields = found.map(({ text, path }, at) => ({ text, place: found.length > 1 ? `${path} (item ${at + 1})` : path }))
+  return takeFields(fields, config, { related: [() => matches.map(({ text }) => text)], pointIsUsual: true }, explain)
+}
+
+function refuseUnclearMatches(matches: readonly XmlNode[], path: string): void {
+  const elementIn = (node: XmlNode) => node.children.find((child) => !isAttribute(child))
+  const [inner] = matches.flatMap((node) => elementIn(node) ?? [])
+  if (inner)
+    throw new Fault('path_type', `“${path}” selects an element that contains other elements, not a value.`, {
+      remedy: `Extend the path, for example with /${inner.name}.`,
+    })
+  const [first] = matches
+  const other = matches.find(({ name, namespace }) => name === first?.name && namespace !== first.namespace)
+  if (other)
+    throw new Fault('path_ambiguous', `“${path}” matches in two namespaces: “${first?.namespace}” and “${other.namespace}”.`, {
+      remedy: 'Write the name with the prefix that it has in the document, or select it by position.',
+    })
+}
+
+/** The message quotes the document's text, because an error document states its reason there. */
+function pathMissing(document: XmlNode, path: string, name: string): Fault {
+  const nodes = subtree(document)
+  const names = [...new Set(nodes.map((node) => node.name))]
+  const reason = nodes.find((node) => node.text !== '' && /^@?(?:text|message|faultstring|error|description)$/i.test(node.name))
+  const hint = reason ? ` The document reads: “${reason.text.slice(0, 160)}”.` : names.includes(name) ? '' : sayNearest(name, names)
+  return new Fault('path_missing', `Nothing matches “${path}” in <${document.children[0]?.name}>.${hint}`, {
+    remedy: 'Compare the path with the reply: the source may have changed its format or replied with an error.',
+  })
+}
