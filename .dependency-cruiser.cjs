@@ -17,6 +17,7 @@ const STAGES = [
   'settle',
   'record',
   'dry-run',
+  'stress',
 ]
 const NON_STAGES = [
   'supervisor',

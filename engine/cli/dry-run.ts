@@ -124,7 +124,7 @@ async function runDry(graph: Graph, { n, seed, faults, options, past, replayFile
 }
 
 /** @throws {Fault} `no_file`. @throws {UsageError} when the file holds no recording. */
-async function readRecording(file: string) {
+export async function readRecording(file: string) {
   let value: unknown
   try {
     value = await readPlain(file)
@@ -137,7 +137,7 @@ async function readRecording(file: string) {
   throw new UsageError(`${file} holds no recording: ${error.message.slice(0, 200)}`)
 }
 
-function readPast(text: string | undefined): Asked['past'] {
+export function readPast(text: string | undefined): Asked['past'] {
   const { success, data } = pastSchema.optional().safeParse(text)
   if (success) return data
   throw new UsageError(`--past takes “newest” or a transaction’s hash (0x and 64 hex digits), not “${text}”.`)

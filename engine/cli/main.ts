@@ -11,6 +11,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   draft: { summary: 'Draft a graph from a sentence or from another product’s job', load: () => import('./draft') },
   compile: { summary: 'Compile a graph file into a bundle and print its id', load: () => import('./compile') },
   'dry-run': { summary: 'Run a graph with a simulated committee, up to what would be attested', load: () => import('./dry-run') },
+  stress: { summary: 'Corrupt the replies of a dry run, and report which reach the chain', load: () => import('./stress') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./verify') },
   offences: { summary: 'Say which workers did wrong in a run, with proof', load: () => import('./offences') },
   brick: { summary: 'List the bricks, or run one by itself', load: () => import('./brick') },

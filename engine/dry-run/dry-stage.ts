@@ -70,7 +70,7 @@ export function stageOf({ bundle, given, kept, only, worker, onStep }: StageInpu
 }
 
 /** A brick and all that it needs. */
-export function ancestorsOf(steps: readonly BundleStep[], until: string): Set<string> {
+export function ancestorsOf(steps: readonly Pick<BundleStep, 'id' | 'inputs'>[], until: string): Set<string> {
   const needed = new Set([until])
   // Steps are in run order, so that what a step needs stands before it.
   for (const step of steps.toReversed()) if (needed.has(step.id)) for (const { node } of Object.values(step.inputs)) needed.add(node)

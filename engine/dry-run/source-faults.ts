@@ -49,7 +49,8 @@ export function assignSourceFaults(members: readonly string[], faults: SourceFau
   return assigned
 }
 
-const PAGE = '<!doctype html><html><head><title>Just a moment…</title></head><body>Checking your browser.</body></html>'
+/** The page that a bot filter serves with status 200. */
+export const CHALLENGE_PAGE = '<!doctype html><html><head><title>Just a moment…</title></head><body>Checking your browser.</body></html>'
 
 function falseReply(fault: Exclude<SourceFault, 'stale'>, { url, timeoutMs }: HttpRequest, receivedAtMs: number): HttpReply {
   const chain = chainAsked(url)
@@ -60,7 +61,7 @@ function falseReply(fault: Exclude<SourceFault, 'stale'>, { url, timeoutMs }: Ht
       remedy: 'Check that the chain runs and that its RPC URL is right, or add another URL.',
       retry: true,
     })
-  if (fault === 'html') return { status: 200, headers: { 'content-type': 'text/html; charset=utf-8' }, body: PAGE, receivedAtMs }
+  if (fault === 'html') return { status: 200, headers: { 'content-type': 'text/html; charset=utf-8' }, body: CHALLENGE_PAGE, receivedAtMs }
   const body = fault === '429' ? 'Too many requests.' : 'Not available in your region.'
   return { status: Number(fault), headers: { 'content-type': 'text/plain' }, body, receivedAtMs }
 }

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { graphNodeSchema, wireSchema } from './graph'
 
 const endOfWire = z.object({ node: z.string(), port: z.string() })
 const title = z.string()
@@ -46,6 +47,13 @@ export const fixSchema = z.discriminatedUnion('kind', [
     .meta({ description: 'Store the key as a secret first, then write {secret:NAME} in its place.' }),
   z.object({ kind: z.literal('add-node'), title, brick: z.string() }),
   z.object({ kind: z.literal('add-wire'), title, from: endOfWire, to: endOfWire }),
+  z.object({
+    kind: z.literal('add-bricks'),
+    title,
+    nodes: z.array(graphNodeSchema),
+    wires: z.array(wireSchema),
+    select: node.meta({ description: 'The new brick whose settings the owner has to complete.' }),
+  }),
 ])
 export type Fix = z.output<typeof fixSchema>
 

@@ -4,7 +4,7 @@ import { renameSetting, setNamed, upgradeNode } from './config'
 import { setDisabled } from './disable'
 import type { Point } from './geometry'
 import { keepSecret } from './keep-secret'
-import { addNode, connect, type Edit, removeNodes, removeWires, samePort, spliceNode, type Through } from './nodes'
+import { addNode, connect, type Edit, idsOf, removeNodes, removeWires, samePort, spliceNode, type Through } from './nodes'
 
 /** Carries out a diagnostic’s fix; undefined when it no longer fits the graph. */
 export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | undefined {
@@ -27,6 +27,13 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
       return keepSecret(graph, fix)
     case 'add-wire':
       return connect(graph, fix.from, fix.to)
+    case 'add-bricks': {
+      const taken = idsOf(graph)
+      const ids = new Set([...taken, ...fix.nodes.map(({ id }) => id)])
+      if (fix.nodes.some(({ id }) => taken.has(id)) || fix.wires.some(({ from, to }) => !ids.has(from.node) || !ids.has(to.node)))
+        return undefined
+      return { graph: { ...graph, nodes: [...graph.nodes, ...fix.nodes], wires: [...graph.wires, ...fix.wires] }, selection: [fix.select] }
+    }
     case 'add-node': {
       const brick = newestBrick(catalogue, fix.brick)
       return brick && addNode(graph, brick, freePlace(graph, brick.kind === 'trigger' ? 'left' : 'right'))

@@ -1,0 +1,99 @@
+import { parseArgs } from 'node:util'
+import { makeBundle } from '../bundle/make-bundle'
+import { compile } from '../compile/compile'
+import { withPinsOf } from '../dry-run/given'
+import { withPast } from '../dry-run/look-back'
+import { replayExchanges } from '../observe/exchanges'
+import { withSecrets } from '../observe/secrets'
+import { loadCatalogue } from '../start/load-catalogue'
+import { groupBy } from '../stress/group-by'
+import { groupFindings, NO_GUARD_ADVICE, summarizeStress } from '../stress/group-findings'
+import { GUARD_BRICKS } from '../stress/guards/candidate'
+import type { Finding, StressResult } from '../stress/result'
+import { type StressInput, stressTest } from '../stress/stress-test'
+import { type Command, EXIT, onlyFile } from './command'
+import { sayDiagnostic } from './compile'
+import { readPast, readRecording } from './dry-run'
+import { secretsFromEnv } from './env-secrets'
+import { readGraph } from './read-graph'
+import { oneLine } from './safe-console'
+
+/** `phat stress`: corrupts the replies of a dry run, and reports which corruptions reach the chain. */
+export const command: Command = {
+  help: `phat stress FILE [--http-replay FILE] [--past newest|HASH] [--no-pins] [--json]
+
+Runs the graph in FILE once, then corrupts the replies of that run, one source at a time and with another source down: field missing,
+null, empty list, item dropped, zero, negative, × 1000, ÷ 1000, weeks old, error body with 200, HTML. Each case gives the same result,
+is refused, or reaches the chain. Only the first run uses the network, and nothing is written or sent.
+--http-replay  take the first run’s replies from recorded exchanges, as in “phat dry-run”
+--past         start a chain trigger with a real event instead of a sample, as in “phat dry-run”
+--no-pins      ignore the values pinned to the trigger; those of other bricks are always ignored
+--json         print {verdict, tried, same, refused, reached: [{source, corruption, value, …}], …}
+PHAT_SECRET_NAME in the environment is the value of {secret:NAME}.
+Exit 0: nothing reaches the chain. 1: a case reaches the chain, or the graph does not compile. 3: no result, because the clean run
+fails, writes nothing or reads no field.`,
+  async run(args) {
+    const { values, positionals } = parseArgs({
+      args,
+      allowPositionals: true,
+      options: { 'http-replay': { type: 'string' }, past: { type: 'string' }, 'no-pins': { type: 'boolean' }, json: { type: 'boolean' } },
+    })
+    const past = readPast(values.past)
+    const parsed = await readGraph(onlyFile(positionals, 'graph file'))
+    if (!parsed.ok) {
+      if (values.json) console.log(JSON.stringify({ ok: false, diagnostics: parsed.diagnostics }))
+      else for (const diagnostic of parsed.diagnostics) console.error(sayDiagnostic(diagnostic))
+      return EXIT.different
+    }
+    const { graph } = parsed
+    const recording = values['http-replay'] === undefined ? undefined : await readRecording(values['http-replay'])
+    const catalogue = await loadCatalogue([...graph.nodes.map(({ brick }) => brick), ...GUARD_BRICKS])
+    const { compiled } = compile(graph, catalogue)
+    const test = async (http: StressInput['http']) => {
+      const pinned = values['no-pins'] ? {} : withPinsOf(graph)
+      const given = past && compiled ? await withPast(pinned, { graph, catalogue, http, past }) : pinned
+      return stressTest({ graph, catalogue, http, given, nowMs: recording?.nowMs ?? Date.now() })
+    }
+    const testLive = async () => {
+      const { withOutside } = await import('./outside')
+      const secrets = compiled ? secretsFromEnv(makeBundle(compiled).content, catalogue) : []
+      return withOutside({ nowMs: Date.now }, (http) => test(withSecrets(http, secrets, Date.now)))
+    }
+    const result = await (recording ? test(replayExchanges(recording.exchanges)) : testLive())
+    if (values.json) console.log(JSON.stringify(result))
+    else printResult(result)
+    if (result.verdict === 'reached' || result.diagnostics) return EXIT.different
+    return result.verdict === 'inconclusive' ? EXIT.refused : EXIT.ok
+  },
+}
+
+/** The most findings that the text output lists for one guard. */
+const MAX_LISTED = 12
+
+function printResult(result: StressResult): void {
+  const { tried, same, refused, reached, oneSource, notes, diagnostics = [] } = result
+  for (const diagnostic of diagnostics) console.error(sayDiagnostic(diagnostic))
+  console.log(oneLine(summarizeStress(result)))
+  if (tried > 0) console.log(`same result ${same}, refused ${refused}, reaches the chain ${reached.length}`)
+  for (const { guard, findings } of groupFindings(reached)) {
+    console.log(`\n${guard ? `Guard: ${oneLine(guard.fix.title)}` : NO_GUARD_ADVICE}`)
+    for (const [source, own] of groupBy(findings.slice(0, MAX_LISTED), (finding) => finding.source)) {
+      console.log(`  ${oneLine(source)}`)
+      for (const finding of own) console.log(`    ${finding.corruption.padEnd(19)}  ${oneLine(describeFinding(finding))}`)
+    }
+    if (findings.length > MAX_LISTED) console.log(`  and ${findings.length - MAX_LISTED} more, which --json lists`)
+  }
+  const remarks = [
+    ...(oneSource ? ['A written value depends on one source, so a plausible wrong number cannot be detected.'] : []),
+    ...notes,
+  ]
+  if (remarks.length > 0) console.log(`\n${remarks.map(oneLine).join('\n')}`)
+}
+
+function describeFinding({ field, down, node, value, expected }: Finding): string {
+  const shorten = (text: string) => (text.length > 80 ? `${text.slice(0, 79)}…` : text)
+  const result =
+    expected === null ? 'and nothing in the clean run' : expected === value ? 'as if it were current' : `instead of ${shorten(expected)}`
+  const where = [field, down && `with ${down} down`].filter(Boolean).join(' ')
+  return `${where && `${where}: `}${node} gets ${shorten(value) || 'triggered'} ${result}`
+}

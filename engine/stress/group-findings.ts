@@ -1,0 +1,28 @@
+import { groupBy } from './group-by'
+import type { Finding, Guard, StressResult } from './result'
+
+/** Findings that one guard stops, or those for which no guard was found. */
+export interface FindingGroup {
+  guard: Guard | undefined
+  findings: Finding[]
+}
+
+/** Groups findings by their guard, the largest group first and those without a guard last. */
+export function groupFindings(findings: readonly Finding[]): FindingGroup[] {
+  const groups = [...groupBy(findings, ({ guard }) => JSON.stringify(guard ?? null)).values()]
+  return groups
+    .map((group) => ({ guard: group[0]?.guard, findings: group }))
+    .sort((a, b) => Number(!a.guard) - Number(!b.guard) || b.findings.length - a.findings.length)
+}
+
+/** What to do about findings without a guard. */
+export const NO_GUARD_ADVICE =
+  'No one-click guard stops these cases. Compare the value with an independent source, or check the reply in a Script.'
+
+/** The outcome of a stress test in one sentence. */
+export function summarizeStress({ verdict, tried, reached, reason }: StressResult): string {
+  if (verdict === 'no-sources') return 'The workflow reads no source, so there is no reply to corrupt.'
+  if (verdict === 'inconclusive') return `No result. ${reason ?? ''}`.trim()
+  if (verdict === 'safe') return `None of ${tried} corrupted replies reaches the chain.`
+  return `${reached.length} of ${tried} corrupted replies ${reached.length === 1 ? 'reaches' : 'reach'} the chain.`
+}

@@ -1,0 +1,69 @@
+import { type Case, casesOf, type Target } from './cases'
+import type { Judge } from './judge'
+import { dataReplies, type ProbedReply, probeReply } from './probe'
+import type { Run } from './runner'
+import type { Scenario, StressSource } from './sources'
+
+/** The most cases that one stress test tries. */
+export const MAX_CASES = 1500
+const MIN_CASES = 60
+/** Every case parses all replies again, so large replies lower the limit: it is this many characters divided by their total size. */
+const MAX_CHARACTERS = 30_000_000
+
+/** The limit on cases for a workflow’s replies. It is counted instead of timed, so that the result is the same on every machine. */
+export function caseLimit(sources: readonly StressSource[]): number {
+  const size = sources.flatMap(({ requests }) => requests).reduce((sum, { result }) => sum + ('body' in result ? result.body.length : 0), 1)
+  return Math.max(MIN_CASES, Math.min(MAX_CASES, Math.floor(MAX_CHARACTERS / size)))
+}
+
+/** Finds what the workflow reads from each source, with at most `limit` runs that the sources share equally. */
+export async function findTargets(
+  sources: readonly StressSource[],
+  run: (scenario: Scenario) => Promise<Run>,
+  { limit, nowMs }: { limit: number; nowMs: number },
+): Promise<{ targets: Target[]; limited: boolean }> {
+  const targets: Target[] = []
+  let limited = false
+  for (const source of sources) {
+    let budget = Math.max(MIN_CASES, limit / sources.length)
+    const attempt = async (scenario: Scenario) => (budget-- > 0 ? run(scenario) : undefined)
+    const all = dataReplies(source)
+    // Pages are alike, so the first, the second and the last stand for all. A chain’s replies each answer another call.
+    const chosen = source.isChain ? all : all.filter((_, index) => index < 2 || index === all.length - 1)
+    let replies: ProbedReply[] = []
+    // A backup is read only while another source is down.
+    for (const down of [[], ...sources.filter((other) => other !== source).map((other) => [other])]) {
+      replies = []
+      for (const recorded of chosen) replies.push(await probeReply(recorded, down, attempt, nowMs))
+      if (budget < 0 || replies.some(({ fields }) => fields.length > 0)) break
+    }
+    limited ||= budget < 0
+    targets.push({ source, replies })
+  }
+  return { targets, limited }
+}
+
+/**
+ * Lists all cases: each source alone, and then with each other source down that the workflow can do without. The sources take turns, so
+ * that a limit cuts all of them equally.
+ */
+export async function planCases(targets: readonly Target[], judge: Judge): Promise<Case[]> {
+  const alone = interleave(targets.map(casesOf))
+  const paired: Case[][] = []
+  for (const down of targets)
+    if (await judge.isRedundant(down))
+      paired.push(alone.filter(({ target }) => mayInteract(target, down, targets)).map((testCase) => ({ ...testCase, down })))
+  return [...alone, ...interleave(paired)]
+}
+
+/** A brick with several sources copes with the loss of one by itself, so the loss does not affect the sources of another such brick. */
+function mayInteract(target: Target, down: Target, targets: readonly Target[]): boolean {
+  const shareBrick = (a: Target, b: Target) => a !== b && a.source.nodes.some((node) => b.source.nodes.includes(node))
+  const isInGroup = (each: Target) => targets.some((other) => shareBrick(each, other))
+  return target !== down && (shareBrick(target, down) || !isInGroup(target) || !isInGroup(down))
+}
+
+function interleave<T>(lists: readonly T[][]): T[] {
+  const ranked = lists.flatMap((list) => list.map((item, rank) => ({ item, rank })))
+  return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item)
+}

@@ -1,0 +1,58 @@
+/** A range of a reply’s text. */
+export interface Span {
+  start: number
+  end: number
+}
+
+/** A replacement of a range. Corruptions edit the text in place, so that every other byte of the reply stays as it was. */
+export interface TextEdit extends Span {
+  text: string
+}
+
+/** A single value in a reply: a JSON scalar, a word of ABI data, a CSV cell, or an XML text or attribute. */
+export interface Field extends Span {
+  /** The value’s text, without quotes. */
+  text: string
+  /** Where the field is, such as `$.items[2].price`. */
+  path: string
+  /** The path that this field shares with the same field of the list’s other items, such as `$.items[*].price`. */
+  pattern: string
+  /** Set for a 32-byte word of ABI data, whose text is 64 hex digits. */
+  isWord?: true
+  /** The edit that removes the field, if it can be removed on its own. */
+  remove?: TextEdit
+  /** The edit that sets the field to null, if the format has a null. */
+  nullify?: TextEdit
+}
+
+/** A list in a reply. The span covers all its items. */
+export interface List extends Span {
+  path: string
+  pattern: string
+  /** The range of each item, including one separator, so that removing the range leaves a valid list. */
+  items: Span[]
+}
+
+/** The fields and lists of a reply, in the order of its text. */
+export interface Layout {
+  fields: Field[]
+  lists: List[]
+}
+
+/** The edit that removes a range. */
+export const removal = ({ start, end }: Span): TextEdit => ({ start, end, text: '' })
+
+/** Whether `inner` lies within `outer`. */
+export const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.end <= outer.end
+
+/** Applies edits to a text. An edit that overlaps an earlier one is ignored. */
+export function applyEdits(body: string, edits: readonly TextEdit[]): string {
+  let result = ''
+  let position = 0
+  for (const { start, end, text } of edits.toSorted((a, b) => a.start - b.start)) {
+    if (start < position) continue
+    result += body.slice(position, start) + text
+    position = end
+  }
+  return result + body.slice(position)
+}
