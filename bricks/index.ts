@@ -11,6 +11,7 @@ import contractWrite from './contract-write'
 import convert from './convert'
 import counter from './counter'
 import cron from './cron'
+import csv from './csv'
 import decode from './decode'
 import dedupe from './dedupe'
 import deviation from './deviation'
@@ -61,6 +62,7 @@ import twap from './twap'
 import union from './union'
 import units from './units'
 import webhook from './webhook'
+import xml from './xml'
 
 /** Every brick there is, by name. */
 export const bricks = [
@@ -76,6 +78,7 @@ export const bricks = [
   convert,
   counter,
   cron,
+  csv,
   decode,
   dedupe,
   deviation,
@@ -126,4 +129,5 @@ export const bricks = [
   union,
   units,
   webhook,
+  xml,
 ] as const

@@ -15,6 +15,7 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   convert: () => import('./convert'),
   counter: () => import('./counter'),
   cron: () => import('./cron'),
+  csv: () => import('./csv'),
   decode: () => import('./decode'),
   dedupe: () => import('./dedupe'),
   deviation: () => import('./deviation'),
@@ -65,4 +66,5 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   union: () => import('./union'),
   units: () => import('./units'),
   webhook: () => import('./webhook'),
+  xml: () => import('./xml'),
 }

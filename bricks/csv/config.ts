@@ -15,7 +15,10 @@ export const csvConfig = z.object({
     description: 'A column and the text that its cell must have, such as Metal and Gold.',
   }),
   ...textFieldSettings(),
-  delimiter: z.enum(['auto', 'comma', 'semicolon', 'tab', 'pipe']).default('auto').meta({ title: 'Delimiter', widget: 'select', advanced: true }),
+  delimiter: z
+    .enum(['auto', 'comma', 'semicolon', 'tab', 'pipe'])
+    .default('auto')
+    .meta({ title: 'Delimiter', widget: 'select', advanced: true }),
   headerRow: z.int().min(0).max(1000).optional().meta({
     title: 'Header row',
     widget: 'number',

@@ -75,7 +75,8 @@ describe('public formats', () => {
     expect(await run(text, { column: 'DGS10', take: 'last', empty: 'skip' })).toBe('4.25')
   })
   it('does not read the metadata of a Bundesbank series as values', async () => {
-    const text = '\ufeff"";USD;USD_FLAGS\n"";US dollar;\nDezimalstellen;4;\n2024-01-01;.;Kein Wert vorhanden\n2024-01-02;1,0935;\n"";Hinweis;\n'
+    const text =
+      '\ufeff"";USD;USD_FLAGS\n"";US dollar;\nDezimalstellen;4;\n2024-01-01;.;Kein Wert vorhanden\n2024-01-02;1,0935;\n"";Hinweis;\n'
     expect(await run(text, { column: 'USD', take: 'all', empty: 'skip' })).toEqual(['1.0935'])
   })
 })

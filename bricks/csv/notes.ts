@@ -16,10 +16,14 @@ export function dataRecords(body: readonly CsvRecord[], header: readonly string[
   const series = header[0] === '' ? records.slice(Math.max(0, records.findIndex(isDated)), records.findLastIndex(isDated) + 1) : []
   if (series.length > 0 && series.every(isDated)) return series
   if (header.length < 2) return records
-  const end = records.findLastIndex(({ cells }) => cells.length === header.length && cells.slice(1).some((cell) => NUMERIC.test(cell)) && !isLabelled(cells))
+  const end = records.findLastIndex(
+    ({ cells }) => cells.length === header.length && cells.slice(1).some((cell) => NUMERIC.test(cell)) && !isLabelled(cells),
+  )
   const firstNote = records.findIndex((record, at) => at > end && startsNotes(record, records[at - 1], header.length))
   const notes = firstNote < 0 ? [] : records.slice(firstNote)
-  const holdsData = notes.some(({ cells }) => !isLabelled(cells) && (NUMERIC.test(cells[0] ?? '') || cells.slice(1).some((cell) => NUMERIC.test(cell))))
+  const holdsData = notes.some(
+    ({ cells }) => !isLabelled(cells) && (NUMERIC.test(cells[0] ?? '') || cells.slice(1).some((cell) => NUMERIC.test(cell))),
+  )
   return firstNote < 0 || holdsData ? records : records.slice(0, firstNote)
 }
 

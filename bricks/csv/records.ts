@@ -19,7 +19,8 @@ function parse(text: string, delimiter: string, preview: number) {
   return isSpaced ? split(`${delimiter} `) : plain
 }
 
-const toRecords = (rows: readonly string[][]): CsvRecord[] => rows.map((cells, at) => ({ number: at + 1, cells: cells.map((cell) => cell.trim()) }))
+const toRecords = (rows: readonly string[][]): CsvRecord[] =>
+  rows.map((cells, at) => ({ number: at + 1, cells: cells.map((cell) => cell.trim()) }))
 
 /** Splits the first rows of a file and ignores errors, to try out a delimiter. */
 export const previewRecords = (text: string, delimiter: string, rows: number): CsvRecord[] =>

@@ -42,10 +42,14 @@ export function readTable(file: string, config: CsvConfig): Table {
   if (rows.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
   const last = rows.at(-1)
   if (last && last === records.at(-1) && last.cells.length < columns.length && rows.at(-2)?.cells.length !== last.cells.length)
-    throw new Fault('not_csv', `The text ends in the middle of row ${last.number}, after ${last.cells.length} of ${columns.length} cells.`, {
-      remedy: 'Check the source: the file looks truncated.',
-      retry: true,
-    })
+    throw new Fault(
+      'not_csv',
+      `The text ends in the middle of row ${last.number}, after ${last.cells.length} of ${columns.length} cells.`,
+      {
+        remedy: 'Check the source: the file looks truncated.',
+        retry: true,
+      },
+    )
   const kept = new Set(rows)
   return { delimiter, columns, rows, notes: body.filter((record) => !kept.has(record) && countFilled(record) > 0) }
 }

@@ -51,7 +51,10 @@ export function parseLossless(text: string): Json {
     const looksHtml = start.startsWith('<')
     const reader = suggestReader(clean)
     throw new Fault('not_json', looksHtml ? `The reply is a web page, not JSON: “${start}”.` : `The reply is not JSON: “${start}”.`, {
-      remedy: reader === undefined ? 'Open the URL in a browser: the source may ask for a key, a captcha or another path.' : `${reader} Read the reply as text, and wire it to that brick.`,
+      remedy:
+        reader === undefined
+          ? 'Open the URL in a browser: the source may ask for a key, a captcha or another path.'
+          : `${reader} Read the reply as text, and wire it to that brick.`,
       retry: looksHtml,
       cause,
     })

@@ -55,7 +55,9 @@ export function documentText(value: Value | undefined): string {
 
 /** The fault for a document beyond one of the limits, such as `100000 rows`. */
 export const textTooLarge = (limit: string): Fault =>
-  new Fault('text_too_large', `The text has more than ${limit}.`, { remedy: 'Request less data from the source, such as a shorter period.' })
+  new Fault('text_too_large', `The text has more than ${limit}.`, {
+    remedy: 'Request less data from the source, such as a shorter period.',
+  })
 
 /** Returns the wire type that {@link takeFields} produces. */
 export function fieldType({ as, unit, take }: TextFieldConfig): string {
@@ -81,7 +83,12 @@ const PLACEHOLDER = /^(?:[.:–—-]{1,3}|#?n\/?a|n\/?d|nan|null|none)$/i
  * Selects and converts fields as the settings prescribe. `fields` must not be empty.
  * @throws {Fault} `several_values`, `value_empty`, `not_a_number`, `number_ambiguous`.
  */
-export function takeFields(fields: readonly TextField[], config: TextFieldConfig, marks: MarkContext, explain: (reason: string) => void): Value {
+export function takeFields(
+  fields: readonly TextField[],
+  config: TextFieldConfig,
+  marks: MarkContext,
+  explain: (reason: string) => void,
+): Value {
   const isEmpty = ({ text }: TextField) => text === '' || (config.as === 'decimal' && PLACEHOLDER.test(text))
   const filled = config.empty === 'skip' ? fields.filter((field) => !isEmpty(field)) : []
   const kept = filled.length > 0 ? filled : fields

@@ -15,7 +15,10 @@ const MAX_STEPS = 32
 
 /** Parses a path in the supported subset of XPath. A path without a leading slash starts anywhere. @throws {Fault} `bad_path`. */
 export function parsePath(path: string): Step[] {
-  let rest = path.trim().replace(/\/text\(\)$/, '').replace(/^(?:\.\/\/|(?!\/))/, '//')
+  let rest = path
+    .trim()
+    .replace(/\/text\(\)$/, '')
+    .replace(/^(?:\.\/\/|(?!\/))/, '//')
   const steps: Step[] = []
   for (let step = STEP.exec(rest); step; step = STEP.exec(rest)) {
     rest = rest.slice(step[0].length)
@@ -23,7 +26,9 @@ export function parsePath(path: string): Step[] {
     for (let filter = FILTER.exec(rest); filter; filter = FILTER.exec(rest)) {
       rest = rest.slice(filter[0].length)
       const [, position, name, single, double, bare] = filter
-      filters.push(name === undefined ? { position: position ? Number(position) : 'last' } : { name, equals: single ?? double ?? bare ?? '' })
+      filters.push(
+        name === undefined ? { position: position ? Number(position) : 'last' } : { name, equals: single ?? double ?? bare ?? '' },
+      )
     }
     steps.push({ deep: step[1] === '//', name: step[2] ?? '', filters })
   }

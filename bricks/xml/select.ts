@@ -29,7 +29,8 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, explain
   if (matches.length === 0) throw pathMissing(document, path, name)
   refuseUnclearMatches(matches, path)
   const expanded = take === 'all' ? expandCurves(matches) : matches
-  if (expanded.length > matches.length) explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
+  if (expanded.length > matches.length)
+    explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
   const found = [
     ...expanded.map((node) => ({ order: node.order, text: node.text, path: namePath(node) })),
     ...lacking.map((node) => ({ order: node.order, text: '', path: `${namePath(node)}/${name}` })),

@@ -8,7 +8,8 @@ export const valueCodes: CodeGroup = {
   codes: {
     not_json: {
       title: 'Not JSON',
-      cause: 'The reply, file or request is not JSON. From a source it is often a web page instead: a captcha, a login, an error. CSV and XML are read as text, by the CSV and XML bricks.',
+      cause:
+        'The reply, file or request is not JSON. From a source it is often a web page instead: a captcha, a login, an error. CSV and XML are read as text, by the CSV and XML bricks.',
       remedy: 'Open the source in a browser and see what it says. In a file, mend the line that the message names.',
     },
     not_text: {
