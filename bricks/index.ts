@@ -36,6 +36,7 @@ import list from './list'
 import lookup from './lookup'
 import loop from './loop'
 import manual from './manual'
+import maxAge from './max-age'
 import meanTrimmed from './mean-trimmed'
 import median from './median'
 import merge from './merge'
@@ -103,6 +104,7 @@ export const bricks = [
   lookup,
   loop,
   manual,
+  maxAge,
   meanTrimmed,
   median,
   merge,

@@ -40,6 +40,7 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   lookup: () => import('./lookup'),
   loop: () => import('./loop'),
   manual: () => import('./manual'),
+  'max-age': () => import('./max-age'),
   'mean-trimmed': () => import('./mean-trimmed'),
   median: () => import('./median'),
   merge: () => import('./merge'),

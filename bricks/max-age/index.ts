@@ -1,0 +1,77 @@
+import { defineBrick, Fault, formatDuration, formatType, orMissing } from '../kit'
+import { ageOf, formatAge, formatTimestamp, isInFuture, type Timestamp } from '../kit/timestamp'
+import { checkTimeSource } from './check'
+import { maxAgeConfig } from './config'
+import { findTimestamps } from './find-timestamps'
+
+export default defineBrick({
+  id: 'max-age',
+  version: 1,
+  kind: 'transform',
+  title: 'Max age',
+  summary: 'Passes a value on only if its timestamp is recent.',
+  keywords: ['stale', 'staleness', 'fresh', 'old', 'guard', 'expired', 'ttl'],
+  icon: 'history',
+  needs: [],
+  config: maxAgeConfig,
+  inputs: {
+    value: { title: 'Value', accepts: ['any'] },
+    time: { title: 'Time', accepts: orMissing(['time', 'decimal', 'text', 'json', 'price']), optional: true },
+  },
+  outputs: ({ inputs }) => ({ value: inputs.value ? formatType(inputs.value) : 'json' }),
+  check: ({ config, inputs }) => checkTimeSource(config, inputs),
+  shifts: () => ({ places: 0 }),
+  words: ({ maxAgeMs }) => `refuse data older than ${formatDuration(maxAgeMs)}`,
+  subtitle: ({ maxAgeMs }) => `at most ${formatDuration(maxAgeMs)} old`,
+  rows: ({ path }) => (path === '' ? [] : [{ label: 'Timestamp', value: path }]),
+  codes: {
+    stale_value: {
+      title: 'The value is too old',
+      cause: 'The value’s timestamp is older than “Max age” allows. The source may have stopped updating.',
+      remedy: 'Check the source. If it updates less often, for example not on weekends, raise “Max age”.',
+    },
+    timestamp_in_future: {
+      title: 'The timestamp is in the future',
+      cause: 'The timestamp is more than 5 minutes ahead of the clock. It may be an expiry time, or a local time without a time zone.',
+      remedy: 'Select the time of the last update. Convert a local time with a Time brick.',
+    },
+    timestamp_missing: {
+      title: 'There is no timestamp',
+      cause: 'Max age has no timestamp to check: none is configured, or the path or the Time input yields none.',
+      remedy: 'Set “Timestamp path” to the timestamp in the source’s reply, or wire the Time input.',
+    },
+    timestamp_unreadable: {
+      title: 'The timestamp cannot be read',
+      cause: 'The selected field is not a Unix time of this century, an ISO 8601 time, an HTTP date or an unambiguous date.',
+      remedy: 'Correct “Timestamp path” or “Timestamp format”.',
+    },
+    timestamp_path_ignored: {
+      title: 'The timestamp path is ignored',
+      cause: 'Max age has both a wire at its Time input and a “Timestamp path”. The wire takes precedence.',
+      remedy: 'Clear the path, or remove the wire.',
+    },
+  },
+  execute({ config, inputs: { value = null, time }, nowMs, explain }) {
+    // An optional price that is absent has no age, and stays absent.
+    if (value === null && time === undefined && config.path === '') return { value }
+    const timestamps = findTimestamps(value, time, config)
+    for (const timestamp of timestamps) assertFresh(timestamp, config.maxAgeMs, nowMs)
+    if (timestamps.some(({ kind }) => kind === 'local')) explain('The timestamp has no time zone and is read as UTC.')
+    return { value }
+  },
+})
+
+function assertFresh(timestamp: Timestamp, maxAgeMs: number, nowMs: number): void {
+  const dated = `The value is dated ${formatTimestamp(timestamp)}`
+  const zoneHint = timestamp.kind === 'local' ? ' The timestamp has no time zone: if it is not UTC, convert it with a Time brick.' : ''
+  if (isInFuture(timestamp, nowMs))
+    throw new Fault('timestamp_in_future', `${dated}, which is ${formatAge(timestamp.timeMs - nowMs)} in the future.`, {
+      remedy: `Check that this is the time of the last update.${zoneHint}`,
+    })
+  const ageMs = ageOf(timestamp, nowMs)
+  if (ageMs > maxAgeMs)
+    throw new Fault('stale_value', `${dated} and is ${formatAge(ageMs)} old. The max age is ${formatDuration(maxAgeMs)}.`, {
+      remedy: `Check that the source still updates, or raise “Max age”.${zoneHint}`,
+      retry: true,
+    })
+}
