@@ -5,11 +5,17 @@ import { LOG_FIELDS, type NamedAbiParameter } from './signature'
 export interface Decimals {
   decimals: number
   decimalsOf: Readonly<Record<string, number>>
+  /** Selects the integers that `decimals` applies to. If absent, it applies to all of them. */
+  isAmount?(field: NamedAbiParameter): boolean
 }
 
 /** Returns the decimals configured for `name`. Only own properties count, so a name such as `valueOf` does not hit the prototype. */
 export const decimalsFor = (name: string, { decimalsOf }: Pick<Decimals, 'decimalsOf'>): number | undefined =>
   Object.hasOwn(decimalsOf, name) ? decimalsOf[name] : undefined
+
+/** Returns the number of decimals with which an integer field is read. */
+export const scaleOfField = (field: NamedAbiParameter, scales: Decimals): number =>
+  decimalsFor(field.name, scales) ?? (scales.isAmount?.(field) === false ? 0 : scales.decimals)
 
 /** Returns the range of an ABI integer type, from `from` inclusive to `below` exclusive. Returns undefined for other types. */
 export function rangeOf(type: string): { from: bigint; below: bigint } | undefined {
@@ -58,14 +64,14 @@ export function fromAbi(named: NamedAbiParameter, decoded: unknown, scales: Deci
     if (!Array.isArray(decoded)) throw abiMismatch(named)
     return decoded.map((each: unknown) => fromAbi(item, each, scales))
   }
-  const { type, name } = named
+  const { type } = named
   if (type === 'tuple') return fieldsOf(named.components ?? [], decoded, scales)
   if (typeof decoded === 'bigint' || typeof decoded === 'number') {
     const coefficient = BigInt(decoded)
     const range = rangeOf(type)
     // A 32-byte word can hold a value outside the declared type’s range. That means the signature does not match the contract.
     if (!range || coefficient < range.from || coefficient >= range.below) throw abiMismatch(named)
-    return writeDecimal({ coefficient, scale: decimalsFor(name, scales) ?? scales.decimals })
+    return writeDecimal({ coefficient, scale: scaleOfField(named, scales) })
   }
   if (typeof decoded === 'boolean') return decoded
   return type === 'string' && typeof decoded === 'string' ? decoded.toWellFormed() : lowerHex(named, decoded)
