@@ -4,6 +4,12 @@ export interface MissedSource {
   message: string
 }
 
+/** A one-click fix for a fault: new values for some settings of the brick that failed. */
+export interface SettingsFix {
+  title: string
+  settings: Record<string, string | number | boolean>
+}
+
 /** The details of a {@link Fault} besides its code and message. */
 export interface FaultOptions {
   /** One sentence on what the workflow’s owner can do about the failure. */
@@ -14,6 +20,8 @@ export interface FaultOptions {
   retryAfterMs?: number
   /** The sources that failed, if the brick queries several and their failures caused this fault. */
   sources?: readonly MissedSource[]
+  /** Changes of settings that resolve the fault, the recommended one first. */
+  fixes?: readonly SettingsFix[]
   cause?: unknown
 }
 
@@ -24,6 +32,7 @@ export interface FaultData {
   remedy: string
   retry: boolean
   sources?: readonly MissedSource[]
+  fixes?: readonly SettingsFix[]
 }
 
 /** Replaces lone surrogates with U+FFFD. Truncating a message can split a surrogate pair, and such text cannot be stored or sent. */
@@ -44,20 +53,22 @@ export class Fault extends Error {
   readonly retry: boolean
   readonly retryAfterMs: number | undefined
   readonly sources: readonly MissedSource[]
+  readonly fixes: readonly SettingsFix[]
 
-  constructor(code: string, message: string, { remedy, retry = false, retryAfterMs, sources = [], cause }: FaultOptions) {
+  constructor(code: string, message: string, { remedy, retry = false, retryAfterMs, sources = [], fixes = [], cause }: FaultOptions) {
     super(toWellFormed(message), { cause })
     this.code = code
     this.remedy = remedy
     this.retry = retry
     this.retryAfterMs = retryAfterMs
     this.sources = sources
+    this.fixes = fixes
   }
 
   /** Returns the fault as plain data that is safe to store and send. */
   toJSON(): FaultData {
-    const { code, message, remedy, retry, sources } = this
-    return { code, message, remedy, retry, ...(sources.length > 0 ? { sources } : {}) }
+    const { code, message, remedy, retry, sources, fixes } = this
+    return { code, message, remedy, retry, ...(sources.length > 0 ? { sources } : {}), ...(fixes.length > 0 ? { fixes } : {}) }
   }
 
   /**

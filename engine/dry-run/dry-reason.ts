@@ -38,6 +38,12 @@ export function firstFault(steps: DryRunResult['steps']): Reason | undefined {
   return fault && reasonOf(fault)
 }
 
+/** Adds the one-click fixes of the first failed brick that has any to the reason why nothing would be written. */
+export function withFixes(result: DryRunResult): DryRunResult {
+  const fixes = Object.values(result.steps).find(({ fault }) => fault?.fixes)?.fault?.fixes
+  return result.reason && fixes ? { ...result, reason: { ...result.reason, fixes } } : result
+}
+
 /** What to do after a run that wrote nothing: where a brick failed on the way, that may be why. */
 export function remedyForSkip(steps: DryRunResult['steps']): string {
   const [failed] = Object.entries(steps).flatMap(([node, { fault }]) => (fault ? [`${node} failed: ${fault.message} ${fault.remedy}`] : []))

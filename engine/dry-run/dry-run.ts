@@ -16,7 +16,7 @@ import { triggerOf } from '../schedule/due'
 import { targetsOf, triggerInput } from './dry-defaults'
 import type { DryRunInput } from './dry-input'
 import { isEquivocating, isSigned, look } from './dry-look'
-import { doesNotCompile, firstFault, nowhereToStop, reasonOf, remedyFor, remedyForSkip, stoppedAfter } from './dry-reason'
+import { doesNotCompile, firstFault, nowhereToStop, reasonOf, remedyFor, remedyForSkip, stoppedAfter, withFixes } from './dry-reason'
 import { ancestorsOf, stageOf } from './dry-stage'
 import { startOf } from './dry-start'
 import { headView, presentAll, reportOf, tracesOf, viewOf } from './dry-view'
@@ -29,7 +29,9 @@ const MAX_DEADLINE_MS = 60_000
 const DEFAULT_VALIDITY_MS = 600_000
 
 /** Runs a graph with a committee for real, up to the reports that would be attested. The stages are the engine’s own. */
-export async function dryRun(input: DryRunInput): Promise<DryRunResult> {
+export const dryRun = async (input: DryRunInput): Promise<DryRunResult> => withFixes(await runStages(input))
+
+async function runStages(input: DryRunInput): Promise<DryRunResult> {
   const { graph, catalogue, members, seed, clock, until, recording, onStep } = input
   const result = compile(graph, catalogue)
   const deadlineMs = input.deadlineMs ?? deadlineOf(result.compiled?.plan.steps ?? [], catalogue)

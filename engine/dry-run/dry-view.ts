@@ -54,15 +54,18 @@ export const presentAll = (values: Record<string, PortValues>): Record<string, R
 
 /** Traces in plain form, times rounded to what can be measured. */
 export const tracesOf = (traces: Record<string, StepTrace>): Record<string, TraceView> =>
-  Object.fromEntries(Object.entries(traces).map(([node, trace]) => [node, traceViewOf(trace)]))
+  Object.fromEntries(Object.entries(traces).map(([node, trace]) => [node, traceViewOf(node, trace)]))
 
-const traceViewOf = ({ ms, items, ...trace }: StepTrace): TraceView =>
+const traceViewOf = (node: string, { ms, items, ...trace }: StepTrace): TraceView =>
   ({
     ...trace,
     inputs: presentable(trace.inputs),
     outputs: presentable(trace.outputs),
+    ...(trace.fault?.fixes
+      ? { fault: { ...trace.fault, fixes: trace.fault.fixes.map((fix) => ({ kind: 'set-settings', node, ...fix })) } }
+      : {}),
     ...(ms === undefined ? {} : { ms: Math.round(ms * 10) / 10 }),
-    ...(items ? { items: items.map(({ ms: _, ...item }) => traceViewOf(item)) } : {}),
+    ...(items ? { items: items.map(({ ms: _, ...item }) => traceViewOf(node, item)) } : {}),
   }) as TraceView
 
 /** The head as the first member inside the set saw it. */

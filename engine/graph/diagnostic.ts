@@ -25,6 +25,12 @@ export const fixSchema = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: z.literal('remove-wire'), title, to: endOfWire }),
   z.object({ kind: z.literal('set-config'), title, node, path: z.string(), value: z.json() }),
+  z.object({
+    kind: z.literal('set-settings'),
+    title,
+    node,
+    settings: z.record(z.string(), z.json()).meta({ description: 'New values for these settings. The others stay as they are.' }),
+  }),
   z.object({ kind: z.literal('remove-setting'), title, node, path: z.string() }),
   z.object({
     kind: z.literal('rename-setting'),

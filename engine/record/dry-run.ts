@@ -1,8 +1,10 @@
 import * as z from 'zod'
-import { diagnosticSchema } from '../graph/diagnostic'
+import { diagnosticSchema, fixSchema } from '../graph/diagnostic'
 import { judgementSchema } from './judgement'
 
 const portValues = z.record(z.string(), z.json())
+
+const fixes = z.array(fixSchema).optional().meta({ description: 'One-click fixes for the fault, the recommended one first.' })
 
 const stepViewSchema = z.object({
   state: z.enum(['ok', 'skipped', 'fault']),
@@ -11,7 +13,7 @@ const stepViewSchema = z.object({
   reason: z.string().optional(),
   /** What choices of its settings gave, such as each market’s price. */
   notes: z.record(z.string(), z.string()).optional(),
-  fault: z.object({ code: z.string(), message: z.string(), remedy: z.string(), retry: z.boolean() }).optional(),
+  fault: z.object({ code: z.string(), message: z.string(), remedy: z.string(), retry: z.boolean(), fixes }).optional(),
   ms: z.number().optional(),
 })
 
@@ -96,7 +98,7 @@ export const dryRunResultSchema = z.object({
   /** The brick after which the run was told to end; what comes behind it did not run. */
   stoppedAt: z.string().optional(),
   /** Why nothing would be written, or why the committee refused. */
-  reason: z.object({ code: z.string(), message: z.string(), remedy: z.string() }).optional(),
+  reason: z.object({ code: z.string(), message: z.string(), remedy: z.string(), fixes }).optional(),
 })
 
 export type DryRunResult = z.output<typeof dryRunResultSchema>

@@ -4,6 +4,7 @@ import { ErrorState } from '../../_ui/error-state'
 import { dryRun } from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
 import { agreedValue, isOutdated, outcomeSentence } from '../dry-run/view'
+import { FixButtons } from '../inspector/fix-buttons'
 import { sayJudged } from '../show/values'
 import { useEditor } from '../state/context'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
@@ -30,6 +31,7 @@ export function FigureLayer() {
     return face ? [{ ...position, width: face.width, height: face.height }] : []
   })
   const outdated = run.state === 'done' && isOutdated(run.graph, graph)
+  const fixes = run.state === 'done' && !outdated ? run.result.reason?.fixes : undefined
   const { x, y, width, height } = figurePlace(agreed ? 'agreed' : 'refused', hulls, boxes)
   return (
     <ViewportPortal>
@@ -45,6 +47,7 @@ export function FigureLayer() {
             </p>
             <p className="text-xs">{outcomeSentence(run.result)}</p>
             {!run.result.ok && <p className="text-bad text-xs">{run.result.reason?.message}</p>}
+            {!run.result.ok && fixes && <FixButtons fixes={fixes} className="mt-1" />}
           </div>
         ) : (
           <ErrorState
@@ -52,6 +55,7 @@ export function FigureLayer() {
             what={run.result.reason?.message ?? ''}
             remedy={run.result.reason?.remedy}
             code={run.result.reason?.code}
+            action={fixes && <FixButtons fixes={fixes} />}
           />
         )}
       </div>

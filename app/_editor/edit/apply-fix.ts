@@ -23,6 +23,10 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
       return { ...setNamed(graph, fix.node, fix.path, undefined), selection: [fix.node] }
     case 'set-config':
       return { ...setNamed(graph, fix.node, fix.path, fix.value), selection: [fix.node] }
+    case 'set-settings': {
+      const changed = Object.entries(fix.settings).reduce((edited, [name, value]) => setNamed(edited, fix.node, name, value).graph, graph)
+      return { graph: changed, selection: [fix.node] }
+    }
     case 'keep-secret':
       return keepSecret(graph, fix)
     case 'add-wire':

@@ -3,7 +3,7 @@ import { History, Pencil, Pin, PinOff, RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import type { Brick, Json, PortValues } from '@/bricks/kit'
 import { pathText } from '@/bricks/kit'
-import type { GraphNode } from '@/engine/core'
+import type { Fix, GraphNode } from '@/engine/core'
 import { Badge } from '../../../_ui/badge'
 import { Button } from '../../../_ui/button'
 import { formatClock } from '../../../_ui/format'
@@ -19,6 +19,7 @@ import { pinValues } from '../../edit/pins'
 import { useEditor, useEditorStore } from '../../state/context'
 import { dataTexts as texts } from '../../texts/data'
 import { pinTexts } from '../../texts/pin'
+import { FixButtons } from '../fix-buttons'
 import { useFormScene } from '../form-scene'
 import type { ValueLocation } from '../place'
 import { EditValue } from './edit-value'
@@ -207,10 +208,10 @@ export function BrickData({
             </p>
           )}
           {pins && side === 'out' && <p className="mb-2 text-2xs text-ink-3">{texts.pinnedText}</p>}
-          {previewed && preview.state === 'failed' && <Failure message={preview.message} remedy={preview.remedy} />}
+          {previewed && preview.state === 'failed' && <Failure message={preview.message} remedy={preview.remedy} fixes={preview.fixes} />}
           {previewed && preview.state === 'ok' && preview.reason && <p className="mb-2 text-ink-2 text-xs">{preview.reason}</p>}
           {one && items && item !== undefined && <ItemBar item={item} count={items.length} onOpen={setItem} />}
-          {!previewed && !pins && fault && <Failure message={fault.message} remedy={fault.remedy} />}
+          {!previewed && !pins && fault && <Failure message={fault.message} remedy={fault.remedy} fixes={fault.fixes} />}
           {!previewed && !pins && told?.reason && <p className="mb-2 text-ink-2 text-xs">{told.reason}</p>}
           {items && !one && <LoopItems items={items} types={types} onOpen={setItem} />}
           {ports.map((port) => (
@@ -284,11 +285,14 @@ export function BrickData({
   )
 }
 
-function Failure({ message, remedy }: { message: string; remedy: string }) {
+function Failure({ message, remedy, fixes = [] }: { message: string; remedy: string; fixes: readonly Fix[] | undefined }) {
   return (
-    <p className="mb-2 whitespace-pre-wrap rounded-2 bg-bad-soft px-2.5 py-2 text-xs">
-      {message.split('\n')[0]} {remedy}
-    </p>
+    <div className="mb-2 rounded-2 bg-bad-soft px-2.5 py-2 text-xs">
+      <p className="whitespace-pre-wrap">
+        {message.split('\n')[0]} {remedy}
+      </p>
+      <FixButtons fixes={fixes} className="mt-1.5" />
+    </div>
   )
 }
 

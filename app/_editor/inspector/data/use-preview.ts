@@ -1,7 +1,7 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { type Brick, canonicalJson, type Json, parseLossless } from '@/bricks/kit'
-import { type GraphNode, tryBrick } from '@/engine/core'
+import { type Fix, type GraphNode, tryBrick } from '@/engine/core'
 import { isWithin } from './preview-json'
 
 /** What a brick gives on its last input with the settings shown. */
@@ -10,7 +10,7 @@ export type Preview =
   | { state: 'large' }
   | { state: 'running' }
   | { state: 'ok'; outputs: Record<string, Json>; reason: string | undefined }
-  | { state: 'failed'; message: string; remedy: string }
+  | { state: 'failed'; message: string; remedy: string; fixes: Fix[] | undefined }
 
 const AFTER_MS = 250
 const LARGEST = 400_000
@@ -32,7 +32,7 @@ export function usePreview(
 ): Preview {
   const [preview, setPreview] = useState<Preview>({ state: 'none' })
   const subject = brick && isPure(brick) && Object.keys(inputs).length > 0 ? brick : undefined
-  const { config } = node
+  const { id, config } = node
   useEffect(() => {
     if (!subject) return setPreview({ state: 'none' })
     if (!isWithin(inputs, LARGEST)) return setPreview({ state: 'large' })
@@ -53,13 +53,18 @@ export function usePreview(
       setPreview(
         tried.ok
           ? { state: 'ok', outputs: JSON.parse(canonicalJson(tried.outputs)), reason: tried.reason }
-          : { state: 'failed', message: tried.fault.message, remedy: tried.fault.remedy },
+          : {
+              state: 'failed',
+              message: tried.fault.message,
+              remedy: tried.fault.remedy,
+              fixes: tried.fault.fixes?.map((fix) => ({ kind: 'set-settings', node: id, ...fix })),
+            },
       )
     }, AFTER_MS)
     return () => {
       gone = true
       clearTimeout(timer)
     }
-  }, [subject, config, inputs, types])
+  }, [subject, id, config, inputs, types])
   return preview
 }
