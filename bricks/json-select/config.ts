@@ -32,3 +32,34 @@ export const jsonSelectConfig = z.object({
 
 /** Settings of the JSON select brick, complete. */
 export type JsonSelectConfig = z.output<typeof jsonSelectConfig>
+
+const defaultSetting = () => z.string().max(2000).default('')
+
+/** Settings from version 3 on, which add what to do with missing data. */
+export const checkedSelectConfig = jsonSelectConfig.extend({
+  ifMissing: z
+    .enum(['fail', 'skip', 'default'])
+    .default('fail')
+    .meta({
+      title: 'If an item has no value',
+      widget: 'select',
+      names: { fail: 'fail', skip: 'skip the item', default: 'use a default' },
+      description: 'For list items that lack the field, or have null there.',
+      advanced: true,
+    }),
+  itemDefault: defaultSetting().meta({ title: 'Default for an item', widget: 'text', placeholder: '0', advanced: true }),
+  ifNone: z
+    .enum(['fail', 'empty', 'default'])
+    .default('fail')
+    .meta({
+      title: 'If nothing matches',
+      widget: 'select',
+      names: { fail: 'fail', empty: 'give an empty list', default: 'use a default' },
+      description: 'An empty list is given only if the list exists. A default also covers a missing path.',
+      advanced: true,
+    }),
+  defaultValue: defaultSetting().meta({ title: 'Default value', widget: 'text', placeholder: '0', advanced: true }),
+})
+
+/** Settings from version 3 on, complete. */
+export type CheckedSelectConfig = z.output<typeof checkedSelectConfig>

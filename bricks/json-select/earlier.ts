@@ -1,17 +1,31 @@
 import { type Brick, compilePath, type ExecuteContext } from '../kit'
-import type { JsonSelectConfig } from './config'
+import { type JsonSelectConfig, jsonSelectConfig } from './config'
 import { asJson, takeFrom } from './take-from'
 
-/** Version 1 of the brick, in which members called by whole numbers came before the others. */
-export const firstVersion = (newest: Brick): Brick => ({
+/** Versions 1 and 2 pass over missing data. Version 1 also visits members with integer names before the others. */
+export const earlierVersion = (newest: Brick, version: 1 | 2): Brick => ({
   ...newest,
-  version: 1,
+  version,
+  config: jsonSelectConfig,
+  only: {},
   replaced: {
-    differs: ({ path, take }: JsonSelectConfig) =>
-      path.includes('.*') && take !== 'one'
-        ? 'Members called by whole numbers, such as “2025”, come first here and in rising order. Version 2 takes members in the order of the source.'
-        : undefined,
+    differs(config: JsonSelectConfig) {
+      const risk = missingDataRisk(config)
+      return version === 1 && risk !== undefined && config.path.includes('.*')
+        ? `${risk} It also takes members with names such as “2025” in the order of the source.`
+        : risk
+    },
   },
-  execute: ({ config, inputs, explain }: ExecuteContext<JsonSelectConfig, never>) =>
-    takeFrom(compilePath(config.path).select(asJson(inputs.json)), config, explain),
+  execute({ config, inputs, explain }: ExecuteContext<JsonSelectConfig, never>) {
+    const path = compilePath(config.path)
+    return takeFrom(version === 1 ? path.select(asJson(inputs.json)) : path.selectInOrder(asJson(inputs.json)), config, explain)
+  },
 })
+
+function missingDataRisk({ path, take }: JsonSelectConfig): string | undefined {
+  if (take === 'all')
+    return 'This version gives an empty list for a missing path and drops items that lack the field, so a total can be too low; version 3 refuses both.'
+  return take !== 'one' && /[*:?]|\.\./.test(path)
+    ? `This version takes a neighbouring item if the ${take} item lacks the field; version 3 refuses that.`
+    : undefined
+}

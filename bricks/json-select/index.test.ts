@@ -92,7 +92,6 @@ describe('how many', () => {
     ['$.items[*].v', 'first', '1'],
     ['$.items[*].v', 'last', '3'],
     ['$.items[*].v', 'all', ['1', '2', '3']],
-    ['$.none[*]', 'all', []],
   ])('%s taking %s', async (path, take, value) => {
     expect(await select(list, { path, take })).toEqual(value)
   })

@@ -1,19 +1,22 @@
-import { type ConfigIssue, compilePath, defineBrick, Fault } from '../kit'
-import { type JsonSelectConfig, jsonSelectConfig } from './config'
-import { asJson, takeFrom } from './take-from'
+import { defineBrick } from '../kit'
+import { checkSettings } from './check'
+import { checkedSelectConfig } from './config'
+import { earlierVersion } from './earlier'
+import { select } from './select'
+import { asJson } from './take-from'
 import { typeOf } from './type-of'
-import { firstVersion } from './v1'
 
 const jsonSelect = defineBrick({
   id: 'json-select',
-  version: 2,
+  version: 3,
   kind: 'transform',
   title: 'JSON select',
   summary: 'Takes one value out of JSON and gives it a type.',
   keywords: ['jsonpath', 'field', 'pick', 'extract', 'parse'],
   icon: 'braces',
   needs: [],
-  config: jsonSelectConfig,
+  config: checkedSelectConfig,
+  only: { ifMissing: { take: ['first', 'last', 'all'] }, itemDefault: { ifMissing: ['default'] }, defaultValue: { ifNone: ['default'] } },
   inputs: { json: { title: 'JSON', accepts: ['json', 'record{}'] } },
   outputs({ config, inputs }) {
     const type = typeOf(config, inputs)
@@ -26,17 +29,19 @@ const jsonSelect = defineBrick({
     { label: 'Path', value: config.path },
     { label: 'Read as', value: config.as === 'same' ? 'same type' : typeOf(config, {}) },
   ],
-  execute: ({ config, inputs, explain }) => takeFrom(compilePath(config.path).selectInOrder(asJson(inputs.json)), config, explain),
+  codes: {
+    item_missing: {
+      title: 'An item has no value',
+      cause: 'Some items of a list lack the selected field, or have null there. The other items are only part of the list.',
+      remedy: 'Check the source. If such items are normal, skip them or give them a default in “If an item has no value”.',
+    },
+    bad_default: {
+      title: 'The default does not fit',
+      cause: 'The default of a JSON select brick is not of the type that the brick gives.',
+      remedy: 'Write a value of that type, such as 0 for a decimal.',
+    },
+  },
+  execute: ({ config, inputs, explain }) => select(asJson(inputs.json), config, explain),
 })
 
-function checkSettings({ path }: JsonSelectConfig): ConfigIssue[] {
-  try {
-    compilePath(path)
-    return []
-  } catch (error) {
-    const { code, message } = Fault.from(error)
-    return [{ code, message, path: 'path' }]
-  }
-}
-
-export default { ...jsonSelect, earlier: [firstVersion(jsonSelect)] }
+export default { ...jsonSelect, earlier: [earlierVersion(jsonSelect, 1), earlierVersion(jsonSelect, 2)] }

@@ -3,7 +3,14 @@ import { RE2JS } from 're2js'
 import { Fault } from './fault'
 import { readingsOfPath } from './fixes/json-paths'
 import { isLosslessNumber, type Json } from './json'
+import { type PathGap, queryWithGaps } from './json-path-gaps'
 import { keysOf } from './key-order'
+
+/** A selected value, with the keys and indices that lead to it. */
+export interface PathMatch {
+  value: Json
+  location: readonly (string | number)[]
+}
 
 /** A compiled JSONPath query (RFC 9535). */
 export interface CompiledPath {
@@ -11,6 +18,8 @@ export interface CompiledPath {
   select(value: Json): Json[]
   /** Like `select`, but wildcards visit an object’s members in source order, even with integer-like keys such as “10”. */
   selectInOrder(value: Json): Json[]
+  /** Like `selectInOrder`, but also returns the places where the path finds nothing. */
+  selectWithGaps(value: Json): (PathMatch | PathGap)[]
 }
 
 const MAX_PATH_LENGTH = 2000
@@ -42,19 +51,24 @@ const compiled = new Map<string, CompiledPath>()
 function bind(path: string): CompiledPath {
   const query = parseQuery(path)
   const needsBudget = mayRevisitNodes(path)
-  const run = (value: Json, toShadow: (value: Json, wrap?: Wrapper) => JSONValue): Json[] => {
-    const shadow = toShadow(value, needsBudget ? countAccesses(path) : undefined)
+  const run = <T>(value: Json, keys: (value: object) => string[], evaluate: (shadow: JSONValue) => T): T => {
+    const shadow = shadowOf(value, needsBudget ? countAccesses(path) : undefined, keys)
     try {
-      const found = query.query(shadow)
-      return found.nodes.map(({ location }) => valueAt(value, location))
+      return evaluate(shadow)
     } catch (cause) {
       if (!(cause instanceof JSONPathError)) throw cause
       throw new Fault('path_too_deep', `“${path}” cannot be followed: ${cause.message}.`, { remedy: 'Use a narrower path.', cause })
     }
   }
+  const select = (value: Json, keys: (value: object) => string[]): Json[] =>
+    run(value, keys, (shadow) => query.query(shadow).nodes.map(({ location }) => valueAt(value, location)))
   return {
-    select: (value) => run(value, shadowOf),
-    selectInOrder: (value) => run(value, (json, wrap) => shadowOf(json, wrap, keysOf)),
+    select: (value) => select(value, Object.keys),
+    selectInOrder: (value) => select(value, keysOf),
+    selectWithGaps: (value) =>
+      run(value, keysOf, (shadow) => queryWithGaps(query, shadow)).map((entry) =>
+        'gap' in entry ? entry : { value: valueAt(value, entry.location), location: entry.location },
+      ),
   }
 }
 

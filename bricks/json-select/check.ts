@@ -1,0 +1,33 @@
+import { type ConfigIssue, compilePath, Fault } from '../kit'
+import type { CheckedSelectConfig } from './config'
+import { convert } from './convert'
+import { defaultResult, readDefault } from './select'
+
+/** Reports a path that does not parse, and defaults that do not fit the type. */
+export function checkSettings(config: CheckedSelectConfig): ConfigIssue[] {
+  const issues: ConfigIssue[] = []
+  const badPath = faultOf(() => compilePath(config.path))
+  if (badPath) issues.push({ code: badPath.code, message: badPath.message, path: 'path' })
+  const message = `The default must be a value of type ${config.as === 'same' ? 'json' : config.as}.`
+  if (config.ifMissing === 'default' && faultOf(() => convert(readDefault(config.itemDefault, config), config)))
+    issues.push({ code: 'bad_default', message, path: 'itemDefault' })
+  if (config.ifNone === 'default' && faultOf(() => defaultResult(config)))
+    issues.push({ code: 'bad_default', message, path: 'defaultValue' })
+  if (config.ifNone === 'empty' && config.take !== 'all')
+    issues.push({
+      code: 'bad_default',
+      message: 'An empty list can be given only when all matches are taken.',
+      path: 'ifNone',
+      fix: { title: 'Take all matches', path: 'take', value: 'all' },
+    })
+  return issues
+}
+
+function faultOf(attempt: () => unknown): Fault | undefined {
+  try {
+    attempt()
+    return undefined
+  } catch (error) {
+    return Fault.from(error)
+  }
+}

@@ -1,0 +1,102 @@
+import { compilePath, Fault, type Json, type PathMatch, type PortValues, parseLossless, type Value } from '../kit'
+import { formatLocation, type PathGap } from '../kit/json-path-gaps'
+import type { CheckedSelectConfig } from './config'
+import { convert } from './convert'
+import { takeFrom } from './take-from'
+
+type Entry = PathMatch | PathGap
+type Explain = (reason: string) => void
+
+/**
+ * Selects values, and refuses missing data unless the settings say what to do with it.
+ * @throws {Fault} `path_missing`, `item_missing`, `path_ambiguous`, and the faults of `convert`.
+ */
+export function select(json: Json, config: CheckedSelectConfig, explain: Explain): PortValues {
+  const entries = compilePath(config.path).selectWithGaps(json)
+  const isList = entries.some((entry) => !('gap' in entry) || entry.gap !== 'path')
+  if (!isList) return { value: withoutMatch(entries, config, explain) }
+  const values = config.take === 'all' ? allValues(entries, config, explain) : candidates(entries, config, explain)
+  return values.length === 0 ? { value: withoutMatch(entries, config, explain) } : takeFrom(values, config, explain)
+}
+
+const isGap = (entry: Entry): entry is PathGap => 'gap' in entry
+
+/** Null is a value of its own in JSON. It counts as missing for other types, and when missing items are skipped or replaced. */
+const isMissing = (entry: Entry, { as, ifMissing }: CheckedSelectConfig): boolean =>
+  isGap(entry) || (entry.value === null && (ifMissing !== 'fail' || (as !== 'json' && as !== 'same')))
+
+function allValues(entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Json[] {
+  const missing = entries.filter((entry) => isMissing(entry, config))
+  if (missing.length > 0) {
+    if (config.ifMissing === 'fail') throw itemMissing(missing, entries.length)
+    explain(
+      `${missing.length} of ${entries.length} items had no value and ${config.ifMissing === 'skip' ? 'were skipped' : 'got the default'}`,
+    )
+  }
+  return entries.flatMap((entry) => {
+    if (!isGap(entry) && !isMissing(entry, config)) return [entry.value]
+    return config.ifMissing === 'default' ? [readDefault(config.itemDefault, config)] : []
+  })
+}
+
+/** The values from which one is taken. A gap matters only in the place of the first or last item, where a neighbour would be taken. */
+function candidates(entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Json[] {
+  const matches = entries.flatMap((entry) => (isGap(entry) ? [] : [entry.value]))
+  const usesDefault = config.ifNone === 'default'
+  if (matches.length === 0 || (usesDefault && matches.every((value) => value === null))) return []
+  if (config.take === 'one') return matches
+  // A bracket such as `['price','last']` lists alternatives, so an absent member is expected.
+  const items = entries.filter((entry) => !isGap(entry) || entry.gap === 'item')
+  if (config.ifMissing !== 'fail') return allValues(items, config, explain)
+  const chosen = config.take === 'last' ? items.at(-1) : items[0]
+  if (chosen && isGap(chosen)) throw itemMissing([chosen], items.length)
+  return matches
+}
+
+function withoutMatch(entries: readonly Entry[], config: CheckedSelectConfig, explain: Explain): Value {
+  const absent = entries.find(isGap)
+  const isAll = config.take === 'all'
+  if (config.ifNone === 'default') {
+    explain(`nothing matches ${config.path}, so the default is used`)
+    return defaultResult(config)
+  }
+  if (isAll && config.ifNone === 'empty' && absent?.gap !== 'path') {
+    explain(`0 values match ${config.path}`)
+    return []
+  }
+  if (absent)
+    throw new Fault('path_missing', `Nothing matches “${config.path}”: there is no ${absent.at}.`, {
+      remedy: 'Compare the path with the reply: the source may have changed its shape or answered with an error.',
+    })
+  const why = config.path.includes('?')
+    ? 'no item passes the filter'
+    : config.path.includes('..')
+      ? 'no such field exists'
+      : 'the list is empty'
+  throw new Fault('path_missing', `Nothing matches “${config.path}”: ${entries.length > 0 ? 'no item has a value' : why}.`, {
+    remedy: 'Compare the path with the reply. If no match is normal for this source, set “If nothing matches”.',
+    fixes: isAll ? [{ title: 'Give an empty list', settings: { ifNone: 'empty' } }] : [],
+  })
+}
+
+function itemMissing(missing: readonly Entry[], count: number): Fault {
+  const places = missing.slice(0, 3).map((entry) => (isGap(entry) ? `${entry.at} is missing` : `${formatLocation(entry.location)} is null`))
+  const more = missing.length > 3 ? `, and ${missing.length - 3} more` : ''
+  const message = `${missing.length} of ${count} items ${missing.length === 1 ? 'has' : 'have'} no value: ${places.join(', ')}${more}.`
+  return new Fault('item_missing', message, {
+    remedy: 'Check the source, because the result would cover only part of the list. If this is normal, set “If an item has no value”.',
+    fixes: [{ title: 'Skip items without a value', settings: { ifMissing: 'skip' } }],
+  })
+}
+
+/** Parses the text of a default. @throws {Fault} `not_json`. */
+export const readDefault = (text: string, { as }: CheckedSelectConfig): Json =>
+  as === 'json' || as === 'same' ? parseLossless(text) : text
+
+/** The result when nothing matches. If all matches are taken, the default is a JSON list or its only item. */
+export function defaultResult(config: CheckedSelectConfig): Value {
+  const text = config.defaultValue
+  if (config.take !== 'all') return convert(readDefault(text, config), config)
+  const parsed = text.trimStart().startsWith('[') ? parseLossless(text) : readDefault(text, config)
+  return (Array.isArray(parsed) ? parsed : [parsed]).map((item) => convert(item, config))
+}
