@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { decimalSetting, isDecimal, MEDIAN_CONVENTIONS, unitSetting } from '../kit'
+import { decimalSetting, isDecimal, MEDIAN_CONVENTIONS, signedDecimalSetting, unitSetting } from '../kit'
 
 /** What can be done with a list. */
 export const OPERATIONS = [
@@ -111,3 +111,41 @@ export const filtersNulls = ({ operation, formula }: Pick<ListConfig, 'operation
 
 /** Settings of the List brick, complete. */
 export type ListConfig = z.output<typeof listConfig>
+
+/** Whether the operation takes a second list of weights. */
+export const isWeighted = (operation: Operation): boolean => operation === 'weighted-mean' || operation === 'weighted-median'
+
+/** Whether the result of the operation is a list. */
+export const givesList = (operation: Operation): boolean => ['map', 'filter', 'sort', 'slice', 'unique'].includes(operation)
+
+const countSetting = () => z.int().min(0).max(10_000).optional()
+
+/** Settings from version 2 on, which add requirements for the list. */
+export const guardedListConfig = listConfig.extend({
+  minItems: countSetting().meta({ title: 'Minimum items', widget: 'number', description: 'A shorter list fails.', advanced: true }),
+  maxItems: countSetting().meta({ title: 'Maximum items', widget: 'number', description: 'A longer list fails.', advanced: true }),
+  minValue: signedDecimalSetting()
+    .optional()
+    .meta({ title: 'Minimum of an item', widget: 'number', description: 'A list with a smaller item fails.', advanced: true }),
+  maxValue: signedDecimalSetting()
+    .optional()
+    .meta({ title: 'Maximum of an item', widget: 'number', description: 'A list with a larger item fails.', advanced: true }),
+  emptyValue: z
+    .string()
+    .max(2000)
+    .optional()
+    .meta({ title: 'Value if empty', widget: 'text', description: 'The result for an empty list, which fails otherwise.', advanced: true }),
+  fillValues: z
+    .enum(['refuse', 'leave-out', 'keep'])
+    .default('refuse')
+    .meta({
+      title: 'Fill values',
+      widget: 'select',
+      names: { refuse: 'refuse', 'leave-out': 'leave out', keep: 'treat as numbers' },
+      description: 'Numbers such as -999 that sources send for missing data.',
+      advanced: true,
+    }),
+})
+
+/** Settings from version 2 on, complete. */
+export type GuardedListConfig = z.output<typeof guardedListConfig>

@@ -144,7 +144,6 @@ describe('items without a value', () => {
 describe('an empty list', () => {
   it.each([
     ['count', '0'],
-    ['sum', '0'],
     ['map', []],
     ['sort', []],
   ])('%s gives %j', async (operation, expected) => {

@@ -1,10 +1,9 @@
 import { type BrickRow, defineBrick, type InputPort } from '../kit'
-import { describeRoundedToZero, MAX_DECIMALS } from '../kit/amounts'
 import { ANY_LIST } from '../kit/list-types'
-import { type ListConfig, listConfig, type Operation } from './config'
-import { operate } from './operate'
-import { readList } from './read-items'
-import { checkList, resultType } from './types'
+import { givesList, guardedListConfig, isWeighted, type ListConfig, OPERATIONS, type Operation } from './config'
+import { computeGuarded } from './run'
+import { checkGuards, checkList, resultType } from './types'
+import { firstVersion } from './v1'
 
 const WORDS: Readonly<Record<Operation, (config: ListConfig) => string>> = {
   map: ({ formula }) => `turn each item into ${formula}`,
@@ -27,24 +26,30 @@ const WORDS: Readonly<Record<Operation, (config: ListConfig) => string>> = {
   deviation: ({ spread }) => `take the standard deviation of the ${spread}`,
 }
 
-const isWeighted = (operation: Operation): boolean => operation === 'weighted-mean' || operation === 'weighted-median'
+const NUMBERS = { items: ['decimal'] }
 
-export default defineBrick({
+const list = defineBrick({
   id: 'list',
-  version: 1,
+  version: 2,
   kind: 'transform',
   title: 'List',
   summary: 'Works on a list: maps, filters, sorts it, or makes one exact number of it.',
   keywords: ['array', 'sum', 'average', 'mean', 'median', 'max', 'min', 'count', 'sort', 'filter'],
   icon: 'list',
   needs: [],
-  config: listConfig,
+  config: guardedListConfig,
+  only: {
+    minValue: NUMBERS,
+    maxValue: NUMBERS,
+    fillValues: NUMBERS,
+    emptyValue: { operation: OPERATIONS.filter((each) => !givesList(each)) },
+  },
   inputs: ({ operation }): Record<string, InputPort> => ({
     value: { title: 'List', accepts: ANY_LIST },
     ...(isWeighted(operation) ? { weights: { title: 'Weights', accepts: ['list<decimal>', 'json'] } } : {}),
   }),
   outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value) }),
-  check: ({ config, inputs }) => checkList(config, inputs.value),
+  check: ({ config, inputs }) => [...checkList(config, inputs.value), ...checkGuards(config, inputs.value)],
   codes: {
     bad_list: {
       title: 'The list cannot be worked on so',
@@ -53,13 +58,23 @@ export default defineBrick({
     },
     too_few_items: {
       title: 'Too few items',
-      cause: 'A list is empty, or a sample’s deviation was asked of a single item: there is no such number.',
-      remedy: 'Compare with the source’s reply. Where empty lists are normal, put a Fallback behind.',
+      cause: 'A list is empty or shorter than “Minimum items”, or a sample’s deviation was asked of a single item.',
+      remedy: 'Compare with the source’s reply. Where empty lists are normal, set “Value if empty”.',
     },
     list_too_long: {
       title: 'The list is too long',
-      cause: 'A list has more than 10,000 items.',
+      cause: 'A list has more than 10,000 items, or more than “Maximum items”.',
       remedy: 'Select fewer items with a narrower path.',
+    },
+    fill_value: {
+      title: 'A fill value is in the list',
+      cause: 'An item such as -999 lies far from the others. Sources send such numbers where they have no measurement.',
+      remedy: 'Check the source, or set “Fill values” to leave such items out or to treat them as numbers.',
+    },
+    item_out_of_range: {
+      title: 'An item is out of range',
+      cause: 'An item is below “Minimum of an item” or above “Maximum of an item”.',
+      remedy: 'Check the source. If the value is real, widen the range.',
     },
     bad_weights: {
       title: 'The weights do not fit',
@@ -70,19 +85,10 @@ export default defineBrick({
   words: (config) => WORDS[config.operation](config),
   subtitle: (config) => WORDS[config.operation](config),
   rows: rowsOf,
-  execute({ config, inputs, explain }) {
-    const { items, weights, left } = readList(config, inputs.value, isWeighted(config.operation) ? (inputs.weights ?? null) : undefined)
-    const value = operate(config, items, weights)
-    explain(
-      `${config.operation} of ${items.length} item${items.length === 1 ? '' : 's'}${left === 0 ? '' : `; ${left} null${left === 1 ? '' : 's'} left out`}`,
-    )
-    // Worked out again with all the digits there can be, a 0 shows whether it is a true one.
-    const lost =
-      value === '0' ? describeRoundedToZero(String(operate({ ...config, digits: MAX_DECIMALS }, items, weights)), value) : undefined
-    if (lost !== undefined) explain(lost)
-    return { value }
-  },
+  execute: ({ config, inputs, explain }) => ({ value: computeGuarded(config, inputs, explain) }),
 })
+
+export default { ...list, earlier: [firstVersion(list)] }
 
 function rowsOf(config: ListConfig): BrickRow[] {
   const { operation, items, nulls, formula, convention, trim, spread } = config

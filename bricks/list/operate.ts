@@ -71,14 +71,14 @@ function chosen(item: Item | undefined): Value {
 function computing({ formula, items }: ListConfig, count: number): (item: Item, at: number) => Value {
   const compiled = compileFormula(formula, formulaInputs(items))
   compiled.refuseItems(count)
-  return ({ value }, at) => compiled.evaluate({ item: value, index: String(at) })
+  return ({ value, inFormula }, at) => compiled.evaluate({ item: inFormula ?? value, index: String(at) })
 }
 
 /** The names that a formula over items may use. */
 export const formulaInputs = (items: ListConfig['items']): Record<string, string> => ({ item: items, index: 'decimal' })
 
 /** Equal numbers are the same item, however a price came by its own. */
-const keyOf = ({ value, number }: Item): string => (number ? writeDecimal(number) : spellValue(value))
+const keyOf = ({ value, number, identity = value }: Item): string => (number ? writeDecimal(number) : spellValue(identity))
 
 function withoutRepeats(items: readonly Item[]): Item[] {
   const known = new Set<string>()

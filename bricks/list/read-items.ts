@@ -5,6 +5,10 @@ import { type ListConfig, leavesNullsOut } from './config'
 export interface Item {
   value: Value
   number: Exact | undefined
+  /** What the item is compared by, if not by its value. */
+  identity?: Value
+  /** The formula's own spelling of the item, if it has a text literal that means the same. */
+  inFormula?: string | undefined
 }
 
 const MAX_ITEMS = 10_000

@@ -1,10 +1,10 @@
-import { type ConfigIssue, formatType, type WireType } from '../kit'
+import { type ConfigIssue, compareDecimals, formatType, parseType, readDecimal, refuseValue, type WireType } from '../kit'
 import { compileFormula, formulaIssue } from '../kit/formula'
-import { filtersNulls, type ListConfig, leavesNullsOut, type Operation } from './config'
+import { filtersNulls, type GuardedListConfig, givesList, type ListConfig, leavesNullsOut, type Operation } from './config'
 import { formulaInputs } from './operate'
+import { readEmptyValue } from './run'
 
 const SELECTS: ReadonlySet<Operation> = new Set(['first', 'last', 'min', 'max', 'mode'])
-const LISTS: ReadonlySet<Operation> = new Set(['filter', 'sort', 'slice', 'unique'])
 const OF_ANYTHING: ReadonlySet<Operation> = new Set(['slice', 'first', 'last', 'unique', 'count', 'mode'])
 const BY_FORMULA: ReadonlySet<Operation> = new Set(['map', 'filter', 'sort'])
 
@@ -13,7 +13,7 @@ export function resultType(config: ListConfig, list: WireType | undefined): stri
   const { operation } = config
   const item = itemType(config, list)
   if (operation === 'map') return `list<${mappedType(config)}>`
-  if (LISTS.has(operation)) return `list<${formatType(item)}>`
+  if (givesList(operation)) return `list<${formatType(item)}>`
   if (SELECTS.has(operation)) return formatType(item)
   return operation === 'count' ? 'decimal' : numberType(item)
 }
@@ -63,6 +63,24 @@ export function checkList(config: ListConfig, list: WireType | undefined): Confi
   if (!OF_ANYTHING.has(operation) && !BY_FORMULA.has(operation) && items !== 'decimal' && !(timeToo && items === 'time'))
     return [{ code: 'bad_list', message: `“${operation}” works on numbers, and the items are ${items}.`, path: 'operation' }]
   return BY_FORMULA.has(operation) && !filtersNulls(config) ? checkFormula(config) : []
+}
+
+/** Reports limits that contradict each other, and a “Value if empty” that is not of the result's type. */
+export function checkGuards(config: GuardedListConfig, list: WireType | undefined): ConfigIssue[] {
+  const { minItems = 0, maxItems = minItems, minValue, maxValue, emptyValue, operation } = config
+  if (minItems > maxItems) return [{ code: 'bad_list', message: '“Minimum items” is above “Maximum items”.', path: 'minItems' }]
+  if (minValue !== undefined && maxValue !== undefined && compareDecimals(readDecimal(minValue), readDecimal(maxValue)) > 0)
+    return [{ code: 'bad_list', message: 'The minimum of an item is above the maximum.', path: 'minValue' }]
+  if (!emptyValue || givesList(operation) || emptyValueFits(config, resultType(config, list))) return []
+  return [{ code: 'bad_list', message: `“Value if empty” is not of type ${resultType(config, list)}.`, path: 'emptyValue' }]
+}
+
+function emptyValueFits(config: GuardedListConfig, type: string): boolean {
+  try {
+    return refuseValue(parseType(type), readEmptyValue(config)) === undefined
+  } catch {
+    return false
+  }
 }
 
 /** How items of a type are read; undefined for items of JSON, which can be read in any way. */
