@@ -3,7 +3,10 @@ import { signedDecimalSetting } from '../kit'
 
 const offset = z
   .string()
-  .regex(/^(?:|UTC|[+-](?:0\d|1[0-4]):[0-5]\d)$/, 'Use UTC or an offset such as +02:00: names of time zones change with the machine.')
+  .regex(
+    /^(?:|UTC|[+-](?:0\d|1[0-4]):[0-5]\d|[A-Za-z]{2,16}(?:\/[\w+-]{1,32}){1,2})$/,
+    'Use UTC, an offset such as +02:00, or a time zone such as Europe/Berlin.',
+  )
 
 /** Settings of the Time brick. */
 export const timeConfig = z.object({
@@ -26,16 +29,29 @@ export const timeConfig = z.object({
     .default('0')
     .meta({ title: 'Add', widget: 'number', placeholder: '-30', description: 'For add; a minus goes back in time.' }),
   offset: offset.default('').meta({
-    title: 'Offset',
+    title: 'Offset or time zone',
+    suggest: 'time-zones',
     widget: 'text',
     placeholder: 'UTC',
-    description: 'For parse: what a time without an offset means; empty refuses it. For format: what to write it in; empty is UTC.',
+    description:
+      'A name such as Europe/Berlin, or an offset such as +02:00. For parse: what a time without an offset means; empty refuses it. For format: what to write it in; empty is UTC.',
+    advanced: true,
+  }),
+  // This setting has no default, so that existing bundles keep their ids.
+  clockChange: z.enum(['refuse', 'earlier', 'later']).optional().meta({
+    title: 'At a clock change',
+    widget: 'select',
+    placeholder: 'refuse',
+    description: 'For parse: which time to take if a local time occurs twice or is skipped.',
     advanced: true,
   }),
 })
 
 /** Settings of the Time brick, complete. */
 export type TimeConfig = z.output<typeof timeConfig>
+
+/** Whether the setting is an IANA name. Abbreviations are not accepted, because some, such as IST, name several zones. */
+export const isZoneName = (setting: string): boolean => setting.includes('/')
 
 /** Minutes east of UTC of an offset setting. */
 export function offsetMinutes(text: string): number {

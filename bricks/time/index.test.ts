@@ -166,7 +166,7 @@ describe('settings and ports', () => {
     expect(problems({ mode: 'add', amount: '0.0001', unit: 's' })).toMatchObject([{ code: 'bad_span', path: 'amount' }])
     expect(problems({ mode: 'difference', unit: 'd' })).toMatchObject([{ code: 'bad_span', fix: { value: 's' } }])
   })
-  it.each(['Europe/Zurich', 'local', '+2', '+15:00', 'Z'])('refuse the offset %s', (offset) => {
+  it.each(['IST', 'local', '+2', '+15:00', 'Z'])('refuse the offset %s', (offset) => {
     expect(time.config.safeParse({ offset }).success).toBe(false)
   })
   it.each([

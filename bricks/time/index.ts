@@ -9,9 +9,10 @@ import {
   passMissing,
   type Value,
 } from '../kit'
-import { type TimeConfig, timeConfig } from './config'
+import { isZoneName, type TimeConfig, timeConfig } from './config'
 import { parseTime } from './parse'
 import { addTo, difference, formatTime, isWholeMs } from './write'
+import { zoneFormatter } from './zone'
 
 export default defineBrick({
   id: 'time',
@@ -19,13 +20,13 @@ export default defineBrick({
   kind: 'transform',
   title: 'Time',
   summary: 'Reads, writes, moves and compares times.',
-  keywords: ['date', 'timestamp', 'clock', 'format'],
+  keywords: ['date', 'timestamp', 'clock', 'format', 'timezone'],
   icon: 'timer',
   needs: [],
   config: timeConfig,
   inputs: portsOf,
   outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, resultOf(config)) }),
-  check: ({ config }) => checkSettings(config),
+  check: ({ config }) => [...checkSettings(config), ...checkZone(config)],
   words: describe,
   subtitle: describe,
   rows: (config) => [{ label: 'What to do', value: describe(config) }],
@@ -34,6 +35,11 @@ export default defineBrick({
       title: 'Not a time',
       cause: 'The text is not written as set, names a day that does not exist or no offset, or the result is beyond the calendar.',
       remedy: 'Set how the source writes times. If it gives none, set the offset you know it means.',
+    },
+    local_time_ambiguous: {
+      title: 'The local time is skipped or repeated',
+      cause: 'The clocks of the time zone change at this time, so it does not exist or occurs twice.',
+      remedy: 'Set “At a clock change” to earlier or later.',
     },
     bad_span: {
       title: 'The span does not fit',
@@ -88,6 +94,16 @@ function checkSettings({ mode, amount, unit }: TimeConfig): ConfigIssue[] {
       },
     ]
   return []
+}
+
+function checkZone({ offset }: TimeConfig): ConfigIssue[] {
+  try {
+    if (isZoneName(offset)) zoneFormatter(offset)
+    return []
+  } catch (error) {
+    const { code, message, remedy } = Fault.from(error)
+    return [{ code, path: 'offset', message: `${message} ${remedy}` }]
+  }
 }
 
 function describe({ mode, from, as, amount, unit }: TimeConfig): string {

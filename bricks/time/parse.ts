@@ -1,5 +1,6 @@
 import { type Exact, Fault, readDecimal, rescale, type Value } from '../kit'
-import { offsetMinutes, type TimeConfig } from './config'
+import { isZoneName, offsetMinutes, type TimeConfig } from './config'
+import { fromLocalTime } from './zone'
 
 /** The last millisecond a calendar date exists for, either side of 1970. */
 export const LAST_MS = 8_640_000_000_000_000n
@@ -13,10 +14,11 @@ const UNIT_NAMES = { s: 'seconds', ms: 'milliseconds', us: 'microseconds', ns: '
 const LIKELY = { from: 946_684_800_000n, to: 4_102_444_800_000n }
 
 /** Unix ms of a time as a source wrote it; fractions of a millisecond are dropped downwards. @throws {Fault} `bad_time`, `time_unit`, `not_a_number`, `bad_input`. */
-export function parseTime(value: Value, { from, offset }: TimeConfig): number {
+export function parseTime(value: Value, config: TimeConfig): number {
+  const { from } = config
   if (typeof value !== 'string')
     throw new Fault('bad_input', 'The value is no text or number.', { remedy: 'Check what is wired to “value”.' })
-  if (from === 'iso') return parseIso(value, offset)
+  if (from === 'iso') return parseIso(value, config)
   return from === 'http' ? parseHttp(value) : parseUnix(value, from)
 }
 
@@ -43,13 +45,14 @@ const describe = (ms: bigint): string =>
 // ISO 8601 as RFC 3339 narrows it: a date, “T” or a space, a time with seconds and a fraction if any, and an offset if any.
 const ISO = /^(\d{4})-(\d\d)-(\d\d)(?:[Tt ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)?\s?([Zz]|[+-]\d\d:?\d\d)?$/
 
-function parseIso(text: string, fallback: string): number {
+function parseIso(text: string, config: TimeConfig): number {
   const found = ISO.exec(text.trim())
   if (!found) throw badTime(text, 'it is not written like 2026-03-01T12:00:00Z')
   const [, year, month, day, hour = '00', minute = '00', second = '00', fraction = '', zone] = found
   const numbers = [year, month, day, hour, minute, second].map(Number)
   const ms = utc(text, numbers) + Number(fraction.slice(0, 3).padEnd(3, '0'))
-  return ms - zoneMinutes(text, zone, fallback) * 60_000
+  if (zone === undefined && isZoneName(config.offset)) return fromLocalTime(text, ms, config)
+  return ms - zoneMinutes(text, zone, config.offset) * 60_000
 }
 
 function zoneMinutes(text: string, zone: string | undefined, fallback: string): number {

@@ -1,12 +1,13 @@
 import { Fault, readDecimal, rescale, writeDecimal } from '../kit'
-import { offsetMinutes, type TimeConfig } from './config'
+import { isZoneName, offsetMinutes, type TimeConfig } from './config'
 import { LAST_MS, MONTHS, WEEKDAYS } from './parse'
+import { offsetAt } from './zone'
 
 /** Milliseconds of each unit of a span. */
 export const MS_PER: Readonly<Record<TimeConfig['unit'], bigint>> = { ms: 1n, s: 1000n, min: 60_000n, h: 3_600_000n, d: 86_400_000n }
 
 /** A time as text, or as a whole decimal since 1970, the part of a unit that has begun dropped. @throws {Fault} `bad_time`. */
-export function formatTime(ms: number, { as, offset }: TimeConfig): string {
+export function formatTime(ms: number, { as, offset: zone }: TimeConfig): string {
   switch (as) {
     case 's':
       return String(Math.floor(ms / 1000))
@@ -23,6 +24,7 @@ export function formatTime(ms: number, { as, offset }: TimeConfig): string {
       return `${WEEKDAYS[date.getUTCDay()]}, ${dayOfMonth} ${MONTHS[date.getUTCMonth()]} ${year} ${time?.slice(0, 8)} GMT`
     }
     default: {
+      const offset = isZoneName(zone) ? offsetAt(zone, calendar(ms).getTime()) : zone
       const text = calendar(ms + offsetMinutes(offset) * 60_000).toISOString()
       if (as === 'date') return text.split('T')[0] ?? ''
       return offsetMinutes(offset) === 0 ? text : text.replace('Z', offset)
