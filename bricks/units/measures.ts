@@ -51,6 +51,25 @@ export const MEASURES = {
     d: { name: 'days', times: '86400' },
     wk: { name: 'weeks', times: '604800' },
   },
+  volume: {
+    m3: { name: 'cubic metres', times: '1' },
+    l: { name: 'litres', times: '0.001' },
+    gal: { name: 'US gallons', times: '0.003785411784' },
+    bbl: { name: 'oil barrels', times: '0.158987294928' },
+    ft3: { name: 'cubic feet', times: '0.028316846592' },
+    bu: { name: 'US bushels', times: '0.03523907016688' },
+  },
+  energy: {
+    J: { name: 'joules', times: '1' },
+    MJ: { name: 'megajoules', times: '1000000' },
+    GJ: { name: 'gigajoules', times: '1000000000' },
+    Wh: { name: 'watt-hours', times: '3600' },
+    kWh: { name: 'kilowatt-hours', times: '3600000' },
+    MWh: { name: 'megawatt-hours', times: '3600000000' },
+    GWh: { name: 'gigawatt-hours', times: '3600000000000' },
+    thm: { name: 'therms', times: '105505585.262' },
+    MMBtu: { name: 'million Btu', times: '1055055852.62' },
+  },
 } as const satisfies Record<string, Record<string, Unit>>
 
 type Measure = keyof typeof MEASURES

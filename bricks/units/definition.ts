@@ -1,0 +1,141 @@
+import {
+  amountOf,
+  asOptionalAs,
+  type ConfigIssue,
+  defineBrick,
+  divide,
+  Fault,
+  type InputTypes,
+  orMissing,
+  passMissing,
+  readDecimal,
+  withoutOption,
+  writeDecimal,
+} from '../kit'
+import { describeRoundedToZero } from '../kit/amounts'
+import { type UnitsConfig, unitsConfig } from './config'
+import { inUnit, measureOf, UNIT_NAMES } from './measures'
+import { checkPrice, priceType } from './price'
+
+/** The brick at a version. Version 2 also converts a price per unit. */
+export const unitsAt = (version: 1 | 2) =>
+  defineBrick({
+    id: 'units',
+    version,
+    kind: 'transform',
+    title: 'Convert units',
+    summary: 'Changes a quantity, or a price per unit, to another unit, exactly.',
+    keywords: [
+      'celsius',
+      'fahrenheit',
+      'kelvin',
+      'temperature',
+      'kilometre',
+      'km',
+      'mile',
+      'metre',
+      'meter',
+      'foot',
+      'feet',
+      'inch',
+      'kilogram',
+      'kg',
+      'pound',
+      'ounce',
+      'gram',
+      'mph',
+      'hour',
+      'minute',
+      'measure',
+      'length',
+      'weight',
+      'speed',
+      'energy',
+      'kwh',
+      'volume',
+      'barrel',
+      'litre',
+    ],
+    icon: 'ruler',
+    needs: [],
+    config: version === 1 ? unitsConfig.omit({ valueIs: true }) : unitsConfig,
+    inputs: { value: { title: 'Value', accepts: orMissing(version === 1 ? ['decimal'] : ['decimal', 'price']) } },
+    outputs: ({ config, inputs }) => ({
+      value: asOptionalAs(inputs.value, isPerUnit(config) ? priceType(withoutOption(inputs.value), config) : `decimal(${config.to})`),
+    }),
+    check: ({ config, inputs }) => {
+      const issues = checkUnits(config, inputs, version)
+      return version === 1 || issues.length > 0 ? issues : checkPrice(config, withoutOption(inputs.value))
+    },
+    words: (config) =>
+      isPerUnit(config)
+        ? `convert a price per ${config.from} to a price per ${config.to}`
+        : `convert ${UNIT_NAMES[config.from]} to ${UNIT_NAMES[config.to]}`,
+    subtitle: (config) => (isPerUnit(config) ? `per ${config.from} → per ${config.to}` : `${config.from} → ${config.to}`),
+    rows: ({ from, to, decimals }) => [
+      { label: 'From', value: UNIT_NAMES[from] ?? from },
+      { label: 'To', value: UNIT_NAMES[to] ?? to },
+      { label: 'Decimals', value: String(decimals) },
+    ],
+    codes: {
+      units_apart: {
+        title: 'The units measure different things',
+        cause: 'Nothing turns a length into a weight, or what is wired is counted in another unit than the brick is told.',
+        remedy: 'Choose two units of one measure, and the one in which the value comes.',
+      },
+      price_or_quantity: {
+        title: 'A price is not a quantity',
+        cause: 'A price per unit converts in the opposite direction from a quantity, and the wire’s type does not match “The value is”.',
+        remedy: 'Set “The value is” to a price per unit or to a quantity.',
+      },
+      too_cold: {
+        title: 'Colder than anything can be',
+        cause: 'The temperature lies below absolute zero, so its unit is another, or its source is broken.',
+        remedy: 'Check in which unit the source counts.',
+      },
+    },
+    execute({ config, inputs, explain }) {
+      const { from, to, decimals, rounding } = config
+      const missing = passMissing(inputs.value, 'value')
+      if (missing) return missing
+      const amount = amountOf(inputs.value)
+      if (amount === undefined) throw new Fault('input_missing', 'No number arrived at Convert units.', { remedy: 'Wire a decimal to it.' })
+      // A price per unit is converted by the inverse factor.
+      const { over, under, below } = isPerUnit(config) ? inUnit(readDecimal(amount), to, from) : inUnit(readDecimal(amount), from, to)
+      if (below)
+        throw new Fault('too_cold', `${amount} ${UNIT_NAMES[from]} is colder than absolute zero.`, {
+          remedy: 'Check in which unit the source counts.',
+        })
+      const value = writeDecimal(divide(over, under, decimals, rounding))
+      const lost = isPerUnit(config) ? describeRoundedToZero(amount, value) : undefined
+      if (lost !== undefined) explain(lost)
+      return { value }
+    },
+  })
+
+const isPerUnit = ({ valueIs }: UnitsConfig): boolean => valueIs === 'price'
+
+function checkUnits({ from, to }: UnitsConfig, inputs: InputTypes, version: 1 | 2): ConfigIssue[] {
+  if (measureOf(from) !== measureOf(to))
+    return [
+      {
+        code: 'units_apart',
+        path: 'to',
+        message: `${UNIT_NAMES[from]} measure ${measureOf(from)}, ${UNIT_NAMES[to]} measure ${measureOf(to)}.`,
+      },
+    ]
+  const value = withoutOption(inputs.value)
+  const given = value?.kind === 'decimal' ? value.unit : undefined
+  if (given === undefined || given === from || measureOf(given) === undefined) return []
+  // Version 1 was released without these measures, and its graphs must still compile.
+  if (version === 1 && ['volume', 'energy'].includes(measureOf(given) ?? '') && measureOf(given) !== measureOf(from)) return []
+  const sameMeasure = measureOf(given) === measureOf(to)
+  return [
+    {
+      code: 'units_apart',
+      path: 'from',
+      message: `The value comes in ${UNIT_NAMES[given]}, not in ${UNIT_NAMES[from]}.`,
+      ...(sameMeasure ? { fix: { title: `From ${UNIT_NAMES[given]}`, path: 'from', value: given } } : {}),
+    },
+  ]
+}
