@@ -73,6 +73,8 @@ describe('what it will not guess', () => {
     ['', {}, /no digits/],
     ['.', {}, /no digits/],
     ['1,234', {}, /“,” is no digit/],
+    ['0,125', english, /starts a fraction/],
+    ['-0.125', german, /starts a fraction/],
     ['1,5', english, /groups of three/],
     ['1234,567', english, /groups of three/],
     ['1,23,456', english, /groups of three/],

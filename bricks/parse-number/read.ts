@@ -25,6 +25,12 @@ export function readNumber(text: string, config: ParseNumberConfig): string {
   return config.format === 'hex' ? readHex(text, trimmed) : readDecimalText(text, trimmed, config)
 }
 
+/** Refuses a number such as 0,125 under a thousands comma: no number of thousands starts with 0. @throws {Fault} `not_a_number`. */
+export function refuseZeroGroup(text: string, { format, thousands }: ParseNumberConfig): void {
+  if (format === 'decimal' && (thousands === 'comma' || thousands === 'point') && /^\D*0([.,])/.exec(text)?.[1] === SEPARATORS[thousands])
+    throw notANumber(text, `a ${thousands} after a leading 0 starts a fraction, but it is set to separate thousands`)
+}
+
 function readHex(text: string, trimmed: string): string {
   const found = /^([+-]?)(?:0[xX])?([0-9a-fA-F]{1,1000})$/.exec(trimmed)
   if (!found) throw notANumber(text, 'hex has the digits 0–9 and a–f only')

@@ -1,18 +1,21 @@
 import * as z from 'zod'
 import { asOptionalAs, type ConfigIssue, defineBrick, Fault, orMissing, passMissing } from '../kit'
+import { suggestReader } from '../kit/text-format'
 import { sayCuts } from './cut-numbers'
+import { checkFormat } from './format-warning'
 import { noNumber, numbersIn } from './numbers-in'
 import { compilePattern, type Part } from './pattern'
+import { refuseCutNumbers, refuseSkippedNegatives } from './whole-numbers'
 
 /** What version 1 looks for unless told otherwise. */
 export const FIRST_PATTERN = '[0-9]+(?:\\.[0-9]+)?'
 
-const settings = (version: 1 | 2) =>
+const settings = (version: 1 | 2 | 3) =>
   z.object({
     pattern: (version === 1 ? z.string().min(1).max(1000).default(FIRST_PATTERN) : z.string().max(1000).default('')).meta({
       title: 'Pattern',
       widget: 'code',
-      placeholder: 'Price: ([0-9.,]+)',
+      placeholder: 'Price: (-?[0-9][0-9.,]*)',
       description: `${version === 1 ? '' : 'Empty finds the number in the text, whole. '}A regular expression in RE2’s syntax. (?i) at the start ignores case.`,
     }),
     group: z
@@ -33,12 +36,18 @@ const settings = (version: 1 | 2) =>
       description: 'fault: fail. missing: give no value, or an empty list.',
       advanced: true,
     }),
+    partial: z.enum(['refuse', 'allow']).default('refuse').meta({
+      title: 'Part of a number',
+      widget: 'select',
+      description: 'Whether the pattern may take 3 out of 3,961.50, or skip a negative number.',
+      advanced: true,
+    }),
   })
 
-type Config = z.output<ReturnType<typeof settings>>
+type Config = Omit<z.output<ReturnType<typeof settings>>, 'partial'>
 
-/** The brick at a version. From 2 on it can do without a pattern. */
-export const regexExtractAt = (version: 1 | 2) =>
+/** The brick at a version. Version 2 can do without a pattern, and version 3 refuses numbers that a pattern cuts. */
+export const regexExtractAt = (version: 1 | 2 | 3) =>
   defineBrick({
     id: 'regex-extract',
     version,
@@ -48,10 +57,10 @@ export const regexExtractAt = (version: 1 | 2) =>
     keywords: ['pattern', 'match', 'parse'],
     icon: 'filter',
     needs: [],
-    config: settings(version),
+    config: version === 3 ? settings(version) : settings(version).omit({ partial: true }),
     inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
     outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, resultOf(config)) }),
-    check: ({ config }) => checkPattern(config),
+    check: ({ config }) => [...checkPattern(config), ...(version === 3 ? checkFormat(config.pattern) : [])],
     words: ({ pattern }) => (pattern === '' ? 'find the number in it' : `find ${pattern}`),
     subtitle: ({ pattern }) => pattern || 'The number in it',
     rows: ({ pattern, group, take }) => [
@@ -74,12 +83,17 @@ export const regexExtractAt = (version: 1 | 2) =>
       several_numbers: {
         title: 'Which number?',
         cause: 'No pattern is set, and the text holds several numbers.',
-        remedy: 'Write a pattern with what stands before the right one, such as Price: ([0-9.,]+), and take group 1.',
+        remedy: 'Write a pattern with what stands before the right one, such as Price: (-?[0-9][0-9.,]*), and take group 1.',
       },
       number_cut: {
-        title: 'The pattern leaves out an exponent',
-        cause: 'It takes 9.4 out of 9.4e-8, which is a hundred million times as much.',
-        remedy: 'Put (?:[eE][+-]?[0-9]+)? behind the digits in the pattern, so that it takes the exponent too.',
+        title: 'The pattern cuts a number',
+        cause: 'The pattern takes 3 out of 3,961.50, 9.4 out of 9.4e-8 or 2026 out of a date, or it misses the minus sign of -60.',
+        remedy: 'Use the CSV or XML brick for those formats. Otherwise extend the pattern as the message suggests.',
+      },
+      pattern_on_format: {
+        title: 'The pattern reads CSV or XML',
+        cause: 'A pattern depends on the order and spelling of the text, so it can take the wrong cell or skip elements.',
+        remedy: 'Replace Regex extract with the CSV or XML brick.',
       },
       regex_too_costly: {
         title: 'Too much text for the pattern',
@@ -105,17 +119,25 @@ export const regexExtractAt = (version: 1 | 2) =>
         const cuts = version === 1 ? undefined : sayCuts(text, parts, config)
         if (cuts !== undefined) explain(cuts)
       }
+      const search = (within: string) => (config.take === 'all' ? pattern.all(within) : [pattern.first(within) ?? []].flat())
+      const found = search(text)
+      if (version === 3) {
+        if ('partial' in config && config.partial === 'refuse') {
+          refuseCutNumbers(text, found, config.pattern)
+          refuseSkippedNegatives(text, found, config.pattern, search)
+        }
+        const reader = suggestReader(text)
+        if (reader !== undefined) explain(reader)
+      }
       if (config.take === 'all') {
-        const found = pattern.all(text)
         if (found.length === 0 && config.noMatch === 'fault') throw noMatch(config, text)
         explain(`${found.length} matches`)
         sayCut(found)
         return { value: found.map((part) => part.text) }
       }
-      const found = pattern.first(text)
-      if (found === undefined && config.noMatch === 'fault') throw noMatch(config, text)
-      if (found) sayCut([found])
-      return { value: found?.text ?? null }
+      if (found.length === 0 && config.noMatch === 'fault') throw noMatch(config, text)
+      sayCut(found)
+      return { value: found[0]?.text ?? null }
     },
   })
 

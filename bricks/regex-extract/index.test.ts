@@ -56,7 +56,10 @@ describe('a number that a pattern cuts short', () => {
     ['[0-9]+', 'id 12e5ab', '12', ['12 is only a part of 12e5']],
     ['[0-9.]+e-8', '9.4e-8', '9.4e-8', []],
   ])('%s of %s is taken, and the reason says of what', async (pattern, text, value, reasons) => {
-    expect(await runBrick(regexExtract, { config: { pattern }, inputs: { value: text } })).toMatchObject({ outputs: { value }, reasons })
+    expect(await runBrick(regexExtract, { config: { pattern, partial: 'allow' }, inputs: { value: text } })).toMatchObject({
+      outputs: { value },
+      reasons,
+    })
   })
 })
 

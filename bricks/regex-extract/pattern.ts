@@ -5,6 +5,8 @@ import { Fault } from '../kit'
 export interface Part {
   text: string
   from: number
+  /** Where the whole match ends. */
+  matchEnd: number
 }
 
 /** A pattern with the group to take out of each match. */
@@ -51,7 +53,7 @@ function compile(source: string, group: string): CompiledPattern {
   }
   const partOf = (matcher: ReturnType<RE2JS['matcher']>): Part | undefined => {
     const text = matcher.group(at)
-    return text === null ? undefined : { text, from: matcher.start(at) }
+    return text === null ? undefined : { text, from: matcher.start(at), matchEnd: matcher.end(0) }
   }
   return {
     first(text) {
@@ -100,4 +102,4 @@ function indexOf(group: string, regex: RE2JS): number {
 }
 
 const badPattern = (message: string, cause?: unknown): Fault =>
-  new Fault('bad_pattern', message, { remedy: 'Write a pattern such as Price: ([0-9.]+).', cause })
+  new Fault('bad_pattern', message, { remedy: 'Write a pattern such as Price: (-?[0-9][0-9.,]*).', cause })

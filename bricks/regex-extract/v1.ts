@@ -1,4 +1,5 @@
 import { FIRST_PATTERN, regexExtractAt } from './definition'
+import { describeCutRisk } from './v2'
 
 /** Its first pattern cut numbers short at a sign, an exponent or a separator: 3 out of 3,482.24. */
 export default {
@@ -6,8 +7,8 @@ export default {
   replaced: {
     differs: ({ pattern }: { pattern: string }) =>
       pattern === FIRST_PATTERN
-        ? 'The pattern that this Regex extract starts with takes 3 out of “3,482.24” and 3.4 out of “-3.4”. Version 2 finds the number whole.'
-        : undefined,
+        ? 'The pattern that this Regex extract starts with takes 3 out of “3,482.24” and 3.4 out of “-3.4”. Version 3 finds the number whole.'
+        : describeCutRisk({ pattern }),
     upgrade: ({ pattern, ...kept }: Readonly<Record<string, unknown>>) =>
       pattern === undefined || pattern === FIRST_PATTERN ? kept : { ...kept, pattern },
   },
