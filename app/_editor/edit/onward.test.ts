@@ -63,6 +63,8 @@ describe('the next brick', () => {
     [['cron', 'price-oracle', 'http-fetch'], ['cron.run → run']],
     [['cron', 'http-fetch', 'json-select'], ['http-fetch.body → json']],
     [['cron', 'http-fetch', 'regex-extract'], ['http-fetch.text → value']],
+    [['cron', 'http-fetch', 'csv'], ['http-fetch.text → value']],
+    [['cron', 'http-fetch', 'xml'], ['http-fetch.text → value']],
     [['webhook', 'json-select'], ['webhook.payload → json']],
     [['cron', 'evm-read'], ['cron.run → run']],
   ])('of %j takes %j', (ids, wires) => {
