@@ -13,6 +13,10 @@ const PARTS = 60
 export const within = (history: readonly Sample[], nowMs: number, windowMs: number): Sample[] =>
   history.filter(({ atMs }, at) => nowMs - atMs <= (at === history.length - 1 ? 1.1 : 1) * windowMs)
 
+/** Moves the newest sample to `nowMs`, for a value that is known to have held until then. */
+export const heldUntil = (history: readonly Sample[], nowMs: number): Sample[] =>
+  history.map((one, at) => (at === history.length - 1 ? { ...one, atMs: Math.max(one.atMs, nowMs) } : one))
+
 /** The lowest (−1) or highest (1) of some, and of equal ones the newest. */
 export const utmost = (samples: readonly Sample[], sign: -1 | 1): Sample | undefined =>
   samples.reduce<Sample | undefined>(

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
+import { eventAt } from '../kit/sighting.fixture'
 import brick from '.'
+import v1 from './v1'
 
 async function play(values: number[], everyMinutes: number, config = {}) {
   let state: Value = null
@@ -21,7 +23,9 @@ test.each([
   ['a fall is no rise', [100, 50], 10, { direction: 'up' }, {}],
   ['a run that is a little late still compares', [100, 80], 61, {}, { 1: '-20' }],
   ['one after a long break does not', [100, 80], 120, {}, {}],
-  ['below zero, nearer to it is up; zero itself is no base', [0, -100, -50], 10, {}, { 2: '50' }],
+  ['below zero, nearer to it is up', [-100, -50], 10, {}, { 1: '50' }],
+  ['a move from 0 passes in both directions', [0, 0, -80, 0, 5], 10, {}, { 2: '-100', 3: '100', 4: '100' }],
+  ['a fall from 0 is no rise', [0, -80], 10, { direction: 'up' }, {}],
 ])('%s', async (_, values, everyMinutes, config, moves) => {
   expect((await play(values, everyMinutes, config)).moves).toEqual(moves)
 })
@@ -36,4 +40,14 @@ test('events that are made up for count by their blocks’ times', async () => {
   const at = (timeMs: number) => ({ kind: 'block', block: { number: 1, hash: `0x${'0'.repeat(64)}`, timeMs } })
   const { remembered: state = null } = await runBrick(brick, { inputs: { value: '100' }, trigger: at(0) })
   expect((await runBrick(brick, { state, inputs: { value: '200' }, trigger: at(7_200_000) })).outputs).toEqual({})
+})
+
+test('the value of a chain event holds until the next event', async () => {
+  const given = { state: [{ atMs: 0, amount: '100' }], inputs: { value: '50' }, trigger: eventAt(86_400_000) }
+  expect((await runBrick(brick, given)).outputs).toMatchObject({ percent: '-50' })
+  expect((await runBrick(v1, given)).outputs).toEqual({})
+})
+
+test('version 1 ignores a move from 0', async () => {
+  expect((await runBrick(v1, { state: [{ atMs: 0, amount: '0' }], inputs: { value: '-80' }, nowMs: 600_000 })).outputs).toEqual({})
 })

@@ -1,9 +1,17 @@
-import { absolute, compareDecimals, divide, formatDuration, multiply, readDecimal, type SettledValue, subtract, writeDecimal } from '../kit'
+import { absolute, compareDecimals, divide, formatDuration, multiply, readDecimal, subtract, writeDecimal } from '../kit'
 
 /** Whether a value passes, and the figures that say why. */
 export interface Verdict {
   due: boolean
   reason: string
+}
+
+/** A value to compare the input with, and the time from which its heartbeat counts. */
+export interface Baseline {
+  amount: string
+  updatedAtMs: number
+  /** True if `amount` passed but the feed was not written, because the write failed or a later brick held it back. */
+  isUnwritten?: boolean
 }
 
 interface Thresholds {
@@ -13,7 +21,7 @@ interface Thresholds {
 }
 
 /** Passes when any of the last values is missing, too far off or too old; `updatedAtMs` 0 means a feed that was never written. */
-export function decide(amount: string, nowMs: number, last: readonly SettledValue[], thresholds: Thresholds): Verdict {
+export function decide(amount: string, nowMs: number, last: readonly Baseline[], thresholds: Thresholds): Verdict {
   if (last.length === 0 || last.some(({ updatedAtMs }) => updatedAtMs === 0)) return { due: true, reason: 'first write' }
   const verdicts = last.map((value) => compare(amount, nowMs, value, thresholds))
   const due = verdicts.find((verdict) => verdict.due)
@@ -26,7 +34,7 @@ export function decide(amount: string, nowMs: number, last: readonly SettledValu
  */
 const graceMs = (heartbeatMs: number): number => Math.min(30_000, Math.floor(heartbeatMs / 10))
 
-function compare(amount: string, nowMs: number, last: SettledValue, { percent, heartbeatMs }: Thresholds): Verdict {
+function compare(amount: string, nowMs: number, last: Baseline, { percent, heartbeatMs }: Thresholds): Verdict {
   const before = readDecimal(last.amount)
   const change = absolute(subtract(readDecimal(amount), before))
   const changed = change.coefficient !== 0n
@@ -37,6 +45,7 @@ function compare(amount: string, nowMs: number, last: SettledValue, { percent, h
   const leftMs = last.updatedAtMs + heartbeatMs - nowMs
   const figure = before.coefficient === 0n ? 'away from 0' : `${short(writeDecimal(divide(scaled, absolute(before), 4)))}\u00a0%`
   if (moved) return { due: true, reason: `moved ${figure}${before.coefficient === 0n ? '' : `, ${percent}\u00a0% is enough`}` }
+  if (last.isUnwritten) return { due: true, reason: 'the value that passed last did not reach the feed' }
   const still = changed ? `moved ${figure}, under ${percent}\u00a0%` : 'did not move'
   if (leftMs <= graceMs(heartbeatMs)) return { due: true, reason: `${still}. Writes every ${formatDuration(heartbeatMs)} anyway` }
   return { due: false, reason: `${still}. Writes anyway in ${inWords(leftMs)}` }

@@ -1,4 +1,5 @@
 import type { Brick } from './brick'
+import type { SettledValue } from './definition/execute'
 import type { FaultData } from './fault'
 import type { Host, HttpReply, HttpRequest } from './host'
 import type { PortValues, Value } from './values'
@@ -19,8 +20,10 @@ interface Given {
   script?: Host['script']
   nowMs?: number
   trigger?: Value
+  triggerChain?: string
+  offChain?: boolean
   state?: Value
-  settled?: readonly { amount: string; updatedAtMs: number }[] | null
+  settled?: readonly SettledValue[] | null
   note?: (choice: string, said: string) => void
 }
 
@@ -35,6 +38,8 @@ export async function runBrick(brick: Brick, given: Given = {}): Promise<Ran> {
     host: { http: given.http ?? noHttp, chain: given.chain ?? noChain, script: given.script ?? noScript },
     nowMs: given.nowMs ?? 1_795_357_920_214,
     trigger: given.trigger ?? null,
+    triggerChain: given.triggerChain,
+    offChain: given.offChain,
     state: given.state ?? null,
     remember: (state: Value) => {
       remembered = state

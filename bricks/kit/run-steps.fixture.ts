@@ -7,6 +7,8 @@ export interface RunStep {
   inputs?: PortValues
   /** The run’s time in Unix milliseconds. Defaults to the time of the previous step. */
   nowMs?: number
+  trigger?: Value
+  offChain?: boolean
 }
 
 /** Runs a brick once per step. Each run receives the state left by the previous runs, after a JSON round trip as in the real store. */
@@ -20,7 +22,7 @@ export async function runSteps(
   let nowMs = 1_795_357_920_214
   for (const step of steps) {
     nowMs = step.nowMs ?? nowMs
-    const ran = await runBrick(brick, { config, inputs: step.inputs ?? {}, nowMs, state })
+    const ran = await runBrick(brick, { ...step, config, nowMs, state })
     if (ran.remembered !== undefined) state = JSON.parse(JSON.stringify(ran.remembered))
     all.push({ ...ran, state })
   }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { LosslessNumber, parseType, type Value } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import { runSteps } from '../kit/run-steps.fixture'
+import { eventAt } from '../kit/sighting.fixture'
 import previous from '.'
 
 const price = (amount: string) => ({ amount, base: 'ETH', quote: 'USD', timeMs: 1, sources: ['a'] })
@@ -87,4 +88,9 @@ describe('the default', () => {
   ])('of %s may be %j', (type, otherwise) => {
     expect(issues(type, otherwise)).toEqual([])
   })
+})
+
+it('gives the time of the previous block behind a chain trigger', async () => {
+  const steps = [5000, 9000].map((timeMs) => ({ inputs: { value: '1' }, trigger: eventAt(timeMs) }))
+  expect((await runSteps(previous, {}, steps))[1]?.outputs.at).toBe(5000)
 })

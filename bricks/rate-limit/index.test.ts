@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { parseType } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
 import { runSteps } from '../kit/run-steps.fixture'
+import { eventAt } from '../kit/sighting.fixture'
 import rateLimit from '.'
 
 const NOW = 1_795_357_920_000
@@ -76,4 +77,9 @@ it('has a value only where one is wired', () => {
     })
   expect(typesOf({})).toEqual({ pass: 'signal', limited: 'signal', left: 'decimal' })
   expect(typesOf({ value: 'price(ETH/USD)' })).toMatchObject({ value: 'price(ETH/USD)' })
+})
+
+it('counts by block time behind a chain trigger', async () => {
+  const steps = [0, 0, 7_200_000].map((timeMs) => ({ trigger: eventAt(timeMs) }))
+  expect((await runSteps(rateLimit, { most: 1 }, steps)).map(({ outputs }) => outputs.pass)).toEqual([true, undefined, true])
 })

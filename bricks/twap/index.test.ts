@@ -29,9 +29,6 @@ describe('each value counts as long as it held', () => {
     // From minute 5 to 15: 10 for one minute, 20 for nine.
     expect((await values([0, '10'], [6, '20'], [15, '0'])).at(-1)).toBe('19')
   })
-  it('across a pause with what was seen last', async () => {
-    expect((await values([0, '10'], [1, '30'], [100, '50'])).at(-1)).toBe('30')
-  })
 })
 
 describe('what it says of the window', () => {

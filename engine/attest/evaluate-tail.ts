@@ -1,15 +1,17 @@
 import { keccak256 } from 'viem'
-import { Fault, inAgreedOrder, type PortValues, type SettledValue, type Value } from '../../bricks/kit'
+import { Fault, inAgreedOrder, type PortValues, type Value } from '../../bricks/kit'
 import type { Agreement } from '../agree/agreement'
 import type { Bundle, BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
 import { tailProgram } from '../evaluate/bundle-programs'
 import { evaluate, type StepTrace } from '../evaluate/evaluate'
+import { offChainSteps } from '../evaluate/off-chain-steps'
 import type { Staging } from '../evaluate/staging'
 import { ofNode } from '../graph/of-node'
 import { type Hex, hashOf, stateHash } from '../observe/witness'
 import type { Outcome, ResolvedTarget, SlotReport } from './attestation'
 import { type ReportBody, reportDigest } from './report-digest'
+import { settledFor } from './settled-feeds'
 
 /** What the tail follows from. Equal inputs give an equal outcome, in any process. */
 export interface TailInput {
@@ -49,7 +51,8 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
     nowMs: agreement.nowMs,
     trigger: input.trigger,
     state: input.state.values,
-    settled: settledFor(steps, input),
+    settled: settledFor(bundle.content, input.targets, agreement.settled),
+    offChain: offChainSteps(steps, catalogue),
     ...(tick ? { tick } : {}),
     ...(staging?.onStep ? { onStep: staging.onStep } : {}),
   })
@@ -86,27 +89,6 @@ function withoutWrites(steps: readonly BundleStep[], traces: Record<string, Step
 
 /** The most that a report has room for. */
 const MAX_GAS = 2 ** 32 - 1
-
-/** A feed without a round: what was remembered of other targets says nothing about it. */
-const NEVER_WRITTEN: SettledValue = { amount: '0', updatedAtMs: 0 }
-
-function settledFor(steps: readonly BundleStep[], { targets, agreement }: TailInput): Record<string, readonly SettledValue[] | null> {
-  const settled: Record<string, readonly SettledValue[] | null> = {}
-  for (const step of steps) {
-    if (!step.guards) continue
-    const keys = settledKeys(step.guards, targets)
-    if (keys.length > 0) settled[step.id] = keys.map((key) => ofNode(agreement.settled, key) ?? NEVER_WRITTEN)
-  }
-  return settled
-}
-
-/** `<settle step>/<target index>` of every feed that a step guards; a target that is no feed leaves the decision to state. */
-export function settledKeys(guards: readonly string[], targets: TailInput['targets']): string[] {
-  const all = guards.flatMap((node) =>
-    (ofNode(targets, node) ?? []).map((target, index) => ({ key: `${node}/${index}`, feed: target.feed })),
-  )
-  return all.every(({ feed }) => feed) ? all.map(({ key }) => key) : []
-}
 
 function reportsOf(step: BundleStep, trace: StepTrace, settleIndex: number, input: TailInput): SlotReport[] {
   const { bundle, catalogue, deployment, run, agreement } = input

@@ -36,6 +36,8 @@ export interface EvaluateInput {
   state?: Readonly<Record<string, Value>>
   /** Step that reads settled values → what its feeds said; absent or null where state decides. */
   settled?: Readonly<Record<string, readonly SettledValue[] | null>>
+  /** The steps whose inputs depend on an HTTP request. */
+  offChain?: ReadonlySet<string>
   /** A monotonic clock in ms, for traces only. */
   tick?: () => number
   /** What one step is lent, where that depends on the step. */
@@ -176,6 +178,13 @@ class RunningStep implements ExecuteContext<Record<string, unknown>, Need> {
   }
   get trigger(): Value {
     return inAgreedOrder(this.given.trigger)
+  }
+  get triggerChain(): string | undefined {
+    const trigger = this.given.program.find(({ step }) => step.part === 'trigger')
+    return trigger?.brick?.trigger?.watch?.(trigger.step.config).chain
+  }
+  get offChain(): boolean {
+    return this.given.offChain?.has(this.prepared.step.id) ?? false
   }
   get state(): Value {
     return inAgreedOrder(own(this.given.state, this.prepared.step.id) ?? null)

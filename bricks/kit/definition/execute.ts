@@ -5,7 +5,12 @@ import type { PortValues, Value } from '../values'
 /** The last value settled on a target’s feed. `amount` is a canonical decimal. */
 export interface SettledValue {
   amount: string
+  /** The time of the write, in Unix ms, or 0 if the feed was never written. */
   updatedAtMs: number
+  /** The number of decimals to which the feed rounds. */
+  decimals?: number | undefined
+  /** True if the feed is not wired to the brick’s own `value`, so that `amount` cannot be compared with the brick’s input. */
+  otherValue?: boolean
 }
 
 /** The argument of a brick’s `execute`. */
@@ -20,8 +25,12 @@ export interface ExecuteContext<Config, Needs extends Need> {
    * agreed observations.
    */
   nowMs: number
-  /** The trigger’s input, for bricks of kind trigger. */
+  /** The trigger’s input. Bricks other than triggers read it through the functions of `event-time.ts`. */
   trigger: Value
+  /** The CAIP-2 id of the chain that the trigger watches, if it watches one. */
+  triggerChain?: string | undefined
+  /** True after agreement if the brick’s inputs depend on an HTTP request, and so can change without an event on a chain. */
+  offChain?: boolean | undefined
   /** The value passed to `remember` in the last run that settled or was skipped, or null at first. Only for `stateful` bricks. */
   state: Value
   /** Stores a value as the next run’s `state`. */

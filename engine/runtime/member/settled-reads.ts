@@ -1,6 +1,6 @@
 import { decodeFunctionResult, encodeFunctionData } from 'viem'
 import { Fault, writeDecimal } from '../../../bricks/kit'
-import { settledKeys } from '../../attest/evaluate-tail'
+import { settledKeys } from '../../attest/settled-feeds'
 import type { Bundle } from '../../bundle/bundle'
 import { phatFeedAbi } from '../../contracts/abi.gen'
 import type { SettledRead } from '../../observe/observation'

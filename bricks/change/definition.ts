@@ -1,0 +1,113 @@
+import * as z from 'zod'
+import {
+  absolute,
+  amountOf,
+  compareDecimals,
+  decimalSetting,
+  defineBrick,
+  durationSetting,
+  Fault,
+  formatDuration,
+  formatType,
+  multiply,
+  percentOff,
+  readDecimal,
+  rescale,
+  subtract,
+  writeDecimal,
+} from '../kit'
+import { eventTimeMs, samplingOf } from '../kit/event-time'
+import { extend, heldUntil, historySchema, type Sample, utmost, within } from './history'
+
+const config = z.object({
+  percent: decimalSetting().default('10').meta({ title: 'By at least', widget: 'number', unit: '%' }),
+  windowMs: durationSetting(60_000, 2_592_000_000).default(3_600_000).meta({ title: 'Within', widget: 'duration', unit: 'ms' }),
+  direction: z.enum(['either', 'up', 'down']).default('either').meta({ title: 'Direction', widget: 'select' }),
+})
+
+const DIRECTIONS = {
+  either: { verb: 'moved', signs: [-1, 1] },
+  up: { verb: 'rose', signs: [1] },
+  down: { verb: 'fell', signs: [-1] },
+} as const
+
+interface Rules {
+  /** Whether a move away from 0 counts. */
+  fromZero: boolean
+  /** Whether the value of a chain event counts as current until the next event. */
+  eventsHold: boolean
+}
+
+/** A move away from 0 exceeds any percentage. It is reported with this size, because it is the whole of the new value. */
+const PERCENT_FROM_ZERO = '100'
+
+/** The brick at a version, with the rules of that version. */
+export const changeAt = (version: number, rules: Rules) =>
+  defineBrick({
+    id: 'change',
+    version,
+    kind: 'state',
+    title: 'Change over time',
+    summary: 'Goes on when a value has moved by some percent within a time, such as 10 % in an hour.',
+    keywords: ['crash', 'spike', 'pump', 'dump', 'window', 'sudden'],
+    icon: 'percent',
+    needs: [],
+    config,
+    inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
+    outputs: ({ inputs }) => ({ moved: 'signal', value: inputs.value ? formatType(inputs.value) : 'decimal', percent: 'decimal' }),
+    onward: { aside: ['percent'] },
+    stateful: true,
+    compares: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
+    words: ({ percent, windowMs, direction }) =>
+      `go on when it ${DIRECTIONS[direction].verb} by ${percent}\u00a0% within ${formatDuration(windowMs)}`,
+    subtitle: ({ percent, windowMs }) => `${percent}\u00a0% in ${formatDuration(windowMs)}`,
+    rows: ({ direction }) => [{ label: 'Direction', value: direction }],
+    codes: {
+      window_short: {
+        title: 'Runs are further apart than the window',
+        cause: 'Change over time and Time-weighted average use the values of the runs within their window, and no two runs fall into one.',
+        remedy: 'Run more often, or widen the window.',
+      },
+    },
+    execute(context) {
+      const { config, inputs, state, remember, explain } = context
+      const { percent, windowMs, direction } = config
+      const { value } = inputs
+      const nowMs = eventTimeMs(context)
+      const amount = amountOf(value)
+      if (value === undefined || amount === undefined)
+        throw new Fault('input_missing', 'No number arrived at Change over time.', { remedy: 'Wire a decimal or a price to it.' })
+      const now = { atMs: nowMs, amount }
+      const history = historySchema.safeParse(state).data ?? []
+      const isHeld = rules.eventsHold && samplingOf(context) === 'every-change'
+      const earlier = within(isHeld ? heldUntil(history, nowMs) : history, nowMs, windowMs)
+      const nonZero = earlier.filter((one) => one.amount !== '0')
+      const bases = rules.fromZero ? earlier : nonZero
+      const { verb, signs } = DIRECTIONS[direction]
+      // A base other than 0 comes first, because it gives a real percentage.
+      for (const [samples, sign] of [nonZero, bases].flatMap((samples) => signs.map((sign) => [samples, sign] as const))) {
+        const from = utmost(samples, sign === 1 ? -1 : 1)
+        if (!from || !hasMoved(from, now, sign, percent)) continue
+        const isFromZero = from.amount === '0'
+        const size = absolute(
+          readDecimal(isFromZero ? PERCENT_FROM_ZERO : (percentOff(readDecimal(amount), readDecimal(from.amount)) ?? percent)),
+        )
+        const moved = writeDecimal(rescale(multiply(size, readDecimal(String(sign))), 4))
+        remember([now])
+        const move = isFromZero ? `from 0 to ${amount}` : `${moved}\u00a0% from ${from.amount}`
+        explain(`${move}, in ${formatDuration(Math.max(0, nowMs - from.atMs))}`)
+        return { moved: true, value, percent: moved }
+      }
+      remember(extend(earlier, now, windowMs))
+      explain(
+        `${bases.length > 0 ? `${verb} by less than ${percent}\u00a0%` : 'nothing to compare with'} within ${formatDuration(windowMs)}`,
+      )
+      return {}
+    },
+  })
+
+function hasMoved(from: Sample, to: Sample, sign: -1 | 1, percent: string): boolean {
+  const base = readDecimal(from.amount)
+  const way = multiply(subtract(readDecimal(to.amount), base), readDecimal(String(100 * sign)))
+  return way.coefficient > 0n && compareDecimals(way, multiply(absolute(base), readDecimal(percent))) >= 0
+}

@@ -1,0 +1,32 @@
+import * as z from 'zod'
+import { compareDecimals, isDecimal, readDecimal, rescale, type SettledValue } from '../kit'
+import type { Baseline } from './decide'
+
+/** The value that passed last, its time, and the times of the feeds’ last writes as they were when it passed. */
+export const memorySchema = z.object({ amount: z.string().refine(isDecimal), timeMs: z.int(), feedTimesMs: z.array(z.int()).optional() })
+
+type Memory = z.output<typeof memorySchema>
+
+/** Returns what to compare `amount` with for each feed, and the fields to store if it passes. */
+export type FeedComparison = (
+  feeds: readonly SettledValue[],
+  amount: string,
+  last: Memory | undefined,
+) => { baselines: readonly Baseline[]; memory?: Pick<Memory, 'feedTimesMs'> }
+
+/**
+ * Compares the input with a feed’s amount only if the feed holds that same quantity. For any other feed, the baseline is the input that
+ * passed last, and the feed only tells whether and when it was written.
+ */
+export const compareLikeWithLike: FeedComparison = (feeds, amount, last) => ({
+  baselines: feeds.map((feed, index): Baseline => {
+    if (!feed.otherValue) return holdsRounded(feed, amount) ? { ...feed, amount } : feed
+    if (!last) return { amount, updatedAtMs: 0 }
+    return { amount: last.amount, updatedAtMs: feed.updatedAtMs, isUnwritten: last.feedTimesMs?.[index] === feed.updatedAtMs }
+  }),
+  ...(feeds.some(({ otherValue }) => otherValue) ? { memory: { feedTimesMs: feeds.map(({ updatedAtMs }) => updatedAtMs) } } : {}),
+})
+
+/** Whether writing `amount` would leave the feed as it is. The rounding error of a feed with few decimals is not a move. */
+const holdsRounded = ({ amount: held, decimals }: SettledValue, amount: string): boolean =>
+  decimals !== undefined && compareDecimals(rescale(readDecimal(amount), decimals), readDecimal(held)) === 0

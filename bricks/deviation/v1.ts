@@ -1,0 +1,12 @@
+import { deviationAt } from './definition'
+
+/** Version 1 compares its input with every feed that it guards, whatever is written to that feed. */
+export default {
+  ...deviationAt(1, { clock: ({ nowMs }) => nowMs, compareFeeds: (feeds) => ({ baselines: feeds }) }),
+  replaced: {
+    differs: ({ direction = 'either' }: { direction?: string | undefined }) =>
+      direction === 'either'
+        ? 'Deviation compares its input with the feed even if a Formula or another brick changes the value in between, and can then skip a real move; version 2 compares like with like.'
+        : 'Behind a chain trigger, Deviation measures “At least every” by the time of the run; version 2 uses the time of the block.',
+  },
+}

@@ -1,0 +1,86 @@
+import * as z from 'zod'
+import {
+  amountOf,
+  DIVISION_SCALE,
+  defineBrick,
+  durationSetting,
+  type ExecuteContext,
+  Fault,
+  formatDuration,
+  isDecimal,
+  rescale,
+  writeDecimal,
+} from '../kit'
+import { computedType, describeRoundedToZero, withAmount } from '../kit/amounts'
+import { addChange, addSample, memorySchema } from './smooth'
+
+const config = z.object({
+  by: z.enum(['half-life', 'alpha']).default('half-life').meta({
+    title: 'Weighted by',
+    widget: 'select',
+    description: 'Half-life: by the time between runs. Alpha: the same weight in each run.',
+  }),
+  halfLifeMs: durationSetting(1000, 31_536_000_000).default(3_600_000).meta({
+    title: 'Half-life',
+    widget: 'duration',
+    unit: 'ms',
+    description: 'After this long, what was counts half.',
+  }),
+  alpha: z
+    .string()
+    .refine((text) => isDecimal(text) && /^(?:1|0\.\d+)$/.test(text), 'Use a number above 0 up to 1, such as 0.2.')
+    .default('0.2')
+    .meta({ title: 'Alpha', widget: 'number', description: 'How much the new value counts in each run.', advanced: true }),
+  digits: z
+    .int()
+    .min(0)
+    .max(36)
+    .default(18)
+    .meta({ title: 'Digits kept', widget: 'number', description: 'Of the result, after the point; half-even.', advanced: true }),
+})
+
+type Config = z.output<typeof config>
+
+/** Returns the time of the run’s value, and whether the previous value is known to have held until then. */
+type Timing = (context: ExecuteContext<Config, never>) => { timeMs: number; previousHeld: boolean }
+
+/** The brick at a version, with the way that the version measures time. */
+export const ewmaAt = (version: number, timing: Timing) =>
+  defineBrick({
+    id: 'ewma',
+    version,
+    kind: 'state',
+    title: 'Exponential average',
+    summary: 'Smooths a value; the older it is, the less it counts.',
+    keywords: ['average', 'smooth'],
+    icon: 'scale',
+    needs: [],
+    config,
+    inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
+    outputs: ({ inputs }) => ({ value: computedType(inputs.value) }),
+    stateful: true,
+    words: (settings) => `smooth it with ${weightOf(settings)}`,
+    subtitle: (settings) => weightOf(settings),
+    rows: ({ by, alpha, halfLifeMs }) => [
+      by === 'alpha' ? { label: 'Alpha', value: alpha } : { label: 'Half-life', value: formatDuration(halfLifeMs) },
+    ],
+    execute(context) {
+      const { config, inputs, state, remember, explain } = context
+      const { value } = inputs
+      const amount = amountOf(value)
+      if (value === undefined || amount === undefined)
+        throw new Fault('input_missing', 'No number arrived at Exponential average.', { remedy: 'Wire a decimal or a price to it.' })
+      const last = memorySchema.safeParse(state).data
+      if (!last) explain('first value')
+      const { timeMs, previousHeld } = timing(context)
+      const { average: smooth, ...pending } = (previousHeld ? addChange : addSample)(config, last, amount, timeMs)
+      remember({ amount: writeDecimal(rescale(smooth, DIVISION_SCALE)), timeMs: Math.max(timeMs, last?.timeMs ?? timeMs), ...pending })
+      const rounded = writeDecimal(rescale(smooth, config.digits))
+      const lost = describeRoundedToZero(writeDecimal(smooth), rounded)
+      if (lost !== undefined) explain(lost)
+      return { value: withAmount(value, rounded) }
+    },
+  })
+
+const weightOf = ({ by, alpha, halfLifeMs }: Config): string =>
+  by === 'alpha' ? `alpha ${alpha}` : `a half-life of ${formatDuration(halfLifeMs)}`

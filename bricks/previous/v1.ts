@@ -1,0 +1,10 @@
+import { previousAt } from './definition'
+
+/** Version 1 uses the run’s time, even behind a chain trigger. */
+export default {
+  ...previousAt(1, ({ nowMs }) => nowMs),
+  replaced: {
+    differs: () =>
+      'Behind a chain trigger, “at” is the time of the previous run and not of its block, so a rate computed from it is wrong; version 2 gives the time of the block.',
+  },
+}

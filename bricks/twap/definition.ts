@@ -1,0 +1,64 @@
+import * as z from 'zod'
+import { amountOf, defineBrick, durationSetting, type ExecuteContext, Fault, formatDuration, type PortValues, writeDecimal } from '../kit'
+import { computedType, withAmount } from '../kit/amounts'
+import { average, extend, type History, historySchema } from './history'
+
+const config = z.object({
+  windowMs: durationSetting(60_000, 2_592_000_000).default(3_600_000).meta({ title: 'Over the last', widget: 'duration', unit: 'ms' }),
+  untilFull: z.enum(['average', 'nothing']).default('average').meta({
+    title: 'Until the window is full',
+    widget: 'select',
+    description: 'Average what there is, or give nothing.',
+  }),
+  digits: z
+    .int()
+    .min(0)
+    .max(36)
+    .default(18)
+    .meta({ title: 'Digits kept', widget: 'number', description: 'After the point; half-even.', advanced: true }),
+})
+
+/** The parts of the brick that all versions share. */
+export const twapDefinition = defineBrick({
+  id: 'twap',
+  version: 1,
+  kind: 'state',
+  title: 'Time-weighted average',
+  summary: 'Averages a value over a window of time; each counts as long as it held.',
+  keywords: ['average', 'time-weighted'],
+  icon: 'timer',
+  needs: [],
+  config,
+  inputs: { value: { title: 'Value', accepts: ['decimal', 'price'] } },
+  outputs: ({ inputs }) => ({ value: computedType(inputs.value), covered: 'decimal(ms)', full: 'bool' }),
+  onward: { aside: ['covered', 'full'] },
+  stateful: true,
+  words: ({ windowMs }) => `average it over ${formatDuration(windowMs)}`,
+  subtitle: ({ windowMs }) => `Over ${formatDuration(windowMs)}`,
+  rows: ({ windowMs, untilFull }) => [
+    { label: 'Over the last', value: formatDuration(windowMs) },
+    { label: 'Until full', value: untilFull },
+  ],
+  compares: ({ windowMs }) => ({ withinMs: windowMs, path: 'windowMs' }),
+})
+
+/** Parses the stored state, or returns undefined if it holds no history. */
+export const readHistory = (state: unknown): History | undefined => historySchema.safeParse(state).data
+
+/** Adds the input to `earlier` at `timeMs`, stores the new history and returns the brick’s outputs. */
+export function recordAndAverage(
+  { config, inputs: { value }, remember, explain }: ExecuteContext<z.output<typeof twapDefinition.config>, never>,
+  earlier: History | undefined,
+  timeMs: number,
+): PortValues {
+  const amount = amountOf(value)
+  if (value === undefined || amount === undefined)
+    throw new Fault('input_missing', 'No number arrived at Time-weighted average.', { remedy: 'Wire a decimal or a price to it.' })
+  const history = extend(earlier, amount, timeMs, config.windowMs)
+  remember(history)
+  const result = average(history, config.windowMs, config.digits)
+  const full = result.coveredMs >= config.windowMs
+  explain(`averaged over ${formatDuration(result.coveredMs)}${full ? '' : ` of ${formatDuration(config.windowMs)}`}`)
+  const about = { covered: String(result.coveredMs), full }
+  return full || config.untilFull === 'average' ? { value: withAmount(value, writeDecimal(result.amount)), ...about } : about
+}
