@@ -20,7 +20,7 @@ export const chainEventConfig = z.object({
   decimals: z.int().min(0).max(77).default(0).meta({
     title: 'Decimals',
     widget: 'number',
-    description: 'Digits after the point in every integer, also for the filter. USDC has 6.',
+    description: 'Of the event’s amounts, also in the filter. USDC has 6.',
   }),
   decimalsOf: z
     .record(z.string(), z.int().min(0).max(77))

@@ -1,7 +1,7 @@
 import { type EventWatch, readDecimal, rescale, type SightedLog } from '../kit'
 import { sampleAbiValue } from '../kit/abi/sample-value'
 import type { NamedAbiParameter } from '../kit/abi/signature'
-import { arrayItemOf, decimalsFor, isHashed, rangeOf } from '../kit/abi/values'
+import { arrayItemOf, type Decimals, isHashed, rangeOf, scaleOfField } from '../kit/abi/values'
 import { type Condition, readCondition } from './condition'
 import type { ChainEventConfig } from './config'
 import { badFilter, type Filtered, type Literal } from './literal'
@@ -11,9 +11,9 @@ import { layoutOf, readLog, topicOf, writeLog } from './log'
 export type Filter = Pick<EventWatch, 'topics' | 'passes'> & { sample(): Pick<SightedLog, 'topics' | 'data'> }
 
 /** @throws {Fault} `bad_signature`, `bad_filter`. */
-export function filterOf(config: ChainEventConfig): Filter {
+export function filterOf(config: ChainEventConfig & Decimals): Filter {
   const event = layoutOf(config.event)
-  const scaleOf = ({ name }: NamedAbiParameter) => decimalsFor(name, config) ?? config.decimals
+  const scaleOf = (field: NamedAbiParameter) => scaleOfField(field, config)
   const fields = pathsOf(event.inputs)
   const rules = Object.entries(config.where).map(([path, text]) => {
     const named = fields.find((one) => one.path === path)
@@ -42,7 +42,8 @@ export function filterOf(config: ChainEventConfig): Filter {
   }
 }
 
-const pathsOf = (fields: readonly NamedAbiParameter[], within = ''): (NamedAbiParameter & { path: string })[] =>
+/** Flattens structs into their fields, each with a path such as `order.amount`. */
+export const pathsOf = (fields: readonly NamedAbiParameter[], within = ''): (NamedAbiParameter & { path: string })[] =>
   fields.flatMap((field) => {
     const path = `${within}${field.name}`
     return field.type === 'tuple' && !field.indexed ? pathsOf(field.components ?? [], `${path}.`) : [{ ...field, path }]

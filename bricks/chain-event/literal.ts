@@ -1,5 +1,6 @@
 import { isAddress, keccak256, stringToBytes } from 'viem'
 import { Fault, isHex, readDecimal, rescale, trimDecimal } from '../kit'
+import { encodeShortText } from '../kit/abi/short-text'
 import type { NamedAbiParameter } from '../kit/abi/signature'
 import { rangeOf } from '../kit/abi/values'
 
@@ -33,9 +34,18 @@ export function readLiteral(field: Filtered, text: string): Literal {
     if (lower === 'true' || lower === 'false') return lower === 'true'
     throw badFilter(field, `“${text}” is neither true nor false`)
   }
+  if (type === 'bytes32' && !lower.startsWith('0x')) return readShortText(field, text)
   const digits = type === 'address' ? 40 : 2 * Number(type.slice('bytes'.length))
   if (!isHex(lower) || (digits > 0 && lower.length !== 2 + digits))
     throw badFilter(field, `“${text}” is not 0x and ${digits || 'pairs of'} hexadecimal digits`)
   if (type === 'address' && !isAddress(text)) throw badFilter(field, `the checksum of ${text} does not fit; copy it again`)
   return type === 'bytes' && indexed ? keccak256(lower) : lower
+}
+
+function readShortText(field: Filtered, text: string): Literal {
+  const bytes = encodeShortText(text.replace(/^"(.*)"$/s, '$1'), 32)
+  if (!bytes) throw badFilter(field, `“${text}” is longer than 32 bytes; write a hash as 0x and 64 hexadecimal digits`)
+  if (/["“”‘’']/.test(text.replace(/^"(.*)"$/s, '$1')))
+    throw badFilter(field, 'write each text without quotes, or in straight double quotes')
+  return bytes
 }

@@ -31,22 +31,30 @@ export function questionOf({ mode, account, contract, function: signature, args 
   }
 }
 
+/** Decodes a call’s return data into one value per result. @throws {Fault} `abi_mismatch`. */
+export type ReturnDecoder = (fn: ReadFunction, data: Hex) => readonly unknown[]
+
+/** Decodes the results that the signature lists, and ignores any data after them. */
+export const decodeLeadingWords: ReturnDecoder = (fn, data) => {
+  try {
+    return decodeAbiParameters(fn.outputs, data)
+  } catch (cause) {
+    throw abiMismatch(fn, cause)
+  }
+}
+
 /** @throws {Fault} `bad_signature`, `bad_threshold`. */
-export function gaugeOf(config: ThresholdConfig): Gauge {
+export function gaugeOf(config: ThresholdConfig, decode = decodeLeadingWords): Gauge {
   const fn = config.mode === 'balance' ? BALANCE : readFunction(config.function)
-  const { path, type, range } = pick(fn, config.mode === 'balance' ? '' : config.result.trim())
+  const { path, type, range } = pickResult(fn, config.mode === 'balance' ? '' : config.result.trim())
   const isFlag = type === 'bool'
   const scale = isFlag ? 0 : scaleOf(config)
 
   function integerIn(reading: Hex): bigint {
-    try {
-      const decoded = decodeAbiParameters(fn.outputs, reading)
-      const results: unknown = Object.fromEntries(fn.outputs.map(({ name }, at) => [name, decoded[at]]))
-      const value = path.split('.').reduce((within, name) => Reflect.get(Object(within), name), results)
-      return BigInt(typeof value === 'boolean' ? value : String(value))
-    } catch (cause) {
-      throw abiMismatch(fn, cause)
-    }
+    const decoded = decode(fn, reading)
+    const results: unknown = Object.fromEntries(fn.outputs.map(({ name }, at) => [name, decoded[at]]))
+    const value = path.split('.').reduce((within, name) => Reflect.get(Object(within), name), results)
+    return BigInt(typeof value === 'boolean' ? value : String(value))
   }
 
   return {
@@ -73,7 +81,8 @@ export function gaugeOf(config: ThresholdConfig): Gauge {
 
 type Result = { path: string; type: string; range: Gauge['range'] }
 
-function pick({ name, outputs }: ReadFunction, wanted: string): Result {
+/** Finds the watched number among a function’s results. @throws {Fault} `bad_threshold`. */
+export function pickResult({ name, outputs }: ReadFunction, wanted: string): Result {
   const all = numbersIn(outputs)
   const exact = all.filter(({ path }) => path === wanted)
   const [found, ...others] = exact.length > 0 ? exact : all.filter(({ path }) => wanted === '' || path.endsWith(`.${wanted}`))

@@ -1,9 +1,20 @@
 import { encodeAbiParameters, encodeFunctionData, type Hex, parseAbi } from 'viem'
-import { amountOf, Fault, type PortValues, readDecimal, type SettleContext, toFixedPoint, trimDecimal, type Value } from '../kit'
+import {
+  amountOf,
+  Fault,
+  type InputTypes,
+  type PortValues,
+  readDecimal,
+  type SettleContext,
+  toFixedPoint,
+  trimDecimal,
+  type Value,
+} from '../kit'
 import { MAX_DECIMALS, refuseLoss } from '../kit/amounts'
 import { type IntegerRule, type Plain, toPlain } from '../kit/codec/plain'
 import { timeToInteger } from '../kit/type-facts/abi-integer'
 import type { ContractWriteConfig } from './config'
+import { withShortText } from './short-text'
 import { type Parameter, readFunction, readParameters } from './signature'
 
 const receiverAbi = parseAbi(['function onReport(bytes metadata, bytes report)'])
@@ -14,9 +25,9 @@ export const parametersOf = ({ mode, signature, report }: ContractWriteConfig): 
   mode === 'function' ? readFunction(signature).parameters : readParameters(report)
 
 /** The call data for one report. @throws {Fault} `decimals_unset`, `value_lost`, `overflow`, `input_missing`, `bad_input`. */
-export function encodeCall({ config, inputs, nowMs, deployment, bundle, run }: SettleContext<ContractWriteConfig>): Hex {
+export function encodeCall({ config, inputs, inputTypes, nowMs, deployment, bundle, run }: SettleContext<ContractWriteConfig>): Hex {
   const parameters = parametersOf(config)
-  const values = valuesOf(parameters, inputs, config)
+  const values = valuesOf(parameters, inputs, inputTypes, config)
   if (config.mode === 'function') {
     const { abi } = readFunction(config.signature)
     return encodeFunctionData({ abi: [abi], functionName: abi.name, args: values })
@@ -29,12 +40,12 @@ export function encodeCall({ config, inputs, nowMs, deployment, bundle, run }: S
   return encodeFunctionData({ abi: receiverAbi, functionName: 'onReport', args: [metadata, report] })
 }
 
-function valuesOf(parameters: readonly Parameter[], inputs: PortValues, config: ContractWriteConfig): Plain[] {
+function valuesOf(parameters: readonly Parameter[], inputs: PortValues, types: InputTypes, config: ContractWriteConfig): Plain[] {
   const rule = ruleOf(config)
   return parameters.map(({ name, shape }) => {
     const value = Object.hasOwn(inputs, name) ? inputs[name] : undefined
     if (value === undefined) throw new Fault('input_missing', `No value arrived at “${name}”.`, { remedy: `Wire something to ${name}.` })
-    return toPlain(name, shape, value, rule)
+    return toPlain(name, shape, withShortText(name, shape, types[name], value), rule)
   })
 }
 

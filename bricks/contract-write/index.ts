@@ -1,10 +1,10 @@
 import { toFunctionSignature } from 'viem'
 import { defineBrick, formatCount } from '../kit'
-import { acceptsOf } from '../kit/codec/shape'
 import { checkDecimals } from './check'
 import { type ContractWriteConfig, contractWriteConfig } from './config'
 import { encodeCall, parametersOf } from './encode'
 import { sayCall } from './say-call'
+import { acceptedTypes } from './short-text'
 import { readFunction } from './signature'
 import version1 from './v1'
 
@@ -20,7 +20,8 @@ export default defineBrick({
   needs: [],
   config: contractWriteConfig,
   only: { signature: { mode: ['function'] }, report: { mode: ['onReport'] } },
-  inputs: (config) => Object.fromEntries(parametersOf(config).map(({ name, shape }) => [name, { title: name, accepts: acceptsOf(shape) }])),
+  inputs: (config) =>
+    Object.fromEntries(parametersOf(config).map(({ name, shape }) => [name, { title: name, accepts: acceptedTypes(shape) }])),
   outputs: {},
   check: ({ config, inputs }) => checkDecimals(config, inputs),
   words: (config) => `call ${nameOf(config)} on your contract`,
@@ -47,6 +48,7 @@ export default defineBrick({
     signature: sayCall,
     inside: ({ mode, report }) => (mode === 'onReport' ? report : undefined),
     decimals: ({ decimalsOf }) => decimalsOf,
+    withDecimals: ({ decimalsOf }, port, decimals) => ({ path: 'decimalsOf', value: { ...decimalsOf, [port]: decimals } }),
     call: (context) => ({ data: encodeCall(context), deliveryGas: context.config.deliveryGas }),
   },
 })

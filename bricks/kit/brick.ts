@@ -6,6 +6,7 @@ import type { ExecuteContext } from './definition/execute'
 import type { Limits, Permissions } from './definition/permissions'
 import type { InputPort, InputTypes, Onward, OutputTypes } from './definition/ports'
 import type { SettleSpec } from './definition/settle'
+import type { TokenAmount } from './definition/token-amount'
 import type { Need } from './host'
 import type { Json } from './json'
 import type { TriggerSpec } from './trigger'
@@ -131,6 +132,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * called on transform bricks.
    */
   shifts?(config: z.output<Schema>): { places: number; without?: { path: string; value: string } } | undefined
+  /** The token amounts that the brick reads from a contract. `settings` are the raw settings in the graph, without defaults. */
+  tokenAmounts?(config: z.output<Schema>, settings: Readonly<Record<string, unknown>>): readonly TokenAmount[]
   /**
    * Set if running this brick stops the run: nothing settles, and the run is skipped with the reason given to `explain`. If the brick runs
    * before agreement, only that worker abstains.

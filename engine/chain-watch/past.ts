@@ -3,6 +3,7 @@ import { needBlock } from './blocks'
 import { eventsOf, hasTopics, type WatchedLog } from './events'
 import type { ChainReader } from './reader'
 import { createLogSearch } from './search-logs'
+import { whySilent } from './why-silent'
 
 /** How many events are given, and after how many questions for events no further range is begun. */
 const LIMITS = { events: 5, searches: 30 }
@@ -61,6 +62,8 @@ async function searchBack(reader: ChainReader, watch: EventWatch, head: number):
       else searched.leftOut++
     searched.from = from
   }
+  const problem = found.length + searched.leftOut === 0 ? await whySilent(reader, watch, head) : undefined
+  if (problem) throw problem
   return { sightings: await withBlocks(reader, found), searched }
 }
 

@@ -26,6 +26,8 @@ export interface ChainReader {
   /** Null when the node does not know it. */
   receipt(transaction: Hex): Promise<{ to?: Hex | null | undefined; logs: ChainLog[] } | null>
   read(watch: StateWatch, at: SightedBlock): Promise<Hex>
+  /** Calls a contract at the latest block. */
+  call(to: Hex, data: Hex): Promise<Hex>
 }
 
 const hex = (bytes?: number) => z.string().toLowerCase().pipe(hexSchema(bytes))
@@ -99,6 +101,7 @@ export function readerOf(host: Host['chain'], chain: string): ChainReader {
         ...('blockHash' in within ? within : { fromBlock: toQuantity(within.from), toBlock: toQuantity(within.to) }),
       }),
     receipt: (transaction) => ask(receiptSchema, 'eth_getTransactionReceipt', transaction),
+    call: (to, data) => ask(bytesSchema, 'eth_call', { to, data }, 'latest'),
     read: ({ read: { method, params } }, { hash }) =>
       ask<Hex>(method === 'eth_call' ? bytesSchema : balanceSchema, method, ...params, { blockHash: hash }),
   }

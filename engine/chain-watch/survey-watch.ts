@@ -1,6 +1,7 @@
 import { type ChainWatch, Fault, type Host } from '../../bricks/kit'
 import { needBlock } from './blocks'
 import { readerOf } from './reader'
+import { whySilent } from './why-silent'
 
 /** Somebody waits for the answer. */
 const ASK = { timeoutMs: 5_000, maxBytes: 1_000_000 }
@@ -23,7 +24,10 @@ export async function surveyWatch(host: Host['chain'], watch: ChainWatch): Promi
   try {
     const [head] = await Promise.all([needBlock(reader, 'latest'), typeof finality === 'string' && needBlock(reader, finality)])
     if (watch.kind === 'event') {
-      if ((await host.request({ ...ASK, chain, method: 'eth_getCode', params: [watch.address, 'latest'] })) !== '0x') return {}
+      if ((await host.request({ ...ASK, chain, method: 'eth_getCode', params: [watch.address, 'latest'] })) !== '0x') {
+        const problem = await whySilent(reader, watch, head.number)
+        return problem ? { problem } : {}
+      }
       return {
         problem: new Fault('no_contract', `There is no contract at ${watch.address} on ${chain}.`, {
           remedy: 'Check the trigger’s chain and address.',

@@ -7,6 +7,7 @@ import { checkHeartbeats } from './check-heartbeats'
 import { checkHosts } from './check-hosts'
 import { checkLooksBack } from './check-looks-back'
 import { checkScale } from './check-scale'
+import { withTokenAmountChecks } from './check-token-amounts'
 import { checkTriggerFit } from './check-trigger-fit'
 import { checkUnused, isConstant } from './check-unused'
 import { checkWake } from './check-wake'
@@ -113,7 +114,7 @@ export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false 
   for (const id of feeds.keys()) delete running[id]
   const nodes = { ...running, ...viewsOfDisabled(drawn, running, catalogue) }
   const inOrder = withoutUnknownBricks(
-    blameDisabled(aboutInputs(offerCollect(diagnostics, resolved, loops), feeds), drawn, catalogue),
+    blameDisabled(aboutInputs(offerCollect(withTokenAmountChecks(diagnostics, sound), resolved, loops), feeds), drawn, catalogue),
     catalogue,
   ).toSorted((a, b) => compareText(`${a.node ?? ''}/${a.code}/${a.port ?? ''}`, `${b.node ?? ''}/${b.code}/${b.port ?? ''}`))
   if (!isClean(inOrder) || resolved.length === 0) return { ok: false, diagnostics: inOrder, nodes }

@@ -70,6 +70,7 @@ export const widgetTexts = {
   },
   call: { title: 'The call', gives: (values: string) => `With ${values} it calls` },
   abi: {
+    anonymous: 'Anonymous events cannot be watched.',
     open: 'From an ABI',
     title: 'Pick from an ABI',
     paste: 'ABI as JSON, or signatures one a line',

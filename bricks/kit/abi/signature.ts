@@ -46,6 +46,10 @@ export function readFunction(signature: string): ReadFunction {
  * @throws {Fault} `bad_signature`.
  */
 export function readEvent(signature: string, reserved: readonly string[] = LOG_FIELDS): ReadEvent {
+  if (/\)\s*anonymous\b/.test(signature))
+    throw new Fault('anonymous_event', 'Anonymous events cannot be watched, because their logs have no topic that identifies the event.', {
+      remedy: 'Choose an event that is not anonymous, or watch the contract’s state with State threshold.',
+    })
   const item = parse(signature, 'event')
   if (item?.type !== 'event') throw badSignature(signature, 'It is no event')
   const { name, inputs }: AbiEvent = item

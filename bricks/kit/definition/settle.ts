@@ -1,6 +1,7 @@
 import type { Fault } from '../fault'
 import type { PortValues } from '../values'
 import type { InputTypes } from './ports'
+import type { SettingChange } from './token-amount'
 
 /** The argument of a settle brick’s `call`. */
 export interface SettleContext<Config> {
@@ -38,5 +39,7 @@ export interface SettleSpec<Config> {
   feed?(config: Config, inputTypes: InputTypes): { decimals: number; description: string }
   /** Returns, for each numeric input, the number of decimals with which it is converted to an integer. */
   decimals(config: Config): Readonly<Record<string, number>>
+  /** Returns the change that writes an input with these decimals, if decimals are set for each input. */
+  withDecimals?(config: Config, port: string, decimals: number): SettingChange
   call(context: SettleContext<Config>): SettleCall
 }

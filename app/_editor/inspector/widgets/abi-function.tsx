@@ -123,11 +123,13 @@ function AbiPicker({
             <li key={signature}>
               <button
                 type="button"
+                disabled={entry.anonymous}
                 onClick={() => onPick(signature)}
-                className="flex min-h-control w-full flex-col justify-center rounded-2 px-2 py-1 text-left hover:bg-hover"
+                className="flex min-h-control w-full flex-col justify-center rounded-2 px-2 py-1 text-left enabled:hover:bg-hover"
               >
                 <span className="font-medium text-xs">{entry.name}</span>
                 <span className="figures max-w-full truncate text-2xs text-ink-3">{signature.slice(entry.name.length)}</span>
+                {entry.anonymous && <span className="text-2xs text-warn">{texts.anonymous}</span>}
               </button>
             </li>
           )

@@ -18,6 +18,8 @@ export interface AbiEntry {
   outputs: readonly AbiValue[]
   /** Whether it only reads. */
   reads: boolean
+  /** Set for an event whose logs have no topic that identifies it. */
+  anonymous?: true
 }
 
 /** What was found in a pasted text; `problems` name the places that could not be read. */
@@ -27,6 +29,7 @@ export interface ReadAbi {
 }
 
 const texts = widgetTexts.abi
+const ANONYMOUS = /\)\s*anonymous\s*;?$/
 const BITS = Array.from({ length: 32 }, (_, at) => 8 * (at + 1)).join('|')
 const TYPE = new RegExp(String.raw`^(?:u?int(?:${BITS})?|bool|string|address|bytes(?:[1-9]|[12]\d|3[0-2])?|function|\(.*\))(?:\[\d*\])*$`)
 
@@ -66,7 +69,7 @@ function readLines(text: string): ReadAbi {
   text.split('\n').forEach((line, index) => {
     const signature = line.trim().replace(/[;,]$/, '')
     if (signature === '' || signature.startsWith('//')) return
-    const entry = readSignature(signature, /^event\b/.test(signature) || /\bindexed\b/.test(signature) ? 'event' : 'function')
+    const entry = readSignature(signature, /^event\b/.test(signature) || /\b(?:indexed|anonymous)\b/.test(signature) ? 'event' : 'function')
     if (typeof entry === 'string') problems.push(texts.line(index + 1, entry))
     else entries.push(entry)
   })
@@ -77,8 +80,9 @@ function readLines(text: string): ReadAbi {
 export function readSignature(signature: string, kind: AbiEntry['kind']): AbiEntry | string {
   const text = signature.trim().replace(/^(?:function|event)\s+/, '')
   try {
-    const whole: string = `${kind} ${text}`
-    return readItem(parseAbiItem(whole))
+    const whole: string = `${kind} ${text.replace(ANONYMOUS, ')')}`
+    const item: unknown = parseAbiItem(whole)
+    return readItem(isRecord(item) ? { ...item, anonymous: ANONYMOUS.test(text) } : item)
   } catch (error) {
     return (error instanceof Error ? error.message.split('\n')[0] : undefined) ?? texts.noName
   }
@@ -93,7 +97,14 @@ function readItem(item: unknown): AbiEntry | string {
   if (typeof inputs === 'string') return inputs
   if (typeof outputs === 'string') return outputs
   const reads = stateMutability === 'view' || stateMutability === 'pure'
-  return { kind: type === 'event' ? 'event' : 'function', name, inputs, outputs, reads }
+  return {
+    kind: type === 'event' ? 'event' : 'function',
+    name,
+    inputs,
+    outputs,
+    reads,
+    ...(item.anonymous === true ? { anonymous: true } : {}),
+  }
 }
 
 function readValues(values: unknown): AbiValue[] | string {
@@ -118,9 +129,9 @@ function typeOf({ type, components }: Record<string, unknown>): string | undefin
 const sayValue = ({ type, name, indexed }: AbiValue): string => [type, indexed ? 'indexed' : '', name].filter(Boolean).join(' ')
 
 /** An entry as the signature that a brick takes: with what it returns only where that is read. */
-export function writeSignature({ name, inputs, outputs }: AbiEntry, use: AbiUse): string {
+export function writeSignature({ name, inputs, outputs, anonymous }: AbiEntry, use: AbiUse): string {
   const returns = use === 'read' && outputs.length > 0 ? ` returns (${outputs.map(sayValue).join(', ')})` : ''
-  return `${name}(${inputs.map(sayValue).join(', ')})${returns}`
+  return `${name}(${inputs.map(sayValue).join(', ')})${returns}${anonymous ? ' anonymous' : ''}`
 }
 
 /** Whether a brick that uses an ABI so can take an entry. */

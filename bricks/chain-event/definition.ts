@@ -1,0 +1,114 @@
+import { type ConfigIssue, checkEvmAddress, defineBrick, readSighting } from '../kit'
+import { integerFields } from '../kit/abi/amount-fields'
+import { issuesThrownBy, shortenAbiAddress, signatureName } from '../kit/abi/display'
+import type { NamedAbiParameter } from '../kit/abi/signature'
+import { type Decimals, wireOf } from '../kit/abi/values'
+import { blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { baseWatchOf, checkFinality, watchRows } from '../kit/watch/settings'
+import { amountsOf } from './amounts'
+import { type ChainEventConfig, chainEventConfig } from './config'
+import { filterOf } from './filter'
+import { layoutOf, PLACE_PORTS, readLog } from './log'
+
+/** Chooses the fields of an event that Decimals applies to. */
+type ScalesOf = (fields: readonly NamedAbiParameter[], settings: Decimals) => Decimals
+
+/** Defines one version of the brick. */
+export function chainEventAt(version: number, scalesOf: ScalesOf) {
+  const scaled = (config: ChainEventConfig) => ({ ...config, ...scalesOf(layoutOf(config.event).inputs, config) })
+  return defineBrick({
+    id: 'chain-event',
+    version,
+    kind: 'trigger',
+    title: 'Chain event',
+    summary: 'Starts a run for each event of a contract that passes a filter.',
+    keywords: ['log', 'emit', 'listen', 'subscribe', 'watch', 'transfer', 'whale', 'governance', 'onchain', 'on-chain'],
+    icon: 'radio',
+    needs: [],
+    config: chainEventConfig,
+    only: { confirmations: { finality: ['confirmations'] } },
+    inputs: {},
+    outputs: ({ config }) => ({
+      run: 'signal',
+      ...Object.fromEntries(layoutOf(config.event).inputs.map((field) => [field.name, wireOf(field)])),
+      ...PLACE_PORTS,
+    }),
+    onward: { first: 'value', numbersFirst: true, aside: Object.keys(PLACE_PORTS) },
+    check: ({ config }) => [...checkEvmAddress('contract', config.contract), ...checkFields(config, scaled), ...checkFinality(config)],
+    tokenAmounts: (config, settings) => amountsOf(scaled(config), settings),
+    permissions: ({ chain }) => ({ chainsRead: [chain] }),
+    words: (config) =>
+      `when ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)} on ${config.chain} emits ${signatureName(config.event)}${whereOf(config) && ` with ${whereOf(config)}`}`,
+    subtitle: ({ event, contract }) => `${signatureName(event)} of ${shortenAbiAddress(contract)}`,
+    rows: (config) => watchRows(config, whereOf(config) ? [{ label: 'Only where', value: whereOf(config) }] : []),
+    codes: {
+      anonymous_event: {
+        title: 'Anonymous events cannot be watched',
+        cause: 'The log of an anonymous event has no topic that identifies the event, so a signature never matches it.',
+        remedy: 'Choose an event that is not anonymous, or watch the contract’s state with State threshold.',
+      },
+      feed_proxy: {
+        title: 'A feed’s proxy emits no price events',
+        cause: 'The address of a price feed is a proxy. AnswerUpdated and NewRound come from the aggregator behind it.',
+        remedy: 'Watch the address that aggregator() returns, or use State threshold on the proxy.',
+      },
+      base_units: {
+        title: 'An amount is in base units',
+        cause: 'A contract’s amount is read without decimals, and is then compared, shown or written as if it were in whole tokens.',
+        remedy: 'Set Decimals to the result of the contract’s decimals(), or to 0 if you mean base units.',
+      },
+      bad_filter: {
+        title: 'An event’s filter cannot work',
+        cause: 'A filter of Chain event names a field that the event lacks, cannot be read, or lets no value pass.',
+        remedy: 'Name the field as its port is called, and write a value, several with commas, != a value, >= 1000 or 10..20.',
+      },
+    },
+    trigger: {
+      ...CHAIN_TRIGGER_SPEC,
+      sample: (config, nowMs) => ({
+        kind: 'event',
+        block: sampleSightedBlock(nowMs),
+        log: { transaction: `0x${'0'.repeat(64)}`, nth: 0, ...filterOf(scaled(config)).sample() },
+      }),
+      watch(config) {
+        const { topics, passes } = filterOf(scaled(config))
+        return {
+          kind: 'event',
+          ...baseWatchOf(config),
+          backfillMs: config.backfillMs,
+          address: `0x${config.contract.slice(2).toLowerCase()}`,
+          topics,
+          passes,
+        }
+      },
+    },
+    execute({ config, trigger }) {
+      const { block, log } = readSighting('event', trigger)
+      return { run: true, ...readLog(layoutOf(config.event), log, scaled(config)), transaction: log.transaction, ...blockValues(block) }
+    },
+  })
+}
+
+function checkFields(config: ChainEventConfig, scaled: (config: ChainEventConfig) => ChainEventConfig & Decimals): ConfigIssue[] {
+  const ofEvent = issuesThrownBy('event', () => filterOf({ ...config, where: {} }).sample())
+  if (ofEvent.length > 0) return ofEvent
+  const numbers = integerFields(layoutOf(config.event).inputs).map(({ name }) => name)
+  return [
+    ...Object.entries(config.where).flatMap(([path, text]) =>
+      issuesThrownBy('where', () => filterOf({ ...scaled(config), where: { [path]: text } })),
+    ),
+    // An error, since a filter on the field that was meant would be off by many digits.
+    ...Object.keys(config.decimalsOf)
+      .filter((name) => !numbers.includes(name))
+      .map((name) => ({
+        code: 'unknown_parameter',
+        path: 'decimalsOf',
+        message: `The event has no number called “${name}”; it has ${numbers.join(', ') || 'none'}.`,
+      })),
+  ]
+}
+
+const whereOf = ({ where }: ChainEventConfig): string =>
+  Object.entries(where)
+    .map(([field, text]) => `${field} ${/^\s*[<>=!]/.test(text) ? '' : '= '}${text.trim().replace(/0x[0-9a-f]{40,}/gi, shortenAbiAddress)}`)
+    .join(' and ')

@@ -1,0 +1,91 @@
+import { defineBrick, readSighting, writeDecimal } from '../kit'
+import { shortenAbiAddress, signatureName } from '../kit/abi/display'
+import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
+import { baseWatchOf, checkFinality, watchRows } from '../kit/watch/settings'
+import { amountsOf } from './amounts'
+import { checkThreshold } from './check'
+import { type ThresholdConfig, thresholdConfig } from './config'
+import { gaugeOf, questionOf, type ReturnDecoder, scaleOf } from './gauge'
+import { justBeyond, sideOf } from './line'
+
+const BACKFILL_MS = 3_600_000
+const OF_CALL = { mode: ['call'] }
+
+/** Defines one version of the brick, with the decoder for a call’s return data. */
+export const thresholdAt = (version: number, decode: ReturnDecoder) =>
+  defineBrick({
+    id: 'chain-threshold',
+    version,
+    kind: 'trigger',
+    title: 'State threshold',
+    summary: 'Starts one run when a number on a chain crosses a line.',
+    keywords: ['balance', 'health factor', 'liquidation', 'peg', 'depeg', 'top up', 'monitor', 'watch', 'onchain', 'on-chain'],
+    icon: 'gauge',
+    needs: [],
+    config: thresholdConfig,
+    only: {
+      account: { mode: ['balance'] },
+      contract: OF_CALL,
+      function: OF_CALL,
+      args: OF_CALL,
+      result: OF_CALL,
+      decimals: OF_CALL,
+      confirmations: { finality: ['confirmations'] },
+    },
+    inputs: {},
+    outputs: ({ config }) => ({
+      run: 'signal',
+      value: config.unit === '' ? 'decimal' : `decimal(${config.unit},${scaleOf(config)})`,
+      ...BLOCK_PORTS,
+    }),
+    onward: { aside: Object.keys(BLOCK_PORTS) },
+    check: ({ config }) => [...checkThreshold(config), ...checkFinality(config)],
+    tokenAmounts: amountsOf,
+    permissions: ({ chain }) => ({ chainsRead: [chain] }),
+    words: (config) => `when ${whatOf(config)} on ${config.chain} goes ${lineOf(config)}`,
+    subtitle: (config) => `${config.mode === 'balance' ? 'Balance' : resultOf(config)} ${lineOf(config)}`,
+    rows: (config) =>
+      watchRows(config, [
+        { label: 'Reads', value: whatOf(config) },
+        ...(config.rearm === '' ? [] : [{ label: 'Re-arm at', value: config.rearm }]),
+      ]),
+    codes: {
+      bad_threshold: {
+        title: 'A threshold cannot work',
+        cause: 'State threshold is not told which result to watch, or that number cannot cross the line and come back.',
+        remedy: 'Name the result and its decimals, and re-arm on the side of the line where all is well.',
+      },
+    },
+    trigger: {
+      ...CHAIN_TRIGGER_SPEC,
+      sample(config, nowMs) {
+        const gauge = gaugeOf(config)
+        return { kind: 'state', block: sampleSightedBlock(nowMs), reading: gauge.write(justBeyond(config, gauge)), crossed: true }
+      },
+      watch(config) {
+        const gauge = gaugeOf(config, decode)
+        return {
+          kind: 'state',
+          ...baseWatchOf(config),
+          backfillMs: BACKFILL_MS,
+          everyBlocks: config.everyBlocks,
+          read: questionOf(config),
+          side: (reading) => sideOf(config, gauge.read(reading)),
+        }
+      },
+    },
+    execute({ config, trigger }) {
+      const { block, reading } = readSighting('state', trigger)
+      const value = writeDecimal(gaugeOf(config, decode).read(reading))
+      return { run: true, value, ...blockValues(block) }
+    },
+  })
+
+const lineOf = ({ when, line, unit }: ThresholdConfig) => `${when} ${line}${unit && ` ${unit}`}`
+
+const resultOf = (config: ThresholdConfig) => config.result || `${signatureName(config.function)}()`
+
+function whatOf(config: ThresholdConfig): string {
+  if (config.mode === 'balance') return `the balance of ${config.account === '' ? 'an account' : shortenAbiAddress(config.account)}`
+  return `${resultOf(config)} of ${config.contract === '' ? 'a contract' : shortenAbiAddress(config.contract)}`
+}

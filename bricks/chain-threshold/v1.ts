@@ -1,0 +1,14 @@
+import type { ThresholdConfig } from './config'
+import { thresholdAt } from './definition'
+import { decodeLeadingWords } from './gauge'
+
+/** Version 1 ignores return data beyond the function’s signature. */
+export default {
+  ...thresholdAt(1, decodeLeadingWords),
+  replaced: {
+    differs: ({ mode }: ThresholdConfig) =>
+      mode === 'call'
+        ? 'If the function returns more than its signature lists, this version may watch the wrong number, while version 2 refuses the data.'
+        : undefined,
+  },
+}
