@@ -3,7 +3,11 @@ import { compareDecimals, isDecimal, readDecimal, rescale, type SettledValue } f
 import type { Baseline } from './decide'
 
 /** The value that passed last, its time, and the times of the feeds’ last writes as they were when it passed. */
-export const memorySchema = z.object({ amount: z.string().refine(isDecimal), timeMs: z.int(), feedTimesMs: z.array(z.int()).optional() })
+export const memorySchema = z.object({
+  amount: z.string().refine(isDecimal),
+  timeMs: z.int(),
+  feedTimesMs: z.array(z.int()).exactOptional(),
+})
 
 type Memory = z.output<typeof memorySchema>
 

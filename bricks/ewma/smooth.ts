@@ -8,7 +8,12 @@ const decimal = z.string().refine(isDecimal)
  * The stored average and its time. Behind a chain event, `held` is the newest value, which has no weight yet, and `isSeed` is true while no
  * time has passed since the first value.
  */
-export const memorySchema = z.object({ amount: decimal, timeMs: z.int(), held: decimal.optional(), isSeed: z.boolean().optional() })
+export const memorySchema = z.object({
+  amount: decimal,
+  timeMs: z.int(),
+  held: decimal.exactOptional(),
+  isSeed: z.boolean().exactOptional(),
+})
 
 /** See {@link memorySchema}. */
 export type Memory = z.output<typeof memorySchema>
