@@ -53,7 +53,7 @@ export const evmReadConfig = z.object({
     .min(0)
     .max(77)
     .default(0)
-    .meta({ title: 'Decimals', widget: 'number', description: 'Digits after the point in every integer read; balances have 18.' }),
+    .meta({ title: 'Decimals', widget: 'number', description: 'Digits after the point in the amounts read; balances have 18.' }),
   decimalsOf: z
     .record(z.string(), z.int().min(0).max(77))
     .default({})

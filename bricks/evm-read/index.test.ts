@@ -2,8 +2,10 @@ import { encodeAbiParameters, parseAbiParameters } from 'viem'
 import { expect, it } from 'vitest'
 import { type Host, outputTypes } from '../kit'
 import { runBrick } from '../kit/run-brick.fixture'
+import { eventAt } from '../kit/sighting.fixture'
 import evmRead from '.'
 import version1 from './v1'
+import version2 from './v2'
 
 const contract = `0x${'ab'.repeat(20)}`
 const hash = `0x${'0b'.repeat(32)}`
@@ -73,4 +75,47 @@ it('reads what version 1 read once it is taken from there', () => {
 it('searches for events as far as free plans of nodes do', () => {
   expect(parse({ mode: 'logs' }).blocks).toBe(5)
   expect(version1.replaced?.upgrade?.({ mode: 'logs' })).toEqual({ mode: 'logs', blocks: 100 })
+})
+
+it.each([
+  ['latestRoundData() returns (int256 answer)', 'uint80, int256, uint256, uint256, uint80', [1n, 2n, 3n, 4n, 1n], 'returned 5 words'],
+  ['getPrices() returns (uint256)', 'uint256[]', [[3000n, 15n]], 'returned 4 words'],
+])('refuses data that is longer than %s', async (signature, types, values, message) => {
+  await expect(read({ function: signature }, types, values)).rejects.toMatchObject({
+    code: 'abi_mismatch',
+    message: expect.stringContaining(message),
+  })
+})
+it('keeps version 2 reading the first word of longer data', async () => {
+  const chain = chainOf(encodeAbiParameters(parseAbiParameters('uint256[]'), [[3000n]]))
+  const config = { mode: 'call', contract, function: 'getPrices() returns (uint256)' }
+  expect((await runBrick(version2, { config, chain })).outputs.value).toBe('32')
+})
+it('applies decimals to amounts only', async () => {
+  const outputs = await read({ decimals: 8 }, 'uint80, int256, uint256, uint256, uint80', [7n, 348_224_000_000n, 1n, 2n, 7n])
+  expect(outputs.value).toEqual({ roundId: '7', answer: '3482.24', startedAt: '1', updatedAt: '2', answeredInRound: '7' })
+})
+it('warns if whole tokens are passed as base units', () => {
+  const vault = { function: 'convertToAssets(uint256 shares) returns (uint256)', decimals: 18 }
+  expect(codesOf({ ...vault, args: { shares: '1' } })).toEqual(['argument_unscaled'])
+  expect(codesOf({ ...vault, args: { shares: '1' }, decimalsOf: { shares: 18 } })).toEqual([])
+  expect(codesOf({ ...vault, args: { shares: '1000000000000000000' } })).toEqual([])
+})
+
+/** A chain whose block n has the time n seconds, and whose finalized block is 1000. */
+const timedChain: Host['chain'] = {
+  async request({ params: [id] }) {
+    const number = id === 'finalized' ? '0x3e8' : String(id)
+    return { number, hash, timestamp: number }
+  },
+}
+it.each([
+  ['the due time of a schedule', { trigger: { scheduledAtMs: 620_000 } }, '620'],
+  ['a wired time', { trigger: { scheduledAtMs: 620_000 }, inputs: { at: 5000 } }, '5'],
+  ['a coarse grid', { trigger: { scheduledAtMs: 620_000 }, config: { gridMs: 300_000 } }, '600'],
+  ['the block of an event, though it is not finalized', { trigger: eventAt(1_005_000, 1005), triggerChain: 'eip155:31337' }, '1005'],
+  ['the time of an event on another chain', { trigger: eventAt(610_000, 7), triggerChain: 'eip155:1' }, '610'],
+  ['the rounded clock without a trigger', {}, '600'],
+])('reads at %s', async (_, given, block) => {
+  expect((await runBrick(evmRead, { chain: timedChain, nowMs: 621_000, ...given })).outputs.block).toBe(block)
 })

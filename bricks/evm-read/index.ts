@@ -1,92 +1,25 @@
-import { type ConfigIssue, defineBrick, type PortValues, type Value } from '../kit'
-import { type NamedAbiParameter, readFunction } from '../kit/abi/signature'
-import { wireOf } from '../kit/abi/values'
-import { type EvmReadConfig, evmReadConfig } from './config'
-import version1 from './v1'
+import { defineBrick } from '../kit'
+import { amountScales } from '../kit/abi/amount-fields'
+import { decodeReturn } from '../kit/abi/decode-return'
+import { pinTriggerBlock } from '../kit/trigger-block'
+import { checkArgumentScale } from './check-arguments'
+import { evmReadAt } from './definition'
+import { withResultPorts } from './result-ports'
+import v1 from './v1'
+import v2 from './v2'
 
-/** What every feed with the AggregatorV3 interface answers. */
-const LATEST_ROUND =
-  'latestRoundData() returns (uint80 roundId, int256 answer, uint256 startedAt, uint256 updatedAt, uint80 answeredInRound)'
-
-/** As many as the free plans of node providers search at once. */
-const FREE_BLOCKS = 5
-
-/** How often a block comes, ms, on chains where that is more often than on Ethereum. */
-const BLOCK_MS: Readonly<Record<string, number>> = { 'eip155:10': 2_000, 'eip155:137': 2_000, 'eip155:8453': 2_000, 'eip155:42161': 250 }
-const SLOWEST_BLOCK_MS = 12_000
-
-const { replaced: _, ...same } = version1
+const shared = withResultPorts(evmReadAt(3, { pinBlock: pinTriggerBlock, decodeReturn, scalesOf: amountScales }))
 
 export default defineBrick({
-  ...same,
-  version: 2,
-  earlier: [version1],
-  config: evmReadConfig.extend({
-    function: evmReadConfig.shape.function.default(LATEST_ROUND),
-    blocks: evmReadConfig.shape.blocks.default(FREE_BLOCKS),
-  }),
-  outputs: ({ config, inputs }) => ({
-    ...Object.fromEntries(resultsOf(config).map(({ port, result }) => [port, wireOf(result)])),
-    ...(typeof same.outputs === 'function' ? same.outputs({ config, inputs }) : same.outputs),
-  }),
-  check: ({ config, inputs }) => [...(same.check?.({ config, inputs }) ?? []), ...checkAnswer(config)],
-  looksBack: ({ mode, chain, blocks }) =>
-    mode === 'logs' ? { forMs: blocks * (BLOCK_MS[chain] ?? SLOWEST_BLOCK_MS), path: 'blocks' } : undefined,
+  ...shared,
+  earlier: [v1, v2],
+  check: (context) => [...(shared.check?.(context) ?? []), ...checkArgumentScale(context.config, context.inputs)],
   codes: {
-    ...same.codes,
-    events_missed: {
-      title: 'Events between two runs are missed',
-      cause: 'EVM read searches the newest blocks only, and they cover less time than lies between two runs.',
-      remedy: 'Search more blocks under “Within”, which some nodes allow on paid plans only, or run more often.',
+    ...shared.codes,
+    argument_unscaled: {
+      title: 'An amount is passed without its decimals',
+      cause: 'A parameter of the call seems to be in whole tokens, and the contract expects base units. “Decimals” scales only results.',
+      remedy: 'Set the parameter’s decimals under “Decimals by name”, or 0 if it is already in base units.',
     },
-    answer_unscaled: {
-      title: 'A feed’s answer without decimals',
-      cause: 'A feed keeps its answer as an integer, and EVM read hands it on as it is: 3482.24 comes as 348224000000.',
-      remedy: 'Set as many decimals as the feed’s decimals() says, mostly 8; or use Feed read, which asks it.',
-    },
-  },
-  async execute(context) {
-    const outputs: PortValues = (await same.execute?.(context)) ?? {}
-    return { ...resultsIn(context.config, outputs.value), ...outputs }
   },
 })
-
-/** The results of a call with several, each with a port of its own beside the record of all. */
-function resultsOf({ mode, function: signature }: EvmReadConfig): { port: string; result: NamedAbiParameter }[] {
-  if (mode !== 'call') return []
-  const { outputs } = readFunction(signature)
-  if (outputs.length < 2) return []
-  const taken = new Set(['value', 'block', 'time', 'hash'])
-  return outputs.map((result) => {
-    let port = result.name
-    while (taken.has(port)) port += '_'
-    taken.add(port)
-    return { port, result }
-  })
-}
-
-function resultsIn(config: EvmReadConfig, value: Value | undefined): PortValues {
-  const fields = new Map<string, Value>(typeof value === 'object' && value !== null ? Object.entries(value) : [])
-  return Object.fromEntries(
-    resultsOf(config).flatMap(({ port, result }) => {
-      const one = fields.get(result.name)
-      return one === undefined ? [] : [[port, one]]
-    }),
-  )
-}
-
-/** Asks how a feed’s answer is counted, where nothing says it. */
-function checkAnswer({ mode, function: signature, decimals, decimalsOf }: EvmReadConfig): ConfigIssue[] {
-  if (mode !== 'call' || decimals > 0 || Object.hasOwn(decimalsOf, 'answer')) return []
-  const { name, outputs } = readFunction(signature)
-  if (!/^(?:latestRound|getRound)Data$/.test(name) || !outputs.some((one) => one.name === 'answer')) return []
-  return [
-    {
-      code: 'answer_unscaled',
-      severity: 'warning',
-      path: 'decimalsOf',
-      message: 'A feed keeps its answer as an integer: 3482.24 comes as 348224000000. Say how many decimals it has.',
-      fix: { title: 'Read it with 8 decimals', path: 'decimalsOf', value: { ...decimalsOf, answer: 8 } },
-    },
-  ]
-}

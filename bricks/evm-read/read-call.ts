@@ -1,16 +1,16 @@
-import { type AbiParameter, decodeAbiParameters } from 'viem'
 import { type ChainAsk, callContract, type Host, type PinnedBlock, type PortValues, type Value } from '../kit'
 import { encodeCall } from '../kit/abi/arguments'
 import { type ReadFunction, readFunction } from '../kit/abi/signature'
-import { abiMismatch, decimalsFor, fieldsOf, fromAbi, recordOf, wireOf } from '../kit/abi/values'
+import { fieldsOf, fromAbi, recordOf, scaleOfField, wireOf } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
+import type { ReadRules } from './rules'
 
 /** The wire type of what a function returns: its only result, or a record of all. */
-export function callType({ outputs }: ReadFunction, { unit, decimals, decimalsOf }: EvmReadConfig): string {
+export function callType({ outputs }: ReadFunction, config: EvmReadConfig, rules: ReadRules): string {
   const [only, ...others] = outputs
   if (!only || others.length > 0) return recordOf(outputs)
   const type = wireOf(only)
-  return type === 'decimal' && unit !== '' ? `decimal(${unit},${decimalsFor(only.name, { decimalsOf }) ?? decimals})` : type
+  return type === 'decimal' && config.unit !== '' ? `decimal(${config.unit},${scaleOfField(only, rules.scalesOf(outputs, config))})` : type
 }
 
 /** Calls the function at the block. @throws {Fault} `no_contract`, `abi_mismatch`, `rpc_error`. */
@@ -20,19 +20,13 @@ export async function readCall(
   config: EvmReadConfig,
   inputs: PortValues,
   block: PinnedBlock,
+  rules: ReadRules,
 ): Promise<Value> {
   const fn = readFunction(config.function)
   const bytes = await callContract(chain, ask, { to: config.contract, data: encodeCall(fn, inputs, config), blockHash: block.hash })
-  const decoded = attempt(fn, () => decodeAbiParameters(fn.outputs as readonly AbiParameter[], bytes))
+  const decoded = rules.decodeReturn(fn, bytes)
+  const scales = rules.scalesOf(fn.outputs, config)
   const [only, ...others] = fn.outputs
-  if (only && others.length === 0) return fromAbi(only, decoded[0], config)
-  return fieldsOf(fn.outputs, Object.fromEntries(fn.outputs.map(({ name }, index) => [name, decoded[index]])), config)
-}
-
-function attempt<T>(what: { name: string }, decode: () => T): T {
-  try {
-    return decode()
-  } catch (cause) {
-    throw abiMismatch(what, cause)
-  }
+  if (only && others.length === 0) return fromAbi(only, decoded[0], scales)
+  return fieldsOf(fn.outputs, Object.fromEntries(fn.outputs.map(({ name }, index) => [name, decoded[index]])), scales)
 }

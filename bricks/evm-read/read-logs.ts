@@ -5,6 +5,7 @@ import { argumentsOf } from '../kit/abi/arguments'
 import { type ReadEvent, readEvent } from '../kit/abi/signature'
 import { abiMismatch, fieldsOf } from '../kit/abi/values'
 import type { EvmReadConfig } from './config'
+import type { ReadRules } from './rules'
 
 const hex = z.custom<`0x${string}`>(isHex)
 const quantity = z
@@ -35,7 +36,13 @@ export function topicsOf(event: ReadEvent, { topics, decimalsOf }: Pick<EvmReadC
 }
 
 /** The events up to the block, oldest first. @throws {Fault} `too_many_logs`, `abi_mismatch`, `block_missing`, `rpc_error`. */
-export async function readLogs(chain: Host['chain'], ask: ChainAsk, config: EvmReadConfig, block: PinnedBlock): Promise<Value[]> {
+export async function readLogs(
+  chain: Host['chain'],
+  ask: ChainAsk,
+  config: EvmReadConfig,
+  block: PinnedBlock,
+  rules: ReadRules,
+): Promise<Value[]> {
   const event = readEvent(config.event)
   const wanted = block.number - BigInt(config.blocks) + 1n
   const first = wanted > 0n ? wanted : 0n
@@ -61,8 +68,9 @@ export async function readLogs(chain: Host['chain'], ask: ChainAsk, config: EvmR
     throw new Fault('too_many_logs', `${logs.length} events were found, and at most ${config.maxLogs} are allowed.`, {
       remedy: 'Look within fewer blocks, say more under “Only where”, or allow more.',
     })
+  const scales = rules.scalesOf(event.inputs, config)
   return logs.map(({ topics, data, blockNumber, logIndex, transactionHash }) => ({
-    ...fieldsOf(event.inputs, decode(event, topics, data), config),
+    ...fieldsOf(event.inputs, decode(event, topics, data), scales),
     block: blockNumber.toString(),
     index: logIndex.toString(),
     transaction: transactionHash.toLowerCase(),

@@ -7,6 +7,7 @@ import type { Limits, Permissions } from './definition/permissions'
 import type { InputPort, InputTypes, Onward, OutputTypes } from './definition/ports'
 import type { SettleSpec } from './definition/settle'
 import type { TokenAmount } from './definition/token-amount'
+import type { FinalityLag } from './finality-lag'
 import type { Need } from './host'
 import type { Json } from './json'
 import type { TriggerSpec } from './trigger'
@@ -114,6 +115,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   heartbeat?(config: z.output<Schema>): { everyMs: number; path: string }
   /** How far back one run searches for events, or undefined if it does not search. Runs spaced further apart would miss events. */
   looksBack?(config: z.output<Schema>): { forMs: number; path: string } | undefined
+  /** For bricks that read a chain: how far their block is behind the head. A faster schedule reads the same state several times. */
+  finalityLag?(config: z.output<Schema>): FinalityLag | undefined
   /** The time window within which the brick compares values from different runs. */
   compares?(config: z.output<Schema>): { withinMs: number; path: string }
   /**

@@ -9,12 +9,15 @@ import { durationSetting } from './settings'
 /** The ways in which a brick can choose the single block at which it makes all its reads. */
 export const BLOCK_CHOICES = ['final-at-time', 'finalized', 'safe', 'latest', 'given'] as const
 
+/** The default step to which a worker’s clock is rounded down. */
+export const DEFAULT_GRID_MS = 60_000
+
 /** The settings that make all honest workers read at the same block. Spread them into the config of a brick that reads a chain. */
 export const blockSettings = () => ({
   block: z.enum(BLOCK_CHOICES).default('final-at-time').meta({
     title: 'At block',
     widget: 'select',
-    description: 'Final at time: the newest final block at or before the time at “at”, or before now. All workers then read the same.',
+    description: 'Final at time: the newest final block at or before the time at “at”, or that of the run. All workers then read the same.',
   }),
   blockId: z
     .string()
@@ -34,11 +37,11 @@ export const blockSettings = () => ({
     description: 'Taken from the time, so that its block is final by now.',
     advanced: true,
   }),
-  gridMs: durationSetting(1000, 86_400_000).default(60_000).meta({
+  gridMs: durationSetting(1000, 86_400_000).default(DEFAULT_GRID_MS).meta({
     title: 'Round now to',
     widget: 'duration',
     unit: 'ms',
-    description: 'Where no time is wired: workers’ clocks differ a little.',
+    description: 'Where no time is wired. Above 1 min, all runs within one step read the same block.',
     advanced: true,
   }),
 })

@@ -3,6 +3,7 @@ import { bypass } from '../graph/bypass'
 import { type Diagnostic, type Fix, isClean } from '../graph/diagnostic'
 import type { Graph, PortRef, Wire } from '../graph/graph'
 import { checkChance } from './check-chance'
+import { checkFinalityLag } from './check-finality-lag'
 import { checkHeartbeats } from './check-heartbeats'
 import { checkHosts } from './check-hosts'
 import { checkLooksBack } from './check-looks-back'
@@ -102,6 +103,7 @@ export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false 
   diagnostics.push(
     ...checkHeartbeats(sound),
     ...checkLooksBack(sound),
+    ...checkFinalityLag(sound),
     ...checkTriggerFit(sound),
     ...checkChance(sound),
     ...checkScale(sound),

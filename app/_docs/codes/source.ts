@@ -51,6 +51,11 @@ export const sourceCodes: CodeGroup = {
       cause: 'The block of that time could not be found with as many questions as the bundle declares.',
       remedy: 'Read at a time that is less far back.',
     },
+    faster_than_finality: {
+      title: 'The schedule is faster than the chain’s finality',
+      cause: 'A run reads a block from before the previous run’s write, so a keeper performs the same upkeep several times.',
+      remedy: 'Run less often, or set “Final is” to latest if a reorg of the newest blocks is acceptable.',
+    },
     unpinned_block: {
       title: 'Each worker reads another block',
       cause: 'The latest block changes while the workers ask, so they may see different values.',

@@ -1,0 +1,13 @@
+import type { ExecuteContext, Hex, PinnedBlock } from '../kit'
+import type { NamedAbiParameter, ReadFunction } from '../kit/abi/signature'
+import type { Decimals } from '../kit/abi/values'
+import type { EvmReadConfig } from './config'
+
+/** The steps of a read in which the versions of the brick differ. */
+export interface ReadRules {
+  pinBlock(context: ExecuteContext<EvmReadConfig, 'chain'>): Promise<PinnedBlock>
+  /** Decodes a call’s return data into one value per result. @throws {Fault} `abi_mismatch`. */
+  decodeReturn(fn: ReadFunction, data: Hex): readonly unknown[]
+  /** Decides which of the fields the configured decimals apply to. */
+  scalesOf(fields: readonly NamedAbiParameter[], configured: Decimals): Decimals
+}
