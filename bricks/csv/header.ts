@@ -10,7 +10,7 @@ const SEARCHED_ROWS = 100
 export const foldText = (text: string): string => text.normalize('NFC').trim().replace(/\s+/g, ' ').toLowerCase()
 
 /**
- * Finds the delimiter and the number of the header row, which is 0 for a file without one. The header is the widest row that has the
+ * Finds the delimiter and the number of the header row, which is 0 for a file without one. The header is the first full row that has the
  * columns named in the settings. If there is none, it is the first full row under the delimiter that splits most rows evenly.
  */
 export function findLayout(text: string, declared: string | undefined, config: CsvConfig): { delimiter: string; headerRow: number } {
@@ -21,9 +21,9 @@ export function findLayout(text: string, declared: string | undefined, config: C
     const { width, rows } = commonWidth(records)
     const hasNames = ({ cells }: CsvRecord) => wanted.length > 0 && wanted.every((name) => cells.some((cell) => foldText(cell) === name))
     const candidates = config.headerRow === undefined ? records.filter(hasNames) : []
-    // A wider row that follows a plausible header is data that happens to contain the names.
+    // A row with one cell is the header of a one-column file only if no wider row has the name, because it may be a title.
     const named = candidates.find((record) => isFull(record, width)) ?? candidates.find((record) => countFilled(record) > 1)
-    const header = named ?? (candidates[0] === records[0] && rows < records.length ? candidates[0] : undefined)
+    const header = named ?? (rows === 0 || (candidates[0] === records[0] && rows < records.length) ? candidates[0] : undefined)
     const fallback = records.find((record) => isFull(record, width)) ?? records[0]
     return {
       delimiter,

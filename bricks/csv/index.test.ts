@@ -48,6 +48,8 @@ it.each([
   ['Metal;Price\nGold;3.961\nTin;1,5', all, ['3961', '1.5']],
   ['Metal,Price\nGold,"3,961"\nTin,-1.5', all, ['3961', '-1.5']],
   ['Metal,Price\nA,1.085\nB,2\nTotal,3.085\nPrices are in USD', all, ['1.085', '2']],
+  ['Daily prices\nPrice\n1\n2\n', all, ['1', '2']],
+  ['Kind,Price\nBond,1\nNote,2\n', all, ['1', '2']],
   ['Metal,Price\nA,1\n\nB,2\n', all, ['1', '2']],
   ['Price\n1,5\n0,1234567890123456789012', all, ['1.5', '0.1234567890123456789012']],
   ['Metal,Price\nGold,"3,961"', { ...gold, decimalMark: 'point' }, '3961'],
@@ -58,9 +60,12 @@ it.each([
   expect(await run(text, config)).toEqual(expected)
 })
 
-it('does not take a last row without a value for a note', async () => {
-  await expect(run('Metal,Price\nGold,1\nNatural gas futures,\n', all)).rejects.toMatchObject({ code: 'value_empty' })
-})
+it.each(['Metal,Price\nGold,1\nNatural gas futures,\n', 'Metal,Price\nGold,1\n\nTin,\n', 'Price\n1\n\n2\n'])(
+  'does not drop the row without a value in %j',
+  async (text) => {
+    await expect(run(text, all)).rejects.toMatchObject({ code: 'value_empty' })
+  },
+)
 
 describe('public formats', () => {
   it('reads the ECB reference rates', async () => {

@@ -1,7 +1,7 @@
 import { type CsvRecord, countFilled } from './records'
 
 const DATE = /^\d{4}(?:-(?:\d\d|[QHSW]\d+)(?:-\d\d)?)?$/
-const NUMERIC = /^[^\p{L}]*\d[^\p{L}]*$/u
+const NUMERIC = /^[^\p{L}\d]*\d[^\p{L}]*$/u
 const NOTE_LABEL = /^(?:[#*©]\s|(?:sources?|notes?|quelle|hinweis|disclaimer|copyright)\s*(?::|$))/i
 const TOTAL = /^(?:(?:grand )?total|sum|summe|gesamt|insgesamt):?$/i
 
@@ -15,7 +15,8 @@ export function dataRecords(body: readonly CsvRecord[], header: readonly string[
   const isDated = ({ cells }: CsvRecord) => DATE.test(cells[0] ?? '')
   const series = header[0] === '' ? records.slice(Math.max(0, records.findIndex(isDated)), records.findLastIndex(isDated) + 1) : []
   if (series.length > 0 && series.every(isDated)) return series
-  if (header.length < 2) return records
+  // In a file with one column, a blank row between values is an empty cell.
+  if (header.length < 2) return body.slice(0, body.findLastIndex((record) => countFilled(record) > 0) + 1)
   const end = records.findLastIndex(
     ({ cells }) => cells.length === header.length && cells.slice(1).some((cell) => NUMERIC.test(cell)) && !isLabelled(cells),
   )
@@ -27,13 +28,15 @@ export function dataRecords(body: readonly CsvRecord[], header: readonly string[
   return firstNote < 0 || holdsData ? records : records.slice(0, firstNote)
 }
 
-const isLabelled = (cells: readonly string[]): boolean => NOTE_LABEL.test(cells[0] ?? '')
+const isLabelled = (cells: readonly string[]): boolean =>
+  NOTE_LABEL.test(cells[0] ?? '') && !(/^\w+$/.test(cells[0] ?? '') && NUMERIC.test(cells[1] ?? ''))
 
 function startsNotes(record: CsvRecord, previous: CsvRecord | undefined, width: number): boolean {
   const { cells, number } = record
   const followsBlank = previous !== undefined && number > previous.number + 1
-  if (followsBlank && (cells.length !== width || countFilled(record) === 1)) return true
-  return isLabelled(cells) || (cells.length === 1 && /\p{L}{2}[\s:]+\S+\s+\S/u.test(cells[0] ?? ''))
+  const isProse = countFilled(record) === 1 && (cells[0] ?? '').split(/\s+/, 3).length === 3
+  if (followsBlank && (cells.length !== width || isProse)) return true
+  return isLabelled(cells) || (cells.length === 1 && isProse)
 }
 
 /** Whether a row is labelled as the sum of the others. */

@@ -1,5 +1,5 @@
 const HTML =
-  /^(?:<\?xml[^>]{0,200}>\s*)?(?:<!--.{0,500}?-->\s*)?<(?:!doctype html|html|head|body|h1|title|div|p|pre|script|meta|center|br|b)[\s>/]/is
+  /^(?:<\?xml[^>]{0,200}>\s*)?(?:<!--.{0,500}?-->\s*)?<(?:!doctype html|html|head|body|h1|title|div|p|pre|script|meta|center|span|tr|td|br)[\s>/]/is
 
 /**
  * Recognises a text's format from its beginning, so that a message can name the brick that reads it. The result is a hint: the text is not

@@ -6,6 +6,8 @@ import { sniffFormat, suggestReader } from '../kit/text-format'
 /** An element, or an attribute if `name` starts with `@`. `name` has no prefix, and `order` is the position in the document. */
 export interface XmlNode {
   name: string
+  /** The names from the root to this node, such as `/Doc/Point/position`. */
+  path: string
   prefix: string
   namespace: string
   text: string
@@ -17,6 +19,7 @@ export interface XmlNode {
 
 const MAX_DEPTH = 64
 const MAX_NODES = 200_000
+const MAX_PATH_LENGTH = 2000
 
 /** Parses a document. The result is the parent of the root element. @throws {Fault} `not_xml`, `too_deep`, `text_too_large`. */
 export function readDocument(text: string): XmlNode {
@@ -27,7 +30,17 @@ export function readDocument(text: string): XmlNode {
     const colon = qualified.indexOf(':')
     const prefix = qualified.slice(0, Math.max(colon, 0))
     const name = marker + qualified.slice(colon + 1)
-    const node = { name, prefix, namespace: namespace(prefix), text: content.trim(), order: count, parent, children: [] }
+    const node = {
+      name,
+      path: `${parent.path}/${name}`,
+      prefix,
+      namespace: namespace(prefix),
+      text: content.trim(),
+      order: count,
+      parent,
+      children: [],
+    }
+    if (node.path.length > MAX_PATH_LENGTH) throw textTooLarge(`${MAX_PATH_LENGTH} characters in the names that lead to one element`)
     parent.children.push(node)
     return node
   }
@@ -40,7 +53,7 @@ export function readDocument(text: string): XmlNode {
       if (!/^xmlns(?::|$)/.test(name)) add(node, name, (prefix) => prefix && namespace(prefix), value, '@')
     for (const child of element.children) if (child instanceof XmlElement) visit(child, node, namespace, depth + 1)
   }
-  const document: XmlNode = { name: '', prefix: '', namespace: '', text: '', order: 0, parent: undefined, children: [] }
+  const document: XmlNode = { name: '', path: '', prefix: '', namespace: '', text: '', order: 0, parent: undefined, children: [] }
   if (root) visit(root, document, (prefix) => prefix, 1)
   return document
 }
@@ -82,9 +95,6 @@ export function subtree(node: XmlNode, into: XmlNode[] = []): XmlNode[] {
   for (const child of node.children) subtree(child, into)
   return into
 }
-
-/** Returns the names from the root to a node, such as `/Doc/Point/position`. */
-export const namePath = (node: XmlNode): string => (node.parent ? `${namePath(node.parent)}/${node.name}` : '')
 
 /** Converts an element to JSON. Child elements are always lists, so that one and many have the same shape. */
 export function toJson(node: XmlNode): Json {

@@ -40,6 +40,8 @@ it.each([
   ['a web page', '<html><body>503</body></html>', 'body', 'not_xml'],
   ['an error document', '<Acknowledgement><Reason><text>No data</text></Reason></Acknowledgement>', 'price', 'path_missing'],
   ['an item without the element', treasury, 'BC_10YEAR', 'value_empty'],
+  ['an item without the branch', '<r><i><v><p>1</p></v></i><i/></r>', 'i/v/p', 'value_empty'],
+  ['a point beside decimal commas', '<r><p>1,5</p><q>1.234</q></r>', 'q', 'number_ambiguous'],
   ['an empty element', '<a><b/></a>', 'b', 'value_empty'],
   ['an element with children', hours, 'Point', 'path_type'],
   ['a name in two namespaces', '<a xmlns:x="urn:x"><b>1</b><x:b>2</x:b></a>', 'b', 'path_ambiguous'],

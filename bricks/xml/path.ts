@@ -1,5 +1,5 @@
 import { Fault } from '../kit'
-import { isAttribute, namePath, subtree, type XmlNode } from './document'
+import { isAttribute, subtree, type XmlNode } from './document'
 
 /** One step of a path. `deep` is set after `//`. */
 export interface Step {
@@ -11,7 +11,7 @@ export interface Step {
 const NAME = '@?(?:[\\p{L}_][\\p{L}\\p{N}_.-]*:)?[\\p{L}_][\\p{L}\\p{N}_.-]*'
 const STEP = new RegExp(`^(//?)(${NAME}|\\*)`, 'u')
 const FILTER = new RegExp(`^\\[\\s*(?:([1-9]\\d*)|last\\(\\)|(${NAME})\\s*=\\s*(?:'([^']*)'|"([^"]*)"|([\\w.-]+)))\\s*\\]`, 'u')
-const MAX_STEPS = 32
+const MAX_STEPS = 16
 
 /** Parses a path in the supported subset of XPath. A path without a leading slash starts anywhere. @throws {Fault} `bad_path`. */
 export function parsePath(path: string): Step[] {
@@ -65,14 +65,21 @@ function withDescendants(nodes: readonly XmlNode[]): XmlNode[] {
  * match themselves, such as a `Point` without a price.
  */
 export function followPath(document: XmlNode, steps: readonly Step[]): { matches: XmlNode[]; lacking: XmlNode[] } {
-  let parents: XmlNode[] = []
   let matches = [document]
-  for (const step of steps) {
-    parents = step.deep ? withDescendants(matches) : matches
+  let lacking: XmlNode[] = []
+  for (const [at, step] of steps.entries()) {
+    const parents = step.deep ? withDescendants(matches) : matches
     matches = parents.flatMap((parent) => childrenAt(parent, step)).sort((a, b) => a.order - b.order)
+    // A filter is meant to leave items out, and the first of several steps only locates the items.
+    if (step.filters.length > 0) lacking = []
+    else if (at > 0 || steps.length === 1) lacking = lacking.concat(parentsWithout(parents, matches))
   }
-  if (steps.at(-1)?.filters.length !== 0) return { matches, lacking: [] }
+  return { matches, lacking }
+}
+
+function parentsWithout(parents: readonly XmlNode[], matches: readonly XmlNode[]): XmlNode[] {
   const having = new Set(matches.flatMap(({ parent }) => parent ?? []))
-  const places = new Set([...having].map(namePath))
-  return { matches, lacking: parents.filter((parent) => !having.has(parent) && places.has(namePath(parent))) }
+  const without = parents.filter((parent) => !having.has(parent))
+  const paths = new Set(without.length === 0 ? [] : [...having].map(({ path }) => path))
+  return without.filter((parent) => paths.has(parent.path))
 }

@@ -1,8 +1,9 @@
 import * as z from 'zod'
 import { Fault, sayNearest, type Value } from '../kit'
 import { takeFields, textFieldSettings } from '../kit/text-fields'
+import { provenMarks } from '../kit/written-number'
 import { expandCurves } from './curve'
-import { isAttribute, namePath, subtree, toJson, type XmlNode } from './document'
+import { isAttribute, subtree, toJson, type XmlNode } from './document'
 import { followPath, parsePath } from './path'
 
 /** Settings of the XML brick. */
@@ -32,11 +33,14 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, explain
   if (expanded.length > matches.length)
     explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
   const found = [
-    ...expanded.map((node) => ({ order: node.order, text: node.text, path: namePath(node) })),
-    ...lacking.map((node) => ({ order: node.order, text: '', path: `${namePath(node)}/${name}` })),
+    ...expanded.map((node) => ({ order: node.order, text: node.text, path: node.path })),
+    ...(take === 'one' ? [] : lacking).map((node) => ({ order: node.order, text: '', path: `${node.path}/${name}` })),
   ].sort((a, b) => a.order - b.order)
   const fields = found.map(({ text, path }, at) => ({ text, place: found.length > 1 ? `${path} (item ${at + 1})` : path }))
-  return takeFields(fields, config, { related: [() => matches.map(({ text }) => text)], pointIsUsual: true }, explain)
+  // A decimal comma anywhere in the document makes 1.234 ambiguous.
+  const withCommas = subtree(document).flatMap(({ text }) => (text.includes(',') ? [text] : []))
+  const pointIsUsual = !provenMarks(withCommas).includes('comma')
+  return takeFields(fields, config, { related: [() => matches.map(({ text }) => text)], pointIsUsual }, explain)
 }
 
 function refuseUnclearMatches(matches: readonly XmlNode[], path: string): void {
