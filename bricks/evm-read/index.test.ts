@@ -119,3 +119,11 @@ it.each([
 ])('reads at %s', async (_, given, block) => {
   expect((await runBrick(evmRead, { chain: timedChain, nowMs: 621_000, ...given })).outputs.block).toBe(block)
 })
+
+it.each([
+  [{ function: 'totalSupply() returns (uint256)' }, [{ name: 'totalSupply', port: 'value', decimals: undefined }]],
+  [{ function: 'f() returns (uint112 reserve0, uint32 timestamp)', decimals: 6 }, [{ port: 'reserve0', decimals: 6 }]],
+  [{ function: 'counter() returns (uint256)' }, []],
+])('declares the token amounts of %j', (settings, amounts) => {
+  expect(evmRead.tokenAmounts?.(parse(settings), settings)).toMatchObject(amounts)
+})

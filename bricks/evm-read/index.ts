@@ -2,6 +2,7 @@ import { defineBrick } from '../kit'
 import { amountScales } from '../kit/abi/amount-fields'
 import { decodeReturn } from '../kit/abi/decode-return'
 import { pinTriggerBlock } from '../kit/trigger-block'
+import { amountsOf } from './amounts'
 import { checkArgumentScale } from './check-arguments'
 import { evmReadAt } from './definition'
 import { withResultPorts } from './result-ports'
@@ -14,6 +15,7 @@ export default defineBrick({
   ...shared,
   earlier: [v1, v2],
   check: (context) => [...(shared.check?.(context) ?? []), ...checkArgumentScale(context.config, context.inputs)],
+  tokenAmounts: amountsOf,
   codes: {
     ...shared.codes,
     argument_unscaled: {

@@ -50,7 +50,7 @@ export const withResultPorts = (same: ReturnType<typeof evmReadAt>) =>
   })
 
 /** The results of a call with several, each with a port of its own beside the record of all. */
-function resultsOf({ mode, function: signature }: EvmReadConfig): { port: string; result: NamedAbiParameter }[] {
+export function resultsOf({ mode, function: signature }: EvmReadConfig): { port: string; result: NamedAbiParameter }[] {
   if (mode !== 'call') return []
   const { outputs } = readFunction(signature)
   if (outputs.length < 2) return []
@@ -74,7 +74,7 @@ function resultsIn(config: EvmReadConfig, value: Value | undefined): PortValues 
 }
 
 /** Asks how a feed’s answer is counted, where nothing says it. */
-function checkAnswer({ mode, function: signature, decimals, decimalsOf }: EvmReadConfig): ConfigIssue[] {
+export function checkAnswer({ mode, function: signature, decimals, decimalsOf }: EvmReadConfig): ConfigIssue[] {
   if (mode !== 'call' || decimals > 0 || Object.hasOwn(decimalsOf, 'answer')) return []
   const { name, outputs } = readFunction(signature)
   if (!/^(?:latestRound|getRound)Data$/.test(name) || !outputs.some((one) => one.name === 'answer')) return []

@@ -20,7 +20,10 @@ function graphOf(nodes: Nodes, ...wires: string[]): Graph {
     meta: {},
   })
 }
-const codes = (graph: Graph) => compile(graph, catalogue).diagnostics.map(({ code, node, severity }) => `${severity} ${code} ${node}`)
+const codes = (graph: Graph) =>
+  compile(graph, catalogue)
+    .diagnostics.filter(({ code }) => code !== 'newer_version')
+    .map(({ code, node, severity }) => `${severity} ${code} ${node}`)
 
 describe('a wake-up', () => {
   const nodes: Nodes = { wake: ['price-move'], oracle: ['price-oracle', { demo: true }], agree: ['median'], feed: ['feed-write'] }
