@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
+import { type Catalogue, newestBrick } from '../compile/catalogue'
 import { compile } from '../compile/compile'
 import { draftText } from '../draft'
 import type { Draft, Question } from '../draft/draft'
@@ -18,7 +19,7 @@ export const command: Command = {
 
 Drafts a graph from a sentence, or from a Chainlink or Switchboard job, an n8n or Node-RED flow in FILE, and prints it.
 --answer answers a question or changes what was assumed. -o writes the graph to OUT. --json prints the whole draft.
-Exit 0: it compiles and no question is open. 1: there is something to answer or mend.`,
+Exit 0: it compiles, writes or sends something, and no question is open. 1: there is something to answer or fix.`,
   async run(args) {
     const { values, positionals } = parseArgs({
       args,
@@ -36,12 +37,14 @@ Exit 0: it compiles and no question is open. 1: there is something to answer or 
       : draftText(given, { catalogue, answers })
     const compiled = draft.graph && compile(draft.graph, catalogue)
     const diagnostics = compiled?.diagnostics ?? []
-    const ok = compiled?.ok === true && draft.questions.length === 0 && draft.chips.every(({ problem }) => problem === undefined)
+    const isIdle = compiled?.ok === true && doesNothing(draft, catalogue)
+    const ok = compiled?.ok === true && !isIdle && draft.questions.length === 0 && draft.chips.every(({ problem }) => problem === undefined)
     const file = draft.graph && JSON.stringify(withOpenQuestions(draft.graph, draft.questions), null, 2)
     if (file && values.out !== undefined) await write(values.out, file)
     if (values.json) console.log(JSON.stringify({ ok, ...draft, diagnostics }))
     else {
       for (const line of [...sayDraft(draft), ...diagnostics.map(sayDiagnostic)]) console.error(line)
+      if (isIdle) console.error('The draft does nothing: it writes no value and sends no message. Add the missing steps in the editor.')
       if (!file) console.error('There is no graph yet.')
       else if (values.out === undefined) console.log(file)
     }
@@ -49,9 +52,17 @@ Exit 0: it compiles and no question is open. 1: there is something to answer or 
   },
 }
 
-/** A mistyped path is a missing file, not a sentence. */
-const isFile = (given: string): boolean =>
-  given === '-' || existsSync(given) || (!given.includes('://') && /^\.{0,2}\/|\.(toml|json[c5]?|txt|ya?ml)$/i.test(given))
+/** Whether a draft has no brick that writes to a chain or sends anything. */
+export const doesNothing = ({ graph }: Draft, catalogue: Catalogue): boolean =>
+  !graph?.nodes.some(({ brick }) => ['settle', 'effect'].includes(newestBrick(catalogue, brick)?.kind ?? ''))
+
+/** Whether the argument names a file, even a missing one. A chat command such as `/alert ETH 5000` is a sentence. */
+export const isFile = (given: string): boolean =>
+  given === '-' ||
+  existsSync(given) ||
+  (!given.includes('://') &&
+    !/^\/[\w@-]+\s(?!.*\.[a-z]\w{2,4}$)/is.test(given) &&
+    /^[.~]{0,2}\/|\.(toml|json[c5]?|txt|ya?ml)$/i.test(given))
 
 function readAnswer(text: string): [string, string] {
   const at = text.indexOf('=')

@@ -19,9 +19,9 @@ const SHIMS = {
   $input: '{ item: $all[0], all: () => $all, first: () => $all[0], last: () => $all.at(-1) }',
 }
 
-/** Whether a node’s code runs once for all items. */
+/** Whether a node runs once for all items. */
 export const takesAll = ({ node, parameters }: Pick<Scope, 'node' | 'parameters'>): boolean =>
-  node.type === 'function' || (node.type === 'code' && parameters.mode !== 'runOnceForEachItem')
+  node.type === 'aggregate' || node.type === 'function' || (node.type === 'code' && parameters.mode !== 'runOnceForEachItem')
 
 /** What a path such as `$input.first().json.a` reads of an item. */
 function inItem([name, ...rest]: Path): Path {
@@ -30,17 +30,18 @@ function inItem([name, ...rest]: Path): Path {
   return json === 'json' ? path : []
 }
 
-function itemsOf(scope: Scope, paths: readonly Path[]): Term {
+/** The list of a node’s input items, reduced to `paths`. Only a reply that n8n splits into items is spread. */
+export function itemsOf(scope: Scope, paths: readonly Path[]): Term {
   const { data, items = [data] } = scope.message
   const lists = items.map((item) =>
     takesAll(scope) && item.kind === 'part' && item.path.at(-1) === ITEM
-      ? narrow(
+      ? js`...[${narrow(
           { ...item, path: item.path.slice(0, -1) },
           paths.map((path) => [ITEM, ...path]),
-        )
+        )}].flat()`
       : narrow(item, paths),
   )
-  return js`[${joined(lists, ', ')}].flat()`
+  return js`[${joined(lists, ', ')}]`
 }
 
 /** Code, Function and Function Item. */

@@ -2,8 +2,11 @@ import { cut, entryOf, type Fields, fieldsOf, isFields, listOf, textOf } from '.
 import { checkCount, draftFlow } from '../flow/draft-flow'
 import type { FlowNode, Outcome } from '../flow/flow'
 import { withoutPersonal } from '../flow/personal'
+import { reportUnread } from '../flow/report-unread'
 import { dig, isSet, rowsAt } from '../flow/settings'
+import { type TrackedSettings, trackSettings } from '../flow/track-settings'
 import type { Reader } from '../reader'
+import { aggregate } from './aggregate'
 import { code, takesAll } from './code'
 import { choose, decide } from './conditions'
 import type { Scope } from './expression'
@@ -11,6 +14,7 @@ import { merge, set } from './items'
 import { MESSAGES } from './messages'
 import { coinGecko, httpRequest, openWeatherMap } from './requests'
 import { TRIGGERS } from './triggers'
+import { checkVersion, HARMLESS } from './versions'
 
 const STEPS: Readonly<Record<string, (scope: Scope) => Outcome | Outcome[]>> = {
   ...MESSAGES,
@@ -18,6 +22,7 @@ const STEPS: Readonly<Record<string, (scope: Scope) => Outcome | Outcome[]>> = {
   openWeatherMap,
   coinGecko,
   set,
+  aggregate,
   code,
   function: code,
   functionItem: code,
@@ -30,7 +35,7 @@ const ADVICE: readonly [RegExp, string][] = [
   [/trigger$/i, 'No trigger listens to this. Use a schedule, or let the service call a Webhook.'],
   [/langchain|openAi/, 'A model gives each worker another answer, so they could not agree.'],
   [/^html/, 'No brick reads HTML by selectors. Use Regex extract on the text of the reply.'],
-  [/^(?:split|aggregate|itemLists|summarize|sort|limit)/, 'It works on many items. Use List, or For each with Collect.'],
+  [/^(?:split|itemLists|summarize|sort|limit)/, 'It works on many items. Use List, or For each with Collect.'],
   [/^wait$/, 'A run does not wait. Put what follows into a workflow with its own schedule.'],
   [/sheets|table|notion|postgres|sql|base|db/i, 'No brick reads or writes tables. Use the service’s API with HTTP fetch or HTTP send.'],
 ]
@@ -39,10 +44,11 @@ const ADVICE: readonly [RegExp, string][] = [
 const workflowsOf = (data: unknown): Fields[] =>
   (Array.isArray(data) ? data : [dig(data, 'workflow.workflow') ?? dig(data, 'workflow') ?? data]).map(fieldsOf)
 
-function nodeOf(given: Fields, connections: Fields, at: number): FlowNode {
+function nodeOf(given: Fields, connections: Fields, at: number, { settings: parameters }: TrackedSettings): FlowNode {
   const type = cut(textOf(given.type).replace(/^n8n-nodes-base\./, ''), 100)
   const name = textOf(given.name) || `Node ${at + 1}`
-  const parameters = fieldsOf(given.parameters)
+  const version = Number(textOf(given.typeVersion)) || 1
+  const checkForm = () => checkVersion(type, version, fieldsOf(given.parameters))
   const failsAt = given.onError === 'continueErrorOutput' && type !== 'switch' ? (type === 'if' ? 2 : 1) : -1
   const wires = listOf(dig(entryOf(connections, name), 'main')).flatMap((targets, output) =>
     listOf(targets)
@@ -53,7 +59,13 @@ function nodeOf(given: Fields, connections: Fields, at: number): FlowNode {
         input: /^\d$/.test(textOf(index)) ? Number(index) : 0,
       })),
   )
-  const node = { id: name, name, type, wires, original: { type: given.type, typeVersion: given.typeVersion, parameters } }
+  const node = {
+    id: name,
+    name,
+    type,
+    wires,
+    original: { type: given.type, typeVersion: given.typeVersion, parameters: fieldsOf(given.parameters) },
+  }
   const passing =
     (became: string): FlowNode['convert'] =>
     (_, [first = []]) =>
@@ -62,7 +74,15 @@ function nodeOf(given: Fields, connections: Fields, at: number): FlowNode {
   if (given.disabled)
     return { ...node, idle: 'it is switched off', convert: passing('Nothing: it is switched off, and hands on what it gets') }
   if (type === 'noOp') return { ...node, idle: 'it does nothing', convert: passing('Nothing: it does nothing') }
-  if (type === 'merge') return { ...node, joins: true, convert: ({ differs }, inputs) => merge(parameters, inputs, differs) }
+  if (type === 'merge')
+    return {
+      ...node,
+      joins: true,
+      convert({ differs }, inputs) {
+        checkForm()
+        return merge(parameters, inputs, differs)
+      },
+    }
   const trigger = entryOf(TRIGGERS, type)
   if (trigger) return { ...node, start: () => trigger(parameters) }
   const step = entryOf(STEPS, type)
@@ -71,12 +91,13 @@ function nodeOf(given: Fields, connections: Fields, at: number): FlowNode {
   return {
     ...node,
     convert(context, inputs) {
+      checkForm()
       const scope = {
         ...context,
         parameters,
         tolerant,
         always: given.alwaysOutputData === true,
-        version: Number(textOf(given.typeVersion)) || 1,
+        version,
       }
       const decides = step === code || step === decide || step === choose
       if (decides && (tolerant || given.alwaysOutputData)) context.differs('When it fails or has no item, nothing is handed on here.')
@@ -143,7 +164,10 @@ export const n8n: Reader = {
     for (const { name, notes } of given)
       if (textOf(notes).trim())
         ledger.notConverted(`The remark on ${cut(textOf(name), 100)}`, 'A brick has none of its own.', textOf(notes))
-    const nodes = given.map((node, at) => nodeOf(node, fieldsOf(workflow.connections), at))
+    const nodes = given.map((node, at) => {
+      const tracked = trackSettings(fieldsOf(node.parameters), HARMLESS)
+      return reportUnread(nodeOf(node, fieldsOf(workflow.connections), at, tracked), tracked)
+    })
     return draftFlow({ name: textOf(workflow.name) || fileName, nodes, timeZone: textOf(workflow.timeZone) }, ledger)
   },
 }

@@ -40,6 +40,7 @@ const telling = (scope: Scope, words: unknown, more: Omit<Telling, 'words'>): Ou
 function mail(scope: Scope, words: unknown, known: Record<string, string>): Outcome {
   onlySending(scope, ['send'])
   if (/<\/\w+>|<br/i.test(textOf(words))) scope.differs('The mail is sent as plain text, so its HTML tags show.')
+  if (!words) scope.differs('The mail has no body, so its subject is sent as its text.')
   return telling(scope, words || scope.parameters.subject, { channel: 'email', subject: termOf(scope, scope.parameters.subject), known })
 }
 
@@ -59,7 +60,12 @@ export const MESSAGES: Readonly<Record<string, Step>> = {
     const { content, text: words, webhookUri } = scope.parameters
     return telling(scope, content ?? words, { channel: 'discord', known: { url: textOf(webhookUri) } })
   },
-  emailSend: (scope) => mail(scope, scope.parameters.text || scope.parameters.html, {}),
+  emailSend(scope) {
+    const { parameters, version } = scope
+    const format = version < 2 ? 'both' : (parameters.emailFormat ?? (version === 2 ? 'text' : 'html'))
+    const [first, second] = format === 'html' ? ['html', 'text'] : ['text', 'html']
+    return mail(scope, parameters[first] || parameters[second], {})
+  },
   gmail(scope) {
     if (scope.version < 2 && !scope.parameters.resource) refuse('It writes a draft, and sends nothing.')
     return mail(scope, scope.parameters.message, { server: 'smtp.gmail.com:587' })

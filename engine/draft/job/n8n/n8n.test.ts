@@ -261,6 +261,42 @@ describe('n8n steps', () => {
   })
 })
 
+describe('n8n versions and lists', () => {
+  const orders = [{ amount: 5 }, { amount: 7 }, { amount: null }]
+  it.each([
+    [1, {}, '1'],
+    [2, {}, '1'],
+    [2, { splitIntoItems: true }, '3'],
+    [3, {}, '3'],
+  ])('splits a list reply as version %i does with %j', async (version, options, count) => {
+    const ask = node('Ask', 'httpRequest', { url: 'https://api.example.com/', options }, version)
+    expect(await told(drafted(flow([start, ask, code('return { count: items.length }'), say('={{ $json.count }}')])), orders)).toEqual([
+      count,
+    ])
+  })
+  it.each([
+    node('Step', 'if', { conditions: { boolean: [{ value1: '={{ $json.frozen }}' }] } }, 2),
+    node('Step', 'filter', { conditions: { conditions: [rule('a', 'string', 'exists')] } }, 1),
+    node('Step', 'set', { values: { string: [{ name: 'a', value: 'b' }] } }, 3.4),
+    node('Step', 'httpRequest', { url: 'https://api.example.com/', requestMethod: 'POST' }, 4),
+  ])('refuses $type with settings of another version', (step) => {
+    expect(drafted(flow([start, price, step, say('Hi')])).whyNot('Step')).toContain('not in the form that its version has')
+  })
+  it('lists a setting that no converter read, and none for a clean flow', () => {
+    const mail = node('Mail', 'emailSend', { subject: 'Rate', message: 'Hi', toEmail: 'a', options: {} }, 2.1)
+    expect(drafted(flow([start, mail])).whyNot('A part of Mail')).toContain('The setting message is not converted.')
+    expect(drafted(flow([start, price, above, say('Hi')])).notConverted).toEqual([])
+  })
+  it.each([
+    [{ fieldsToAggregate: { fieldToAggregate: [{ fieldToAggregate: 'amount' }] } }, '={{ $json.amount.join("+") }}', '5+7'],
+    [{ aggregate: 'aggregateAllItemData' }, '={{ $json.data.length }}', '3'],
+    [{ aggregate: 'aggregateAllItemData', include: 'specifiedFields', fieldsToInclude: 'amount' }, '={{ $json.data[1].amount }}', '7'],
+  ])('aggregates items, and sends nothing without any: %#', async (parameters, text, sent) => {
+    const draft = drafted(flow([start, price, node('All', 'aggregate', parameters), say(text)]))
+    expect([await told(draft, orders), await told(draft, [])]).toEqual([[sent], []])
+  })
+})
+
 describe('what n8n flows lose', () => {
   it.each([
     [node('Wait', 'wait'), 'does not wait'],

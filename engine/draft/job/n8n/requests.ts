@@ -1,20 +1,10 @@
-import { entryOf, fieldsOf, listOf, textOf } from '../data'
+import { entryOf, type Fields, fieldsOf, listOf, textOf } from '../data'
 import type { Outcome } from '../flow/flow'
 import { refuse } from '../flow/refusal'
 import { FORM, failureOf, NO_REPLY, type Request, request, statusOf } from '../flow/request'
 import { dig, isSet, rowsAt } from '../flow/settings'
 import { asJson, type Fetch, fixed, get, ITEM, js, NOTHING, object, reply, type Term, termsOf, text, unknown } from '../flow/term'
 import { type Scope, type Step, settingOf, termOf } from './expression'
-
-const KNOWN_OPTIONS = [
-  'timeout',
-  'response',
-  'fullResponse',
-  'bodyContentType',
-  'bodyContentCustomMimeType',
-  'splitIntoItems',
-  'ignoreResponseCode',
-]
 
 const itemOf = (fetch: Fetch): Term => get(reply(fetch, 'body'), ITEM)
 
@@ -71,11 +61,19 @@ function partOf(scope: Scope, name: 'query' | 'header' | 'body', title: string):
   return rows.length > 0 ? object(fields) : NOTHING
 }
 
+/** The response settings of versions 1 and 2, under the names of later versions. */
+const oldResponse = ({ responseFormat, dataPropertyName }: Fields, { fullResponse, ignoreResponseCode }: Fields): Fields => ({
+  responseFormat,
+  outputPropertyName: dataPropertyName,
+  fullResponse,
+  neverError: ignoreResponseCode,
+})
+
 /** HTTP Request. */
 export const httpRequest: Step = (scope) => {
   const { parameters, version } = scope
   const options = fieldsOf(parameters.options)
-  const response = version < 3 ? { ...parameters, ...options } : fieldsOf(dig(options, 'response.response'))
+  const response = version < 3 ? oldResponse(parameters, options) : fieldsOf(dig(options, 'response.response'))
   if (options.pagination) refuse('It reads page after page. Set “Pages” in an HTTP fetch.')
   const types = {
     json: 'application/json',
@@ -84,8 +82,6 @@ export const httpRequest: Step = (scope) => {
   }
   const contentType = entryOf(types, textOf(parameters.contentType ?? options.bodyContentType ?? 'json'))
   if (!contentType || parameters.sendBinaryData || response.responseFormat === 'file') refuse('It sends or takes a file.')
-  for (const [name, value] of Object.entries(options))
-    if (isSet(value) && !KNOWN_OPTIONS.includes(name)) scope.differs(`Its option ${name} is left out.`)
   const pairs = (name: 'query' | 'header', title: string) =>
     termsOf(asJson(partOf(scope, name, title))) ?? refuse(`It works out the names in its ${name} while it runs.`)
   const isText = response.responseFormat === 'text' || response.responseFormat === 'string'
@@ -97,23 +93,22 @@ export const httpRequest: Step = (scope) => {
     body: partOf(scope, 'body', 'Body'),
     contentType,
     settings: { ...signIn(scope), ...(typeof options.timeout === 'number' && { timeoutMs: Math.min(options.timeout, 30_000) }) },
-    listed: !isText && !response.fullResponse && !scope.always && (version >= 2 || options.splitIntoItems === true),
-    tolerant: Boolean(response.neverError ?? response.ignoreResponseCode),
+    listed: !isText && !response.fullResponse && !scope.always && (version >= 3 || options.splitIntoItems === true),
+    tolerant: Boolean(response.neverError),
   }
   return call(scope, given, (fetch) => {
-    const body = isText
-      ? { [textOf(response.outputPropertyName ?? response.dataPropertyName ?? 'data')]: reply(fetch, 'text') }
-      : { body: reply(fetch, 'body') }
+    const body = isText ? { [textOf(response.outputPropertyName ?? 'data')]: reply(fetch, 'text') } : { body: reply(fetch, 'body') }
     const hidden = unknown('It uses the headers of a reply, which HTTP fetch does not hand on.')
     if (response.fullResponse) return object({ ...body, statusCode: statusOf(fetch), headers: hidden, statusMessage: hidden })
     if (isText) return object(body)
-    return version < 2 && !options.splitIntoItems ? reply(fetch, 'body') : itemOf(fetch)
+    return version < 3 && !options.splitIntoItems ? reply(fetch, 'body') : itemOf(fetch)
   })
 }
 
 /** OpenWeatherMap. */
 export const openWeatherMap: Step = (scope) => {
-  const { operation, format = 'metric', locationSelection = 'cityName', language, ...place } = scope.parameters
+  const { operation, format = 'metric', locationSelection = 'cityName', language } = scope.parameters
+  const place = scope.parameters
   const places = {
     cityName: { q: place.cityName },
     cityId: { id: place.cityId },

@@ -39,10 +39,10 @@ function scheduleRule(rule: Fields): Timing {
   return every(count * (entryOf({ hours: 3600, days: 86_400, weeks: 604_800 }, unit) ?? Number.NaN))
 }
 
-function cronRule({ mode = 'everyDay', hour = 14, minute = 0, weekday = 1, dayOfMonth = 1, ...rule }: Fields): Timing {
+function cronRule({ mode = 'everyDay', hour = 14, minute = 0, weekday = 1, dayOfMonth = 1, value, unit, cronExpression }: Fields): Timing {
   if (mode === 'everyMinute') return every(60)
-  if (mode === 'everyX') return byClock(Number(textOf(rule.value ?? 2)), rule.unit ?? 'hours')
-  if (mode === 'custom') return fields(rule.cronExpression ?? '* * * * * *')
+  if (mode === 'everyX') return byClock(Number(textOf(value ?? 2)), unit ?? 'hours')
+  if (mode === 'custom') return fields(cronExpression ?? '* * * * * *')
   if (mode === 'everyHour') return fields(minute, '* * * *')
   if (mode === 'everyDay') return fields(minute, hour, '* * *')
   if (mode === 'everyWeek') return fields(minute, hour, '* *', weekday)
@@ -71,13 +71,13 @@ export const TRIGGERS: Readonly<Record<string, (parameters: Fields) => Start>> =
       data: () => CLOCK,
     }
   },
-  webhook: ({ httpMethod = 'GET', responseMode, options }) => ({
+  webhook: ({ httpMethod = 'GET', responseMode, authentication = 'none' }) => ({
     timings: [{ brick: 'webhook' }],
     sends: 'request',
     differences: [
       ...(httpMethod === 'POST' ? [] : [`It took ${textOf(httpMethod)}; here callers POST JSON.`]),
+      ...(authentication === 'none' ? [] : ['Its authentication is replaced: callers sign their requests here.']),
       ...(responseMode === 'lastNode' ? ['Its caller got what the last node gave: add a Respond for that.'] : []),
-      ...Object.keys(options ?? {}).map((name) => `Its option ${name} is left out.`),
     ],
     data: (trigger) =>
       object(

@@ -3,8 +3,10 @@ import { checkCount, draftFlow } from '../flow/draft-flow'
 import type { FlowNode, Start } from '../flow/flow'
 import { withoutPersonal } from '../flow/personal'
 import { refuse } from '../flow/refusal'
+import { reportUnread } from '../flow/report-unread'
 import { isSet, rowsAt } from '../flow/settings'
 import { object, put, unknown, whole } from '../flow/term'
+import { trackSettings } from '../flow/track-settings'
 import { cron, every } from '../flow/trigger'
 import type { Reader } from '../reader'
 import { change, json, template } from './changes'
@@ -39,6 +41,15 @@ const ADVICE: readonly [RegExp, string][] = [
   ],
   [/^subflow/, 'Subflows are not opened. Copy its nodes into the flow, and export that.'],
 ]
+
+/** Settings that cannot change a result: layout, editor state, the types of values, and the accounts that the import asks for. */
+const HARMLESS = new RegExp(
+  [
+    '^(?:id|z|g|l|wires|name|dname|label|info|icon|inputLabels|outputLabels|outputs|inputs|noerr|links|scope|uncaught|mode|format)$',
+    '^(?:active|console|tosidebar|tostatus|statusVal|statusType|onceDelay|persist|senderr|secure|tls|bot|paytoqs|authtype|saslformat|token)$',
+    '^(?:timeout|timeoutUnits|randomFirst|randomLast|randomUnits|inout|septopics|topi|payloadType)$|\\.(?:vt|v2t|dc)$',
+  ].join('|'),
+)
 
 const nodesOf = (data: unknown): Fields[] =>
   listOf(Array.isArray(data) ? data : (fieldsOf(data).flows ?? fieldsOf(data).nodes)).map(fieldsOf)
@@ -84,8 +95,8 @@ function catchersOf({ id, z, g, type }: Fields, all: readonly Fields[]): Fields[
   return near.some(({ uncaught }) => !uncaught) ? near.filter(({ uncaught }) => !uncaught) : near
 }
 
-function nodeOf(settings: Fields, all: readonly Fields[], mentions: (word: string) => boolean): FlowNode {
-  const { id, z, wires: outputs, ...original } = settings
+function nodeOf(given: Fields, settings: Fields, all: readonly Fields[], mentions: (word: string) => boolean): FlowNode {
+  const { id, z, wires: outputs, ...original } = given
   const type = cut(textOf(settings.type), 100)
   const wires = [
     ...listOf(type === 'link out' ? [settings.links] : outputs).flatMap((targets, output) =>
@@ -94,7 +105,7 @@ function nodeOf(settings: Fields, all: readonly Fields[], mentions: (word: strin
     ...catchersOf(settings, all).map((catcher) => ({ output: 'failed' as const, to: textOf(catcher.id), input: 0 })),
   ]
   const alike = all.filter((other) => other.type === settings.type)
-  const name = cut(textOf(settings.name || settings.label), 100) || (alike.length > 1 ? `${type} ${alike.indexOf(settings) + 1}` : type)
+  const name = cut(textOf(settings.name || settings.label), 100) || (alike.length > 1 ? `${type} ${alike.indexOf(given) + 1}` : type)
   const node = { id: textOf(id), name, type, wires, original }
   const parent = all.find((other) => other.id === z)
   if (type === 'comment' || (type === 'tab' && settings.info)) return { ...node, note: `**${name}**\n${textOf(settings.info)}`.trim() }
@@ -140,7 +151,13 @@ export const nodeRed: Reader = {
     const working = all.filter(({ type }) => type !== 'comment' && type !== 'tab')
     const words = new Set(working.flatMap((node) => Object.values(node).flatMap((value) => textOf(value).match(/\w+/g) ?? [])))
     const [tab, another] = all.filter(({ type }) => type === 'tab')
-    const nodes = all.map((node) => nodeOf(node, all, (word) => words.has(word)))
+    const nodes = all.map((node) => {
+      const tracked = trackSettings(node, HARMLESS)
+      return reportUnread(
+        nodeOf(node, tracked.settings, all, (word) => words.has(word)),
+        tracked,
+      )
+    })
     return draftFlow({ name: (!another && textOf(tab?.label)) || fileName, nodes }, ledger)
   },
 }

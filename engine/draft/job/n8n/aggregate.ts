@@ -1,0 +1,56 @@
+import { textOf } from '../data'
+import { fork } from '../flow/flow'
+import { refuse } from '../flow/refusal'
+import { dig, rowsAt } from '../flow/settings'
+import { fixed, js, object, type Path, pathOf, put, type Term } from '../flow/term'
+import { reading } from '../flow/write-code'
+import { itemsOf } from './code'
+import { type Scope, type Step, settingOf } from './expression'
+
+/** One list for each named field. Missing and null values are dropped unless `keepMissing` is set. */
+function listsOfFields(scope: Scope): Term {
+  const { parameters } = scope
+  const [literal, merges, keepsMissing] = ['disableDotNotation', 'mergeLists', 'keepMissing'].map((name) =>
+    dig(parameters, `options.${name}`),
+  )
+  const keysOf = (name: string): Path => (literal ? undefined : pathOf(name)) ?? [name]
+  const rows = rowsAt(parameters, 'fieldsToAggregate.fieldToAggregate')
+  if (rows.length === 0) refuse('It names no field to aggregate.')
+  const cleaned = keepsMissing
+    ? '.map((value) => value ?? null)'
+    : '.filter((value) => value != null).map((value) => (Array.isArray(value) ? value.filter((entry) => entry !== null) : value))'
+  return rows.reduce<Term>((data, { fieldToAggregate, renameField, outputFieldName }) => {
+    const field = settingOf(scope, fieldToAggregate) || refuse('One of its fields has no name.')
+    const name = (renameField ? settingOf(scope, outputFieldName) : '') || (literal ? field : field.slice(field.lastIndexOf('.') + 1))
+    const path = keysOf(field)
+    return put(
+      data,
+      keysOf(name),
+      js`${itemsOf(scope, [path])}.map((item) => ${reading('item', path)})${cleaned}${merges ? '.flat()' : ''}`,
+    )
+  }, object({}))
+}
+
+/** One list of all items. An item that has none of the chosen fields is dropped. */
+function listOfItems(scope: Scope): Term {
+  const { include = 'allFields', destinationFieldName } = scope.parameters
+  const includes = include === 'specifiedFields'
+  const names = (include === 'allFields' ? '' : settingOf(scope, scope.parameters[includes ? 'fieldsToInclude' : 'fieldsToExclude']))
+    .split(',')
+    .map((name) => name.trim())
+    .filter(Boolean)
+  const items = itemsOf(scope, includes && names.length > 0 ? names.map((name) => [name]) : [[]])
+  const chosen = js`${items}.map((item) => Object.entries(item).filter(([key]) => ${includes ? '' : '!'}${fixed(names)}.includes(key)))`
+  const list = names.length > 0 ? js`${chosen}.filter((entries) => entries.length > 0).map(Object.fromEntries)` : items
+  return object({ [settingOf(scope, destinationFieldName, 'data')]: list })
+}
+
+/** Aggregate, which makes one item of all items. */
+export const aggregate: Step = (scope) => {
+  const { message, parameters } = scope
+  if (message.split) refuse('It takes several items at once that went separate ways here. Put it right behind the Merge.')
+  const data = textOf(parameters.aggregate) === 'aggregateAllItemData' ? listOfItems(scope) : listsOfFields(scope)
+  // n8n does not run a node that gets no item, so an empty reply ends the branch.
+  const [passed] = fork(message, `${scope.node.name} has items`, { holds: js`${itemsOf(scope, [])}.length > 0` })
+  return { became: 'Lists for the steps behind it, computed in their Scripts', out: [{ ...passed, data, items: undefined }] }
+}
