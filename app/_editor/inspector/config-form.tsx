@@ -5,6 +5,7 @@ import type { Brick } from '@/bricks/kit'
 import { type Diagnostic, fixesOf, type GraphNode } from '@/engine/core'
 import { Button } from '../../_ui/button'
 import { cx } from '../../_ui/cx'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { PastButton } from '../dry-run/past/past-button'
 import { type Json, setConfig } from '../edit/config'
 import { followPair } from '../edit/follow-pair'
@@ -17,6 +18,8 @@ import { rowNames } from './row-names'
 import { type FormField, formFields, isMeant, isWide } from './schema-fields'
 import { WidgetField } from './widgets'
 import type { WidgetProps } from './widgets/widget'
+
+const TokenOffer = lazyComponent(() => import('./token/token-offer').then((module) => module.TokenOffer), { rare: true })
 
 /** The form of a brick’s settings. What is typed goes into the graph at once, right or wrong, so undo and autosave hold it; the compiler says what is wrong. */
 export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; brick: Brick; diagnostics: readonly Diagnostic[] }) {
@@ -90,6 +93,7 @@ function Fields({
             {...problemsOf(diagnostics, field.name)}
             onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
           />
+          {field.name === tokenFieldOf(brick) && <TokenOffer node={node} brick={brick} />}
         </div>
       ))}
     </div>
@@ -103,5 +107,8 @@ function problemsOf(diagnostics: readonly Diagnostic[], name: string): Pick<Widg
   const say = (severity: Diagnostic['severity']) => found.find((one) => one.severity === severity)?.message.replace(`“${name}”: `, '')
   return { error: say('error'), warning: say('warning'), below: <FixButtons fixes={found.flatMap(fixesOf)} className="mt-1" /> }
 }
+
+/** The field below which the decimals of the brick’s contract are offered. */
+const tokenFieldOf = ({ tokenAmounts, settle }: Brick) => (tokenAmounts ? 'contract' : settle?.withDecimals && 'decimalsOf')
 
 const isWithin = (path: string | undefined, name: string): boolean => path === name || (path?.startsWith(`${name}.`) ?? false)
