@@ -64,5 +64,25 @@ export const feedReadConfig = z.object({
   ...ioSettings({ timeoutMs: 3000 }),
 })
 
+/** The settings from version 2 on, which also checks the limits of an aggregator. */
+export const limitCheckingConfig = feedReadConfig.extend({
+  checkLimits: z.boolean().default(true).meta({
+    title: 'Check its limits',
+    widget: 'toggle',
+    description: 'Refuses an answer at or beyond the aggregator’s minAnswer or maxAnswer.',
+    advanced: true,
+  }),
+  limitMargin: decimalSetting().default('0').meta({
+    title: 'Margin to its limits',
+    widget: 'number',
+    unit: '%',
+    description: 'Also refuses an answer this close to a limit. A feed can stop updating just before it reaches one.',
+    advanced: true,
+  }),
+})
+
+/** The parsed values of {@link limitCheckingConfig}. */
+export type LimitCheckingConfig = z.output<typeof limitCheckingConfig>
+
 /** Settings of the feed read brick, complete. */
 export type FeedReadConfig = z.output<typeof feedReadConfig>

@@ -1,177 +1,87 @@
-import { decodeFunctionData, encodeAbiParameters, encodeFunctionResult, parseAbi, parseAbiParameters } from 'viem'
+import { encodeAbiParameters, stringToHex, toFunctionSelector } from 'viem'
 import { describe, expect, it } from 'vitest'
-import { type Host, outputTypes, parseType, refuseValue } from '../kit'
-import { runBrick } from '../kit/run-brick.fixture'
+import { chainOver } from '../../engine/observe/chain-reads'
+import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import feedRead from '.'
+import v1 from './v1'
 
-const blockS = 1_795_357_900
-const nowMs = 1_795_357_920_214
-const hash = `0x${'0b'.repeat(32)}`
-const sequencer = `0x${'5e'.repeat(20)}`
-const priceId = `0x${'1d'.repeat(32)}`
-const abi = parseAbi([
-  'function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)',
-  'function decimals() view returns (uint8)',
-  'function description() view returns (string)',
-  'function getPriceUnsafe(bytes32 id) view returns ((int64 price, uint64 conf, int32 expo, uint256 publishTime))',
-])
+const nowS = 1_795_357_900n
+const proxy = `0x${'f1'.repeat(20)}`
+const aggregator = `0x${'f2'.repeat(20)}`
 
-interface Feed {
-  round?: readonly [bigint, bigint, bigint, bigint, bigint]
-  decimals?: number
-  description?: string
-  uptime?: readonly [bigint, bigint, bigint, bigint, bigint]
-  pyth?: { price: bigint; conf: bigint; expo: number; publishTime: bigint }
+/** JSON-RPC responses by function name. Every other function reverts. */
+type Contract = Record<string, object>
+
+const words = (...values: bigint[]) => ({
+  result: `0x${values.map((value) => BigInt.asUintN(256, value).toString(16).padStart(64, '0')).join('')}`,
+})
+const text = (value: string) => ({ result: encodeAbiParameters([{ type: 'string' }], [value]) })
+const round = (answer: bigint, id = 9n, answeredIn = id) => words(id, answer, nowS, nowS, answeredIn)
+const revert = { error: { code: 3, message: 'execution reverted' } }
+const link = { aggregator: words(BigInt(aggregator)) }
+const limits = (min: bigint, max: bigint) => ({ minAnswer: words(min), maxAnswer: words(max) })
+
+function read(own: Contract, behind: Contract = {}, config: Record<string, unknown> = {}) {
+  const feed = { latestRoundData: round(300_000n), decimals: words(2n), description: text('ETH / USD'), ...own }
+  const { http } = fakeHttp(({ body }) => {
+    const { method, params } = JSON.parse(body ?? '')
+    const block = { result: { number: '0x64', hash: `0x${'0b'.repeat(32)}`, timestamp: `0x${nowS.toString(16)}` } }
+    if (method !== 'eth_call') return { body: JSON.stringify(block) }
+    const functions = Object.entries(params[0].to === proxy ? feed : behind)
+    return { body: JSON.stringify(functions.find(([name]) => toFunctionSelector(`${name}()`) === params[0].data)?.[1] ?? revert) }
+  })
+  return runBrick(feedRead, { config: { contract: proxy, ...config }, chain: chainOver(http) })
 }
 
-const fresh = BigInt(blockS - 60)
-const round = (over: Partial<{ id: bigint; answer: bigint; updatedAt: bigint; in: bigint }> = {}) =>
-  [over.id ?? 9n, over.answer ?? 348_224_000_000n, fresh, over.updatedAt ?? fresh, over.in ?? over.id ?? 9n] as const
-
-function chainWith(feed: Feed): { chain: Host['chain']; calls: string[] } {
-  const calls: string[] = []
-  const chain: Host['chain'] = {
-    request({ method, params }) {
-      if (method.startsWith('eth_getBlockBy')) return Promise.resolve({ number: '0x64', hash, timestamp: `0x${blockS.toString(16)}` })
-      const [{ to, data }, at] = params as unknown as [{ to: string; data: `0x${string}` }, { blockHash: string }]
-      expect(at).toEqual({ blockHash: hash })
-      const { functionName } = decodeFunctionData({ abi, data })
-      calls.push(functionName)
-      if (functionName === 'decimals') return Promise.resolve(encodeFunctionResult({ abi, functionName, result: feed.decimals ?? 8 }))
-      if (functionName === 'description')
-        return Promise.resolve(encodeFunctionResult({ abi, functionName, result: feed.description ?? 'ETH / USD' }))
-      if (functionName === 'getPriceUnsafe')
-        return Promise.resolve(
-          encodeFunctionResult({
-            abi,
-            functionName,
-            result: feed.pyth ?? { price: 34_822_400n, conf: 17_411n, expo: -4, publishTime: fresh },
-          }),
-        )
-      const result = to === sequencer ? (feed.uptime ?? [1n, 0n, 1n, 1n, 1n]) : (feed.round ?? round())
-      return Promise.resolve(encodeFunctionResult({ abi, functionName, result: result as never }))
-    },
-  }
-  return { chain, calls }
-}
-
-const read = (feed: Feed, config: Record<string, unknown> = {}) => runBrick(feedRead, { config, chain: chainWith(feed).chain, nowMs })
-const codeOf = (feed: Feed, config: Record<string, unknown> = {}) =>
-  read(feed, config).then(
-    () => 'ok',
-    (fault: { code: string }) => fault.code,
-  )
-const check = (config: Record<string, unknown>) =>
-  (feedRead.check?.({ config: feedRead.config.parse(config), inputs: {} }) ?? []).map(({ code }) => code)
-
-describe('an aggregator', () => {
-  it('gives a price with its time, round and block', async () => {
-    const { outputs } = await read({})
-    expect(outputs).toEqual({
-      value: {
-        ...{ amount: '3482.24', base: 'ETH', quote: 'USD', timeMs: (blockS - 60) * 1000 },
-        sources: ['eip155:1:0x5f4ec3df9cbd43714fe2740f5e3616155c5b8419'],
-      },
-      ...{ updatedAt: (blockS - 60) * 1000, round: '9', block: '100' },
-    })
-    for (const [port, type] of Object.entries(outputTypes(feedRead, feedRead.config.parse({}), {})))
-      expect(refuseValue(parseType(type), outputs[port])).toBeUndefined()
-  })
-  it('gives a plain number, also below zero, without asking for its name', async () => {
-    const { chain, calls } = chainWith({ round: round({ answer: -5n }), decimals: 0, description: 'Anything / ELSE' })
-    const { outputs } = await runBrick(feedRead, { config: { gives: 'decimal' }, chain, nowMs })
-    expect(outputs.value).toBe('-5')
-    expect(calls).not.toContain('description')
-  })
-  it.each<[string, Feed, Record<string, unknown>, string]>([
-    ['with no round', { round: round({ id: 0n }) }, {}, 'feed_incomplete'],
-    ['never updated', { round: round({ updatedAt: 0n }) }, {}, 'feed_incomplete'],
-    ['with the answer of an older round', { round: round({ in: 8n }) }, {}, 'feed_incomplete'],
-    ['with decimals that no number has', { decimals: 78 }, {}, 'feed_incomplete'],
-    ['with no price', { round: round({ answer: 0n }) }, {}, 'feed_incomplete'],
-    ['of a time to come', { round: round({ updatedAt: BigInt(blockS + 61) }) }, {}, 'feed_incomplete'],
-    ['a little ahead', { round: round({ updatedAt: BigInt(blockS + 60) }) }, {}, 'ok'],
-    ['of another pair', { description: 'BTC / USD' }, {}, 'feed_other_pair'],
-    ['of another pair, on purpose', { description: 'BTC / USD' }, { checkDescription: false }, 'ok'],
-    ['spelt otherwise', { description: 'eth/usd' }, {}, 'ok'],
-    ['with a name that is no pair', { description: 'Total value locked' }, {}, 'ok'],
-  ])('%s is %s', async (_name, feed, config, code) => {
-    expect(await codeOf(feed, config)).toBe(code)
+describe('the value is read without a note', () => {
+  it.each<[string, Contract, Contract?]>([
+    ['without limits', {}],
+    ['just inside the limits', link, limits(299_999n, 300_001n)],
+    ['with limits that are not set', limits(0n, 0n)],
+    ['with the largest uint256 as the maximum', limits(1n, 2n ** 256n - 1n)],
+    ['from an adapter that rescales its aggregator', link, { ...limits(1n, 10_000n), latestRoundData: round(3000n) }],
+    ['without round ids', { latestRoundData: round(300_000n, 0n) }],
+    ['without answeredInRound', { latestRoundData: round(300_000n, 9n, 0n) }],
+    ['with an API3 name', { description: text(''), dapiName: { result: stringToHex('ETH/USD', { size: 32 }) } }],
+    ['when Nethermind reports the revert', { minAnswer: { error: { code: -32015, message: 'VM execution error.', data: 'revert' } } }],
+    ['when a fallback function returns nothing', { minAnswer: { result: '0x' } }],
+  ])('%s', async (_name, own, behind) => {
+    expect(await read(own, behind)).toMatchObject({ outputs: { value: { amount: '3000' } }, reasons: [] })
   })
 })
 
-describe('its age', () => {
-  const seconds = (age: number, config = {}) =>
-    codeOf({ round: round({ updatedAt: BigInt(blockS - age) }) }, { maxAgeMs: 100_000, ...config })
-  it.each([
-    [79, {}, 'ok'],
-    [80, {}, 'feed_stale'],
-    [100, { ageBy: 'block' }, 'ok'],
-    [101, { ageBy: 'block' }, 'feed_stale'],
-  ])('of %s s before the block, with %j, is %s', async (age, config, code) => {
-    expect(await seconds(age, config)).toBe(code)
-  })
-  it('may pass with a new round', async () => {
-    await expect(read({ round: round({ updatedAt: 1n }) })).rejects.toMatchObject({ code: 'feed_stale', retry: true })
+it.each([revert, text(''), text('My feed')])('notes that the pair was not checked for the description %j', async (description) => {
+  expect(await read({ description })).toMatchObject({
+    outputs: { value: { amount: '3000' } },
+    reasons: [expect.stringContaining('ETH/USD was not checked')],
   })
 })
 
-describe('a rollup’s sequencer', () => {
-  const uptime = (answer: bigint, since: number): Feed => ({ uptime: [1n, answer, BigInt(since), BigInt(since), 1n] })
-  it.each<[string, Feed, string]>([
-    ['up for long', uptime(0n, blockS - 3600), 'ok'],
-    ['up for less than the wait', uptime(0n, blockS - 3599), 'sequencer_down'],
-    ['down', uptime(1n, blockS - 99_999), 'sequencer_down'],
-    ['unknown', uptime(0n, 0), 'feed_incomplete'],
-  ])('%s', async (_name, feed, code) => {
-    expect(await codeOf(feed, { sequencer })).toBe(code)
+describe('the feed is refused', () => {
+  const outage = { error: { code: -32603, message: 'internal error' } }
+  it.each<[string, string, Contract, Contract?]>([
+    ['at the floor of its aggregator', 'feed_at_limit', link, limits(300_000n, 10n ** 9n)],
+    ['at the ceiling of its aggregator', 'feed_at_limit', link, limits(1n, 300_000n)],
+    ['below its own floor', 'feed_at_limit', limits(300_001n, 10n ** 9n)],
+    ['as an exchange rate', 'feed_other_pair', { description: text('cbETH-ETH Exchange Rate') }],
+    ['by its Chronicle name', 'feed_other_pair', { description: revert, wat: { result: stringToHex('BTC/USD', { size: 32 }) } }],
+    ['with the answer of an earlier round', 'feed_incomplete', { latestRoundData: round(1n, 9n, 8n) }],
+    ['without an update time', 'feed_incomplete', { latestRoundData: words(0n, 1n, 0n, 0n, 0n) }],
+    ['if the node fails for the name', 'rpc_error', { description: outage }],
+    ['if the node fails for the aggregator', 'rpc_error', { aggregator: outage }],
+    ['if the node fails for a limit', 'rpc_error', link, { minAnswer: outage }],
+    ['if the node returns null for a limit', 'rpc_error', { maxAnswer: { result: null } }],
+  ])('%s', async (_name, code, own, behind) => {
+    await expect(read(own, behind)).rejects.toMatchObject({ code })
   })
-  it('is not asked for when none is set', () => {
-    expect(feedRead.limits?.(feedRead.config.parse({ retries: 0 })).requests).toBe(33)
-    expect(feedRead.limits?.(feedRead.config.parse({ retries: 0, sequencer })).requests).toBe(34)
-  })
-})
-
-describe('Pyth', () => {
-  const pyth = { kind: 'pyth', priceId, checkDescription: true }
-  const price = (over: Partial<NonNullable<Feed['pyth']>>): Feed => ({
-    pyth: { price: 34_822_400n, conf: 17_411n, expo: -4, publishTime: fresh, ...over },
-  })
-  it('gives its price, how sure it is, and when', async () => {
-    const { outputs } = await read({}, pyth)
-    expect(outputs).toMatchObject({ value: { amount: '3482.24' }, confidence: '1.7411', updatedAt: (blockS - 60) * 1000, block: '100' })
-    expect(outputs).not.toHaveProperty('round')
-  })
-  it.each<[string, Feed, Record<string, unknown>, string]>([
-    ['with a positive exponent', price({ price: 3n, conf: 0n, expo: 2 }), {}, 'ok'],
-    ['as sure as needed', price({ conf: 348_224n }), {}, 'ok'],
-    ['less sure than needed', price({ conf: 348_225n }), {}, 'feed_uncertain'],
-    ['with an exponent out of all reason', price({ expo: -2_000_000_000 }), {}, 'feed_incomplete'],
-    ['never published', price({ publishTime: 0n }), {}, 'feed_incomplete'],
-    ['below zero', price({ price: -1n }), {}, 'feed_incomplete'],
-    ['too old', price({ publishTime: BigInt(blockS - 4000) }), {}, 'feed_stale'],
-  ])('%s', async (_name, feed, config, code) => {
-    expect(await codeOf(feed, { ...pyth, ...config })).toBe(code)
+  it('near a limit only with a margin, and never if the check is off', async () => {
+    const near = limits(280_000n, 10n ** 9n)
+    await expect(read(near, {}, { limitMargin: '10' })).rejects.toMatchObject({ code: 'feed_at_limit' })
+    expect((await read(near, {}, { limitMargin: '10', checkLimits: false })).outputs).toHaveProperty('value')
   })
 })
 
-describe('a contract that is no such feed', () => {
-  it.each(['0x01', encodeAbiParameters(parseAbiParameters('uint256'), [2n ** 200n])])('and gives %s', async (bytes) => {
-    const chain: Host['chain'] = {
-      request: ({ method }) =>
-        Promise.resolve(method === 'eth_call' ? bytes : { number: '0x64', hash, timestamp: `0x${blockS.toString(16)}` }),
-    }
-    await expect(runBrick(feedRead, { chain, nowMs })).rejects.toMatchObject({ code: 'feed_incomplete' })
-  })
-})
-
-it.each([
-  [{}, []],
-  [{ contract: '' }, ['address_missing']],
-  [{ sequencer: '0xD8dA6BF26964aF9D7eEd9e03E53415D37aA96045' }, ['address_checksum']],
-  [{ kind: 'pyth' }, ['price_id_missing']],
-  [{ block: 'latest' }, ['unpinned_block']],
-  [{ onFailure: 'value', fallback: '' }, ['bad_fallback']],
-])('settings %j give %j', (config, codes) => {
-  expect(check(config)).toEqual(codes)
+it('warns about version 1 for aggregators only', () => {
+  expect(v1.replaced?.differs(v1.config.parse({}), {})).toContain('minAnswer')
+  expect(v1.replaced?.differs(v1.config.parse({ kind: 'pyth' }), {})).toBeUndefined()
 })

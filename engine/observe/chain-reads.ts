@@ -29,6 +29,7 @@ export function chainOver(http: HttpLike): Host['chain'] {
             : 'Check the contract, the function and the block.',
         // A node that is behind the others has the block soon.
         retry: /not found|unknown block|header|missing|limit|busy/i.test(String(error.message)),
+        cause: error,
       })
     },
   }

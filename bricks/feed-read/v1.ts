@@ -1,0 +1,48 @@
+import { defineBrick, Fault, writeDecimal } from '../kit'
+import { aggregatorAbi, latestRound, scaleSchema } from './aggregator'
+import { feedReadDefinition, readFeed } from './definition'
+import { type Asker, ask, incomplete, type Reading } from './reading'
+
+/** Version 1 compares only names of the form “A / B”, ignores the feed’s limits, and requires a name and round ids. */
+export default defineBrick({
+  ...feedReadDefinition,
+  replaced: {
+    differs: ({ kind }) =>
+      kind === 'aggregator'
+        ? 'This version accepts an answer that is stuck at the feed’s minAnswer or maxAnswer, and a feed of another pair unless its name has the form “A / B”; version 2 refuses both.'
+        : undefined,
+  },
+  execute: (context) => readFeed(context, readAggregator),
+})
+
+/** The latest round, if it is whole. @throws {Fault} `feed_incomplete`, `feed_other_pair`. */
+async function readAggregator(asker: Asker): Promise<Reading> {
+  const { config } = asker
+  const checksName = config.checkDescription && config.gives === 'price'
+  const [round, decimals, description] = await Promise.all([
+    latestRound(asker, config.contract),
+    ask(asker, config.contract, aggregatorAbi, 'decimals'),
+    checksName ? ask(asker, config.contract, aggregatorAbi, 'description') : '',
+  ])
+  if (checksName) checkPair(String(description), config.pair)
+  if (round.roundId === 0n || round.updatedAt === 0n) throw incomplete('The feed has no round yet.')
+  if (round.answeredInRound < round.roundId)
+    throw incomplete(`Round ${round.roundId} still has the answer of round ${round.answeredInRound}.`)
+  if (config.gives === 'price' && round.answer <= 0n) throw incomplete(`${round.answer} is not a price.`)
+  const scale = scaleSchema.safeParse(decimals).data
+  if (scale === undefined) throw incomplete(`A price with ${String(decimals)} decimals is none.`)
+  return {
+    amount: writeDecimal({ coefficient: round.answer, scale }),
+    updatedAtMs: Number(round.updatedAt) * 1000,
+    round: round.roundId.toString(),
+  }
+}
+
+/** A description such as “ETH / USD” must not name another pair; one that names none says nothing. */
+function checkPair(description: string, pair: string): void {
+  const named = /^\s*([A-Za-z0-9.]+)\s*\/\s*([A-Za-z0-9.]+)\s*$/.exec(description)
+  if (!named || `${named[1]}/${named[2]}`.toUpperCase() === pair) return
+  throw new Fault('feed_other_pair', `The feed calls itself “${description.trim()}”, and ${pair} is expected.`, {
+    remedy: 'Use the feed of that pair, or correct the pair. If it is right all the same, switch “Check its name” off.',
+  })
+}
