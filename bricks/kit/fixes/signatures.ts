@@ -4,7 +4,7 @@ import { cleanPastedText, type ReadingGroups } from './reading'
 
 /** Solidity modifiers that do not affect a call’s ABI. */
 const SOLIDITY_MODIFIERS =
-  /\b(?:external|public|internal|private|view|pure|payable|nonpayable|virtual|override|constant|memory|calldata|storage|anonymous)\b/g
+  /\b(?:external|public|internal|private|view|pure|payable|nonpayable|virtual|override|constant|memory|calldata|storage)\b/g
 
 /** The return types of well-known token, feed and pool functions, which users often write without `returns`. */
 const KNOWN_RETURN_TYPES = new Map([
@@ -83,7 +83,7 @@ function fromJson(text: string, use: AbiUse): string[] {
     const reads = item.stateMutability === 'view' || item.stateMutability === 'pure'
     if (list.length > 1 && use !== 'event' && reads !== (use === 'read')) return []
     const returns = use === 'read' ? ` returns (${formatParameters(item.outputs)})` : ''
-    return [`${item.name}(${formatParameters(item.inputs)})${returns}`]
+    return [`${item.name}(${formatParameters(item.inputs)})${returns}${item.anonymous === true ? ' anonymous' : ''}`]
   })
 }
 
