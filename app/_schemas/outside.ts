@@ -12,6 +12,7 @@ export const outsideRequestSchema = z.object({
   timeoutMs: z.number().min(1).max(600_000),
   maxBytes: z.int().min(0),
   maxAgeMs: z.number().exactOptional(),
+  keepBytes: z.boolean().exactOptional(),
   rawBody: z.boolean().exactOptional(),
   sign: z
     .discriminatedUnion('kind', [
@@ -51,7 +52,13 @@ export const outsideLineSchema = z.union([
   z.strictObject({ nowMs: z.number() }),
   z.strictObject({
     id: z.int(),
-    reply: z.object({ status: z.int(), headers: z.record(z.string(), z.string()), body: z.string(), receivedAtMs: z.number() }),
+    reply: z.object({
+      status: z.int(),
+      headers: z.record(z.string(), z.string()),
+      body: z.string(),
+      bytes: z.string().exactOptional(),
+      receivedAtMs: z.number(),
+    }),
   }),
   z.strictObject({ id: z.int(), fault: z.object({ code: z.string(), message: z.string(), remedy: z.string(), retry: z.boolean() }) }),
 ])

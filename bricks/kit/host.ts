@@ -31,6 +31,8 @@ export interface HttpRequest {
   rawBody?: boolean
   /** For requests with side effects, where only the status matters: redirects are not followed, and an unreadable body is empty. */
   statusOnly?: boolean
+  /** Asks for the reply's `bytes`, for bricks that hash the content. */
+  keepBytes?: boolean
   /** The signature to add as the request leaves the worker. Recordings never contain it. */
   sign?: HttpSignature
 }
@@ -40,6 +42,8 @@ export interface HttpReply {
   status: number
   headers: Record<string, string>
   body: string
+  /** The body before it was decoded to text, in base64. Present only on request, and only if it differs from `body` in UTF-8. */
+  bytes?: string
   /** When the last byte arrived, in Unix ms by the worker’s clock. */
   receivedAtMs: number
 }

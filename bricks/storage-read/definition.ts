@@ -19,14 +19,14 @@ import {
   wiredText,
 } from '../kit'
 import { type StorageReadConfig, storageReadConfig } from './config'
-import { checkCid, checkContent, checkHash, hashOf, readCid } from './verify'
+import { checkCid, checkContent, checkHash, hashOf, readCid, storedBytes } from './verify'
 
 const HASH = /^(?:0x)?[0-9a-fA-F]{64}$/
 
 const signed = { from: ['object'], access: ['signed'] }
 
-/** The brick at a version. From 2 on, IPFS files may have several blocks. */
-export const storageReadAt = (version: 1 | 2) =>
+/** The brick at a version. From 2 on, IPFS files may have several blocks. From 3 on, the stored bytes are hashed instead of the text. */
+export const storageReadAt = (version: 1 | 2 | 3) =>
   defineBrick({
     id: 'storage-read',
     version,
@@ -108,10 +108,12 @@ export const storageReadAt = (version: 1 | 2) =>
         const address = config.from === 'ipfs' ? readCid(inputs.cid === undefined ? config.cid : wiredText('cid', inputs.cid)) : undefined
         const expected = hashExpected(config, inputs)
         const request = onlySecretsOf([sourceOf(config)], buildRequest(config, inputs, address?.cid))
-        const { body } = await requestWithRetries(host.http, request, config)
+        const reply = await requestWithRetries(host.http, version === 3 ? { ...request, keepBytes: true } : request, config)
+        const { body } = reply
+        const content = version === 3 ? storedBytes(reply) : body
         const check = version === 1 ? checkCid : checkContent
-        const named = address ? check(body, address) : hashOf(body)
-        const sha256 = expected === '' ? named : checkHash(body, expected)
+        const named = address ? check(content, address) : hashOf(content)
+        const sha256 = expected === '' ? named : checkHash(content, expected)
         return { value: config.expect === 'json' ? parseLossless(body) : body, sha256: `0x${sha256}` }
       })
     },

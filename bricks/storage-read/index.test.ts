@@ -167,6 +167,6 @@ describe('a refusal of the store', () => {
 it('is called changed in version 1 alone when a file has several blocks', () => {
   const differs = (config: object) => v1.replaced.differs(v1.config.parse(config))
   expect(differs({ from: 'ipfs', cid: file })).toContain('several blocks')
-  expect(differs({ from: 'ipfs', cid: raw })).toBeUndefined()
-  expect(differs({})).toBeUndefined()
+  expect(differs({ from: 'ipfs', cid: raw })).not.toContain('several blocks')
+  expect(differs({})).toContain('stored bytes')
 })

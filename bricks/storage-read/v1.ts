@@ -1,5 +1,6 @@
 import type { StorageReadConfig } from './config'
 import { storageReadAt } from './definition'
+import { TEXT_HASH_RISK } from './v2'
 
 /** It called a file of several blocks changed. */
 export default {
@@ -8,7 +9,7 @@ export default {
     // Raw content is one block in any version.
     differs: ({ from, cid }: StorageReadConfig) =>
       from === 'ipfs' && !cid.includes('bafkrei')
-        ? 'A file of more than 256 KB, which IPFS keeps in several blocks, is refused here as changed. Version 2 reads it.'
-        : undefined,
+        ? `${TEXT_HASH_RISK} It also reads IPFS files of several blocks, which this version refuses as changed.`
+        : TEXT_HASH_RISK,
   },
 }

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { CID } from 'multiformats/cid'
-import { Fault } from '../kit'
+import { Fault, type HttpReply } from '../kit'
 import { fileBlock, isFileOf } from './unixfs'
 
 const SHA2_256 = 0x12
@@ -41,25 +41,33 @@ function parse(text: string): CID {
   }
 }
 
-/** The sha-256 of content that came as text. Hex, without 0x. */
-export const hashOf = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)))
+/** The stored bytes, or the decoded text with which versions 1 and 2 make do. */
+type Content = Uint8Array | string
+
+/** The bytes of a reply as they are stored. */
+export const storedBytes = ({ body, bytes }: HttpReply): Uint8Array =>
+  bytes === undefined ? utf8ToBytes(body) : Uint8Array.from(atob(bytes), (char) => char.charCodeAt(0))
+
+/** The sha-256 of the content. Hex, without 0x. */
+export const hashOf = (content: Content): string => bytesToHex(sha256(typeof content === 'string' ? utf8ToBytes(content) : content))
 
 /** How the bytes that became this text may have begun: a byte-order mark is lost on the way. */
-const spellings = (text: string): string[] => [text, `\ufeff${text}`]
+const spellings = (content: Content): Uint8Array[] =>
+  typeof content === 'string' ? [content, `\ufeff${content}`].map((text) => utf8ToBytes(text)) : [content]
 
 /** The sha-256 of the content, once it is the one expected (hex, with or without 0x). @throws {Fault} `hash_mismatch`. */
-export function checkHash(text: string, expected: string): string {
+export function checkHash(content: Content, expected: string): string {
   const wanted = expected.toLowerCase().replace(/^0x/, '')
-  const found = spellings(text).map(hashOf)
+  const found = spellings(content).map(hashOf)
   if (found.includes(wanted)) return wanted
   throw mismatch(`Its hash is ${found[0]}, and ${wanted} was expected.`)
 }
 
 /** The sha-256 of the content, once it is what the CID names, in one block or several. @throws {Fault} `hash_mismatch`, `content_unproven`. */
-export function checkContent(text: string, address: ContentAddress): string {
+export function checkContent(content: Content, address: ContentAddress): string {
   const { cid, isFile, digest } = address
-  if (!isFile) return checkCid(text, address)
-  const match = spellings(text).find((each) => isFileOf(utf8ToBytes(each), digest, cid.startsWith('Qm') ? 0 : 1))
+  if (!isFile) return checkCid(content, address)
+  const match = spellings(content).find((each) => isFileOf(each, digest, cid.startsWith('Qm') ? 0 : 1))
   if (match !== undefined) return hashOf(match)
   throw new Fault('content_unproven', `Nothing proves that this content is the file ${cid}.`, {
     remedy:
@@ -68,10 +76,10 @@ export function checkContent(text: string, address: ContentAddress): string {
 }
 
 /** The same for files of one block only, as version 1 read them. @throws {Fault} `hash_mismatch`, `cid_unsupported`. */
-export function checkCid(text: string, { cid, isFile, digest }: ContentAddress): string {
-  const match = spellings(text).find((each) => digest === (isFile ? bytesToHex(sha256(fileBlock(utf8ToBytes(each)))) : hashOf(each)))
+export function checkCid(content: Content, { cid, isFile, digest }: ContentAddress): string {
+  const match = spellings(content).find((each) => digest === (isFile ? bytesToHex(sha256(fileBlock(each))) : hashOf(each)))
   if (match !== undefined) return hashOf(match)
-  if (isFile && text.length > MAX_IN_ONE_BLOCK)
+  if (isFile && content.length > MAX_IN_ONE_BLOCK)
     throw new Fault('cid_unsupported', `${cid} is of a file in several blocks, which cannot be checked here.`, {
       remedy: 'Read a file of at most 256 KB, or expect its SHA-256 from an object store.',
     })

@@ -40,8 +40,14 @@ export function recordExchanges(http: HttpLike): { http: HttpLike; exchanges: Ex
       async request(request) {
         const number = count++
         try {
-          const { status, headers, body, receivedAtMs } = await http.request(request)
-          const reply = { status, headers: keep(headers), body: body.toWellFormed(), receivedAtMs }
+          const { status, headers, body, bytes, receivedAtMs } = await http.request(request)
+          const reply = {
+            status,
+            headers: keep(headers),
+            body: body.toWellFormed(),
+            ...(bytes === undefined ? {} : { bytes }),
+            receivedAtMs,
+          }
           keepAt(number, { request: asked(request), reply })
           return reply
         } catch (error) {

@@ -32,7 +32,15 @@ export const observationSchema = z.strictObject({ body: observationBodySchema, s
 /** One recorded request and what came of it; the evidence of a replay. */
 export const exchangeSchema = z.strictObject({
   request: z.strictObject({ method: z.string(), url: z.string(), headers: z.record(z.string(), z.string()), body: z.string().optional() }),
-  reply: z.strictObject({ status: z.int(), headers: z.record(z.string(), z.string()), body: z.string(), receivedAtMs: z.int() }).optional(),
+  reply: z
+    .strictObject({
+      status: z.int(),
+      headers: z.record(z.string(), z.string()),
+      body: z.string(),
+      bytes: z.base64().exactOptional(),
+      receivedAtMs: z.int(),
+    })
+    .optional(),
   fault: z.strictObject({ code: z.string(), message: z.string(), remedy: z.string(), retry: z.boolean() }).optional(),
 })
 

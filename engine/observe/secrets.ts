@@ -48,9 +48,11 @@ export function withSecrets(http: HttpLike, secrets: readonly OpenSecret[], nowM
       const asked = secrets.length === 0 ? '' : JSON.stringify(request)
       const mask = (text: string) => maskAll(text, asked)
       try {
-        const { status, headers, body, receivedAtMs } = await http.request(filled)
+        const { status, headers, body, bytes, receivedAtMs } = await http.request(filled)
         const masked = Object.fromEntries(Object.entries(headers).map(([name, value]) => [mask(name), mask(value)]))
-        return { status, headers: masked, body: mask(body), receivedAtMs }
+        const text = mask(body)
+        // The original bytes of a body that holds a secret would reveal the secret.
+        return { status, headers: masked, body: text, ...(bytes !== undefined && text === body ? { bytes } : {}), receivedAtMs }
       } catch (error) {
         throw maskFault(error, mask)
       }

@@ -67,8 +67,8 @@ function answer({ requests }: Batch, http: Http, { nowMs, signal, leave }: Answe
 
 async function askOne(id: number, http: Http, request: Batch['requests'][number]['request']): Promise<OutsideLine> {
   try {
-    const { status, headers, body, receivedAtMs } = await inTime(http.request(request))
-    return { id, reply: { status, headers, body: body.toWellFormed(), receivedAtMs } }
+    const { status, headers, body, bytes, receivedAtMs } = await inTime(http.request(request))
+    return { id, reply: { status, headers, body: body.toWellFormed(), ...(bytes === undefined ? {} : { bytes }), receivedAtMs } }
   } catch (error) {
     const { code, message, remedy, retry } = Fault.from(error)
     return { id, fault: { code, message, remedy, retry } }

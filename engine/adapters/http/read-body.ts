@@ -2,7 +2,7 @@ import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'n
 import { Fault } from '../../../bricks/kit'
 
 /**
- * Reads a response body as text. `maxBytes` applies both before and after decompression. Set `isBodiless` for a HEAD response, whose
+ * Reads a response body, as text and as its decompressed bytes. `maxBytes` applies both before and after decompression. Set `isBodiless` for a HEAD response, whose
  * Content-Length describes a body that is not sent.
  * @throws {Fault} `http_too_large`, `http_encoding`.
  */
@@ -11,7 +11,7 @@ export async function readBody(
   headers: Readonly<Record<string, string>>,
   maxBytes: number,
   isBodiless = false,
-): Promise<string> {
+): Promise<{ text: string; bytes: Buffer }> {
   if (!isBodiless && Number(headers['content-length'] ?? 0) > maxBytes) throw tooLarge(maxBytes)
   const chunks: Uint8Array[] = []
   let size = 0
@@ -20,7 +20,8 @@ export async function readBody(
     if (size > maxBytes) throw tooLarge(maxBytes)
     chunks.push(chunk)
   }
-  return decode(inflate(Buffer.concat(chunks, size), headers['content-encoding'] ?? '', maxBytes), headers['content-type'] ?? '')
+  const bytes = inflate(Buffer.concat(chunks, size), headers['content-encoding'] ?? '', maxBytes)
+  return { text: decode(bytes, headers['content-type'] ?? ''), bytes }
 }
 
 /** The content codings in IANA’s registry. Other Content-Encoding values, such as a charset, a media type or “none”, are ignored. */

@@ -1,0 +1,8 @@
+import { storageReadAt } from './definition'
+
+/** The risk that versions 1 and 2 share. */
+export const TEXT_HASH_RISK =
+  'This version hashes the decoded text, which gives a wrong hash for a file with a byte-order mark or in UTF-16 or Latin-1; version 3 hashes the stored bytes.'
+
+/** Version 2 hashes the decoded text. */
+export default { ...storageReadAt(2), replaced: { differs: () => TEXT_HASH_RISK } }

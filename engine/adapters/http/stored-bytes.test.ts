@@ -1,0 +1,35 @@
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { Agent } from 'undici'
+import { expect, it, onTestFinished } from 'vitest'
+import { runBrick } from '../../../bricks/kit/run-brick.fixture'
+import storageRead from '../../../bricks/storage-read'
+import { recordExchanges, replayExchanges } from '../../observe/exchanges'
+import { exchangeSchema } from '../../observe/observation'
+import { withSecrets } from '../../observe/secrets'
+import { exchange } from './exchange'
+
+it.each([
+  ['utf-8', Buffer.from('Zürich')],
+  ['utf-8', Buffer.from('\ufeffZürich')],
+  ['utf-16', Buffer.from('\ufeffZürich', 'utf16le')],
+  ['iso-8859-1', Buffer.from('Zürich', 'latin1')],
+])('lets Storage read hash the stored bytes of %s text, also in a replay', async (charset, bytes) => {
+  const server = createServer((_, response) => response.setHeader('content-type', `text/csv; charset=${charset}`).end(bytes))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const agent = new Agent()
+  onTestFinished(async () => {
+    await agent.destroy()
+    server.close()
+  })
+  const address = server.address()
+  const config = { url: `http://127.0.0.1:${typeof address === 'object' && address?.port}/a.csv`, expect: 'text' }
+  const clock = { nowMs: () => 0 }
+  const { http, exchanges } = recordExchanges(
+    withSecrets({ request: (request) => exchange(request, { agent, clock, maxRedirects: 0 }) }, [], clock.nowMs),
+  )
+  const outputs = { value: 'Zürich', sha256: `0x${createHash('sha256').update(bytes).digest('hex')}` }
+  expect((await runBrick(storageRead, { config, http })).outputs).toEqual(outputs)
+  expect((await runBrick(storageRead, { config, http: replayExchanges(exchangeSchema.array().parse(exchanges)) })).outputs).toEqual(outputs)
+})
