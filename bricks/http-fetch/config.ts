@@ -76,6 +76,46 @@ const lastSettings = {
 /** Settings of the HTTP fetch brick. */
 export const httpFetchConfig = z.object({ ...requestSettings, ...signedAuthSettings(), ...replySettings, ...pageSettings, ...lastSettings })
 
+/** Settings from version 3 on, which detects error bodies and further pages. */
+export const checkedFetchConfig = httpFetchConfig.extend({
+  errorBody: z
+    .enum(['fail', 'accept'])
+    .optional()
+    .meta({
+      title: 'If the reply reports an error',
+      widget: 'select',
+      placeholder: 'fail',
+      names: { fail: 'fail', accept: 'use it as data' },
+      description: 'Such as “error” or “success”: false with status 200.',
+      advanced: true,
+    }),
+  partialList: z
+    .enum(['fail', 'accept'])
+    .optional()
+    .meta({
+      title: 'If the reply has more pages',
+      widget: 'select',
+      placeholder: 'fail',
+      names: { fail: 'fail', accept: 'use the first page only' },
+      description: 'Applies while “Pages” is one.',
+      advanced: true,
+    }),
+  pagedBody: z
+    .enum(['items', 'reply'])
+    .optional()
+    .meta({
+      title: 'Body of all pages',
+      widget: 'select',
+      placeholder: 'the items',
+      names: { items: 'the items', reply: 'the reply, with all items' },
+      description: 'With the reply, paths written for one page keep working.',
+      advanced: true,
+    }),
+})
+
+/** Settings from version 3 on, complete. */
+export type CheckedFetchConfig = z.output<typeof checkedFetchConfig>
+
 /** Settings of its first version, all of which the newest knows. */
 export const firstConfig = z.object({ ...requestSettings, ...authSettings(), ...replySettings, ...firstPageSettings, ...lastSettings })
 

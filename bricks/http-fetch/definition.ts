@@ -11,14 +11,15 @@ import {
   signedAuthOnly,
 } from '../kit'
 import { checkCount, checkSettings } from './check'
-import { firstConfig, type HttpFetchConfig, httpFetchConfig, pageLimit } from './config'
+import { checkedFetchConfig, firstConfig, type HttpFetchConfig, httpFetchConfig, pageLimit } from './config'
+import { fetchChecked } from './fetch-checked'
 import { pagesOnly } from './page-settings'
 import type { readPages } from './pages'
 import { readReply } from './reply'
 import { buildRequest } from './request'
 
-/** The brick at a version, which differ in how they read pages. */
-export const httpFetchAt = (version: 1 | 2, pagesOf: typeof readPages) =>
+/** The brick at a version. Version 2 changed how pages are read, and version 3 refuses error bodies and partial lists. */
+export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
   defineBrick({
     id: 'http-fetch',
     version,
@@ -28,11 +29,12 @@ export const httpFetchAt = (version: 1 | 2, pagesOf: typeof readPages) =>
     keywords: ['api', 'rest', 'url', 'request', 'get', 'post', 'web', 'json'],
     icon: 'globe',
     needs: ['http'],
-    config: version === 1 ? firstConfig : httpFetchConfig,
+    config: version === 1 ? firstConfig : version === 2 ? httpFetchConfig : checkedFetchConfig,
     only: {
       form: { bodyAs: ['form'] },
       ...signedAuthOnly,
       ...pagesOnly,
+      pagedBody: pagesOnly.itemsPath,
       fallback: { onFailure: ['value'] },
     },
     inputs: {
@@ -67,8 +69,13 @@ export const httpFetchAt = (version: 1 | 2, pagesOf: typeof readPages) =>
     codes: {
       http_error_body: {
         title: 'An error in a good reply',
-        cause: 'The status is good, but the reply has something at the path of “Error at”.',
-        remedy: 'Look the error up at the source. If it is none, correct the path.',
+        cause: 'The status is good, but the reply reports an error in a common field, or at the path of “Error at”.',
+        remedy: 'Look the error up at the source. If it is none, correct the path or set “If the reply reports an error”.',
+      },
+      more_pages: {
+        title: 'The reply is only the first page',
+        cause: 'A Link header, a flag such as has_more, a cursor or a total shows that the list has more items than the reply holds.',
+        remedy: 'Choose “Read all pages” after a dry run, or “Use the first page only” if that is all you need.',
       },
       too_many_pages: {
         title: 'The list does not end',
@@ -131,6 +138,7 @@ export const httpFetchAt = (version: 1 | 2, pagesOf: typeof readPages) =>
       return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, async () => {
         const request = buildRequest(config, inputs)
         const send = (each: typeof request) => requestWithRetries(host.http, onlySecretsOf(textsOf(config), each), config)
+        if (version === 3) return fetchChecked(config, request, send, context.explain)
         if (isPaged(config)) {
           const { items, status } = await pagesOf(config, request, send)
           return { body: items, status: String(status) }

@@ -1,5 +1,6 @@
 import { httpFetchAt } from './definition'
 import { readPages } from './pages'
 import v1 from './v1'
+import v2 from './v2'
 
-export default { ...httpFetchAt(2, readPages), earlier: [v1] }
+export default { ...httpFetchAt(3, readPages), earlier: [v1, v2] }

@@ -38,7 +38,7 @@ const LINK = /<([^>]*)>([^<]*)/g
 const REL = /;\s*rel\s*=\s*(?:"([^"]*)"|([^\s;,"]+))/i
 
 /** The target with the relation “next” of a Link header (RFC 8288). */
-function inHeader(header: string | undefined): string | undefined {
+export function inHeader(header: string | undefined): string | undefined {
   if (header === undefined) return undefined
   for (const [, target = '', attributes = ''] of header.matchAll(LINK)) {
     const [, quoted, bare = ''] = REL.exec(attributes) ?? []

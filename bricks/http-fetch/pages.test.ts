@@ -206,9 +206,9 @@ describe('what did the same in version 1', () => {
 describe('a graph of version 1', () => {
   const differs = (settings: Record<string, unknown>) => v1.replaced.differs(v1.config.parse({ url, ...settings }))
   it('is told where version 2 reads otherwise', () => {
-    expect(differs({})).toBeUndefined()
+    expect(differs({})).toContain('error body')
     expect(differs({ pages: 'number', pageParam: 'offset' })).toContain('grows by 1')
-    expect(differs({ pages: 'number' })).toContain('Version 2 refuses')
+    expect(differs({ pages: 'number' })).toContain('Version 3 refuses')
     expect(differs({ pages: 'link', nextPath: '$.next' })).toContain('taken for whole')
   })
   it('counts items after the upgrade, where its query field does', async () => {

@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest'
+import { Fault } from '../kit'
+import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
+import httpFetch from '.'
+import v2 from './v2'
+
+const url = 'https://api.example.com/holdings'
+const serve = (first: object, later: object = {}, headers = {}) =>
+  fakeHttp((request) => (/=(?:2|c2)$/.test(request.url) ? { body: JSON.stringify(later) } : { body: JSON.stringify(first), headers })).http
+const data = [{ v: 10 }, { v: 20 }]
+
+it.each([
+  [{ data, has_more: true, total: 3 }, { link: `<${url}?page=2>; rel="next"` }],
+  [{ data, nextPageToken: 'c2' }, {}],
+  [{ data, meta: { next_cursor: 'c2' } }, {}],
+  [{ data, links: { next: `${url}?page=2` } }, {}],
+  [{ data, total: 3 }, {}],
+  [{ data, total: 3, offset: 0 }, {}],
+])('refuses %j, and its fixes read all pages or the first', async (first, headers) => {
+  const http = serve(first, { data: [{ v: 30 }], total: 3 }, headers)
+  const fault = await runBrick(httpFetch, { config: { url }, http }).then(() => undefined, Fault.from)
+  expect(fault?.code).toBe('more_pages')
+  const bodies = await Promise.all((fault?.fixes ?? []).map(({ settings }) => runBrick(httpFetch, { config: { url, ...settings }, http })))
+  expect(bodies.map(({ outputs }) => outputs.body)).toMatchObject([{ data: [...data, { v: 30 }] }, first])
+})
+
+it.each([
+  { error: 'rate limit' },
+  { errors: [{ message: 'shard timed out' }], data },
+  { success: false, price: 0 },
+  { status: 'error', price: 0 },
+  { status: '0', message: 'NOTOK', result: 'Max rate limit reached' },
+  { code: '50011', msg: 'Too many requests', data: [] },
+  [{ jsonrpc: '2.0', error: { code: -32000 } }],
+])('refuses the error body %j, which version 2 accepts', async (body) => {
+  await expect(runBrick(httpFetch, { config: { url }, http: serve(body) })).rejects.toMatchObject({ code: 'http_error_body' })
+  expect((await runBrick(v2, { config: { url }, http: serve(body) })).outputs.body).toEqual(body)
+})
+
+it.each([
+  { error: null, errors: [], retCode: 0, success: true },
+  { status: '0', message: 'No transactions found', result: [] },
+  { id: 'payment-1', status: 'failed' },
+  { data, total: 2, next: null },
+  { data, total: 30 },
+  { data, has_more: false, next_cursor: 'c2' },
+  { total: 500 },
+])('accepts %j', async (body) => {
+  expect((await runBrick(httpFetch, { config: { url }, http: serve(body) })).outputs.body).toEqual(body)
+})
+
+it('accepts a request for one item', async () => {
+  const body = { data: [{ v: 1 }], has_more: true }
+  expect((await runBrick(httpFetch, { config: { url: `${url}?limit=1` }, http: serve(body) })).outputs.body).toEqual(body)
+})
+
+it.each([
+  [{ data, errors: ['timed out'] }, 'with an error on page 2'],
+  [{ data, has_more: true }, 'leads to no next page'],
+])('refuses the later page %j', async (later, message) => {
+  const config = { url, pages: 'cursor', itemsPath: '$.data', nextPath: '$.next', pageParam: 'after' }
+  await expect(runBrick(httpFetch, { config, http: serve({ data, next: 'c2' }, later) })).rejects.toThrow(message)
+})

@@ -1,0 +1,68 @@
+import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, type PortValues, writeJson } from '../kit'
+import { findErrorBody } from '../kit/error-body'
+import { withValueAt } from '../kit/json-fields'
+import { type CheckedFetchConfig, pageLimit } from './config'
+import { findMoreFlag, findMorePages } from './more-pages'
+import { readPages } from './pages'
+import { readReply } from './reply'
+
+type Send = (request: HttpRequest) => Promise<HttpReply>
+
+/**
+ * Fetches a reply or all its pages, and refuses error bodies and partial lists.
+ * @throws {Fault} `http_error_body`, `more_pages`, `list_incomplete`, and the faults of `readPages`.
+ */
+export async function fetchChecked(
+  config: CheckedFetchConfig,
+  request: HttpRequest,
+  send: Send,
+  explain: (reason: string) => void,
+): Promise<PortValues> {
+  if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, explain)
+  const reply = await send(request)
+  const body = config.expect === 'json' ? readChecked(config, request, reply) : undefined
+  const more = config.partialList === 'accept' ? undefined : findMorePages(request, reply, body)
+  if (more)
+    throw new Fault('more_pages', `${hostOf(request.url)} sent only part of a list: ${more.evidence}.`, {
+      remedy: 'Read all pages by setting “Pages”. If the first page is all you need, choose that in “If the reply has more pages”.',
+      fixes: [
+        ...(more.settings ? [{ title: 'Read all pages', settings: more.settings }] : []),
+        { title: 'Use the first page only', settings: { partialList: 'accept' } },
+      ],
+    })
+  return { ...(body === undefined ? {} : { body }), status: String(reply.status), text: reply.body }
+}
+
+async function fetchPages(
+  config: CheckedFetchConfig,
+  first: HttpRequest,
+  send: Send,
+  explain: (reason: string) => void,
+): Promise<PortValues> {
+  const bodies: Json[] = []
+  const { items, status } = await readPages(config, first, async (request) => {
+    const reply = await send(request)
+    bodies.push(readChecked(config, request, reply, bodies.length + 1))
+    return reply
+  })
+  const last = bodies.at(-1) ?? null
+  const flag = findMoreFlag(last)
+  if (config.morePages === 'stop' && bodies.length === pageLimit(config))
+    explain(`stopped at the limit of ${bodies.length} pages, so the list may be incomplete`)
+  else if (flag !== undefined)
+    throw new Fault('list_incomplete', `Page ${bodies.length} leads to no next page, although ${flag}.`, {
+      remedy: 'Compare “Pages” and “Next page at” with the source’s documentation.',
+    })
+  const keys = config.pagedBody === 'reply' ? keysOfPath(config.itemsPath || '$') : undefined
+  return { body: keys ? withValueAt(last, keys, items) : items, status: String(status) }
+}
+
+function readChecked(config: CheckedFetchConfig, { url }: HttpRequest, reply: HttpReply, page?: number): Json {
+  const body = readReply(config, url, reply)
+  const error = config.errorBody === 'accept' ? undefined : findErrorBody(body)
+  if (!error) return body
+  const where = page === undefined ? '' : ` on page ${page}`
+  throw new Fault('http_error_body', `${hostOf(url)} answered ${reply.status} with an error${where}: ${writeJson(error).slice(0, 200)}.`, {
+    remedy: 'Look the error up at the source. If this field is ordinary data, set “If the reply reports an error”.',
+  })
+}

@@ -1,0 +1,142 @@
+import { decimalLiteral, type HttpReply, type HttpRequest, type Json, type SettingsFix } from '../kit'
+import { isJsonObject, normalizeName } from '../kit/json-fields'
+import { formatLocation } from '../kit/json-path-gaps'
+import { inHeader } from './next-page'
+import { countsItems } from './page-settings'
+
+/** A field of a reply outside its lists. `name` is normalized. */
+interface Field {
+  keys: string[]
+  name: string
+  value: Json
+}
+
+/** The evidence that a reply is only one page, and the settings that read all pages if they can be derived. */
+export interface MorePages {
+  evidence: string
+  settings?: SettingsFix['settings']
+}
+
+const MORE_FLAG =
+  /^(?:hasmore(?:pages|results|items|data)?|hasnext(?:page)?|more(?:results|available)?|(?:is)?truncated|incompleteresults|exceededtransferlimit)$/
+const LAST_FLAG = /^(?:islast(?:page)?|last|lastpage)$/
+const NEXT =
+  /^(?:(?:odata)?next(?:page|records)?(?:url|uri|link|href|cursor|token|key|marker|offset|params)?|continuation(?:token)?|pagekey|cursor|lastevaluatedkey)$/
+const TOTAL = /^(?:total(?:count|items|results|records|elements|entries|size|hits|rows)?|numfound|odatacount)$/
+const PAGE_COUNT = /^(?:totalpages|pagecount|numpages|nbpages|lastpage|pages)$/
+const PAGE_SIZE = /^(?:limit|perpage|pagesize|size|count|first|last|top|rows|maxresults|paginationlimit)$/
+/** The request field that carries a cursor, by the cursor's name in the reply. */
+const CURSOR_PARAMS: Readonly<Record<string, string>> = { nextkey: 'pagination.key', after: 'after', endcursor: 'variables.after' }
+const MAX_DEPTH = 5
+
+function fieldsOf(json: Json | undefined, keys: string[] = []): Field[] {
+  if (!isJsonObject(json) || keys.length >= MAX_DEPTH) return []
+  return Object.entries(json).flatMap(([key, value]) => [
+    { keys: [...keys, key], name: normalizeName(key), value },
+    ...fieldsOf(value, [...keys, key]),
+  ])
+}
+
+const textOf = ({ value }: Field): string => decimalLiteral(value) ?? ''
+const describe = (field: Field): string =>
+  `${formatLocation(field.keys)} is ${field.value === true || field.value === false ? field.value : textOf(field).slice(0, 60) || 'set'}`
+const saysMore = ({ name, value }: Field): boolean =>
+  (MORE_FLAG.test(name) && (value === true || value === 'true')) || (LAST_FLAG.test(name) && value === false)
+
+/** Describes the flag, such as `has_more: true`, with which a reply announces another page. */
+export function findMoreFlag(body: Json): string | undefined {
+  const flag = fieldsOf(body).find(saysMore)
+  return flag && describe(flag)
+}
+
+/** Detects a reply that holds only part of a list. `body` is undefined for a reply that is read as text. */
+export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json | undefined): MorePages | undefined {
+  const fields = fieldsOf(body)
+  const lists = [{ keys: [], value: body }, ...fields].flatMap(({ keys, value }) => (Array.isArray(value) ? [{ keys, items: value }] : []))
+  const [list] = lists.toSorted((a, b) => b.items.length - a.items.length)
+  const query = [...new URL(request.url).searchParams]
+  // A request for a single item, such as the newest, is not meant to return the whole list.
+  const asksForOne =
+    query.some(([name, value]) => PAGE_SIZE.test(normalizeName(name)) && /^[01]$/.test(value)) ||
+    /"(?:limit|first|last)"\s*:\s*1\s*[,}]|\b(?:first|last):\s*1\b/.test(request.body ?? '')
+  if (asksForOne && (list?.items.length ?? 0) <= 1) return undefined
+  const flag = fields.find(saysMore)
+  const hasLink = Boolean(inHeader(reply.headers.link))
+  const linkEvidence = 'its Link header names a next page'
+  if (!list)
+    return hasLink && body === undefined
+      ? { evidence: linkEvidence }
+      : flag && /^has/.test(flag.name)
+        ? { evidence: describe(flag) }
+        : undefined
+  const base = { itemsPath: formatLocation(list.keys), pagedBody: 'reply' }
+  if (hasLink) return { evidence: linkEvidence, settings: { ...base, pages: 'header', noNext: 'whole' } }
+  // Many sources send a cursor on the last page too, beside a flag that says it is the last.
+  if (
+    !flag &&
+    fields.some(({ name, value }) => (/^has(?:more|next)/.test(name) && value === false) || (LAST_FLAG.test(name) && value === true))
+  )
+    return undefined
+  const next = list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined)) : undefined
+  const count = lists.reduce((sum, { items }) => sum + items.length, 0)
+  const total = fields.find(
+    (field) =>
+      TOTAL.test(field.name) &&
+      /^\d{1,9}$/.test(textOf(field)) &&
+      Number(textOf(field)) > count &&
+      !isSumOf(list.items, Number(textOf(field))),
+  )
+  const page = Number(fields.filter(({ name }) => /^(?:page|currentpage|pagenumber)$/.test(name)).map(textOf)[0] ?? Number.NaN)
+  const pageCount = fields.find(
+    (field) =>
+      PAGE_COUNT.test(field.name) &&
+      Number(textOf(field)) > (Number.isNaN(page) ? (field.name === 'pages' ? Infinity : 1) : Math.max(1, page)),
+  )
+  const sign = flag ?? next ?? total ?? pageCount
+  if (!sign) return undefined
+  const evidence = sign === total ? `${describe(sign)}, and the reply holds ${list.items.length} items` : describe(sign)
+  const pageIn = request.body === undefined ? 'query' : 'body'
+  if (next && isJsonObject(next.value)) return { evidence }
+  if (next && /^(?:https?:\/\/|[/?])/.test(textOf(next)))
+    return { evidence, settings: { ...base, pages: 'link', nextPath: formatLocation(next.keys), noNext: 'whole' } }
+  if (next)
+    return {
+      evidence,
+      settings: { ...base, pages: 'cursor', nextPath: formatLocation(next.keys), pageParam: cursorParam(next), pageIn, noNext: 'whole' },
+    }
+  const offset = [...query.map(([name]) => name), ...fields.map(({ keys }) => keys.at(-1) ?? '')].find(countsItems)
+  const counted: SettingsFix['settings'] = offset
+    ? { pages: 'offset', pageParam: offset }
+    : { pages: 'number', pageParam: 'page', firstPage: page === 0 ? 0 : 1 }
+  return { evidence, settings: { ...base, ...counted, pageIn, ...(total ? { totalPath: formatLocation(total.keys) } : {}) } }
+}
+
+function namesNextPage(field: Field, isFlagged: boolean): boolean {
+  const { keys, name, value } = field
+  const parent = normalizeName(keys.at(-2) ?? '')
+  if (isJsonObject(value)) return /^(?:nextpageparams|lastevaluatedkey)$/.test(name) && Object.keys(value).length > 0
+  const text = textOf(field)
+  // A date at `next` is the time of the next update.
+  if (/^(?:|0|-1)$/.test(text) || (name === 'next' && /^\d{4}-\d\d-\d\d|^\d{10,13}$/.test(text))) return false
+  if (parent === 'next') return /^(?:href|url|link|after)$/.test(name)
+  if (name === 'offset') return typeof value === 'string' && !/^\d+$/.test(text)
+  return NEXT.test(name) || (name === 'after' && (isFlagged || parent === 'data')) || (name === 'endcursor' && isFlagged)
+}
+
+/** Most sources take `next_page_token` back as `page_token`, and `nextCursor` as `cursor`. */
+function cursorParam({ keys, name, value }: Field): string {
+  const key = keys.at(-1) ?? ''
+  if (name === 'next') return typeof value === 'number' ? 'page' : 'next'
+  if (name === 'nextpagecursor') return 'cursor'
+  if (name === 'nexttoken') return key
+  return CURSOR_PARAMS[name] ?? key.replace(/^next[_-]?(.)/i, (_, first: string) => first.toLowerCase())
+}
+
+/** Whether `total` is the sum of the items or of one of their fields, and so an amount instead of a count. */
+function isSumOf(items: readonly Json[], total: number): boolean {
+  const sums = new Map<string, number>()
+  for (const item of items)
+    for (const [key, value] of isJsonObject(item) ? Object.entries(item) : Object.entries({ item }))
+      if (!/^(?:id|index|rank)$/i.test(key)) sums.set(key, (sums.get(key) ?? 0) + Number(decimalLiteral(value)))
+  return [...sums.values()].some((sum) => Math.abs(sum - total) < 1)
+}
