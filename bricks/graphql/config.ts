@@ -30,3 +30,20 @@ export const graphqlConfig = z.object({
 
 /** Settings of the GraphQL brick, complete. */
 export type GraphqlConfig = z.output<typeof graphqlConfig>
+
+/** Settings from version 2 on, which add lists in pages. */
+export const pagedGraphqlConfig = graphqlConfig.extend({
+  partialList: z
+    .enum(['fail', 'all', 'accept'])
+    .default('fail')
+    .meta({
+      title: 'If a list has more pages',
+      widget: 'select',
+      names: { fail: 'fail', all: 'read all pages', accept: 'use the first page only' },
+      advanced: true,
+    }),
+  maxPages: z.int().min(1).max(20).default(5).meta({ title: 'At most', widget: 'number', unit: 'pages', advanced: true }),
+})
+
+/** Settings from version 2 on, complete. */
+export type PagedGraphqlConfig = z.output<typeof pagedGraphqlConfig>

@@ -7,23 +7,27 @@ import {
   checkHeaders,
   checkUrl,
   defineBrick,
+  type ExecuteContext,
   Fault,
   formatDuration,
   hostOf,
   ioLimits,
-  isLosslessNumber,
   type Json,
   onlySecretsOf,
   orFallback,
   parseLossless,
   requestWithRetries,
   secretNames,
+  writeJson,
 } from '../kit'
-import { type GraphqlConfig, graphqlConfig } from './config'
+import { holdsError } from '../kit/error-body'
+import { isJsonObject } from '../kit/json-fields'
+import { type GraphqlConfig, graphqlConfig, type PagedGraphqlConfig, pagedGraphqlConfig } from './config'
 import { isQuery } from './operations'
-import { buildRequest } from './request'
+import { readWhole } from './pages'
+import { buildRequest, variablesOf } from './request'
 
-export default defineBrick({
+const firstVersion = defineBrick({
   id: 'graphql',
   version: 1,
   kind: 'observe',
@@ -65,6 +69,12 @@ export default defineBrick({
         'The endpoint answered with errors instead of data, or beside it: a field it does not know, a wrong variable, its own trouble.',
       remedy: 'Try the query with the same variables in the endpoint’s own explorer.',
     },
+    graphql_partial_list: {
+      title: 'The reply holds only part of a list',
+      cause:
+        'The reply has hasNextPage: true, or a list is exactly as long as its limit, which is 100 in a subgraph unless the query sets one.',
+      remedy: 'Choose “Read all pages” after a dry run, or “Use the first page only” if that is all you need.',
+    },
     graphql_not_a_query: {
       title: 'Not a query',
       cause: 'A worker only looks: mutations would happen once for each worker and try, and subscriptions never end.',
@@ -81,19 +91,53 @@ export default defineBrick({
   },
 })
 
+const pageLimit = ({ partialList, maxPages }: PagedGraphqlConfig): number => (partialList === 'all' ? maxPages : 1)
+
+const differs = () =>
+  'This version takes the first page of a list, such as the first 100 entities of a subgraph, for the whole; version 2 refuses that or reads all pages.'
+
+export default {
+  ...firstVersion,
+  version: 2,
+  earlier: [{ ...firstVersion, replaced: { differs } }],
+  config: pagedGraphqlConfig,
+  only: { ...firstVersion.only, maxPages: { partialList: ['all'] } },
+  permissions: (config: PagedGraphqlConfig) => ({
+    ...firstVersion.permissions?.(config),
+    hosts: Array.from({ length: pageLimit(config) }, () => hostOf(config.url)),
+  }),
+  limits: (config: PagedGraphqlConfig) => ioLimits(config, pageLimit(config)),
+  execute(context: ExecuteContext<PagedGraphqlConfig, 'http'>) {
+    const { config, inputs, host } = context
+    return orFallback(context, { data: 'json' }, async () => {
+      const wired = variablesOf(inputs.variables)
+      const data = await readWhole(config, { ...config.variables, ...wired }, async (query, variables) => {
+        const request = buildRequest({ ...config, query }, { ...wired, ...variables })
+        const { body } = await requestWithRetries(host.http, onlySecretsOf(textsOf(config), request), config)
+        return readData(hostOf(request.url), withErrorList(parseLossless(body)))
+      })
+      return { data }
+    })
+  },
+}
+
+/** Some gateways send `errors` or `error` as an object or a text instead of the list that the specification requires. */
+function withErrorList(response: Json): Json {
+  if (!isJsonObject(response) || Array.isArray(response.errors)) return response
+  const error = response.errors ?? response.error ?? null
+  return holdsError(error) ? { errors: [{ message: writeJson(error) }] } : response
+}
+
 /** The data of a response as the GraphQL specification has it (section 7.1); partial data with errors is no data. */
 function readData(host: string, response: Json): Json {
-  const { data, errors } = isObject(response) ? response : {}
+  const { data, errors } = isJsonObject(response) ? response : {}
   const [first] = Array.isArray(errors) ? errors : []
   if (first === undefined && data !== undefined && data !== null) return data
-  const message = isObject(first) && typeof first.message === 'string' ? first.message : 'it gave neither data nor errors'
+  const message = isJsonObject(first) && typeof first.message === 'string' ? first.message : 'it gave neither data nor errors'
   throw new Fault('graphql_errors', `${host} did not answer the query: ${message.replace(/\s+/g, ' ').slice(0, 200)}.`, {
     remedy: 'Try the query with the same variables in the endpoint’s own explorer.',
   })
 }
-
-const isObject = (value: Json | undefined): value is { [key: string]: Json } =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) && !isLosslessNumber(value)
 
 function checkQuery(query: string): ConfigIssue[] {
   if (isQuery(query)) return []

@@ -21,7 +21,8 @@ export function buildRequest(config: GraphqlConfig, wired: Value | undefined): H
   return signIn(request, config)
 }
 
-function variablesOf(wired: Value | undefined): Record<string, Value> {
+/** The variables that arrive by wire. @throws {Fault} `bad_input`. */
+export function variablesOf(wired: Value | undefined): Record<string, Value> {
   if (wired === undefined) return {}
   if (typeof wired !== 'object' || wired === null || Array.isArray(wired) || isLosslessNumber(wired))
     throw badInput('variables', 'it needs an object of names and values')
