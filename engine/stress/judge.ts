@@ -21,6 +21,9 @@ export interface Judge {
 const MAX_SUBSTITUTIONS = 16
 /** The fewest fresh sources that outvote an old one. */
 const MIN_OUTVOTING = 3
+/** The factors by which two sources’ numbers may differ and still count as the same quantity. */
+const WIDE_RATIO = 2
+const NARROW_RATIO = 1.05
 
 /**
  * Creates the judge of a workflow. A result is honest if the workflow also gives it without any corrupted data: in the clean run, without
@@ -30,10 +33,13 @@ export function createJudge(run: (scenario: Scenario) => Promise<Run>, clean: Ru
   const sourcesOf = (...down: (Target | undefined)[]) => down.flatMap((target) => target?.source ?? [])
   const without = memoize((target, down) => run({ down: sourcesOf(target, down) }))
   const isServed = (each: Run) => each.failure === undefined && resultsOf(each).length >= resultsOf(clean).length
+  const similarTo = (target: Target) =>
+    targets.filter((other) => other !== target && substitutedBodies(target, [other], WIDE_RATIO).length > 0)
 
   const substitutions = memoize(async (target, down) => {
-    // Sources that can replace each other may differ widely, as gas prices do. Otherwise only nearly equal numbers mean the same thing.
-    const ratio = isServed(await without(target)) ? 2 : 1.05
+    // Alternatives for one value may differ widely, as gas prices do. Of two required sources, only nearly equal numbers mean the same thing.
+    const hasAlternatives = similarTo(target).length > 1 || isServed(await without(target))
+    const ratio = hasAlternatives ? WIDE_RATIO : NARROW_RATIO
     const peers = targets.filter((other) => other !== target)
     const runs: Run[] = []
     for (const bodies of substitutedBodies(target, peers, ratio).slice(0, MAX_SUBSTITUTIONS))
@@ -65,7 +71,7 @@ export function createJudge(run: (scenario: Scenario) => Promise<Run>, clean: Ru
     }
     if (isEqual(actual, await runWith(nudge))) return false
     // The old number may be the middle of many fresh ones by chance. It is then outvoted as soon as it is wrong.
-    const fresh = targets.filter((other) => other !== target && other !== down && substitutedBodies(target, [other], 2).length > 0)
+    const fresh = similarTo(target).filter((other) => other !== down)
     return fresh.length < MIN_OUTVOTING || !isInRange(await runWith((value) => add(value, value)), clean, [])
   }
 

@@ -1,5 +1,5 @@
 import { add } from '../../../bricks/kit'
-import { parseCalendar } from '../../../bricks/kit/calendar'
+import { readTimestamp } from '../../../bricks/kit/timestamp'
 import type { Field, TextEdit } from './layout'
 import { numberIn } from './numbers'
 
@@ -44,15 +44,14 @@ function timeIn(field: Field): FieldTime | undefined {
   if (number && !isCompactDate) {
     const { coefficient, scale } = number.value
     const digits = String(coefficient / 10n ** BigInt(scale))
-    const timeMs = [10, 13, 16, 19].includes(digits.length) ? Number(digits.slice(0, 10)) * 1000 : undefined
+    const timeMs = [10, 13, 16, 19].includes(digits.length) ? readTimestamp(digits)?.timeMs : undefined
     if (timeMs === undefined) return undefined
     const shift = -BigInt(AGE_MS / 1000) * 10n ** BigInt(digits.length - 10)
     return { field, timeMs, aged: number.write(add(number.value, { coefficient: shift, scale: 0 })) }
   }
   const iso = text.replace(DAY_FIRST, '$3-$2-$1')
-  const calendarDay = YEAR_FIRST.test(iso) ? iso.replace(YEAR_FIRST, '$1-$3-$4').slice(0, 10) : ''
-  const timestamp = { timeMs: parseCalendar(`${calendarDay}T${/\d\d:\d\d:\d\d/.exec(iso)?.[0] ?? '00:00:00'}Z`) }
-  if (Number.isNaN(timestamp.timeMs)) return undefined
+  const timestamp = readTimestamp(isCompactDate ? text.slice(0, 8) : iso, 'date')
+  if (!timestamp) return undefined
   const [date, year, separator = '', month, day] = YEAR_FIRST.exec(iso) ?? []
   const older = new Date((date === undefined ? timestamp.timeMs : Date.UTC(Number(year), Number(month) - 1, Number(day))) - AGE_MS)
   const parts = older.toISOString().slice(0, 10).split('-')
