@@ -20,6 +20,7 @@ import { CommitteeSection, StakeSection } from './policy-sections'
 import { PurposeSection } from './purpose-section'
 import { RegionsSection } from './regions-section'
 import { DeployAction, SignSection } from './sign-section'
+import { StressLine } from './stress-line'
 import { TargetsSection } from './targets-section'
 import { deployTexts } from './texts'
 import { useDeploy } from './use-deploy'
@@ -38,6 +39,8 @@ export interface DeploySheetProps {
   /** Number of the compiler’s warnings that the owner keeps. */
   warnings?: number
   lastDryRun: LastDryRun
+  /** Opens the stress test’s findings. Absent outside the editor, where no guard can be added. */
+  onOpenStressTest?: () => void
 }
 
 /** Shows everything a deployment may do, write and cost, and the text that one signature makes true. */
@@ -95,6 +98,7 @@ function Filled({
   revision,
   warnings = 0,
   lastDryRun,
+  onOpenStressTest,
   title,
   chains,
   purpose,
@@ -129,6 +133,7 @@ function Filled({
           <PurposeSection purpose={purpose} feeds={quote?.change?.feeds} />
           {quote?.change && <FeedsSection feeds={quote.change.feeds} />}
           {quote?.change && <ChangeSection change={quote.change} />}
+          <StressLine graph={graph} onOpen={onOpenStressTest} />
           <WarningsSection graph={graph} />
           {quote && <WatchSection quote={quote} />}
           {quote && <PermissionsSection quote={quote} />}

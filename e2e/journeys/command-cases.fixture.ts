@@ -51,6 +51,7 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'dry-run.from': { from: 'ran', works: (after) => after.ran > 0 },
   'data.pin': { from: 'ran', works: (after) => after.said.includes('Output pinned.') },
   'dry-run.leave-recording': { from: 'drawn', works: () => true, refused: /recording|past run/i },
+  'workflow.stress-test': { from: 'drawn', works: opens(/stress test/i) },
   'workflow.deploy': { from: 'drawn', works: opens(/deploy/i) },
   'workflow.save': { from: 'moved', works: () => true },
   'workflow.versions': { from: 'moved', works: opens(/versions/i) },

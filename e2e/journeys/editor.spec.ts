@@ -99,6 +99,28 @@ test('a feed is drawn and run with the mouse alone', async ({ page }) => {
   })
 })
 
+test('the stress test finds a wrong number, and its guard is added and undone with one click', async ({ page }) => {
+  await openEmpty(page)
+  // A Bound that a template may have is switched off, so that there is something to find.
+  const graph = JSON.parse(await templateText('http-json-feed'))
+  for (const node of graph.nodes) if (node.brick === 'bound') node.disabled = true
+  await pasteText(page, JSON.stringify(graph))
+  await compiles(page)
+  await page.getByRole('button', { name: 'Stress test' }).click()
+  const result = page.getByRole('dialog', { name: 'Stress test' })
+  const bound = result.getByRole('region', { name: /^Add a Bound/ })
+  await expect(bound).toContainText('× 1000')
+  await bound.getByRole('button', { name: 'Add guard' }).click()
+  await expect(result).toContainText('Applied: Add a Bound')
+  await expect(result.getByRole('status')).toContainText('the chain')
+  await expect(bound).toBeHidden()
+  await result.getByRole('button', { name: 'Undo' }).click()
+  await expect(bound).toBeVisible()
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Deploy', exact: true }).click()
+  await expect(page.getByRole('region', { name: 'Stress test' })).toContainText(/reach the chain.*one source/)
+})
+
 test('everything that was drawn is undone to an empty canvas and done again', async ({ page }) => {
   await openEmpty(page)
   for (const name of ['Cron', 'Price oracle', 'Median', 'Feed write']) {

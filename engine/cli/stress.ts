@@ -6,10 +6,10 @@ import { withPast } from '../dry-run/look-back'
 import { replayExchanges } from '../observe/exchanges'
 import { withSecrets } from '../observe/secrets'
 import { loadCatalogue } from '../start/load-catalogue'
+import { describeFinding, groupFindings, NO_GUARD_ADVICE, summarizeStress } from '../stress/describe'
 import { groupBy } from '../stress/group-by'
-import { groupFindings, NO_GUARD_ADVICE, summarizeStress } from '../stress/group-findings'
 import { GUARD_BRICKS } from '../stress/guards/candidate'
-import type { Finding, StressResult } from '../stress/result'
+import type { StressResult } from '../stress/result'
 import { type StressInput, stressTest } from '../stress/stress-test'
 import { type Command, EXIT, onlyFile } from './command'
 import { sayDiagnostic } from './compile'
@@ -88,12 +88,4 @@ function printResult(result: StressResult): void {
     ...notes,
   ]
   if (remarks.length > 0) console.log(`\n${remarks.map(oneLine).join('\n')}`)
-}
-
-function describeFinding({ field, down, node, value, expected }: Finding): string {
-  const shorten = (text: string) => (text.length > 80 ? `${text.slice(0, 79)}…` : text)
-  const result =
-    expected === null ? 'and nothing in the clean run' : expected === value ? 'as if it were current' : `instead of ${shorten(expected)}`
-  const where = [field, down && `with ${down} down`].filter(Boolean).join(' ')
-  return `${where && `${where}: `}${node} gets ${shorten(value) || 'triggered'} ${result}`
 }

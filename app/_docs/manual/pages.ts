@@ -1,6 +1,7 @@
 /** The pages of the manual in order, each a file of `docs/`, with its icon and what it is for. Its title stands in the file. */
 export const manualPages = [
   { id: 'templates', title: 'Templates', icon: 'blocks', text: 'What they read, need and cost.' },
+  { id: 'stress-test', title: 'Stress test', icon: 'gauge', text: 'Find out which bad replies would reach the chain, and add a guard.' },
   { id: 'operating', title: 'Operating', icon: 'box', text: 'Installing, variables, files, updates, more chains.' },
   { id: 'backup', title: 'Backup', icon: 'database', text: 'One sealed file while it runs, and a restore anywhere.' },
   { id: 'team', title: 'Team', icon: 'shield-check', text: 'Accounts, roles, API tokens, read-only links and the audit log.' },

@@ -23,6 +23,7 @@ export const commands: readonly Command[] = [
   dry.rerunFromHere,
   data.togglePin,
   dry.leaveRecording,
+  workflow.stressTest,
   workflow.deploy,
   workflow.save,
   versions.nameVersion,

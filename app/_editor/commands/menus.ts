@@ -32,7 +32,7 @@ const PARTS: Readonly<Record<MenuName, readonly (readonly string[])[]>> = {
   workflow: [
     ['workflow.rename'],
     ['workflow.share', 'workflow.export', 'workflow.import'],
-    ['workflow.deploy'],
+    ['workflow.stress-test', 'workflow.deploy'],
     ['help.keys', 'help.tour'],
   ],
 }

@@ -20,6 +20,15 @@ export function refuseDeploy(context: Pick<CommandContext, 'graph' | 'state'>): 
   return context.state.compiled.result.diagnostics.some(({ code }) => code === 'no_settle') ? editorTexts.refusals.addWrite : undefined
 }
 
+export const stressTest = defineCommand({
+  id: 'workflow.stress-test',
+  title: texts.stressTest,
+  group: 'Workflow',
+  menus: ['workflow'],
+  when: (context) => refuseDeploy(context) ?? true,
+  run: ({ state }) => state.set({ overlay: { kind: 'stress' } }),
+})
+
 export const deploy = defineCommand({
   id: 'workflow.deploy',
   title: texts.deploy,

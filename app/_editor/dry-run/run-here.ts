@@ -51,7 +51,10 @@ export interface WorkerAnswer {
 }
 
 /** What the worker says to the page. */
-export type DryRunMessage = { kind: 'step'; news: StepNews } | { kind: 'done'; result: DryRunResult } | { kind: 'failed'; problem: Problem }
+export type DryRunMessage<Result = DryRunResult> =
+  | { kind: 'step'; news: StepNews }
+  | { kind: 'done'; result: Result }
+  | { kind: 'failed'; problem: Problem }
 
 const catalogue = catalogueOf(bricks)
 

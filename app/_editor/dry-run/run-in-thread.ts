@@ -1,6 +1,7 @@
-import type { DryRunResult } from '@/engine/core'
+import type { DryRunResult, StressResult } from '@/engine/core'
 import { localProblem, ProblemError } from '../../_client/api'
 import type { DryRunMessage, DryRunRequest, StepNews } from './run-here'
+import type { StressRequest } from './stress-here'
 
 export type { DryRunRequest, StepNews } from './run-here'
 
@@ -37,7 +38,17 @@ const takeIdle = (): Worker | undefined => {
  * workflow that asks nobody makes no request at all. Its signal ends it at once.
  * @throws {ProblemError} `offline`, `rehearsal_crashed`, or the server’s problem; the signal’s reason when it was ended.
  */
-export function runInThread(request: DryRunRequest, { onStep, signal }: FollowOptions = {}, start = startWorker): Promise<DryRunResult> {
+export const runInThread = (request: DryRunRequest, options: FollowOptions = {}, start = startWorker): Promise<DryRunResult> =>
+  askThread({ request }, options, start)
+
+/** Runs a stress test in the dry run’s thread, so that its many runs do not block the page. @throws as {@link runInThread}. */
+export const stressInThread = (stress: StressRequest, signal: AbortSignal): Promise<StressResult> =>
+  askThread({ stress }, { signal }, startWorker)
+
+/** What the thread is asked to do. */
+export type ThreadJob = { request: DryRunRequest } | { stress: StressRequest }
+
+function askThread<Result>(job: ThreadJob, { onStep, signal }: FollowOptions, start: () => Worker): Promise<Result> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     const worker = takeIdle() ?? start()
@@ -62,7 +73,7 @@ export function runInThread(request: DryRunRequest, { onStep, signal }: FollowOp
     worker.addEventListener('messageerror', crash, heard)
     worker.addEventListener(
       'message',
-      ({ data }: MessageEvent<DryRunMessage>) => {
+      ({ data }: MessageEvent<DryRunMessage<Result>>) => {
         if (data.kind === 'step') return onStep?.(data.news)
         if (data.kind === 'done') {
           end()
@@ -76,6 +87,6 @@ export function runInThread(request: DryRunRequest, { onStep, signal }: FollowOp
       },
       heard,
     )
-    worker.postMessage({ request, origin: location.origin })
+    worker.postMessage({ ...job, origin: location.origin })
   })
 }

@@ -20,6 +20,7 @@ export function Deploy() {
       {...(id === undefined ? {} : { workflowId: id })}
       {...(save.state === 'saved' && revision > 0 ? { revision } : {})}
       lastDryRun={lastDryRunOf(run, graph)}
+      onOpenStressTest={() => store.getState().set({ overlay: { kind: 'stress' } })}
     />
   )
 }

@@ -22,6 +22,7 @@ const CompareWindow = lazyComponent(() => import('../versions/compare/compare-wi
 })
 const KeepSecret = lazyComponent(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
 const Deploy = lazyComponent(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
+const StressWindow = lazyComponent(() => import('./stress-window').then(({ StressWindow }) => StressWindow), { rare: true })
 const DraftOverlay = lazyComponent(() => import('./draft').then(({ DraftOverlay }) => DraftOverlay), { rare: true })
 const Tour = lazyComponent(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
@@ -43,6 +44,7 @@ export function Overlays() {
       {overlay?.kind === 'connect' && <ConnectDialog node={overlay.node} />}
       {overlay?.kind === 'picker' && <BrickPicker overlay={overlay} />}
       {overlay?.kind === 'deploy' && <Deploy />}
+      {overlay?.kind === 'stress' && <StressWindow />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
       {touring && <Tour />}
       {conflict && <ConflictDialog />}

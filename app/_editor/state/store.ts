@@ -50,6 +50,7 @@ export type Overlay =
   | { kind: 'name-version'; version?: { n: number; label: string | null } }
   | { kind: 'compare'; before: VersionRef; after: VersionRef; from?: number }
   | { kind: 'deploy' }
+  | { kind: 'stress' }
   | { kind: 'keep-secret'; fix: KeepSecretFix }
   | { kind: 'connect'; node: string }
   | { kind: 'picker'; at: Point; screen: Point; from?: PortEnd; after?: string; splice?: Wire['to'] }

@@ -1,6 +1,7 @@
 /** The acts on a workflow as a whole. */
 export const workflowTexts = {
   workflow: {
+    stressTest: 'Stress test',
     deploy: 'Deploy…',
     save: 'Save now',
     rename: 'Rename…',

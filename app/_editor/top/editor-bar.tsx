@@ -1,5 +1,5 @@
 'use client'
-import { ChevronDown, History, Play, Redo2, RotateCw, Share2, Undo2 } from 'lucide-react'
+import { ChevronDown, History, Play, Redo2, RotateCw, Share2, Undo2, Zap } from 'lucide-react'
 import { AccountSlot } from '../../_ui/account-slot'
 import { AimedLink } from '../../_ui/aimed-link'
 import { Button } from '../../_ui/button'
@@ -32,6 +32,7 @@ export function EditorBar() {
   const canRedo = useEditor((state) => state.history.future.length > 0)
   const dry = useEditor((state) => state.dry.run.state)
   const notRun = useEditor((state) => workflow.refuseDryRun({ graph: state.history.present, state }))
+  const notTested = useEditor((state) => workflow.refuseDeploy({ graph: state.history.present, state }))
   return (
     <TopBarFrame markOnly={narrow}>
       <span className="mx-1 h-4 w-px bg-line max-md:hidden" />
@@ -96,6 +97,14 @@ export function EditorBar() {
           >
             {dry === 'none' ? texts.dryRun : texts.runAgain}
             <Kbd keys="Mod+Enter" className="max-lg:hidden" />
+          </Button>
+          <Button
+            icon={<Zap size={14} aria-hidden="true" />}
+            aria-label={workflow.stressTest.title}
+            disabledReason={notTested}
+            onClick={() => run(workflow.stressTest)}
+          >
+            <span className="max-lg:hidden">{workflow.stressTest.title}</span>
           </Button>
           <DeployButton />
         </span>

@@ -19,6 +19,24 @@ async function openSheet(page: Page, workflow: string) {
 export const deployStates: readonly State[] = [
   { name: 'deploy-no-account', only: 'wide', steps: ({ page, made }) => openSheet(page, made.workflow) },
   {
+    name: 'stress-test',
+    steps: async ({ page }) => {
+      await page.goto('/w/new?template=http-json-feed')
+      await page.getByRole('button', { name: /More about this workflow/ }).click()
+      await page.getByRole('menuitem', { name: 'Stress test' }).click()
+      await expect(page.getByRole('dialog').getByText('Reaches the chain', { exact: true })).toBeVisible()
+    },
+  },
+  {
+    name: 'deploy-stress-line',
+    steps: async ({ page }) => {
+      await page.goto('/w/new?template=http-json-feed')
+      await page.getByRole('button', { name: /More about this workflow/ }).click()
+      await page.getByRole('menuitem', { name: /^Deploy/ }).click()
+      await expect(page.getByRole('region', { name: 'Stress test' })).toContainText('the chain')
+    },
+  },
+  {
     name: 'deploy-watching',
     steps: async ({ page }) => {
       await page.goto('/w/new?template=liquidation-alert')

@@ -26,3 +26,14 @@ export function summarizeStress({ verdict, tried, reached, reason }: StressResul
   if (verdict === 'safe') return `None of ${tried} corrupted replies reaches the chain.`
   return `${reached.length} of ${tried} corrupted replies ${reached.length === 1 ? 'reaches' : 'reach'} the chain.`
 }
+
+const MAX_VALUE_LENGTH = 60
+
+/** Where a finding’s reply was corrupted and what came of it, such as “$.price: feed gets 0 instead of 3000”. */
+export function describeFinding({ field, down, node, value, expected }: Finding): string {
+  const shorten = (text: string) => (text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text)
+  const where = [field, down && `with ${down} down`].filter(Boolean).join(' ')
+  const effect = `${where && `${where}: `}${node} ${value === '' ? 'runs' : `gets ${shorten(value)}`}`
+  if (expected === null) return `${effect}, which it does not in the clean run`
+  return expected === value ? `${effect} as if the data were current` : `${effect} instead of ${shorten(expected)}`
+}

@@ -1,0 +1,22 @@
+import { bricks } from '@/bricks'
+import { catalogueOf, type Given, type Graph, type StressResult, stressTest, withPinsOf } from '@/engine/core'
+import { newId } from '../../_client/new-id'
+import { openOutside } from './outside'
+
+/** A stress test to be run. Plain JSON. */
+export interface StressRequest {
+  graph: Graph
+  given: Given
+}
+
+/** Runs a stress test in this thread. Only its clean run reaches the server. @throws {ProblemError} if the server cannot be reached. */
+export function stressHere({ graph, given }: StressRequest, origin: string): Promise<StressResult> {
+  return new Promise((resolve, reject) => {
+    const outside = openOutside({ origin, id: newId(), graph, onFailure: reject })
+    const input = { graph, catalogue: catalogueOf(bricks), http: outside.httpOf('stress-test'), given: withPinsOf(graph, given) }
+    outside
+      .nowMs()
+      .then((nowMs) => stressTest({ ...input, nowMs }))
+      .then(resolve, reject)
+  })
+}

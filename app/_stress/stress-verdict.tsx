@@ -1,0 +1,14 @@
+import { type StressResult, summarizeStress } from '@/engine/core'
+import type { Tone } from '../_ui/badge'
+import { ToneText } from '../_ui/tone-text'
+import { stressTexts } from './texts'
+import type { StressState } from './use-stress-test'
+
+const TONES: Record<StressResult['verdict'], Tone> = { safe: 'ok', reached: 'bad', inconclusive: 'warn', 'no-sources': 'neutral' }
+
+/** The state or the outcome of a stress test, in one sentence. */
+export function StressVerdict({ test }: { test: StressState }) {
+  if (test.state === 'running') return <ToneText tone="run">{stressTexts.running}</ToneText>
+  if (test.state === 'failed') return <ToneText tone="warn">{`${stressTexts.failed}. ${test.problem.detail}`}</ToneText>
+  return <ToneText tone={TONES[test.result.verdict]}>{summarizeStress(test.result)}</ToneText>
+}

@@ -1,0 +1,23 @@
+/** The texts of the stress test. */
+export const stressTexts = {
+  title: 'Stress test',
+  intro: 'Corrupts the replies of one run, and shows which would reach the chain. Nothing is written or sent.',
+  running: 'Testing corrupted replies…',
+  failed: 'The stress test could not run',
+  same: 'Same result',
+  refused: 'Refused',
+  reached: 'Reaches the chain',
+  stops: (count: number) => (count === 1 ? 'Stops 1 case' : `Stops ${count} cases`),
+  showAll: (count: number) => `Show all ${count}`,
+  noGuard: 'No guard found',
+  apply: 'Add guard',
+  upgrade: 'Upgrade',
+  applied: (title: string) => `Applied: ${title}.`,
+  enterUrl: 'Enter the URL of the second source.',
+  undo: 'Undo',
+  again: 'Run again',
+  help: 'How cases are judged',
+  details: 'Details',
+  oneSource: 'one source',
+  oneSourceRisk: 'A written value depends on one source, so a plausible wrong number cannot be detected.',
+} as const
