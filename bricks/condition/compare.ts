@@ -11,6 +11,7 @@ import {
   type WireType,
 } from '../kit'
 import { parseCalendar } from '../kit/calendar'
+import { isSameValue } from '../kit/same-value'
 
 /** A comparison’s name in a graph file. */
 export type Operator = 'is_true' | 'is_false' | 'eq' | 'ne' | 'gt' | 'gte' | 'lt' | 'lte'
@@ -59,26 +60,32 @@ function checkConstant(left: WireType, text: string): string | undefined {
 }
 
 /** Whether the comparison holds, and the reason in words, such as `3482.1 > 3000`. @throws {Fault} `bad_condition`. */
-export function compareValues(left: Value | undefined, operator: Operator, right: Value): { holds: boolean; reason: string } {
+export function compareValues(
+  left: Value | undefined,
+  operator: Operator,
+  right: Value,
+  anySpelling = false,
+): { holds: boolean; reason: string } {
   if (left === undefined) throw new Fault('input_missing', 'No value arrived at Condition.', { remedy: 'Wire a value to it.' })
   const { sign, opposite } = OPERATORS[operator]
   if (operator === 'is_true' || operator === 'is_false') {
     const holds = left === (operator === 'is_true')
     return { holds, reason: `${show(left)} ${holds ? sign : opposite}` }
   }
-  const holds = decide(left, operator, right)
+  const holds = decide(left, operator, right, anySpelling)
   return { holds, reason: `${show(left)} ${holds ? sign : opposite} ${show(right)}` }
 }
 
-function decide(left: Value, operator: Operator, right: Value): boolean {
+function decide(left: Value, operator: Operator, right: Value, anySpelling: boolean): boolean {
+  const isEqual = () => same(left, right) || (anySpelling && isSameValue(left, right))
   const a = comparable(left)
   const b = typeof left === 'number' && typeof right === 'string' ? (toTime(right) ?? comparable(right)) : comparable(right)
   const order = a !== undefined && b !== undefined ? compareDecimals(readDecimal(String(a)), readDecimal(String(b))) : undefined
   switch (operator) {
     case 'eq':
-      return order === undefined ? same(left, right) : order === 0
+      return order === undefined ? isEqual() : order === 0
     case 'ne':
-      return order === undefined ? !same(left, right) : order !== 0
+      return order === undefined ? !isEqual() : order !== 0
     case 'gt':
       return needOrder(order, left, right) > 0
     case 'gte':

@@ -5,6 +5,7 @@ import { decodeScale } from '../kit/codec/scale'
 import { readScaleTypes } from '../kit/codec/scale-types'
 import type { Field } from '../kit/codec/shape'
 import { readBytes, type TextForm, utf8Text } from '../kit/codec/text-forms'
+import { stripNulPadding } from '../kit/same-value'
 
 /** What decoding reads of the brick’s settings. */
 export interface DecodeSettings {
@@ -17,12 +18,12 @@ export interface DecodeSettings {
 }
 
 /** The decoded values by port. @throws {Fault} `bad_encoding`, `bad_types`, `not_json`, `too_deep`, `overflow`. */
-export function decode(settings: DecodeSettings, value: string): PortValues {
+export function decode(settings: DecodeSettings, value: string, readText = utf8Text): PortValues {
   switch (settings.format) {
     case 'json':
       return { value: parseLossless(value) }
     case 'utf8':
-      return { value: utf8Text(value) }
+      return { value: readText(value) }
     case 'abi': {
       const types = readAbiTypes(settings.types)
       return byName(types.fields, decodeAbi(types, value), settings)
@@ -33,13 +34,16 @@ export function decode(settings: DecodeSettings, value: string): PortValues {
     }
     default: {
       const bytes = readBytes(settings.format, value)
-      if (settings.to === 'text') return { value: utf8Text(bytes) }
+      if (settings.to === 'text') return { value: readText(bytes) }
       const size = bytes.length / 2 - 1
       if (settings.size === undefined || settings.size === size) return { value: bytes }
       throw new Fault('bad_encoding', `There are ${size} bytes, not ${settings.size}.`, { remedy: 'Check Size and what is wired.' })
     }
   }
 }
+
+/** Decodes UTF-8. Up to 32 bytes may be a `bytes1` to `bytes32`, whose trailing NULs are padding. @throws {Fault} `bad_encoding`. */
+export const unpaddedText = (hex: string): string => (hex.length <= 2 + 2 * 32 ? stripNulPadding(utf8Text(hex)) : utf8Text(hex))
 
 function byName(fields: readonly Field[], plains: readonly Plain[], { decimals, decimalsOf }: DecodeSettings): PortValues {
   const numbers: NumberSettings = { decimals, decimalsOf, timeUnit: 's', rounding: 'exact' }

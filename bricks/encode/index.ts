@@ -1,15 +1,38 @@
-import { defineBrick, passMissing } from '../kit'
+import * as z from 'zod'
+import { asOptionalAs, defineBrick, passMissing } from '../kit'
 import { encode, refusingLoss } from './apply'
-import version1 from './v1'
+import { encodeBytes32 } from './bytes32'
+import version1, { type EncodeConfig, outputsOf, portsOf } from './v1'
 
 const { replaced: _, ...same } = version1
+const formats = version1.config.shape.format
+
+const config = version1.config.extend({
+  format: z
+    .enum([...formats.unwrap().options, 'bytes32'])
+    .default('abi')
+    .meta({ ...formats.meta(), description: `${formats.meta()?.description} bytes32: short text, padded to 32 bytes.` }),
+})
+
+/** The format `bytes32` is `utf8` with padding, so it shares that format’s ports and checks. */
+const unpadded = (settings: z.output<typeof config>): EncodeConfig => ({
+  ...settings,
+  format: settings.format === 'bytes32' ? 'utf8' : settings.format,
+})
 
 export default defineBrick({
   ...same,
   version: 2,
   earlier: [version1],
+  keywords: [...(same.keywords ?? []), 'bytes32', 'symbol'],
+  config,
+  inputs: (settings) => portsOf(unpadded(settings)),
+  outputs: ({ config, inputs }) =>
+    config.format === 'bytes32' ? { value: asOptionalAs(inputs.value, 'bytes(32)') } : outputsOf(unpadded(config), inputs),
   execute({ config, inputs }) {
     const single = config.format !== 'abi' && config.format !== 'scale' && config.format !== 'json'
-    return (single ? passMissing(inputs.value, 'value') : undefined) ?? { value: encode(config, inputs, refusingLoss(config)) }
+    const missing = single ? passMissing(inputs.value, 'value') : undefined
+    if (missing) return missing
+    return { value: config.format === 'bytes32' ? encodeBytes32(inputs.value) : encode(unpadded(config), inputs, refusingLoss(config)) }
   },
 })

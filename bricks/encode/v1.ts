@@ -1,5 +1,14 @@
 import * as z from 'zod'
-import { asOptionalAs, type ConfigIssue, defineBrick, type InputPort, orMissing, passMissing } from '../kit'
+import {
+  asOptionalAs,
+  type ConfigIssue,
+  defineBrick,
+  type InputPort,
+  type InputTypes,
+  type OutputTypes,
+  orMissing,
+  passMissing,
+} from '../kit'
 import { checkTypedBytes, integersIn, readFields, typedBytesSettings } from '../kit/codec/fields'
 import { acceptsOf } from '../kit/codec/shape'
 import { TEXT_FORMS } from '../kit/codec/text-forms'
@@ -48,11 +57,7 @@ export default defineBrick({
   needs: [],
   config,
   inputs: portsOf,
-  outputs: ({ config, inputs }) => {
-    if (config.format === 'abi' || config.format === 'scale') return { value: 'bytes' }
-    if (config.format === 'json') return { value: 'text' }
-    return { value: asOptionalAs(inputs.value, config.format === 'utf8' ? 'bytes' : 'text') }
-  },
+  outputs: ({ config, inputs }) => outputsOf(config, inputs),
   check: ({ config }) => checkSettings(config),
   words: ({ format }) => `encode it as ${format}`,
   subtitle: ({ format }) => format,
@@ -78,7 +83,15 @@ export default defineBrick({
   },
 })
 
-function portsOf({ format, types, of }: EncodeConfig): Record<string, InputPort> {
+/** The output type for a format. */
+export function outputsOf({ format }: EncodeConfig, inputs: InputTypes): OutputTypes {
+  if (format === 'abi' || format === 'scale') return { value: 'bytes' }
+  if (format === 'json') return { value: 'text' }
+  return { value: asOptionalAs(inputs.value, format === 'utf8' ? 'bytes' : 'text') }
+}
+
+/** The input ports for a format. */
+export function portsOf({ format, types, of }: EncodeConfig): Record<string, InputPort> {
   switch (format) {
     case 'abi':
     case 'scale':

@@ -1,5 +1,7 @@
 import { hexToBytes } from '@noble/hashes/utils.js'
-import { isLosslessNumber } from './json'
+import { isJson } from './body'
+import { isLosslessNumber, parseLossless } from './json'
+import { spellValue } from './plain'
 import type { Value } from './values'
 
 const HEX = /^0x[0-9a-f]+$/i
@@ -34,6 +36,18 @@ export function comparisonValue(value: Value): Value {
   // Two spellings of one name in the same object would overwrite each other, so such an object keeps its names.
   const collides = new Set(fields.map(([name]) => comparisonKey(name))).size < fields.length
   return Object.fromEntries(fields.map(([name, field]) => [collides ? name : comparisonKey(name), comparisonValue(field)]))
+}
+
+/**
+ * Whether two values are equal by {@link comparisonValue}. A list or record also equals its JSON text, which is how a setting holds it.
+ *
+ * @example
+ * isSameValue(['0xab'], '["0xAB"]') // => true
+ */
+export function isSameValue(left: Value, right: Value): boolean {
+  const isStructured = typeof left === 'object' && left !== null && !isLosslessNumber(left)
+  const other = isStructured && typeof right === 'string' && isJson(right) ? parseLossless(right) : right
+  return spellValue(comparisonValue(left)) === spellValue(comparisonValue(other))
 }
 
 /** Returns the text in a right-padded `bytes32`, given as lower-case 0x-hex, or undefined for a hash, a number or any other bytes. */

@@ -13,16 +13,41 @@ import {
   type WireType,
 } from '../kit'
 import { compileFormula } from '../kit/formula'
+import { isSameValue } from '../kit/same-value'
 import { OTHERWISE, type SwitchConfig } from './config'
 
 /** The branch to take and the reason in words. @throws {Fault} `input_missing`, and those of the formulas. */
-export function chooseCase({ by, type, cases }: SwitchConfig, value: Value | undefined): { branch: string; reason: string } {
+export function chooseCase(
+  { by, type, cases }: SwitchConfig,
+  value: Value | undefined,
+  anySpelling = false,
+): { branch: string; reason: string } {
   if (value === undefined) throw new Fault('input_missing', 'No value arrived at Switch.', { remedy: 'Wire a value to it.' })
   const fits = (when: string): boolean =>
-    by === 'value' ? equals(value, when) : compileFormula(when, { value: type }).evaluate({ value }) === true
+    by === 'value'
+      ? equals(value, when) || (anySpelling && isSameValue(value, when))
+      : compileFormula(when, { value: type }).evaluate({ value: anySpelling ? spelledAsIn(when, value) : value }) === true
   const found = cases.find(({ when }) => fits(when))
   if (found) return { branch: found.name, reason: `${show(value)} is ${found.name}${by === 'value' ? '' : `: ${found.when}`}` }
   return { branch: OTHERWISE, reason: `${show(value)} fits no case` }
+}
+
+/** Formulas compare text exactly, so a value that equals one of a formula’s text literals takes that literal’s spelling. */
+function spelledAsIn(formula: string, value: Value): Value {
+  if (typeof value !== 'string') return value
+  const literals = [...formula.matchAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/g)].map(([quoted]) => quoted.slice(1, -1))
+  return literals.includes(value) ? value : (literals.find((literal) => isSameValue(value, literal)) ?? value)
+}
+
+/** Warns about each case that an earlier, equal case makes unreachable. */
+export function checkDuplicateCases({ by, cases }: SwitchConfig): ConfigIssue[] {
+  if (by !== 'value') return []
+  return cases.flatMap(({ name, when }, at): ConfigIssue[] => {
+    const earlier = cases.slice(0, at).find((other) => equals(when, other.when) || isSameValue(when, other.when))
+    if (!earlier) return []
+    const message = `The cases “${earlier.name}” and “${name}” match the same value, so “${name}” is never taken. Remove one, or correct its value.`
+    return [{ code: 'duplicate_case', severity: 'warning', path: `cases.${at}.when`, message }]
+  })
 }
 
 /** Numbers are equal by what they count, all else by its text: `yes`, `true`, `null`, `{"a":1}` in canonical form. */

@@ -1,0 +1,100 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import * as z from 'zod'
+import {
+  type ConfigIssue,
+  canonicalJson,
+  compilePath,
+  defineBrick,
+  Fault,
+  formatType,
+  isPrice,
+  type Json,
+  plainValue,
+  type Value,
+} from '../kit'
+import { comparisonValue } from '../kit/same-value'
+
+const config = z.object({
+  path: z.string().max(2000).default('').meta({
+    title: 'Known by',
+    widget: 'path',
+    placeholder: '$.id',
+    description: 'For JSON: a path to what tells one from another. Empty compares the whole value.',
+  }),
+  keep: z
+    .int()
+    .min(1)
+    .max(500)
+    .default(100)
+    .meta({ title: 'Remember', widget: 'number', unit: 'values', description: 'The values seen last.' }),
+})
+
+const memory = z.object({ seen: z.array(z.string()) })
+
+/** The brick at a version. From version 2 on, all spellings of an address or a `bytes32` symbol are one value. */
+export const dedupeAt = (version: 1 | 2) =>
+  defineBrick({
+    id: 'dedupe',
+    version,
+    kind: 'state',
+    title: 'Dedupe',
+    summary: 'Lets a value pass only when it was not seen before.',
+    keywords: ['duplicate', 'unique', 'once', 'new', 'changed'],
+    icon: 'filter',
+    needs: [],
+    config,
+    inputs: { value: { title: 'Value', accepts: ['any'] } },
+    outputs: ({ inputs }) => ({
+      value: inputs.value ? formatType(inputs.value) : 'json',
+      isNew: 'bool',
+      pass: 'signal',
+      repeated: 'signal',
+    }),
+    onward: { aside: ['isNew'] },
+    stateful: true,
+    check: ({ config }) => checkPath(config.path),
+    words: ({ path }) => `go on if ${path === '' ? 'it' : path} is new`,
+    subtitle: ({ path }) => (path === '' ? 'By the whole value' : path),
+    rows: ({ path, keep }) => [
+      { label: 'Known by', value: path === '' ? 'the whole value' : path },
+      { label: 'Remember', value: `${keep} values` },
+    ],
+    execute({ config, inputs, state, remember, explain }) {
+      const { value } = inputs
+      if (value === undefined) throw new Fault('input_missing', 'No value arrived at Dedupe.', { remedy: 'Wire a value to it.' })
+      const identity = plainValue(config.path === '' ? withoutTime(value) : selected(value, config.path))
+      // The state may hold keys that version 1 made from the exact spelling.
+      const exactKey = keyOf(identity)
+      const key = version > 1 ? keyOf(comparisonValue(identity)) : exactKey
+      const known = memory.safeParse(state)
+      const seen = known.success ? known.data.seen : []
+      const isNew = !seen.includes(key) && !seen.includes(exactKey)
+      remember({ seen: [...seen.filter((each) => each !== key && each !== exactKey), key].slice(-config.keep) })
+      explain(isNew ? 'not seen before' : 'seen before')
+      return isNew ? { value, isNew, pass: true } : { isNew, repeated: true }
+    },
+  })
+
+/** 128 bits of SHA-256 over the canonical JSON of what tells values apart. */
+const keyOf = (identity: Value): string => bytesToHex(sha256(utf8ToBytes(canonicalJson(identity))).slice(0, 16))
+
+/** Two readings of one price are the same price. */
+const withoutTime = (value: Value): Value => (isPrice(value) ? { amount: value.amount, base: value.base, quote: value.quote } : value)
+
+function selected(value: Value, path: string): Json[] {
+  const found = compilePath(path).select(value)
+  if (found.length > 0) return found
+  throw new Fault('path_missing', `Nothing matches “${path}”.`, { remedy: 'Compare the path with the value, or leave it empty.' })
+}
+
+function checkPath(path: string): ConfigIssue[] {
+  if (path === '') return []
+  try {
+    compilePath(path)
+    return []
+  } catch (error) {
+    const { code, message } = Fault.from(error)
+    return [{ code, message, path: 'path' }]
+  }
+}

@@ -1,0 +1,14 @@
+import { isDecimal } from '../kit'
+import type { SwitchConfig } from './config'
+import { switchAt } from './definition'
+
+/** Version 1 compares text character by character. */
+export default {
+  ...switchAt(1),
+  replaced: {
+    differs: ({ by, type, cases }: SwitchConfig) =>
+      (by === 'value' ? cases.some(({ when }) => !isDecimal(when) && when !== 'true' && when !== 'false') : type === 'text')
+        ? 'This version misses a case if an address differs in letter case, or a symbol arrives as bytes32; version 2 matches both.'
+        : undefined,
+  },
+}
