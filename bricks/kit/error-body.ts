@@ -17,7 +17,11 @@ const ENVELOPE_FIELD = /^(?:status|statuscode|stat|code|data|results?|response|s
  * findErrorBody({ error: [], result: 1 }) // => undefined
  */
 export function findErrorBody(body: Json): JsonObject | undefined {
-  if (Array.isArray(body)) return body.flatMap((item) => (isJsonObject(item) && 'jsonrpc' in item ? (findErrorBody(item) ?? []) : []))[0]
+  if (Array.isArray(body))
+    return body
+      .filter((item) => isJsonObject(item) && 'jsonrpc' in item)
+      .map(findErrorBody)
+      .find(Boolean)
   if (!isJsonObject(body)) return undefined
   const fields = Object.entries(body).map(([key, value]) => ({ key, name: normalizeName(key), value }))
   const messages = fields.filter(({ name, value }) => MESSAGE_FIELD.test(name) && typeof value === 'string' && value !== '')
