@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { asOptionalAs, defineBrick, passMissing } from '../kit'
 import { encode, refusingLoss } from './apply'
 import { encodeBytes32 } from './bytes32'
-import version1, { type EncodeConfig, outputsOf, portsOf } from './v1'
+import { encodeDescription } from './description'
+import version1, { checkSettings, type EncodeConfig, outputsOf, portsOf } from './v1'
 
-const { replaced: _, ...same } = version1
 const formats = version1.config.shape.format
 
 const config = version1.config.extend({
@@ -21,14 +21,15 @@ const unpadded = (settings: z.output<typeof config>): EncodeConfig => ({
 })
 
 export default defineBrick({
-  ...same,
+  ...encodeDescription,
   version: 2,
   earlier: [version1],
-  keywords: [...(same.keywords ?? []), 'bytes32', 'symbol'],
+  keywords: [...encodeDescription.keywords, 'bytes32', 'symbol'],
   config,
   inputs: (settings) => portsOf(unpadded(settings)),
   outputs: ({ config, inputs }) =>
     config.format === 'bytes32' ? { value: asOptionalAs(inputs.value, 'bytes(32)') } : outputsOf(unpadded(config), inputs),
+  check: ({ config }) => checkSettings(unpadded(config)),
   execute({ config, inputs }) {
     const single = config.format !== 'abi' && config.format !== 'scale' && config.format !== 'json'
     const missing = single ? passMissing(inputs.value, 'value') : undefined

@@ -13,6 +13,7 @@ import { checkTypedBytes, integersIn, readFields, typedBytesSettings } from '../
 import { acceptsOf } from '../kit/codec/shape'
 import { TEXT_FORMS } from '../kit/codec/text-forms'
 import { encode } from './apply'
+import { encodeDescription } from './description'
 
 const config = z.object({
   format: z
@@ -41,7 +42,7 @@ export type EncodeConfig = z.output<typeof config>
 
 /** Rounds as told, also where nothing is left of a number. */
 export default defineBrick({
-  id: 'encode',
+  ...encodeDescription,
   version: 1,
   replaced: {
     differs: ({ format, rounding, types }) =>
@@ -49,34 +50,10 @@ export default defineBrick({
         ? 'A number that its decimals make 0 of, or change by more than 1 %, is encoded as that. Version 2 refuses it, and says how many decimals it needs.'
         : undefined,
   },
-  kind: 'transform',
-  title: 'Encode',
-  summary: 'Writes values as bytes or text that other systems read.',
-  keywords: ['hex', 'base64', 'abi', 'bytes'],
-  icon: 'binary',
-  needs: [],
   config,
   inputs: portsOf,
   outputs: ({ config, inputs }) => outputsOf(config, inputs),
   check: ({ config }) => checkSettings(config),
-  words: ({ format }) => `encode it as ${format}`,
-  subtitle: ({ format }) => format,
-  rows: ({ format, types }) => [
-    { label: 'Format', value: format },
-    ...(format === 'abi' || format === 'scale' ? [{ label: 'Types', value: types }] : []),
-  ],
-  codes: {
-    bad_types: {
-      title: 'The types are wrong',
-      cause: 'They cannot be read, name something twice, or hold a type that no wire carries.',
-      remedy: 'Write them as in Solidity, such as uint256 price, or for SCALE as price: u128.',
-    },
-    digits_lost: {
-      title: 'An integer would lose digits',
-      cause: 'The number has more digits after the point than Decimals says the integer holds.',
-      remedy: 'Set the decimals that the receiver expects, put a Round brick before, or choose a rounding.',
-    },
-  },
   execute({ config, inputs }) {
     const single = config.format !== 'abi' && config.format !== 'scale' && config.format !== 'json'
     return (single ? passMissing(inputs.value, 'value') : undefined) ?? { value: encode(config, inputs) }
@@ -107,7 +84,8 @@ export function portsOf({ format, types, of }: EncodeConfig): Record<string, Inp
   }
 }
 
-const checkSettings = ({ format, types, decimalsOf }: EncodeConfig): ConfigIssue[] =>
+/** Checks the types of the formats that have them. */
+export const checkSettings = ({ format, types, decimalsOf }: EncodeConfig): ConfigIssue[] =>
   format === 'abi' || format === 'scale' ? checkTypedBytes(format, types, decimalsOf) : []
 
 const hasInteger = (format: 'abi' | 'scale', types: string): boolean =>
