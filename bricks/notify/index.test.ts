@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
-import { type EffectContext, type Host, inputPorts } from '../kit'
+import { type Brick, type EffectContext, type Host, inputPorts } from '../kit'
 import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import notify from '.'
 import type { NotifyConfig } from './config'
+import v1 from './v1'
 
 const codes = (config: object) => notify.check?.({ config: notify.config.parse(config), inputs: {} }).map(({ code }) => code)
 const mail = () => {
@@ -14,10 +15,11 @@ async function perform(
   config: object,
   more: Partial<EffectContext<NotifyConfig, 'http' | 'mail'>> = {},
   answer: Parameters<typeof fakeHttp>[0] = () => ({}),
+  brick: Brick = notify,
 ) {
   const { http, asked } = fakeHttp(answer)
   const { sent, mail: lent } = mail()
-  const line = await notify.effect?.perform({
+  const line = await brick.effect?.perform({
     config: notify.config.parse(config),
     inputs: { value: '1999.25' },
     host: { http, mail: lent },
@@ -67,8 +69,8 @@ it('lets no value hide a link or set type in Discord, and leaves addresses and t
   expect(await say('*a* _b_ `c` ||d||\n# e\n-5.2')).toBe('**Now** \\*a\\* \\_b\\_ \\`c\\` \\|\\|d\\|\\|\n\\# e\n-5.2')
 })
 
-it('sends a long text that is cut in the middle of a sign', async () => {
-  const { asked } = await perform({ message: '{{value}}' }, { inputs: { value: `${'a'.repeat(1899)}${'😀'.repeat(9)}` } })
+it('in version 1, sends a long text that is cut in the middle of a sign', async () => {
+  const { asked } = await perform({ message: '{{value}}' }, { inputs: { value: `${'a'.repeat(1899)}${'😀'.repeat(9)}` } }, undefined, v1)
   expect(JSON.parse(asked[0]?.body ?? '')).toMatchObject({ message: `${'a'.repeat(1899)}\ufffd…` })
 })
 
@@ -134,4 +136,9 @@ it('finds what is missing or would be open to all', () => {
 it('asks for the key of a Telegram bot where one chooses the chat', () => {
   const { token, chat } = notify.config.shape
   expect([token.meta()?.advanced, chat.meta()?.advanced]).toEqual([undefined, undefined])
+})
+
+it('reports a cut in the summary of what was sent', async () => {
+  const { line } = await perform({ channel: 'discord' }, { inputs: { value: 'a'.repeat(2500) } })
+  expect(line).toContain('at most 2,000 characters')
 })

@@ -1,14 +1,10 @@
 import { canonicalJson, type EffectContext, Fault, type HttpRequest, hostOf, refuseStatus, signIn } from '../kit'
+import type { Message } from './compose'
 import type { NotifyConfig } from './config'
-import { discordText, fillTemplate, slackText } from './template'
 
 type Context = EffectContext<NotifyConfig, 'http' | 'mail'>
 
 const TELEGRAM = 'api.telegram.org'
-/** More would be refused by the strictest of these services. */
-const MAX_LETTERS = 1900
-/** Services that read signs in a text as more than text. */
-const SPELLINGS: Partial<Record<NotifyConfig['channel'], (words: string) => string>> = { slack: slackText, discord: discordText }
 const MAX_REPLY_BYTES = 65_536
 
 /** Where a notification goes, as permissions name it. */
@@ -26,11 +22,11 @@ export function secretTexts(config: NotifyConfig): string[] {
 }
 
 /** Sends one notification and says where it went. Repeats carry the same key. @throws {Fault} `notify_refused`, and those of the host. */
-export async function send(context: Context): Promise<string> {
+export async function send(context: Context, message: Message): Promise<string> {
   const { config, host } = context
-  if (config.channel === 'email') await sendMail(context)
+  if (config.channel === 'email') await sendMail(context, message)
   else {
-    const request = requestOf(context)
+    const request = requestOf(context, message)
     const reply = await host.http.request(request)
     const fault = refuseStatus(request.url, reply)
     if (fault) throw fault
@@ -38,11 +34,10 @@ export async function send(context: Context): Promise<string> {
     if (config.channel === 'telegram' && !/"ok"\s*:\s*true/.test(reply.body))
       throw new Fault('notify_refused', 'Telegram did not take the message.', { remedy: 'Check the chat: the bot must be in it.' })
   }
-  return `Sent to ${placeOf(config)}.`
+  return [`Sent to ${placeOf(config)}.`, message.cutNotice].filter(Boolean).join(' ')
 }
 
-function requestOf({ config, inputs, deployment, run, idempotencyKey, nowMs }: Context): HttpRequest {
-  const text = shorten(fillTemplate(config.message, inputs, SPELLINGS[config.channel]))
+function requestOf({ config, deployment, run, idempotencyKey, nowMs }: Context, { text }: Message): HttpRequest {
   const post = (url: string, body: unknown): HttpRequest => ({
     method: 'POST',
     url,
@@ -64,8 +59,8 @@ function requestOf({ config, inputs, deployment, run, idempotencyKey, nowMs }: C
   }
 }
 
-function sendMail({ config, inputs, host, idempotencyKey }: Context): Promise<void> {
-  const { server, security, user, password, from, to, subject, message, timeoutMs } = config
+function sendMail({ config, host, idempotencyKey }: Context, { subject, text }: Message): Promise<void> {
+  const { server, security, user, password, from, to, timeoutMs } = config
   return host.mail.send({
     server,
     security,
@@ -73,12 +68,9 @@ function sendMail({ config, inputs, host, idempotencyKey }: Context): Promise<vo
     password: user === '' ? '' : password,
     from,
     to,
-    subject: fillTemplate(subject, inputs).replace(/\s+/g, ' ').slice(0, 200),
-    text: fillTemplate(message, inputs),
+    subject,
+    text,
     messageId: `<${idempotencyKey.slice(2)}@phat-bricks.invalid>`,
     timeoutMs,
   })
 }
-
-// A cut may leave half of a pair, which JSON cannot hold.
-const shorten = (text: string): string => (text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text).toWellFormed()

@@ -1,4 +1,5 @@
 import { canonicalJson, isPrice, type PortValues, type Value } from '../kit'
+import type { NotifyConfig } from './config'
 
 const PLACE = /\{\{\s*([a-z][A-Za-z0-9_]{0,31})\s*\}\}/g
 
@@ -23,6 +24,9 @@ export const slackText = (words: string): string => words.replace(/[&<>]/g, (sig
  */
 export const discordText = (words: string): string =>
   words.replace(/https?:\/\/[^\s<>*`|[\]\\]+|[\\*_~`|[<]|^(?=[#>]|-[ #])/gm, (found) => (found.length > 1 ? found : `\\${found}`))
+
+/** How values are escaped for the channels that read markup in a text. */
+export const ESCAPES: Partial<Record<NotifyConfig['channel'], (words: string) => string>> = { slack: slackText, discord: discordText }
 
 /** A value as people read it. */
 function wordsOf(value: Value): string {

@@ -1,13 +1,13 @@
 import { defineBrick, Fault, type InputPort, type PortValues, parseType } from '../kit'
 import { type TextTemplateConfig, textTemplateConfig } from './config'
-import { FIRST_FORMS, formatValue, type JsonForms, NEWEST_FORMS } from './format'
+import { FIRST_FORMS, formatValue, type JsonForms, NEWEST_FORMS, ORDERED_FORMS } from './format'
 import { checkTemplate, parseTemplate } from './parse'
 
 /** Longer texts belong into a store, not on a wire. */
 const MAX_LENGTH = 200_000
 
-/** The brick at a version. From 2 on, JSON is written in the order of its source. */
-export const textTemplateAt = (version: 1 | 2) =>
+/** The brick at a version. From 2 on, JSON is written in the order of its source. From 3 on, times in lists and records are dates. */
+export const textTemplateAt = (version: 1 | 2 | 3) =>
   defineBrick({
     id: 'text-template',
     version,
@@ -54,7 +54,7 @@ export const textTemplateAt = (version: 1 | 2) =>
 
 const portOf = (name: string, type: string): InputPort => ({ title: name, accepts: [type] })
 
-const FORMS = { 1: FIRST_FORMS, 2: NEWEST_FORMS } as const
+const FORMS = { 1: FIRST_FORMS, 2: ORDERED_FORMS, 3: NEWEST_FORMS } as const
 
 function fill({ template, inputs: types }: TextTemplateConfig, inputs: PortValues, forms: JsonForms): string {
   let text = ''

@@ -11,6 +11,7 @@ import {
   type WireType,
   writeDecimal,
 } from '../kit'
+import { timesAsDates } from '../kit/times-as-dates'
 
 type Write = (value: Value) => string
 
@@ -18,17 +19,19 @@ const DIGITS = /^\d{1,2}$/
 const MAX_DIGITS = 36
 
 /** How any value is written as JSON, by the name of the format. */
-export type JsonForms = Readonly<{ json: Write; canonical?: Write }>
+export type JsonForms = Readonly<{ json: Write; canonical?: Write; readable?: true }>
 
 /** Version 1 sorts the keys of objects. */
 export const FIRST_FORMS: JsonForms = { json: canonicalJson }
 /** In the order of the source, or sorted, so that workers write the same whatever order a source gives each of them. */
-export const NEWEST_FORMS: JsonForms = { json: sourceJson, canonical: canonicalJson }
+export const ORDERED_FORMS: JsonForms = { json: sourceJson, canonical: canonicalJson }
+/** With `readable`, a list or record without a format shows its times as dates. */
+export const NEWEST_FORMS: JsonForms = { ...ORDERED_FORMS, readable: true }
 
 /** Why a format does not go with a type; undefined when it does. An empty format always does. */
 export function refuseFormat(type: WireType, format: string, forms: JsonForms): string | undefined {
   if (writerOf(type, format, forms)) return undefined
-  const known = [...formatsOf(type), ...Object.keys(forms)].join(', ')
+  const known = [...formatsOf(type), 'json', ...(forms.canonical ? ['canonical'] : [])].join(', ')
   return `“${format}” is no format of ${formatType(type)}. Use ${known}, or none.`
 }
 
@@ -84,7 +87,8 @@ function writerOf(type: WireType, format: string, forms: JsonForms): Write | und
     case 'address':
       return format === '' ? String : undefined
     default:
-      return format === '' ? forms.json : undefined
+      if (format !== '') return undefined
+      return forms.readable ? (value) => forms.json(timesAsDates(type, value)) : forms.json
   }
 }
 

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import { Fault } from '../../bricks/kit'
 import { withChainReads } from '../adapters/evm'
 import { createHttp } from '../adapters/http'
+import type { BundleStep } from '../bundle/bundle'
 import { makeBundle } from '../bundle/make-bundle'
 import { dryCommittee } from '../dry-run/dry-committee'
 import { type DryOptions, SOURCE_FAULTS, type SourceFaults } from '../dry-run/dry-options'
@@ -81,7 +82,7 @@ Exit 0: agreed, or ended where --until says. 1: the graph does not compile. 3: r
     const ran = await runDry(graph, { n, seed: values.seed, faults, options, past, replayFile: values['http-replay'] })
     const result = { ...ran, diagnostics: [...warnings, ...ran.diagnostics] }
     if (values.json) console.log(JSON.stringify(result))
-    else printResult(result)
+    else printResult(result, (await compileGraph(graph)).compiled?.plan.steps ?? [])
     if (result.bundleId === undefined) return EXIT.different
     return result.ok || result.stoppedAt !== undefined ? EXIT.ok : EXIT.refused
   },
@@ -165,7 +166,7 @@ export function readSources(texts: readonly string[], n: number): SourceFaults {
   return Object.fromEntries(read)
 }
 
-function printResult(result: DryRunResult): void {
+function printResult(result: DryRunResult, steps: readonly Pick<BundleStep, 'id' | 'kind'>[]): void {
   for (const diagnostic of result.diagnostics) console.error(sayDiagnostic(diagnostic as Parameters<typeof sayDiagnostic>[0]))
   const { n, f, q } = result.committee
   if (result.bundleId !== undefined) {
@@ -183,7 +184,19 @@ function printResult(result: DryRunResult): void {
     for (const [node, values] of Object.entries(result.agreed)) console.log(`agreed     ${node}: ${JSON.stringify(values)}`)
     for (const { slot, interface: signature, chain, digest } of result.report?.slots ?? [])
       console.log(`report     slot ${slot}: ${signature} on ${chain}, digest ${digest}`)
+    printExplanations(result, steps)
   }
   const word = result.stoppedAt === undefined ? (result.ok ? 'skipped' : 'refused') : 'stopped'
   if (result.reason) console.log(`${word}    ${oneLine(result.reason.message)}\n           ${result.reason.remedy}`)
+}
+
+/** Prints the notes of the bricks that read a source, and the messages that would be sent. */
+function printExplanations(result: DryRunResult, steps: readonly Pick<BundleStep, 'id' | 'kind'>[]): void {
+  for (const { id, kind } of steps) {
+    const trace = result.steps[id]
+    if (trace?.state !== 'ok' || trace.reason === undefined) continue
+    if (kind === 'observe') console.log(`note       ${id}: ${oneLine(trace.reason)}`)
+    // Further lines are indented, so that they cannot pass for lines of this report.
+    if (kind === 'effect' && result.ok) console.log(`message    ${id}: ${trace.reason.replace(/\r\n?|\n/g, '\n           ')}`)
+  }
 }

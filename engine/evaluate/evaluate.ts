@@ -4,6 +4,7 @@ import {
   Fault,
   type FaultData,
   type Host,
+  type InputTypes,
   inAgreedOrder,
   isAgreedTrigger,
   type Need,
@@ -18,7 +19,7 @@ import { type Catalogue, findBrick } from '../compile/resolve'
 import { script } from '../sandbox'
 import { isSkipped, own, skippedBy, type Taken, takeInputs } from './inputs'
 import { entriesOf, gatherItems, runItems, shareReads } from './loop'
-import type { PreparedStep, Program } from './program'
+import { inputTypesOf, type PreparedStep, type Program } from './program'
 import type { StepTrace } from './trace'
 
 export type { StepTrace } from './trace'
@@ -175,6 +176,9 @@ class RunningStep implements ExecuteContext<Record<string, unknown>, Need> {
     // What a brick may reach is what it needs; its definition’s type holds it to that.
     const { host, hostOf } = this.given
     return lend(this.prepared.brick, hostOf ? hostOf(this.prepared.step.id) : host) as Host
+  }
+  get inputTypes(): InputTypes {
+    return inputTypesOf(this.prepared.step, this.prepared.types)
   }
   get trigger(): Value {
     return inAgreedOrder(this.given.trigger)

@@ -1,4 +1,4 @@
-import { type Brick, inputPorts, isDecimal, refuseValue } from '../../bricks/kit'
+import { type Brick, type InputTypes, inputPorts, isDecimal, refuseValue } from '../../bricks/kit'
 import type { BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
 
@@ -29,6 +29,8 @@ export interface PreparedStep {
   /** Index of the step that opens the loop it belongs to. */
   loop: number | undefined
   checks: ReadonlyMap<string, Check>
+  /** The type of every `node.port`, as in a bundle. */
+  types: Readonly<Record<string, string>>
 }
 
 /** Steps ready to run, any number of times. */
@@ -67,8 +69,19 @@ export function prepare(steps: readonly BundleStep[], types: Readonly<Record<str
       waits: waitsFor.size,
       loop,
       checks: checks.get(step.id) ?? new Map(),
+      types,
     }
   })
+}
+
+/** Returns the wire types at a step’s inputs. */
+export function inputTypesOf(step: BundleStep, types: Readonly<Record<string, string>>): InputTypes {
+  return Object.fromEntries(
+    Object.entries(step.inputs).flatMap(([input, { node, port }]) => {
+      const type = types[`${node}.${port}`]
+      return type === undefined ? [] : [[input, typeOf(type)]]
+    }),
+  )
 }
 
 const refuseDecimal: Check = (value) => (isDecimal(value) ? undefined : 'expected a decimal')

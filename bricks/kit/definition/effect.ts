@@ -1,11 +1,14 @@
 import type { Host, Need } from '../host'
 import type { PortValues } from '../values'
+import type { InputTypes } from './ports'
 
 /** The argument of `perform`, which runs on the member elected to perform the effect after the committee has agreed. */
 export interface EffectContext<Config, Needs extends Need> {
   config: Config
   /** The agreed values at the brick’s inputs. */
   inputs: PortValues
+  /** The wire types of the inputs, which tell a time from a plain number. */
+  inputTypes?: InputTypes | undefined
   host: Pick<Host, Needs>
   /** `deployment` and `run` are 32-byte ids in 0x-hex. */
   deployment: `0x${string}`

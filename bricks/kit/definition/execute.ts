@@ -1,6 +1,7 @@
 import type { FaultData } from '../fault'
 import type { Host, Need } from '../host'
 import type { PortValues, Value } from '../values'
+import type { InputTypes } from './ports'
 
 /** The last value settled on a target’s feed. `amount` is a canonical decimal. */
 export interface SettledValue {
@@ -17,6 +18,8 @@ export interface SettledValue {
 export interface ExecuteContext<Config, Needs extends Need> {
   config: Config
   inputs: PortValues
+  /** The wire types of the inputs, which tell a time from a plain number. */
+  inputTypes?: InputTypes | undefined
   /** For each empty input port with `absent: 'omit'`, the fault that left it empty. A branch that was not taken has no entry. */
   failures: Readonly<Record<string, FaultData>>
   host: Pick<Host, Needs>

@@ -3,6 +3,7 @@ import { OUTCOME_SLOT } from '../../attest/attestation'
 import type { Bundle, BundleStep } from '../../bundle/bundle'
 import { quorumOf } from '../../committee/committee'
 import { findBrick } from '../../compile/resolve'
+import { inputTypesOf } from '../../evaluate/program'
 import { permitMail, permitOnly } from '../../observe/permit'
 import { mailWithSecrets, withSecrets } from '../../observe/secrets'
 import { hashOf } from '../../observe/witness'
@@ -46,6 +47,7 @@ export async function performAsMember(
   return brick.effect.perform({
     config: step.config,
     inputs: trace.inputs,
+    inputTypes: inputTypesOf(step, bundle.content.types),
     host: hostFor(task, bundle, { brick, config: step.config }, world),
     deployment: deployment.id,
     run: run.id,
