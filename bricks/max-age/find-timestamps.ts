@@ -8,7 +8,12 @@ import type { MaxAgeConfig } from './config'
  */
 export function findTimestamps(value: Value, time: Value | undefined, { path, format }: MaxAgeConfig): Timestamp[] {
   if (time !== undefined) return readAll([time], 'at the Time input', format)
-  return path === '' ? readAll([value], 'in the value', format) : readAll(compilePath(path).select(value), `at “${path}”`, format)
+  if (path === '') return readAll([value], 'in the value', format)
+  // A list item without a timestamp must not pass on the strength of the other items.
+  const found = compilePath(path)
+    .selectWithGaps(value)
+    .map((entry) => ('gap' in entry ? null : entry.value))
+  return readAll(found, `at “${path}”`, format)
 }
 
 function readAll(found: readonly Json[], where: string, format: TimestampFormat): Timestamp[] {

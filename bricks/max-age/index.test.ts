@@ -39,6 +39,7 @@ describe('Max age', () => {
     const value = [priceAt(NOW), priceAt(NOW - 2 * HOUR)]
     await expect(run({ value })).rejects.toMatchObject({ code: 'stale_value' })
     await expect(run({ value }, { path: '$[*].timeMs' })).rejects.toMatchObject({ code: 'stale_value' })
+    await expect(run({ value: [{ ts: NOW }, {}] }, { path: '$[*].ts' })).rejects.toMatchObject({ code: 'timestamp_missing' })
   })
   it.each([
     ['{"error":"rate limit"}', 'timestamp_missing'],
