@@ -5,6 +5,12 @@ import { maxSourceBytes, type Source } from './sources'
 /** What one source said, or why it does not count. `timeMs` is the market’s own time, else the reply’s. */
 export type Answer = { ok: true; source: Source; amount: string; timeMs: number } | { ok: false; source: Source; fault: Fault }
 
+/** An answer with a price. */
+export type Priced = Extract<Answer, { ok: true }>
+
+/** An answer that does not count. */
+export type LeftOut = Extract<Answer, { ok: false }>
+
 /** How far in the future a market’s clock may be before its price is refused. */
 const MAX_AHEAD_MS = 30_000
 
@@ -16,8 +22,15 @@ export async function ask(http: Host['http'], source: Source, config: PriceOracl
       { method: 'GET', url: source.url, headers: { accept: 'application/json' }, timeoutMs: config.timeoutMs, maxBytes: maxSourceBytes },
       { retries: config.retries, backoffMs: 200 },
     )
-    const quote = source.read(parseLossless(reply.body))
-    if (readDecimal(quote.amount).coefficient <= 0n) throw unusable(`${quote.amount} is not a price.`)
+    const body = parseLossless(reply.body)
+    const quote = source.read(body)
+    const isPositive = readDecimal(quote.amount).coefficient > 0n
+    if (source.readTime) {
+      // An own source’s price counts whatever its sign, so that a majority below zero cannot be outvoted by sources that lag.
+      const timeMs = Math.min(source.readTime(body, nowMs) ?? reply.receivedAtMs, reply.receivedAtMs)
+      return { ok: true, source, amount: quote.amount, timeMs }
+    }
+    if (!isPositive) throw unusable(`${quote.amount} is not a price.`)
     const { timeMs = reply.receivedAtMs } = quote
     if (nowMs - timeMs > config.maxAgeMs + source.keepsMs) throw stale(`The price is ${Math.round((nowMs - timeMs) / 1000)} s old.`)
     if (timeMs - nowMs > MAX_AHEAD_MS) throw unusable(`The price’s time is ${Math.round((timeMs - nowMs) / 1000)} s in the future.`)

@@ -121,18 +121,22 @@ function checkWay({ pair, via, inverse }: PriceOracleConfig): ConfigIssue[] {
 
 function checkCustom(config: PriceOracleConfig): ConfigIssue[] {
   const seen = new Set<string>(config.sources)
-  return config.custom.flatMap(({ name, path, url }, index): ConfigIssue[] => {
+  return config.custom.flatMap(({ name, path, timePath, url }, index): ConfigIssue[] => {
     // A fix names one setting, and a list of them is one.
     const issues: ConfigIssue[] = checkUrl(url, `custom.${index}.url`, false).map(({ fix: _, ...issue }) => issue)
     if (seen.has(name))
       issues.push({ code: 'duplicate_source', path: `custom.${index}.name`, message: `Two sources are called “${name}”.` })
     seen.add(name)
-    try {
-      compilePath(path)
-    } catch (error) {
-      const { code, message } = Fault.from(error)
-      issues.push({ code, path: `custom.${index}.path`, message })
-    }
-    return issues
+    return [...issues, ...checkPath(path, `custom.${index}.path`), ...(timePath ? checkPath(timePath, `custom.${index}.timePath`) : [])]
   })
+}
+
+function checkPath(jsonPath: string, setting: string): ConfigIssue[] {
+  try {
+    compilePath(jsonPath)
+    return []
+  } catch (error) {
+    const { code, message } = Fault.from(error)
+    return [{ code, path: setting, message }]
+  }
 }

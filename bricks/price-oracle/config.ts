@@ -31,8 +31,8 @@ export const FIRST_MARKETS = {
   2: ['coinbase', 'kraken', 'bitstamp', 'gemini', 'bitfinex', 'cryptocom'],
 } as const
 
-/** Settings of the price oracle at a version. */
-export const priceOracleConfigAt = (version: keyof typeof FIRST_MARKETS) =>
+/** The settings of versions 1 and 2, which version 3 extends. */
+const baseConfigAt = (version: keyof typeof FIRST_MARKETS) =>
   z.object({
     pair: pairSetting().default('ETH/USD').meta({ title: 'Pair', widget: 'pair' }),
     sources: z
@@ -95,5 +95,57 @@ export const priceOracleConfigAt = (version: keyof typeof FIRST_MARKETS) =>
       .meta({ title: 'Demo market', widget: 'toggle', description: 'Reads made-up prices that need no internet; never for real value.' }),
   })
 
-/** Settings of the price oracle, complete. */
-export type PriceOracleConfig = z.output<ReturnType<typeof priceOracleConfigAt>>
+const datedSource = customSource.extend({
+  timePath: z.string().max(2000).optional().meta({
+    title: 'Timestamp path',
+    widget: 'path',
+    description: 'Where the price’s timestamp is in the reply. If empty, a field such as timestamp or date near the price is used.',
+  }),
+  maxAgeMs: durationSetting(1000, 366 * 86_400_000)
+    .optional()
+    .meta({
+      title: 'Max age',
+      widget: 'duration',
+      unit: 'ms',
+      description: 'If empty, 6 days, so that a daily rate passes a long weekend.',
+    }),
+  ignoreTime: z
+    .boolean()
+    .optional()
+    .meta({ title: 'Ignore timestamp', widget: 'toggle', description: 'Accepts this source’s price whatever its age.' }),
+})
+
+const guardedConfig = () => {
+  const base = baseConfigAt(2)
+  return base.extend({
+    custom: z
+      .array(datedSource)
+      .max(8)
+      .default([])
+      .meta(base.shape.custom.meta() ?? {}),
+    maxSpread: decimalSetting().default('5').meta({
+      title: 'Max spread',
+      widget: 'number',
+      unit: '%',
+      description: 'More than half of the prices must be this close to each other. The others are left out.',
+    }),
+    allowNegative: z.boolean().default(false).meta({
+      title: 'Allow zero and negative prices',
+      widget: 'toggle',
+      description: 'For own sources of prices that can fall below zero, such as electricity or oil futures.',
+      advanced: true,
+    }),
+  })
+}
+
+/** Returns the settings of the price oracle at a version. */
+export const priceOracleConfigAt = (version: 1 | 2 | 3) => (version === 3 ? guardedConfig() : baseConfigAt(version))
+
+type GuardedConfig = z.output<ReturnType<typeof guardedConfig>>
+type Guards = 'maxSpread' | 'allowNegative'
+
+/** The settings of the price oracle, with defaults applied. Versions 1 and 2 lack the guards. */
+export type PriceOracleConfig = Omit<GuardedConfig, Guards> & Partial<Pick<GuardedConfig, Guards>>
+
+/** The settings of one of the user’s own sources. */
+export type CustomSource = z.output<typeof datedSource>

@@ -5,7 +5,10 @@ import { type PriceOracleConfig, priceOracleConfigAt } from './config'
 import { combine, settleLeg } from './settle-leg'
 import { type Asking, everySource, legsOf, maxSourceBytes, ratesOf, type Source } from './sources'
 
-/** The brick at a version. From 2 on, a price says which coin was taken for dollars, and a market’s own names and times are heeded. */
+/**
+ * The brick at a version. From version 2, a price names any stablecoin that was taken for dollars, and each market’s own symbols and times
+ * are used. From version 3, a majority of the sources must agree, and frozen tickers and stale own sources are left out.
+ */
 export const priceOracleAt = (version: Asking['version']) => {
   const today: Asking = { version, atMs: Number.POSITIVE_INFINITY }
   const marketsOf = (settings: PriceOracleConfig) => legsOf(settings, today)[0]?.sources ?? []
@@ -43,6 +46,12 @@ export const priceOracleAt = (version: Asking['version']) => {
         .slice(0, 5)
         .map(({ title, symbol }) => ({ label: title, value: symbol })),
     codes: {
+      sources_disagree: {
+        title: 'The sources disagree',
+        cause: 'No majority of the prices is within “Max spread” of each other, so there is no way to tell which price is right.',
+        remedy:
+          'Correct or remove the source that is wrong, or add one to break the tie. Raise “Max spread” only if the difference is normal.',
+      },
       measure_missing: {
         title: 'The market does not give this measure',
         cause: 'The exchange’s ticker has no bid and ask, or no average by volume, so the Price oracle leaves it out.',

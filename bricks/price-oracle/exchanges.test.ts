@@ -24,8 +24,8 @@ const fixture = z.object({
   ),
 })
 const nowMs = 1_795_357_920_214
-const priceOracleConfig = priceOracleConfigAt(2)
-const sourcesOf = (config: PriceOracleConfig, version: 1 | 2 = 2) =>
+const priceOracleConfig = priceOracleConfigAt(3)
+const sourcesOf = (config: PriceOracleConfig, version: 1 | 2 | 3 = 3) =>
   legsOf(config, { version, atMs: nowMs }).flatMap(({ sources }) => sources)
 
 describe.each(EXCHANGE_IDS)('%s', (id) => {

@@ -15,7 +15,7 @@ const priceAt = (amounts: Record<string, string>) => (request: HttpRequest) => {
 }
 const run = (amounts: Record<string, string>, more: Record<string, unknown> = {}) =>
   runBrick(priceOracle, {
-    config: { sources: [], custom: custom(['a', 'b', 'c', 'd']), ...more },
+    config: { sources: [], custom: custom(['a', 'b', 'c', 'd']), maxSpread: '300', ...more },
     http: fakeHttp(priceAt(amounts)).http,
     nowMs,
   })
@@ -40,7 +40,12 @@ describe('the price', () => {
       notes[choice] = said
     }
     const { http } = fakeHttp(priceAt({ a: '3', b: '1' }))
-    await runBrick(priceOracle, { config: { sources: [], custom: custom(['a', 'b', 'c']), minSources: 2 }, http, nowMs, note })
+    await runBrick(priceOracle, {
+      config: { sources: [], custom: custom(['a', 'b', 'c']), minSources: 2, maxSpread: '300' },
+      http,
+      nowMs,
+      note,
+    })
     expect(notes).toEqual({ a: '3', b: '1', c: 'http_timeout' })
   })
   it('keeps digits that a float would lose', async () => {
@@ -81,7 +86,7 @@ describe('age', () => {
     await expect(at(120_000)).rejects.toThrow(/120 s old/)
   })
   it('of bid and ask is that of the reply, however long ago the last trade was', async () => {
-    const body = JSON.stringify({ price: '1', bid: '2', ask: '4', time: new Date(nowMs - 600_000).toISOString() })
+    const body = JSON.stringify({ price: '2', bid: '2', ask: '4', time: new Date(nowMs - 600_000).toISOString() })
     const read = (measure: string) =>
       runBrick(priceOracle, { config: { sources: ['coinbase'], minSources: 1, measure }, http: fakeHttp(() => ({ body })).http, nowMs })
     expect((await read('mid')).outputs.price).toMatchObject({ amount: '3', timeMs: nowMs })
@@ -196,6 +201,7 @@ describe('settings', () => {
     [{ custom: [{ name: 'mine', url: 'https://u:p@a.com/' }] }, ['credentials_in_url']],
     [{ custom: [{ name: 'mine', url: 'http://a.com/' }] }, ['insecure_url']],
     [{ custom: [{ name: 'mine', url: 'https://a.com/', path: '$[' }] }, ['bad_path']],
+    [{ custom: [{ name: 'mine', url: 'https://a.com/', timePath: '$[' }] }, ['bad_path']],
     [{ custom: [...custom(['a']), ...custom(['a'])] }, ['duplicate_source']],
     [{ sources: ['gemini', 'gate', 'kraken'], custom: custom(['gate']), convertTether: true }, ['duplicate_source']],
     [{ sources: ['binance', 'binanceus', 'kraken'], convertTether: true }, ['shared_upstream']],
@@ -260,7 +266,11 @@ describe('over a real connection', () => {
     const { origin, port } = server
     const http = createHttp({ clock: { nowMs: () => nowMs }, allow: (host, at) => host === '127.0.0.1' && at === port })
     const own = ['10', '11', '13', 'slow'].map((name, index) => ({ name: `m${index}`, url: `${origin}/${name}` }))
-    const { outputs, reasons } = await runBrick(priceOracle, { config: { sources: [], custom: own, timeoutMs: 300 }, http, nowMs })
+    const { outputs, reasons } = await runBrick(priceOracle, {
+      config: { sources: [], custom: own, timeoutMs: 300, maxSpread: '30' },
+      http,
+      nowMs,
+    })
     await http.close()
     expect(outputs.price).toMatchObject({ amount: '11', sources: ['m0', 'm1', 'm2'] })
     expect(reasons).toEqual([expect.stringContaining('m3 left out')])

@@ -1,4 +1,5 @@
 import { priceOracleAt } from './definition'
 import v1 from './v1'
+import v2 from './v2'
 
-export default { ...priceOracleAt(2), earlier: [v1] }
+export default { ...priceOracleAt(3), earlier: [v1, v2] }

@@ -1,23 +1,23 @@
 import { DIVISION_SCALE, divide, type Exact, Fault, lowerMedian, medianOf, multiply, readDecimal, writeDecimal } from '../kit'
-import type { Answer } from './ask'
+import type { Answer, LeftOut, Priced } from './ask'
 import type { PriceOracleConfig } from './config'
+import { findDissenters, timeOfMedian } from './majority'
 import { withinDeviations } from './outliers'
 import { type Leg, standsForDollars } from './sources'
 
 /** What all sources of one pair say together. */
 export interface Settled {
   amount: Exact
-  /** Median of the sources’ times, Unix ms. */
+  /** Unix ms. */
   timeMs: number
   /** Names of the sources that count, sorted. */
   sources: string[]
 }
 
-type Good = Extract<Answer, { ok: true }>
 /** `rate` names the dollar price of a coin that is missing where the market itself answered. */
-type Bad = Extract<Answer, { ok: false }> & { rate?: string }
+type Bad = LeftOut & { rate?: string }
 
-/** The median of a pair’s sources, without those that failed or are too far off. @throws {Fault} `too_few_sources`. */
+/** The median of a pair’s sources, without those that failed or are too far off. @throws {Fault} `too_few_sources`, `sources_disagree`. */
 export function settleLeg(
   config: PriceOracleConfig,
   leg: Leg,
@@ -25,17 +25,24 @@ export function settleLeg(
   rates: ReadonlyMap<string, Answer>,
   explain: (reason: string) => void,
 ): Settled {
-  const { good, bad } = cutOutliers(
-    answers.map((answer) => (config.convertTether ? inDollars(leg, answer, rates) : answer)),
-    config,
-  )
-  for (const { source, fault, rate } of bad) explain(`${source.title} left out: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
+  const converted = answers.map((answer) => (config.convertTether ? inDollars(leg, answer, rates) : answer))
+  const priced = converted.filter((answer) => answer.ok)
+  const failed = converted.filter((answer) => !answer.ok)
+  const explainLeftOut = ({ source, fault, rate }: Bad) =>
+    explain(`${source.title} left out: ${rate === undefined ? '' : `${rate}: `}${fault.message}`)
+  failed.forEach(explainLeftOut)
+  const { maxSpread, allowNegative = false } = config
+  const outliers = findOutliers(priced, config)
+  const dropped = maxSpread === undefined ? outliers : findDissenters(leg, priced, outliers, { maxSpread, allowNegative })
+  dropped.forEach(explainLeftOut)
+  const good = priced.filter((answer) => !dropped.some(({ source }) => source === answer.source))
+  const bad = maxSpread === undefined ? [...failed, ...dropped] : [...dropped, ...failed]
   if (good.length < config.minSources) throw tooFew(config, leg, good.length, bad)
   const amount = medianOf(
     good.map((answer) => readDecimal(answer.amount)),
     config.convention,
   )
-  const timeMs = lowerMedian(good.map((answer) => answer.timeMs))
+  const timeMs = maxSpread === undefined ? lowerMedian(good.map((answer) => answer.timeMs)) : timeOfMedian(good)
   if (!amount || timeMs === undefined) throw tooFew(config, leg, 0, bad)
   return { amount, timeMs, sources: good.map(({ source }) => source.said).sort() }
 }
@@ -55,7 +62,7 @@ export function combine([first, second]: readonly Settled[], { via, inverse }: P
 const ONE: Exact = { coefficient: 1n, scale: 0 }
 
 /** A price in a coin that stands for dollars becomes one in dollars; without a rate it does not count. */
-function inDollars(leg: Leg, answer: Answer, rates: ReadonlyMap<string, Answer>): Good | Bad {
+function inDollars(leg: Leg, answer: Answer, rates: ReadonlyMap<string, Answer>): Priced | Bad {
   if (!answer.ok || !standsForDollars(leg, answer.source)) return answer
   const rate = rates.get(answer.source.quote)
   if (!rate) return { ok: false, source: answer.source, fault: notConverted(answer.source.quote) }
@@ -70,18 +77,13 @@ const notConverted = (coin: string): Fault =>
     remedy: 'Take the newest version of Price oracle, or another market.',
   })
 
-function cutOutliers(answers: readonly (Good | Bad)[], { outliers }: PriceOracleConfig): { good: Good[]; bad: Bad[] } {
-  const good = answers.flatMap((answer) => (answer.ok ? [answer] : []))
-  const bad = answers.flatMap((answer) => (answer.ok ? [] : [answer]))
-  if (outliers === undefined) return { good, bad }
+function findOutliers(priced: readonly Priced[], { outliers }: PriceOracleConfig): LeftOut[] {
+  if (outliers === undefined) return []
   const within = withinDeviations(
-    good.map(({ amount }) => readDecimal(amount)),
+    priced.map(({ amount }) => readDecimal(amount)),
     readDecimal(outliers),
   )
-  const off = good
-    .filter((_, index) => !within[index])
-    .map(({ source, amount }): Bad => ({ ok: false, source, fault: outlier(amount, outliers) }))
-  return { good: good.filter((_, index) => within[index]), bad: [...bad, ...off] }
+  return priced.filter((_, index) => !within[index]).map(({ source, amount }) => ({ ok: false, source, fault: outlier(amount, outliers) }))
 }
 
 const outlier = (amount: string, k: string): Fault =>

@@ -1,6 +1,7 @@
-import { compilePath, decimalLiteral, Fault, hostOf, type Json, splitPair } from '../kit'
-import { type Exchange, type ExchangeId, exchanges, type Measure, marketOf, type Quote, readBy } from '../kit/exchanges'
+import { hostOf, type Json, splitPair } from '../kit'
+import { assertTrading, type Exchange, type ExchangeId, exchanges, type Measure, marketOf, type Quote, readBy } from '../kit/exchanges'
 import type { PriceOracleConfig } from './config'
+import { readCustomPrice, readCustomTime } from './custom-source'
 import { marketOf as marketOfVersion1 } from './v1/market-of'
 
 /** One place to ask: where, and how to read the answer. */
@@ -18,6 +19,11 @@ export interface Source {
   /** For how long it gives a price again before it looks anew, ms. */
   keepsMs: number
   read(body: Json): Quote
+  /**
+   * Checks the age of an own source’s reply, and returns its time in Unix ms if it has one. Absent for exchanges and before version 3.
+   * @throws {Fault} `stale_price`, `source_error`.
+   */
+  readTime?(body: Json, nowMs: number): number | undefined
 }
 
 /** A pair that markets are asked for: the oracle’s own, the same turned round, or one of the two that make a cross rate. */
@@ -29,7 +35,7 @@ export interface Leg {
 
 /** For which version of the brick markets are asked, and when, Unix ms. */
 export interface Asking {
-  version: 1 | 2
+  version: 1 | 2 | 3
   atMs: number
 }
 
@@ -58,6 +64,7 @@ function exchangeSource(config: PriceOracleConfig, id: ExchangeId, pair: readonl
     keepsMs: isFirst ? 0 : (exchange.keepsMs ?? 0),
     read(body) {
       const { amount, ...dated } = readBy(exchange, measure, body, market)
+      if (asking.version >= 3) assertTrading(exchange, measure, body, market)
       return isNew ? { amount } : { amount, ...dated }
     },
   }
@@ -85,15 +92,17 @@ export function legsOf(config: PriceOracleConfig, asking: Asking): Leg[] {
     quote: pair[1],
     sources: [
       ...[...new Set(config.sources)].flatMap((id) => exchangeSource(config, id, pair, asking) ?? []),
-      ...(index === 0 ? own(config, pair[1]) : []),
+      ...(index === 0 ? own(config, pair[1], asking) : []),
     ],
   }))
 }
 
-const own = (config: PriceOracleConfig, quote: string): Source[] =>
-  config.custom.map(({ name, url, path }): Source => {
-    const read = (body: Json) => readCustom(body, path)
-    return { id: name, title: name, symbol: hostOf(url), url, quote, said: name, keepsMs: 0, read }
+const own = (config: PriceOracleConfig, quote: string, { version }: Asking): Source[] =>
+  config.custom.map((custom): Source => {
+    const { name, url, path } = custom
+    const read = (body: Json) => ({ amount: readCustomPrice(body, path) })
+    const source = { id: name, title: name, symbol: hostOf(url), url, quote, said: name, keepsMs: 0, read }
+    return version < 3 ? source : { ...source, readTime: (body, nowMs) => readCustomTime(body, custom, nowMs) }
   })
 
 /** True where a coin stands for dollars in a pair. */
@@ -125,13 +134,3 @@ export const everySource = (config: PriceOracleConfig, asking: Asking): Source[]
 
 /** The most bytes one source’s reply may have. */
 export const maxSourceBytes = MAX_BYTES
-
-function readCustom(body: Json, path: string): Quote {
-  const found = compilePath(path).select(body)
-  const literal = found.length === 1 && found[0] !== undefined ? decimalLiteral(found[0]) : undefined
-  if (literal === undefined)
-    throw new Fault('source_error', found.length === 1 ? `“${path}” holds no number.` : `${found.length} values match “${path}”.`, {
-      remedy: 'Correct the path of this source.',
-    })
-  return { amount: literal }
-}

@@ -47,13 +47,14 @@ it.each([
   [{}, /one that fails/],
   [{ pair: 'GTC/USD', sources: ['gate', 'kraken'] }, /GTC_USDT is not this pair at Gate/],
   [{ sources: ['okx', 'kraken'] }, /in USDC/],
+  [{ sources: ['coinbase', 'kraken', 'gemini'] }, /frozen ticker/],
   [{ sources: ['coingecko'] }, /for a minute/],
   [{ sources: ['coinbase'], measure: 'mid' }, /last trade/],
-])('says of %j what version 2 does otherwise', (settings, words) => {
+])('says of %j what the newest version does otherwise', (settings, words) => {
   expect(differs(settings)).toMatch(words)
 })
 it('says nothing of what stays the same', () => {
-  for (const settings of [{ demo: true }, { sources: ['coinbase', 'kraken', 'gemini'] }]) expect(differs(settings)).toBeUndefined()
+  expect(differs({ demo: true })).toBeUndefined()
 })
 it('leaves the markets that one chose, and takes those of version 2 for its own first ones', () => {
   const { upgrade } = version1.replaced
@@ -63,5 +64,5 @@ it('leaves the markets that one chose, and takes those of version 2 for its own 
   })
   expect(upgrade({ sources: ['okx'] })).toEqual({ sources: ['okx'] })
   const demo = { demo: true }
-  expect(priceOracle.config.parse(upgrade(demo))).toEqual(version1.config.parse(demo))
+  expect(priceOracle.config.parse(upgrade(demo))).toMatchObject(version1.config.parse(demo))
 })

@@ -21,7 +21,7 @@ function tickers(coin: string, [coinbase, bitstamp, cryptocom, kraken, gemini, b
     },
     [`api.kraken.com/0/public/Ticker?pair=${atKraken}`]: { error: [], result: { [atKraken]: { c: [`${kraken}`, '1'] } } },
     [`api.gemini.com/v1/pubticker/${small}`]: { last: `${gemini}` },
-    [`api-pub.bitfinex.com/v2/ticker/t${coin}USD`]: [1, 1, 1, 1, 0, 0, bitfinex, 1, 1, 1],
+    [`api-pub.bitfinex.com/v2/ticker/t${coin}USD`]: [bitfinex, 1, bitfinex, 1, 0, 0, bitfinex, 1, 1, 1],
   }
 }
 const swissquote = (bid: number, ask: number) => [{ spreadProfilePrices: [{ spreadProfile: 'premium', bid, ask }], ts: NOW_MS }]

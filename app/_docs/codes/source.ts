@@ -182,7 +182,8 @@ export const sourceCodes: CodeGroup = {
     },
     stale_price: {
       title: 'The price is too old',
-      cause: 'The last trade is older than “Ignore older than” allows.',
+      cause:
+        'The price is older than its max age allows, or the market’s ticker is frozen: no volume, an empty book, or a last trade outside the book.',
       remedy: 'Choose a livelier market, or allow an older price.',
     },
     too_few_sources: {

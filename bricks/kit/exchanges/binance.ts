@@ -1,10 +1,10 @@
-import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 /**
  * The parts shared by exchanges with Binance’s API, which quote in USDT. The MINI ticker has no bid, ask or VWAP, so the FULL ticker is
  * requested only for those measures, and requests for the last price stay unchanged.
  */
-export const binanceLike: Pick<Exchange, 'dollars' | 'market' | 'about' | 'read' | 'bidAsk' | 'vwap'> = {
+export const binanceLike: Pick<Exchange, 'dollars' | 'market' | 'about' | 'read' | 'activity' | 'bidAsk' | 'vwap'> = {
   dollars: 'USDT',
   market(base, quote, measure) {
     const symbol = `${base}${quote}`
@@ -16,6 +16,7 @@ export const binanceLike: Pick<Exchange, 'dollars' | 'market' | 'about' | 'read'
     if (message !== undefined) throw sourceError(`${String(message)} (${String(member(body, 'code'))})`)
     return { amount: amountAt(body, 'lastPrice'), timeMs: timeAt(body, 'closeTime', 'ms') }
   },
+  activity: (body) => activityAt(body, { volume: 'volume', bid: 'bidPrice', ask: 'askPrice' }),
   bidAsk: (body) => ({ bid: amountAt(body, 'bidPrice'), ask: amountAt(body, 'askPrice') }),
   vwap: (body) => amountAt(body, 'weightedAvgPrice'),
 }

@@ -1,4 +1,4 @@
-import { amountAt, type Exchange, member, sourceError } from './exchange'
+import { activityAt, amountAt, type Exchange, member, sourceError } from './exchange'
 
 /** Bitfinex. A ticker is a positional array without a timestamp, and an error is `["error", code, message]`. */
 export const bitfinex: Exchange = {
@@ -21,5 +21,6 @@ export const bitfinex: Exchange = {
     if (member(body, 0) === 'error') throw sourceError(`${String(member(body, 2))} (${String(member(body, 1))})`, member(body, 1) === 11010)
     return { amount: amountAt(body, 6) }
   },
+  activity: (body) => activityAt(body, { volume: 7, bid: 0, ask: 2 }),
   bidAsk: (body) => ({ bid: amountAt(body, 0), ask: amountAt(body, 2) }),
 }

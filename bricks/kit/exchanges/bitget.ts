@@ -1,5 +1,5 @@
 import type { Json } from '../json'
-import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 const tickerIn = (body: Json): Json | undefined => member(member(body, 'data'), 0)
 
@@ -18,6 +18,7 @@ export const bitget: Exchange = {
     if (code !== '00000') throw sourceError(`${String(member(body, 'msg') ?? 'No message')} (${String(code)})`, code === '429')
     return { amount: amountAt(tickerIn(body), 'lastPr'), timeMs: timeAt(tickerIn(body), 'ts', 'ms') }
   },
+  activity: (body) => activityAt(tickerIn(body), { volume: 'baseVolume', bid: 'bidPr', ask: 'askPr' }),
   bidAsk(body) {
     const ticker = tickerIn(body)
     return { bid: amountAt(ticker, 'bidPr'), ask: amountAt(ticker, 'askPr') }

@@ -1,4 +1,4 @@
-import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 /** Bitstamp. Errors have the form `{status: "error", reason}` or `{error}`. */
 export const bitstamp: Exchange = {
@@ -18,6 +18,7 @@ export const bitstamp: Exchange = {
     if (error !== undefined) throw sourceError(typeof error === 'string' ? error : JSON.stringify(error))
     return { amount: amountAt(body, 'last'), timeMs: timeAt(body, 'timestamp', 's') }
   },
+  activity: (body) => activityAt(body, { volume: 'volume', bid: 'bid', ask: 'ask' }),
   bidAsk: (body) => ({ bid: amountAt(body, 'bid'), ask: amountAt(body, 'ask') }),
   vwap: (body) => amountAt(body, 'vwap'),
 }

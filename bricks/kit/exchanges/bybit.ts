@@ -1,5 +1,5 @@
 import type { Json } from '../json'
-import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 const tickerIn = (body: Json): Json | undefined => member(member(member(body, 'result'), 'list'), 0)
 
@@ -21,6 +21,7 @@ export const bybit: Exchange = {
       throw sourceError(`${String(member(body, 'retMsg') ?? 'No message')} (${String(code)})`, RETRYABLE_CODES.includes(String(code)))
     return { amount: amountAt(tickerIn(body), 'lastPrice'), timeMs: timeAt(body, 'time', 'ms') }
   },
+  activity: (body) => activityAt(tickerIn(body), { volume: 'volume24h', bid: 'bid1Price', ask: 'ask1Price' }),
   bidAsk(body) {
     const ticker = tickerIn(body)
     return { bid: amountAt(ticker, 'bid1Price'), ask: amountAt(ticker, 'ask1Price') }

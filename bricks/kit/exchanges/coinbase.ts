@@ -1,4 +1,4 @@
-import { amountAt, type Exchange, member, sourceError } from './exchange'
+import { activityAt, amountAt, type Exchange, member, sourceError } from './exchange'
 
 /** Coinbase Exchange. Errors have the form `{message}`. */
 export const coinbase: Exchange = {
@@ -17,5 +17,6 @@ export const coinbase: Exchange = {
     if (Number.isNaN(timeMs)) throw sourceError('The reply has no time in “time”.')
     return { amount: amountAt(body, 'price'), timeMs }
   },
+  activity: (body) => activityAt(body, { volume: 'volume', bid: 'bid', ask: 'ask' }),
   bidAsk: (body) => ({ bid: amountAt(body, 'bid'), ask: amountAt(body, 'ask') }),
 }

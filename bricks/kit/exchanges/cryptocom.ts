@@ -1,5 +1,5 @@
 import type { Json } from '../json'
-import { amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 const tickerIn = (body: Json): Json | undefined => member(member(member(body, 'result'), 'data'), 0)
 
@@ -19,6 +19,7 @@ export const cryptocom: Exchange = {
     if (code !== 0) throw sourceError(`${String(member(body, 'message') ?? 'No message')} (${String(code)})`, code === 42901)
     return { amount: amountAt(tickerIn(body), 'a'), timeMs: timeAt(tickerIn(body), 't', 'ms') }
   },
+  activity: (body) => activityAt(tickerIn(body), { volume: 'v', bid: 'b', ask: 'k' }),
   bidAsk(body) {
     const ticker = tickerIn(body)
     return { bid: amountAt(ticker, 'b'), ask: amountAt(ticker, 'k') }

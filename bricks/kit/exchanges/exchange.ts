@@ -28,6 +28,12 @@ export interface Quote {
   timeMs?: number
 }
 
+/**
+ * The raw fields of a ticker that show whether its market still trades: the volume of the last 24 hours, and the best bid and ask. A side
+ * of the book may be a list that starts with its price. A field that the response lacks is undefined.
+ */
+export type Activity = Record<'volume' | 'bid' | 'ask', Json | undefined>
+
 /** The kinds of price: the last trade, the midpoint of bid and ask, or the day’s volume-weighted average price (VWAP). */
 export const MEASURES = ['last', 'mid', 'vwap'] as const
 
@@ -57,6 +63,8 @@ export interface Exchange {
   about?(body: Json): Json | undefined
   /** Parses the last trade’s price. @throws {Fault} `source_error` for an error response, whatever its HTTP status. */
   read(body: Json, market: Market): Quote
+  /** Extracts the volume and the book from a response that `read` accepted. Absent if the ticker has neither. */
+  activity?(body: Json, market: Market): Activity
   /** Parses the best bid and ask from a response that `read` accepted. Absent if the ticker has none. @throws {Fault} `source_error`. */
   bidAsk?(body: Json, market: Market): { bid: string; ask: string }
   /** Parses the day’s VWAP as a decimal literal. Absent if the ticker has none. @throws {Fault} `source_error`. */
@@ -80,6 +88,13 @@ export function amountAt(value: Json | undefined, key: string | number): string 
   if (literal === undefined) throw sourceError(`The reply has no number in “${key}”.`)
   return literal
 }
+
+/** Returns the {@link Activity} of a ticker that has all three fields at its top level. */
+export const activityAt = (ticker: Json | undefined, keys: Record<keyof Activity, string | number>): Activity => ({
+  volume: member(ticker, keys.volume),
+  bid: member(ticker, keys.bid),
+  ask: member(ticker, keys.ask),
+})
 
 /** Returns a required timestamp field in Unix ms. `unit` is the unit that the field uses. */
 export function timeAt(value: Json | undefined, key: string, unit: 's' | 'ms'): number {

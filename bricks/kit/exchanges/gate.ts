@@ -1,4 +1,4 @@
-import { amountAt, averageAt, type Exchange, member, sourceError } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError } from './exchange'
 
 /** Gate. Errors have the form `{label, message}`. The ticker has no timestamp. */
 export const gate: Exchange = {
@@ -16,6 +16,7 @@ export const gate: Exchange = {
       throw sourceError(`${String(member(body, 'message') ?? 'No message')} (${String(label)})`, label === 'TOO_MANY_REQUESTS')
     return { amount: amountAt(member(body, 0), 'last') }
   },
+  activity: (body) => activityAt(member(body, 0), { volume: 'base_volume', bid: 'highest_bid', ask: 'lowest_ask' }),
   bidAsk(body) {
     const ticker = member(body, 0)
     return { bid: amountAt(ticker, 'highest_bid'), ask: amountAt(ticker, 'lowest_ask') }

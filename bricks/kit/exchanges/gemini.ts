@@ -1,4 +1,4 @@
-import { amountAt, averageAt, type Exchange, member, sourceError } from './exchange'
+import { amountAt, averageAt, type Exchange, type Market, member, sourceError } from './exchange'
 
 /** Gemini. Errors have the form `{result: "error", reason, message}`. The ticker’s timestamp belongs to the volume, so it is not used. */
 export const gemini: Exchange = {
@@ -21,10 +21,14 @@ export const gemini: Exchange = {
     }
     return { amount: amountAt(body, 'last') }
   },
+  activity: (body, market) => ({
+    volume: member(member(body, 'volume'), baseOf(market)),
+    bid: member(body, 'bid'),
+    ask: member(body, 'ask'),
+  }),
   bidAsk: (body) => ({ bid: amountAt(body, 'bid'), ask: amountAt(body, 'ask') }),
-  vwap(body, { symbol, quote }) {
-    // `volume` is keyed by currency symbol, and also holds a timestamp.
-    const base = symbol.slice(0, symbol.length - quote.length).toUpperCase()
-    return averageAt(member(body, 'volume'), quote, base)
-  },
+  vwap: (body, market) => averageAt(member(body, 'volume'), market.quote, baseOf(market)),
 }
+
+/** Returns a market’s base currency as the ticker’s `volume` object spells it. That object is keyed by currency symbol. */
+const baseOf = ({ symbol, quote }: Market): string => symbol.slice(0, symbol.length - quote.length).toUpperCase()

@@ -1,4 +1,4 @@
-import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 /** HTX (formerly Huobi). Amounts are JSON numbers. Errors have HTTP status 200 and `status: "error"`. */
 export const htx: Exchange = {
@@ -20,6 +20,7 @@ export const htx: Exchange = {
     }
     return { amount: amountAt(member(body, 'tick'), 'close'), timeMs: timeAt(body, 'ts', 'ms') }
   },
+  activity: (body) => activityAt(member(body, 'tick'), { volume: 'amount', bid: 'bid', ask: 'ask' }),
   bidAsk(body) {
     const ticker = member(body, 'tick')
     return { bid: amountAt(member(ticker, 'bid'), 0), ask: amountAt(member(ticker, 'ask'), 0) }

@@ -15,6 +15,11 @@ export const kraken: Exchange = {
     if (Array.isArray(errors) && errors.length > 0) throw sourceError(errors.map(String).join(', '), errors.some(isRetryable))
     return { amount: amountAt(member(tickerIn(body), 'c'), 0) }
   },
+  activity(body) {
+    const ticker = tickerIn(body)
+    // `v[0]` is today’s volume, which is 0 just after midnight, and `v[1]` is that of the last 24 hours.
+    return { volume: member(member(ticker, 'v'), 1), bid: member(ticker, 'b'), ask: member(ticker, 'a') }
+  },
   bidAsk(body) {
     const ticker = tickerIn(body)
     return { bid: amountAt(member(ticker, 'b'), 0), ask: amountAt(member(ticker, 'a'), 0) }

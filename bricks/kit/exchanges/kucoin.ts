@@ -1,4 +1,4 @@
-import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 /** KuCoin. An error response has a `code` other than "200000". An unknown market yields a ticker with empty fields. */
 export const kucoin: Exchange = {
@@ -18,6 +18,7 @@ export const kucoin: Exchange = {
     const ticker = member(body, 'data')
     return { amount: amountAt(ticker, 'last'), timeMs: timeAt(ticker, 'time', 'ms') }
   },
+  activity: (body) => activityAt(member(body, 'data'), { volume: 'vol', bid: 'buy', ask: 'sell' }),
   bidAsk(body) {
     const ticker = member(body, 'data')
     return { bid: amountAt(ticker, 'buy'), ask: amountAt(ticker, 'sell') }

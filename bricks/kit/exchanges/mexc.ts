@@ -1,4 +1,4 @@
-import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 /** MEXC, whose API is modelled on Binance’s. Errors have the form `{code, msg}`. */
 export const mexc: Exchange = {
@@ -17,6 +17,7 @@ export const mexc: Exchange = {
     if (message !== undefined) throw sourceError(`${String(message)} (${String(member(body, 'code'))})`)
     return { amount: amountAt(body, 'lastPrice'), timeMs: timeAt(body, 'closeTime', 'ms') }
   },
+  activity: (body) => activityAt(body, { volume: 'volume', bid: 'bidPrice', ask: 'askPrice' }),
   bidAsk: (body) => ({ bid: amountAt(body, 'bidPrice'), ask: amountAt(body, 'askPrice') }),
   vwap: (body) => averageAt(body, 'quoteVolume', 'volume'),
 }

@@ -1,4 +1,4 @@
-import { amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
+import { activityAt, amountAt, averageAt, type Exchange, member, sourceError, timeAt } from './exchange'
 
 /** OKX, which moved its USD markets to USDC on 30 September 2026. Errors have HTTP status 200 and a `code` other than "0". */
 export const okx: Exchange = {
@@ -22,6 +22,7 @@ export const okx: Exchange = {
     if (ticker === undefined) throw sourceError('The reply holds no market.')
     return { amount: amountAt(ticker, 'last'), timeMs: timeAt(ticker, 'ts', 'ms') }
   },
+  activity: (body) => activityAt(member(member(body, 'data'), 0), { volume: 'vol24h', bid: 'bidPx', ask: 'askPx' }),
   bidAsk(body) {
     const ticker = member(member(body, 'data'), 0)
     return { bid: amountAt(ticker, 'bidPx'), ask: amountAt(ticker, 'askPx') }

@@ -44,7 +44,9 @@ export function ListWidget(props: WidgetProps & { Inner: ComponentType<WidgetPro
       </WidgetFrame>
     )
   const fields = field.schema.items ? fieldsOf(field.schema.items) : []
-  const blank: Json = fields.length > 0 ? Object.fromEntries(fields.map(({ name, schema }) => [name, textOf(schema.default)])) : ''
+  // Empty text is not a valid number or toggle, so a new row leaves those fields unset.
+  const textFields = fields.filter(({ schema }) => schema.type !== 'integer' && schema.type !== 'boolean')
+  const blank: Json = fields.length > 0 ? Object.fromEntries(textFields.map(({ name, schema }) => [name, textOf(schema.default)])) : ''
   return (
     <WidgetFrame props={props} group>
       <Rows title={title} items={items} onChange={onChange}>

@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest'
+import type { Brick } from '../kit'
+import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
+import priceOracle from '.'
+import version2 from './v2'
+
+const nowMs = Date.UTC(2026, 10, 22, 14, 32)
+const DAY_MS = 86_400_000
+type Settings = Record<string, unknown>
+
+/** Runs the brick with one own source for each reply. `source` holds settings for all of them. */
+async function priceOf(replies: readonly unknown[], config: Settings = {}, source: Settings = {}, brick: Brick = priceOracle) {
+  const custom = replies.map((_, index) => ({ name: `s${index}`, url: `https://s${index}.test/${index}`, ...source }))
+  const { http } = fakeHttp(({ url }) => ({ body: JSON.stringify(replies[Number(url.at(-1))]), receivedAtMs: nowMs }))
+  const { outputs } = await runBrick(brick, { config: { sources: [], custom, minSources: 1, ...config }, http, nowMs })
+  return outputs.price
+}
+const quotes = (...prices: number[]) => prices.map((price) => ({ price }))
+
+describe('sources that disagree', () => {
+  it.each(['lower', 'upper', 'mean-of-two'])('are refused without a majority, with the median %s', async (convention) => {
+    for (const prices of [quotes(1085.7, 1.083), quotes(100, 101, 150, 151), quotes(1, 2, 3), quotes(100, 105.01), quotes(-1, 1)])
+      await expect(priceOf(prices, { convention })).rejects.toMatchObject({ code: 'sources_disagree' })
+  })
+  it('are named with their prices', async () => {
+    await expect(priceOf(quotes(1085.7, 1.083))).rejects.toThrow('The sources of ETH/USD disagree: s1 1.083, s0 1085.7.')
+  })
+  it('lose to a majority, and then do not count towards the minimum', async () => {
+    const prices = quotes(1.083, 1085.7, 1.085)
+    expect(await priceOf(prices)).toMatchObject({ amount: '1.084', sources: ['s0', 's2'] })
+    await expect(priceOf(prices, { minSources: 3 })).rejects.toThrow(/1085.7 is not within 5/)
+  })
+  it('pass at exactly the max spread', async () => {
+    expect(await priceOf(quotes(100, 105))).toMatchObject({ amount: '102.5' })
+  })
+  it('are never reduced to a minority by the outlier filter', async () => {
+    expect(await priceOf(quotes(100, 101, 102), { outliers: '0.5' })).toMatchObject({ sources: ['s0', 's1', 's2'] })
+    await expect(priceOf(quotes(1, 100, 101, 900), { outliers: '1' })).rejects.toMatchObject({ code: 'sources_disagree' })
+  })
+  it('are refused on the second pair of a cross rate', async () => {
+    const { http } = fakeHttp(({ url }) => ({ body: JSON.stringify({ last: url.endsWith('eurusd') ? 1000 : 1, timestamp: nowMs / 1000 }) }))
+    const config = { pair: 'ETH/EUR', via: 'USD', sources: ['gemini', 'bitstamp'], minSources: 2 }
+    await expect(runBrick(priceOracle, { config, http, nowMs })).rejects.toThrow('The sources of EUR/USD disagree')
+  })
+})
+
+describe('zero and negative prices', () => {
+  const oil = quotes(-37.6, -37.7, -37.6, 18.3, 18.2)
+  it('of a majority are refused unless they are allowed', async () => {
+    for (const prices of [oil, quotes(0, 0, 18)])
+      await expect(priceOf(prices)).rejects.toMatchObject({ remedy: expect.stringContaining('Allow zero and negative prices') })
+    expect(await priceOf(oil, { allowNegative: true })).toMatchObject({ amount: '-37.6' })
+    expect(await priceOf(quotes(0, 0, 18), { allowNegative: true })).toMatchObject({ amount: '0' })
+  })
+  it('of a minority are left out', async () => {
+    expect(await priceOf(quotes(0, -1, 18, 18.1, 18.2))).toMatchObject({ amount: '18.1' })
+  })
+  it('cannot be inverted if zero', async () => {
+    await expect(priceOf(quotes(0), { allowNegative: true, inverse: true })).rejects.toMatchObject({ name: 'Fault' })
+  })
+})
+
+describe('the age of an own source', () => {
+  const old = nowMs - 21 * DAY_MS
+  it.each([
+    [[{ spreadProfilePrices: [{ bid: 1.02 }], ts: old }], '$[0].spreadProfilePrices[0].bid'],
+    [{ date: '2026-10-30', rates: { USD: 1.021 } }, '$.rates.USD'],
+    [{ price: 1, updatedAt: '2026-11-01T14:32:00Z', timestamp: nowMs }, '$.price'],
+    [{ timestamp: nowMs, data: [{ id: 'a', usd: 1, last_updated_at: old / 1000 }] }, "$.data[?@.id=='a'].usd"],
+    [{ time_last_update_unix: old / 1000, rates: { USD: 1 } }, '$..USD'],
+  ])('is detected in %j', async (reply, path) => {
+    await expect(priceOf([reply], {}, { path })).rejects.toThrow(/The price is 2\d(\.\d)?\sd old/)
+    expect(await priceOf([reply], {}, { path, ignoreTime: true })).toMatchObject({ timeMs: nowMs })
+  })
+  it.each([
+    { price: 1, created_at: old, ath_date: '2021-11-10', previous: { date: '2026-10-01' } },
+    { price: 1, time: 12, date: '2027-03-19' },
+  ])('is not taken from the unrelated fields of %j', async (reply) => {
+    expect(await priceOf([reply])).toMatchObject({ timeMs: nowMs })
+  })
+  it('is not hidden by an update time in the future', async () => {
+    await expect(priceOf([{ price: 1, updated_at: nowMs + DAY_MS }])).rejects.toThrow('in the future')
+  })
+  it('lets a daily rate pass a long weekend, and dates the price by it', async () => {
+    const daily = { price: 1.083, date: '2026-11-17' }
+    expect(await priceOf([daily])).toMatchObject({ timeMs: Date.UTC(2026, 10, 17) })
+    expect(await priceOf([...quotes(1.08, 1.09), daily])).toMatchObject({ amount: '1.083', timeMs: Date.UTC(2026, 10, 17) })
+  })
+  it('follows the source’s own path and max age, which require a timestamp', async () => {
+    const source = { timePath: '$.meta.at', maxAgeMs: 60_000 }
+    const dated = (at: unknown) => priceOf([{ price: 1, meta: { at } }], {}, source)
+    expect(await dated(nowMs - 60_000)).toMatchObject({ timeMs: nowMs - 60_000 })
+    for (const at of [nowMs - 60_001, nowMs + DAY_MS, null, undefined])
+      await expect(dated(at)).rejects.toMatchObject({ code: 'too_few_sources' })
+    await expect(priceOf(quotes(1), {}, { maxAgeMs: 60_000 })).rejects.toThrow('the reply has no timestamp')
+  })
+})
+
+it('version 2 keeps its results', async () => {
+  expect(await priceOf(quotes(1085.7, 1.083), {}, {}, version2)).toMatchObject({ amount: '543.3915' })
+  expect(await priceOf(quotes(-37.6, -37.7, -37.6, 18.3, 18.2), {}, {}, version2)).toMatchObject({ amount: '18.25' })
+  expect(await priceOf([{ price: 1, date: '2020-01-01' }], {}, {}, version2)).toMatchObject({ timeMs: nowMs })
+})
