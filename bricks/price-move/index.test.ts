@@ -7,6 +7,7 @@ import { fakeHttp, runBrick } from '../kit/run-brick.fixture'
 import priceMove from '.'
 import { MARKET_IDS } from './config'
 import { judge } from './judge'
+import version1 from './v1'
 
 const nowMs = 1_795_357_920_214
 const configOf = (config: Record<string, unknown> = {}) => priceMove.config.parse(config)
@@ -33,6 +34,10 @@ describe('a look', () => {
     [['100', '101'], [1]],
     [['100', '99'], [1]],
     [['0.1', '0.101'], [1]],
+    [
+      ['18', '-37.6', '-37.7', '-39'],
+      [1, 3],
+    ],
     [['3482.123456789012345678', '3516.944691356902469134'], []],
     [['3482.123456789012345678', '3516.944691356902469135'], [1]],
   ])('at %j wakes at %j', (prices, at) => {
@@ -81,6 +86,19 @@ describe('the check', () => {
     await expect(look(fakeHttp(() => ({ body })).http, null)).rejects.toMatchObject({
       code: expect.stringMatching(/^(source_error|not_a_number)$/),
     })
+  })
+  it.each([
+    ['a frozen ticker', { source: 'bitstamp' }, '{"last":"2.1","volume":"0","timestamp":"1795357920"}', [true, 'stale_price']],
+    ['a negative price', { source: 'url', url: 'https://a.test/' }, '{"price":-37.6}', ['source_error', true]],
+  ])('treats %s differently in versions 1 and 2', async (_, settings, body, results) => {
+    const context = { config: configOf({ ...settings, reference: '18' }), host: fakeHttp(() => ({ body })), state: null, nowMs }
+    const checks = [version1, priceMove].map((brick) =>
+      brick.trigger?.wake?.check(context).then(
+        ({ wake }) => wake,
+        ({ code }) => code,
+      ),
+    )
+    expect(await Promise.all(checks)).toEqual(results)
   })
   it.each(MARKET_IDS)('reads %s as the demo market answers for it', async (source) => {
     const http = createDemoHttp({ clock: { nowMs: () => nowMs } })

@@ -36,7 +36,7 @@ const hundred: Exact = { coefficient: 100n, scale: 0 }
 
 /** Whether |change| is at least `percent` of the reference; nothing is divided. */
 const reaches = (change: Exact, percent: string, reference: Exact): boolean =>
-  compareDecimals(multiply(change, hundred), multiply(readDecimal(percent), reference)) >= 0
+  compareDecimals(multiply(change, hundred), multiply(readDecimal(percent), absolute(reference))) >= 0
 
 /** Judges a price by what was remembered; the first price seen only becomes the one to measure from, unless the settings name it. */
 export function judge(amount: string, state: Value, nowMs: number, rule: Rule): Judged {
@@ -48,7 +48,7 @@ export function judge(amount: string, state: Value, nowMs: number, rule: Rule): 
   const reference = readDecimal(memory.reference)
   const change = absolute(subtract(price, reference))
   const moved = reaches(change, rule.percent, reference)
-  const reason = `${amount} is ${writeDecimal(divide(multiply(change, hundred), reference, 2))}\u00a0% from ${memory.reference}`
+  const reason = `${amount} is ${writeDecimal(divide(multiply(change, hundred), absolute(reference), 2))}\u00a0% from ${memory.reference}`
   const quiet = memory.wokeAtMs !== null && nowMs - memory.wokeAtMs < rule.quietMs
   if (!memory.armed) return { wake: false, state: { ...memory, armed: !reaches(change, rule.rearmPercent, reference) }, reason }
   if (!moved || quiet) return { wake: false, state: memory, reason }

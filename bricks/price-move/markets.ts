@@ -1,5 +1,5 @@
 import { compilePath, decimalLiteral, Fault, type Json, readDecimal, splitPair } from '../kit'
-import { exchanges, marketOf } from '../kit/exchanges'
+import { assertTrading, exchanges, marketOf, readBy } from '../kit/exchanges'
 import type { PriceMoveConfig } from './config'
 
 /** What is watched: where to ask, what people call it, and how to find the price in a reply. */
@@ -8,8 +8,8 @@ export interface Watched {
   title: string
   /** False where the market surely does not list the pair: its symbol may be another coin’s there. */
   isListed: boolean
-  /** The price as its literal. @throws {Fault} `source_error`. */
-  priceIn(reply: Json): string
+  /** The price as its literal. @throws {Fault} `source_error`, `stale_price`. */
+  priceIn(reply: Json, version: 1 | 2): string
 }
 
 const DEMO_ORIGIN = 'https://market.demo.invalid'
@@ -17,7 +17,12 @@ const DEMO_ORIGIN = 'https://market.demo.invalid'
 /** What the settings say to watch. */
 export function watched({ source, url, path, pair, demo }: PriceMoveConfig): Watched {
   if (source === 'url')
-    return { url, isListed: true, title: url === '' ? 'a URL' : new URL(url).host, priceIn: (reply) => positive(literalAt(reply, path)) }
+    return {
+      url,
+      isListed: true,
+      title: url === '' ? 'a URL' : new URL(url).host,
+      priceIn: (reply, version) => (version === 1 ? positive : nonZero)(literalAt(reply, path)),
+    }
   const { base, quote } = splitPair(pair)
   const exchange = exchanges[source]
   const listed = marketOf(exchange, base, quote, 'last')
@@ -26,7 +31,12 @@ export function watched({ source, url, path, pair, demo }: PriceMoveConfig): Wat
     url: `${demo ? `${DEMO_ORIGIN}/${source}` : exchange.origin}${market.path}`,
     title: exchange.title,
     isListed: listed !== undefined,
-    priceIn: (reply) => positive(exchange.read(reply, market).amount),
+    priceIn(reply, version) {
+      if (version === 1) return positive(exchange.read(reply, market).amount)
+      const price = positive(readBy(exchange, 'last', reply, market).amount)
+      assertTrading(exchange, 'last', reply, market)
+      return price
+    },
   }
 }
 
@@ -39,6 +49,12 @@ function literalAt(reply: Json, path: string): string {
 
 function positive(literal: string): string {
   if (readDecimal(literal).coefficient <= 0n) throw noPrice(`${literal} is not a price.`)
+  return literal
+}
+
+/** Zero stays an error: sources send it when they have no data, and no percentage can be measured from it. */
+function nonZero(literal: string): string {
+  if (readDecimal(literal).coefficient === 0n) throw noPrice(`${literal} is not a price.`)
   return literal
 }
 

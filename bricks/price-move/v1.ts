@@ -1,0 +1,10 @@
+import type { PriceMoveConfig } from './config'
+import { priceMoveAt } from './definition'
+
+/** Version 1 takes any positive number as the current price, and no other. */
+export default { ...priceMoveAt(1), replaced: { differs } }
+
+function differs({ source, demo }: PriceMoveConfig): string | undefined {
+  if (source === 'url') return 'This version ignores negative prices, so a fall below zero does not wake the committee.'
+  return demo ? undefined : 'This version takes a frozen ticker’s last trade as the current price, and reports no error for it.'
+}
