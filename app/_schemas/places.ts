@@ -107,6 +107,7 @@ export type Health = z.output<typeof healthSchema>
 export const brickSchema = z.object({
   id: z.string(),
   version: z.int(),
+  versions: z.array(z.int()).meta({ description: 'Every version of the brick, newest first.' }),
   kind: z.enum(['trigger', 'observe', 'transform', 'state', 'flow', 'agree', 'settle', 'effect']),
   title: z.string(),
   summary: z.string(),
@@ -122,7 +123,12 @@ export const brickSchema = z.object({
   codes: z.array(z.object({ code: z.string(), title: z.string(), cause: z.string(), remedy: z.string() })),
 })
 export const brickListSchema = z.object({ bricks: z.array(brickSchema) })
-export const brickParams = z.object({ id: z.string().regex(/^[a-z0-9-]{1,64}$/) })
+export const brickParams = z.object({
+  id: z
+    .string()
+    .regex(/^[a-z0-9-]{1,64}(@\d{1,6})?$/)
+    .meta({ description: 'A brick’s id for its newest version, or `id@version`.' }),
+})
 /** `GET bricks/{id}`: with its help page in Markdown. */
 export const brickHelpSchema = brickSchema.extend({ readme: z.string() })
 

@@ -21,6 +21,11 @@ test('a brick comes with its help page', async () => {
   expect((await ask<Problem>(brick, { params: { id: 'nope' } })).body.code).toBe('brick_unknown')
 })
 
+test('an older version of a brick is addressed as id@version', async () => {
+  expect((await ask(brick, { params: { id: 'round@1' } })).body).toMatchObject({ id: 'round', version: 1, versions: [2, 1] })
+  expect(await ask(brick, { params: { id: 'round@9' } })).toMatchObject({ status: 404, body: { code: 'brick_unknown' } })
+})
+
 test('every template compiles to a bundle that may be deployed', async () => {
   const { body } = await ask<{ templates: { slug: string }[] }>(templates)
   expect(body.templates.length).toBeGreaterThan(0)

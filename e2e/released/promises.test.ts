@@ -6,7 +6,16 @@ import { openApi } from '@/app/_server/routing/openapi'
 import { bricks } from '@/bricks'
 import { readMigrations } from '@/engine/adapters/prisma/migrate'
 import { main } from '@/engine/cli/main'
-import { type BrickDescription, catalogueOf, compile, describeBrick, findBrick, makeBundle, parseGraph } from '@/engine/core'
+import {
+  type BrickDescription,
+  catalogueOf,
+  compile,
+  describeBrick,
+  findBrick,
+  findBrickByRef,
+  makeBundle,
+  parseGraph,
+} from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
 import { readReleased, releases } from './releases.fixture'
 
@@ -100,6 +109,12 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
     const code = await main(['verify', path.join(folder, 'evidence.json')])
     expect([code, code === 0 ? '' : said.mock.calls.join('\n')]).toEqual([0, ''])
   })
+})
+
+test('a bare brick id has the ports, settings and defaults that it had in ea396256', () => {
+  const promised = readReleased<BrickDescription[]>(path.join(import.meta.dirname, 'ea396256'), 'bricks.json')
+  const newest = (id: string) => plain<BrickDescription>(describeBrick(findBrickByRef(catalogue, id, 'brick_unknown')))
+  expect(promised.flatMap((old) => changesOf(old, newest(old.id)).map((what) => `${old.id} ${what}`))).toEqual([])
 })
 
 function differences(old: Operation, now: Operation): string[] {

@@ -44,6 +44,10 @@ describe('phat brick', () => {
       config: { type: 'object', properties: { maxDispersion: { title: 'Within' } } },
     })
   }, 20_000)
+  it('lists older versions with --all, and runs one by id@version', async () => {
+    expect((await phat('brick', 'list', '--all')).out).toMatch(/^round@2 +transform +Round\nround@1 +transform +Round$/m)
+    expect(piped('{"value": "1.23456"}', 'brick', 'run', 'round@1', '--input', '-')).toEqual({ code: 0, out: 'value: "1.23"\n' })
+  }, 20_000)
   it('runs one brick, and says what was wrong with another', async () => {
     const config = await file('config.json', '{"path": "$.price"}')
     const input = await file('input.json', '{"json": {"price": 12345678901234567890.25}}')

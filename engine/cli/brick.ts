@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import * as z from 'zod'
 import { type Brick, Fault, isLosslessNumber, type Json, readPlainJson } from '../../bricks/kit'
-import { newestBrick } from '../compile/catalogue'
+import { brickIdOf, findBrickByRef, versionsOf } from '../compile/brick-ref'
 import { describeBrick } from '../dry-run/describe-brick'
 import { type TryResult, tryBrick } from '../dry-run/try-brick'
 import type { OpenSecret } from '../observe/secrets'
@@ -13,11 +13,12 @@ import { readJson, readPlain } from './read-graph'
 
 /** `phat brick`: what bricks there are, and one brick run by itself. */
 export const command: Command = {
-  help: `phat brick list [--json]
-phat brick run ID [--config FILE] [--input FILE] [--types JSON] [--state FILE] [--now MS] [--json]
+  help: `phat brick list [--all] [--json]
+phat brick run ID[@VERSION] [--config FILE] [--input FILE] [--types JSON] [--state FILE] [--now MS] [--json]
 
 list  every brick with its ports and the JSON Schema of its settings
-run   one brick by itself, with the code, permissions and limits of a run
+run   one brick by itself, with the code, permissions and limits of a run. A bare id runs the newest version
+--all     lists older versions too, each as ID@VERSION
 --config  its settings as JSON; defaults fill in the rest
 --input   an object of port and value; for an agree brick a list of them, one for each worker. “-” reads standard input
 --types   an object of port and wire type, where the value alone does not say it: '{"value":"decimal(USD)"}'
@@ -35,11 +36,12 @@ Exit 0: it gave values. 1: settings or inputs do not fit. 3: it failed; the faul
         types: { type: 'string' },
         state: { type: 'string' },
         now: { type: 'string' },
+        all: { type: 'boolean' },
         json: { type: 'boolean' },
       },
     })
     const [action, id, ...more] = positionals
-    if (action === 'list' && id === undefined) return list(values.json ?? false)
+    if (action === 'list' && id === undefined) return list(values)
     if (action !== 'run' || id === undefined || more.length > 0) throw new UsageError('Say “list”, or “run” and one brick’s id.')
     const nowMs = values.now === undefined ? Date.now() : wholeNumber(values.now, '--now', 0, Number.MAX_SAFE_INTEGER)
     const result = await run(id, { ...values, nowMs })
@@ -51,11 +53,13 @@ Exit 0: it gave values. 1: settings or inputs do not fit. 3: it failed; the faul
 
 const BEFORE_RUNNING = new Set(['bad_config', 'bad_input', 'input_missing', 'type_mismatch', 'unknown_brick'])
 
-async function list(json: boolean): Promise<number> {
+async function list({ all, json }: { all?: boolean | undefined; json?: boolean | undefined }): Promise<number> {
   const { bricks } = await import('../../bricks')
-  const described = bricks.map(describeBrick)
+  const described = (all ? bricks.flatMap(versionsOf) : bricks).map(describeBrick)
   if (json) console.log(JSON.stringify(described))
-  else for (const { id, kind, title } of described) console.log(`${id.padEnd(16)} ${kind.padEnd(10)} ${title}`)
+  else
+    for (const { id, version, kind, title } of described)
+      console.log(`${all ? `${id}@${version}`.padEnd(19) : id.padEnd(16)} ${kind.padEnd(10)} ${title}`)
   return EXIT.ok
 }
 
@@ -67,10 +71,9 @@ interface Files {
   nowMs: number
 }
 
-async function run(id: string, { config, input, types, state, nowMs }: Files): Promise<TryResult> {
+async function run(ref: string, { config, input, types, state, nowMs }: Files): Promise<TryResult> {
   try {
-    const brick = newestBrick(await loadCatalogue([id]), id)
-    if (!brick) throw new Fault('unknown_brick', `There is no brick “${id}”.`, { remedy: 'phat brick list names them all.' })
+    const brick = findBrickByRef(await loadCatalogue([brickIdOf(ref)]), ref, 'unknown_brick')
     const inputs = input === undefined ? {} : await readInputs(input)
     const remembered = state === undefined ? undefined : await readJson(state)
     const settings: unknown = config === undefined ? {} : await readPlain(config)

@@ -3,8 +3,9 @@ import path from 'node:path'
 import * as z from 'zod'
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { bricks } from '@/bricks'
-import { type Brick, defaultConfig, Fault } from '@/bricks/kit'
-import { describeBrick } from '@/engine/core'
+import { type Brick, defaultConfig } from '@/bricks/kit'
+import { describeBrick, findBrickByRef, versionsOf } from '@/engine/core'
+import { catalogue } from '../catalogue'
 
 type BrickInfo = RouteReply<typeof routes.listBricks>['bricks'][number]
 
@@ -15,8 +16,7 @@ export async function listBricks(): Promise<RouteReply<typeof routes.listBricks>
 
 /** Gives a brick with its help page. @throws {Fault} `brick_unknown`. */
 export async function getBrick({ params: { id } }: RouteCall<typeof routes.getBrick>): Promise<RouteReply<typeof routes.getBrick>> {
-  const brick: Brick | undefined = bricks.find((candidate) => candidate.id === id)
-  if (!brick) throw new Fault('brick_unknown', `This installation has no brick “${id}”.`, { remedy: 'Choose one of the list of bricks.' })
+  const brick = findBrickByRef(catalogue, id, 'brick_unknown')
   const readme = await readFile(path.join(process.cwd(), 'bricks', brick.id, 'README.md'), 'utf8').catch(() => '')
   return { ...present(brick), readme }
 }
@@ -25,6 +25,7 @@ function present(brick: Brick): BrickInfo {
   const { config, outputs, inputs, ...described } = describeBrick(brick)
   return {
     ...described,
+    versions: versionsOf(findBrickByRef(catalogue, brick.id, 'brick_unknown')).map(({ version }) => version),
     icon: brick.icon,
     needs: [...brick.needs],
     config: z.record(z.string(), z.json()).parse(config),

@@ -1,8 +1,8 @@
 import { type RouteCall, type RouteReply, type routes, tryBrickSchema } from '@/app/_schemas'
-import { bricks } from '@/bricks'
-import { type Brick, canonicalJson, Fault } from '@/bricks/kit'
-import { tryBrick as attempt, readTyped } from '@/engine/core'
+import { type Brick, canonicalJson } from '@/bricks/kit'
+import { tryBrick as attempt, findBrickByRef, readTyped } from '@/engine/core'
 import { ownerSignedIn } from '../access/owner-session'
+import { catalogue } from '../catalogue'
 import { installation } from '../installation'
 import { withDryRunRoom } from './limits'
 
@@ -11,8 +11,7 @@ export async function tryBrick(
   { params: { id }, body: { config, inputs, types } }: RouteCall<typeof routes.tryBrick>,
   request: Request,
 ): Promise<RouteReply<typeof routes.tryBrick>> {
-  const brick: Brick | undefined = bricks.find((candidate) => candidate.id === id)
-  if (!brick) throw new Fault('brick_unknown', `This installation has no brick “${id}”.`, { remedy: 'Choose one of the list of bricks.' })
+  const brick = findBrickByRef(catalogue, id, 'brick_unknown')
   const given = inputs.map((each) => readTyped(brick, config, each, types))
   const result = await withDryRunRoom(async ({ http, clock }) => {
     const secrets = await secretsFor(brick, config, request)
