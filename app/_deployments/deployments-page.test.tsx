@@ -21,7 +21,7 @@ const deployment = (change: object) =>
     operatorStop: null,
     ...{ id: hash('d'), name: 'Feed', status: 'running', owner: `0x${'1'.repeat(40)}`, workflowId: null, version: 1 },
     ...{ bundleId: `bafkrei${'a'.repeat(52)}`, stakePha: 1000, committee: { n: 7, f: 2, q: 5 }, chains: ['eip155:31337'] },
-    ...{ createdMs: 1, updatedMs: 1, nextDueMs: null, runs: 2, lastRun: run, feedValue: null, failing: null },
+    ...{ createdMs: 1, updatedMs: 1, nextDueMs: null, runs: 2, lastRun: run, feedValue: null, failing: null, outdatedBricks: [] },
     ...change,
   })
 const show = (change: object) => renderToStaticMarkup(<DeploymentTable deployments={[deployment(change)]} chains={[]} />)
@@ -31,6 +31,12 @@ it('shows what the feed reads, and not what a skipped run saw', () => {
   expect(html).toContain('3441.31000000')
   expect(html).not.toContain('3438.04')
   expect(show({})).not.toContain('3438.04')
+})
+
+it('marks a deployment that runs outdated bricks, with the warning', () => {
+  const round = { node: 'round', brick: 'round', title: 'Round', version: 1, newestVersion: 2, message: 'It keeps 2 digits.' }
+  expect(show({ outdatedBricks: [round] })).toMatch(/Round: It keeps 2 digits\..*1 outdated brick/)
+  expect(show({})).not.toContain('outdated')
 })
 
 it('shows what the last run wrote where there is no feed', () => {

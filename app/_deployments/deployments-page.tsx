@@ -96,6 +96,7 @@ export function DeploymentTable({ deployments, chains }: { deployments: readonly
             </AimedLink>{' '}
             <span className="text-2xs text-ink-3">{texts.version(deployment.version)}</span>
           </span>
+          <OutdatedBadge deployment={deployment} />
           <span className="block sm:hidden">
             <LastRun deployment={deployment} />
           </span>
@@ -144,6 +145,17 @@ export function DeploymentTable({ deployments, chains }: { deployments: readonly
 /** What the feed reads; without a feed, what the last run wrote. What a run saw and did not write is no value of the deployment. */
 const lastValue = ({ feedValue, lastRun }: DeploymentSummary): string | undefined =>
   feedValue?.amount ?? (lastRun?.status === 'settled' ? lastRun.amount : undefined)
+
+function OutdatedBadge({ deployment: { outdatedBricks } }: { deployment: DeploymentSummary }) {
+  if (outdatedBricks.length === 0) return null
+  return (
+    <span className="block py-0.5">
+      <Badge tone="warn" title={outdatedBricks.map(({ title, message }) => `${title}: ${message}`).join('\n')}>
+        {texts.outdated(new Set(outdatedBricks.map(({ node }) => node)).size)}
+      </Badge>
+    </span>
+  )
+}
 
 function LastRun({ deployment: { lastRun } }: { deployment: DeploymentSummary }) {
   if (!lastRun) return <span className="text-ink-3">{texts.noRun}</span>

@@ -5,23 +5,28 @@ import type { Graph } from '@/engine/core'
 import { callApi, routes } from '../_client/api'
 import { useMutation } from '../_client/use-mutation'
 import { refreshQueries } from '../_client/use-query'
-import type { DeploymentNotice } from '../_schemas'
 import { Button } from '../_ui/button'
 import { toast } from '../_ui/toast'
-import { applyNoticeFix } from './fixed-terms'
 import { DeploySheet } from './lazy-deploy-sheet'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices
 
-/** Makes the change that mends a deployment in its workflow, and opens the sheet that deploys it. */
-export function FixButton({ workflowId, mend }: { workflowId: string; mend: NonNullable<DeploymentNotice['mend']> }) {
+interface FixButtonProps {
+  workflowId: string
+  title: string
+  /** Returns the fixed graph, or undefined if the workflow no longer has the brick to fix. */
+  fix(graph: Graph): Promise<Graph> | Graph | undefined
+}
+
+/** Applies a fix to a deployment’s workflow, saves it, and opens the deploy sheet. */
+export function FixButton({ workflowId, title, fix }: FixButtonProps) {
   const [saved, setSaved] = useState<{ graph: Graph; revision: number }>()
 
   const { run, busy } = useMutation(
     async () => {
       const workflow = await callApi(routes.getWorkflow, { params: { id: workflowId } })
-      const graph = applyNoticeFix(workflow.graph, mend)
+      const graph = await fix(workflow.graph)
       if (!graph) return void toast.warn(texts.mendGone)
       const { revision } = await callApi(routes.saveWorkflow, { params: { id: workflowId }, body: { revision: workflow.revision, graph } })
       void refreshQueries('workflows')
@@ -33,7 +38,7 @@ export function FixButton({ workflowId, mend }: { workflowId: string; mend: NonN
   return (
     <>
       <Button size="sm" busy={busy} icon={<Wrench size={13} aria-hidden="true" />} onClick={() => run()}>
-        {mend.title}
+        {title}
       </Button>
       {saved && (
         <DeploySheet

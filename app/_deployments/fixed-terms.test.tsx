@@ -32,7 +32,9 @@ test('a source that is gone stands on the deployment’s page with the click tha
     renderToStaticMarkup(
       <TooltipProvider>
         <Notices
-          deployment={{ status: 'running', failing: null, chains: [], versions: [], workflow, notices } as unknown as Deployment}
+          deployment={
+            { status: 'running', failing: null, chains: [], versions: [], outdatedBricks: [], workflow, notices } as unknown as Deployment
+          }
           chains={[]}
         />
       </TooltipProvider>,

@@ -1,11 +1,13 @@
-import { BellOff, CircleAlert, CircleSlash, Fuel, PencilLine, Unplug } from 'lucide-react'
+import { BellOff, CircleAlert, CircleSlash, Fuel, PencilLine, TriangleAlert, Unplug } from 'lucide-react'
 import type { ReactNode } from 'react'
+import type { Graph } from '@/engine/core'
 import { cutDecimals, showWei } from '../_runs/figures'
 import type { ChainInfo, Deployment, DeploymentNotice } from '../_schemas'
 import { ButtonLink } from '../_ui/button-link'
 import { formatCount } from '../_ui/format'
 import { TimeAgo } from '../_ui/time-ago'
 import { FixButton } from './fix-button'
+import { applyNoticeFix } from './fixed-terms'
 import { deploymentTexts } from './texts'
 
 const texts = deploymentTexts.notices
@@ -15,6 +17,7 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
   const { status, workflow, versions, failing, notices } = deployment
   const problem = deployment.watch?.problem
   const revision = versions.find(({ n }) => n === deployment.version)?.revision ?? null
+  const editable = workflow && !workflow.deleted && deployment.role !== 'viewer' ? workflow.id : undefined
   const own = chains.filter(({ id }) => deployment.chains.includes(id))
   return (
     <>
@@ -43,9 +46,10 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
           isShown={
             notice.code === 'operator_stopped' || notice.code === 'chain_not_followed' || (notice.subject === '' && failing !== null)
           }
-          workflowId={workflow && !workflow.deleted && deployment.role !== 'viewer' ? workflow.id : undefined}
+          workflowId={editable}
         />
       ))}
+      <OutdatedBricks deployment={deployment} workflowId={editable} />
       {workflow?.ahead && status !== 'closed' && (
         <Notice
           icon={<PencilLine size={14} />}
@@ -64,6 +68,31 @@ export function Notices({ deployment, chains }: { deployment: Deployment; chains
       <NotRunning deployment={deployment} />
       {status !== 'closed' && own.map((chain) => <ChainNotice key={chain.id} chain={chain} />)}
     </>
+  )
+}
+
+const upgradeBricks = async (graph: Graph) => (await import('./upgrade-bricks')).upgradeBricks(graph)
+
+/** Warns about old brick versions, and offers to upgrade them in the workflow. */
+function OutdatedBricks({ deployment: { outdatedBricks, role }, workflowId }: { deployment: Deployment; workflowId: string | undefined }) {
+  if (outdatedBricks.length === 0) return null
+  return (
+    <Notice
+      icon={<TriangleAlert size={14} />}
+      lead={texts.outdatedLead}
+      action={workflowId !== undefined && <FixButton workflowId={workflowId} title={texts.upgrade} fix={upgradeBricks} />}
+      details={
+        <ul className="basis-full space-y-1 break-words pb-1 text-ink-2 sm:pl-5.5">
+          {outdatedBricks.map(({ node, title, version, message }) => (
+            <li key={`${node} ${message}`}>
+              <span className="font-medium text-ink">{texts.outdatedBrick(title, version, node)}</span> {message}
+            </li>
+          ))}
+        </ul>
+      }
+    >
+      {workflowId === undefined && role !== 'viewer' ? texts.outdatedWithoutWorkflow : texts.outdated}
+    </Notice>
   )
 }
 
@@ -105,7 +134,11 @@ function Told({
         <Notice
           icon={<CircleAlert size={14} />}
           lead={code === 'source_gone' ? texts.sourceLead : subject === '' ? texts.stoppedLead : texts.missedLead}
-          action={mend && workflowId !== undefined ? <FixButton workflowId={workflowId} mend={mend} /> : null}
+          action={
+            mend && workflowId !== undefined ? (
+              <FixButton workflowId={workflowId} title={mend.title} fix={(graph) => applyNoticeFix(graph, mend)} />
+            ) : null
+          }
         >
           {text} {remedy}
         </Notice>
@@ -140,7 +173,16 @@ function ChainNotice({ chain: { name, symbol, state, problem, relayer } }: { cha
   )
 }
 
-function Notice({ icon, lead, action, children }: { icon: ReactNode; lead: string; action?: ReactNode; children: ReactNode }) {
+interface NoticeProps {
+  icon: ReactNode
+  lead: string
+  action?: ReactNode
+  /** Shown below the first line. */
+  details?: ReactNode
+  children: ReactNode
+}
+
+function Notice({ icon, lead, action, details, children }: NoticeProps) {
   return (
     <section role="status" className="flex min-h-row flex-wrap items-center gap-x-2 gap-y-1 rounded-3 bg-warn-soft px-3 py-1.5 text-xs">
       <span aria-hidden="true" className="text-warn">
@@ -149,6 +191,7 @@ function Notice({ icon, lead, action, children }: { icon: ReactNode; lead: strin
       <span className="font-medium text-warn">{lead}</span>
       <span className="min-w-0 flex-1 break-words text-ink-2 max-sm:basis-full">{children}</span>
       {action}
+      {details}
     </section>
   )
 }

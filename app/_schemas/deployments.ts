@@ -47,6 +47,17 @@ export const failingSchema = z.object({
   lastRunId: hex32,
 })
 
+/** A deployed brick whose newest version would behave differently with the same settings. `message` is the editor’s warning. */
+const outdatedBrickSchema = z.object({
+  node: z.string(),
+  brick: z.string(),
+  title: z.string(),
+  version: z.int(),
+  newestVersion: z.int(),
+  message: z.string(),
+})
+export type OutdatedBrick = z.output<typeof outdatedBrickSchema>
+
 /** The fields of a deployment that lists show. */
 export const deploymentSummarySchema = z.object({
   id: hex32,
@@ -74,6 +85,8 @@ export const deploymentSummarySchema = z.object({
    */
   feedValue: seenValueSchema.nullable(),
   failing: failingSchema.nullable(),
+  /** Empty for a closed deployment. */
+  outdatedBricks: z.array(outdatedBrickSchema),
 })
 export type DeploymentSummary = z.output<typeof deploymentSummarySchema>
 

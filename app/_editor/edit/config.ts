@@ -1,4 +1,4 @@
-import { type Graph, type GraphNode, INPUT_VALUES, type Json, pathIn, valueAt, withValueAt } from '@/engine/core'
+import { applyUpgrades, type Graph, type GraphNode, INPUT_VALUES, type Json, pathIn, valueAt, withValueAt } from '@/engine/core'
 import type { Edit } from './nodes'
 
 export { type Json, pathIn, valueAt, withValueAt } from '@/engine/core'
@@ -38,7 +38,5 @@ function changeConfig(graph: Graph, id: string, change: (config: Json) => Json |
 
 /** Takes a brick at another version, with the settings that this one has. What was typed into its inputs stays. */
 export function upgradeNode(graph: Graph, id: string, version: number, settings: GraphNode['config']): Edit {
-  const typed = graph.nodes.find((node) => node.id === id)?.config[INPUT_VALUES]
-  const config = typed === undefined ? settings : { ...settings, [INPUT_VALUES]: typed }
-  return { graph: { ...graph, nodes: graph.nodes.map((node) => (node.id === id ? { ...node, version, config } : node)) }, selection: [id] }
+  return { graph: applyUpgrades(graph, [{ node: id, version, config: settings }]), selection: [id] }
 }

@@ -12,6 +12,7 @@ import { deploymentUnknown, toSummaries, type VersionTerms, withTerms } from '..
 import { findFailing } from '../queries/failing'
 import { isAhead } from '../queries/workflow-rows'
 import { findDrawing } from './drawings'
+import { withOutdatedBricks } from './outdated-bricks'
 import { viewTargetsOn } from './target-views'
 import { viewWatch } from './watch-view'
 
@@ -35,7 +36,7 @@ export async function listDeployments(
     ...(limit === undefined ? {} : { take: limit + 1 }),
   })
   const { page, cursor } = pageOf(rows, limit, ({ createdMs }) => createdMs)
-  return { deployments: await toSummaries(db, page), cursor }
+  return { deployments: await withOutdatedBricks(db, await toSummaries(db, page)), cursor }
 }
 
 /** What comes after a cursor. The time stands alone in front, so that an index leads there. */
@@ -50,7 +51,7 @@ export async function getDeployment({
 }: RouteCall<typeof routes.getDeployment>): Promise<RouteResult<typeof routes.getDeployment>> {
   const db = database()
   const row = await findDeployment(db, id)
-  const [summary] = await toSummaries(db, [row])
+  const [summary] = await withOutdatedBricks(db, await toSummaries(db, [row]))
   if (!summary) throw new Error(`Deployment ${id} has no summary.`)
   const newest = newestOf(row)
   const { terms, instance } = newest.act

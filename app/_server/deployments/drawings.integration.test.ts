@@ -3,13 +3,14 @@ import type { Deployment, Drawing, Run, Workflow } from '@/app/_schemas'
 import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
 import { GET as versionDrawing } from '@/app/api/v1/deployments/[id]/versions/[n]/drawing/route'
 import { POST as upgrade } from '@/app/api/v1/deployments/[id]/versions/route'
-import { POST as deploy } from '@/app/api/v1/deployments/route'
+import { POST as deploy, GET as listDeployments } from '@/app/api/v1/deployments/route'
 import { GET as runDrawing } from '@/app/api/v1/runs/[id]/drawing/route'
 import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
 import { POST as createWorkflow } from '@/app/api/v1/workflows/route'
 import type { Hex } from '@/bricks/kit'
-import type { Graph } from '@/engine/core'
+import { applyUpgrades, compile, type Graph, upgradeFixOf } from '@/engine/core'
 import { bundleOf, feedGraph, guardedGraph, type Installation, pressRun, termsOf } from '@/engine/runtime/testing/installation.fixture'
+import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
@@ -36,6 +37,31 @@ async function deployed(graph: Graph, more: object = {}): Promise<Hex> {
   expect(status).toBe(201)
   return body.id
 }
+
+test('a deployment shows the editor’s warning about an old brick version, on its page and in the list, until it is upgraded', async () => {
+  const round = { id: 'round', brick: 'round', version: 1, config: {}, position: { x: 0, y: 0 } }
+  const last = plain.wires.find(({ from }) => from.node === 'agree')
+  const port = { node: 'round', port: 'value' }
+  const wires = [...plain.wires.filter((wire) => wire !== last), { from: last.from, to: port }, { from: port, to: last.to }]
+  const old = { ...plain, nodes: [...plain.nodes, round], wires }
+  const { diagnostics } = compile(old, catalogue)
+  const { message } = diagnostics.find(({ node }) => node === 'round')
+  const id = await deployed(old)
+  const { outdatedBricks } = await shown(id)
+  expect(outdatedBricks).toContainEqual({ node: 'round', brick: 'round', title: 'Round', version: 1, newestVersion: 2, message })
+  expect((await ask(listDeployments)).body.deployments.find((one) => one.id === id).outdatedBricks).toEqual(outdatedBricks)
+
+  const graph = applyUpgrades(
+    old,
+    diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? []),
+  )
+  await ask(upgrade, {
+    method: 'POST',
+    params: { id },
+    body: { graph, signed: installation.owner.upgrade(id, termsOf(bundleOf(graph), 4)) },
+  })
+  expect((await shown(id)).outdatedBricks).toEqual([])
+})
 
 test('each version keeps its drawing without a workflow, a run shows its own, and pinned replies stay behind', async () => {
   const id = await deployed(pinned(plain))

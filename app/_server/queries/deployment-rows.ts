@@ -16,6 +16,9 @@ export const deploymentUnknown = (id: string): Fault =>
 /** A deployment with when it is due. */
 type DeploymentRow = Prisma.DeploymentGetPayload<{ include: { cursor: true } }>
 
+/** The part of a deployment’s summary that comes from the database. */
+type StoredSummary = Omit<z.input<typeof deploymentSummarySchema>, 'outdatedBricks'>
+
 /** A version of a deployment with its terms. */
 export interface VersionTerms {
   n: number
@@ -53,7 +56,7 @@ export function withTerms(act: SignedAct['act'], deployment: string): VersionTer
 }
 
 /** Deployments as lists show them, in the order given. What it costs grows with them alone, not with their runs and versions. */
-export async function toSummaries(db: Database, rows: readonly DeploymentRow[]): Promise<z.input<typeof deploymentSummarySchema>[]> {
+export async function toSummaries(db: Database, rows: readonly DeploymentRow[]): Promise<StoredSummary[]> {
   if (rows.length === 0) return []
   const ids = rows.map(({ id }) => id)
   const [versions, runs, failing] = await Promise.all([newestVersions(db, ids), newestRuns(db, ids), findFailing(db, ids)])

@@ -1,0 +1,50 @@
+import type { DeploymentSummary, OutdatedBrick } from '@/app/_schemas'
+import { compile, findBrick, type Graph, graphSchema, upgradeFixOf } from '@/engine/core'
+import { catalogue } from '../catalogue'
+import type { Database } from '../database'
+import { findDrawing } from './drawings'
+
+type Deployed = Pick<DeploymentSummary, 'id' | 'version' | 'bundleId' | 'status'>
+
+const MAX_CACHED = 50_000
+/** A deployed version never changes, so its graph is compiled once per process. */
+const cache = new Map<string, OutdatedBrick[]>()
+const keyOf = ({ id, version, bundleId }: Deployed) => `${id} ${version} ${bundleId}`
+
+/** Adds to each deployment the warnings that the editor shows for its old brick versions. A closed deployment has none. */
+export async function withOutdatedBricks<Row extends Deployed>(
+  db: Database,
+  rows: readonly Row[],
+): Promise<(Row & { outdatedBricks: OutdatedBrick[] })[]> {
+  if (cache.size > MAX_CACHED) cache.clear()
+  const found = new Map(rows.map((row) => [row.id, row.status === 'closed' ? [] : cache.get(keyOf(row))]))
+  const missing = rows.filter(({ id }) => found.get(id) === undefined)
+  const stored = await storedGraphs(db, missing)
+  for (const row of missing) {
+    const text = stored.get(`${row.id} ${row.version}`)
+    const graph = text === undefined ? (await findDrawing(db, row.id, row.version)).graph : graphSchema.parse(JSON.parse(text))
+    const outdated = findOutdatedBricks(graph)
+    cache.set(keyOf(row), outdated)
+    found.set(row.id, outdated)
+  }
+  return rows.map((row) => ({ ...row, outdatedBricks: found.get(row.id) ?? [] }))
+}
+
+/** Loads the graphs of the deployments’ newest versions in one query. Versions deployed by the first release have no stored graph. */
+async function storedGraphs(db: Database, rows: readonly Deployed[]): Promise<Map<string, string>> {
+  if (rows.length === 0) return new Map()
+  const drawings = await db.$queryRaw<{ id: string; n: number; text: string }[]>`select d.id, g.n, g.text
+    from deployment d join drawing g on g.deployment_id = d.id and g.n = d.version where d.id = any(${rows.map(({ id }) => id)})`
+  return new Map(drawings.map(({ id, n, text }) => [`${id} ${n}`, text]))
+}
+
+function findOutdatedBricks(graph: Graph): OutdatedBrick[] {
+  return compile(graph, catalogue).diagnostics.flatMap((diagnostic) => {
+    const upgrade = upgradeFixOf(diagnostic)
+    const node = graph.nodes.find(({ id }) => id === upgrade?.node)
+    if (!upgrade || !node) return []
+    const { id, brick, version } = node
+    const title = findBrick(catalogue, brick, version)?.title ?? brick
+    return [{ node: id, brick, title, version, newestVersion: upgrade.version, message: diagnostic.message }]
+  })
+}
