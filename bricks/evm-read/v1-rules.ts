@@ -1,13 +1,12 @@
 import { decodeAbiParameters } from 'viem'
-import { pinBlock } from '../kit'
 import { abiMismatch } from '../kit/abi/values'
+import { pinClockBlock } from '../kit/trigger-block'
 import type { EvmReadConfig } from './config'
 import type { ReadRules } from './rules'
 
 /** Versions 1 and 2 read by the worker’s clock, ignore surplus return data and scale every integer. */
 export const v1Rules: ReadRules = {
-  pinBlock: ({ config, inputs, host, nowMs }) =>
-    pinBlock(host.chain, config, config, { atMs: typeof inputs.at === 'number' ? inputs.at : undefined, nowMs }),
+  pinBlock: pinClockBlock,
   decodeReturn(fn, data) {
     try {
       return decodeAbiParameters(fn.outputs, data)

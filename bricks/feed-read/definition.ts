@@ -8,10 +8,12 @@ import {
   type ExecuteContext,
   formatDuration,
   orFallback,
+  type PinnedBlock,
   type PortValues,
-  pinBlock,
   splitPair,
 } from '../kit'
+import { finalityLagOf } from '../kit/finality-lag'
+import type { PinContext } from '../kit/trigger-block'
 import { checkSequencer } from './aggregator'
 import { type FeedReadConfig, feedReadConfig } from './config'
 import { readPyth } from './pyth'
@@ -45,6 +47,7 @@ export const feedReadDefinition = defineBrick({
   ],
   permissions: ({ chain }) => ({ chainsRead: [chain] }),
   limits: (config) => chainLimits(config, (config.kind === 'pyth' ? 1 : 3) + (config.sequencer === '' ? 0 : 1)),
+  finalityLag: finalityLagOf,
   words: (config) => `read ${nameOf(config)} from a feed on ${config.chain}`,
   subtitle: (config) => `${nameOf(config)} · ${config.chain}`,
   rows: (config) => [
@@ -89,12 +92,13 @@ export const feedReadDefinition = defineBrick({
 
 /** Reads the feed at the pinned block, with the given reader for aggregators, and checks its age and the sequencer. */
 export function readFeed(
-  { config, inputs, host, nowMs, explain }: ExecuteContext<FeedReadConfig, 'chain'>,
+  context: ExecuteContext<FeedReadConfig, 'chain'>,
+  pin: (context: PinContext) => Promise<PinnedBlock>,
   readAggregator: (asker: Asker) => Promise<Reading>,
 ): Promise<PortValues> {
+  const { config, host, nowMs, explain } = context
   return orFallback({ config, nowMs, explain }, { value: valueType(config) }, async (): Promise<PortValues> => {
-    const atMs = typeof inputs.at === 'number' ? inputs.at : undefined
-    const block = await pinBlock(host.chain, config, config, { atMs, nowMs })
+    const block = await pin(context)
     const asker = { config, chain: host.chain, block }
     const [reading] = await Promise.all([config.kind === 'pyth' ? readPyth(asker) : readAggregator(asker), checkSequencer(asker)])
     checkAge(reading, asker, nowMs)

@@ -81,7 +81,7 @@ describe('the feed is refused', () => {
   })
 })
 
-it('warns about version 1 for aggregators only', () => {
+it('warns about version 1 for the risks that its settings have', () => {
   expect(v1.replaced?.differs(v1.config.parse({}), {})).toContain('minAnswer')
-  expect(v1.replaced?.differs(v1.config.parse({ kind: 'pyth' }), {})).toBeUndefined()
+  expect(v1.replaced?.differs(v1.config.parse({ kind: 'pyth' }), {})).toContain('trigger’s time')
 })

@@ -1,4 +1,5 @@
 import { chainLimits, defineBrick, type Limits } from '../kit'
+import { pinTriggerBlock } from '../kit/trigger-block'
 import { MAX_LIMIT_CALLS, MAX_PROXY_DEPTH } from './answer-limits'
 import { type LimitCheckingConfig, limitCheckingConfig } from './config'
 import { feedReadDefinition, readFeed } from './definition'
@@ -20,7 +21,7 @@ export default defineBrick({
       remedy: 'Use another source until the feed recovers. If the limit itself is a valid value, turn off “Check its limits”.',
     },
   },
-  execute: (context) => readFeed(context, (asker) => readAggregator(asker, context.config, context.explain)),
+  execute: (context) => readFeed(context, pinTriggerBlock, (asker) => readAggregator(asker, context.config, context.explain)),
 })
 
 function limitsOf(config: LimitCheckingConfig): Limits {

@@ -1,4 +1,5 @@
 import { defineBrick, Fault, writeDecimal } from '../kit'
+import { pinClockBlock } from '../kit/trigger-block'
 import { aggregatorAbi, latestRound, scaleSchema } from './aggregator'
 import { feedReadDefinition, readFeed } from './definition'
 import { type Asker, ask, incomplete, type Reading } from './reading'
@@ -7,12 +8,14 @@ import { type Asker, ask, incomplete, type Reading } from './reading'
 export default defineBrick({
   ...feedReadDefinition,
   replaced: {
-    differs: ({ kind }) =>
+    differs: ({ kind, block }) =>
       kind === 'aggregator'
         ? 'This version accepts an answer that is stuck at the feed’s minAnswer or maxAnswer, and a feed of another pair unless its name has the form “A / B”; version 2 refuses both.'
-        : undefined,
+        : block === 'final-at-time'
+          ? 'This version can read a block from before the trigger, so that several runs see the same price; version 2 reads at the trigger’s time.'
+          : undefined,
   },
-  execute: (context) => readFeed(context, readAggregator),
+  execute: (context) => readFeed(context, pinClockBlock, readAggregator),
 })
 
 /** The latest round, if it is whole. @throws {Fault} `feed_incomplete`, `feed_other_pair`. */

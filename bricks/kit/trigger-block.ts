@@ -9,6 +9,10 @@ export type PinContext = Pick<
   'config' | 'inputs' | 'host' | 'nowMs' | 'trigger' | 'triggerChain'
 >
 
+/** Resolves the block settings by the worker’s rounded clock where `at` has no wire, as earlier versions of the bricks do. */
+export const pinClockBlock = ({ config, inputs, host, nowMs }: PinContext): Promise<PinnedBlock> =>
+  pinBlock(host.chain, config, config, { atMs: typeof inputs.at === 'number' ? inputs.at : undefined, nowMs })
+
 /** The made-up block of a dry run’s sample has this hash, and exists on no chain. */
 const SAMPLE_HASH = /^0x0+$/
 
