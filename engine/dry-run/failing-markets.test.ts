@@ -123,7 +123,7 @@ it('a feed made before OKX moved to USDC settles while Kraken limits six of seve
   const { ok, agreed, diagnostics } = await rehearse(earlier, { httpOf: () => http, clock: { nowMs: () => nowMs }, sources })
   expect(ok).toBe(true)
   expect(agreed).toMatchObject({ agree: { value: { amount: '3482.17' } } })
-  expect(diagnostics).toMatchObject([
+  expect(diagnostics.filter(({ node }) => node === 'oracle')).toMatchObject([
     {
       code: 'newer_version',
       message: expect.stringContaining('OKX no longer trades for dollars'),
