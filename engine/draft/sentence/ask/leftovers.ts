@@ -23,9 +23,12 @@ function passages(tokens: readonly Token[], reading: Reading, sentence: string) 
 export function askToLeave(tokens: readonly Token[], interview: Interview, reading: Reading, sentence: string): Draft['notConverted'] {
   return passages(tokens, reading, sentence).map(({ group, id, original }) => {
     const denies = group.some((token) => is(token, 'not'))
+    const convertsBalance = reading.slots.get('what') === 'balance' && group.some((token) => is(token, 'fiat', 'money'))
     const why = denies
       ? 'Without it the workflow may do the opposite of what you mean.'
-      : 'A sentence gives one value, one condition, and a message or a write.'
+      : convertsBalance
+        ? 'A balance is compared in its own coin or token, and is not converted to a currency.'
+        : 'A sentence gives one value, one condition, and a message or a write.'
     interview.settle({
       ...oneOf(id, `“${original}” has no place in this workflow. ${why} Say it another way, or go on without it?`, {
         leave: `without “${original}”`,

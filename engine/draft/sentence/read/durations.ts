@@ -54,7 +54,8 @@ function partOf({ first, last }: Span, own: Token[], reading: Reading, count: nu
   const repeats = is(link, 'every') || own.some((token) => is(token, 'often', 'times'))
   const moves = reading.has('percent', 'move', 'deviation')
   const beat = before('heartbeat') ?? (is(link, 'every') || reading.beside(last, 3, 'unit') ? undefined : after('heartbeat'))
-  if (beat) return ['heartbeat', beat]
+  const idle = [after('heartbeat')].find((word) => word?.value === 'idle')
+  if (beat ?? idle) return ['heartbeat', beat, ...reading.free('heartbeat').filter(({ value }) => value === 'idle')]
   if (before('most')) return ['limit', before('most')]
   if (before('least') && repeats) return [moves ? 'heartbeat' : 'every', before('least')]
   if (moves && repeats && (before('or') || after('or'))) return ['heartbeat']

@@ -1,8 +1,8 @@
 import { is, type Token } from '../tokens/token'
 import type { Kind } from '../words/meaning'
 
-type OfPrice = 'pair' | 'sources' | 'market'
-type OfOthers = 'measure' | 'place' | 'unit' | 'span' | 'source' | 'path' | 'account'
+type OfPrice = 'pair' | 'sources' | 'combine' | 'market' | 'feed' | 'feedChain' | 'maxAge'
+type OfOthers = 'measure' | 'place' | 'unit' | 'span' | 'source' | 'path' | 'account' | 'token'
 type OfTime = 'every' | 'time' | 'days' | 'zone' | 'cron'
 type OfCondition = 'threshold' | 'window' | 'heartbeat' | 'average' | 'repeat' | 'limit'
 type OfAction = 'destination' | 'channel' | 'hook' | 'chat' | 'mailbox' | 'server' | 'signature' | 'contract' | 'chain' | 'decimals'

@@ -35,12 +35,18 @@ export function readSubject(reading: Reading, subject: Token | undefined): void 
     reading.fill('what', 'json', [])
     // Beside an address they only say what its number is.
     reading.claim('source', [...reading.free('other', 'fiat', 'gauge', 'degrees'), subject])
+  } else if (reading.has('provider')) {
+    readPrice(reading, subject)
+    readFeedLocation(reading)
   } else if (
     reading.has('balance') ||
     (reading.all('address').some((address) => !reading.beside(address, -1, 'to')) &&
       !reading.has('write', 'call', 'contract', 'signature', 'price'))
   ) {
     reading.fill('what', 'balance', reading.free('balance'))
+    // With two addresses, the account is the one after “balance”; the other may be a token’s.
+    const account = reading.all('address').find(({ from }) => from > (reading.all('balance')[0]?.from ?? 0))
+    if (account) reading.fill('account', account.value, [account])
     reading.fillFrom('account', 'address')
   } else if (
     is(subject, 'measure') ||
@@ -48,6 +54,15 @@ export function readSubject(reading: Reading, subject: Token | undefined): void 
   )
     readWeather(reading, subject)
   else if (subject || reading.has('price', 'fiat', 'exchange', 'average')) readPrice(reading, subject)
+}
+
+/** The chain and address of a provider’s feed. Those that may be the target of a write are left free. */
+function readFeedLocation(reading: Reading): void {
+  const [chain, secondChain] = reading.free('chain')
+  const mayBeTarget = reading.beside(chain, -1, 'on') && reading.has('write', 'call') && !secondChain && !reading.beside(chain, 1, 'to')
+  if (chain && !reading.beside(chain, -1, 'to') && !mayBeTarget) reading.fill('feedChain', chain.value, [chain])
+  const [address] = reading.free('address')
+  if (address && !reading.beside(address, -1, 'to') && !reading.has('signature', 'contract')) reading.fill('feed', address.value, [address])
 }
 
 function readWeather(reading: Reading, subject: Token | undefined): void {

@@ -66,10 +66,12 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
   const condition = settleCondition(drafting, subject.offers)
   const destination = settleDestination(drafting)
   const isConditional = numbersOf(condition).length > 0
-  const { run, apartMs } = drawSchedule(drafting, isConditional || reading.has('average') ? subject.every : '1 h', isConditional)
+  // “The average of three exchanges” is taken across markets, and not over time.
+  const isOverTime =
+    reading.slots.has('average') || reading.all('average').some(({ value }) => value === 'time' || !reading.slots.has('sources'))
+  const { run, apartMs } = drawSchedule(drafting, isConditional || isOverTime ? subject.every : '1 h', isConditional)
   let value = subject.draw(run, condition)
-  // “The average of three exchanges” is none over time, and is asked about.
-  if (reading.slots.has('average') || (reading.has('average') && !reading.slots.has('sources'))) {
+  if (isOverTime) {
     reading.claim('average', reading.free('average'))
     value = sketch.add('twap', { windowMs: interview.settle(averageTopic) }, { value }).port('value')
   }

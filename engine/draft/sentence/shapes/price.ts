@@ -6,9 +6,14 @@ import { times } from '../tokens/numbers'
 import { NAMES } from '../words/lexicon'
 import { STABLE_COINS } from '../words/names'
 import type { Drafting, Subject } from './drafting'
+import { drawFeedRead } from './feed'
 
 const FOR_DOLLARS: ExchangeId[] = ['coinbase', 'kraken', 'bitstamp', 'gemini', 'bitfinex', 'cryptocom']
 const FOR_TETHER: ExchangeId[] = ['binance', 'okx', 'bybit', 'kucoin', 'gate', 'bitget', 'mexc', 'htx']
+
+const combineTopic = oneOf('combine', 'Price oracle combines markets by their median, so that one wrong market cannot move the price.', {
+  median: 'the median as their average',
+})
 
 /** A pair as it is typed: ETH/USD, or “bitcoin in euros”. */
 export function readPair(text: string): string | undefined {
@@ -17,7 +22,9 @@ export function readPair(text: string): string | undefined {
 }
 
 /** A price from exchanges. */
-export function price({ interview, reading, sketch }: Drafting): Subject {
+export function price(drafting: Drafting): Subject {
+  const { interview, reading, sketch } = drafting
+  const [provider] = reading.all('provider')
   const currencies = reading.all('money')[0]?.value.split(',') ?? [reading.all('fiat')[0]?.value ?? 'USD', 'EUR']
   const named = [
     ...reading.all('coin'),
@@ -56,10 +63,16 @@ export function price({ interview, reading, sketch }: Drafting): Subject {
   return {
     name: pair,
     offers: isStable ? ['below 0.99', 'below 0.995', 'above 1.01 or below 0.99'] : [],
-    every: '1 min',
+    every: provider ? '30 min' : '1 min',
     margin: (line) => times(line.replace('-', ''), isFiat || isStable ? '0.001' : '0.005'),
     draw(run) {
+      if (provider) return drawFeedRead(drafting, provider.text, pair, run)
       const sources = interview.settle(inverse ? marketsTopic(quote, base) : marketsTopic(base, quote), '6')
+      const averages = reading.free('average').filter(({ value }) => value !== 'time' && reading.slots.has('sources'))
+      if (averages.length > 0) {
+        interview.settle(combineTopic, 'median')
+        reading.claim('combine', averages)
+      }
       const demo =
         interview.settle(
           oneOf('market', 'Real prices, or made-up ones that need no internet?', { live: 'live markets', demo: 'the demo market' }),

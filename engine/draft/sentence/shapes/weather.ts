@@ -1,7 +1,7 @@
 import { oneOf, type Topic } from '../ask/interview'
 import { DAY_MS } from '../read/durations'
 import { times } from '../tokens/numbers'
-import { CITIES } from '../words/cities'
+import { CITIES, isInUsa } from '../words/cities'
 import { fold, NAMES } from '../words/lexicon'
 import { DEMO_MARKET, type Drafting, type Subject } from './drafting'
 
@@ -52,11 +52,16 @@ const TODAY = `${DAY_MS} ms`
 const asLabels = (record: object) => Object.fromEntries(Object.keys(record).map((key) => [key, key]))
 
 /** The weather at a place, from Open-Meteo. */
-export function weather({ interview, sketch }: Drafting): Subject {
+export function weather({ interview, reading, sketch }: Drafting): Subject {
   const place = interview.settle(placeTopic)
   const measure = interview.settle({ ...oneOf('measure', 'What of the weather?', asLabels(MEASURES)), about: 'what' })
   const { field, units, offers, addsUp } = MEASURES[measure] ?? temperature
-  const unit = interview.settle(oneOf('unit', 'In which unit? The numbers stay as you gave them.', asLabels(units)), Object.keys(units)[0])
+  const [metric, customary] = Object.keys(units)
+  // “It freezes” and “it rains” hold no number, so their threshold is right in the metric unit.
+  const isImplied = reading.slots.has('threshold') && !reading.all('number').some((number) => reading.slotOf.get(number) === 'threshold')
+  const local = isInUsa(place) && !isImplied ? customary : undefined
+  const unit = interview.settle(oneOf('unit', 'In which unit? The numbers stay as you gave them.', asLabels(units)), local ?? metric)
+  if (local) interview.confirm('unit', `Is the ${measure} in ${place.name} meant in ${local} or in ${metric}?`)
   return {
     name: `The ${measure} in ${place.name}`,
     unit,

@@ -7,7 +7,8 @@ import type { Branch, Drafting } from './drafting'
 /** Eight decimals would leave too few digits of these prices. */
 const TINY = /^(?:SHIB|PEPE|BONK)\/|\/(?:BTC|ETH)$/
 
-const decimalsTopic: Topic<number> = {
+/** The number of decimals of an integer on a chain. */
+export const decimalsTopic: Topic<number> = {
   id: 'decimals',
   text: 'With how many decimals is it written?',
   offers: ['6', '8', '18'],

@@ -42,7 +42,8 @@ export function byRole(token: Token, at: number, all: readonly Token[]): Token {
   const isAnother = (other: Token) => is(other, 'coin') && other.value !== token.value
   const isPlace = is(lead, 'on', 'at')
   if (VENUE.test(token.text)) {
-    const leadsPair = is(after, 'coin') && is(all[at + 2], 'slash')
+    const [next, second] = all.slice(at + 1).filter((other) => !is(other, 'filler'))
+    const leadsPair = is(next, 'coin') && (is(second, 'slash') || after?.text === 's')
     if (leadsPair || ((isPlace || isSource) && earlier.some(isAnother))) return { ...token, kind: 'other', value: '' }
     if (isPlace && earlier.some((other) => is(other, 'beyond', 'unknown'))) return { ...token, kind: 'beyond' }
   }

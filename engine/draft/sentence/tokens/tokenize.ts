@@ -1,7 +1,10 @@
 import { type Lexicon, languageOf, NAMES } from '../words/lexicon'
 import { CHAINS } from '../words/names'
+import { markCounts } from './counts'
 import { joinHalves } from './halves'
 import { joinNumbers, readDigits } from './numbers'
+import { isHarmlessAgain, markHeartbeat } from './phrasing'
+import { markProvider } from './providers'
 import { byRole } from './roles'
 import { scan } from './scan'
 import { is, type Token } from './token'
@@ -23,11 +26,12 @@ export function tokenize(sentence: string): Token[] {
       tokens.push(...(known ? [known] : (splitCompound(piece, lexicon) ?? [fixTypo(piece, lexicon)])))
     }
   }
-  const meant = tokens
-    .map(byNeighbours)
+  const meant = markProvider(tokens.map(byNeighbours))
+    .map(markCounts)
     .map(byRole)
     .filter((token) => !is(token, 'filler'))
-  return joinHalves(joinNumbers(meant, sentence), sentence)
+    .filter((token, at, all) => !isHarmlessAgain(token, at, all))
+  return joinHalves(joinNumbers(meant, sentence), sentence).map(markHeartbeat)
 }
 
 /** The longest known phrase that the pieces begin with. */

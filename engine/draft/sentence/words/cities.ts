@@ -137,3 +137,12 @@ const rows: [name: string, latitude: number, longitude: number, zone: string, ot
 export const CITIES = new Map(
   rows.map(([name, latitude, longitude, zone, otherNames = '']) => [name, { latitude, longitude, zone, otherNames }]),
 )
+
+/** The time zones of the listed cities in the USA. */
+const US_ZONE = /^America\/(?:New_York|Chicago|Denver|Phoenix|Los_Angeles)$/
+
+/** Whether a place is in the USA. For coordinates this is a bounding box of the contiguous states. */
+export function isInUsa({ name, latitude, longitude }: { name: string; latitude: number; longitude: number }): boolean {
+  const city = CITIES.get(name)
+  return city ? US_ZONE.test(city.zone) : latitude > 24 && latitude < 49 && longitude > -125 && longitude < -66
+}

@@ -15,7 +15,7 @@ export const english: Words = {
     protocol lending_protocol dapp project defi different separate independent several worried concerned interested
     wondering team really actually basically maybe ok okay dear great appreciate help able ahead straight_away
     right_away asap instantly directly always real_time realtime their them we're we'd we've i've hoping hope trying
-    try_to building love nice happens_to`,
+    try_to building love nice happens_to back finally eventually already even anymore`,
   one: 'a an',
   and: 'and',
   or: 'or',
@@ -61,14 +61,16 @@ export const english: Words = {
   'daytime:night': 'night nightly nights',
   percent: 'percent per_cent pct',
   above: `above over exceeds exceed exceeding surpasses tops beyond past higher higher_than greater_than stronger_than
-    faster_than greater north_of bigger_than back_above back_over`,
+    faster_than greater north_of bigger_than back_above back_over
+    larger larger_than bigger in_excess_of more_expensive_than pricier_than upwards_of`,
   'above:more': 'more more_than',
   below: `below under beneath less less_than lower lower_than cheaper_than south_of smaller_than sub cheaper back_below
-    back_under`,
+    back_under smaller fewer_than weaker_than slower_than less_expensive_than`,
   least: 'at_least minimum',
   most: 'at_most max maximum no_more_than not_more_than',
   reach: 'hit hits reach reaches reached cross crosses crossed touches breaks passes',
-  outside: 'outside leaves out_of_range',
+  outside: `outside leaves out_of_range not_between isn't_between isnt_between no_longer_between not_within no_longer_within
+    not_in_the_range not_in_range exits`,
   'move:moves': 'move moves moved movement change changes changed swings swing fluctuates deviates differs shifts drifts varies',
   'move:rises': `up rise rises rising rose climbs jumps gains increases increase pumps spikes surges moons soars rallies grows pump
     spike jump skyrockets`,
@@ -77,13 +79,15 @@ export const english: Words = {
   vague: 'a_lot lots much big sharply significantly suddenly certain specific target low high cheap expensive too',
   deviation: 'deviation dev',
   heartbeat: 'heartbeat heart_beat',
-  average: 'twap time_weighted average avg averaged moving_average rolling_average',
+  average: 'average avg averaged',
+  'average:time': 'twap time_weighted moving_average rolling_average',
   price: 'price prices rate exchange_rate quote worth costs',
   markets: 'exchanges exchange sources source markets venues',
   decimals: 'decimals decimal_places digits',
-  'write:verb': 'write writes written writing publish published publishes settle',
+  'write:verb': 'write writes written writing publish published publishes settle publishing',
   'write:weak': `update updates updated updating refresh push post put store save record refreshes refreshed pushes pushed posts
-    posted stores stored saved recorded submit`,
+    posted stores stored saved recorded submit mirror mirrors mirroring copy relay replicate
+    posting pushing putting storing saving recording refreshing submitting submits`,
   'write:feed': 'feed oracle',
   'write:chain': 'onchain on_chain chain blockchain',
   contract: 'contract smart_contract',
@@ -110,7 +114,7 @@ export const english: Words = {
   balance: 'balance wallet account',
   not: "not no never don't dont doesn't doesnt isn't won't without unless except excluding stop stops neither nor off instead",
   beyond: `buy buys sell sells swap trade order pay transfer transfers mint stake short long tomorrow tonight yesterday forecast
-    next after before since between stays remains again ath all_time_high highest lowest spread difference arbitrage
+    next after before since between stays remains ath all_time_high highest lowest spread difference arbitrage
     doubles halves month months year years block blocks other what why`,
   'other:gold': 'gold xau',
   other: `silver xag oil brent wti copper gas gwei fee fees volume rsi macd ema sma market_cap marketcap mcap dominance
@@ -140,4 +144,9 @@ export const english: Words = {
   'fiat:JPY': 'japanese_yen',
   'filler:run': 'run trigger execute',
   'fiat:AUD': 'aussie_dollar aussie_dollars',
+  'balance:token': 'token_balance token_balances',
+  'beyond:again': 'again once_again once_more',
+  'heartbeat:idle': `with_no_change without_change without_a_change without_any_change with_no_move with_no_movement without_a_move
+    without_movement of_no_change if_unchanged if_nothing_changes with_no_update without_an_update regardless anyway
+    at_the_latest`,
 }

@@ -3,7 +3,7 @@ type Counting = 'number' | 'scale' | 'minus' | 'percent' | 'degrees' | 'gauge' |
 type Timing = 'every' | 'times' | 'unit' | 'often' | 'day' | 'clock' | 'oclock' | 'daytime' | 'zone' | 'cron' | 'heartbeat' | 'average'
 type Comparing = 'above' | 'below' | 'least' | 'most' | 'reach' | 'outside' | 'move' | 'vague' | 'deviation' | 'peg'
 /** `money` is a name that several currencies share; its value lists them. */
-type Pricing = 'price' | 'coin' | 'fiat' | 'money' | 'markets' | 'exchange' | 'demo'
+type Pricing = 'price' | 'coin' | 'fiat' | 'money' | 'markets' | 'exchange' | 'provider' | 'demo'
 type Watching = 'weather' | 'measure' | 'city' | 'balance' | 'address' | 'url' | 'path'
 type Acting = 'write' | 'chain' | 'contract' | 'call' | 'signature' | 'tell' | 'watch' | 'channel' | 'mailbox' | 'chat'
 /** `other` is a subject without a known source, `unsent` a channel that Notify lacks, `beyond` a word that no shape can honour. */

@@ -37,6 +37,15 @@ export const CHAINS = [
 ] as const
 
 const phrase = (name: string) => name.replaceAll(' ', '_')
+const KILOMETRES = 'km kilometers kilometres kilometer kilometros chilometri quilometros'
+const PER_HOUR = "per_hour an_hour /_hour pro_stunde par_heure a_l'heure por_hora all'ora orari per_uur"
+const PER_SECOND = 'per_second a_second pro_sekunde par_seconde por_segundo al_secondo per_seconde'
+/** Every phrase of a length and a time, such as “km per hour”. */
+const rates = (lengths: string, times: string) =>
+  lengths
+    .split(' ')
+    .flatMap((length) => times.split(' ').map((time) => `${length}_${time}`))
+    .join(' ')
 const symbols = (kind: Kind, list: string): Words =>
   Object.fromEntries(list.split(/\s+/).map((row) => [`${kind}:${row.split(',')[0]}`, row.replaceAll(',', ' ')]))
 
@@ -62,9 +71,9 @@ export const names: Words = {
   unsent: 'sms text text_message call_me phone whatsapp signal teams twitter tweet matrix pushover ntfy',
   'gauge:°C': '°_c c celsius centigrade',
   'gauge:°F': '°_f f fahrenheit',
-  'gauge:km/h': 'km_/_h kmh kph km_/_u',
-  'gauge:mph': 'mph miles_per_hour',
-  'gauge:m/s': 'm_/_s',
+  'gauge:km/h': `km_/_h kmh kph km_/_u km_/_hr kmph stundenkilometer ${rates(KILOMETRES, PER_HOUR)}`,
+  'gauge:mph': `mph ${rates('miles mile meilen millas miglia mijl milhas', PER_HOUR)}`,
+  'gauge:m/s': `m_/_s ${rates('m meters metres meter metros metri', PER_SECOND)}`,
   'gauge:kn': 'kn kt kts knots knoten noeuds nudos nodi knopen',
   'gauge:mm': 'mm millimeter millimeters millimetres',
   'gauge:cm': 'cm',
