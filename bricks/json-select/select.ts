@@ -12,7 +12,10 @@ type Explain = (reason: string) => void
  * @throws {Fault} `path_missing`, `item_missing`, `path_ambiguous`, and the faults of `convert`.
  */
 export function select(json: Json, config: CheckedSelectConfig, explain: Explain): PortValues {
-  const entries = compilePath(config.path).selectWithGaps(json)
+  // A filter that picks one item is a lookup, for which the other items do not matter.
+  const entries = compilePath(config.path)
+    .selectWithGaps(json)
+    .filter((entry) => config.take === 'all' || !isGap(entry) || entry.gap !== 'filter')
   const isList = entries.some((entry) => !('gap' in entry) || entry.gap !== 'path')
   if (!isList) return { value: withoutMatch(entries, config, explain) }
   const values = config.take === 'all' ? allValues(entries, config, explain) : candidates(entries, config, explain)
@@ -80,7 +83,9 @@ function withoutMatch(entries: readonly Entry[], config: CheckedSelectConfig, ex
 }
 
 function itemMissing(missing: readonly Entry[], count: number): Fault {
-  const places = missing.slice(0, 3).map((entry) => (isGap(entry) ? `${entry.at} is missing` : `${formatLocation(entry.location)} is null`))
+  const places = missing
+    .slice(0, 3)
+    .map((entry) => (isGap(entry) ? `${entry.at} ${entry.problem ?? 'is missing'}` : `${formatLocation(entry.location)} is null`))
   const more = missing.length > 3 ? `, and ${missing.length - 3} more` : ''
   const message = `${missing.length} of ${count} items ${missing.length === 1 ? 'has' : 'have'} no value: ${places.join(', ')}${more}.`
   return new Fault('item_missing', message, {

@@ -1,13 +1,18 @@
 import { JSONPathNode, type JSONPathQuery, type JSONValue, jsonpath } from 'json-p3'
+import { findUndecidedField, type UndecidedField } from './json-path-filters'
 
 type Location = readonly (string | number)[]
 
 /** A place where a JSONPath query finds nothing. RFC 9535 drops such places silently. */
 export interface PathGap {
-  /** `item`: a list item lacks the rest of the path. `member`: one of several names in a bracket is absent. `path`: anything else. */
-  gap: 'item' | 'member' | 'path'
+  /**
+   * `item`: a list item lacks the rest of the path. `member`: one of several names in a bracket is absent. `filter`: a filter cannot decide
+   * on a list item. `path`: anything else.
+   */
+  gap: 'item' | 'member' | 'filter' | 'path'
   /** The path of the value that is absent, such as `$.data[1].balance`. */
   at: string
+  problem?: UndecidedField['problem']
 }
 
 type Entry = JSONPathNode | PathGap
@@ -20,14 +25,16 @@ const { FilterSelector, IndexSelector, NameSelector } = jsonpath.selectors
 export function queryWithGaps(query: JSONPathQuery, root: JSONValue): Entry[] {
   let entries: Entry[] = [new JSONPathNode(root, [], root)]
   let kind: 'path' | 'item' | 'search' = 'path'
-  for (const segment of query.segments) {
+  for (const [at, segment] of query.segments.entries()) {
     const isDescent = segment.toString().startsWith('..')
     const current = kind
     entries = entries.flatMap((entry) => {
       if ('gap' in entry) return [entry]
       if (isDescent) return descend(segment, entry, current === 'item')
       // After `..`, most nodes are not meant to match.
-      return current === 'search' ? segment.resolve([entry]) : step(segment, entry, current)
+      return current === 'search'
+        ? segment.resolve([entry])
+        : [...step(segment, entry, current), ...filterGaps(segment, entry, query.segments[at + 1])]
     })
     if (isDescent) kind = segment.selectors.some((selector) => selector instanceof FilterSelector) ? 'item' : 'search'
     else if (!segment.selectors.every(isSingular)) kind = 'item'
@@ -53,6 +60,17 @@ function step(segment: Segment, node: JSONPathNode, kind: 'path' | 'item'): Entr
     if (key !== undefined) return [{ gap, at: formatLocation([...node.location, key]) }]
     // An empty list, or a filter without a match, is no gap.
     return isContainer(node.value) ? [] : [{ gap, at: `${formatLocation(node.location)}[*]` }]
+  })
+}
+
+/** Returns the items of a list that a filter rejects only because the field that it compares has no usable value. */
+function filterGaps({ selectors: [filter, ...others] }: Segment, node: JSONPathNode, next: Segment | undefined): PathGap[] {
+  if (!(filter instanceof FilterSelector) || others.length > 0 || !Array.isArray(node.value)) return []
+  return node.value.flatMap((item: JSONValue, index): PathGap[] => {
+    const location = [...node.location, index]
+    const hasValue = !next || next.resolve([new JSONPathNode(item, location, node.root)]).length > 0
+    const field = findUndecidedField(filter, node, item, hasValue)
+    return field ? [{ gap: 'filter', at: formatLocation(location) + field.path, problem: field.problem }] : []
   })
 }
 

@@ -2,7 +2,6 @@ import { LosslessNumber, parse } from 'lossless-json'
 import { canonicalDecimal } from './decimal'
 import { Fault } from './fault'
 import { parseInOrder } from './key-order'
-import { suggestReader } from './text-format'
 
 /**
  * A value of wire type `json`. A number that a double represents exactly is a `number`. Any other number keeps its literal in a {@link
@@ -49,12 +48,8 @@ export function parseLossless(text: string): Json {
   } catch (cause) {
     const start = clean.trimStart().slice(0, 60)
     const looksHtml = start.startsWith('<')
-    const reader = suggestReader(clean)
     throw new Fault('not_json', looksHtml ? `The reply is a web page, not JSON: “${start}”.` : `The reply is not JSON: “${start}”.`, {
-      remedy:
-        reader === undefined
-          ? 'Open the URL in a browser: the source may ask for a key, a captcha or another path.'
-          : `${reader} Read the reply as text, and wire it to that brick.`,
+      remedy: 'Open the URL in a browser: the source may ask for a key, a captcha or another path.',
       retry: looksHtml,
       cause,
     })

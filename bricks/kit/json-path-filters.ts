@@ -1,0 +1,41 @@
+import { type JSONPathNode, type JSONValue, jsonpath } from 'json-p3'
+
+const { InfixExpression, LogicalExpression, NumberLiteral, RelativeQuery, StringLiteral } = jsonpath.expressions
+
+type Filter = jsonpath.selectors.FilterSelector
+type Expression = jsonpath.expressions.FilterExpression
+
+/** A field that a filter compares, and why the comparison says nothing about the item. */
+export interface UndecidedField {
+  /** The path below the item, such as `.balance`. */
+  path: string
+  problem: 'is missing' | 'is not a number'
+}
+
+/**
+ * Returns the field because of which a filter cannot decide on an item. RFC 9535 rejects such an item silently. An optional label is often
+ * absent, so an equality test counts only if `hasValue` is false, which means that the item also lacks the field to be selected.
+ */
+export function findUndecidedField(filter: Filter, list: JSONPathNode, item: JSONValue, hasValue: boolean): UndecidedField | undefined {
+  const context = { environment: filter.environment, currentValue: item, rootValue: list.root }
+  const passes = (expression: Expression) => new LogicalExpression(expression.token, expression).evaluate(context)
+  function visit(expression: Expression): UndecidedField | undefined {
+    if (expression instanceof LogicalExpression) return visit(expression.expression)
+    if (!(expression instanceof InfixExpression) || passes(expression)) return undefined
+    const sides = [expression.left, expression.right]
+    if (expression.logical) {
+      // One side that is decidedly false rejects the item on purpose, as in `@.balance && @.balance > 0`.
+      const undecided = sides.filter((side) => !passes(side)).map(visit)
+      return undecided.every(Boolean) ? undecided[0] : undefined
+    }
+    const query = sides.find((side) => side instanceof RelativeQuery)
+    const literal = sides.find((side) => side instanceof NumberLiteral || side instanceof StringLiteral)
+    if (!query || !literal) return undefined
+    const [value] = query.evaluate(context).values()
+    const path = query.toString().slice(1)
+    if (!/[<>]/.test(expression.operator)) return value === undefined && !hasValue ? { path, problem: 'is missing' } : undefined
+    if (value === undefined || value === null) return { path, problem: 'is missing' }
+    return literal instanceof NumberLiteral && typeof value !== 'number' ? { path, problem: 'is not a number' } : undefined
+  }
+  return visit(filter.expression)
+}
