@@ -19,6 +19,9 @@ it.each([
   [relay, connection(2, true)],
   ['{ positions { id } }', { positions: items(100) }],
   ['query($n: Int = 1000) { all: positions(first: $n, orderBy: id) { id } }', { all: items(1000) }],
+  ['{ users(limit: 200) { id } }', { users: items(100) }],
+  ['{ users { id } }', { users: items(1000) }],
+  ['{ vaults(first: 50) { nodes { id } } }', { vaults: { nodes: items(50) } }],
   ['{ pools { ticks { id } } }', { pools: [{ ticks: items(100) }] }],
 ])('refuses a full page of %s', async (query, data) => {
   await expect(run(query, [data])).rejects.toMatchObject({ code: 'graphql_partial_list' })
@@ -27,6 +30,7 @@ it.each([
 it.each([
   [relay, connection(2, false)],
   [relay.replace('2', '1'), connection(1, true)],
+  ['{ vaults(first: 50) { nodes { id } } }', { vaults: { nodes: items(49) } }],
   ['{ swaps(first: 10, orderBy: timestamp) { id } }', { swaps: items(10) }],
   ['{ positions(first: 1000) { id } }', { positions: items(100) }],
 ])('accepts %s', async (query, data) => {

@@ -16,8 +16,11 @@ export async function readWhole(config: PagedGraphqlConfig, variables: JsonObjec
   let pages = 1
   for (const first of findPartialLists(data, query, variables)) {
     const [field, ...others] = findFields(query, String(first.keys.at(-1)))
-    const isPageable =
-      others.length === 0 && first.keys.every((key) => typeof key === 'string') && (Array.isArray(first.value) || 'pageInfo' in first.value)
+    // The nodes of a connection take no offset, so they can be paged only through its `pageInfo`.
+    const hasNext = Array.isArray(first.value)
+      ? first.keys.length === 1 || !/^(?:nodes|edges)$/.test(String(first.keys.at(-1)))
+      : 'pageInfo' in first.value
+    const isPageable = others.length === 0 && first.keys.every((key) => typeof key === 'string') && hasNext
     if (!readsAll || !field || !isPageable) throw partialList(first, isPageable && !readsAll)
     const offsetName = /\blimit\s*:/.test(field.args) ? 'offset' : 'skip'
     const skipped = integerArgument(query, field, offsetName, variables) ?? 0
