@@ -156,7 +156,17 @@ export const tryBrickSchema = z.discriminatedUnion('ok', [
   }),
   z.object({
     ok: z.literal(false),
-    fault: z.object({ code: z.string(), message: z.string(), remedy: z.string(), retry: z.boolean() }),
+    fault: z.object({
+      code: z.string(),
+      message: z.string(),
+      remedy: z.string(),
+      retry: z.boolean(),
+      fixes: z
+        .array(z.object({ title: z.string(), settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])) }))
+        .readonly()
+        .optional()
+        .meta({ description: 'Changes of settings that resolve the fault, the recommended one first.' }),
+    }),
     warnings,
   }),
 ])

@@ -96,6 +96,11 @@ export function takeFields(
   if (config.take === 'one' && kept.length > 1)
     throw new Fault('several_values', `${kept.length} values match, starting with ${kept[0]?.place} and ${kept[1]?.place}.`, {
       remedy: 'Narrow the selection, or set “If several match” to first, last or all.',
+      fixes: [
+        { title: 'Take all as a list', settings: { take: 'all' } },
+        { title: 'Take the first', settings: { take: 'first' } },
+        { title: 'Take the last', settings: { take: 'last' } },
+      ],
     })
   const readNumber = numberReader(config.decimalMark, marks)
   const convert = (field: TextField): string => {
@@ -103,6 +108,7 @@ export function takeFields(
     if (isEmpty(field))
       throw new Fault('value_empty', `There is no value at ${place}${text === '' ? '' : `, only “${text}”`}.`, {
         remedy: 'Check the source. If gaps are expected and other values match, set “If a value is empty” to skip.',
+        fixes: fields.every(isEmpty) ? [] : [{ title: 'Skip empty values', settings: { empty: 'skip' } }],
       })
     const value = config.as === 'text' ? text : readNumber(text)
     if (value !== undefined) return value

@@ -44,5 +44,9 @@ export function readWrittenNumber(text: string, mark: DecimalMark | 'auto', infe
   if (inferred !== undefined) return inferred === 'point' ? point : comma
   throw new Fault('number_ambiguous', `“${text}” is ${point} with a decimal point and ${comma} with a decimal comma.`, {
     remedy: 'Set “Decimal mark” to the one that the source uses.',
+    fixes: [
+      { title: `Read it as ${point}`, settings: { decimalMark: 'point' } },
+      { title: `Read it as ${comma}`, settings: { decimalMark: 'comma' } },
+    ],
   })
 }
