@@ -13,6 +13,8 @@ export const outsideRequestSchema = z.object({
   maxBytes: z.int().min(0),
   maxAgeMs: z.number().exactOptional(),
   keepBytes: z.boolean().exactOptional(),
+  bytesOnly: z.boolean().exactOptional(),
+  keepPagingHeaders: z.boolean().exactOptional(),
   rawBody: z.boolean().exactOptional(),
   sign: z
     .discriminatedUnion('kind', [

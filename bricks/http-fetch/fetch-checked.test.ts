@@ -15,9 +15,10 @@ it.each([
   [{ data, meta: { next_cursor: 'c2' } }, {}],
   [{ data, links: { next: `${url}?page=2` } }, {}],
   [{ data, total: 3 }, {}],
+  [{ data, meta: { total: 3 } }, {}],
   [{ data, total: 3, offset: 0 }, {}],
 ])('refuses %j, and its fixes read all pages or the first', async (first, headers) => {
-  const http = serve(first, { data: [{ v: 30 }], total: 3 }, headers)
+  const http = serve(first, { data: [{ v: 30 }], total: 3, meta: { total: 3 } }, headers)
   const fault = await runBrick(httpFetch, { config: { url }, http }).then(() => undefined, Fault.from)
   expect(fault?.code).toBe('more_pages')
   const bodies = await Promise.all((fault?.fixes ?? []).map(({ settings }) => runBrick(httpFetch, { config: { url, ...settings }, http })))
@@ -26,6 +27,7 @@ it.each([
 
 it.each([
   { error: 'rate limit' },
+  { Information: 'Please consider spreading out your free API requests more sparingly.' },
   { errors: [{ message: 'shard timed out' }], data },
   { success: false, price: 0 },
   { status: 'error', price: 0 },
@@ -45,6 +47,9 @@ it.each([
   { data, total: 30 },
   { data, has_more: false, next_cursor: 'c2' },
   { total: 500 },
+  { total: 500, warnings: [] },
+  { total: 500, currencies: ['USD', 'EUR'] },
+  { supply: { total: 21_000_000 }, markets: data },
 ])('accepts %j', async (body) => {
   expect((await runBrick(httpFetch, { config: { url }, http: serve(body) })).outputs.body).toEqual(body)
 })
@@ -60,4 +65,31 @@ it.each([
 ])('refuses the later page %j', async (later, message) => {
   const config = { url, pages: 'cursor', itemsPath: '$.data', nextPath: '$.next', pageParam: 'after' }
   await expect(runBrick(httpFetch, { config, http: serve({ data, next: 'c2' }, later) })).rejects.toThrow(message)
+})
+
+it.each([
+  ['', 2, { 'x-total-count': '3' }, 'more_pages'],
+  ['', 2, { 'content-range': '0-1/3' }, 'more_pages'],
+  ['', 2, { 'x-next-page': '2' }, 'more_pages'],
+  ['?limit=200', 100, {}, 'more_pages'],
+  ['', 2, { 'x-total-count': '2', 'x-next-page': '', 'content-range': 'bytes 0-9/10' }, undefined],
+  ['?limit=200', 100, { 'x-total-count': '100' }, undefined],
+  ['?limit=100', 100, {}, undefined],
+])('judges a bare list at “%s” with %i items and the headers %j', async (query, length, headers, code) => {
+  const http = serve(
+    Array.from({ length }, () => 1),
+    {},
+    headers,
+  )
+  expect((await runBrick(httpFetch, { config: { url: url + query }, http }).then(() => undefined, Fault.from))?.code).toBe(code)
+})
+
+it.each([
+  ['CSV', 'Metal,Price\nGold,3961.5\n'],
+  ['XML', '<?xml version="1.0"?><Cube rate="1.17"/>'],
+])('names %s that is read as JSON, and its fix reads the text', async (format, body) => {
+  const { http } = fakeHttp(() => ({ body }))
+  const fault = await runBrick(httpFetch, { config: { url }, http }).then(() => undefined, Fault.from)
+  expect(fault?.message).toContain(`The reply is ${format}, not JSON`)
+  expect((await runBrick(httpFetch, { config: { url, ...fault?.fixes[0]?.settings }, http })).outputs.text).toBe(body)
 })

@@ -1,6 +1,7 @@
 import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath, type PortValues, writeJson } from '../kit'
 import { findErrorBody } from '../kit/error-body'
 import { withValueAt } from '../kit/json-fields'
+import { parseJsonReply } from '../kit/json-reply'
 import { type CheckedFetchConfig, pageLimit } from './config'
 import { findMoreFlag, findMorePages } from './more-pages'
 import { readPages } from './pages'
@@ -19,7 +20,7 @@ export async function fetchChecked(
   explain: (reason: string) => void,
 ): Promise<PortValues> {
   if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, explain)
-  const reply = await send(request)
+  const reply = await send({ ...request, keepPagingHeaders: true })
   const body = config.expect === 'json' ? readChecked(config, request, reply) : undefined
   const more = config.partialList === 'accept' ? undefined : findMorePages(request, reply, body)
   if (more)
@@ -58,7 +59,7 @@ async function fetchPages(
 }
 
 function readChecked(config: CheckedFetchConfig, { url }: HttpRequest, reply: HttpReply, page?: number): Json {
-  const body = readReply(config, url, reply)
+  const body = readReply(config, url, reply, page === undefined ? (text) => parseJsonReply(text, 'Reply') : undefined)
   const error = config.errorBody === 'accept' ? undefined : findErrorBody(body)
   if (!error) return body
   const where = page === undefined ? '' : ` on page ${page}`

@@ -3,6 +3,7 @@ import { isJsonObject, normalizeName } from '../kit/json-fields'
 import { formatLocation } from '../kit/json-path-gaps'
 import { inHeader } from './next-page'
 import { countsItems } from './page-settings'
+import { countsList, findCapSign, findHeaderSign, totalInHeaders } from './page-signs'
 
 /** A field of a reply outside its lists. `name` is normalized. */
 interface Field {
@@ -84,7 +85,7 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
       TOTAL.test(field.name) &&
       /^\d{1,9}$/.test(textOf(field)) &&
       Number(textOf(field)) > count &&
-      !isSumOf(list.items, Number(textOf(field))),
+      countsList(field.keys, Number(textOf(field)), list),
   )
   const page = Number(fields.filter(({ name }) => /^(?:page|currentpage|pagenumber)$/.test(name)).map(textOf)[0] ?? Number.NaN)
   const pageCount = fields.find(
@@ -93,8 +94,13 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
       Number(textOf(field)) > (Number.isNaN(page) ? (field.name === 'pages' ? Infinity : 1) : Math.max(1, page)),
   )
   const sign = flag ?? next ?? total ?? pageCount
-  if (!sign) return undefined
-  const evidence = sign === total ? `${describe(sign)}, and the reply holds ${list.items.length} items` : describe(sign)
+  const isCounted =
+    totalInHeaders(reply) !== undefined || fields.some(({ name }) => TOTAL.test(name) || PAGE_COUNT.test(name) || NEXT.test(name))
+  const requested = Number(query.find(([name]) => PAGE_SIZE.test(normalizeName(name)))?.[1])
+  const evidence = sign
+    ? `${describe(sign)}${sign === total ? `, and the reply holds ${list.items.length} items` : ''}`
+    : (findHeaderSign(reply, count) ?? (isCounted ? undefined : findCapSign(requested, list.items.length)))
+  if (evidence === undefined) return undefined
   const pageIn = request.body === undefined ? 'query' : 'body'
   if (next && isJsonObject(next.value)) return { evidence }
   if (next && /^(?:https?:\/\/|[/?])/.test(textOf(next)))
@@ -130,13 +136,4 @@ function cursorParam({ keys, name, value }: Field): string {
   if (name === 'nextpagecursor') return 'cursor'
   if (name === 'nexttoken') return key
   return CURSOR_PARAMS[name] ?? key.replace(/^next[_-]?(.)/i, (_, first: string) => first.toLowerCase())
-}
-
-/** Whether `total` is the sum of the items or of one of their fields, and so an amount instead of a count. */
-function isSumOf(items: readonly Json[], total: number): boolean {
-  const sums = new Map<string, number>()
-  for (const item of items)
-    for (const [key, value] of isJsonObject(item) ? Object.entries(item) : Object.entries({ item }))
-      if (!/^(?:id|index|rank)$/i.test(key)) sums.set(key, (sums.get(key) ?? 0) + Number(decimalLiteral(value)))
-  return [...sums.values()].some((sum) => Math.abs(sum - total) < 1)
 }

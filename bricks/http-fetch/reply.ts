@@ -3,8 +3,8 @@ import { holdsError } from '../kit/error-body'
 import type { HttpFetchConfig } from './config'
 
 /** The JSON of a reply, once it is known to be no error in disguise. @throws {Fault} `not_json`, `too_deep`, `http_error_body`. */
-export function readReply({ errorField }: HttpFetchConfig, url: string, { body }: HttpReply): Json {
-  const json = parseLossless(body)
+export function readReply({ errorField }: HttpFetchConfig, url: string, { body }: HttpReply, parse = parseLossless): Json {
+  const json = parse(body)
   const error = errorField ? compilePath(errorField).select(json).find(holdsError) : undefined
   if (error === undefined) return json
   throw new Fault('http_error_body', `${hostOf(url)} answered with an error: ${inWords(error)}.`, {

@@ -23,6 +23,8 @@ export function findErrorBody(body: Json): JsonObject | undefined {
       .map(findErrorBody)
       .find(Boolean)
   if (!isJsonObject(body)) return undefined
+  // Alpha Vantage reports a rate limit with one of these fields and nothing else.
+  if (/^(?:Note|Information)$/.test(Object.keys(body).join())) return body
   const fields = Object.entries(body).map(([key, value]) => ({ key, name: normalizeName(key), value }))
   const messages = fields.filter(({ name, value }) => MESSAGE_FIELD.test(name) && typeof value === 'string' && value !== '')
   const isEnvelope = fields.every(({ name }) => ENVELOPE_FIELD.test(name) || MESSAGE_FIELD.test(name))

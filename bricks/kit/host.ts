@@ -33,6 +33,10 @@ export interface HttpRequest {
   statusOnly?: boolean
   /** Asks for the reply's `bytes`, for bricks that hash the content. */
   keepBytes?: boolean
+  /** Asks for the reply's `bytes` alone. The body is not decoded, so it may be binary, and `body` is empty. */
+  bytesOnly?: boolean
+  /** Asks that the recorded reply also has the headers that describe pages, such as X-Total-Count. */
+  keepPagingHeaders?: boolean
   /** The signature to add as the request leaves the worker. Recordings never contain it. */
   sign?: HttpSignature
 }

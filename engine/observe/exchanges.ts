@@ -1,4 +1,5 @@
 import { canonicalJson, Fault, type HttpReply, type HttpRequest } from '../../bricks/kit'
+import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../../bricks/kit/paging-headers'
 import type { Exchange } from './observation'
 
 /** Requests as a brick’s host makes them. */
@@ -8,8 +9,10 @@ interface HttpLike {
 
 const KEPT_HEADERS = ['content-type', 'date', 'link', 'retry-after']
 
-const keep = (headers: Record<string, string>): Record<string, string> =>
-  Object.fromEntries(KEPT_HEADERS.flatMap((name) => (headers[name] === undefined ? [] : [[name, headers[name]]])))
+function keep(headers: Record<string, string>, { keepPagingHeaders }: HttpRequest): Record<string, string> {
+  const names = keepPagingHeaders ? [...KEPT_HEADERS, ...TOTAL_HEADERS, ...NEXT_PAGE_HEADERS] : KEPT_HEADERS
+  return Object.fromEntries(names.flatMap((name) => (headers[name] === undefined ? [] : [[name, headers[name]]])))
+}
 
 const keyOf = ({ method, url, headers, body }: Exchange['request']): string => canonicalJson({ method, url, headers, body: body ?? null })
 
@@ -43,7 +46,7 @@ export function recordExchanges(http: HttpLike): { http: HttpLike; exchanges: Ex
           const { status, headers, body, bytes, receivedAtMs } = await http.request(request)
           const reply = {
             status,
-            headers: keep(headers),
+            headers: keep(headers, request),
             body: body.toWellFormed(),
             ...(bytes === undefined ? {} : { bytes }),
             receivedAtMs,

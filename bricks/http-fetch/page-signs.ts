@@ -1,0 +1,57 @@
+import { decimalLiteral, type HttpReply, type Json } from '../kit'
+import { isJsonObject, normalizeName } from '../kit/json-fields'
+import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../kit/paging-headers'
+
+/** A list in a reply, and the keys that lead to it. */
+export interface ReplyList {
+  keys: string[]
+  items: Json[]
+}
+
+const ITEMS_NAME = /^(?:data|items|results?|records|rows|list|entries|hits|values?)$/
+const PAGING_OBJECT = /meta|pag(?:e|ing|ination)|info|links/
+/** The page sizes at which servers most often cap a larger `limit`. */
+const COMMON_CAPS = [100, 1000]
+
+/** Returns the header that states the length of the whole list, and that length. */
+export function totalInHeaders({ headers }: HttpReply): { name: string; total: number } | undefined {
+  for (const name of TOTAL_HEADERS) {
+    const [, total] = /^(?:(?!bytes)[^/]*\/)?\s*(\d{1,9})\s*$/.exec(headers[name] ?? '') ?? []
+    if (total !== undefined) return { name, total: Number(total) }
+  }
+  return undefined
+}
+
+/** Describes the header, other than Link, which shows that the list has more than `count` items. */
+export function findHeaderSign(reply: HttpReply, count: number): string | undefined {
+  const stated = totalInHeaders(reply)
+  if (stated && stated.total > count) return `its ${stated.name} header counts ${stated.total} items, and the reply holds ${count}`
+  const next = NEXT_PAGE_HEADERS.find((name) => !/^(?:|0|null)$/.test(reply.headers[name]?.trim() ?? ''))
+  return next && `its ${next} header names a next page`
+}
+
+/** Describes a list that is shorter than requested and has exactly the length of a common server limit. */
+export const findCapSign = (requested: number, count: number): string | undefined =>
+  requested > count && COMMON_CAPS.includes(count)
+    ? `the request asks for ${requested} items, and the reply holds exactly ${count}, a common server limit`
+    : undefined
+
+/** Whether a field such as `total` counts the items of a list. It may also be an amount that has nothing to do with the list. */
+export function countsList(keys: readonly string[], total: number, list: ReplyList): boolean {
+  if (isSumOf(list.items, total)) return false
+  if (normalizeName(keys.at(-1) ?? '') !== 'total' || keys.slice(0, -1).some((key) => PAGING_OBJECT.test(normalizeName(key)))) return true
+  const isBeside = keys.slice(0, -1).every((key, at) => key === list.keys[at])
+  return (
+    isBeside &&
+    (ITEMS_NAME.test(normalizeName(list.keys.at(-1) ?? '')) || list.items.some((item) => isJsonObject(item) || Array.isArray(item)))
+  )
+}
+
+/** Whether `total` is the sum of the items or of one of their fields, and so an amount instead of a count. */
+function isSumOf(items: readonly Json[], total: number): boolean {
+  const sums = new Map<string, number>()
+  for (const item of items)
+    for (const [key, value] of isJsonObject(item) ? Object.entries(item) : Object.entries({ item }))
+      if (!/^(?:id|index|rank)$/i.test(key)) sums.set(key, (sums.get(key) ?? 0) + Number(decimalLiteral(value)))
+  return [...sums.values()].some((sum) => Math.abs(sum - total) < 1)
+}
