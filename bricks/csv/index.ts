@@ -14,6 +14,7 @@ export default defineBrick({
   icon: 'table',
   needs: [],
   config: csvConfig,
+  parses: 'CSV',
   inputs: { value: { title: 'Text', accepts: orMissing(['text']) } },
   outputs: ({ config, inputs }) => ({ value: asOptionalAs(inputs.value, typeOf(config)) }),
   words: (config) => `read ${config.column === '' ? 'the rows' : `“${config.column}”`}${describeFilter(config)} from the CSV`,

@@ -49,6 +49,7 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
     },
     onward: { aside: ['status'] },
     check: ({ config, inputs }) => [...checkSettings(config, inputs.body !== undefined), ...(version === 1 ? [] : checkCount(config))],
+    unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
     asks: ({ url }) => [{ url }],
     permissions(config) {
       const secrets = secretNames(textsOf(config))

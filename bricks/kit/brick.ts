@@ -137,6 +137,14 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   shifts?(config: z.output<Schema>): { places: number; without?: { path: string; value: string } } | undefined
   /** The token amounts that the brick reads from a contract. `settings` are the raw settings in the graph, without defaults. */
   tokenAmounts?(config: z.output<Schema>, settings: Readonly<Record<string, unknown>>): readonly TokenAmount[]
+  /** For bricks that gather inputs into a list and leave out the failed ones: the length of the complete list. */
+  gathers?(config: z.output<Schema>): number | undefined
+  /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */
+  listUse?(config: z.output<Schema>): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
+  /** The text format that the brick parses. */
+  parses?: 'CSV' | 'XML'
+  /** For sources that parse their reply as JSON under this config: the setting and value with which they give the text unparsed. */
+  unparsedText?(config: z.output<Schema>): { path: string; value: string } | undefined
   /**
    * Set if running this brick stops the run: nothing settles, and the run is skipped with the reason given to `explain`. If the brick runs
    * before agreement, only that worker abstains.

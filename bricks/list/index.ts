@@ -50,6 +50,7 @@ const list = defineBrick({
   }),
   outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value) }),
   check: ({ config, inputs }) => [...checkList(config, inputs.value), ...checkGuards(config, inputs.value)],
+  listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
   codes: {
     bad_list: {
       title: 'The list cannot be worked on so',

@@ -8,6 +8,7 @@ export const firstVersion = (newest: Brick): Brick => ({
   version: 1,
   config: listConfig,
   only: {},
+  listUse: ({ operation }: ListConfig) => ({ isTotal: operation === 'sum' }),
   replaced: { differs },
   execute: ({ config, inputs, explain }: ExecuteContext<ListConfig, never>) => ({
     value: compute(config, readInputs(config, inputs), explain),

@@ -39,7 +39,13 @@ export default defineBrick({
     ),
   outputs: ({ config, inputs }): OutputTypes => ({ value: mergedType(config.give, valuesOf(inputs)) }),
   check: ({ config, inputs }): ConfigIssue[] => checkInputs(config.give, valuesOf(inputs)),
+  gathers: ({ give, count }) => (give === 'list' ? count : undefined),
   codes: {
+    partial_total: {
+      title: 'A total may lack a branch',
+      cause: 'Merge leaves a failed branch out of its list, so a sum of that list is too low without a failure.',
+      remedy: 'Set “Minimum items” of the List brick to the number of branches, or lower if some branches are optional.',
+    },
     nothing_arrived: {
       title: 'No branch brought a value',
       cause: 'Every branch that leads to a Merge failed or was not taken, and at least one failed.',

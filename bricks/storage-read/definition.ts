@@ -56,6 +56,7 @@ export const storageReadAt = (version: 1 | 2 | 3) =>
     outputs: ({ config }) => ({ value: config.expect, sha256: 'bytes(32)' }),
     onward: { aside: ['sha256'] },
     check: ({ config, inputs }) => checkSettings(config, inputs.cid !== undefined),
+    unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
     asks: ({ url }) => [{ url }],
     permissions(config) {
       const secrets = isSigned(config) ? secretNames([config.accessKey, config.secretKey]) : []

@@ -7,7 +7,9 @@ import { checkFinalityLag } from './check-finality-lag'
 import { checkHeartbeats } from './check-heartbeats'
 import { checkHosts } from './check-hosts'
 import { checkLooksBack } from './check-looks-back'
+import { checkPartialTotals } from './check-partial-totals'
 import { checkScale } from './check-scale'
+import { checkTextReaders } from './check-text-readers'
 import { withTokenAmountChecks } from './check-token-amounts'
 import { checkTriggerFit } from './check-trigger-fit'
 import { checkUnused, isConstant } from './check-unused'
@@ -107,6 +109,8 @@ export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false 
     ...checkTriggerFit(sound),
     ...checkChance(sound),
     ...checkScale(sound),
+    ...checkPartialTotals(sound),
+    ...checkTextReaders(resolved),
     ...checkHosts(sound),
     ...checkWakesItself(sound, drawn.meta.targets),
     ...checkUnused(resolved),

@@ -56,6 +56,11 @@ export const sourceCodes: CodeGroup = {
       cause: 'A run reads a block from before the previous run’s write, so a keeper performs the same upkeep several times.',
       remedy: 'Run less often, or set “Final is” to latest if a reorg of the newest blocks is acceptable.',
     },
+    reply_not_text: {
+      title: 'The reply is parsed as JSON',
+      cause: 'A source that parses its reply as JSON is wired to the CSV or XML brick, so it fails before that brick gets the text.',
+      remedy: 'Set “Reply” of HTTP fetch, or “Content” of Storage read, to text.',
+    },
     unpinned_block: {
       title: 'Each worker reads another block',
       cause: 'The latest block changes while the workers ask, so they may see different values.',

@@ -114,3 +114,12 @@ it.each([
   expect(spliced && wiresTo(spliced, 'feed-write').sort()).toEqual(wires.sort())
   expect(spliced && compile(spliced, catalogue, { deploying: true }).diagnostics).toEqual([])
 })
+
+it.each([
+  ['http-fetch', 'csv'],
+  ['storage-read', 'xml'],
+])('switches %s to text when %s is added after it', (source, reader) => {
+  const graph = road('cron', source, reader)
+  expect(graph.nodes[1]?.config.expect).toBe('text')
+  expect(drawn(graph).views[reader]?.inputs.value?.wired).toBe('text')
+})

@@ -1,5 +1,6 @@
 import { type Brick, type InputPort, inputPorts, onwardPorts } from '@/bricks/kit'
 import { type Catalogue, findBrick, type Graph, type GraphNode, type NodeView, type PortRef, refuseAtPort, typeOf } from '@/engine/core'
+import { setNamed } from './config'
 import type { Point } from './geometry'
 import { addNode, connect, type Edit } from './nodes'
 
@@ -58,8 +59,16 @@ export function joinAfter(drawn: Drawn, end: RoadEnd, brick: Brick, id: string):
   const joins = joinsAfter(drawn, end, brick)
   return (joins.length > 0 ? joins : misfit(drawn, end.node, brick)).reduce(
     (graph, { from, port }) => connect(graph, from, { node: id, port }).graph,
-    drawn.graph,
+    brick.parses ? withUnparsedText(drawn, end.node) : drawn.graph,
   )
+}
+
+/** Switches a source from JSON to text, unless other bricks already use its outputs. */
+function withUnparsedText({ graph, catalogue }: Drawn, id: string): Graph {
+  const brick = brickOf(graph, catalogue, id)
+  const config = brick?.config.safeParse(graph.nodes.find((node) => node.id === id)?.config).data
+  const setting = config && brick?.unparsedText?.(config)
+  return setting && !graph.wires.some(({ from }) => from.node === id) ? setNamed(graph, id, setting.path, setting.value).graph : graph
 }
 
 /** The wire that was meant, where its ends do not fit. */
