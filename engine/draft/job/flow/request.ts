@@ -57,6 +57,12 @@ const TELLS =
 /** Marks the place of a term while an address is taken apart. */
 const MARK = '\uE000'
 
+/**
+ * n8n and Node-RED pass an error body or a first page to the next node. A flow may test for it in any way, even by a missing field, so
+ * HTTP fetch must not fail first. Jobs, which write on chain, keep the brick's defaults.
+ */
+const REPLY_AS_DATA = { errorBody: 'accept', partialList: 'accept' }
+
 export const NO_REPLY = 'It uses the reply to something that is sent once, after all else, so that nothing can use its reply.'
 
 /** What is known of a request’s failure; nothing when it worked. */
@@ -174,7 +180,7 @@ export function request(context: Context, message: Message, given: Request): Req
   }
 
   if (message.sentBy) refuse(`It reads after “${message.sentBy}” has sent, and here all sources are read before anything is sent.`)
-  const config: Record<string, unknown> = { method, url, headers, ...settings }
+  const config: Record<string, unknown> = { method, url, headers, ...REPLY_AS_DATA, ...settings }
   const fields = contentType.startsWith(FORM) ? termsOf(body) : undefined
   if (fields && !isNothing(body)) {
     const [form, more] = sorted(fields)

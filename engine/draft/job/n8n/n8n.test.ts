@@ -241,7 +241,7 @@ describe('n8n steps', () => {
     [node('Out', 'slack', { text: 'Hi {a}' }), 'Hi {a}'],
     [say("=On {{ $now.format('dd.MM.yyyy') }}"), 'On 22.11.2026'],
     [node('Out', 'discord', { content: 'Hi' }, 2), 'Hi'],
-    [node('Out', 'gmail', { message: 'Hi', subject: 'S' }, 2), 'Hi'],
+    [node('Out', 'gmail', { message: 'Hi', subject: 'S' }, 2), 'Hi” (subject “S”)'],
     [
       fetching('Out', 'https://api.telegram.org/bot123456789:AAHdqTcvCH1vGWJxfSeofSAs0K5PALDsaw1/sendMessage?chat_id=73519024&text=Hi'),
       'Hi',
@@ -254,6 +254,13 @@ describe('n8n steps', () => {
   ])('knows the address behind a service’s node: %#', (ask, end) => {
     expect(drafted(flow([start, ask, say('Hi')])).configOf('http-fetch')?.url).toContain(end)
   })
+  it.each([
+    [rule('={{ $json.success }}', 'boolean', 'false'), '={{ $json.error }}', { success: false, error: 'Quota' }, 'Quota'],
+    [rule('={{ $json.usd }}', 'number', 'notExists'), 'No price', { error: 'Quota' }, 'No price'],
+    [rule('={{ $json.data[0].usd }}', 'number', 'gt', 1), '={{ $json.data[0].usd }}', { data: [{ usd: 2 }], has_more: true }, '2'],
+  ])('passes an error body or a first page to the flow: %#', async (test, text, reply, sent) =>
+    expect(await told(drafted(flow([start, price, when(test), say(text)])), reply)).toEqual([sent]),
+  )
   it('takes the recipient of a mail as it is typed', () => {
     expect(
       drafted(flow([start, node('Mail', 'emailSend', { text: 'Hi' })]), { 'to:Mail': 'ann@mail.test' }).configOf('notify')?.to,
