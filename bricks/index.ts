@@ -53,6 +53,7 @@ import regexExtract from './regex-extract'
 import respond from './respond'
 import round from './round'
 import script from './script'
+import statefulScript from './stateful-script'
 import stop from './stop'
 import storageRead from './storage-read'
 import storageWrite from './storage-write'
@@ -121,6 +122,7 @@ export const bricks = [
   respond,
   round,
   script,
+  statefulScript,
   stop,
   storageRead,
   storageWrite,

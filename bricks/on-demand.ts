@@ -57,6 +57,7 @@ export const brickLoaders: Readonly<Record<string, () => Promise<{ default: Bric
   respond: () => import('./respond'),
   round: () => import('./round'),
   script: () => import('./script'),
+  'stateful-script': () => import('./stateful-script'),
   stop: () => import('./stop'),
   'storage-read': () => import('./storage-read'),
   'storage-write': () => import('./storage-write'),

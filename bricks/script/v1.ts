@@ -1,4 +1,4 @@
-import type { ScriptConfig } from './config'
+import type { ScriptConfig } from '../kit/script/config'
 import { scriptAt } from './definition'
 
 /** What shows in which order an object has its keys. */

@@ -9,7 +9,7 @@ import {
   refuseValue,
   type Value,
   type WireType,
-} from '../kit'
+} from '..'
 
 /**
  * What a script returned as a value of its output’s type: numbers and loose decimals become canonical ones, hex becomes lower case, and a

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { parseType, type WireType } from '../kit'
+import { parseType, type WireType } from '..'
 
 /** The most a script may be given, and what it has when nothing is said: about a tenth of a second. */
 const GAS = { default: 20_000_000, max: 100_000_000 }
