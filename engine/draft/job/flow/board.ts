@@ -33,6 +33,12 @@ export class Board {
     return { id: String(at), port: (port) => ({ node: String(at), port }) }
   }
 
+  /** Gives a brick other settings and inputs. The inputs may come from bricks that were added after it. */
+  replace(id: string, config: Config, inputs: Record<string, PortRef>): void {
+    const brick = this.bricks[Number(id)]
+    if (brick) Object.assign(brick, { config, inputs })
+  }
+
   /** What a brick has against these settings. */
   problemOf(id: string, config: Config): string | undefined {
     const brick = newestBrick(this.catalogue, id)
@@ -63,13 +69,18 @@ export class Board {
   draw(sketch: Pick<Sketch, 'add'>): string[] {
     const ids: string[] = []
     const read = this.bricks.flatMap(({ inputs }) => Object.values(inputs).filter(({ port }) => port === 'body'))
-    for (const [at, { brick, config, inputs, name }] of this.bricks.entries()) {
-      const wires = Object.entries(inputs).map(([to, { node, port }]) => [to, { node: ids[Number(node)], port }])
+    const drawOnce = (at: number): string => {
+      const placed = this.bricks[at]
+      if (!placed || ids[at] !== undefined) return ids[at] ?? ''
+      const { brick, config, inputs, name } = placed
+      const wires = Object.entries(inputs).map(([to, { node, port }]) => [to, { node: drawOnce(Number(node)), port }])
       // A reply need be JSON only where something reads it so.
       const isText = brick === 'http-fetch' && !read.some(({ node }) => node === String(at))
       const settings = (isText ? { ...config, expect: 'text' } : config) as GraphNode['config']
-      ids.push(sketch.add(brick, settings, Object.fromEntries(wires), name).id)
+      const { id } = sketch.add(brick, settings, Object.fromEntries(wires), name)
+      ids[at] = id
+      return id
     }
-    return ids
+    return this.bricks.map((_, at) => drawOnce(at))
   }
 }

@@ -54,6 +54,7 @@ export function draftFlow(flow: Flow, ledger: Ledger): Draft {
   }
   const board = new Board(ledger.catalogue)
   walk(flow, byId, findWay(flow, board, ledger, fateOf), board, ledger, fateOf)
+  reportLostState(flow, fateOf)
   const ids = board.draw(ledger)
   let notes = 0
   for (const node of flow.nodes) {
@@ -71,6 +72,15 @@ export function draftFlow(flow: Flow, ledger: Ledger): Draft {
     } else ledger.notConverted(what, why ?? whyUnreached(node, behind), node.original)
   }
   return ledger.finish(flow.name)
+}
+
+/** Warns at each converted node that shares state with a node that was not converted. */
+function reportLostState({ nodes }: Flow, fateOf: FateOf): void {
+  const sharing = nodes.filter(({ sharesState }) => sharesState)
+  const lost = sharing.find((node) => !fateOf(node).became)
+  if (!lost) return
+  for (const node of sharing)
+    fateOf(node).differences.add(`It shares static data with “${lost.name}”, which was not converted, so that node’s changes are missing.`)
 }
 
 function whyUnreached({ convert, advice }: FlowNode, behind: string | undefined): string {
@@ -140,10 +150,12 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
   /** Does a node’s work whole or not at all. */
   const place = (fate: Fate, work: () => void) => {
     const size = board.size
+    const statefulSteps = wiring.statefulSteps.length
     differences = fate.differences
     const why = attempt(work)
     if (why) {
       wiring.keep(size)
+      wiring.statefulSteps.length = statefulSteps
       Object.assign(fate, { why, became: undefined })
     }
     for (let at = size; at < board.size; at++) fate.bricks.push(at)
@@ -192,6 +204,9 @@ function walk(flow: Flow, byId: ReadonlyMap<string, FlowNode>, way: Way | undefi
       }
     }
   }
+  differences = new Set()
+  const tooMuch = attempt(() => wiring.finishStateful())
+  if (tooMuch) throw tooLarge(tooMuch)
   for (const [node, outcomes] of drawings) {
     const own = board.named(node.name)
     if (own.length === 0) for (const { draw } of outcomes) place(fateOf(node), () => draw?.())

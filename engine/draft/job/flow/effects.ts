@@ -1,10 +1,10 @@
 import { replaceSecrets } from '../../../../bricks/kit'
 import type { PortRef } from '../../../graph/graph'
 import type { Placed } from '../../sketch'
-import { type Context, fork, type Message, needOf, type Outcome } from './flow'
+import { afterReply, type Context, type Message, needOf, type Outcome } from './flow'
 import { REMOVED } from './personal'
 import { refuse } from './refusal'
-import { compared, fixed, isNothing, piecesOf, reply, spell, type Term, text } from './term'
+import { fixed, isNothing, piecesOf, spell, type Term, text } from './term'
 
 const CHANNELS = { telegram: 'Telegram', discord: 'Discord', slack: 'Slack', email: 'E-mail', webhook: 'A webhook of mine' }
 const HOOKS = { discord: 'https://discord.com/api/webhooks/', slack: 'https://hooks.slack.com/services/' }
@@ -32,12 +32,7 @@ export function act(
   const { board, wiring, node } = context
   let due = message
   for (const fetch of message.fetched)
-    if (!board.follows([wiring.signal(due.guard), ...Object.values(inputs)], wiring.fetch(fetch)))
-      [due] = fork(
-        due,
-        `${fetch.name} answered`,
-        fetch.listed ? { holds: wiring.hasItems(fetch) } : compared(reply(fetch, 'status'), 'gt', fixed(0)),
-      )
+    if (!board.follows([wiring.signal(due.guard), ...Object.values(inputs)], wiring.fetch(fetch))) due = afterReply(wiring, due, fetch)
   if (message.sentBy) context.differs(`It happens whether or not “${message.sentBy}” succeeds.`)
   const run = due.guard || Object.keys(inputs).length === 0 ? { run: wiring.signal(due.guard) } : {}
   return board.add(brick, config, { ...inputs, ...run }, node.name, true)

@@ -2,7 +2,7 @@ import type { Placed } from '../../sketch'
 import type { Ledger } from '../ledger'
 import type { Board } from './board'
 import { refuse } from './refusal'
-import { FAILURE, type Fetch, fixed, type Guard, get, js, type Term, type Test, whole } from './term'
+import { compared, FAILURE, type Fetch, fixed, type Guard, get, js, reply, type ScriptSource, type Term, type Test, whole } from './term'
 import type { Need, Wiring } from './wiring'
 
 /** What travels along a wire of a flow, and when. */
@@ -19,6 +19,8 @@ export interface Message {
   items?: readonly Term[] | undefined
   /** n8n: it is one of several items, each of which has bricks of its own. */
   split?: boolean
+  /** n8n: code may have returned several items. `all` is their list, for as long as `data` is still `item`. */
+  returned?: { item: Term; all: Term } | undefined
 }
 
 /** What a node is converted with. */
@@ -69,6 +71,8 @@ export interface FlowNode {
   start?: (() => Start) | undefined
   /** Converts it for the messages that reach each of its inputs. */
   convert?: ((context: Context, inputs: readonly (readonly Message[])[]) => Outcome[]) | undefined
+  /** Its code uses state that other nodes use too. */
+  sharesState?: boolean
   /** It needs all its inputs. */
   joins?: boolean
   /** What to do about a node that has neither `start` nor `convert`. */
@@ -101,6 +105,12 @@ export function fork(message: Message, name: string, test: Test): [Message, Mess
   ]
 }
 
+/** A message on the branch where a request was answered, and with an item if its reply may be a list. */
+export function afterReply(wiring: Wiring, message: Message, fetch: Fetch): Message {
+  const test = fetch.listed ? { holds: wiring.hasItems(fetch) } : compared(reply(fetch, 'status'), 'gt', fixed(0))
+  return fork(message, `${fetch.name} answered`, test)[0]
+}
+
 /** A message for each test, and last one for when none holds. Unless `all`, only the first that holds counts. */
 export function route({ node, wiring }: Context, message: Message, tests: readonly Test[], all: boolean): Outcome & { out: Message[] } {
   if (tests.length > 50) refuse('It has more than 50 rules.')
@@ -118,15 +128,18 @@ export function route({ node, wiring }: Context, message: Message, tests: readon
 }
 
 /** Somebody’s code as a Script, whose `body` returns false where it hands nothing on. */
-export function scripted(context: Context, message: Message, body: Term) {
+export function scripted(context: Context, message: Message, body: Term, stateful = false) {
   const { name } = context.node
   const caught = js`try {\n  ${body}\n  } catch (error) {\n    return { ${FAILURE}: { message: String(error?.message ?? error) } }\n  }`
-  const result = whole({ kind: 'script', name, body: isCaught(context) ? caught : body, guard: message.guard })
+  const source: ScriptSource = { kind: 'script', name, body: isCaught(context) ? caught : body, guard: message.guard, stateful }
+  if (stateful) context.wiring.addStateful(source)
+  const result = whole(source)
   const failure = get(result, FAILURE)
   const [failed, worked] = isCaught(context) ? fork(message, `${name} failed`, { holds: failure }) : [undefined, message]
   const [passed] = fork(worked, `${name} hands on`, {
     holds: js`${result} !== ${fixed(false)}`,
     plain: { left: result, as: 'json', operator: 'ne', right: 'false' },
   })
-  return { result, failure, failed, worked, passed, draw: () => context.wiring.value(result, 'json', needOf(context, message)) }
+  const draw = () => stateful || context.wiring.value(result, 'json', needOf(context, message))
+  return { result, failure, failed, worked, passed, draw }
 }

@@ -1,8 +1,10 @@
 import { bricks } from '../../../../bricks'
-import type { HttpRequest } from '../../../../bricks/kit'
+import type { HttpRequest, Value } from '../../../../bricks/kit'
+import statefulScript from '../../../../bricks/stateful-script'
 import { compile } from '../../../compile/compile'
 import { catalogueOf } from '../../../compile/resolve'
 import { dryCommittee } from '../../../dry-run/dry-committee'
+import type { DryRunInput } from '../../../dry-run/dry-input'
 import { dryRun } from '../../../dry-run/dry-run'
 import { graphSchema } from '../../../graph/graph'
 import type { Answers } from '../../draft'
@@ -32,6 +34,7 @@ export async function play(
   { graph }: ReturnType<typeof drafted>,
   answer: (url: string, worker: string) => unknown = () => ({}),
   sample = '{}',
+  more: Partial<DryRunInput> = {},
 ) {
   const asked: HttpRequest[] = []
   const result = await dryRun({
@@ -52,7 +55,32 @@ export async function play(
     }),
     clock: { nowMs: () => NOW },
     tick: () => 0,
+    ...more,
   })
   const told = graph.nodes.flatMap(({ id }) => /once it is agreed(?:: “?(.*?)”?)?$/s.exec(result.steps[id]?.reason ?? '')?.slice(1) ?? [])
   return { told, asked, result }
+}
+
+/** Consecutive dry runs, one for each reply, and what each would send. A run starts from the state of the last run that succeeded. */
+export async function playRuns(draft: ReturnType<typeof drafted>, replies: readonly unknown[]): Promise<string[][]> {
+  const id = draft.graph.nodes.find(({ brick }) => brick === statefulScript.id)?.id ?? ''
+  let stored: Value = null
+  let pending: Value = null
+  // A dry run does not return the next state, so the brick's `remember` is intercepted.
+  const remember = (state: Value) => {
+    pending = state
+  }
+  const observed: typeof statefulScript = {
+    ...statefulScript,
+    execute: (context) => statefulScript.execute?.(Object.create(context, { remember: { value: remember } })) ?? {},
+  }
+  const catalogue = catalogueOf(bricks.map((brick) => (brick === statefulScript ? observed : brick)))
+  const sent: string[][] = []
+  for (const [version, reply] of replies.entries()) {
+    const recording = { runId: `0x${'1'.repeat(64)}` as const, nowMs: NOW, recorded: {}, state: { version, values: { [id]: stored } } }
+    const { told, result } = await play(draft, () => reply, '{}', { catalogue, recording })
+    if (result.ok) stored = pending
+    sent.push(result.ok ? told : [`failed: ${result.reason?.code}`])
+  }
+  return sent
 }

@@ -23,11 +23,20 @@ export interface Fetch {
   listed?: boolean | undefined
 }
 
+/** Code of the flow. Stateful code may read and change `$state`, an object that all such code shares and that outlives the run. */
+export interface ScriptSource {
+  kind: 'script'
+  name: string
+  body: Term
+  guard: Guard | undefined
+  stateful?: boolean
+}
+
 /** Where a value comes from while a run goes on. */
 export type Source =
   | { kind: 'reply'; fetch: Fetch; port: 'body' | 'text' | 'status' }
   | { kind: 'port'; from: PortRef; type: string }
-  | { kind: 'script'; name: string; body: Term; guard: Guard | undefined }
+  | ScriptSource
 
 /**
  * A value of a flow, as far as it is known before any run. Terms become bricks only when something needs them, so that workers agree on

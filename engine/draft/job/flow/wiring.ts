@@ -1,9 +1,25 @@
 import { namesSecret } from '../../../../bricks/kit'
 import type { PortRef } from '../../../graph/graph'
 import type { Board } from './board'
+import { holdsOn, READS_AFTER_STATE } from './holds-on'
 import { REMOVED } from './personal'
 import { refuse } from './refusal'
-import { type Branch, FAILURE, type Fetch, fixed, type Guard, ITEM, js, type Part, type Source, type Term, text, whole } from './term'
+import { resultKey, statefulBody } from './stateful-code'
+import {
+  type Branch,
+  FAILURE,
+  type Fetch,
+  fixed,
+  type Guard,
+  ITEM,
+  js,
+  type Part,
+  type ScriptSource,
+  type Source,
+  type Term,
+  text,
+  whole,
+} from './term'
 import { reading, writeScript } from './write-code'
 
 /** Where a value is needed: by each worker for a request, or agreed, on a branch. */
@@ -23,6 +39,8 @@ const labelOf = ({ path }: Part, otherwise: string): string => path.findLast((ke
 
 /** Makes bricks of terms. Workers agree on each part of a reply just before the first thing that decides or tells by it. */
 export class Wiring {
+  /** The stateful code of the flow, in the order in which it runs. */
+  readonly statefulSteps: ScriptSource[] = []
   private readonly made = new Map<object, Map<string, PortRef>>()
   private readonly board: Board
   private readonly start: PortRef
@@ -79,6 +97,32 @@ export class Wiring {
     return at(this.board.add('document', {}, { value }, `agreed ${fetch.name} has items`).port('value'))
   }
 
+  /** Adds code to the flow's Stateful script, and refuses the code if that brick could not be written with it. */
+  addStateful(step: ScriptSource): void {
+    this.statefulSteps.push(step)
+    this.statefulPort(step.name)
+    const size = this.board.size
+    const problem = this.board.problemOf('stateful-script', this.writeStateful().config)
+    this.keep(size)
+    if (problem) refuse(problem)
+  }
+
+  /** Fills in the Stateful script. Until all its steps are known, it is a placeholder that other bricks can be wired to. */
+  finishStateful(): void {
+    const [first] = this.statefulSteps
+    if (!first) return
+    const { config, ports } = this.writeStateful()
+    this.board.replace(this.statefulPort(first.name).node, config, { ...ports, run: this.start })
+  }
+
+  private statefulPort(name: string): PortRef {
+    return this.once(this.statefulSteps, '', () => this.board.add('stateful-script', {}, {}, name).port('value'))
+  }
+
+  private writeStateful() {
+    return this.write(statefulBody(this.statefulSteps), 'json', { name: 'state', phase: 'agreed', guard: undefined })
+  }
+
   private once(owner: object, key: string, make: () => PortRef): PortRef {
     const port = this.made.get(owner)?.get(key) ?? make()
     this.made.set(owner, (this.made.get(owner) ?? new Map()).set(key, port))
@@ -104,7 +148,7 @@ export class Wiring {
   /** A part without a script, where bricks do it. On a branch a field may be missing with good reason, and JSON select would fail every run. */
   private direct(part: Part, type: string, { phase, guard }: Need): PortRef | undefined {
     const { source, path } = part
-    if (source.kind === 'script') return path.length === 0 && type === 'json' ? this.result(source, phase) : undefined
+    if (source.kind === 'script') return path.length === 0 && type === 'json' && !source.stateful ? this.result(source, phase) : undefined
     if (source.kind === 'port') return path.length === 0 && type === source.type ? source.from : undefined
     const { fetch, port } = source
     if (phase === 'seen' || type === 'bool' || type === 'text' || !isAlwaysThere(fetch)) return undefined
@@ -125,6 +169,12 @@ export class Wiring {
   }
 
   private script(body: Term, output: string, need: Need): PortRef {
+    const { config, ports } = this.write(body, output, need)
+    return this.board.add('script', config, ports, need.name).port('value')
+  }
+
+  /** The settings and wires of a brick that runs this body. */
+  private write(body: Term, output: string, need: Need) {
     const ports: Record<string, PortRef> = {}
     const inputs: Record<string, string> = {}
     const take = (from: PortRef, type: string) => {
@@ -138,6 +188,10 @@ export class Wiring {
     writeScript(body, (part) => String(parts.push(part)))
     const code = writeScript(body, ({ source, path }) => {
       if (source.kind === 'port') return reading(take(source.from, source.type), path)
+      if (source.kind === 'script' && source.stateful) {
+        if (need.phase === 'seen') refuse(READS_AFTER_STATE)
+        return reading(take(this.statefulPort(source.name), 'json'), [resultKey(this.statefulSteps, source), ...path])
+      }
       if (source.kind === 'script') return reading(take(this.result(source, need.phase), 'json'), path)
       if (need.phase === 'seen') return reading(take(...this.seen(source)), path)
       const same = parts.filter(({ source: other }) => other.kind === 'reply' && other.fetch === source.fetch && other.port === source.port)
@@ -153,10 +207,10 @@ export class Wiring {
       this.differs(`A chat id or phone number was taken out: “${REMOVED}” stands for it in a Script.`)
     }
     if (need.guard || parts.length === 0) ports.run = need.phase === 'seen' ? this.gate(need, true) : this.signal(need.guard)
-    return this.board.add('script', { code, inputs, output }, ports, need.name).port('value')
+    return { config: { code, inputs, output }, ports }
   }
 
-  private result(source: Extract<Source, { kind: 'script' }>, phase: Need['phase']): PortRef {
+  private result(source: ScriptSource, phase: Need['phase']): PortRef {
     const { name, body, guard } = source
     return this.once(source, phase, () =>
       phase === 'seen' && guard
@@ -203,12 +257,4 @@ export class Wiring {
     const value = this.value(isWhole ? seen : js`$keep(${seen}, ${fixed(paths)})`, 'json', alone(`used of ${name}`))
     return this.board.add('document', {}, { value }, `agreed ${name}`).port('value')
   }
-}
-
-function holdsOn(guard: Guard): Term {
-  if ('signal' in guard)
-    refuse('It asks a source behind a step that remembers earlier runs. Here all sources are read first: move it before that step.')
-  const { holds, within } = guard.branch
-  const own = js`${guard.side ? '' : '!'}(${holds})`
-  return within ? js`${holdsOn(within)} && ${own}` : own
 }

@@ -3,15 +3,11 @@ import { scripted } from '../flow/flow'
 import { differencesOf, isProvided, preamble, readCode } from '../flow/read-code'
 import { refuse } from '../flow/refusal'
 import { get, ITEM, joined, js, narrow, object, type Path, type Term } from '../flow/term'
+import { mayReturnSeveral } from './code-results'
 import { isItemCall, type Scope, type Step } from './expression'
+import { OTHER_NODE_NAMES, otherNodeShims } from './other-nodes'
+import { STATIC_DATA_NAMES, staticDataShim, whenAnswered } from './static-data'
 
-const REMEMBERS = 'Its code remembers between runs, and a Script does not. Use Previous, Hysteresis or Dedupe.'
-const ADVICE = {
-  $getWorkflowStaticData: REMEMBERS,
-  getWorkflowStaticData: REMEMBERS,
-  $: 'Its code takes values from other nodes. Wire them to a Script.',
-  $node: 'Its code takes values from other nodes. Wire them to a Script.',
-}
 const SHIMS = {
   items: '$all',
   item: '$all[0].json',
@@ -50,28 +46,44 @@ export const code: Step = (scope) => {
   if (textOf(parameters.language).startsWith('python')) refuse('Its code is Python, and a Script takes JavaScript.')
   if (message.split && takesAll(scope))
     refuse('It takes several items at once that went separate ways here. Put it right behind the Merge.')
-  const source = textOf(parameters.jsCode ?? parameters.functionCode) || refuse('It has no code.')
+  const written = textOf(parameters.jsCode ?? parameters.functionCode) || refuse('It has no code.')
+  const source = written.replace(/\bthis\.(?=getWorkflowStaticData\b)/g, '')
   const read = readCode(source, { aliases: true, steps: isItemCall })
   const uses = read.uses.filter((use) => !isProvided(use))
-  const shims = { ...SHIMS, ...(node.type === 'code' && { item: '$all[0]' }) }
-  for (const {
-    path: [name = ''],
-  } of uses)
-    if (!entryOf(shims, name)) refuse(entryOf(ADVICE, name) ?? `Its code uses ${name}, which a Script does not have.`)
+  const usesOf = (names: readonly string[]) => uses.filter(({ path: [name = ''] }) => names.includes(name))
+  const shims: Record<string, string | Term> = {
+    ...SHIMS,
+    ...(node.type === 'code' && { item: '$all[0]' }),
+    ...otherNodeShims(scope, usesOf(OTHER_NODE_NAMES)),
+    ...Object.fromEntries(STATIC_DATA_NAMES.map((name) => [name, staticDataShim(scope)])),
+  }
+  const reassigned = read.undeclared.filter((name) => entryOf(SHIMS, name))
+  const names = [...new Set([...uses.map(({ path: [name = ''] }) => name), ...reassigned])]
+  const declarations = names.map(
+    (name) => js`let ${name} = ${entryOf(shims, name) ?? refuse(`Its code uses ${name}, which a Script does not have.`)}\n  `,
+  )
   if (/\bbinary\b/.test(source)) refuse('Its code works with files.')
   for (const how of differencesOf(read)) scope.differs(how)
-  const reassigned = read.undeclared.filter((name) => entryOf(shims, name))
-  const names = [...new Set([...uses.map(({ path: [name = ''] }) => name), ...reassigned])]
-  const paths = [...uses.map(({ path }) => (node.type === 'code' && path[0] === 'item' ? [] : inItem(path))), ...reassigned.map(() => [])]
-  const given = names.length > 0 ? js`const $all = ${itemsOf(scope, paths)}.map((json) => ({ json }))\n  ` : ''
-  const shim = names.map((name) => `let ${name} = ${entryOf(shims, name)}\n  `).join('')
-  const body = js`${given}${shim}${preamble(read, names)}const $result = (() => {\n${source}\n  })()
+  const itemUses = usesOf(Object.keys(SHIMS))
+  const paths = [
+    ...itemUses.map(({ path }) => (node.type === 'code' && path[0] === 'item' ? [] : inItem(path))),
+    ...reassigned.map(() => []),
+  ]
+  // A last node that only returns its input does not need it. It may be the reply to a message, which no brick can read.
+  const dropsInput = node.wires.length === 0 && itemUses.every((use) => read.parentOf(use.node)?.type === 'ReturnStatement')
+  const items = dropsInput && message.data.kind === 'unknown' ? js`[{}]` : itemsOf(scope, paths)
+  const given = paths.length > 0 ? js`const $all = ${items}.map((json) => ({ json }))\n  ` : ''
+  const body = js`${given}${joined(declarations, '')}${preamble(read, names)}const $result = (() => {\n${source}\n  })()
   const $items = [$result ?? []].flat().map((item) => item.json ?? item)
   return $items.length > 0 && JSON.parse(JSON.stringify($items))`
-  const { result, failure, failed, passed, draw } = scripted(scope, { ...message, items: undefined }, body)
+  const stateful = usesOf(STATIC_DATA_NAMES).length > 0
+  const due = stateful ? whenAnswered(scope) : message
+  const { result, failure, failed, passed, draw } = scripted(scope, { ...due, items: undefined }, body, stateful)
+  const item = get(result, ITEM)
+  const returned = stateful && takesAll(scope) && mayReturnSeveral(read) ? { item, all: result } : undefined
   return {
-    became: 'Script',
-    out: [{ ...passed, data: get(result, ITEM) }],
+    became: stateful ? 'Stateful script' : 'Script',
+    out: [{ ...passed, data: item, returned }],
     ...(failed && { failed: { ...failed, data: object({ error: get(failure, 'message') }, message.data) } }),
     draw,
   }

@@ -13,6 +13,7 @@ import type { Scope } from './expression'
 import { merge, set } from './items'
 import { MESSAGES } from './messages'
 import { coinGecko, httpRequest, openWeatherMap } from './requests'
+import { usesGlobalData } from './static-data'
 import { TRIGGERS } from './triggers'
 import { checkVersion, HARMLESS } from './versions'
 
@@ -90,6 +91,7 @@ function nodeOf(given: Fields, connections: Fields, at: number, { settings: para
   const tolerant = given.continueOnFail === true || given.onError === 'continueRegularOutput'
   return {
     ...node,
+    sharesState: step === code && usesGlobalData(fieldsOf(given.parameters)),
     convert(context, inputs) {
       checkForm()
       const scope = {

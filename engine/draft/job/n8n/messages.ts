@@ -32,8 +32,17 @@ function onlySending(scope: Scope, operations: readonly string[], resource = 'me
     differs('It worked out whom to tell; here that is the same in every run.')
 }
 
+/** A message's text. n8n sends one message for each item that code returned; Notify sends once, so their texts are joined. */
+function textOfAllItems(scope: Scope, words: unknown): Term {
+  const { message } = scope
+  if (message.returned?.item !== message.data) return termOf(scope, words)
+  scope.differs('If several items arrive in one run, their texts are sent as one message, each on a new line.')
+  const each = termOf({ ...scope, message: { ...message, data: js`$item` } }, words)
+  return each.kind === 'fixed' ? each : js`${message.returned.all}.map(($item) => ${text(each)}).join('\\n')`
+}
+
 const telling = (scope: Scope, words: unknown, more: Omit<Telling, 'words'>): Outcome => ({
-  became: tell(scope, scope.message, { ...more, words: termOf(scope, words) }),
+  became: tell(scope, scope.message, { ...more, words: textOfAllItems(scope, words) }),
   out: [{ ...scope.message, data: unknown(NO_REPLY) }],
 })
 

@@ -1,41 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { drafted, play } from '../flow/play.fixture'
+import { code, fetching, flow, node, price, rule, say, start, when } from './nodes.fixture'
 
-const node = (name: string, type: string, parameters: object = {}, typeVersion = 1, more: object = {}) => ({
-  name,
-  type: `n8n-nodes-base.${type}`,
-  typeVersion,
-  parameters,
-  ...more,
-})
-type Wire = [from: string, to: string, output?: number, input?: number]
-
-/** Nodes in a row, and others with wires of their own. */
-function flow(row: { name: string }[], others: object[] = [], wires: Wire[] = []) {
-  const connections: Record<string, { main: object[][] }> = {}
-  for (const [from, to, output = 0, index = 0] of [...row.slice(1).map(({ name }, at): Wire => [row[at]?.name ?? '', name]), ...wires]) {
-    connections[from] ??= { main: [[], [], []] }
-    connections[from].main[output]?.push({ node: to, type: 'main', index })
-  }
-  return { nodes: [...row, ...others], connections }
-}
-
-const start = node('Start', 'manualTrigger')
-const fetching = (name: string, url: string, more = {}) => node(name, 'httpRequest', { url }, 4.2, more)
-const price = fetching('Price', 'https://api.example.com/price')
-const say = (text: string, name = 'Say') => node(name, 'telegram', { text, chatId: '73519024' })
-const rule = (leftValue: string, type: string, operation: string, rightValue?: unknown) => ({
-  leftValue,
-  rightValue,
-  operator: { type, operation },
-})
-const when = (...conditions: object[]) => node('If', 'if', { conditions: { conditions, combinator: 'and' } }, 2)
 const anyCase = (condition: object) => node('If', 'if', { conditions: { conditions: [condition] }, options: { ignoreCase: true } }, 2)
 const posting = (jsonBody: string) =>
   node('Post', 'httpRequest', { method: 'POST', url: 'https://out.example.com/', sendBody: true, specifyBody: 'json', jsonBody }, 4)
 const setting = (...values: object[]) => node('Set', 'set', { fields: { values } }, 3)
 const above = when(rule('={{ $json.usd }}', 'number', 'gt', 100))
-const code = (jsCode: string, name = 'Code') => node(name, 'code', { jsCode }, 2)
 /** Every worker gets another request id, as from a live source. */
 const told = async (draft: ReturnType<typeof drafted>, reply: object) =>
   (await play(draft, (_, id) => (Array.isArray(reply) ? reply : { ...reply, id }))).told
@@ -309,7 +280,7 @@ describe('what n8n flows lose', () => {
     [node('Wait', 'wait'), 'does not wait'],
     [when(rule('={{ $json.a.isEven() }}', 'boolean', 'true')), 'n8n’s own'],
     [when(rule('={{ $json.chat.id }}', 'number', 'equals', 73519024)), 'taken out'],
-    [code("return $getWorkflowStaticData('global')"), 'Previous'],
+    [code("return $('Price').all()"), 'another node'],
     [posting('{"a":}'), 'no JSON'],
     [when(rule('={{ $json.secret }}', 'string', 'equals', 'open-sesame')), 'taken out'],
     [setting(...Array.from({ length: 201 }, (_, at) => ({ name: `a${at}` }))), '200 fields'],

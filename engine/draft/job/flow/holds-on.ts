@@ -1,0 +1,14 @@
+import { refuse } from './refusal'
+import { type Guard, js, type Term } from './term'
+
+/** Why a request cannot depend on state. */
+export const READS_AFTER_STATE =
+  'It asks a source behind a step that remembers earlier runs. Here all sources are read first: move it before that step.'
+
+/** The expression that is true on a branch. */
+export function holdsOn(guard: Guard): Term {
+  if ('signal' in guard) refuse(READS_AFTER_STATE)
+  const { holds, within } = guard.branch
+  const own = js`${guard.side ? '' : '!'}(${holds})`
+  return within ? js`${holdsOn(within)} && ${own}` : own
+}
