@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Value } from '../../../bricks/kit'
+import { Fault, type Value } from '../../../bricks/kit'
 import type { BundleStep } from '../../bundle/bundle'
 import { compile } from '../../compile/compile'
 import { dryCommittee } from '../../dry-run/dry-committee'
@@ -53,6 +53,10 @@ describe('a drafted workflow', () => {
     ['slack if sol drops 10% in 1h', {}, [100, 115, 110, 103, 102], [103]],
     ['slack if sol drops 10% in 20 min', {}, [100, 97, 94, 91, 88, 85], []],
     ['slack if sol drops 10%', {}, [100, 120, 110, 108, 130], [108]],
+    ['slack when eth falls by 200', {}, [3000, 2900, 2800.01, 2800, 3500, 3301, 3300], [2800, 3300]],
+    ['slack if eth drops by $100 in 20 min', {}, [3000, 2960, 2920, 2880, 2780], [2780]],
+    ['slack if eth gains more than 100 dollars', {}, [3000, 2500, 2599, 2601], [2601]],
+    ['write btc when it moves by 500', {}, [90_000, 90_499, 90_500, 90_001, 90_000], [90_000, 90_500, 90_000]],
     ['slack when ltc goes up and reaches 90', {}, [80, 91], [91]],
     ['write eth when it moves 1%', {}, [100, 100.5, 101, 101.5, 99], [100, 101, 99]],
     ['slack if eth is over 40, at most once an hour', {}, [41, 30, 42, 30, 30, 30, 30, 43], [41, 43]],
@@ -83,5 +87,21 @@ describe('a drafted workflow', () => {
       tick: () => 0,
     })
     expect(result.report?.slots).toHaveLength(1)
+  })
+
+  it.each([true, false])('reports an outage only if requests fail: %s', async (fails) => {
+    const clock = { nowMs: () => NOW }
+    const refuse = () => Promise.reject(new Fault('http_unreachable', 'The connection was refused.', { remedy: 'Try later.' }))
+    const result = await dryRun({
+      graph: graphOf('slack when https://market.demo.invalid/coinbase/products/ETH-USD/ticker stops answering'),
+      catalogue,
+      members: dryCommittee('test', 4),
+      rosterSize: 100,
+      seed: 'test',
+      httpOf: () => ({ ...createDemoHttp({ clock }), ...(fails && { request: refuse }) }),
+      clock,
+      tick: () => 0,
+    })
+    expect(JSON.stringify(result).includes('"reason":"To ')).toBe(fails)
   })
 })

@@ -1,9 +1,10 @@
 import { times } from '../tokens/numbers'
 import { is, type Token } from '../tokens/token'
+import { readAmount } from './amount'
 import type { Reading } from './reading'
 
 /**
- * Fills `threshold` with “above 3”, “below 2”, “above 3 or below 2”, or “moves”, “rises” or “falls 5%”. `clause` are the tokens that speak of
+ * Fills `threshold` with “above 3”, “below 2”, “above 3 or below 2”, or “moves”, “rises” or “falls 5%” or “by 200”. `clause` are the tokens that speak of
  * the subject.
  */
 export function readCondition(reading: Reading, clause: readonly Token[] = reading.tokens): void {
@@ -23,7 +24,8 @@ export function readCondition(reading: Reading, clause: readonly Token[] = readi
     const side = sideOf(reading, number, lead, trail)
     if (percent && !(countsPercent && side && !reading.has('deviation'))) {
       if (lines.size === 0) readMove(reading, number, percent, [...lead, ...trail])
-    } else if (side && !lines.has(side))
+    } else if (!side && lines.size === 0) readAmount(reading, number, [...lead, ...trail])
+    else if (side && !lines.has(side))
       lines.set(side, {
         value: number.value,
         from: [number, ...[...lead, ...trail].filter((token) => !is(token, 'fiat', 'gauge', 'degrees'))],

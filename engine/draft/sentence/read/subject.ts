@@ -27,9 +27,22 @@ export function subjectsIn(reading: Reading): Token[] {
   return named.filter((token, at) => !isUnit(token) && named.findIndex((other) => measureOf(other) === measureOf(token)) === at)
 }
 
+/** The words for an address that does not answer. “Down”, “offline” and “fails” count only where no number is read from the address. */
+function outageWords(reading: Reading): Token[] {
+  if (!reading.slots.has('source') && reading.has('coin', 'measure', 'balance')) return []
+  const readsNumber = reading.has('path', 'coin', 'measure', 'other', 'price', 'vague') || reading.free('number').length > 0
+  const isPlain = reading.slots.has('source') && !readsNumber
+  return reading.tokens.filter((token) => is(token, 'outage') || (isPlain && /^(?:down|offline|fails)$/i.test(token.text)))
+}
+
 /** What is watched, and from where. */
 export function readSubject(reading: Reading, subject: Token | undefined): void {
   reading.fillFrom('path', 'path')
+  const outage = outageWords(reading)
+  if (outage.length > 0) {
+    reading.fill('what', 'uptime', outage)
+    return
+  }
   for (const demo of reading.free('demo')) reading.fill('market', 'demo', [demo])
   if (reading.slots.has('source') || reading.has('other', 'path')) {
     reading.fill('what', 'json', [])

@@ -36,10 +36,14 @@ export function drawBalance(drafting: Drafting): { name: string; unit: string; b
     'account',
     reading.free('coin', 'unknown').filter((token) => symbolOf(token) === unit),
   )
-  const condition = settleCondition(drafting, ['below 0.1', 'below 1', 'above 10'], {
-    rule: 'A balance takes one line, such as below 0.5.',
-    holds: ({ above, below }) => (above === undefined ? Number(below) > 0 : below === undefined && Number(above) >= 0),
-  })
+  const condition = settleCondition(
+    drafting,
+    { offers: ['below 0.1', 'below 1', 'above 10'], unit },
+    {
+      rule: 'A balance takes one line, such as below 0.5.',
+      holds: ({ above, below }) => (above === undefined ? Number(below) > 0 : below === undefined && Number(above) >= 0),
+    },
+  )
   const { above, below = '0' } = condition
   const trigger = sketch.add('chain-threshold', { chain, ...source, unit, when: above ? 'above' : 'below', line: above ?? below })
   return {

@@ -1,34 +1,47 @@
 import { canonicalDecimal } from '../../../../bricks/kit'
 import { readTyped } from '../ask/typed'
+import { LEAST_PLAIN_AMOUNT } from '../read/amount'
 import { is, type Token } from '../tokens/token'
 import type { Condition, Drafting } from './drafting'
 
 const NUMBER = String.raw`(?:0|[1-9]\d{0,29})(?:\.\d{1,30})?`
-const PLAIN = new RegExp(`^(?:(moves|rises|falls) (${NUMBER})%|(?:above (-?${NUMBER}))?(?:(?:^| or )below (-?${NUMBER}))?)$`)
+const PLAIN = new RegExp(
+  `^(?:(moves|rises|falls) (?:(${NUMBER})%|by (${NUMBER}))|(?:above (-?${NUMBER}))?(?:(?:^| or )below (-?${NUMBER}))?)$`,
+)
 
 /** A condition as the rules write it, or as a person types it. */
 export function parseCondition(text: string): Condition | undefined {
   if (text === 'always') return {}
-  const [whole, way, percent, above, below] = PLAIN.exec(text) ?? PLAIN.exec(readTyped('threshold', text) ?? '') ?? []
+  const [whole, way, percent, amount, above, below] = PLAIN.exec(text) ?? PLAIN.exec(readTyped('threshold', text) ?? '') ?? []
   if (!whole || Number(above) <= Number(below)) return undefined
-  if (way && percent) return { move: { way, percent: canonicalDecimal(percent) } }
+  if (way && percent) return { move: { way, size: canonicalDecimal(percent), isAmount: false } }
+  if (way && amount) return Number(amount) > 0 ? { move: { way, size: canonicalDecimal(amount), isAmount: true } } : undefined
   return { above: above && canonicalDecimal(above), below: below && canonicalDecimal(below) }
 }
 
 /** The numbers in a condition. */
 export const numbersOf = ({ above, below, move }: Condition): string[] =>
-  [above, below, move?.percent].filter((number) => number !== undefined)
+  [above, below, move?.size].filter((number) => number !== undefined)
 
 /** A condition in words. */
-export function sayCondition({ above, below, move }: Condition): string {
-  if (move) return move.percent === '0' ? `${move.way} at all` : `${move.way} ${move.percent}\u00a0%`
+export function sayCondition({ above, below, move }: Condition, unit = ''): string {
+  if (move?.isAmount) return `${move.way} by ${move.size} ${unit}`.trim()
+  if (move) return move.size === '0' ? `${move.way} at all` : `${move.way} ${move.size}\u00a0%`
   return [above && `above ${above}`, below && `below ${below}`].filter(Boolean).join(' or ') || 'at every run'
+}
+
+/** The number in an answer that is an amount: “by 200”, or, where the size of a move was asked for, “200 USD”, “$200” or 100 and more. */
+function typedAmount(text: string, unit: string, asksSize: boolean): string | undefined {
+  const [, by, before, number, after] = /^(by )?(\$)?(\d+(?:\.\d+)?) ?([^\d\s%]*)$/i.exec(text) ?? []
+  const named = (before ?? after ?? '').toUpperCase().replace(/^(?:\$|DOLLARS?)$/, 'USD')
+  if (named !== '' && named !== unit.toUpperCase()) return undefined
+  return by || (asksSize && (named !== '' || Number(number) >= LEAST_PLAIN_AMOUNT)) ? number : undefined
 }
 
 /** Settles when something happens. It is asked for wherever the sentence hints at a condition and gives none. */
 export function settleCondition(
   { interview, reading }: Drafting,
-  usual: string[],
+  { offers: usual, unit = '' }: { offers: string[]; unit?: string | undefined },
   limit?: { rule: string; holds(condition: Condition): boolean },
 ): Condition {
   const hints = reading.free('move', 'above', 'below', 'reach', 'vague', 'deviation', 'peg', 'outside')
@@ -44,17 +57,23 @@ export function settleCondition(
     hints.length > 0 ||
     reading.has('when', 'heartbeat') ||
     (!hasCadence && (interview.peek('destination') === 'notify' || loose.length > 0 || reading.slots.get('destination') === 'notify'))
-  const said = numbersOf(parseCondition(reading.slots.get('threshold') ?? '') ?? {}).filter(() => !reading.has('percent'))
+  const stated = parseCondition(reading.slots.get('threshold') ?? '') ?? {}
+  const said = numbersOf(stated).filter(() => !reading.has('percent'))
   const lines = [
     ...said,
     ...loose.filter((number) => !reading.beside(number, 1, 'percent') && !isAmount(number)).map(({ value }) => value),
   ].slice(0, 2)
+  const unitless = stated.move?.isAmount && reading.guessed.has('threshold') ? stated.move.size : undefined
   const condition = interview.settle<Condition>(
     {
       id: 'threshold',
-      text: asksPercent ? 'By how much, in percent?' : 'When? Give a line to cross, or a move in percent.',
+      text: asksPercent
+        ? 'By how much? Give a percentage such as 2.5%, or an amount such as “by 200”.'
+        : 'When? Give a line to cross, or a move.',
       offers: [
         ...lines.flatMap((line) => [`above ${line}`, `below ${line}`]),
+        ...(reading.has('move') ? lines.map((line) => `${way} by ${line}`) : []),
+        ...(unitless ? [`${way} by ${unitless}`, `${way} ${unitless}%`] : []),
         ...(usual.length > 0 ? usual : [1, 5, 10].map((percent) => `${way} ${percent}%`)),
         'always',
       ],
@@ -62,13 +81,21 @@ export function settleCondition(
       rule: limit?.rule ?? 'Write it like “below 2500”, “moves 2%” or “above 4000 or below 3000”.',
       read(text) {
         const isBare = /^-?[\d.,'’ ]+k?%?$/.test(text)
-        const whole = !isBare ? text : asksPercent || text.endsWith('%') ? `${way} ${text.replace('%', '')}%` : `${side ?? ''} ${text}`
+        const amount = typedAmount(text, unit, asksPercent)
+        const whole = amount
+          ? `${way} by ${amount}`
+          : !isBare
+            ? text
+            : asksPercent || text.endsWith('%')
+              ? `${way} ${text.replace('%', '')}%`
+              : `${side ?? ''} ${text}`
         return [parseCondition(whole)].find((read) => read && (limit?.holds(read) ?? true))
       },
-      say: sayCondition,
+      say: (chosen) => sayCondition(chosen, unit),
     },
     isOpen ? undefined : 'always',
   )
+  if (unitless) interview.confirm('threshold', `Is ${unitless} an amount${unit && ` in ${unit}`}, or a percentage?`)
   if (!reading.slots.has('threshold')) {
     const used = loose.filter(({ value }) => numbersOf(condition).includes(value))
     reading.claim('threshold', [...hints, ...used, ...used.map((number) => reading.beside(number, 1, 'percent'))])

@@ -14,7 +14,8 @@ export interface Drafting {
 export interface Condition {
   above?: string | undefined
   below?: string | undefined
-  move?: { way: string; percent: string }
+  /** `size` is in percent, or in the value’s own unit if `isAmount`. */
+  move?: { way: string; size: string; isAmount: boolean }
 }
 
 /** A value that is watched. */
@@ -22,6 +23,8 @@ export interface Subject {
   name: string
   /** What follows its number in a message. */
   unit?: string
+  /** The currency of a price. */
+  quote?: string
   /** Conditions to offer. */
   offers: string[]
   /** How often it is read unless the sentence says. */
@@ -40,6 +43,8 @@ export interface Branch {
   run?: PortRef
   /** What a message says of it, such as “is above 3000”. */
   news?: string
+  /** Whether the message leaves out the value. */
+  omitsValue?: true
 }
 
 /** The demo market’s address. */

@@ -7,11 +7,13 @@ import { drawBalance } from './balance'
 import { numbersOf, sayCondition, settleCondition } from './condition'
 import type { Branch, Drafting } from './drafting'
 import { json } from './json'
+import { drawKeeper } from './keeper'
 import { drawLines } from './lines'
 import { drawMove } from './move'
 import { drawNotify } from './notify'
 import { price } from './price'
 import { drawSchedule } from './schedule'
+import { drawUptime } from './uptime'
 import { weather } from './weather'
 import { drawWrite } from './write'
 
@@ -22,6 +24,7 @@ const whatTopic = oneOf('what', 'What should be watched or written? For example 
   weather: 'the weather',
   json: 'a number from a web address',
   balance: 'a balance on a chain',
+  uptime: 'whether a web address answers',
 })
 
 const destinationTopic = oneOf('destination', 'What should happen with it? Writing to a chain costs gas.', {
@@ -31,6 +34,8 @@ const destinationTopic = oneOf('destination', 'What should happen with it? Writi
   'feed and notify': 'write a feed and send a message',
   'contract and notify': 'call my contract and send a message',
 })
+
+const outageTopic = oneOf('destination', 'A sentence can report an outage only with a message. Send one?', { notify: 'send a message' })
 
 const scopeTopic = {
   ...oneOf('scope', 'Does the condition hold for the write too?', {
@@ -52,18 +57,20 @@ const limitTopic = duration('limit', 'How often at most?', 'at most once in', ['
 /** Draws schedule → value → condition → actions, asking for each part as it is needed. */
 export function drawShape(drafting: Drafting): { name: string; targets: Graph['meta']['targets'] } {
   const { interview, reading, sketch } = drafting
-  const call = reading.slots.get('signature')
-  if (call?.endsWith('()') && reading.slots.get('destination') === 'contract' && !reading.slots.has('what') && !reading.has('when')) {
-    interview.settle(oneOf('destination', destinationTopic.text, { contract: 'call my contract' }), 'contract')
-    return { name: `Call ${call}`, targets: drawWrite(drafting, true, call, [drawSchedule(drafting, '1 h', false)]) }
-  }
+  const keeper = drawKeeper(drafting)
+  if (keeper) return keeper
   const what = settleWhat(drafting)
   if (what === 'balance') {
     const { branch, ...balance } = drawBalance(drafting)
     return { name: `${balance.name} ${branch.news}`, targets: drawActions(drafting, settleDestination(drafting), balance, [branch]) }
   }
+  if (what === 'uptime') {
+    const { name, branch } = drawUptime(drafting)
+    interview.settle(outageTopic, reading.has('write', 'call') ? undefined : 'notify')
+    return { name: `${name} ${branch.news}`, targets: drawActions(drafting, 'notify', { name }, [branch]) }
+  }
   const subject = (what === 'price' ? price : what === 'weather' ? weather : json)(drafting)
-  const condition = settleCondition(drafting, subject.offers)
+  const condition = settleCondition(drafting, { offers: subject.offers, unit: subject.quote ?? subject.unit })
   const destination = settleDestination(drafting)
   const isConditional = numbersOf(condition).length > 0
   // “The average of three exchanges” is taken across markets, and not over time.
@@ -83,7 +90,7 @@ export function drawShape(drafting: Drafting): { name: string; targets: Graph['m
   const purpose = destination.startsWith('feed')
     ? 'feed'
     : isConditional
-      ? sayCondition(condition)
+      ? sayCondition(condition, subject.quote ?? subject.unit)
       : destination === 'notify'
         ? 'report'
         : 'to a contract'
@@ -116,8 +123,9 @@ function drawActions(
   const { interview, reading, sketch } = drafting
   const windowMs = reading.slots.has('limit') ? interview.settle(limitTopic) : undefined
   const branches = all.map(
-    ({ news, ...inputs }): Branch => ({
+    ({ news, omitsValue, ...inputs }): Branch => ({
       ...inputs,
+      ...(omitsValue && { omitsValue }),
       ...(news && { news }),
       ...(windowMs && { run: sketch.add('rate-limit', { most: 1, windowMs }, inputs).port('pass') }),
     }),

@@ -2,6 +2,7 @@ import { formatDuration } from '../../../../bricks/kit'
 import type { PortRef } from '../../../graph/graph'
 import { duration } from '../ask/typed'
 import { DAY_MS, MINUTE_MS } from '../read/durations'
+import { drawAmountAsPercent } from './amount'
 import type { Branch, Condition, Drafting } from './drafting'
 
 const YEAR_MS = 365 * DAY_MS
@@ -15,11 +16,11 @@ const heartbeatTopic = duration(
   [1000, YEAR_MS],
 )
 
-/** The branch of a move in percent: since the last one that counted, or within a window. */
+/** The branch of a move: since the last one that counted, or within a window. */
 export function drawMove(
   { interview, sketch }: Drafting,
   value: PortRef,
-  { way, percent }: NonNullable<Condition['move']>,
+  { way, size, isAmount }: NonNullable<Condition['move']>,
   { apartMs, writes }: { apartMs: number; writes: boolean },
 ): Branch {
   const direction = DIRECTIONS[way] ?? 'either'
@@ -35,17 +36,18 @@ export function drawMove(
   const windowMs = interview.settle<number>(
     {
       ...within,
-      read: (text) => (text === 'last' ? 0 : percent === '0' ? undefined : within.read(text)),
+      read: (text) => (text === 'last' ? 0 : size === '0' ? undefined : within.read(text)),
       say: (ms) => (ms === 0 ? sinceLast : `${direction === 'either' ? '' : `only ${direction}, `}${within.say(ms)}`),
     },
     'last',
   )
+  const { percent, ...measured } = isAmount ? drawAmountAsPercent(sketch, value, size) : { value, percent: size }
   if (windowMs > 0) {
-    const run = sketch.add('change', { windowMs, percent, direction }, { value }).port('moved')
+    const run = sketch.add('change', { windowMs, percent, direction }, measured).port('moved')
     return {
       value,
       run,
-      news: `moved ${direction === 'either' ? '' : `${direction} `}${percent}\u00a0% within ${formatDuration(windowMs)}`,
+      news: `moved ${direction === 'either' ? '' : `${direction} `}${isAmount ? `by ${size}` : `${size}\u00a0%`} within ${formatDuration(windowMs)}`,
     }
   }
   const usualMs = writes ? [DAY_MS, 7 * DAY_MS, 30 * DAY_MS].find((ms) => ms > apartMs) : undefined
@@ -53,7 +55,7 @@ export function drawMove(
   const deviation = sketch.add(
     'deviation',
     { percent, heartbeatMs, ...(direction !== 'either' && { direction }), ...(!writes && { quietStart: true }) },
-    { value },
+    measured,
   )
-  return { value: deviation.port('value'), run: deviation.port('pass') }
+  return { value: isAmount ? value : deviation.port('value'), run: deviation.port('pass') }
 }

@@ -32,12 +32,12 @@ export function drawNotify(drafting: Drafting, { name, unit }: { name: string; u
   })
   for (const channel of channels) {
     const receiver = receiverOf(drafting, channel)
-    for (const { news, ...inputs } of branches) {
-      const message = `${name} ${news ? `${news}:` : 'is'} {{value}}${unit ? ` ${unit}` : ''}`
+    for (const { news, omitsValue, ...inputs } of branches) {
+      const message = omitsValue ? `${name} ${news}.` : `${name} ${news ? `${news}:` : 'is'} {{value}}${unit ? ` ${unit}` : ''}`
       sketch.add(
         'notify',
         { channel, message, ...receiver, ...(channel === 'email' && { subject: `${name} ${news ?? ''}`.trim() }) },
-        inputs,
+        omitsValue && inputs.run ? { run: inputs.run } : inputs,
       )
     }
   }

@@ -62,6 +62,7 @@ export function price(drafting: Drafting): Subject {
   const isStable = STABLE_COINS.includes(base)
   return {
     name: pair,
+    quote,
     offers: isStable ? ['below 0.99', 'below 0.995', 'above 1.01 or below 0.99'] : [],
     every: provider ? '30 min' : '1 min',
     margin: (line) => times(line.replace('-', ''), isFiat || isStable ? '0.001' : '0.005'),

@@ -18,7 +18,8 @@ export const decimalsTopic: Topic<number> = {
   say: (count) => `${count} decimals`,
 }
 
-const signatureTopic: Topic<{ signature: string; port?: string }> = {
+/** The function that a contract write calls. */
+export const signatureTopic: Topic<{ signature: string; port?: string }> = {
   id: 'signature',
   text: 'Which function of your contract?',
   offers: ['setPrice(uint256 price)', 'setValue(int256 value)'],
@@ -34,7 +35,7 @@ const signatureTopic: Topic<{ signature: string; port?: string }> = {
 
 /** One write for all branches, and where it goes if the sentence says. */
 export function drawWrite(
-  { interview, sketch }: Drafting,
+  { interview, reading, sketch }: Drafting,
   toContract: boolean,
   name: string,
   [first, second]: Partial<Branch>[],
@@ -63,7 +64,8 @@ export function drawWrite(
       read: (text) => (text === 'later' ? text : anAddress.read(text)),
       say: (address) => (address === 'later' ? 'name the contract when deploying' : `at ${address.slice(0, 6)}…${address.slice(-4)}`),
     },
-    interview.peek('chain') ? undefined : 'later',
+    // A keeper that names neither function nor contract is asked for both.
+    interview.peek('chain') || !(first?.value || reading.slots.has('signature')) ? undefined : 'later',
   )
   return contract === 'later' ? {} : { [id]: [{ chain: interview.settle(chainTopic, CHAINS[0].id), contract }] }
 }

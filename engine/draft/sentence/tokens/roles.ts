@@ -5,6 +5,7 @@ import { is, type Token } from './token'
 const VENUE = /^(?:uniswap|chainlink|aave|1inch)$/i
 const FROM = /^(?:from|via|using|von|vom|aus|depuis|desde|da|van)$/i
 const ROOM = /^(?:channel|chat|group|team|kanal|canal|canale|kanaal)$/i
+const FUNCTION = /^(?:function|method|funktion|fonction|funci[oó]n|funzione|functie|fun[cç][aã]o)$/i
 const PROGRAM = /^(?:server|bot|app|api|json)$/i
 /** German and Dutch put the schedule between verb and function. */
 const BEFORE_FUNCTION: Kind[] = ['filler', 'every', 'often', 'unit', 'number', 'day', 'daytime', 'clock', 'oclock', 'at', 'by']
@@ -17,6 +18,15 @@ function isEveryday({ text, value, from }: Token, at: number, all: readonly Toke
   return HOMONYM.test(text) && text !== value && !isQuote && !is(before, 'slash', 'in', 'number', 'scale') && !is(all[at + 1], 'slash')
 }
 
+const isFunctionWord = (token: Token) => is(token, 'filler', 'unknown') && FUNCTION.test(token.text)
+
+/** Whether these tokens begin with a signature, or with words such as “my contract” or “the harvest function”. */
+function leadsToFunction(rest: readonly Token[]): boolean {
+  const first = (...skipped: Kind[]) => rest.find((token) => isFunctionWord(token) || !is(token, ...BEFORE_FUNCTION, ...skipped))
+  const named = first('one', 'unknown', 'on')
+  return is(first(), 'signature') || is(named, 'contract') || (named !== undefined && isFunctionWord(named))
+}
+
 /** Names that are a subject in one sentence, and a source, a receiver or a plain word in another. */
 export function byRole(token: Token, at: number, all: readonly Token[]): Token {
   const [before, after] = [all[at - 1], all[at + 1]]
@@ -25,14 +35,15 @@ export function byRole(token: Token, at: number, all: readonly Token[]): Token {
   const isSource = FROM.test(lead?.text ?? '')
   if (is(token, 'write') && token.value === 'feed' && isSource) return { ...token, kind: 'other', value: '' }
   if (is(token, 'fiat') && isEveryday(token, at, all)) return { ...token, kind: 'unknown', value: token.text }
-  // “Run” and “trigger” are a call only as an order with a function behind it.
+  // “Run” and “trigger” are a call only as an order with a function or a contract behind it.
   if (is(token, 'filler') && token.value === 'run' && !earlier.some((other) => is(other, 'when', 'tell', 'channel', 'watch', 'unknown')))
-    return is(
-      all.slice(at).find((other) => !is(other, ...BEFORE_FUNCTION)),
-      'signature',
-    )
-      ? { ...token, kind: 'call' }
-      : token
+    return leadsToFunction(all.slice(at + 1)) ? { ...token, kind: 'call' } : token
+  if (
+    isFunctionWord(token) &&
+    !all.some((other) => is(other, 'signature')) &&
+    earlier.some((other) => is(other, 'call') || other.value === 'run')
+  )
+    return { ...token, kind: 'contract' }
   // “When it is published” tells of another’s write.
   if (is(token, 'write') && is(all[0], 'when') && /^(?:is|was|gets)$/i.test(before?.text ?? '')) return { ...token, kind: 'beyond' }
   if (is(token, 'filler') && !all.some((other) => is(other, 'channel', 'url')))

@@ -98,4 +98,5 @@ export const dutch: Words = {
   'filler:run': 'voer uitvoeren',
   'beyond:again': 'opnieuw alweer',
   'heartbeat:idle': 'zonder_verandering zonder_wijziging',
+  outage: 'niet_reageert niet_meer_reageert niet_bereikbaar onbereikbaar',
 }

@@ -90,7 +90,7 @@ export const english: Words = {
     posting pushing putting storing saving recording refreshing submitting submits`,
   'write:feed': 'feed oracle',
   'write:chain': 'onchain on_chain chain blockchain',
-  contract: 'contract smart_contract',
+  contract: 'contract smart_contract keeper upkeep',
   call: 'call calls calling invoke',
   tell: `tell alert alerts alerted alarm warn warning notify notified notifies notification notifications ping message dm
     remind let_me_know know inform write_me write_to_me write_us update_me update_us keep_me_updated keep_me_posted
@@ -149,4 +149,8 @@ export const english: Words = {
   'heartbeat:idle': `with_no_change without_change without_a_change without_any_change with_no_move with_no_movement without_a_move
     without_movement of_no_change if_unchanged if_nothing_changes with_no_update without_an_update regardless anyway
     at_the_latest`,
+  outage: `stops_answering stops_responding stops_replying stops_working not_answering not_responding not_respond
+    not_answer not_reachable not_available doesn't_answer doesn't_respond doesnt_respond isn't_responding
+    isn't_answering isn't_reachable no_longer_answers no_longer_responds fails_to_respond unreachable unavailable
+    unresponsive times_out outage downtime uptime`,
 }

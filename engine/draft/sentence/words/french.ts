@@ -103,4 +103,5 @@ export const french: Words = {
   'fiat:AUD': 'dollar_australien dollars_australiens',
   'beyond:again': 'a_nouveau de_nouveau',
   'heartbeat:idle': 'sans_changement sans_variation au_plus_tard',
+  outage: 'ne_repond_plus ne_repond_pas injoignable inaccessible en_panne hors_ligne',
 }

@@ -75,7 +75,7 @@ export const german: Words = {
   'write:weak': 'aktualisiere aktualisieren aktualisiert speichere speichern spiegle spiegele spiegeln kopiere',
   'write:feed': 'orakel',
   'write:chain': 'kette',
-  contract: 'vertrag kontrakt',
+  contract: 'vertrag kontrakt vertragsfunktion',
   call: 'ruf rufe aufrufen',
   tell: `warn warne warnen warnung benachrichtige benachrichtigen benachrichtigung nachricht sag bescheid gib_mir_bescheid
     melde informiere schreib_mir schreibe_mir schreib_uns gib_mir melden melde_dich meldung sagen sage gib geben
@@ -118,4 +118,5 @@ export const german: Words = {
   'fiat:AUD': 'australische_dollar australischen_dollar',
   'beyond:again': 'wieder erneut',
   'heartbeat:idle': 'ohne_anderung ohne_veranderung ohne_bewegung',
+  outage: 'nicht_antwortet nicht_mehr_antwortet nicht_erreichbar nicht_mehr_erreichbar ausfallt',
 }

@@ -98,4 +98,5 @@ export const portuguese: Words = {
   'fiat:AUD': 'dolares_australianos',
   'beyond:again': 'de_novo novamente outra_vez',
   'heartbeat:idle': 'sem_mudanca sem_alteracao sem_variacao',
+  outage: 'parar_de_responder para_de_responder nao_responde nao_responder fora_do_ar',
 }

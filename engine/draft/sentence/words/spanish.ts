@@ -100,4 +100,5 @@ export const spanish: Words = {
   'fiat:AUD': 'dolares_australianos',
   'beyond:again': 'de_nuevo otra_vez nuevamente',
   'heartbeat:idle': 'sin_cambio sin_cambios sin_variacion',
+  outage: 'deja_de_responder deje_de_responder no_responde no_responda inaccesible',
 }

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest'
+import { compile } from '../../compile/compile'
+import type { Answers } from '../draft'
+import { ADDRESS, catalogue, draft, graphOf } from './sentence.fixture'
+
+const CONTRACT = '0x5FbDB2315678afecb367f032d93F642f64180aa3'
+
+describe('a wording', () => {
+  it.each([
+    ['slack when ETH is not between 2900 and 3100', 'slack when ETH is outside 2900-3100'],
+    ['Slack, wenn ETH nicht mehr zwischen 2900 und 3100 liegt', 'slack when ETH is outside 2900-3100'],
+    ['slack when DOT is larger than 9', 'slack when DOT is above 9'],
+    ['slack when the wind in Hamburg is over 60 km per hour', 'slack when the wind in Hamburg is over 60 km/h'],
+    ['avísame en Slack si SOL sube un 4 % en menos de 10 minutos', 'slack if SOL rises 4% in 10 min'],
+    ['slack when ETH is back above 3000 again', 'slack when ETH is above 3000'],
+    ['average SOL price from 3 exchanges every hour, write it on chain', 'write SOL from 3 exchanges hourly'],
+    ['publishing the SOL price on-chain hourly', 'write SOL hourly'],
+    ['write BTC/USD when it moves 1 %, and after 6 hours with no change', 'write BTC when it moves 1%, heartbeat 6h'],
+    ['write BTC/USD when it moves 1 % or after a day', 'write BTC when it moves 1%, heartbeat 24h'],
+    ["slack if there is snow in at least one of Oslo's districts", 'slack if it snows in Oslo'],
+    ['Slack, wenn ETH um 200 Dollar fällt', 'slack when ETH falls by 200'],
+    ['slack when https://example.org is down', 'slack when https://example.org stops answering'],
+  ])('“%s” means “%s”', (text, plain) => {
+    expect(graphOf(text).nodes).toEqual(graphOf(plain).nodes)
+  })
+
+  it.each([
+    'slack when ETH is above 3000 and again every hour',
+    'slack if it rains in more than 2 districts of Oslo',
+    'slack after 6 hours with no change in BTC',
+    'slack when ETH falls by less than 200',
+    'slack when ETH falls by 200 to 2800',
+  ])('“%s” is not guessed', (text) => {
+    expect(draft(text).graph).toBeNull()
+  })
+
+  it.each([
+    ['slack when the temperature in Dallas is below 32', ['unit']],
+    ['slack when the wind in Chicago is over 40', ['unit']],
+    ['slack when it is below 32 °F in Dallas', []],
+    ['slack when it freezes in Dallas', []],
+    ['slack when the temperature in Toronto is below 5', []],
+    ['slack when ETH falls by 5', ['threshold']],
+    ['slack when ETH falls by $5', []],
+    ['slack when the price of chainlink is above 20', []],
+  ])('“%s” gives a graph and asks about %j', (text, ids) => {
+    expect(draft(text)).toMatchObject({ graph: { format: 'phat.graph/1' }, questions: ids.map((id) => ({ id })) })
+  })
+})
+
+describe('a sentence about a contract', () => {
+  it.each<[string, Answers, Record<string, object>]>([
+    [
+      `slack when the USDC balance of ${ADDRESS} is below 500`,
+      { chain: 'Base', token: CONTRACT, tokenDecimals: '6' },
+      { 'chain-threshold': { mode: 'call', contract: CONTRACT, args: { owner: ADDRESS }, decimals: 6, unit: 'USDC' }, notify: {} },
+    ],
+    [
+      "mirror Chainlink's BTC/USD feed to my chain every 2 hours",
+      { feed: CONTRACT, feedChain: 'Ethereum' },
+      { 'feed-read': { chain: 'eip155:1', contract: CONTRACT, pair: 'BTC/USD' }, 'feed-write': {} },
+    ],
+    [
+      'slack when the Chainlink EUR/USD feed on Arbitrum is below 1',
+      { feed: CONTRACT },
+      { 'feed-read': { chain: 'eip155:42161', pair: 'EUR/USD' }, notify: {} },
+    ],
+    ['run my contract function every hour', { signature: 'tend()', contract: CONTRACT }, { 'contract-write': { signature: 'tend()' } }],
+  ])('“%s” asks for what it lacks', (text, answers, configs) => {
+    const given = Object.entries(answers)
+    for (const [at, [id]] of given.entries())
+      expect(draft(text, Object.fromEntries(given.slice(0, at)))).toMatchObject({ graph: null, questions: [{ id }] })
+    const graph = graphOf(text, answers)
+    expect(Object.fromEntries(graph.nodes.map(({ brick, config }) => [brick, config]))).toMatchObject(configs)
+    expect(compile(graph, catalogue).diagnostics).toEqual([])
+  })
+})
