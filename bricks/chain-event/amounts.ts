@@ -1,4 +1,5 @@
-import { countsItems, tokenAmountOf } from '../kit/abi/token-amounts'
+import { integerFields } from '../kit/abi/amount-fields'
+import { eventAmountOf } from '../kit/abi/token-amounts'
 import type { Decimals } from '../kit/abi/values'
 import type { TokenAmount } from '../kit/definition/token-amount'
 import type { ChainEventConfig } from './config'
@@ -7,11 +8,15 @@ import { layoutOf } from './log'
 
 /** Lists the event’s token amounts, each with its filter. */
 export function amountsOf(config: ChainEventConfig & Decimals, settings: Readonly<Record<string, unknown>>): TokenAmount[] {
-  const { inputs } = layoutOf(config.event)
-  return pathsOf(inputs).flatMap((field) => {
-    const amount = tokenAmountOf(field, config, settings)
-    if (!amount || (amount.decimals === undefined && countsItems(inputs))) return []
-    const filter = Object.hasOwn(config.where, field.path) ? config.where[field.path] : undefined
-    return [{ ...amount, port: field.path, ...(filter === undefined ? {} : { comparedWith: filter }) }]
-  })
+  const { name, inputs } = layoutOf(config.event)
+  return pathsOf(inputs).flatMap(({ path, ...part }) =>
+    integerFields([part]).flatMap((field) => {
+      const amount = eventAmountOf(name, field, { fields: inputs, scales: config, settings })
+      if (!amount) return []
+      const [port = path] = path.split('.')
+      const filter = Object.hasOwn(config.where, path) ? config.where[path] : undefined
+      const place = port === path && field === part ? { port } : { within: { port, field: field.name } }
+      return [{ ...amount, ...place, ...(filter === undefined ? {} : { comparedWith: filter }) }]
+    }),
+  )
 }

@@ -53,9 +53,15 @@ export function chainEventAt(version: number, scalesOf: ScalesOf) {
         remedy: 'Watch the address that aggregator() returns, or use State threshold on the proxy.',
       },
       base_units: {
-        title: 'An amount is in base units',
-        cause: 'A contract’s amount is read without decimals, and is then compared, shown or written as if it were in whole tokens.',
+        title: 'Base units and whole tokens are mixed',
+        cause:
+          'A contract’s amount is read without decimals, and is then compared, shown or written as if it were in whole tokens, or whole tokens are compared with a limit in base units.',
         remedy: 'Set Decimals to the result of the contract’s decimals(), or to 0 if you mean base units.',
+      },
+      decimals_shared: {
+        title: 'Two tokens are read with the same decimals',
+        cause: 'The workflow uses the amounts of both tokens of a pool or swap, and Decimals applies to both. The tokens may differ.',
+        remedy: 'Set the decimals of at least one of the tokens under “Decimals by name”.',
       },
       bad_filter: {
         title: 'An event’s filter cannot work',

@@ -1,15 +1,17 @@
 import { pad, toEventSelector } from 'viem'
 import { expect, it } from 'vitest'
 import type { EventWatch, Hex, Json } from '../../bricks/kit'
-import { readerOf } from './reader'
-import { whySilent } from './why-silent'
+import { surveyWatch } from './survey-watch'
 
 const address: Hex = `0x${'a1'.repeat(20)}`
 const aggregator: Hex = `0x${'f2'.repeat(20)}`
 const word = pad('0x01')
 const log = { address, data: '0x', blockNumber: '0x9', blockHash: word, transactionHash: word, transactionIndex: '0x0', logIndex: '0x0' }
 
-function diagnose(event: string, replies: Record<string, Json>) {
+const head = { number: '0x9', hash: word, parentHash: word, timestamp: '0x1' }
+
+/** Returns the problem that the deploy quote reports for a watch of this event. */
+async function diagnose(event: string, replies: Record<string, Json>) {
   const topics = [[toEventSelector(event)], null, null]
   const watch: EventWatch = {
     kind: 'event',
@@ -21,7 +23,8 @@ function diagnose(event: string, replies: Record<string, Json>) {
     topics,
     passes: () => true,
   }
-  return whySilent(readerOf({ request: async ({ method }) => replies[method] ?? null }, watch.chain), watch, 9)
+  const all: Record<string, Json> = { eth_getBlockByNumber: head, eth_getCode: '0x60', ...replies }
+  return (await surveyWatch({ request: async ({ method }) => all[method] ?? null }, watch)).problem
 }
 
 it('names the aggregator behind a feed’s proxy, but only for events of the aggregator', async () => {
@@ -29,6 +32,14 @@ it('names the aggregator behind a feed’s proxy, but only for events of the agg
   expect(await diagnose('AnswerUpdated(int256,uint256,uint256)', proxy)).toMatchObject({ message: expect.stringContaining(aggregator) })
   expect(await diagnose('AnswerUpdated(int256,uint256,uint256)', {})).toBeUndefined()
   expect(await diagnose('AggregatorConfirmed(address,address)', proxy)).toBeUndefined()
+})
+
+it.each([
+  'NewRound(uint256,address,uint256)',
+  'NewTransmission(uint32,int192,address,int192[],bytes,bytes32)',
+  'NewTransmission(uint32,int192,address,uint32,int192[],bytes,int192,bytes32,uint40)',
+])('recognizes %s as an event of the aggregator', async (event) => {
+  expect(await diagnose(event, { eth_call: pad(aggregator) })).toMatchObject({ code: 'feed_proxy' })
 })
 
 it('compares the number of indexed fields with recent logs', async () => {

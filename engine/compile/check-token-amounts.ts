@@ -1,91 +1,115 @@
-import type { TokenAmount } from '../../bricks/kit/definition/token-amount'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
+import { type Arrival, followTokenAmounts, type Origin, textsIn } from './follow-token-amounts'
 import type { Resolved } from './resolve'
-
-/** A token amount, and the node that read it from a contract. */
-interface Origin {
-  source: Resolved
-  amount: TokenAmount
-}
 
 /** The decimals of most ERC-20 tokens, of USDC and USDT, and of price feeds. */
 const COMMON_DECIMALS = [18, 6, 8]
 
+/** A typed number from this size on is meant as base units, because it exceeds the supply of nearly every token. */
+const BASE_UNITS_FROM = 1e15
+/** The same limit for tokens with at most 8 decimals, which are mostly stablecoins and wrapped bitcoin. */
+const STABLECOIN_BASE_UNITS_FROM = 1e12
+/** A typed number from this size on stands for “unlimited”, as in an allowance. */
+const UNLIMITED_FROM = 1e30
+
 /**
- * Follows token amounts from the bricks that read them, and warns where base units and whole tokens mix. Returns `diagnostics` with these
- * warnings added. A settle brick’s own `decimals_unset` only guesses the decimals, so it is dropped where the wire’s decimals are known.
- * Nodes must be in run order. Codes: `base_units`, `decimals_unset`.
+ * Warns where base units and whole tokens mix, and returns `diagnostics` with these warnings added. A settle brick’s own `decimals_unset`
+ * only guesses the decimals, so it is dropped where the wire’s decimals are known. Nodes must be in run order.
+ * Codes: `base_units`, `decimals_shared`, `decimals_unset`.
  */
 export function withTokenAmountChecks(diagnostics: readonly Diagnostic[], nodes: readonly Resolved[]): Diagnostic[] {
-  const origins = new Map<string, Origin>()
-  const knownInputs = new Set<string>()
-  const unscaled = new Map<TokenAmount, Diagnostic>()
-  const unwritten: Diagnostic[] = []
-  const warn = (origin: Origin, use: string) => unscaled.has(origin.amount) || unscaled.set(origin.amount, baseUnits(origin, use))
+  const { origins, arrivals } = followTokenAmounts(nodes)
+  const usesOf = ({ amount }: Origin) => arrivals.filter((arrival) => arrival.amount === amount)
+  const used = origins.filter((origin) => origin.amount.comparedWith !== undefined || usesOf(origin).some(({ field }) => !field))
+  const writes = arrivals.filter(({ target, field }) => target.brick.settle && !field)
+  const isGuess = ({ code, node, port }: Diagnostic) =>
+    code === 'decimals_unset' && writes.some((write) => write.target.node.id === node && write.port === port)
+  return [
+    ...diagnostics.filter((diagnostic) => !isGuess(diagnostic)),
+    ...origins.flatMap((origin) => checkUses(origin, usesOf(origin), arrivals)),
+    ...nodes.flatMap((node) => checkTokenPair(used.filter(({ source }) => source === node))),
+    ...writes
+      .filter((write) => write === writes.find(({ target, port }) => target === write.target && port === write.port))
+      .flatMap(checkWrite),
+  ]
+}
 
-  for (const item of nodes) {
-    const { node, brick, config, from, outputs } = item
-    if (!config) continue
-    for (const amount of brick.tokenAmounts?.(config, node.config) ?? []) {
-      if (amount.port !== undefined) origins.set(`${node.id}.${amount.port}`, { source: item, amount })
-      // A comparison with zero has the same result at every scale.
-      if (amount.decimals === undefined && /[1-9]/.test(amount.comparedWith ?? ''))
-        warn({ source: item, amount }, `is compared with “${amount.comparedWith}”`)
-    }
-    for (const [port, wire] of Object.entries(from)) {
-      const origin = origins.get(`${wire.node}.${wire.port}`)
-      if (!origin) continue
-      const { decimals } = origin.amount
-      if (decimals === undefined && takesWholeTokens(item, port)) warn(origin, `reaches ${brick.title}`)
-      if (brick.settle) {
-        knownInputs.add(`${node.id}.${port}`)
-        if (decimals) unwritten.push(...checkWrite(item, port, origin, decimals))
-      }
-      if (!keepsScale(item, port, decimals)) continue
-      for (const [output, type] of Object.entries(outputs))
-        if (/^(?:value|result)/.test(output) && type.includes('decimal')) origins.set(`${node.id}.${output}`, origin)
-    }
+/** Returns the sizes of the numbers in a text. Zeros are left out, because a comparison with zero has the same result at every scale. */
+const numbersIn = (text: string): number[] => (text.match(/(?<!\w)\d+(?:\.\d+)?(?:e-?\d+)?(?!\w)/gi) ?? []).map(Number).filter(Boolean)
+
+/** Returns the limits in the settings of a brick that only compares its one input, such as a condition or a pair of thresholds. */
+function limitsAt({ target: { brick, config, outputs, inputTypes }, field }: Arrival): string[] {
+  const types = Object.values(outputs)
+  const compares = brick.kind === 'transform' ? types.includes('bool') : types.every((type) => type === 'signal' || type === 'bool')
+  const inputCount = Object.values(inputTypes).filter((type) => type && type.kind !== 'signal').length
+  if (field || !compares || inputCount > 1 || !['flow', 'state', 'transform'].includes(brick.kind)) return []
+  // A formula that multiplies or divides may convert the amount itself.
+  return textsIn(config).filter((text) => !/[*/]|\bpow\b/.test(text))
+}
+
+/** Warns at most once that an amount is used at the wrong scale. */
+function checkUses(origin: Origin, uses: readonly Arrival[], arrivals: readonly Arrival[]): Diagnostic[] {
+  const { name, decimals, comparedWith = '' } = origin.amount
+  const limits = [comparedWith, ...uses.flatMap(limitsAt)]
+  const about = { severity: 'warning', code: 'base_units', node: origin.source.node.id, path: 'decimals' } as const
+  if (decimals === undefined) {
+    const limit = limits.find((text) => numbersIn(text).some((size) => size < BASE_UNITS_FROM))
+    const misuse = uses.find((use) => takesWholeTokens(use, arrivals))
+    const use = limit === undefined ? misuse && `reaches ${misuse.target.brick.title}` : `is compared with “${limit}”`
+    if (!use) return []
+    const message = `“${name}” is read in base units and ${use}: with 6 decimals, 2 tokens count as 2000000. Set the contract’s decimals, or 0 if you mean base units.`
+    const choices = COMMON_DECIMALS.map((choice) => setDecimals(origin, choice, `Use ${choice} decimals`))
+    return [{ ...about, message, choices: [...choices, setDecimals(origin, 0, 'Keep base units')] }]
   }
-  const isGuess = ({ code, node, port }: Diagnostic) => code === 'decimals_unset' && knownInputs.has(`${node}.${port}`)
-  return [...diagnostics.filter((diagnostic) => !isGuess(diagnostic)), ...unscaled.values(), ...unwritten]
+  const from = decimals <= 8 ? STABLECOIN_BASE_UNITS_FROM : BASE_UNITS_FROM
+  const limit = decimals > 0 && limits.find((text) => numbersIn(text).some((size) => size >= from && size < UNLIMITED_FROM))
+  if (!limit) return []
+  const message = `“${name}” is read in whole tokens, with ${decimals} decimals, but is compared with “${limit}”, which looks like base units. Write the limit in whole tokens.`
+  return [{ ...about, message }]
 }
 
-/** Whether a brick’s result is in the units of this input. A general formula may convert base units, but whole tokens stay whole. */
-function keepsScale({ brick, config }: Resolved, port: string, decimals: number | undefined): boolean {
-  if (brick.kind === 'agree' || brick.kind === 'flow' || brick.kind === 'state') return port.startsWith('value')
-  if (!brick.shifts) return false
-  const shift = brick.shifts(config)
-  return shift ? shift.places === 0 : Boolean(decimals)
-}
-
-/** Whether an input is shown to people, compared with a typed number, or multiplied by a target’s decimals. */
-function takesWholeTokens({ brick, config, from, outputs }: Resolved, port: string): boolean {
+/** Whether an input is shown to people, compared with whole tokens, or multiplied by a target’s decimals. */
+function takesWholeTokens({ target, port }: Arrival, arrivals: readonly Arrival[]): boolean {
+  const { brick, config, outputs } = target
   if (brick.settle) return (brick.settle.decimals(config)[port] ?? 0) > 0
   if (brick.kind === 'effect') return true
-  if (brick.kind === 'transform') return !brick.shifts && Object.values(outputs).includes('text')
-  return port === 'left' && !from.right && /[1-9]/.test(String(config?.right))
+  if (brick.kind === 'transform') return !brick.shifts && Object.values(outputs).includes('text') && !selectsField(target, port)
+  return brick.kind === 'flow' && arrivals.some((other) => other.target === target && other.port !== port && other.amount.decimals)
 }
 
-function baseUnits({ source, amount }: Origin, use: string): Diagnostic {
-  const choice = (decimals: number, title: string): Fix => ({
-    kind: 'set-config',
-    title,
-    node: source.node.id,
-    ...amount.withDecimals(decimals),
-  })
-  return {
-    severity: 'warning',
-    code: 'base_units',
-    node: source.node.id,
-    path: 'decimals',
-    message: `“${amount.name}” is read in base units and ${use}: with 6 decimals, 2 tokens count as 2000000. Set the contract’s decimals, or 0 if you mean base units.`,
-    choices: [...COMMON_DECIMALS.map((decimals) => choice(decimals, `Use ${decimals} decimals`)), choice(0, 'Keep base units')],
-  }
+/** A brick that turns a record into text may select another field, so its output is followed instead. */
+const selectsField = ({ inputTypes }: Resolved, port: string): boolean => ['record', 'list'].includes(inputTypes[port]?.kind ?? '')
+
+const setDecimals = ({ source, amount }: Origin, decimals: number, title: string): Fix => ({
+  kind: 'set-config',
+  title,
+  node: source.node.id,
+  ...amount.withDecimals(decimals),
+})
+
+/** Warns if the amounts that are used of one node count two tokens, and one Decimals setting applies to both. */
+function checkTokenPair(used: readonly Origin[]): Diagnostic[] {
+  const [first, ...others] = used.filter(({ amount }) => amount.side !== undefined)
+  const second = others.find(({ amount }) => amount.side !== first?.amount.side)
+  const decimals = first?.amount.decimals
+  if (!first || !second || decimals === undefined) return []
+  const choicesFor = (origin: Origin) =>
+    COMMON_DECIMALS.filter((other) => other !== decimals).map((other) => setDecimals(origin, other, `${origin.amount.name} has ${other}`))
+  return [
+    {
+      severity: 'warning',
+      code: 'decimals_shared',
+      node: first.source.node.id,
+      path: 'decimalsOf',
+      message: `“${first.amount.name}” and “${second.amount.name}” count two different tokens, and both are read with ${decimals} decimals. Tokens differ: WETH has 18 and USDC has 6. Set each token’s decimals under “Decimals by name”.`,
+      choices: [...choicesFor(first), ...choicesFor(second), setDecimals(second, decimals, `Both have ${decimals} decimals`)],
+    },
+  ]
 }
 
-function checkWrite({ node, brick, config }: Resolved, port: string, { source }: Origin, decimals: number): Diagnostic[] {
-  const change = brick.settle?.withDecimals?.(config, port, decimals)
-  if (!change || Object.hasOwn(brick.settle?.decimals(config) ?? {}, port)) return []
+function checkWrite({ target: { node, brick, config }, port, source, amount: { decimals } }: Arrival): Diagnostic[] {
+  const change = decimals ? brick.settle?.withDecimals?.(config, port, decimals) : undefined
+  if (!decimals || !change || Object.hasOwn(brick.settle?.decimals(config) ?? {}, port)) return []
   return [
     {
       severity: 'warning',

@@ -12,6 +12,10 @@ export interface TokenAmount {
   name: string
   /** The output port that carries the number, if it has one of its own. */
   port?: string
+  /** The output port whose record, or list of records, has the number in a field. */
+  within?: { port: string; field: string }
+  /** Which of a pair of tokens the number counts, such as `0` or `1`. Set only while one Decimals setting applies to both tokens. */
+  side?: string
   /** The decimals with which the number is read. Undefined if the user has not chosen any, so that it stays in base units. */
   decimals: number | undefined
   /** The text of a filter or threshold that the brick compares the number with. */
