@@ -25,7 +25,11 @@ export function drawBalance(drafting: Drafting): { name: string; unit: string; b
   const homes = CHAINS.filter(({ coin }) => coin === symbol).map(({ id }) => id)
   // The local chain is assumed only for its own coin.
   const chain = interview.settle(
-    { ...chainTopic, offers: [...homes.slice(0, 1), ...chainTopic.offers] },
+    {
+      ...chainTopic,
+      ...(symbol && { text: `On which chain should the balance in ${symbol} be read?` }),
+      offers: [...homes.slice(0, 1), ...chainTopic.offers],
+    },
     symbol === undefined || symbol === CHAINS[0].coin ? CHAINS[0].id : undefined,
   )
   const coin = CHAINS.find(({ id }) => id === chain)?.coin
