@@ -110,7 +110,13 @@ function nodeOf(given: Fields, connections: Fields, at: number, { settings: para
         if (!items || takesAll(scope)) return [{ ...message, items }]
         return items.map((data) => ({ ...message, data, items: undefined, split: items.length > 1 }))
       })
-      return messages.flatMap((message) => step({ ...scope, message }))
+      const outcomes = messages.flatMap((message) => step({ ...scope, message }))
+      const maySeeSeveral = messages.some(({ data, returned }) => returned?.item === data)
+      if (maySeeSeveral && !takesAll(scope) && !outcomes[0]?.became.startsWith('Notify'))
+        context.differs(
+          'It takes one item. If the code before it returns several, the run fails and keeps the old static data: return one item that holds them all.',
+        )
+      return outcomes
     },
   }
 }

@@ -33,12 +33,12 @@ function onlySending(scope: Scope, operations: readonly string[], resource = 'me
 }
 
 /** A message's text. n8n sends one message for each item that code returned; Notify sends once, so their texts are joined. */
-function textOfAllItems(scope: Scope, words: unknown): Term {
+function textOfAllItems(scope: Scope, words: unknown, separator = '\n'): Term {
   const { message } = scope
   if (message.returned?.item !== message.data) return termOf(scope, words)
   scope.differs('If several items arrive in one run, their texts are sent as one message, each on a new line.')
   const each = termOf({ ...scope, message: { ...message, data: js`$item` } }, words)
-  return each.kind === 'fixed' ? each : js`${message.returned.all}.map(($item) => ${text(each)}).join('\\n')`
+  return each.kind === 'fixed' ? each : js`${message.returned.all}.map(($item) => ${text(each)}).join(${fixed(separator)})`
 }
 
 const telling = (scope: Scope, words: unknown, more: Omit<Telling, 'words'>): Outcome => ({
@@ -50,7 +50,11 @@ function mail(scope: Scope, words: unknown, known: Record<string, string>): Outc
   onlySending(scope, ['send'])
   if (/<\/\w+>|<br/i.test(textOf(words))) scope.differs('The mail is sent as plain text, so its HTML tags show.')
   if (!words) scope.differs('The mail has no body, so its subject is sent as its text.')
-  return telling(scope, words || scope.parameters.subject, { channel: 'email', subject: termOf(scope, scope.parameters.subject), known })
+  return telling(scope, words || scope.parameters.subject, {
+    channel: 'email',
+    subject: textOfAllItems(scope, scope.parameters.subject, ', '),
+    known,
+  })
 }
 
 /** Nodes that tell somebody, by type. */

@@ -31,6 +31,17 @@ return fresh`)
     expect(await playRuns(draft, lists)).toEqual([['New: a\nNew: b'], [], ['New: c']])
     expect(draft.whyNot('A part of Say')).toContain('one message')
   })
+  it('joins the subjects of a mail, and warns at a node that takes only one item', async () => {
+    const all = code(`${GLOBAL}.ran = true\nreturn [{ id: 'a' }, { id: 'b' }]`)
+    const mail = node('Mail', 'gmail', { message: '={{ $json.id }}', subject: '={{ $json.id }}' }, 2)
+    expect(await playRuns(drafted(flow([start, all, mail])), [{}])).toEqual([['a\nb” (subject “a, b”)']])
+    expect(drafted(flow([start, all, moved, alert])).whyNot('A part of If')).toContain('takes one item')
+  })
+  it('counts the calls of a webhook', async () => {
+    const count = code(`const data = ${GLOBAL}\ndata.calls = (data.calls ?? 0) + 1\nreturn { calls: data.calls, id: $json.body.id }`)
+    const draft = drafted(flow([node('Hook', 'webhook', { httpMethod: 'POST' }), count, say('={{ $json.calls }}')]))
+    expect(await playRuns(draft, [{}, {}])).toEqual([['1'], ['2']])
+  })
   it('shares global data with a node that saves only after an alert', async () => {
     const check = code(`const last = ${GLOBAL}.last ?? 0\nreturn { usd: $json.usd, last, moved: $json.usd - last >= 10 }`)
     const save = code(`${GLOBAL}.last = $('Code').first().json.usd\nreturn $input.all()`, 'Save')
