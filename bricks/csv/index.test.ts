@@ -92,3 +92,16 @@ it.each([`a,b\n${'1,2\n'.repeat(100_001)}`, 'a,'.repeat(1001), 'a'.repeat(4_194_
     await expect(run(text, {})).rejects.toMatchObject({ code: 'text_too_large' })
   },
 )
+
+it.each([
+  ['Name,Price\nA,10\nB,20\nTotal reserves,30\n', ['10', '20']],
+  ['Name,Price\nTotal,30\nA,10\nB,20\n', ['10', '20']],
+  ['Id,Name,Price\n1,A,10\n2,B,20\n,Total,30\n', ['10', '20']],
+  ['Name,Price\nA,10\nB,20\nTotal SE,55\n', ['10', '20', '55']],
+])('tells a total from a data row in %j', async (text, values) => {
+  expect(await run(text, all)).toEqual(values)
+})
+
+it('does not take a last row without values for a note', async () => {
+  await expect(run('Name,Price\nA,1\nBank of America\n', all)).rejects.toMatchObject({ code: 'value_empty' })
+})

@@ -3,7 +3,6 @@ import { type CsvRecord, countFilled } from './records'
 const DATE = /^\d{4}(?:-(?:\d\d|[QHSW]\d+)(?:-\d\d)?)?$/
 const NUMERIC = /^[^\p{L}\d]*\d[^\p{L}]*$/u
 const NOTE_LABEL = /^(?:[#*©]\s|(?:sources?|notes?|quelle|hinweis|disclaimer|copyright)\s*(?::|$))/i
-const TOTAL = /^(?:(?:grand )?total|sum|summe|gesamt|insgesamt):?$/i
 
 /**
  * Returns the rows below the header that hold data, without blank rows and notes. A row that could be data is kept, because a row that is
@@ -34,10 +33,9 @@ const isLabelled = (cells: readonly string[]): boolean =>
 function startsNotes(record: CsvRecord, previous: CsvRecord | undefined, width: number): boolean {
   const { cells, number } = record
   const followsBlank = previous !== undefined && number > previous.number + 1
-  const isProse = countFilled(record) === 1 && (cells[0] ?? '').split(/\s+/, 3).length === 3
+  // Directly below the data, a few words may be the name of an item without values, such as “Bank of America”.
+  const minWords = followsBlank ? 3 : 6
+  const isProse = countFilled(record) === 1 && (cells[0] ?? '').split(/\s+/, minWords).length === minWords
   if (followsBlank && (cells.length !== width || isProse)) return true
   return isLabelled(cells) || (cells.length === 1 && isProse)
 }
-
-/** Whether a row is labelled as the sum of the others. */
-export const isTotal = ({ cells }: CsvRecord): boolean => TOTAL.test(cells[0] ?? '')

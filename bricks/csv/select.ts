@@ -2,19 +2,19 @@ import { Fault, type Json, readNumber, type Value, withOrder } from '../kit'
 import { type MarkContext, numberReader, takeFields } from '../kit/text-fields'
 import type { CsvConfig } from './config'
 import { findColumn, foldText, quoteList } from './header'
-import { isTotal } from './notes'
 import type { CsvRecord } from './records'
 import { refuseWideRows, type Table } from './table'
+import { findTotalRow } from './totals'
 
 /** Returns the cells that the settings select, or the matching rows as JSON if no column is set. */
 export function selectFromTable(table: Table, config: CsvConfig, explain: (reason: string) => void): Value {
   const column = config.column === '' ? undefined : findColumn(table.columns, config.column)
   refuseWideRows(table)
   const rows = matchingRows(table, config)
-  const total = Object.keys(config.where).length === 0 && rows.length > 1 ? rows.slice(-1).filter(isTotal) : []
-  const leftOut = [...total, ...table.notes].map(({ cells }) => cells.join(' ').trim())
+  const total = Object.keys(config.where).length === 0 ? findTotalRow(rows, column) : undefined
+  const leftOut = [...(total ? [total] : []), ...table.notes].map(({ cells }) => cells.join(' ').trim())
   if (leftOut.length > 0) explain(`Left out as notes or totals: ${quoteList(leftOut)}.`)
-  const data = rows.slice(0, rows.length - total.length)
+  const data = rows.filter((row) => row !== total)
   if (column === undefined) return rowsAsJson(table, data, config)
   const fields = data.map(({ number, cells }) => ({ text: cells[column] ?? '', place: `“${table.columns[column]}” in row ${number}` }))
   return takeFields(fields, config, markContext(table, column), explain)
