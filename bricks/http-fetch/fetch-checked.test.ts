@@ -47,6 +47,8 @@ it.each([
   { data, total: 30 },
   { data, has_more: false, next_cursor: 'c2' },
   { total: 500 },
+  { current: 5, next: 6, history: [1, 2] },
+  { data, count: 2, limit: 50 },
   { total: 500, warnings: [] },
   { total: 500, currencies: ['USD', 'EUR'] },
   { supply: { total: 21_000_000 }, markets: data },
@@ -92,4 +94,18 @@ it.each([
   const fault = await runBrick(httpFetch, { config: { url }, http }).then(() => undefined, Fault.from)
   expect(fault?.message).toContain(`The reply is ${format}, not JSON`)
   expect((await runBrick(httpFetch, { config: { url, ...fault?.fixes[0]?.settings }, http })).outputs.text).toBe(body)
+})
+
+it.each([{ count: 3, offset: 0, limit: 2, observations: data }, { hits: { total: { value: 3 }, hits: data } }])(
+  'refuses the partial list %j',
+  async (body) => {
+    await expect(runBrick(httpFetch, { config: { url }, http: serve(body) })).rejects.toMatchObject({ code: 'more_pages' })
+  },
+)
+
+it('reads all pages of a pair of metadata and items', async () => {
+  const http = serve([{ page: 1, pages: 2, total: 3 }, data], [{ page: 2, pages: 2, total: 3 }, [{ v: 30 }]])
+  const fault = await runBrick(httpFetch, { config: { url }, http }).then(() => undefined, Fault.from)
+  const { outputs } = await runBrick(httpFetch, { config: { url, ...fault?.fixes[0]?.settings }, http })
+  expect(outputs.body).toMatchObject([{ total: 3 }, [...data, { v: 30 }]])
 })

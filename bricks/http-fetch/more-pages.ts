@@ -3,11 +3,11 @@ import { isJsonObject, normalizeName } from '../kit/json-fields'
 import { formatLocation } from '../kit/json-path-gaps'
 import { inHeader } from './next-page'
 import { countsItems } from './page-settings'
-import { countsList, findCapSign, findHeaderSign, totalInHeaders } from './page-signs'
+import { countsList, findCapSign, findHeaderSign, looksLikeItems, type ReplyList, totalInHeaders } from './page-signs'
 
 /** A field of a reply outside its lists. `name` is normalized. */
 interface Field {
-  keys: string[]
+  keys: (string | number)[]
   name: string
   value: Json
 }
@@ -30,7 +30,10 @@ const PAGE_SIZE = /^(?:limit|perpage|pagesize|size|count|first|last|top|rows|max
 const CURSOR_PARAMS: Readonly<Record<string, string>> = { nextkey: 'pagination.key', after: 'after', endcursor: 'variables.after' }
 const MAX_DEPTH = 5
 
-function fieldsOf(json: Json | undefined, keys: string[] = []): Field[] {
+function fieldsOf(json: Json | undefined, keys: Field['keys'] = []): Field[] {
+  // Some sources, such as the World Bank, reply with a pair of metadata and items.
+  if (Array.isArray(json) && keys.length === 0 && json.length === 2 && isJsonObject(json[0]) && Array.isArray(json[1]))
+    return [...fieldsOf(json[0], [0]), { keys: [1], name: 'items', value: json[1] }]
   if (!isJsonObject(json) || keys.length >= MAX_DEPTH) return []
   return Object.entries(json).flatMap(([key, value]) => [
     { keys: [...keys, key], name: normalizeName(key), value },
@@ -53,7 +56,9 @@ export function findMoreFlag(body: Json): string | undefined {
 /** Detects a reply that holds only part of a list. `body` is undefined for a reply that is read as text. */
 export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json | undefined): MorePages | undefined {
   const fields = fieldsOf(body)
-  const lists = [{ keys: [], value: body }, ...fields].flatMap(({ keys, value }) => (Array.isArray(value) ? [{ keys, items: value }] : []))
+  const lists = (fields.length > 0 ? fields : [{ keys: [], value: body }]).flatMap(({ keys, value }) =>
+    Array.isArray(value) ? [{ keys, items: value }] : [],
+  )
   const [list] = lists.toSorted((a, b) => b.items.length - a.items.length)
   const query = [...new URL(request.url).searchParams]
   // A request for a single item, such as the newest, is not meant to return the whole list.
@@ -78,11 +83,11 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
     fields.some(({ name, value }) => (/^has(?:more|next)/.test(name) && value === false) || (LAST_FLAG.test(name) && value === true))
   )
     return undefined
-  const next = list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined)) : undefined
+  const next = list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined, list)) : undefined
   const count = lists.reduce((sum, { items }) => sum + items.length, 0)
   const total = fields.find(
     (field) =>
-      TOTAL.test(field.name) &&
+      isTotal(field, fields) &&
       /^\d{1,9}$/.test(textOf(field)) &&
       Number(textOf(field)) > count &&
       countsList(field.keys, Number(textOf(field)), list),
@@ -110,20 +115,28 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
       evidence,
       settings: { ...base, pages: 'cursor', nextPath: formatLocation(next.keys), pageParam: cursorParam(next), pageIn, noNext: 'whole' },
     }
-  const offset = [...query.map(([name]) => name), ...fields.map(({ keys }) => keys.at(-1) ?? '')].find(countsItems)
+  const offset = [...query.map(([name]) => name), ...fields.map(({ keys }) => String(keys.at(-1)))].find(countsItems)
   const counted: SettingsFix['settings'] = offset
     ? { pages: 'offset', pageParam: offset }
     : { pages: 'number', pageParam: 'page', firstPage: page === 0 ? 0 : 1 }
   return { evidence, settings: { ...base, ...counted, pageIn, ...(total ? { totalPath: formatLocation(total.keys) } : {}) } }
 }
 
-function namesNextPage(field: Field, isFlagged: boolean): boolean {
+/** `count` is the length of the whole list only beside paging fields. Elasticsearch has that length at `total.value`. */
+const isTotal = ({ keys, name }: Field, fields: readonly Field[]): boolean =>
+  TOTAL.test(name) ||
+  (name === 'value' && keys.slice(-3, -1).join() === 'hits,total') ||
+  (name === 'count' && fields.some((other) => /^(?:offset|limit|page|perpage|pagesize)$/.test(other.name)))
+
+function namesNextPage(field: Field, isFlagged: boolean, list: ReplyList): boolean {
   const { keys, name, value } = field
-  const parent = normalizeName(keys.at(-2) ?? '')
+  const parent = normalizeName(String(keys.at(-2) ?? ''))
   if (isJsonObject(value)) return /^(?:nextpageparams|lastevaluatedkey)$/.test(name) && Object.keys(value).length > 0
   const text = textOf(field)
   // A date at `next` is the time of the next update.
   if (/^(?:|0|-1)$/.test(text) || (name === 'next' && /^\d{4}-\d\d-\d\d|^\d{10,13}$/.test(text))) return false
+  // Beside a list of plain values, `next` may be anything, such as the next epoch.
+  if (name === 'next' && !isFlagged && !looksLikeItems(list) && !/^(?:https?:|[/?])/.test(text)) return false
   if (parent === 'next') return /^(?:href|url|link|after)$/.test(name)
   if (name === 'offset') return typeof value === 'string' && !/^\d+$/.test(text)
   return NEXT.test(name) || (name === 'after' && (isFlagged || parent === 'data')) || (name === 'endcursor' && isFlagged)
@@ -131,7 +144,7 @@ function namesNextPage(field: Field, isFlagged: boolean): boolean {
 
 /** Most sources take `next_page_token` back as `page_token`, and `nextCursor` as `cursor`. */
 function cursorParam({ keys, name, value }: Field): string {
-  const key = keys.at(-1) ?? ''
+  const key = String(keys.at(-1))
   if (name === 'next') return typeof value === 'number' ? 'page' : 'next'
   if (name === 'nextpagecursor') return 'cursor'
   if (name === 'nexttoken') return key

@@ -4,7 +4,7 @@ import { NEXT_PAGE_HEADERS, TOTAL_HEADERS } from '../kit/paging-headers'
 
 /** A list in a reply, and the keys that lead to it. */
 export interface ReplyList {
-  keys: string[]
+  keys: (string | number)[]
   items: Json[]
 }
 
@@ -36,15 +36,17 @@ export const findCapSign = (requested: number, count: number): string | undefine
     ? `the request asks for ${requested} items, and the reply holds exactly ${count}, a common server limit`
     : undefined
 
+/** Whether a list can be the main content of a reply, as opposed to tags or warnings. */
+export const looksLikeItems = ({ keys, items }: ReplyList): boolean =>
+  ITEMS_NAME.test(normalizeName(String(keys.at(-1)))) || items.some((item) => isJsonObject(item) || Array.isArray(item))
+
 /** Whether a field such as `total` counts the items of a list. It may also be an amount that has nothing to do with the list. */
-export function countsList(keys: readonly string[], total: number, list: ReplyList): boolean {
+export function countsList(keys: ReplyList['keys'], total: number, list: ReplyList): boolean {
   if (isSumOf(list.items, total)) return false
-  if (normalizeName(keys.at(-1) ?? '') !== 'total' || keys.slice(0, -1).some((key) => PAGING_OBJECT.test(normalizeName(key)))) return true
-  const isBeside = keys.slice(0, -1).every((key, at) => key === list.keys[at])
-  return (
-    isBeside &&
-    (ITEMS_NAME.test(normalizeName(list.keys.at(-1) ?? '')) || list.items.some((item) => isJsonObject(item) || Array.isArray(item)))
-  )
+  const parents = keys.slice(0, -1)
+  if (normalizeName(String(keys.at(-1))) !== 'total' || parents.some((key) => key === 0 || PAGING_OBJECT.test(normalizeName(String(key)))))
+    return true
+  return parents.every((key, at) => key === list.keys[at]) && looksLikeItems(list)
 }
 
 /** Whether `total` is the sum of the items or of one of their fields, and so an amount instead of a count. */
