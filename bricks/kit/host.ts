@@ -46,7 +46,7 @@ export interface HttpReply {
   status: number
   headers: Record<string, string>
   body: string
-  /** The body before it was decoded to text, in base64. Present only on request, and only if it differs from `body` in UTF-8. */
+  /** The body before it was decoded to text, in base64. Present with `bytesOnly`, or with `keepBytes` if it differs from `body` in UTF-8. */
   bytes?: string
   /** When the last byte arrived, in Unix ms by the worker’s clock. */
   receivedAtMs: number

@@ -55,5 +55,18 @@ export const storageReadConfig = z.object({
   ...ioSettings({ maxBytes: 1_048_576 }),
 })
 
+/** Settings from version 3 on, which can also hash a binary file. */
+export const binaryStorageReadConfig = storageReadConfig.extend({
+  expect: z
+    .enum(['json', 'text', 'hash'])
+    .default('json')
+    .meta({
+      title: 'Content',
+      widget: 'select',
+      names: { hash: 'hash only' },
+      description: 'JSON is read without losing a digit. “hash only” accepts any file, such as a PDF.',
+    }),
+})
+
 /** Settings of the storage read brick, complete. */
-export type StorageReadConfig = z.output<typeof storageReadConfig>
+export type StorageReadConfig = z.output<typeof binaryStorageReadConfig>

@@ -18,7 +18,9 @@ import {
   secretNames,
   wiredText,
 } from '../kit'
-import { type StorageReadConfig, storageReadConfig } from './config'
+import { parseJsonReply } from '../kit/json-reply'
+import { binaryStorageReadConfig, type StorageReadConfig, storageReadConfig } from './config'
+import { requestBytes } from './request-bytes'
 import { checkCid, checkContent, checkHash, hashOf, readCid, storedBytes } from './verify'
 
 const HASH = /^(?:0x)?[0-9a-fA-F]{64}$/
@@ -36,7 +38,7 @@ export const storageReadAt = (version: 1 | 2 | 3) =>
     keywords: ['s3', 'ipfs', 'file', 'bucket'],
     icon: 'database',
     needs: ['http'],
-    config: storageReadConfig,
+    config: version === 3 ? binaryStorageReadConfig : storageReadConfig,
     only: {
       url: { from: ['object'] },
       cid: { from: ['ipfs'] },
@@ -53,7 +55,7 @@ export const storageReadAt = (version: 1 | 2 | 3) =>
         : { path: { title: 'Path', accepts: ['text'], optional: true } }),
       sha256: { title: 'SHA-256', accepts: ['bytes(32)', 'text'], optional: true },
     }),
-    outputs: ({ config }) => ({ value: config.expect, sha256: 'bytes(32)' }),
+    outputs: ({ config }) => ({ ...(isHashOnly(config) ? {} : { value: config.expect }), sha256: 'bytes(32)' }),
     onward: { aside: ['sha256'] },
     check: ({ config, inputs }) => checkSettings(config, inputs.cid !== undefined),
     unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
@@ -105,20 +107,23 @@ export const storageReadAt = (version: 1 | 2 | 3) =>
     },
     execute: (context) => {
       const { config, inputs, host } = context
-      return orFallback(context, { value: config.expect }, async () => {
+      return orFallback(context, isHashOnly(config) ? { sha256: 'bytes(32)' } : { value: config.expect }, async () => {
         const address = config.from === 'ipfs' ? readCid(inputs.cid === undefined ? config.cid : wiredText('cid', inputs.cid)) : undefined
         const expected = hashExpected(config, inputs)
         const request = onlySecretsOf([sourceOf(config)], buildRequest(config, inputs, address?.cid))
-        const reply = await requestWithRetries(host.http, version === 3 ? { ...request, keepBytes: true } : request, config)
+        const reply = await (version === 3 ? requestBytes : requestWithRetries)(host.http, request, config)
         const { body } = reply
         const content = version === 3 ? storedBytes(reply) : body
         const check = version === 1 ? checkCid : checkContent
         const named = address ? check(content, address) : hashOf(content)
         const sha256 = expected === '' ? named : checkHash(content, expected)
-        return { value: config.expect === 'json' ? parseLossless(body) : body, sha256: `0x${sha256}` }
+        const parse = () => (version === 3 ? parseJsonReply(body, 'Content') : parseLossless(body))
+        return { ...(isHashOnly(config) ? {} : { value: config.expect === 'json' ? parse() : body }), sha256: `0x${sha256}` }
       })
     },
   })
+
+const isHashOnly = ({ expect }: StorageReadConfig): boolean => expect === 'hash'
 
 const sourceOf = ({ from, url, gateway }: StorageReadConfig): string => (from === 'ipfs' ? gateway : url)
 

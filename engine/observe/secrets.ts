@@ -51,6 +51,10 @@ export function withSecrets(http: HttpLike, secrets: readonly OpenSecret[], nowM
         const { status, headers, body, bytes, receivedAtMs } = await http.request(filled)
         const masked = Object.fromEntries(Object.entries(headers).map(([name, value]) => [mask(name), mask(value)]))
         const text = mask(body)
+        if (request.bytesOnly && bytes !== undefined && mask(atob(bytes)) !== atob(bytes))
+          throw new Fault('http_encoding', 'The reply contains a secret, so its bytes cannot be recorded.', {
+            remedy: 'Check that the URL leads to the file, and not to a page that repeats the request.',
+          })
         // The original bytes of a body that holds a secret would reveal the secret.
         return { status, headers: masked, body: text, ...(bytes !== undefined && text === body ? { bytes } : {}), receivedAtMs }
       } catch (error) {

@@ -37,7 +37,7 @@ export function createHttpCache(nowMs: () => number, size: CacheSize = DEFAULT_S
   }
   function put(key: string, reply: HttpReply) {
     evict(key)
-    const entry = { reply, bytes: 2 * (key.length + reply.body.length) }
+    const entry = { reply, bytes: 2 * (key.length + reply.body.length + (reply.bytes?.length ?? 0)) }
     entries.set(key, entry)
     bytes += entry.bytes
     for (const oldest of entries.keys()) {
@@ -62,5 +62,5 @@ export function createHttpCache(nowMs: () => number, size: CacheSize = DEFAULT_S
   }
 }
 
-const keyOf = (scope: string, { method, url, headers, body, sign, maxBytes }: HttpRequest): string =>
-  canonicalJson([scope, method, url, headers, body ?? null, sign ?? null, maxBytes])
+const keyOf = (scope: string, { method, url, headers, body, sign, maxBytes, keepBytes = false, bytesOnly = false }: HttpRequest): string =>
+  canonicalJson([scope, method, url, headers, body ?? null, sign ?? null, maxBytes, keepBytes, bytesOnly])

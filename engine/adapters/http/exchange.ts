@@ -55,11 +55,12 @@ async function followRedirects(
     const headers = flatten(response.headers)
     const next = !request.statusOnly && redirectOf(response.statusCode, headers.location, url)
     if (!next) {
-      const { text, bytes } = await readBody(response.body, headers, request.maxBytes, method === 'HEAD').catch((error) => {
+      const { text, bytes } = await readBody(response.body, headers, request, method === 'HEAD').catch((error) => {
         if (request.statusOnly) return { text: '', bytes: Buffer.alloc(0) }
         throw error instanceof Fault || signal.aborted || isMalformed(error) ? error : truncated(url.host, error)
       })
-      const original = request.keepBytes && !bytes.equals(Buffer.from(text)) ? { bytes: bytes.toString('base64') } : {}
+      const original =
+        request.bytesOnly || (request.keepBytes && !bytes.equals(Buffer.from(text))) ? { bytes: bytes.toString('base64') } : {}
       return { status: response.statusCode, headers, body: text, ...original, receivedAtMs: clock.nowMs() }
     }
     if (hops >= maxRedirects) throw redirectFault(`${url.host} redirects more than ${maxRedirects} times.`)

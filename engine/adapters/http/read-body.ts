@@ -1,15 +1,15 @@
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib'
-import { Fault } from '../../../bricks/kit'
+import { Fault, type HttpRequest } from '../../../bricks/kit'
 
 /**
- * Reads a response body, as text and as its decompressed bytes. `maxBytes` applies both before and after decompression. Set `isBodiless` for a HEAD response, whose
- * Content-Length describes a body that is not sent.
+ * Reads a response body, as text and as its decompressed bytes. `maxBytes` applies both before and after decompression. Set `isBodiless`
+ * for a HEAD response, whose Content-Length describes a body that is not sent.
  * @throws {Fault} `http_too_large`, `http_encoding`.
  */
 export async function readBody(
   stream: AsyncIterable<Uint8Array>,
   headers: Readonly<Record<string, string>>,
-  maxBytes: number,
+  { maxBytes, bytesOnly }: Pick<HttpRequest, 'maxBytes' | 'bytesOnly'>,
   isBodiless = false,
 ): Promise<{ text: string; bytes: Buffer }> {
   if (!isBodiless && Number(headers['content-length'] ?? 0) > maxBytes) throw tooLarge(maxBytes)
@@ -21,7 +21,7 @@ export async function readBody(
     chunks.push(chunk)
   }
   const bytes = inflate(Buffer.concat(chunks, size), headers['content-encoding'] ?? '', maxBytes)
-  return { text: decode(bytes, headers['content-type'] ?? ''), bytes }
+  return { text: bytesOnly ? '' : decode(bytes, headers['content-type'] ?? ''), bytes }
 }
 
 /** The content codings in IANA’s registry. Other Content-Encoding values, such as a charset, a media type or “none”, are ignored. */
