@@ -33,9 +33,10 @@ const isLabelled = (cells: readonly string[]): boolean =>
 function startsNotes(record: CsvRecord, previous: CsvRecord | undefined, width: number): boolean {
   const { cells, number } = record
   const followsBlank = previous !== undefined && number > previous.number + 1
-  // Directly below the data, a few words may be the name of an item without values, such as “Bank of America”.
-  const minWords = followsBlank ? 3 : 6
-  const isProse = countFilled(record) === 1 && (cells[0] ?? '').split(/\s+/, minWords).length === minWords
+  const [label = ''] = cells
+  // Directly below the data, a proper name such as “Bank of America” is an item without values.
+  const isName = !followsBlank && !/\s(?!(?:of|and|the|for|de)\s)\p{Ll}/u.test(label)
+  const isProse = countFilled(record) === 1 && label.split(/\s+/, 3).length === 3 && !isName
   if (followsBlank && (cells.length !== width || isProse)) return true
   return isLabelled(cells) || (cells.length === 1 && isProse)
 }
