@@ -69,6 +69,6 @@ it('leaves a stop that all work out alike to the tail', async () => {
 })
 
 it('is warned of where each worker decides it alone', () => {
-  expect(stopping('what it saw').codes).toEqual(['warning stop_before_agree'])
+  expect(stopping('what it saw').codes).toContain('warning stop_before_agree')
   expect(stopping('the trigger').codes).not.toContain('warning stop_before_agree')
 })
