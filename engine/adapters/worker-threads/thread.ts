@@ -68,6 +68,8 @@ export class Thread {
   }
 
   #send(worker: Worker, method: string, args: unknown[]): Promise<unknown> {
+    // A terminated worker drops messages, so the call would only end at its timeout.
+    if (this.#stopped) return Promise.reject(workerSilentFault('its thread was stopped'))
     const id = this.#next++
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
