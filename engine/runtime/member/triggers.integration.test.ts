@@ -1,7 +1,6 @@
 import type { Hex } from 'viem'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Value } from '../../../bricks/kit'
-import { systemClock } from '../../adapters/clock/system-clock'
 import { runIdOf } from '../../observe/witness'
 import { deliveryKey, epochOf, scheduledKey, triggerOf } from '../../schedule/due'
 import type { MemberTask } from '../../world'
@@ -30,6 +29,15 @@ const claiming = (task: MemberTask, run: Partial<MemberTask['run']>): MemberTask
   return { ...task, run: { ...next, id: runIdOf(task.deployment.id, next.triggerKey), epoch: epochOf(next.dueMs) } }
 }
 const observe = (task: MemberTask) => coordinator.members.observe(task)
+/** Moves the member’s clock ahead. Backdating the task instead would put it into the previous epoch shortly after midnight. */
+async function observeLate(task: MemberTask, lateMs: number) {
+  const now = vi.spyOn(coordinator.clock, 'nowMs').mockReturnValue(task.run.dueMs + lateMs)
+  try {
+    return await observe(task)
+  } finally {
+    now.mockRestore()
+  }
+}
 const first = ([task]: MemberTask[]): MemberTask => {
   if (!task) throw new Error('The run has no member.')
   return task
@@ -71,13 +79,7 @@ describe('a message that the coordinator offers', () => {
     for (const task of tasks) await expect(observe(claiming(task, forge(task)))).rejects.toThrow(reason)
   })
   test('is refused when it was held back for longer than ten minutes', async () => {
-    const held = { ...coordinator.world.clock }
-    const later = { ...systemClock, nowMs: () => held.nowMs() - 660_000 }
-    const message = signedMessage('{"price":"8"}', later.nowMs())
-    const verified = triggerOf(bundleOf(messageGraph()).content, coordinator.world.catalogue)?.delivery
-    const name = verified?.verify(input(message), later.nowMs()) ?? ''
-    const task = claiming(first(tasks), { input: input(message), dueMs: later.nowMs(), triggerKey: deliveryKey('webhook', name) })
-    await expect(observe(task)).rejects.toThrow(/too long ago/)
+    await expect(observeLate(first(tasks), 660_000)).rejects.toThrow(/too long ago/)
   })
 })
 
@@ -131,8 +133,8 @@ test('a wake-up is taken at any time of its grid within ten minutes, and at no o
   const now = at(6000)
   const task = first(await startRun(deployment, now.triggerKey, now.input, now.dueMs))
   await expect(observe(task)).resolves.toMatchObject({ body: { run: task.run.id } })
-  await expect(observe(claiming(task, at(300_000)))).resolves.toBeDefined()
-  await expect(observe(claiming(task, at(700_000)))).rejects.toThrow(/too long ago/)
+  await expect(observeLate(task, 300_000)).resolves.toBeDefined()
+  await expect(observeLate(task, 700_000)).rejects.toThrow(/too long ago/)
   const off = { dueMs: now.dueMs + 1, input: { wokenAtMs: now.dueMs + 1 }, triggerKey: scheduledKey('price-move', now.dueMs + 1) }
   await expect(observe(claiming(task, off))).rejects.toThrow(/schedule has no such time/)
 })
