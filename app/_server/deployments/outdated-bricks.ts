@@ -4,7 +4,7 @@ import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 import { findDrawing } from './drawings'
 
-type Deployed = Pick<DeploymentSummary, 'id' | 'version' | 'bundleId' | 'status'>
+type Deployed = Pick<DeploymentSummary, 'version' | 'status'> & { id: string; bundleId: string }
 
 const MAX_CACHED = 50_000
 /** A deployed version never changes, so its graph is compiled once per process. */
