@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { catalogueOf, compile, dryCommittee, dryRun, type Graph, makeBundle, parseGraphText } from '../engine/core'
+import { catalogueOf, compile, dryCommittee, dryRun, type Graph, parseGraphText } from '../engine/core'
 import { createDemoHttp } from '../engine/network/market'
 import { bricks } from '.'
 import { createExampleChain } from './example-chain.fixture'
@@ -90,14 +90,9 @@ describe('templates', () => {
   it('has at least a live feed, a demo feed and a conditional write', () => {
     expect(files).toEqual(expect.arrayContaining(['eth-usd-feed.json', 'eth-usd-demo.json', 'conditional-write.json']))
   })
-  it.each([
-    ['conditional-write.json', 'bafkreiaofwl23x45eoufzmypr6gw25iysmtnnkguftm6udm2w3327f7hem'],
-    ['eth-usd-demo.json', 'bafkreicetpfa6bv4tftp4qiybsp232y4cxqd5fcxumdzllnmucotfm5t2a'],
-    ['eth-usd-feed.json', 'bafkreigielg7a2hlv5kj5t4a3u2aewizoztqb4svufnuhry4632u27wrha'],
-    ['http-json-feed.json', 'bafkreih3zhccl2rsjhzxqyishzwsnbt3gyaxhfsvyh4mb4wgwyltq5ionq'],
-  ])('%s keeps its bundle id: a new setting of a known version is absent by default', (file, id) => {
-    const { compiled } = compile(readGraph(path.join(templates, file)), catalogue)
-    expect(compiled && makeBundle(compiled).id).toBe(id)
+  it.each(files)('%s uses the newest version of every brick', (file) => {
+    const { nodes } = readGraph(path.join(templates, file))
+    expect(nodes.filter(({ brick, version }) => all.find(({ id }) => id === brick)?.version !== version)).toEqual([])
   })
   it.each(files)('%s compiles without a warning and says what it is for', (file) => {
     const graph = readGraph(path.join(templates, file))

@@ -136,6 +136,8 @@ const templateSummary = z.object({
   data: z.enum(['internet', 'demo', 'local']).nullable(),
   /** What its user must bring, in words. */
   needs: z.array(z.string()),
+  /** Whether a value that it writes depends on a single source, whose plausible wrong number no guard can detect. */
+  oneSource: z.boolean(),
   /** Gas as a quote counts it, at the prices of `basis`. */
   cost: z
     .object({

@@ -35,7 +35,7 @@ export function TemplateGallery({
 }
 
 function TemplateCard({
-  template: { slug, name, summary, bricks, data, needs, cost },
+  template: { slug, name, summary, bricks, data, needs, oneSource, cost },
   busy,
   onUse,
 }: {
@@ -65,6 +65,7 @@ function TemplateCard({
           {cost && <span className="w-full font-medium text-ink">{costWords(cost)}</span>}
           <span>{templateTexts.bricks(bricks)}</span>
           {data === 'demo' ? <SimulatedBadge>{templateTexts.data.demo}</SimulatedBadge> : data && <span>{templateTexts.data[data]}</span>}
+          {oneSource && <span className="text-warn">{templateTexts.oneSource}</span>}
           <Button
             variant="primary"
             size="sm"

@@ -128,6 +128,7 @@ export const templateTexts = {
   use: 'Use',
   using: (name: string) => `Use ${name}`,
   bricks: (count: number) => `${count} ${count === 1 ? 'brick' : 'bricks'}`,
+  oneSource: 'one source',
   offline: 'Without internet',
   data: { internet: 'Live data', demo: 'Demo data', local: 'Local chain' },
   needs: (needs: readonly string[]) => `Needs ${new Intl.ListFormat('en-GB').format(needs)}.`,

@@ -30,11 +30,18 @@ const wallet = (funded: number, spent: number) => ({
   chain_stats: { funded_txo_sum: funded, spent_txo_sum: spent },
   mempool_stats: { funded_txo_sum: 777, spent_txo_sum: 0 },
 })
-const quake = (mag: number, east: number, north: number) => ({ properties: { mag }, geometry: { coordinates: [east, north, 10] } })
+/** The USGS feed of a day with these earthquakes. */
+export const quakes = (...features: object[]) => ({ metadata: { generated: NOW_MS, count: features.length }, features })
+export const quake = (mag: number, east: number, north: number) => ({ properties: { mag }, geometry: { coordinates: [east, north, 10] } })
 const gas = (wei: number) => ({ jsonrpc: '2.0', id: 1, result: `0x${wei.toString(16)}` })
 
 /** Open-Meteo’s 30 days: these, and dry ones after them. */
-export const rain = (...days: (number | null)[]) => ({ daily: { precipitation_sum: [...days, ...Array(30 - days.length).fill(0)] } })
+export const rain = (...days: (number | null)[]) => ({
+  daily: {
+    time: Array.from({ length: 30 }, (_, day) => new Date(NOW_MS - (30 - day) * 86_400_000).toISOString().slice(0, 10)),
+    precipitation_sum: [...days, ...Array(30 - days.length).fill(0)],
+  },
+})
 /** A match at OpenLigaDB, which the guests led at half time. */
 export const match = (pointsTeam1: number, pointsTeam2: number, matchIsFinished = true) => ({
   matchIsFinished,
@@ -61,7 +68,9 @@ export const replies: Readonly<Record<string, unknown>> = {
   'forex-data-feed.swissquote.com/public-quotes/bboquotes/instrument/XAU/USD': swissquote(3960.1, 3960.8),
   'api.gold-api.com/price/XAU': { price: 3961.5, updatedAt: '2026-11-22T14:31:50Z' },
   'api.coinbase.com/v2/prices/PAXG-USD/spot': { data: { amount: '3975.2', base: 'PAXG', currency: 'USD' } },
-  'cdn-api.cboe.com/api/global/delayed_quotes/quotes/_SPX.json': { data: { current_price: 6852.3398, prev_day_close: 6800 } },
+  'cdn-api.cboe.com/api/global/delayed_quotes/quotes/_SPX.json': {
+    data: { current_price: 6852.3398, prev_day_close: 6800, last_trade_time: '2026-11-20T16:14:59' },
+  },
   'www.deribit.com/api/v2/public/get_index_price?index_name=btcdvol_usdc': { jsonrpc: '2.0', result: { index_price: 47.31 } },
   'markets.newyorkfed.org/api/rates/secured/sofr/last/1.json': { refRates: [{ effectiveDate: '2026-11-19', percentRate: 3.91 }] },
   [`mempool.space/${WALLET}`]: wallet(119_000_000_000_000, 94_000_000_000_000),
@@ -74,9 +83,11 @@ export const replies: Readonly<Record<string, unknown>> = {
     2.7,
   ),
   // Off Honshu, in Chile, on Kyushu.
-  'earthquake.usgs.gov/earthquakes/feed/v1.0/summary/4.5_day.geojson': {
-    features: [quake(4.8, 142, 38), quake(7.1, -71, -33), quake(5.6, 131, 32)],
-  },
+  'earthquake.usgs.gov/earthquakes/feed/v1.0/summary/4.5_day.geojson': quakes(
+    quake(4.8, 142, 38),
+    quake(7.1, -71, -33),
+    quake(5.6, 131, 32),
+  ),
   'api.openligadb.de/getmatchdata/77264': match(2, 1),
   'members-api.parliament.uk/api/Location/Constituency/4000/ElectionResult/Latest': election({ 4: 9000, 15: 18_000, 17: 12_000 }),
   [`aggregator-api.kyberswap.com/ethereum/api/v1/routes?tokenIn=${WETH}&tokenOut=${USDC}&amountIn=${10n ** 18n}`]: {
@@ -86,7 +97,7 @@ export const replies: Readonly<Record<string, unknown>> = {
   [`api.paraswap.io/prices?srcToken=${WETH}&srcDecimals=18&destToken=${USDC}&destDecimals=6&amount=${10n ** 18n}&side=SELL&network=1&version=6.2`]:
     { priceRoute: { destAmount: '3000450000' } },
   'wikimedia.org/api/rest_v1/metrics/pageviews/per-article/en.wikipedia/all-access/user/Ethereum/daily/20261114/20261120': {
-    items: [1000, 2000, 3000, 400, 500, 60, 7].map((views) => ({ views })),
+    items: [1000, 2000, 3000, 400, 500, 600, 700].map((views) => ({ views })),
   },
   'api.llama.fi/tvl/aave': 26_854_107_510.257,
   'ethereum-rpc.publicnode.com': gas(1_300_000_000),

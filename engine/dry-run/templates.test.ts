@@ -6,11 +6,12 @@ import { bricks } from '../../bricks'
 import { createExampleChain } from '../../bricks/example-chain.fixture'
 import type { HttpRequest } from '../../bricks/kit'
 import { catalogueOf } from '../compile/resolve'
-import { graphSchema } from '../graph/graph'
+import { type Graph, graphSchema } from '../graph/graph'
 import { answerDemo, DEMO_HOST, demoReply, isDemoUrl } from '../network/market'
+import { stressTest } from '../stress/stress-test'
 import { dryCommittee } from './dry-committee'
 import { dryRun } from './dry-run'
-import { election, match, NOW_MS, rain, replies } from './template-sources.fixture'
+import { election, match, NOW_MS, quake, quakes, rain, replies } from './template-sources.fixture'
 
 const catalogue = catalogueOf(bricks)
 const clock = { nowMs: () => NOW_MS }
@@ -29,7 +30,8 @@ type Instead = Record<string, unknown>
 
 const graphOf = (slug: string) => graphSchema.parse(JSON.parse(readFileSync(`public/templates/${slug}.json`, 'utf8')))
 
-async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
+/** Answers a template’s requests. `unknown` collects the URLs that have no reply in the fixture. */
+async function sourcesFor(graph: Graph, instead: Instead = {}) {
   const unknown: string[] = []
   const sources = {
     async request(request: HttpRequest) {
@@ -40,7 +42,11 @@ async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
       return { status: reply ? 200 : 404, headers: {}, body: JSON.stringify(reply ?? {}), receivedAtMs: NOW_MS }
     },
   }
-  const http = graph.nodes.some(({ brick }) => brick === 'evm-read') ? await chain.over(sources) : sources
+  return { http: graph.nodes.some(({ brick }) => brick === 'evm-read') ? await chain.over(sources) : sources, unknown }
+}
+
+async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
+  const { http, unknown } = await sourcesFor(graph, instead)
   const members = dryCommittee('templates', 4)
   const result = await dryRun({ graph, catalogue, members, rosterSize: 1000, seed: 'templates', httpOf: () => http, clock, tick: () => 0 })
   expect(unknown).toEqual([])
@@ -77,7 +83,7 @@ const writes: Record<string, unknown[]> = {
   'sports-result': [1],
   'election-result': [15],
   'dex-best-route': [3000.45, 2],
-  'page-views': [6967],
+  'page-views': [8200],
   'protocol-tvl': [26_854_107_510.26],
   'gas-price': [1_100_000_000],
   'bitcoin-fees': [7],
@@ -127,6 +133,23 @@ it.each(Object.entries(writes))('%s writes what its sources come to', async (slu
   expect(written).toEqual(values)
 })
 
+/** The corruptions that give a plausible wrong number, which no guard can detect in a template’s only source. */
+const plausible: Record<string, RegExp> = {
+  'weather-insurance': /^(zero|÷ 1000) /,
+  'earthquake-insurance': /^(zero|negative|÷ 1000) .*coordinates/,
+  'sports-result': /^zero .*points/,
+  'treasury-balance': /^(zero|÷ 1000) /,
+  'sensor-readings': /^(zero|negative|÷ 1000) .*temperature/,
+}
+
+it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test', async (slug) => {
+  const graph = graphOf(slug)
+  const { verdict, reached, oneSource, limited } = await stressTest({ graph, catalogue, ...(await sourcesFor(graph)), nowMs: NOW_MS })
+  const findings = reached.map(({ corruption, field, value }) => `${corruption} ${field} gives ${value}`)
+  expect(findings.filter((finding) => !(oneSource && plausible[slug]?.test(finding)))).toEqual([])
+  expect({ verdict, limited }).toEqual({ verdict: slug in tells ? 'no-sources' : slug in plausible ? 'reached' : 'safe', limited: false })
+})
+
 it.each(Object.entries(tells))('%s tells of its sample without a node of its chain', async (slug, message) => {
   const { result } = await run(slug)
   expect(result.ok).toBe(true)
@@ -137,12 +160,14 @@ it.each<[string, string, Instead, number[]]>([
   ['weather-insurance', 'pays nothing after a wet month', { meteo: rain(80) }, [0]],
   ['weather-insurance', 'pays all after a dry one', { meteo: rain() }, [100]],
   ['weather-insurance', 'takes no missing day for a dry one', { meteo: rain(null) }, []],
-  ['earthquake-insurance', 'says 0 on a calm day', { usgs: { features: [] } }, [0]],
+  ['earthquake-insurance', 'says 0 on a calm day', { usgs: quakes(quake(7.1, -71, -33)) }, [0]],
+  ['earthquake-insurance', 'takes no empty feed for a calm day', { usgs: quakes() }, []],
   ['sports-result', 'knows a draw', { openliga: match(1, 1) }, [2]],
   ['sports-result', 'knows an away win', { openliga: match(0, 3) }, [3]],
   ['sports-result', 'names no winner during the match', { openliga: match(2, 1, false) }, [0]],
   ['election-result', 'names no winner of a tie', { parliament: election({ 4: 10, 15: 10 }) }, []],
-  ['dex-best-route', 'follows the better quote', { paraswap: { priceRoute: { destAmount: '999000000' } } }, [2999.12, 1]],
+  ['dex-best-route', 'follows the better quote', { paraswap: { priceRoute: { destAmount: '2990000000' } } }, [2999.12, 1]],
+  ['dex-best-route', 'writes nothing when the quotes are far apart', { paraswap: { priceRoute: { destAmount: '999000000' } } }, []],
   ['fx-rate', 'goes on with two sources', { frankfurter: null }, [1.0854]],
   ['gold-price', 'trusts no source alone', { swissquote: null, coinbase: null }, []],
   ['proof-of-reserve', 'trusts no explorer alone', { blockstream: null }, []],

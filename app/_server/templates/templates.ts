@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { RouteCall, routes, TemplateSummary } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { compile, type Graph, makeBundle, parseGraphText } from '@/engine/core'
+import { compile, dependsOnOneSource, type Graph, makeBundle, parseGraphText } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import { templateCost } from './template-cost'
 import { templateNeeds } from './template-needs'
@@ -47,8 +47,9 @@ function templateOf(slug: string, graph: Graph): Template {
   return {
     ...{ slug, name: graph.name, summary, tags, bricks: brickIds.length, brickIds: [...new Set(brickIds)], graph },
     topics,
+    oneSource: compiled ? dependsOnOneSource(compiled, catalogue) : false,
     keywords: keywords?.split(' ') ?? [],
-    ...(content ? { ...templateNeeds(content), cost: templateCost(content) } : { data: null, needs: ['its problems mended'], cost: null }),
+    ...(content ? { ...templateNeeds(content), cost: templateCost(content) } : { data: null, needs: ['its problems fixed'], cost: null }),
   }
 }
 
