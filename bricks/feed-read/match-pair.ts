@@ -13,6 +13,13 @@ const NOT_A_PRICE = /market ?cap|volatility|\bPoR\b|\breserves\b|proof of reserv
 const FILLER = /^(?:chainlink|redstone|chronicle|pyth|api3|calculated|capped|price|feed|oracle|aggregator|adapter|exchange|rate)$/i
 const PYTH_PREFIX = /\b(?:Crypto|FX|Metal|Commodities|Equity\.[A-Z]{2})\./g
 
+/** Full names that feeds use in place of a symbol, on one side of a slash. */
+const FULL_NAMES: readonly [RegExp, string][] = [
+  [/(?<=\/\s*)(?:US|U\.S\.|United States) Dollar$/i, 'USD'],
+  [/^Ether(?:eum)?(?=\s*\/)/i, 'ETH'],
+  [/^Bitcoin(?=\s*\/)/i, 'BTC'],
+]
+
 const symbolOf = (word: string): string => word.toUpperCase().replace(/[^A-Z0-9]/g, '')
 
 /**
@@ -23,7 +30,8 @@ const symbolOf = (word: string): string => word.toUpperCase().replace(/[^A-Z0-9]
  */
 export function matchPair(name: string, pair: string): PairMatch {
   const { base, quote } = splitPair(pair)
-  const text = name.replace(/\([^)]*\)|_FUNDAMENTAL(?=\/)/g, '').replace(PYTH_PREFIX, '')
+  const abbreviated = FULL_NAMES.reduce((result, [fullName, symbol]) => result.replace(fullName, symbol), name)
+  const text = abbreviated.replace(/\([^)]*\)|_FUNDAMENTAL(?=\/)/g, '').replace(PYTH_PREFIX, '')
   if (NOT_A_PRICE.test(text) && text.split(/[\s/_-]+/).some((word) => symbolOf(word) === base)) return 'not-a-price'
   const named = findPair(text.trim(), base, quote) ?? findPair(name.replace(/[()]/g, ' ').trim(), base, quote)
   if (!named) return 'unknown'
@@ -62,7 +70,7 @@ function findPair(text: string, base: string, quote: string): NamedPair | undefi
   if (separated) return separated[0].endsWith(' per ') ? [separated[2], separated[1]] : [separated[1], separated[2]]
 
   const [first = '', second] = words
-  if (words.length === 2 && second !== undefined && isQuote(first) && isQuote(second)) return [first, second]
+  if (words.length === 2 && second !== undefined && isSymbol(first) && isQuote(second)) return [first, second]
   if (words.some((word) => symbolOf(word) === base + quote)) return [base, quote]
   if (words.some((word) => symbolOf(word) === quote + base)) return [quote, base]
   const joined = words.length === 1 ? JOINED_PAIR.exec(symbolOf(first)) : null
