@@ -39,8 +39,8 @@ export default defineBrick({
     },
     id_scaled: {
       title: 'An id with decimals',
-      cause: 'The integer is an id or a count by its name, or too small for an amount, and gets zeros after it.',
-      remedy: 'Take its decimals away, so that it is written as it is.',
+      cause: 'Decimals apply to an integer that is an id, a tick or a count by its name, or too small for an amount.',
+      remedy: 'Set its decimals to 0 under “Decimals by name”.',
     },
   },
   settle: {

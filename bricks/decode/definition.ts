@@ -11,6 +11,7 @@ import {
   passMissing,
 } from '../kit'
 import { checkTypedBytes, readFields, typedBytesSettings } from '../kit/codec/fields'
+import { checkScaledIds } from '../kit/codec/scaled-ids'
 import { wireTypeOf } from '../kit/codec/shape'
 import { TEXT_FORMS, utf8Text } from '../kit/codec/text-forms'
 import { decode, unpaddedText } from './apply'
@@ -58,7 +59,7 @@ export const decodeAt = (version: 1 | 2) =>
       const types = typesOf(config)
       return Object.fromEntries(Object.entries(types).map(([port, type]) => [port, asOptionalAs(inputs.value, type)]))
     },
-    check: ({ config }) => checkSettings(config),
+    check: ({ config }) => [...checkSettings(config), ...checkScaledIds(config)],
     words: ({ format }) => `decode it from ${format}`,
     subtitle: ({ format }) => format,
     rows: ({ format, types }) => [

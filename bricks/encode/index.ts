@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { asOptionalAs, defineBrick, passMissing } from '../kit'
+import { checkScaledIds } from '../kit/codec/scaled-ids'
 import { encode, refusingLoss } from './apply'
 import { encodeBytes32 } from './bytes32'
 import { encodeDescription } from './description'
@@ -29,7 +30,7 @@ export default defineBrick({
   inputs: (settings) => portsOf(unpadded(settings)),
   outputs: ({ config, inputs }) =>
     config.format === 'bytes32' ? { value: asOptionalAs(inputs.value, 'bytes(32)') } : outputsOf(unpadded(config), inputs),
-  check: ({ config }) => checkSettings(unpadded(config)),
+  check: ({ config, inputs }) => [...checkSettings(unpadded(config)), ...checkScaledIds(config, inputs)],
   execute({ config, inputs }) {
     const single = config.format !== 'abi' && config.format !== 'scale' && config.format !== 'json'
     const missing = single ? passMissing(inputs.value, 'value') : undefined
