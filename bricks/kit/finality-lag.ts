@@ -1,12 +1,5 @@
-import type { ConfigIssue } from './definition/config-issue'
+import type { FinalityLag } from './definition/finality-lag'
 import type { BlockSettings } from './pinned-block'
-
-/** How far the block that a brick reads is behind the chain’s head, with the setting that causes it. */
-export interface FinalityLag extends Pick<ConfigIssue, 'fix'> {
-  lagMs: number
-  tag: 'finalized' | 'safe'
-  path: string
-}
 
 /** Ethereum justifies a block after one epoch of 6.4 minutes and finalizes it after two. A rollup’s block is final no sooner than its batch. */
 const ETHEREUM_LAG_MS = { safe: 6 * 60_000, finalized: 13 * 60_000 }
