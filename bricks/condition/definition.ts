@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type ConfigIssue, defineBrick, type InputTypes, type WireType } from '../kit'
+import { type ConfigIssue, defineBrick, Fault, type InputTypes, type WireType } from '../kit'
 import { checkOperands, compareValues, differentUnits, OPERATORS, type Operator } from './compare'
 
 const config = z.object({
@@ -14,7 +14,7 @@ const config = z.object({
 
 type Config = z.output<typeof config>
 
-/** The brick at a version. From version 2 on, all spellings of an address or a `bytes32` symbol are equal. */
+/** The brick at a version. From version 2 on, all spellings of an address or a `bytes32` symbol are equal, and a wired null is refused. */
 export const conditionAt = (version: 1 | 2) =>
   defineBrick({
     id: 'condition',
@@ -43,6 +43,10 @@ export const conditionAt = (version: 1 | 2) =>
       },
     },
     execute({ config, inputs, explain }) {
+      if (version > 1 && inputs.right === null && takesRight(config.operator))
+        throw new Fault('bad_condition', 'The value wired to “Compared with” is null, so there is nothing to compare with.', {
+          remedy: 'Check why the brick before this one returned null, or remove the wire to compare with the “Than” setting.',
+        })
       const { holds, reason } = compareValues(inputs.left, config.operator, inputs.right ?? config.right, version > 1)
       explain(reason)
       return holds ? { true: true } : { false: true }

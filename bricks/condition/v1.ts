@@ -1,13 +1,19 @@
 import { isDecimal } from '../kit'
 import { conditionAt } from './definition'
 
-/** Version 1 compares text character by character. */
+const SPELLINGS = 'treats an address with and without its checksum, or a bytes32 symbol and its text, as different values'
+const WIRED_NULL = 'compares with the “Than” setting when the value wired to “Compared with” is null'
+
+/** Version 1 compares text character by character, and replaces a wired null with its setting. */
 export default {
   ...conditionAt(1),
   replaced: {
-    differs: ({ operator }: { operator: string }, { right }: Readonly<Record<string, unknown>>) =>
-      (operator === 'eq' || operator === 'ne') && !isDecimal(right) && right !== 'true' && right !== 'false'
-        ? 'This version treats an address with and without its checksum, or a bytes32 symbol and its text, as different values; version 2 treats them as equal.'
-        : undefined,
+    differs({ operator }: { operator: string }, { right }: Readonly<Record<string, unknown>>) {
+      if ((operator === 'eq' || operator === 'ne') && !isDecimal(right) && right !== 'true' && right !== 'false')
+        return `This version ${SPELLINGS}; version 2 treats them as equal.`
+      // The wires are not known here, but a node without the setting usually has a wire in its place.
+      if (right === undefined && operator !== 'is_true' && operator !== 'is_false') return `This version ${WIRED_NULL}; version 2 fails.`
+      return undefined
+    },
   },
 }
