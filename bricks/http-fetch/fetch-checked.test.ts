@@ -17,8 +17,9 @@ it.each([
   [{ data, total: 3 }, {}],
   [{ data, meta: { total: 3 } }, {}],
   [{ data, total: 3, offset: 0 }, {}],
+  [{ data, count: 3 }, {}],
 ])('refuses %j, and its fixes read all pages or the first', async (first, headers) => {
-  const http = serve(first, { data: [{ v: 30 }], total: 3, meta: { total: 3 } }, headers)
+  const http = serve(first, { data: [{ v: 30 }], total: 3, count: 3, meta: { total: 3 } }, headers)
   const fault = await runBrick(httpFetch, { config: { url }, http }).then(() => undefined, Fault.from)
   expect(fault?.code).toBe('more_pages')
   const bodies = await Promise.all((fault?.fixes ?? []).map(({ settings }) => runBrick(httpFetch, { config: { url, ...settings }, http })))
@@ -33,6 +34,7 @@ it.each([
   { status: 'error', price: 0 },
   { status: '0', message: 'NOTOK', result: 'Max rate limit reached' },
   { code: '50011', msg: 'Too many requests', data: [] },
+  { cod: '404', message: 'city not found' },
   [{ jsonrpc: '2.0', error: { code: -32000 } }],
 ])('refuses the error body %j, which version 2 accepts', async (body) => {
   await expect(runBrick(httpFetch, { config: { url }, http: serve(body) })).rejects.toMatchObject({ code: 'http_error_body' })
@@ -49,6 +51,10 @@ it.each([
   { total: 500 },
   { current: 5, next: 6, history: [1, 2] },
   { data, count: 2, limit: 50 },
+  { count: 2, results: data },
+  { count: 30, results: data },
+  { count: 500, currencies: ['USD', 'EUR'] },
+  { cod: '200', message: 'accurate', count: 2, list: data },
   { total: 500, warnings: [] },
   { total: 500, currencies: ['USD', 'EUR'] },
   { supply: { total: 21_000_000 }, markets: data },
@@ -96,12 +102,13 @@ it.each([
   expect((await runBrick(httpFetch, { config: { url, ...fault?.fixes[0]?.settings }, http })).outputs.text).toBe(body)
 })
 
-it.each([{ count: 3, offset: 0, limit: 2, observations: data }, { hits: { total: { value: 3 }, hits: data } }])(
-  'refuses the partial list %j',
-  async (body) => {
-    await expect(runBrick(httpFetch, { config: { url }, http: serve(body) })).rejects.toMatchObject({ code: 'more_pages' })
-  },
-)
+it.each([
+  { count: 3, results: data },
+  { count: 3, offset: 0, limit: 2, observations: data },
+  { hits: { total: { value: 3 }, hits: data } },
+])('refuses the partial list %j', async (body) => {
+  await expect(runBrick(httpFetch, { config: { url }, http: serve(body) })).rejects.toMatchObject({ code: 'more_pages' })
+})
 
 it('reads all pages of a pair of metadata and items', async () => {
   const http = serve([{ page: 1, pages: 2, total: 3 }, data], [{ page: 2, pages: 2, total: 3 }, [{ v: 30 }]])

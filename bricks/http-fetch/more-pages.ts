@@ -3,7 +3,7 @@ import { isJsonObject, normalizeName } from '../kit/json-fields'
 import { formatLocation } from '../kit/json-path-gaps'
 import { inHeader } from './next-page'
 import { countsItems } from './page-settings'
-import { countsList, findCapSign, findHeaderSign, looksLikeItems, type ReplyList, totalInHeaders } from './page-signs'
+import { countsList, findCapSign, findHeaderSign, isBesideItems, looksLikeItems, type ReplyList, totalInHeaders } from './page-signs'
 
 /** A field of a reply outside its lists. `name` is normalized. */
 interface Field {
@@ -87,7 +87,7 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
   const count = lists.reduce((sum, { items }) => sum + items.length, 0)
   const total = fields.find(
     (field) =>
-      isTotal(field, fields) &&
+      isTotal(field, fields, list) &&
       /^\d{1,9}$/.test(textOf(field)) &&
       Number(textOf(field)) > count &&
       countsList(field.keys, Number(textOf(field)), list),
@@ -122,11 +122,11 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
   return { evidence, settings: { ...base, ...counted, pageIn, ...(total ? { totalPath: formatLocation(total.keys) } : {}) } }
 }
 
-/** `count` is the length of the whole list only beside paging fields. Elasticsearch has that length at `total.value`. */
-const isTotal = ({ keys, name }: Field, fields: readonly Field[]): boolean =>
+/** `count` is the length of the whole list only beside paging fields or the items. Elasticsearch has that length at `total.value`. */
+const isTotal = ({ keys, name }: Field, fields: readonly Field[], list: ReplyList): boolean =>
   TOTAL.test(name) ||
   (name === 'value' && keys.slice(-3, -1).join() === 'hits,total') ||
-  (name === 'count' && fields.some((other) => /^(?:offset|limit|page|perpage|pagesize)$/.test(other.name)))
+  (name === 'count' && (isBesideItems(keys, list) || fields.some((other) => /^(?:offset|limit|page|perpage|pagesize)$/.test(other.name))))
 
 function namesNextPage(field: Field, isFlagged: boolean, list: ReplyList): boolean {
   const { keys, name, value } = field

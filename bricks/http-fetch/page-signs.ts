@@ -40,6 +40,10 @@ export const findCapSign = (requested: number, count: number): string | undefine
 export const looksLikeItems = ({ keys, items }: ReplyList): boolean =>
   ITEMS_NAME.test(normalizeName(String(keys.at(-1)))) || items.some((item) => isJsonObject(item) || Array.isArray(item))
 
+/** Whether the field at `keys` is in the same object as a list with a name such as `results`. */
+export const isBesideItems = (keys: ReplyList['keys'], list: ReplyList): boolean =>
+  keys.slice(0, -1).join() === list.keys.slice(0, -1).join() && ITEMS_NAME.test(normalizeName(String(list.keys.at(-1))))
+
 /** Whether a field such as `total` counts the items of a list. It may also be an amount that has nothing to do with the list. */
 export function countsList(keys: ReplyList['keys'], total: number, list: ReplyList): boolean {
   if (isSumOf(list.items, total)) return false

@@ -6,7 +6,7 @@ const SUCCESS_FLAG = /^(?:success|ok|issuccess)$/
 const STATUS_FIELD = /^(?:status|result|response|stat)$/
 const MESSAGE_FIELD = /^(?:message|msg|retmsg|errmsg|reason|description|detail|errortype)$/
 /** The fields of an envelope. In a reply that has others, “failed” may describe the requested thing, such as a payment. */
-const ENVELOPE_FIELD = /^(?:status|statuscode|stat|code|data|results?|response|success|ok|errors?|timestamp|time|requestid)$/
+const ENVELOPE_FIELD = /^(?:status|statuscode|stat|code?|data|results?|response|success|ok|errors?|timestamp|time|requestid)$/
 
 /**
  * Returns the fields with which a 2xx reply reports an error, or undefined if it reports none. Only the reply's envelope is read, because
@@ -39,7 +39,8 @@ export function findErrorBody(body: Json): JsonObject | undefined {
     if (STATUS_FIELD.test(name) && /^fail(?:ed|ure)?$/.test(text)) return true
     if (name === 'status' && value === false) return messages.length > 0
     if (name === 'status' && text === '0') return isEtherscanError(body)
-    return /^(?:code|status|statuscode)$/.test(name) && messages.length > 0 && isErrorCode(text, messages[0]?.value)
+    // OpenWeather calls its code `cod`.
+    return /^(?:code?|status|statuscode)$/.test(name) && messages.length > 0 && isErrorCode(text, messages[0]?.value)
   })
   return error && Object.fromEntries([error, ...messages].map(({ key, value }) => [key, value]))
 }
