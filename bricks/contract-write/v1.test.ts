@@ -128,5 +128,6 @@ it('keeps the bundle id of a graph that was released with it, and offers version
   expect(compiled && makeBundle(compiled).id).toBe('bafkreihyfrme6mnnwewljckwuptcpkx536d4munzc7kgytfgdm7b6bxro4')
   expect(diagnostics).toMatchObject([
     { severity: 'warning', code: 'newer_version', fix: { kind: 'upgrade-node', version: 2, config: { decimalsOf: { celsius: 2 } } } },
+    { severity: 'warning', code: 'newer_version', node: 'weather' },
   ])
 })

@@ -1,3 +1,4 @@
+import { newestVersion } from '../../engine/compile/newest-version.fixture'
 import { GRAPH_FORMAT, type Graph, type GraphNode, type Wire } from '../../engine/core'
 
 /** One brick of a lane: its place in the lane, its settings, and the input that takes what the brick before hands on. */
@@ -36,7 +37,7 @@ export function workflowOf(n: number): Graph {
   const nodes: GraphNode[] = []
   const wires: Wire[] = []
   const add = (id: string, brick: string, config: GraphNode['config'], x: number, y: number) => {
-    nodes.push({ id, brick, version: 1, config, position: { x, y } })
+    nodes.push({ id, brick, version: newestVersion(brick), config, position: { x, y } })
     return id
   }
   const join = (from: string, out: string, to: string, port: string) =>

@@ -1,9 +1,11 @@
+import { newestVersion } from '../../engine/compile/newest-version.fixture'
+
 const feed = { decimals: 8, description: 'ETH / USD' }
 const place = (x: number, y = 160) => ({ x, y })
 const node = (id: string, brick: string, config: object, position: { x: number; y: number }) => ({
   id,
   brick,
-  version: 1,
+  version: newestVersion(brick),
   config,
   position,
 })
@@ -96,7 +98,7 @@ export const misspeltGraph = {
 export const aloneGraph = (brick: string, config: object) => ({
   format: 'phat.graph/1',
   name: 'Settings',
-  nodes: [{ ...node('brick', brick, config, place(0)), version: brick === 'http-fetch' || brick === 'storage-read' ? 2 : 1 }],
+  nodes: [node('brick', brick, config, place(0))],
   wires: [],
   meta: { tags: [], targets: {} },
 })

@@ -1,9 +1,10 @@
+import { newestVersion } from '../compile/newest-version.fixture'
 import { GRAPH_FORMAT, type Graph, type GraphNode } from '../graph/graph'
 
 const node = (id: string, brick: string, config: GraphNode['config'] = {}): GraphNode => ({
   id,
   brick,
-  version: 1,
+  version: newestVersion(brick),
   config,
   position: { x: 0, y: 0 },
 })

@@ -4,6 +4,7 @@ import { bricks } from '../../bricks'
 import { makeBundle, readBundle } from '../bundle/make-bundle'
 import { type Graph, graphSchema } from '../graph/graph'
 import { compile } from './compile'
+import { newestVersion } from './newest-version.fixture'
 import { catalogueOf } from './resolve'
 
 const catalogue = catalogueOf(bricks)
@@ -14,8 +15,20 @@ const feed = (): Graph =>
     name: 'Feed',
     nodes: [
       { id: 'press', brick: 'manual', version: 1, config: {}, position: { x: 0, y: 0 } },
-      { id: 'fetch', brick: 'http-fetch', version: 1, config: { url: 'https://api.example.com/price' }, position: { x: 0, y: 100 } },
-      { id: 'pick', brick: 'json-select', version: 1, config: { path: '$.price', as: 'decimal' }, position: { x: 0, y: 200 } },
+      {
+        id: 'fetch',
+        brick: 'http-fetch',
+        version: newestVersion('http-fetch'),
+        config: { url: 'https://api.example.com/price' },
+        position: { x: 0, y: 100 },
+      },
+      {
+        id: 'pick',
+        brick: 'json-select',
+        version: newestVersion('json-select'),
+        config: { path: '$.price', as: 'decimal' },
+        position: { x: 0, y: 200 },
+      },
       { id: 'agree', brick: 'median', version: 1, config: {}, position: { x: 0, y: 300 } },
       { id: 'write', brick: 'feed-write', version: 1, config: {}, position: { x: 0, y: 400 } },
     ],
