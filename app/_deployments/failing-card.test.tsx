@@ -31,7 +31,10 @@ test('where none fail, nothing is shown', () => {
 test('its own page says the same while it runs', () => {
   const render = (part: Pick<Deployment, 'status' | 'failing'>) =>
     renderToStaticMarkup(
-      <Notices deployment={{ ...part, chains: [], versions: [], workflow: null, notices: [] } as unknown as Deployment} chains={[]} />,
+      <Notices
+        deployment={{ ...part, chains: [], versions: [], workflow: null, notices: [], outdatedBricks: [] } as unknown as Deployment}
+        chains={[]}
+      />,
     )
   const html = render({ status: 'running', failing })
   expect(html).toContain(deploymentTexts.failing.lead)
