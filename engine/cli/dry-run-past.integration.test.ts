@@ -115,7 +115,8 @@ it('gives up after thirty searches, and finds an older event by its transaction'
   plan = { ...plan, blocks: 10 }
   node.forget()
   await expect(dryRun(graph, '--past', 'newest')).rejects.toThrow(/^No event in blocks \d+ to \d+ passes the filter/)
-  expect(node.asked.get('eth_getLogs')).toBe(30)
+  // One more request checks whether the trigger can fire at all.
+  expect(node.asked.get('eth_getLogs')).toBe(30 + 1)
   expect(JSON.parse(await dryRun(graph, '--past', old, '--json'))).toMatchObject({
     start: { kind: 'wakes' },
     quorum: { got: 1 },
