@@ -1,5 +1,5 @@
 'use client'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import { StressVerdict } from '@/app/_stress/stress-verdict'
 import { stressTexts } from '@/app/_stress/texts'
 import { useStressTest } from '@/app/_stress/use-stress-test'
@@ -10,9 +10,13 @@ import { catalogueOf, compile, dependsOnOneSource, type Graph } from '@/engine/c
 
 const catalogue = catalogueOf(bricks)
 
-/** The outcome of the stress test, which runs when the sheet opens. It informs, and does not prevent a deployment. */
+/**
+ * The outcome of the stress test, which informs and does not prevent a deployment. The test runs when the sheet opens, unless its clean
+ * run would send a request that may have side effects. It then waits for a click.
+ */
 export function StressLine({ graph, onOpen }: { graph: Graph; onOpen: (() => void) | undefined }) {
-  const { test } = useStressTest(graph)
+  const [isRequested, setRequested] = useState(false)
+  const unsafeMethod = isRequested ? undefined : unsafeMethodOf(graph)
   const hasOneSource = useMemo(() => {
     const { compiled } = compile(graph, catalogue)
     return compiled !== undefined && dependsOnOneSource(compiled, catalogue)
@@ -24,14 +28,23 @@ export function StressLine({ graph, onOpen }: { graph: Graph; onOpen: (() => voi
     >
       <div className="flex min-w-0 flex-1 flex-wrap items-center gap-x-3 gap-y-1 [overflow-wrap:anywhere]">
         <h3 className="font-strong text-sm">{stressTexts.title}</h3>
-        <StressVerdict test={test} />
+        {unsafeMethod === undefined ? (
+          <RunningVerdict graph={graph} />
+        ) : (
+          <span className="text-ink-2">{stressTexts.notRun(unsafeMethod)}</span>
+        )}
         {hasOneSource && (
           <Badge tone="warn" title={stressTexts.oneSourceRisk}>
             {stressTexts.oneSource}
           </Badge>
         )}
       </div>
-      {onOpen && (
+      {unsafeMethod !== undefined && (
+        <Button size="sm" variant="ghost" className="shrink-0" onClick={() => setRequested(true)}>
+          {stressTexts.run}
+        </Button>
+      )}
+      {unsafeMethod === undefined && onOpen && (
         <Button size="sm" variant="ghost" className="shrink-0" onClick={onOpen}>
           {stressTexts.details}
         </Button>
@@ -39,3 +52,13 @@ export function StressLine({ graph, onOpen }: { graph: Graph; onOpen: (() => voi
     </section>
   )
 }
+
+function RunningVerdict({ graph }: { graph: Graph }) {
+  return <StressVerdict test={useStressTest(graph).test} />
+}
+
+/** Returns the first HTTP method other than GET and HEAD that an HTTP fetch uses. GraphQL also posts, but refuses mutations. */
+const unsafeMethodOf = ({ nodes }: Graph): string | undefined =>
+  nodes
+    .flatMap(({ brick, config: { method } }) => (brick === 'http-fetch' && typeof method === 'string' ? [method] : []))
+    .find((method) => method !== 'GET' && method !== 'HEAD')

@@ -1,7 +1,10 @@
 /** The texts of the stress test. */
 export const stressTexts = {
   title: 'Stress test',
-  intro: 'Corrupts the replies of one run, and shows which would reach the chain. Nothing is written or sent.',
+  intro:
+    'Corrupts the replies of one run, and shows which would reach the chain. Sources are requested once; nothing is written and no message is sent.',
+  notRun: (method: string) => `Not run, because it would send this workflow’s ${method} request.`,
+  run: 'Run stress test',
   running: 'Testing corrupted replies…',
   failed: 'The stress test could not run',
   same: 'Same result',

@@ -24,7 +24,7 @@ export const command: Command = {
 
 Runs the graph in FILE once, then corrupts the replies of that run, one source at a time and with another source down: field missing,
 null, empty list, item dropped, zero, negative, × 1000, ÷ 1000, weeks old, error body with 200, HTML. Each case gives the same result,
-is refused, or reaches the chain. Only the first run uses the network, and nothing is written or sent.
+is refused, or reaches the chain. Only the first run uses the network. Nothing is written, and no message is sent.
 --http-replay  take the first run’s replies from recorded exchanges, as in “phat dry-run”
 --past         start a chain trigger with a real event instead of a sample, as in “phat dry-run”
 --no-pins      ignore the values pinned to the trigger; those of other bricks are always ignored
