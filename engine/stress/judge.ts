@@ -1,4 +1,4 @@
-import { add, divide, type Exact, writeDecimal } from '../../bricks/kit'
+import { add, divide, type Exact, multiply, readDecimal, writeDecimal } from '../../bricks/kit'
 import { agedBodies, type Case, type Target, valueFields } from './cases'
 import { isEqual, isInRange, isPartOf, resultsOf } from './compare'
 import type { ProbedReply } from './probe'
@@ -69,7 +69,10 @@ export function createJudge(run: (scenario: Scenario) => Promise<Run>, clean: Ru
       const bodies = agedBodies(target, (reply) => numbers(reply).map(({ value, write }) => write(change(value))))
       return run({ down: sourcesOf(down), bodies })
     }
-    if (isEqual(actual, await runWith(nudge))) return false
+    const changesResult = async (change: (value: Exact) => Exact) => !isEqual(actual, await runWith(change))
+    // Rounding can hide a nudge. A larger move must then count in both directions, because one of them also moves a median past its neighbour.
+    const isUsed = (await changesResult(nudge)) || ((await changesResult(times('1.1'))) && (await changesResult(times('0.9'))))
+    if (!isUsed) return false
     // The old number may be the middle of many fresh ones by chance. It is then outvoted as soon as it is wrong.
     const fresh = similarTo(target).filter((other) => other !== down)
     return fresh.length < MIN_OUTVOTING || !isInRange(await runWith((value) => add(value, value)), clean, [])
@@ -110,6 +113,8 @@ function substitutedBodies({ replies }: Target, peers: readonly Target[], ratio:
 
 /** Raises a number by 0.1 %, and by at least one in its last digit. */
 const nudge = (value: Exact): Exact => add(value, divide(value, { coefficient: 1000n, scale: 0 }, value.scale, 'up'))
+
+const times = (factor: string) => (value: Exact) => multiply(value, readDecimal(factor))
 
 function memoize<T>(compute: (target: Target, down?: Target) => Promise<T>): (target: Target, down?: Target) => Promise<T> {
   const results = new Map<string, Promise<T>>()

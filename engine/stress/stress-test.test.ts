@@ -117,6 +117,24 @@ describe('outcomes', () => {
     expect(reached.filter(({ down }) => down === undefined)).toEqual([])
   })
 
+  it('reports the old reply of a main source whose number is rounded', async () => {
+    const nodes: Nodes = {
+      ...single,
+      backup: fetching('b.example/p'),
+      second: selecting('$.price'),
+      either: ['fallback'],
+      round: ['round', { digits: 0 }],
+      feed: ['feed-write'],
+    }
+    const sources = 'trigger.run>fetch.run fetch.body>select.json trigger.run>backup.run backup.body>second.json'
+    const joined = 'select.value>either.value1 second.value>either.value2 either.value>agree.value'
+    const graph = graphOf(nodes, `${sources} ${joined} agree.value>round.value round.value>feed.value`)
+    const reply = { ...ticker, price: '20.12' }
+    const { reached } = await stress(graph, { 'a.example/p': reply, 'b.example/p': reply })
+    const old = reached.filter(({ corruption, down }) => corruption === 'weeks old' && down === undefined)
+    expect(old).toMatchObject([{ source: 'a.example', value: '20' }])
+  })
+
   it('reports a small item that is dropped from a sum', async () => {
     expect(brief(await stress(total, { 'a.example/p': days }))).toContain('item dropped: 3000')
   })
