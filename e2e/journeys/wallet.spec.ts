@@ -1,10 +1,11 @@
 import { expect, type Page } from '@playwright/test'
 import { changeWallet, installTestWallet, shownByWallet } from '../wallet/install-test-wallet'
+import { templateText } from './editor.fixture'
 import { test } from './test.fixture'
 
-/** Opens the deploy sheet of a fresh workflow made from the demo template. */
-async function openSheet(page: Page) {
-  const made = await page.request.post('/api/v1/workflows', { data: { template: 'eth-usd-demo' } })
+/** Opens the deploy sheet of a fresh workflow made from the demo template, or from `data`. */
+async function openSheet(page: Page, data: object = { template: 'eth-usd-demo' }) {
+  const made = await page.request.post('/api/v1/workflows', { data })
   const { id } = await made.json()
   await page.goto(`/w/${id}`)
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
@@ -94,6 +95,22 @@ test('a second deployment of the workflow is offered as a new version, and the o
   await page.getByRole('menuitem', { name: /^Owner/ }).click()
   await pause.click()
   await expect(page.getByRole('button', { name: 'Resume' })).toBeVisible()
+})
+
+test('a deployment with an outdated brick says so, and one click prepares its upgrade', async ({ page, context }) => {
+  await installTestWallet(context, { uris: ['//Upgrader'] })
+  const graph = JSON.parse(await templateText('eth-usd-demo'))
+  graph.nodes.find(({ brick }) => brick === 'deviation').version = 1
+  const sheet = await openSheet(page, { graph })
+  await sheet.getByRole('button', { name: 'Connect wallet' }).click()
+  await sheet.getByRole('button', { name: 'Sign and deploy' }).click()
+  await sheet.getByRole('link', { name: 'Open the deployment' }).click()
+  const notice = page.getByRole('status').filter({ hasText: 'Outdated bricks' })
+  await expect(notice).toContainText('Deviation, version 1')
+  await notice.getByRole('button', { name: 'Upgrade bricks' }).click()
+  await sheet.getByRole('button', { name: 'Sign the new version' }).click()
+  await expect(page.getByText('version 2', { exact: true })).toBeVisible()
+  await expect(page.getByText('Outdated bricks')).toBeHidden()
 })
 
 test('an account taken away from the site is said to be gone, and no other signs in its place', async ({ page, context }) => {

@@ -21,7 +21,7 @@ export const deployStates: readonly State[] = [
   {
     name: 'stress-test',
     steps: async ({ page }) => {
-      await page.goto('/w/new?template=http-json-feed')
+      await page.goto('/w/new?template=sensor-readings')
       await page.getByRole('button', { name: /More about this workflow/ }).click()
       await page.getByRole('menuitem', { name: 'Stress test' }).click()
       await expect(page.getByRole('dialog').getByText('Reaches the chain', { exact: true })).toBeVisible()
