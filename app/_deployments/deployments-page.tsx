@@ -94,7 +94,7 @@ export function DeploymentTable({ deployments, chains }: { deployments: readonly
             <AimedLink href={`/deployments/${deployment.id}`} className="rounded-1 font-medium hover:text-accent hover:underline">
               {deployment.name}
             </AimedLink>{' '}
-            <span className="text-2xs text-ink-3">{texts.version(deployment.version)}</span>
+            <span className="whitespace-nowrap text-2xs text-ink-3">{texts.version(deployment.version)}</span>
           </span>
           <OutdatedBadge deployment={deployment} />
           <span className="block sm:hidden">

@@ -10,5 +10,6 @@ const TONES: Record<StressResult['verdict'], Tone> = { safe: 'ok', reached: 'bad
 export function StressVerdict({ test }: { test: StressState }) {
   if (test.state === 'running') return <ToneText tone="run">{stressTexts.running}</ToneText>
   if (test.state === 'failed') return <ToneText tone="warn">{`${stressTexts.failed}. ${test.problem.detail}`}</ToneText>
-  return <ToneText tone={TONES[test.result.verdict]}>{summarizeStress(test.result)}</ToneText>
+  const { verdict, incomplete } = test.result
+  return <ToneText tone={verdict === 'safe' && incomplete ? 'warn' : TONES[verdict]}>{summarizeStress(test.result)}</ToneText>
 }

@@ -8,6 +8,7 @@ import type { HttpRequest } from '../../bricks/kit'
 import { catalogueOf } from '../compile/resolve'
 import { type Graph, graphSchema } from '../graph/graph'
 import { answerDemo, DEMO_HOST, demoReply, isDemoUrl } from '../network/market'
+import { summarizeStress } from '../stress/describe'
 import { stressTest } from '../stress/stress-test'
 import { dryCommittee } from './dry-committee'
 import { dryRun } from './dry-run'
@@ -148,6 +149,13 @@ it.each(Object.keys({ ...writes, ...tells }))('%s passes the stress test', async
   const findings = reached.map(({ corruption, field, value }) => `${corruption} ${field} gives ${value}`)
   expect(findings.filter((finding) => !(oneSource && plausible[slug]?.test(finding)))).toEqual([])
   expect({ verdict, limited }).toEqual({ verdict: slug in tells ? 'no-sources' : slug in plausible ? 'reached' : 'safe', limited: false })
+})
+
+it('calls a stress test incomplete if a source does not reply in the clean run', async () => {
+  const graph = graphOf('fx-rate')
+  const stress = async (instead: Instead) => stressTest({ graph, catalogue, ...(await sourcesFor(graph, instead)), nowMs: NOW_MS })
+  expect(summarizeStress(await stress({}))).toMatch(/reaches the chain\.$/)
+  expect(summarizeStress(await stress({ frankfurter: null }))).toMatch(/, but the test is incomplete\.$/)
 })
 
 it.each(Object.entries(tells))('%s tells of its sample without a node of its chain', async (slug, message) => {

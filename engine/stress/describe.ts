@@ -20,10 +20,10 @@ export const NO_GUARD_ADVICE =
   'No one-click guard stops these cases. Compare the value with an independent source, or check the reply in a Script.'
 
 /** The outcome of a stress test in one sentence. */
-export function summarizeStress({ verdict, tried, reached, reason }: StressResult): string {
+export function summarizeStress({ verdict, tried, reached, incomplete, reason }: StressResult): string {
   if (verdict === 'no-sources') return 'The workflow reads no source, so there is no reply to corrupt.'
   if (verdict === 'inconclusive') return `No result. ${reason ?? ''}`.trim()
-  if (verdict === 'safe') return `None of ${tried} corrupted replies reaches the chain.`
+  if (verdict === 'safe') return `None of ${tried} corrupted replies reaches the chain${incomplete ? ', but the test is incomplete' : ''}.`
   return `${reached.length} of ${tried} corrupted replies ${reached.length === 1 ? 'reaches' : 'reach'} the chain.`
 }
 

@@ -56,6 +56,8 @@ export interface StressResult {
   reached: Finding[]
   /** True if the workflow has more cases than the limit allows, so that some were left out. */
   limited: boolean
+  /** True if some cases or a whole source were not tested, so that `safe` holds only for the rest. `notes` says which. */
+  incomplete: boolean
   /** True if a written value depends on a single source. */
   oneSource: boolean
   /** What the test could not cover, in full sentences. */

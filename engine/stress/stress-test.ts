@@ -36,7 +36,7 @@ export interface StressInput {
  * reached[0] // => { source: 'api.example.com', corruption: 'zero', field: '$.price', value: '0', expected: '3000', guard, … }
  */
 export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: StressInput): Promise<StressResult> {
-  const untested = { tried: 0, same: 0, refused: 0, reached: [], limited: false, oneSource: false, notes: [] }
+  const untested = { tried: 0, same: 0, refused: 0, reached: [], limited: false, incomplete: false, oneSource: false, notes: [] }
   const { compiled, diagnostics } = compile(graph, catalogue)
   if (!compiled) {
     const errors = diagnostics.filter(({ severity }) => severity === 'error')
@@ -88,7 +88,7 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
     undated.length > 0 && `Not tested for old data, because the reply has no recent timestamp: ${undated.join(', ')}.`,
     unrecorded.size > 0 && `Requests that the clean run did not make were treated as failed: ${[...unrecorded].sort().join(', ')}.`,
   ].filter((note) => note !== false)
-  const result = { ...counts, reached, limited, oneSource, notes }
+  const result = { ...counts, reached, limited, incomplete: limited || silent.length > 0, oneSource, notes }
   if (reached.length > 0) return { verdict: 'reached', ...result }
   if (resultsOf(clean).length === 0)
     return {
