@@ -59,7 +59,7 @@ export const feedReadDefinition = defineBrick({
   codes: {
     feed_stale: {
       title: 'The feed is too old',
-      cause: 'The feed’s last value is older than Feed read allows: its publishers or the chain stand still, or its heartbeat is longer.',
+      cause: 'The feed’s last value is older than Feed read allows: its publishers or the chain have stopped, or its heartbeat is longer.',
       remedy: 'Look the feed’s heartbeat up. If it is longer, raise “Not older than”; else use another feed.',
     },
     feed_incomplete: {

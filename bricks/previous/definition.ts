@@ -83,7 +83,7 @@ export const previousAt = (version: number, clock: RunClock) =>
     },
   })
 
-/** The default in the shape of the value that it stands in for; the compiler has seen that it fits the type. */
+/** Returns the default in the shape of the value it replaces. The compiler has checked that it fits the type. */
 function defaultLike(value: Value, text: string): Value {
   if (typeof value === 'boolean') return text === 'true'
   if (typeof value === 'number') return Number(text)

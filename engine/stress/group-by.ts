@@ -1,4 +1,4 @@
-/** Groups items by a key, in the order of each key’s first item. It stands in for `Map.groupBy`, which older browsers lack. */
+/** Groups items by a key, in the order of each key’s first item. It replaces `Map.groupBy`, which older browsers lack. */
 export function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>()
   for (const item of items) {
