@@ -52,10 +52,29 @@ export type { SignerSummary } from './dry-run/verify/signers'
 export { type EvidenceCheck, type Verification, verifyEvidence } from './dry-run/verify-evidence'
 export type { StepTrace } from './evaluate/evaluate'
 export { bypass, wiresPassing } from './graph/bypass'
+export {
+  addInstance,
+  adoptDefinitions,
+  brickFile,
+  brickOfFile,
+  definitionOfGraph,
+  graphOfDefinition,
+  isSameDefinition,
+  updateInstances,
+} from './graph/custom/brick-file'
+export { definitionsUsed, findDefinition, isCustom, MAX_CUSTOM_DEPTH, pruneDefinitions } from './graph/custom/definitions'
+export { allNodeIds, type Expansion, expandGraph, innerOutput, instancesAround, outermostId } from './graph/custom/expand'
+export { ID_PREFIX, type Instance, innerId } from './graph/custom/inline'
+export { type BrickHeader, type CustomPorts, freeInstanceId, packBrick, proposePorts, slugOf } from './graph/custom/pack'
+export { unpackBrick } from './graph/custom/unpack'
 export { type Diagnostic, diagnosticSchema, type Fix, fixesOf, isClean } from './graph/diagnostic'
 export * from './graph/graph'
 export { INPUT_VALUES, inputValues } from './graph/input-values'
 export { looksLikeJob } from './graph/looks-like-job'
+export { applyParameters, withParameters } from './graph/parameters/apply-parameters'
+export { detachSetting, freeName, parameterAt, putParameter, removeParameter } from './graph/parameters/edit-parameters'
+export { syncParameters } from './graph/parameters/sync-parameters'
+export { explainMisfit, type ParameterValues, readBinding, TARGET_CHAIN } from './graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './graph/parse-graph'
 export { type Json, pathIn, valueAt, withValueAt } from './graph/settings-path'
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './graph/share'

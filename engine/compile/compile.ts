@@ -1,5 +1,8 @@
 import { sayNearest } from '../../bricks/kit'
 import { bypass } from '../graph/bypass'
+import { findDefinition } from '../graph/custom/definitions'
+import { expandGraph } from '../graph/custom/expand'
+import { locateDiagnostic } from '../graph/custom/locate'
 import { type Diagnostic, type Fix, isClean } from '../graph/diagnostic'
 import type { Graph, PortRef, Wire } from '../graph/graph'
 import { assemble } from './assemble'
@@ -21,6 +24,7 @@ import { checkUpkeepTarget } from './check-upkeep-target'
 import { checkWake } from './check-wake'
 import { checkWakesItself } from './check-wakes-itself'
 import { blameDisabled, viewsOfDisabled } from './disabled'
+import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
 import { type NodeView, viewOf } from './node-view'
 import { runOrder } from './order'
@@ -47,9 +51,21 @@ export interface CompileOptions {
 
 /**
  * Compiles a graph. The result depends on node ids, bricks, settings and wires only, never on positions, names or array order. Disabled
- * bricks are no part of it. The graph’s targets can add a warning.
+ * bricks are no part of it. The graph’s targets can add a warning. Custom bricks are expanded first: `nodes` has a view for each instance
+ * and for each brick inside one.
  */
-export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false, allowedHosts = [] }: CompileOptions = {}): CompileResult {
+export function compile(drawn: Graph, catalogue: Catalogue, options: CompileOptions = {}): CompileResult {
+  const expansion = expandGraph(drawn)
+  const { compiled, ...result } = compileExpanded(expansion.graph, catalogue, options)
+  // The instances of a refused expansion are not unknown bricks, and what follows from their absence would bury the refusal.
+  const isRefused = expansion.graph.nodes.some((node) => findDefinition(drawn.meta.definitions, node))
+  const found = [...expansion.diagnostics.toSorted(compareDiagnostics), ...(isRefused ? [] : result.diagnostics)]
+  const diagnostics = expansion.instances.size > 0 ? found.map((one) => locateDiagnostic(expansion, one)) : found
+  const nodes = expansion.instances.size > 0 ? withInstanceViews(result.nodes, expansion) : result.nodes
+  return compiled && isClean(diagnostics) ? { ok: true, diagnostics, nodes, compiled } : { ok: false, diagnostics, nodes }
+}
+
+function compileExpanded(drawn: Graph, catalogue: Catalogue, { deploying = false, allowedHosts = [] }: CompileOptions): CompileResult {
   const { graph, feeds, diagnostics } = withConstants(bypass(drawn), catalogue)
   const nodesById = new Map(graph.nodes.map((node) => [node.id, node]))
   const wires = checkEnds(inOrderOfPorts(graph.wires), nodesById, diagnostics)
@@ -133,7 +149,7 @@ export function compile(drawn: Graph, catalogue: Catalogue, { deploying = false,
   const inOrder = withoutUnknownBricks(
     blameDisabled(aboutInputs(offerCollect(checked, resolved, loops), feeds), drawn, catalogue),
     catalogue,
-  ).toSorted((a, b) => compareText(`${a.node ?? ''}/${a.code}/${a.port ?? ''}`, `${b.node ?? ''}/${b.code}/${b.port ?? ''}`))
+  ).toSorted(compareDiagnostics)
   if (!isClean(inOrder) || resolved.length === 0) return { ok: false, diagnostics: inOrder, nodes }
   return { ok: true, diagnostics: inOrder, nodes, compiled: assemble(resolved, placements, loops) }
 }
@@ -146,6 +162,9 @@ function withoutUnknownBricks(diagnostics: readonly Diagnostic[], catalogue: Cat
 }
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
+
+const compareDiagnostics = (a: Diagnostic, b: Diagnostic): number =>
+  compareText(`${a.node ?? ''}/${a.code}/${a.port ?? ''}`, `${b.node ?? ''}/${b.code}/${b.port ?? ''}`)
 
 /** Wires by the ports they connect, so that nothing said about one depends on when it was drawn. */
 const inOrderOfPorts = (wires: readonly Wire[]): Wire[] =>

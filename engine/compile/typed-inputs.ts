@@ -1,4 +1,5 @@
 import { type InputPort, inputPorts, readSettings, readValue, truncate } from '../../bricks/kit'
+import { definitionsUsed, isCustom } from '../graph/custom/definitions'
 import type { Diagnostic } from '../graph/diagnostic'
 import type { Graph, GraphNode, PortRef } from '../graph/graph'
 import { INPUT_VALUES, inputValues } from '../graph/input-values'
@@ -8,9 +9,15 @@ import { typeOf } from './port-fit'
 /** The brick that stands for a typed value, in plan and bundle. */
 const CONSTANT = { brick: 'constant', version: 1 } as const
 
-/** The bricks that compiling a graph asks for. */
-export function bricksNeeded({ nodes }: Pick<Graph, 'nodes'>): Pick<GraphNode, 'brick' | 'version'>[] {
-  return nodes.some((node) => Object.keys(inputValues(node)).length > 0) ? [...nodes, CONSTANT] : nodes
+/** Returns the built-in bricks that compiling a graph needs, including those inside its custom bricks. */
+export function bricksNeeded(graph: Pick<Graph, 'nodes'> & Partial<Pick<Graph, 'meta'>>): Pick<GraphNode, 'brick' | 'version'>[] {
+  const definitions = definitionsUsed(graph.nodes, graph.meta?.definitions)
+  const all = [graph, ...definitions].flatMap(({ nodes }) => nodes)
+  const nodes = all.filter((node) => !isCustom(node))
+  const fillsInput = definitions.some(({ parameters }) =>
+    parameters.some(({ settings }) => settings.some(({ path }) => path[0] === INPUT_VALUES)),
+  )
+  return fillsInput || all.some((node) => Object.keys(inputValues(node)).length > 0) ? [...nodes, CONSTANT] : nodes
 }
 
 /** A graph whose typed values are bricks of their own, and which input each of these feeds. */

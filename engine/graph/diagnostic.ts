@@ -73,6 +73,10 @@ export const diagnosticSchema = z.object({
   node: node.exactOptional().meta({ description: 'Absent if the diagnostic is about the whole workflow.' }),
   port: z.string().exactOptional(),
   path: z.string().exactOptional().meta({ description: 'The affected config field, as a dotted path.' }),
+  inside: z
+    .object({ node, port: z.string().exactOptional(), path: z.string().exactOptional() })
+    .exactOptional()
+    .meta({ description: 'Set if `node` is a custom brick: the affected brick inside it, by its id in the bundle.' }),
   message: z.string(),
   fix: fixSchema.exactOptional(),
   choices: z

@@ -1,8 +1,10 @@
 import * as z from 'zod'
 import { CHAIN_ID } from '../../bricks/kit/chain-id'
 
-/** The file format this version reads and writes. */
+/** The format of a graph without parameters and custom bricks, which every release reads. */
 export const GRAPH_FORMAT = 'phat.graph/1'
+/** The format of a graph with parameters or custom bricks. Releases that lack them refuse it, and ask for an upgrade. */
+export const GRAPH_FORMAT_2 = 'phat.graph/2'
 /** The most bricks a graph may hold. */
 export const MAX_NODES = 2000
 /** The most bytes a graph file may have. */
@@ -67,16 +69,72 @@ export const groupSchema = z.strictObject({
   collapsed: z.literal(true).exactOptional(),
 })
 
+/** The start of a custom brick’s id. The id of a built-in brick has no colon. */
+export const CUSTOM_PREFIX = 'custom:'
+/** The maximum number of parameters of a workflow or a custom brick. */
+export const MAX_PARAMETERS = 40
+/** The kinds of value that a parameter holds. `decimal` is an exact number in a string, and `chain` a CAIP-2 chain id. */
+export const PARAMETER_TYPES = ['text', 'decimal', 'number', 'boolean', 'choice', 'list', 'chain', 'json'] as const
+
+const identifier = z.string().regex(/^[a-z][A-Za-z0-9_]{0,39}$/, 'Use up to 40 letters, digits or “_”, starting with a lower-case letter.')
+const targetsSchema = z.record(z.string(), z.array(targetSchema).max(8))
+
+const bindingSchema = z.strictObject({
+  node: nodeId,
+  path: z
+    .array(z.union([z.string().regex(/^(?!__proto__$|\$prefix$)/), z.int().min(0).max(1000)]))
+    .min(1)
+    .max(8)
+    .meta({ description: 'Keys and list indices within the brick’s settings. ["$target"] is the chain that the brick writes to.' }),
+  text: z
+    .string()
+    .max(20_000)
+    .exactOptional()
+    .meta({ description: 'The setting’s text, with {{name}} for each parameter in it. Without it, the value is the whole setting.' }),
+})
+
+/** A named value that fills one or more settings. */
+export const parameterSchema = z.strictObject({
+  name: identifier,
+  label: z.string().max(80),
+  help: z.string().max(300).exactOptional(),
+  type: z.enum(PARAMETER_TYPES),
+  choices: z.array(z.string().max(200)).max(200).exactOptional(),
+  default: z.json().exactOptional(),
+  settings: z.array(bindingSchema).min(1).max(100),
+})
+
+const customPort = {
+  name: identifier,
+  label: z.string().max(80),
+  type: z.string().max(2000).meta({ description: 'The type when the brick was saved. The compiler checks the ports inside.' }),
+}
+
+/** One version of a custom brick: ordinary bricks, with the ports and settings that they show to a workflow. */
+export const definitionSchema = z.strictObject({
+  id: z.string().regex(/^custom:[a-z0-9][a-z0-9-]{0,56}$/, 'Use “custom:” and up to 57 lower-case letters, digits or “-”.'),
+  version: z.int().min(1),
+  name: z.string().min(1).max(60),
+  icon: z.string().max(40),
+  help: z.string().max(2000),
+  parameters: z.array(parameterSchema).max(MAX_PARAMETERS),
+  inputs: z.array(z.strictObject({ ...customPort, to: z.array(portRef).min(1).max(MAX_NODES) })).max(100),
+  outputs: z.array(z.strictObject({ ...customPort, from: portRef })).max(100),
+  nodes: z.array(graphNodeSchema).min(1).max(MAX_NODES),
+  wires: z.array(wireSchema).max(4 * MAX_NODES),
+  targets: targetsSchema,
+})
+
 /** A graph file. Unknown keys are refused, so that nothing is silently lost. */
 export const graphSchema = z.strictObject({
-  format: z.literal(GRAPH_FORMAT),
+  format: z.literal([GRAPH_FORMAT, GRAPH_FORMAT_2]),
   name: z.string().max(120),
   nodes: z.array(graphNodeSchema).max(MAX_NODES),
   wires: z.array(wireSchema).max(4 * MAX_NODES),
   meta: z.strictObject({
     summary: z.string().max(500).default(''),
     tags: z.array(z.string().max(40)).max(20).default([]),
-    targets: z.record(z.string(), z.array(targetSchema).max(8)).default({}),
+    targets: targetsSchema.default({}),
     notes: z.array(noteSchema).max(200).exactOptional(),
     groups: z.array(groupSchema).max(200).exactOptional(),
     pins: z
@@ -86,6 +144,12 @@ export const graphSchema = z.strictObject({
         description:
           'Brick → output port → the value that dry runs use instead of running the brick. Never part of a bundle or a share link.',
       }),
+    parameters: z.array(parameterSchema).max(MAX_PARAMETERS).exactOptional(),
+    definitions: z
+      .array(definitionSchema)
+      .max(200)
+      .exactOptional()
+      .meta({ description: 'The custom bricks that the graph uses, nested ones included.' }),
   }),
 })
 
@@ -96,6 +160,9 @@ export type PortRef = z.output<typeof portRef>
 export type Target = z.output<typeof targetSchema>
 export type Note = z.output<typeof noteSchema>
 export type Group = z.output<typeof groupSchema>
+export type Parameter = z.output<typeof parameterSchema>
+export type Binding = z.output<typeof bindingSchema>
+export type BrickDefinition = z.output<typeof definitionSchema>
 export type PartColour = (typeof PART_COLOURS)[number]
 
 /** An empty graph. */
@@ -110,4 +177,20 @@ export const emptyGraph = (name = 'Untitled'): Graph => ({
 /** A graph as it may be given away: pinned values may come from behind a secret, so they stay behind. */
 export function withoutPins({ meta: { pins: _, ...meta }, ...graph }: Graph): Graph {
   return { ...graph, meta }
+}
+
+/** Sets a graph’s parameters and definitions, and its format to the oldest that can hold them. Empty lists are left out. */
+export function withReusables(
+  graph: Graph,
+  {
+    parameters = graph.meta.parameters ?? [],
+    definitions = graph.meta.definitions ?? [],
+  }: Pick<Graph['meta'], 'parameters' | 'definitions'> = {},
+): Graph {
+  const { parameters: _parameters, definitions: _definitions, ...meta } = graph.meta
+  return {
+    ...graph,
+    format: parameters.length + definitions.length > 0 ? GRAPH_FORMAT_2 : GRAPH_FORMAT,
+    meta: { ...meta, ...(parameters.length > 0 ? { parameters } : {}), ...(definitions.length > 0 ? { definitions } : {}) },
+  }
 }

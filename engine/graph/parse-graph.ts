@@ -1,6 +1,6 @@
 import { Fault, readPlainJson, TextFault, type TextPlace, textOfBytes } from '../../bricks/kit'
 import type { Diagnostic } from './diagnostic'
-import { GRAPH_FORMAT, type Graph, graphSchema, MAX_GRAPH_BYTES, MAX_NODES } from './graph'
+import { GRAPH_FORMAT, GRAPH_FORMAT_2, type Graph, graphSchema, MAX_GRAPH_BYTES, MAX_NODES, withReusables } from './graph'
 import { looksLikeJob } from './looks-like-job'
 
 /** A graph, or why the input is none. A graph’s `warnings` say what of its text was lost; `place` is where a text that is none stops being one. */
@@ -61,8 +61,11 @@ export function parseGraph(value: unknown): ParsedGraph {
   if (format === undefined && hasJobShape(value)) return refuse('not_a_graph', A_JOB)
   if (typeof format !== 'string' || !format.startsWith('phat.graph/'))
     return refuse('not_a_graph', `This is not a Phat Bricks workflow file: its “format” is not ${GRAPH_FORMAT}.`)
-  if (format !== GRAPH_FORMAT)
-    return refuse('newer_format', `The workflow file has format ${format}, but this version reads ${GRAPH_FORMAT}. Upgrade Phat Bricks.`)
+  if (format !== GRAPH_FORMAT && format !== GRAPH_FORMAT_2)
+    return refuse(
+      'newer_format',
+      `The workflow file has format ${format}, but this version reads ${GRAPH_FORMAT} and ${GRAPH_FORMAT_2}. Upgrade Phat Bricks.`,
+    )
   const nodes = 'nodes' in Object(value) ? (value as { nodes: unknown }).nodes : undefined
   if (Array.isArray(nodes) && nodes.length > MAX_NODES)
     return refuse('too_many_nodes', `The workflow has ${nodes.length} bricks, and the limit is ${MAX_NODES}.`)
@@ -83,7 +86,7 @@ export function parseGraph(value: unknown): ParsedGraph {
     if (seen.has(id)) return refuse('duplicate_node', `Two bricks have the id “${id}”. Rename one of them.`)
     seen.add(id)
   }
-  return { ok: true, graph: parsed.data }
+  return { ok: true, graph: withReusables(parsed.data) }
 }
 
 function hasJobShape(value: unknown): boolean {

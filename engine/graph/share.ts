@@ -7,6 +7,8 @@ import { type ParsedGraph, parseGraph } from './parse-graph'
 export const MAX_SHARE_CHARS = 2000
 
 const VERSION = 'v1.'
+/** Starts the payload of a phat.graph/2, so that an older release reports a newer version instead of a damaged link. */
+const VERSION_2 = 'v2.'
 /** Ends the entry of a disabled brick. */
 const DISABLED = 1
 
@@ -23,18 +25,19 @@ const compactSchema = z.tuple([
 ])
 
 /**
- * Packs a graph into a link’s payload: `v1.` and base64url of deflate-raw of the compact graph, positions rounded to whole pixels. Pinned
+ * Packs a graph into a link’s payload: `v1.` or `v2.` and base64url of deflate-raw of the compact graph, positions rounded to whole pixels. Pinned
  * values may come from behind a secret, so they stay behind.
  * Undefined when it is longer than {@link MAX_SHARE_CHARS}.
  */
 export function encodeShare(graph: Graph): string | undefined {
-  const payload = VERSION + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
+  const payload =
+    (graph.format === GRAPH_FORMAT ? VERSION : VERSION_2) + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
   return payload.length <= MAX_SHARE_CHARS ? payload : undefined
 }
 
 /** Unpacks a link’s payload. Codes: `newer_share`, `bad_share`, `too_large`, and those of {@link parseGraph}. */
 export function decodeShare(payload: string): ParsedGraph {
-  if (!payload.startsWith(VERSION))
+  if (!payload.startsWith(VERSION) && !payload.startsWith(VERSION_2))
     return /^v\d+\./.test(payload)
       ? refuse(
           'newer_share',

@@ -1,0 +1,100 @@
+import { Fault, truncate } from '../../../bricks/kit'
+import { CHAIN_ID } from '../../../bricks/kit/chain-id'
+import { type Binding, type Graph, type GraphNode, MAX_GRAPH_BYTES, type Parameter } from '../graph'
+import { ofNode } from '../of-node'
+import { type Json, valueAt, withValueAt } from '../settings-path'
+
+/** The path of a binding that sets the chain of a brick’s first target instead of a setting. */
+export const TARGET_CHAIN = '$target'
+
+/** Values by parameter name. */
+export type ParameterValues = Readonly<Record<string, Json>>
+
+/** The part of a workflow or a custom brick that parameters write to. */
+export interface Bindable {
+  nodes: GraphNode[]
+  targets: Graph['meta']['targets']
+}
+
+/** Matches `{{name}}` in a binding’s text. */
+export const PLACEHOLDER = /\{\{(\w+)\}\}/g
+
+export const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+
+/** Explains why a value does not fit a parameter’s type, or returns undefined. The bricks check everything else. */
+export function explainMisfit({ type, label, choices = [] }: Parameter, value: Json): string | undefined {
+  const isText = (pattern: RegExp) => typeof value === 'string' && pattern.test(value)
+  const rules: Record<Parameter['type'], [fits: boolean, expected: string]> = {
+    text: [typeof value === 'string', 'text'],
+    decimal: [isText(/^(-?\d+(\.\d+)?)?$/), 'a decimal number such as "0.5"'],
+    number: [typeof value === 'number', 'a number'],
+    boolean: [typeof value === 'boolean', 'true or false'],
+    choice: [choices.some((choice) => choice === value), `one of ${choices.join(', ')}`],
+    list: [Array.isArray(value), 'a list'],
+    chain: [isText(CHAIN_ID), 'a chain id such as eip155:31337'],
+    json: [true, 'JSON'],
+  }
+  const [fits, expected] = rules[type]
+  return fits ? undefined : `“${label}” must be ${expected}, not ${truncate(JSON.stringify(value), 60)}.`
+}
+
+/** Reads what a binding’s setting holds now. */
+export function readBinding({ nodes, targets }: Bindable, { node, path }: Pick<Binding, 'node' | 'path'>): Json | undefined {
+  return path[0] === TARGET_CHAIN ? ofNode(targets, node)?.[0]?.chain : valueAt(nodes.find(({ id }) => id === node)?.config, path)
+}
+
+/** Returns the value that a parameter’s default gives to one of its settings. In a URL, values are percent-encoded. */
+export function boundValue(parameters: readonly Parameter[], parameter: Parameter, { text }: Binding): Json | undefined {
+  if (text === undefined) return parameter.default
+  let length = text.length
+  return text.replace(PLACEHOLDER, (placeholder, name) => {
+    const named = parameters.find((other) => other.name === name)
+    if (!named) return placeholder
+    const plain = typeof named.default === 'string' ? named.default : (JSON.stringify(named.default) ?? '')
+    length += plain.length
+    if (length > MAX_GRAPH_BYTES) throw tooLarge()
+    // A lone surrogate, which encodeURIComponent rejects, becomes the replacement character.
+    return /^https?:\/\//.test(text) ? encodeURIComponent(plain.replace(/\p{Cs}/gu, '\ufffd')) : plain
+  })
+}
+
+/** Returns the parameters with `values` as their defaults. */
+export const withDefaults = (parameters: readonly Parameter[], values: ParameterValues): Parameter[] =>
+  parameters.map((parameter) => {
+    const value = ofNode(values, parameter.name)
+    return value === undefined ? parameter : { ...parameter, default: value }
+  })
+
+/** Writes each parameter’s default into its settings. Unchanged bricks keep their identity. @throws {Fault} `expansion_too_large`. */
+export function writeParameters(body: Bindable, parameters: readonly Parameter[]): Bindable {
+  if (parameters.length === 0) return body
+  const nodes = new Map(body.nodes.map((node) => [node.id, node]))
+  const targets = new Map(Object.entries(body.targets))
+  let bytes = 0
+  for (const parameter of parameters)
+    for (const binding of parameter.settings) {
+      const node = nodes.get(binding.node)
+      const value = boundValue(parameters, parameter, binding)
+      if (!node || value === undefined) continue
+      bytes += JSON.stringify(value).length
+      if (bytes > MAX_GRAPH_BYTES) throw tooLarge()
+      if (binding.path[0] === TARGET_CHAIN) {
+        const [first, ...others] = targets.get(node.id) ?? []
+        if (typeof value === 'string' && CHAIN_ID.test(value))
+          targets.set(node.id, [{ chain: value, contract: first?.contract ?? 'feed' }, ...others])
+      } else if (!sameJson(valueAt(node.config, binding.path), value)) nodes.set(node.id, withSetting(node, binding.path, value))
+    }
+  return { nodes: [...nodes.values()], targets: Object.fromEntries(targets) }
+}
+
+/** Returns a brick with one setting changed; undefined removes the setting. */
+export function withSetting(node: GraphNode, path: Binding['path'], value: Json | undefined): GraphNode {
+  const config = withValueAt(node.config, path, value)
+  return typeof config === 'object' && config !== null && !Array.isArray(config) ? { ...node, config } : node
+}
+
+/** The fault of settings that exceed a workflow’s size once they are filled in. */
+export const tooLarge = (): Fault =>
+  new Fault('expansion_too_large', 'With its custom bricks and parameters filled in, the workflow is larger than 1 MB.', {
+    remedy: 'Use shorter values or fewer copies, or split the workflow.',
+  })
