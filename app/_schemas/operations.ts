@@ -14,6 +14,11 @@ export const operations = {
   listTemplates: { method: 'GET', path: 'templates' },
   getTemplate: { method: 'GET', path: 'templates/{slug}' },
   outlineTemplate: { method: 'GET', path: 'templates/{slug}/outline' },
+  publishTemplate: { method: 'POST', path: 'templates' },
+  unpublishTemplate: { method: 'DELETE', path: 'templates/{slug}' },
+  listCustomBricks: { method: 'GET', path: 'custom-bricks' },
+  saveCustomBrick: { method: 'POST', path: 'custom-bricks' },
+  removeCustomBrick: { method: 'DELETE', path: 'custom-bricks/{id}' },
   shareGraph: { method: 'POST', path: 'shares' },
   getShare: { method: 'GET', path: 'shares/{cid}' },
 

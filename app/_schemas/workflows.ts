@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { parameterSchema } from '@/engine/core'
 import { deploymentStatusSchema } from '@/engine/record/statuses'
 import { contentId, graphInput, graphSchema, hex32, timeMs, workflowId } from './ids'
 import { nextPage, pageQuery } from './pages'
@@ -148,9 +149,25 @@ const templateSummary = z.object({
       weiPerMonthAtMost: z.string().nullable(),
     })
     .nullable(),
+  parameters: z.array(parameterSchema).meta({ description: 'The fields of its form, and the settings of `graph` that they fill.' }),
+  isPublished: z.boolean().meta({ description: 'True if a member published it, false if it is a file of the installation.' }),
+  publishedBy: z.string().optional().meta({ description: 'The name of the member who published it.' }),
+  canEdit: z.boolean().optional().meta({ description: 'Of a published template: whether the caller may replace or remove it.' }),
 })
 /** `GET templates`. */
 export const templateListSchema = z.object({ templates: z.array(templateSummary) })
 export type TemplateSummary = z.output<typeof templateSummary>
 export const templateParams = z.object({ slug: z.string().regex(/^[a-z0-9-]{1,80}$/) })
-export const templateSchema = templateSummary.extend({ graph: graphSchema })
+export const templateSchema = templateSummary.extend({
+  graph: graphSchema.meta({ description: 'Always phat.graph/1: without parameters, and with custom bricks unpacked.' }),
+  packedGraph: graphSchema
+    .optional()
+    .meta({ description: 'If the template has custom bricks: the graph as it was published, with its definitions and parameters.' }),
+})
+/** `POST templates`. */
+export const publishTemplateSchema = z.object({
+  graph: graphInput,
+  slug: templateParams.shape.slug.optional().meta({ description: 'The published template to replace. Without it, a new one is added.' }),
+})
+/** The reply to publishing or removing a template. */
+export const templateSlugSchema = z.object({ slug: z.string() })

@@ -4,6 +4,7 @@ import { budgetRoutes } from './budget-routes'
 import { chainRoutes } from './chain-routes'
 import { chainSettingsRoutes } from './chain-settings-routes'
 import { compileRoutes } from './compile-routes'
+import { customBrickRoutes } from './custom-brick-routes'
 import { deploymentRoutes } from './deployment-routes'
 import { drawingRoutes } from './drawing-routes'
 import { modelRoutes } from './model-routes'
@@ -22,6 +23,7 @@ import { workflowRoutes } from './workflow-routes'
 /** Every operation of the API that answers with one JSON object; what answers bit by bit stands in {@link streams}. */
 export const routes = {
   ...workflowRoutes,
+  ...customBrickRoutes,
   ...compileRoutes,
   ...deploymentRoutes,
   ...runRoutes,

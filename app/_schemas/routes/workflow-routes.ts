@@ -117,6 +117,23 @@ export const workflowRoutes = {
     reply: outlineSchema,
     problems: ['template_unknown'],
   }),
+  publishTemplate: defineRoute({
+    ...operations.publishTemplate,
+    tag: 'Workflows',
+    summary: 'Publishes a graph to this installation’s gallery. With `slug`, its publisher or an admin replaces a published template.',
+    body: workflows.publishTemplateSchema,
+    reply: workflows.templateSlugSchema,
+    status: 201,
+    problems: ['does_not_compile', 'template_unknown', 'template_shipped', 'library_full', 'too_large'],
+  }),
+  unpublishTemplate: defineRoute({
+    ...operations.unpublishTemplate,
+    tag: 'Workflows',
+    summary: 'Removes a published template, for its publisher or an admin. Workflows that were created from it are not changed.',
+    params: workflows.templateParams,
+    reply: workflows.templateSlugSchema,
+    problems: ['template_unknown', 'template_shipped'],
+  }),
   shareGraph: defineRoute({
     ...operations.shareGraph,
     tag: 'Workflows',

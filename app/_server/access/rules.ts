@@ -56,6 +56,12 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   listTemplates: viewers,
   getTemplate: viewers,
   outlineTemplate: viewers,
+  publishTemplate: { needs: 'editor' },
+  // The use case also requires the publisher or an admin.
+  unpublishTemplate: { needs: 'editor' },
+  listCustomBricks: viewers,
+  saveCustomBrick: { needs: 'editor' },
+  removeCustomBrick: { needs: 'editor' },
   shareGraph: builders,
   getShare: viewers,
 

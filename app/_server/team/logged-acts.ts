@@ -50,6 +50,16 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
     }),
   },
   shareGraph: { title: 'Share a copy', tell: ({ body }, { cid }) => ({ name: body.graph.name, detail: cid }) },
+  publishTemplate: {
+    title: 'Publish template',
+    tell: ({ body }, { slug }) => ({ name: body.graph.name, detail: body.slug === undefined ? slug : `${slug}, replaced` }),
+  },
+  unpublishTemplate: { title: 'Remove template', tell: (_, { slug }) => ({ name: slug }) },
+  saveCustomBrick: {
+    title: 'Save custom brick',
+    tell: (_, { id, version, file }) => ({ name: file.name, detail: `${id}, version ${version}` }),
+  },
+  removeCustomBrick: { title: 'Remove custom brick', tell: (_, { id, name }) => ({ name, detail: id }) },
   makeDraft: null,
   compile: null,
   dryRun: null,

@@ -50,6 +50,8 @@ function templateOf(slug: string, graph: Graph): Template {
   return {
     ...{ slug, name: graph.name, summary, tags, bricks: brickIds.length, brickIds: [...new Set(brickIds)], graph },
     topics,
+    parameters: [],
+    isPublished: false,
     oneSource: compiled ? dependsOnOneSource(compiled, catalogue) : false,
     keywords: templateKeywords(slug, brickIds),
     ...(content ? templateNeeds(content, graph.meta.targets) : { data: null, needs: ['its problems fixed'] }),
