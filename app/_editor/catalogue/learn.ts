@@ -60,7 +60,8 @@ export function withBricks(store: EditorStore, ids: readonly string[], work: () 
 export function keepLearning(store: EditorStore, until: AbortSignal): void {
   const learnt = (work: () => Promise<void> | undefined) => void work()?.catch(() => until.aborted || tellMissingCode(() => learnt(work)))
   const stop = store.subscribe((state, before) => {
-    if (state.history.present.nodes !== before.history.present.nodes) learnt(() => learnGraph(store))
+    const [now, last] = [state.history.present, before.history.present]
+    if (now.nodes !== last.nodes || now.meta.definitions !== last.meta.definitions) learnt(() => learnGraph(store))
   })
   until.addEventListener('abort', stop)
   atFirstTouch(() => learnt(async () => store.getState().learn((await loadCode(() => import('@/bricks'))).bricks)), until)

@@ -30,6 +30,9 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
 export function sameMeaning(a: Graph, b: Graph): boolean {
   return (
     a.wires === b.wires &&
+    a.meta.definitions === b.meta.definitions &&
+    a.meta.parameters === b.meta.parameters &&
+    a.meta.targets === b.meta.targets &&
     a.nodes.length === b.nodes.length &&
     a.nodes.every((node, at) => {
       const other = b.nodes[at]

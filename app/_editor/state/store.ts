@@ -1,17 +1,31 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Brick } from '@/bricks/kit'
-import { bricksNeeded, type Catalogue, catalogueOf, emptyGraph, findBrick, type Graph, newestBrick, type Wire } from '@/engine/core'
-import type { DraftSource } from '../../_draft/source'
+import {
+  bricksNeeded,
+  type Catalogue,
+  catalogueOf,
+  emptyGraph,
+  expandGraph,
+  findBrick,
+  type Graph,
+  newestBrick,
+  outermostId,
+  type Wire,
+} from '@/engine/core'
+import { setCustomBricks, withCustomBricks } from '../catalogue/custom'
 import { isSketched } from '../catalogue/sketch'
 import { avoidOverlap } from '../edit/avoid-overlap'
 import type { Box, Point } from '../edit/geometry'
-import type { KeepSecretFix } from '../edit/keep-secret'
 import { moveParts } from '../edit/move-parts'
 import type { Edit } from '../edit/nodes'
 import { keysIn } from '../edit/parts'
 import { type Compiled, compileGraph, sameMeaning } from './compiled'
 import { type DryRunState, startDry } from './dry-run'
 import { type History, record, redo, seal, startHistory, undo } from './history'
+import type { Overlay, PortEnd } from './overlay'
+import { reconcile } from './reconcile'
+
+export type { Overlay, PortEnd, VersionRef } from './overlay'
 
 /** What the canvas lets commands do; undefined while it is not drawn. */
 export interface CanvasHandle {
@@ -37,32 +51,6 @@ export interface CanvasHandle {
   placeOfNext: (id: string) => { at: Point; screen: Point; after: string } | undefined
 }
 
-/** A kept version by its number, or what is drawn now. */
-export type VersionRef = number | 'now'
-
-/** A window over the editor; one at a time. */
-export type Overlay =
-  | { kind: 'help' }
-  | { kind: 'share' }
-  | { kind: 'import' }
-  | { kind: 'draft'; source: DraftSource }
-  | { kind: 'rename' }
-  | { kind: 'versions'; at?: number }
-  | { kind: 'name-version'; version?: { n: number; label: string | null } }
-  | { kind: 'compare'; before: VersionRef; after: VersionRef; from?: number }
-  | { kind: 'deploy' }
-  | { kind: 'stress' }
-  | { kind: 'keep-secret'; fix: KeepSecretFix }
-  | { kind: 'connect'; node: string }
-  | { kind: 'picker'; at: Point; screen: Point; from?: PortEnd; after?: string; splice?: Wire['to'] }
-
-/** A loose end of a wire. */
-export interface PortEnd {
-  node: string
-  port: string
-  direction: 'from' | 'to'
-}
-
 /** A search in the graph: its text, the bricks that match in reading order, and the one that was gone to. */
 export interface Find {
   query: string
@@ -76,7 +64,7 @@ export type PanelTab = 'problems' | 'workers' | 'steps' | 'calls'
 /** Everything the editor shows, except how it is saved. */
 export interface EditorState {
   bricks: readonly Brick[]
-  /** The same map while stand-ins give way to their definitions. */
+  /** Always the same map. It is updated in place as definitions load, and holds a synthetic brick for each custom brick of the graph. */
   catalogue: Catalogue
   /** A preview: it can be looked at, not edited. */
   readOnly: boolean
@@ -127,6 +115,7 @@ export interface EditorState {
   redo: () => void
   /** Goes on with another history of the same workflow, keeping what is selected. */
   follow: (history: History) => void
+  /** The id of a brick inside a custom brick selects the instance. */
   select: (ids: Iterable<string>, wires?: Iterable<string>) => void
   announce: (text: string) => void
   /** Puts definitions in the places of their stand-ins, and compiles what waited for them. */
@@ -175,6 +164,7 @@ export function createEditorStore(
   { now = Date.now, readOnly = false }: { now?: () => number; readOnly?: boolean } = {},
 ): EditorStore {
   const catalogue = new Map(catalogueOf(bricks))
+  setCustomBricks(catalogue, graph)
   const isKnown = (next: Graph) =>
     bricksNeeded(next).every(({ brick, version }) => {
       const found = findBrick(catalogue, brick, version) ?? newestBrick(catalogue, brick)
@@ -187,6 +177,7 @@ export function createEditorStore(
       const state = get()
       const next = history.present
       if (next === state.history.present && history === state.history) return
+      if (next.meta.definitions !== state.history.present.meta.definitions) setCustomBricks(catalogue, next)
       set({
         history,
         // The same sets while nothing was taken from them: much is drawn from a selection.
@@ -233,14 +224,15 @@ export function createEditorStore(
       commit: (edit, merge) => {
         if (readOnly) return
         const { history } = get()
-        const { graph: next, selection } = typeof edit === 'function' ? edit(history.present) : edit
-        show(record(history, next, now(), merge), selection)
+        const { graph: edited, selection } = typeof edit === 'function' ? edit(history.present) : edit
+        const next = reconcile(history.present, edited)
+        if (next) show(record(history, next, now(), merge), selection)
       },
       add: (edit, merge) =>
-        get().commit(
-          (before) => avoidOverlap(before, typeof edit === 'function' ? edit(before) : edit, catalogue, get().compiled.views),
-          merge,
-        ),
+        get().commit((before) => {
+          const made = typeof edit === 'function' ? edit(before) : edit
+          return avoidOverlap(before, made, withCustomBricks(catalogue, made.graph), get().compiled.views)
+        }, merge),
       drag: (moving) => {
         if (!readOnly) set({ moving })
       },
@@ -260,7 +252,8 @@ export function createEditorStore(
       follow: (history) => show(history),
       select: (ids, wires = []) =>
         set((state) => {
-          const selection = new Set(ids)
+          const expansion = expandGraph(state.history.present)
+          const selection = new Set([...ids].map((id) => outermostId(expansion, id)))
           const chosen = new Set(wires)
           return same(selection, state.selection) && same(chosen, state.wires) ? state : { selection, wires: chosen }
         }),

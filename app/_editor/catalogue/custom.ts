@@ -1,0 +1,74 @@
+import * as z from 'zod'
+import { type Brick, type BrickKind, type BrickRow, truncate } from '@/bricks/kit'
+import { type BrickDefinition, type Catalogue, definitionsUsed, findBrick, type Graph, isCustom } from '@/engine/core'
+import { brickIconOf } from '../../_marks/custom-icons'
+
+/** A custom brick has the first of these kinds that it contains. */
+const KINDS: readonly BrickKind[] = ['trigger', 'settle', 'effect', 'agree', 'observe', 'state', 'flow']
+const ANY_SETTINGS = z.looseObject({})
+
+const innerKinds = new WeakMap<Brick, ReadonlySet<BrickKind>>()
+
+/** Whether a brick is of a kind, or is a custom brick that contains one. */
+export const hasKind = (brick: Brick | undefined, ...kinds: BrickKind[]): boolean =>
+  brick !== undefined && kinds.some((kind) => brick.kind === kind || innerKinds.get(brick)?.has(kind))
+
+/**
+ * Describes a custom brick as a `Brick`, so that the editor can draw, list and wire it. It cannot run: the compiler expands instances before
+ * it looks bricks up. `definitions` holds the custom bricks nested in it.
+ */
+export function syntheticBrick(definition: BrickDefinition, definitions: readonly BrickDefinition[], catalogue: Catalogue): Brick {
+  const { id, version, name, help, icon, inputs, outputs, parameters } = definition
+  const kinds = new Set(
+    [definition, ...definitionsUsed(definition.nodes, definitions)]
+      .flatMap(({ nodes }) => nodes)
+      .flatMap((node) => (isCustom(node) ? [] : (findBrick(catalogue, node.brick, node.version)?.kind ?? []))),
+  )
+  const rows = (config: Record<string, unknown>): BrickRow[] =>
+    parameters.flatMap((parameter) => {
+      const value = formatValue(Object.hasOwn(config, parameter.name) ? config[parameter.name] : parameter.default)
+      return value === '' ? [] : [{ label: truncate(parameter.label, 18), value: truncate(value, 80) }]
+    })
+  const brick: Brick = {
+    id,
+    version,
+    kind: KINDS.find((kind) => kinds.has(kind)) ?? 'transform',
+    title: name,
+    summary: help,
+    icon: brickIconOf(icon),
+    needs: [],
+    config: ANY_SETTINGS,
+    inputs: Object.fromEntries(inputs.map((port) => [port.name, { title: port.label, accepts: [port.type] }])),
+    outputs: Object.fromEntries(outputs.map((port) => [port.name, port.type])),
+    subtitle: (config) =>
+      rows(config)
+        .slice(0, 3)
+        .map(({ value }) => value)
+        .join(' · '),
+    // The subtitle already shows a single value.
+    rows: (config) => (parameters.length > 1 ? rows(config).slice(0, 5) : []),
+  }
+  innerKinds.set(brick, kinds)
+  return brick
+}
+
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return value.map(formatValue).join(', ')
+  return typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
+}
+
+/** Replaces the custom bricks in a catalogue with those of a graph, in place. */
+export function setCustomBricks(catalogue: Map<string, Brick>, { meta: { definitions = [] } }: Graph): void {
+  for (const [key, { id }] of catalogue) if (isCustom({ brick: id })) catalogue.delete(key)
+  // Of two definitions with one id and version, `findDefinition` takes the first.
+  for (const definition of definitions.toReversed())
+    catalogue.set(`${definition.id}@${definition.version}`, syntheticBrick(definition, definitions, catalogue))
+}
+
+/** Returns a catalogue that also has the custom bricks of a graph. */
+export function withCustomBricks(catalogue: Catalogue, graph: Graph): Catalogue {
+  if (!graph.meta.definitions) return catalogue
+  const copy = new Map(catalogue)
+  setCustomBricks(copy, graph)
+  return copy
+}

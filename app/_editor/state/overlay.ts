@@ -1,0 +1,34 @@
+import type { Wire } from '@/engine/core'
+import type { DraftSource } from '../../_draft/source'
+import type { Point } from '../edit/geometry'
+import type { KeepSecretFix } from '../edit/keep-secret'
+
+/** A kept version by its number, or what is drawn now. */
+export type VersionRef = number | 'now'
+
+/** A window over the editor; one at a time. */
+export type Overlay =
+  | { kind: 'help' }
+  | { kind: 'share' }
+  | { kind: 'import' }
+  | { kind: 'draft'; source: DraftSource }
+  | { kind: 'rename' }
+  | { kind: 'versions'; at?: number }
+  | { kind: 'name-version'; version?: { n: number; label: string | null } }
+  | { kind: 'compare'; before: VersionRef; after: VersionRef; from?: number }
+  | { kind: 'deploy' }
+  | { kind: 'stress' }
+  | { kind: 'keep-secret'; fix: KeepSecretFix }
+  | { kind: 'custom-inside'; node: string; inner?: string }
+  | { kind: 'custom-update'; brick: string }
+  | { kind: 'custom-save' }
+  | { kind: 'publish' }
+  | { kind: 'connect'; node: string }
+  | { kind: 'picker'; at: Point; screen: Point; from?: PortEnd; after?: string; splice?: Wire['to'] }
+
+/** A loose end of a wire. */
+export interface PortEnd {
+  node: string
+  port: string
+  direction: 'from' | 'to'
+}
