@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { AbiUse, Brick, CodeLanguage, Widget } from '@/bricks/kit'
+import type { Json } from '@/engine/core'
 
 /** A schema as JSON Schema, with what the form reads of it. */
 export interface FieldSchema {
@@ -78,6 +79,9 @@ export function defaultsOf(brick: Brick): Readonly<Record<string, unknown>> {
   knownDefaults.set(brick, defaults)
   return defaults
 }
+
+/** Returns a field’s default, if it has one. */
+export const defaultOf = ({ schema }: FormField): Json | undefined => z.json().safeParse(schema.default).data
 
 /** Whether a field means something with the choices made in others. */
 export function isMeant(brick: Brick, config: Readonly<Record<string, unknown>>, name: string): boolean {

@@ -38,11 +38,12 @@ export function SelectWidget(props: WidgetProps) {
 
 /** On or off. */
 export function ToggleWidget(props: WidgetProps) {
-  const { field, onChange } = props
+  const { field, error, onChange } = props
   return (
     <div className="col-span-2 py-1">
       <Switch checked={shownValue(props) === true} onCheckedChange={onChange} label={nameOf(field)} />
       {field.schema.description && <p className="text-2xs text-ink-3">{field.schema.description}</p>}
+      {error !== undefined && <p className="text-2xs text-bad">{error}</p>}
     </div>
   )
 }

@@ -10,14 +10,21 @@ import { nameOf, shownValue, textOf, type WidgetProps } from './widget'
 export function NumberWidget(props: WidgetProps) {
   const { field, onChange } = props
   const exact = field.schema.type === 'string'
+  const shown = shownValue(props)
+  const [draft, setDraft] = useState('')
+  function type(text: string) {
+    setDraft(text)
+    onChange(text === '' && field.schema.default === undefined ? undefined : exact ? text : readNumber(text))
+  }
   return (
     <WidgetFrame props={props}>
       <NumberInput
         integer={field.schema.type === 'integer'}
-        value={textOf(shownValue(props))}
+        // “1.0” is the number 1, and must stay as typed on the way to “1.05”.
+        value={readNumber(draft) === shown ? draft : textOf(shown)}
         unit={field.schema.unit}
         placeholder={field.schema.placeholder}
-        onValueChange={(text) => onChange(text === '' && field.schema.default === undefined ? undefined : exact ? text : readNumber(text))}
+        onValueChange={type}
       />
     </WidgetFrame>
   )
