@@ -1,0 +1,40 @@
+import { Fault } from '../../bricks/kit/fault'
+import { type Client, createClient } from '../sdk/client'
+import { UsageError } from './command'
+import { readSecretFile } from './secret-file'
+
+/** The options of every command that calls an installation’s API. */
+export const REMOTE_OPTIONS = { url: { type: 'string' }, 'token-file': { type: 'string' } } as const
+
+export const REMOTE_HELP = `  --url URL            the installation, with its base path (default: PHAT_URL)
+  --token-file FILE    a file with an API token (default: the token in PHAT_TOKEN)`
+
+export interface Remote {
+  client: Client
+  /** The installation’s URL without a trailing slash, for links to its pages. */
+  url: string
+}
+
+/** A client for the installation that the options or the environment name. Sends no request. @throws {UsageError} without a valid URL. */
+export function connect(values: { url?: string | undefined; 'token-file'?: string | undefined }): Remote {
+  const given = (values.url ?? process.env.PHAT_URL)?.trim()
+  if (!given) throw new UsageError('Specify the installation with --url or PHAT_URL, such as http://127.0.0.1:3000.')
+  const token = readToken(values['token-file'])
+  let client: Client
+  try {
+    client = createClient({ url: given, token })
+  } catch (error) {
+    throw error instanceof TypeError ? new UsageError(error.message) : error
+  }
+  const { origin, pathname, protocol, hostname } = new URL(given)
+  if (token && protocol === 'http:' && !/^(127(\.\d+){3}|\[::1\]|(.+\.)?localhost)$/.test(hostname))
+    console.error(`Warning: the token is sent unencrypted to ${hostname}. Use an https:// URL.`)
+  return { client, url: origin + pathname.replace(/\/+$/, '').replace(/\/api\/v1$/, '') }
+}
+
+function readToken(file: string | undefined): string | undefined {
+  if (file === undefined) return process.env.PHAT_TOKEN?.trim() || undefined
+  const token = readSecretFile(file, '--token-file').trim()
+  if (token && !token.includes('\n')) return token
+  throw new Fault('no_file', 'The file of --token-file must have exactly one line.', { remedy: 'Save only the API token in it.' })
+}
