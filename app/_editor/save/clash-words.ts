@@ -23,7 +23,11 @@ export function clashValue({ kind, ...clash }: Clash, side: Side, nameOf: NameOf
     const said = ends.success ? ends.data.map(({ node, port }) => `${nameOf(node)} ${port}`).join(', ') : ''
     return said || texts.nothing
   }
-  if (value === undefined) return kind === 'setting' ? texts.notSet : texts.removed
+  if (kind === 'binding') {
+    const fillers = z.array(namedSchema).safeParse(value).data ?? []
+    return fillers.map(({ name }) => name).join(', ') || texts.nothing
+  }
+  if (value === undefined) return kind === 'setting' || kind === 'parameter' ? texts.notSet : texts.removed
   if (kind === 'note') return textSchema.safeParse(value).data?.text || texts.nothing
   if (kind === 'group' || kind === 'whole') return namedSchema.safeParse(value).data?.name || texts.nothing
   if (typeof value === 'string') return value === '' ? texts.nothing : value

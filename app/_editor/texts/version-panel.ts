@@ -103,5 +103,7 @@ export const changeTexts = {
   note: (text: string) => `Note “${text}”`,
   emptyNote: 'Empty note',
   group: (name: string) => `Group “${name}”`,
+  parameter: (label: string) => `Parameter “${label}”`,
+  definition: (name: string, version: number) => `Custom brick “${name}” (version ${version})`,
   changed: (what: string) => `${what} changed`,
 } as const

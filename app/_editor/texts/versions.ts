@@ -16,6 +16,8 @@ export const versionsTexts = {
     wiresRemoved: (n: number) => `${count(n, 'wire')} removed`,
     notesChanged: (n: number) => `${count(n, 'note')} changed`,
     groupsChanged: (n: number) => `${count(n, 'group')} changed`,
+    parametersChanged: (n: number) => `${count(n, 'parameter')} changed`,
+    definitionsChanged: 'custom bricks changed',
     renamed: 'renamed',
     about: 'summary or tags changed',
     more: 'more',

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { emptyGraph, type Graph, graphSchema } from '@/engine/core'
+import { emptyGraph, type Graph, graphSchema, pruneDefinitions, withParameters, withReusables } from '@/engine/core'
 
 const IDS = ['a', 'b', 'c', 'd', 'e', '__proto', 'constructor', 'x-2'] as const
 const id = fc.constantFrom(...IDS)
@@ -13,7 +13,7 @@ const record = <T>(value: fc.Arbitrary<T>) =>
 const node = fc.record(
   {
     id,
-    brick: fc.constantFrom('median', 'manual', '__proto__'),
+    brick: fc.constantFrom('median', 'manual', '__proto__', 'custom:one'),
     version: fc.constantFrom(1, 2),
     config: record(json),
     position: place,
@@ -34,6 +34,35 @@ const group = fc.record(
   { requiredKeys: ['id', 'name', 'colour', 'nodes'] },
 )
 const byId = { selector: ({ id }: { id: string }) => id, maxLength: 4 }
+const parameter = fc.record(
+  {
+    name: fc.constantFrom('pair', 'constructor'),
+    label: fc.constantFrom('Pair', 'Market'),
+    help: fc.constant('What to read.'),
+    type: fc.constant('json' as const),
+    default: fc.constantFrom('ETH', 'BTC', 7),
+    settings: fc.array(fc.record({ node: id, path: fc.tuple(id) }), { minLength: 1, maxLength: 3 }),
+  },
+  { requiredKeys: ['name', 'label', 'type', 'default', 'settings'] },
+)
+const definition = (version: number) =>
+  fc.constantFrom('One', 'Other').map((name) => ({
+    ...{ id: 'custom:one', version, name, icon: 'box', help: '', parameters: [], inputs: [], outputs: [], wires: [], targets: {} },
+    nodes: [{ id: 'inner', brick: 'median', version: 1, config: {}, position: { x: 0, y: 0 } }],
+  }))
+
+/** Keeps the parameters as the editor does: each fills settings of existing bricks that no other fills, and has written its default. */
+function withValidParameters(graph: Graph): Graph {
+  const taken = new Set<string>()
+  const parameters = (graph.meta.parameters ?? []).flatMap((one) => {
+    const settings = one.settings.filter(({ node, path }) => {
+      const key = `${node} ${path}`
+      return graph.nodes.some(({ id }) => id === node) && !taken.has(key) && taken.add(key)
+    })
+    return settings.length > 0 ? [{ ...one, settings }] : []
+  })
+  return withParameters(graph, parameters)
+}
 
 /** Any graph that parses, dangling wires and crowded inputs included; few ids, so that two of them often speak of the same brick. */
 export const anyGraph: fc.Arbitrary<Graph> = fc
@@ -44,14 +73,21 @@ export const anyGraph: fc.Arbitrary<Graph> = fc
     summary: fc.constantFrom('', 'Why', 'What for'),
     tags: fc.uniqueArray(fc.constantFrom('t', 'u', 'v'), { maxLength: 3 }),
     targets: record(fc.constantFrom([{ chain: 'eip155:1', contract: 'feed' as const }], [])),
+    definitions: fc.tuple(definition(1), definition(2)),
     meta: fc.record(
-      { notes: fc.uniqueArray(note, byId), groups: fc.uniqueArray(group, byId), pins: record(record(json)) },
+      {
+        notes: fc.uniqueArray(note, byId),
+        groups: fc.uniqueArray(group, byId),
+        pins: record(record(json)),
+        parameters: fc.uniqueArray(parameter, { selector: ({ name }) => name }),
+      },
       { requiredKeys: [] },
     ),
   })
-  .map(({ name, nodes, wires, summary, tags, targets, meta }) =>
-    graphSchema.parse({ ...emptyGraph(name), nodes, wires, meta: { summary, tags, targets, ...meta } }),
+  .map(({ name, nodes, wires, summary, tags, targets, definitions, meta }) =>
+    graphSchema.parse({ ...emptyGraph(name), nodes, wires, meta: { summary, tags, targets, definitions, ...meta } }),
   )
+  .map((graph) => withValidParameters(pruneDefinitions(withReusables(graph))))
 
 /** A graph with its lists in one order, to compare what two graphs say. */
 export function sorted({ nodes, wires, meta, ...graph }: Graph): unknown {

@@ -1,4 +1,4 @@
-import type { Graph, Group } from '@/engine/core'
+import { findDefinition, type Graph, type Group, withReusables } from '@/engine/core'
 import { type Compiled, compileGraph } from '../../state/compiled'
 import { wireKey } from '../../state/store'
 import { type GraphDiff, meansMore } from '../diff/diff-graphs'
@@ -38,12 +38,15 @@ export function unionGraph(before: Graph, after: Graph): Graph {
   const notes = after.meta.notes ?? []
   const noteIds = new Set(notes.map(({ id }) => id))
   const gone = (before.meta.notes ?? []).filter(({ id }) => !noteIds.has(id))
-  return {
+  const { definitions = [] } = after.meta
+  const earlier = before.meta.definitions?.filter(({ id, version }) => !findDefinition(definitions, { brick: id, version })) ?? []
+  const union = {
     ...after,
     nodes: [...after.nodes, ...before.nodes.filter(({ id }) => !ids.has(id)).map((node) => clearOf(node, after))],
     wires: [...after.wires, ...before.wires.filter((wire) => !keys.has(wireKey(wire)))],
     meta: { ...after.meta, notes: [...notes, ...gone], ...(after.meta.groups ? { groups: after.meta.groups.map(opened) } : {}) },
   }
+  return withReusables(union, { definitions: [...definitions, ...earlier] })
 }
 
 /** A graph with every group open. */

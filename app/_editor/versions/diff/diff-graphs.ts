@@ -1,6 +1,15 @@
-import type { Graph, GraphNode, Group, Note, Wire } from '@/engine/core'
+import {
+  type BrickDefinition,
+  expandGraph,
+  type Graph,
+  type GraphNode,
+  type Group,
+  type Note,
+  type Parameter,
+  type Wire,
+} from '@/engine/core'
 import { wireKey } from '../../state/store'
-import { same } from '../same'
+import { definitionKey, same } from '../same'
 import { diffSettings, type SettingChange } from './diff-settings'
 
 /** How one brick differs. */
@@ -35,6 +44,8 @@ export interface GraphDiff {
   wires: { added: Wire[]; removed: Wire[] }
   notes: PartChanges<Note>
   groups: PartChanges<Group>
+  parameters: PartChanges<Parameter>
+  definitions: PartChanges<BrickDefinition>
   name: { before: string; after: string } | undefined
   summary: { before: string; after: string } | undefined
   tags: { before: readonly string[]; after: readonly string[] } | undefined
@@ -57,8 +68,10 @@ export function diffGraphs(before: Graph, after: Graph): GraphDiff {
       added: [...has].flatMap(([key, wire]) => (had.has(key) ? [] : [wire])),
       removed: [...had].flatMap(([key, wire]) => (has.has(key) ? [] : [wire])),
     },
-    notes: diffParts(before.meta.notes, after.meta.notes),
-    groups: diffParts(before.meta.groups, after.meta.groups),
+    notes: diffParts(({ id }) => id, before.meta.notes, after.meta.notes),
+    groups: diffParts(({ id }) => id, before.meta.groups, after.meta.groups),
+    parameters: diffParts(({ name }) => name, before.meta.parameters, after.meta.parameters),
+    definitions: diffParts<BrickDefinition>(definitionKey, before.meta.definitions, after.meta.definitions),
     name: before.name === after.name ? undefined : { before: before.name, after: after.name },
     summary: before.meta.summary === after.meta.summary ? undefined : { before: before.meta.summary, after: after.meta.summary },
     tags: same(before.meta.tags, after.meta.tags) ? undefined : { before: before.meta.tags, after: after.meta.tags },
@@ -75,10 +88,16 @@ function changeOf(before: GraphNode, after: GraphNode, was: Graph, is: Graph): B
     moved: before.position.x !== after.position.x || before.position.y !== after.position.y,
     replaced: before.brick !== after.brick || before.version !== after.version,
     turned: before.disabled === after.disabled ? undefined : after.disabled ? 'off' : 'on',
-    targets: !same(at(was.meta.targets, id) ?? [], at(is.meta.targets, id) ?? []),
+    targets: [id, ...idsInside(is, id)].some((one) => !same(at(was.meta.targets, one) ?? [], at(is.meta.targets, one) ?? [])),
     pins: !same(at(was.meta.pins ?? {}, id) ?? {}, at(is.meta.pins ?? {}, id) ?? {}),
   }
   return change.moved || meansMore(change) ? [change] : []
+}
+
+/** The ids of the bricks inside an instance, under which a workflow can choose their targets. */
+function idsInside(graph: Graph, id: string): string[] {
+  const inner = graph.meta.definitions && expandGraph(graph).instances.get(id)?.nodes
+  return inner?.flatMap((node) => [node.id, ...idsInside(graph, node.id)]) ?? []
 }
 
 /** Whether a brick did more than move. */
@@ -87,8 +106,8 @@ export const meansMore = ({ settings, replaced, turned, targets, pins }: BrickCh
 
 /** Whether two graphs say the same in everything. */
 export function isSame(diff: GraphDiff): boolean {
-  const { added, removed, changed, wires, notes, groups, name, summary, tags } = diff
-  const parts = [notes, groups].flatMap((part) => [part.added, part.removed, part.changed])
+  const { added, removed, changed, wires, notes, groups, parameters, definitions, name, summary, tags } = diff
+  const parts = [notes, groups, parameters, definitions].flatMap((part) => [part.added, part.removed, part.changed])
   return (
     [added, removed, changed, wires.added, wires.removed, ...parts].every((list) => list.length === 0) &&
     name === undefined &&
@@ -99,14 +118,15 @@ export function isSame(diff: GraphDiff): boolean {
 
 const at = <T>(record: Readonly<Record<string, T>>, key: string): T | undefined => (Object.hasOwn(record, key) ? record[key] : undefined)
 
-function diffParts<T extends { id: string }>(before: readonly T[] = [], after: readonly T[] = []): PartChanges<T> {
-  const old = new Map(before.map((part) => [part.id, part]))
-  const now = new Map(after.map((part) => [part.id, part]))
+/** Compares two lists whose items have a key. */
+export function diffParts<T>(keyOf: (part: T) => string, before: readonly T[] = [], after: readonly T[] = []): PartChanges<T> {
+  const old = new Map(before.map((part) => [keyOf(part), part]))
+  const now = new Map(after.map((part) => [keyOf(part), part]))
   return {
-    added: after.filter(({ id }) => !old.has(id)),
-    removed: before.filter(({ id }) => !now.has(id)),
+    added: after.filter((part) => !old.has(keyOf(part))),
+    removed: before.filter((part) => !now.has(keyOf(part))),
     changed: after.flatMap((part) => {
-      const was = old.get(part.id)
+      const was = old.get(keyOf(part))
       return was && !same(was, part) ? [{ before: was, after: part }] : []
     }),
   }

@@ -1,7 +1,8 @@
-import { type Catalogue, findBrick, type Graph, type PortRef } from '@/engine/core'
+import { type Catalogue, findBrick, findDefinition, type Graph, type Json, type PortRef } from '@/engine/core'
 import { changeTexts as texts } from '../../texts/version-panel'
-import { type BrickChange, type GraphDiff, meansMore } from './diff-graphs'
-import type { SettingChange } from './diff-settings'
+import { definitionKey } from '../same'
+import { type BrickChange, type GraphDiff, meansMore, type PartChanges } from './diff-graphs'
+import { diffSettings, type SettingChange } from './diff-settings'
 
 /** What happened to a part of the drawing. */
 export type Sign = 'added' | 'removed' | 'changed' | 'moved'
@@ -22,8 +23,11 @@ export type NameOf = (id: string) => string
 /** Names the bricks of some graphs; of one id the last graph’s title counts. */
 export function nameBricks(catalogue: Catalogue, ...graphs: readonly Graph[]): NameOf {
   const titles = new Map(
-    graphs.flatMap(({ nodes }) =>
-      nodes.map(({ id, brick, version }): [string, string] => [id, findBrick(catalogue, brick, version)?.title ?? brick]),
+    graphs.flatMap(({ nodes, meta }) =>
+      nodes.map((node): [string, string] => [
+        node.id,
+        findDefinition(meta.definitions, node)?.name ?? findBrick(catalogue, node.brick, node.version)?.title ?? node.brick,
+      ]),
     ),
   )
   const bearers = new Map<string, number>()
@@ -34,7 +38,7 @@ export function nameBricks(catalogue: Catalogue, ...graphs: readonly Graph[]): N
   }
 }
 
-/** Every change in a sentence of its own: the workflow, bricks, wires, notes and groups. */
+/** Every change in a sentence of its own: the workflow, bricks, wires, parameters, custom bricks, notes and groups. */
 export function listChanges(diff: GraphDiff, nameOf: NameOf): Change[] {
   const plain = (key: string, sign: Sign, text: string, bricks: readonly string[] = [], settings: readonly SettingChange[] = []) =>
     ({ key, sign, text, bricks, settings }) satisfies Change
@@ -59,28 +63,47 @@ export function listChanges(diff: GraphDiff, nameOf: NameOf): Change[] {
       .map((change) => plain(`brick ${change.id}`, 'changed', sayBrick(change, nameOf), [change.id], change.settings)),
     ...diff.wires.added.map(wire('added')),
     ...diff.wires.removed.map(wire('removed')),
-    ...parts('note', diff.notes, noteName),
-    ...parts('group', diff.groups, ({ name }) => texts.group(name)),
+    ...listParts(diff.parameters, {
+      key: ({ name }) => `parameter ${name}`,
+      name: ({ label, name }) => texts.parameter(label || name),
+      bricks: ({ settings }) => settings.map(({ node }) => node),
+      fields: ({ settings, ...fields }) => ({
+        ...fields,
+        settings: settings.map(({ node, path, text }) => `${nameOf(node)} › ${path.join(' › ')}${text ? `: ${text}` : ''}`).join('\n'),
+      }),
+    }),
+    ...listParts(diff.definitions, {
+      key: (definition) => `definition ${definitionKey(definition)}`,
+      name: ({ name, version }) => texts.definition(name, version),
+      fields: (definition) => definition,
+    }),
+    ...listParts(diff.notes, { key: ({ id }) => `note ${id}`, name: noteName }),
+    ...listParts(diff.groups, { key: ({ id }) => `group ${id}`, name: ({ name }) => texts.group(name) }),
     ...diff.changed.filter((change) => !meansMore(change)).map(({ id }) => plain(`brick ${id}`, 'moved', texts.moved(nameOf(id)), [id])),
   ]
 }
 
-function parts<T extends { id: string }>(
-  kind: string,
-  { added, removed, changed }: { added: T[]; removed: T[]; changed: { before: T; after: T }[] },
-  name: (part: T) => string,
-): Change[] {
-  const one = (sign: 'added' | 'removed' | 'changed', part: T): Change => ({
-    key: `${kind} ${part.id}`,
+/** How the items of a list are described. `fields` gives the values that a changed item shows before and after. */
+interface PartWords<T> {
+  key: (part: T) => string
+  name: (part: T) => string
+  bricks?: (part: T) => string[]
+  fields?: (part: T) => Json
+}
+
+/** Describes each added, removed and changed item of a list. */
+export function listParts<T>({ added, removed, changed }: PartChanges<T>, { key, name, bricks, fields }: PartWords<T>): Change[] {
+  const one = (sign: 'added' | 'removed' | 'changed', part: T, before?: T): Change => ({
+    key: key(part),
     sign,
     text: texts[sign](name(part)),
-    bricks: [],
-    settings: [],
+    bricks: bricks?.(part) ?? [],
+    settings: fields && before ? diffSettings(fields(before), fields(part)) : [],
   })
   return [
     ...added.map((part) => one('added', part)),
     ...removed.map((part) => one('removed', part)),
-    ...changed.map(({ after }) => one('changed', after)),
+    ...changed.map(({ before, after }) => one('changed', after, before)),
   ]
 }
 

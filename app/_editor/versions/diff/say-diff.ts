@@ -1,18 +1,21 @@
 import { versionsTexts } from '../../texts/versions'
-import { type GraphDiff, meansMore } from './diff-graphs'
+import { type GraphDiff, meansMore, type PartChanges } from './diff-graphs'
 
 const texts = versionsTexts.diff
 
 /** Summarizes a diff in a few words, such as “2 bricks added, 1 wire removed”. */
-export function sayDiff({ added, removed, changed, wires, notes, groups, name, summary, tags }: GraphDiff): string {
+export function sayDiff(diff: GraphDiff): string {
+  const { added, removed, changed, wires, notes, groups, parameters, definitions, name, summary, tags } = diff
   const more = changed.filter(meansMore).length
-  const size = (part: GraphDiff['notes'] | GraphDiff['groups']) => part.added.length + part.removed.length + part.changed.length
+  const size = (part: PartChanges<unknown>) => part.added.length + part.removed.length + part.changed.length
   const said = [
     [added.length, texts.bricksAdded],
     [removed.length, texts.bricksRemoved],
     [more, texts.bricksChanged],
     [wires.added.length, texts.wiresAdded],
     [wires.removed.length, texts.wiresRemoved],
+    [size(parameters), texts.parametersChanged],
+    [size(definitions), () => texts.definitionsChanged],
     [size(notes), texts.notesChanged],
     [size(groups), texts.groupsChanged],
     [name ? 1 : 0, () => texts.renamed],

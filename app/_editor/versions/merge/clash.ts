@@ -12,6 +12,9 @@ export type ClashKind =
   | 'pins'
   | 'note'
   | 'group'
+  | 'parameter'
+  | 'binding'
+  | 'definition'
   | 'name'
   | 'summary'
   | 'tags'
@@ -23,7 +26,7 @@ export interface Clash {
   kind: ClashKind
   /** The brick, note or group it is about. */
   id?: string
-  /** Where in the settings or part; for a wire the input’s port, for pins the output’s. */
+  /** Where in the settings or part; for a wire the input’s port, for pins the output’s; for a parameter its label and field. */
   path?: readonly (string | number)[]
   base: unknown
   mine: unknown

@@ -1,9 +1,11 @@
-import { type Graph, MAX_NODES } from '@/engine/core'
+import { Fault } from '@/bricks/kit'
+import { type Graph, MAX_NODES, MAX_PARAMETERS, withReusables } from '@/engine/core'
 import { same } from '../same'
 import { type Choices, type Clash, Ledger } from './clash'
 import { keepApart } from './keep-apart'
 import { map, mergeBricks, mergePins, mergeTargets, mergeWires } from './merge-bricks'
 import { mergeGroups, mergeNotes } from './merge-parts'
+import { followSettings, mergeDefaults, mergeDefinitions, mergeParameters } from './merge-reusables'
 import { settleRemoved } from './settle-removed'
 import { mergeSet, pick, type Trio } from './three-way'
 
@@ -13,7 +15,7 @@ export interface Merged {
   clashes: Clash[]
 }
 
-const LIMITS = { wires: 4 * MAX_NODES, notes: 200, groups: 200, tags: 20 } as const
+const LIMITS = { wires: 4 * MAX_NODES, notes: 200, groups: 200, tags: 20, definitions: 200, bindings: 100 } as const
 
 /**
  * Merges two edits of one graph: brick by brick and setting by setting, wires by the input they end at. What only one side changed is
@@ -26,13 +28,25 @@ export function mergeGraphs(base: Graph | undefined, mine: Graph, theirs: Graph,
   if (same(base, theirs)) return { graph: mine, clashes: [] }
   if (same(base, mine)) return { graph: theirs, clashes: [] }
   const ledger = new Ledger(choices)
-  const graphs = settleRemoved({ base, mine: keepApart(base, mine, theirs), theirs }, ledger)
+  try {
+    const graph = mergeEdits({ base, mine: keepApart(base, mine, theirs), theirs }, ledger)
+    if (isWithinLimits(graph)) return { graph, clashes: ledger.clashes }
+  } catch (error) {
+    // Writing the merged parameters can exceed the size limit.
+    if (!(error instanceof Fault)) throw error
+  }
+  return choose(mine, theirs, choices, base)
+}
+
+function mergeEdits(edits: Trio<Graph>, ledger: Ledger): Graph {
+  const filled = mergeDefaults(edits, ledger)
+  const graphs = settleRemoved(filled, ledger)
   const text = (key: 'name' | 'summary', trio: Trio<string>) => pick(trio, () => ledger.decide({ key, kind: key, ...trio }))
   const pins = mergePins(graphs, ledger)
   const notes = mergeNotes(graphs, ledger)
   const groups = mergeGroups(graphs, ledger)
   const graph: Graph = {
-    ...mine,
+    ...edits.mine,
     name: text(
       'name',
       map(graphs, ({ name }) => name),
@@ -54,13 +68,19 @@ export function mergeGraphs(base: Graph | undefined, mine: Graph, theirs: Graph,
       ...(pins === undefined ? {} : { pins }),
     },
   }
-  const over =
-    graph.nodes.length > MAX_NODES ||
-    graph.wires.length > LIMITS.wires ||
-    (notes?.length ?? 0) > LIMITS.notes ||
-    (groups?.length ?? 0) > LIMITS.groups
-  return over ? choose(mine, theirs, choices, base) : { graph, clashes: ledger.clashes }
+  const parameters = mergeParameters(filled, graph.nodes, ledger)
+  const definitions = mergeDefinitions(edits, graph.nodes, ledger)
+  return followSettings(withReusables(graph, { parameters, definitions }), edits)
 }
+
+const isWithinLimits = ({ nodes, wires, meta: { notes = [], groups = [], parameters = [], definitions = [] } }: Graph): boolean =>
+  nodes.length <= MAX_NODES &&
+  wires.length <= LIMITS.wires &&
+  notes.length <= LIMITS.notes &&
+  groups.length <= LIMITS.groups &&
+  definitions.length <= LIMITS.definitions &&
+  parameters.length <= MAX_PARAMETERS &&
+  parameters.every(({ settings }) => settings.length <= LIMITS.bindings)
 
 function mergeTags(tags: Trio<string[]>, ledger: Ledger): string[] {
   const merged = mergeSet(tags)

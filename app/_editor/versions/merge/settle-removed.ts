@@ -42,10 +42,13 @@ function isTouched(base: Graph, side: Graph, id: string): boolean {
     !same(before, after) ||
     !same(own(base.meta.targets, id), own(side.meta.targets, id)) ||
     !same(own(base.meta.pins ?? {}, id), own(side.meta.pins ?? {}, id)) ||
+    [...bindingsAt(side, id)].some((binding) => !bindingsAt(base, id).has(binding)) ||
     [...wiresAt(side, id)].some((wire) => !wiresAt(base, id).has(wire))
   )
 }
 
 const byId = ({ nodes }: Graph) => new Map(nodes.map((node) => [node.id, node]))
+const bindingsAt = ({ meta: { parameters = [] } }: Graph, id: string): Set<string> =>
+  new Set(parameters.flatMap(({ settings }) => settings.flatMap(({ node, path }) => (node === id ? [JSON.stringify(path)] : []))))
 const wiresAt = ({ wires }: Graph, id: string): Set<string> =>
   new Set(wires.flatMap(({ from, to }) => (from.node === id || to.node === id ? [`${portKey(from)}>${portKey(to)}`] : [])))
