@@ -74,7 +74,14 @@ export { looksLikeJob } from './graph/looks-like-job'
 export { applyParameters, withParameters } from './graph/parameters/apply-parameters'
 export { detachSetting, freeName, parameterAt, putParameter, removeParameter } from './graph/parameters/edit-parameters'
 export { syncParameters } from './graph/parameters/sync-parameters'
-export { explainMisfit, type ParameterValues, readBinding, TARGET_CHAIN } from './graph/parameters/write-parameters'
+export {
+  boundValue,
+  explainMisfit,
+  type ParameterValues,
+  readBinding,
+  TARGET_CHAIN,
+  targetFieldOf,
+} from './graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './graph/parse-graph'
 export { type Json, pathIn, valueAt, withValueAt } from './graph/settings-path'
 export { decodeShare, encodeShare, MAX_SHARE_CHARS, readShareLink } from './graph/share'

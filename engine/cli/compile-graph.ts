@@ -1,12 +1,13 @@
 import { type CompileResult, compile } from '../compile/compile'
 import type { Catalogue } from '../compile/resolve'
+import { bricksNeeded } from '../compile/typed-inputs'
 import type { Graph } from '../graph/graph'
 import { allowedAddresses } from '../start/allowed-addresses'
 import { loadCatalogue, loadWholeCatalogue } from '../start/load-catalogue'
 
 /** Compiles a graph with the bricks that it has; with all there are where there is something to say, since a diagnostic may name another. */
 export async function compileGraph(graph: Graph): Promise<CompileResult & { catalogue: Catalogue }> {
-  const own = await loadCatalogue(graph.nodes.map(({ brick }) => brick))
+  const own = await loadCatalogue(bricksNeeded(graph).map(({ brick }) => brick))
   const result = compile(graph, own)
   if (result.diagnostics.length === 0) return { ...result, catalogue: own }
   const whole = await loadWholeCatalogue()

@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util'
 import { groupBy } from '../agree/group-by'
 import { makeBundle } from '../bundle/make-bundle'
 import { compile } from '../compile/compile'
+import { bricksNeeded } from '../compile/typed-inputs'
 import { withPinsOf } from '../dry-run/given'
 import { withPast } from '../dry-run/look-back'
 import { replayExchanges } from '../observe/exchanges'
@@ -47,7 +48,7 @@ fails, writes nothing or reads no field.`,
     }
     const { graph } = parsed
     const recording = values['http-replay'] === undefined ? undefined : await readRecording(values['http-replay'])
-    const catalogue = await loadCatalogue([...graph.nodes.map(({ brick }) => brick), ...GUARD_BRICKS])
+    const catalogue = await loadCatalogue([...bricksNeeded(graph).map(({ brick }) => brick), ...GUARD_BRICKS])
     const { compiled } = compile(graph, catalogue)
     const test = async (http: StressInput['http']) => {
       const pinned = values['no-pins'] ? {} : withPinsOf(graph)

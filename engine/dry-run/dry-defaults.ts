@@ -4,6 +4,7 @@ import type { ResolvedTarget } from '../attest/attestation'
 import type { Bundle } from '../bundle/bundle'
 import { fittingTargets } from '../compile/check-targets'
 import type { Catalogue } from '../compile/resolve'
+import { expandGraph } from '../graph/custom/expand'
 import type { Graph } from '../graph/graph'
 import { ofNode } from '../graph/of-node'
 import type { Hex } from '../observe/witness'
@@ -34,7 +35,7 @@ const PLACEHOLDERS: Record<ChainFamily, (contract: string) => Pick<ResolvedTarge
  * answer always goes to the contract that the trigger watches.
  */
 export function targetsOf(graph: Graph, { content: { settlements } }: Bundle): Record<string, ResolvedTarget[]> {
-  const named = fittingTargets(graph.meta.targets, settlements)
+  const named = fittingTargets(expandGraph(graph).graph.meta.targets, settlements)
   return Object.fromEntries(
     settlements.map(({ node, feed, call, answer }) => {
       const fallback = call ? { chain: call.chain, contract: 'call' } : { chain: 'eip155:31337', contract: feed ? 'feed' : NOWHERE }

@@ -6,6 +6,7 @@ import { compile } from '../compile/compile'
 import { type Catalogue, findBrick } from '../compile/resolve'
 import { evaluate, presentable } from '../evaluate/evaluate'
 import { prepare } from '../evaluate/program'
+import { expandGraph } from '../graph/custom/expand'
 import type { Graph } from '../graph/graph'
 import { chainOver } from '../observe/chain-reads'
 import { type LookedBack, lookedBackSchema } from '../record/looked-back'
@@ -29,7 +30,7 @@ export interface LookBack {
  * @throws {Fault} `past_missing`, `does_not_compile`, `transaction_unknown`, those of reading a chain.
  */
 export async function lookBack({ graph, catalogue, http, past }: LookBack): Promise<LookedBack> {
-  const { node, watch: declared, program } = triggerAlone(graph, catalogue)
+  const { node, watch: declared, program } = triggerAlone(expandGraph(graph).graph, catalogue)
   const reader = readerOf(chainOver(http), declared.chain)
   const watch = declared.kind === 'event' ? await withRequestContract(declared, reader, past) : declared
   if (!watch) return { node, found: [], note: NO_ROUTER }

@@ -85,7 +85,10 @@ const bindingSchema = z.strictObject({
     .array(z.union([z.string().regex(/^(?!__proto__$|\$prefix$)/), z.int().min(0).max(1000)]))
     .min(1)
     .max(8)
-    .meta({ description: 'Keys and list indices within the brick’s settings. ["$target"] is the chain that the brick writes to.' }),
+    .meta({
+      description:
+        'Keys and list indices within the brick’s settings. ["$target"] is the chain that the brick writes to, and ["$contract"] the contract.',
+    }),
   text: z
     .string()
     .max(20_000)

@@ -2,6 +2,7 @@ import type { HttpReply, HttpRequest } from '../../bricks/kit'
 import { compile } from '../compile/compile'
 import type { Catalogue } from '../compile/resolve'
 import type { Given } from '../dry-run/dry-options'
+import { expandGraph } from '../graph/custom/expand'
 import type { Graph } from '../graph/graph'
 import type { Case } from './cases'
 import { resultsOf } from './compare'
@@ -74,7 +75,17 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
     }
   }
 
-  const guards = await findGuards([...findings.keys()], { graph, compiled, setting, replies, clean, targets, limit })
+  const expansion = expandGraph(graph)
+  const guards = await findGuards([...findings.keys()], {
+    graph: expansion.graph,
+    expansion,
+    compiled,
+    setting,
+    replies,
+    clean,
+    targets,
+    limit,
+  })
   const reached = [...findings].map(([testCase, finding]): Finding => {
     const guard = guards.get(testCase)
     return guard ? { ...finding, guard } : finding
@@ -86,6 +97,9 @@ export async function stressTest({ graph, catalogue, http, nowMs, given = {} }: 
     limited && `The limit of ${limit} cases was reached, so some fields or combinations were not tested.`,
     silent.length > 0 && `Not tested, because the clean run got no response: ${silent.map(({ name }) => name).join(', ')}.`,
     undated.length > 0 && `Not tested for old data, because the response has no recent timestamp: ${undated.join(', ')}.`,
+    expansion.instances.size > 0 &&
+      reached.some(({ guard }) => !guard) &&
+      'Guards inside custom bricks were not tried. Unpack a custom brick to get them.',
     unrecorded.size > 0 && `Requests that the clean run did not make were treated as failed: ${[...unrecorded].sort().join(', ')}.`,
   ].filter((note) => note !== false)
   const result = { ...counts, reached, limited, incomplete: limited || silent.length > 0, oneSource, notes }

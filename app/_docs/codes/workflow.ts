@@ -38,6 +38,36 @@ export const workflowCodes: CodeGroup = {
       cause: 'Two bricks have the same id. Brick ids are part of the bundle, so each must be unique.',
       remedy: 'Change the id of one of the two bricks in the file.',
     },
+    bad_parameter: {
+      title: 'Invalid parameter',
+      cause: 'A value has the wrong type for its parameter, or no parameter has that name.',
+      remedy: 'Correct the value or the name. The message says what is expected.',
+    },
+    parameter_mismatch: {
+      title: 'A setting differs from its parameter',
+      cause: 'A workflow runs with its settings, but its form writes the parameters’ values, so the two would deploy different bundles.',
+      remedy: 'Give the setting and the parameter the same value, or detach the setting from the parameter.',
+    },
+    bad_definition: {
+      title: 'Invalid custom brick',
+      cause: 'The definition of a custom brick refers to a brick outside itself, repeats a name, or lacks a port for a wire.',
+      remedy: 'Save the brick again from the editor, or correct its definition in the file.',
+    },
+    custom_cycle: {
+      title: 'A custom brick contains itself',
+      cause: 'A custom brick contains itself, directly or through other custom bricks, so it cannot be expanded.',
+      remedy: 'Remove the inner copy.',
+    },
+    custom_too_deep: {
+      title: 'Custom bricks are nested too deeply',
+      cause: 'Custom bricks can be nested five deep.',
+      remedy: 'Unpack one of the nested bricks.',
+    },
+    expansion_too_large: {
+      title: 'The expanded workflow is too large',
+      cause: 'With its custom bricks and parameters filled in, the workflow exceeds 2,000 bricks, 8,000 wires or 1 MB of settings.',
+      remedy: 'Use fewer copies or shorter values, or split the workflow.',
+    },
     newer_format: {
       title: 'The file is from a newer version',
       cause: 'This installation does not support the file’s format version, and could misread it.',

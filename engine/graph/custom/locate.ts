@@ -37,8 +37,9 @@ export function locateFix(expansion: Expansion, fix: Fix): Fix | undefined {
     case 'add-node':
       return fix
     case 'insert': {
+      // A brick before an input that fans out would also change the other ports behind it.
       const to = outerInput(expansion, fix.on.to)
-      return to && { ...fix, on: { to } }
+      return to && countEnds(expansion, to) === 1 ? { ...fix, on: { to } } : undefined
     }
     case 'remove-wire': {
       const to = outerInput(expansion, fix.to)
@@ -74,6 +75,11 @@ function outerInput(expansion: Expansion, ref: PortRef): PortRef | undefined {
   if (!parent) return ref
   const port = inputAt(parent, ref)
   return port === undefined ? undefined : outerInput(expansion, { node: parent.node.id, port })
+}
+
+function countEnds(expansion: Expansion, { node, port }: PortRef): number {
+  const ends = expansion.instances.get(node)?.inputs.get(port)
+  return ends ? ends.reduce((sum, end) => sum + countEnds(expansion, end), 0) : 1
 }
 
 function outerOutput(expansion: Expansion, ref: PortRef): PortRef | undefined {

@@ -8,7 +8,7 @@ import {
   type ParameterValues,
   readBinding,
   sameJson,
-  TARGET_CHAIN,
+  targetFieldOf,
   withDefaults,
   writeParameters,
 } from './write-parameters'
@@ -70,7 +70,7 @@ export function checkBindings({ nodes, meta: { targets, parameters = [] } }: Gra
           },
         ]
       const value = boundValue(parameters, parameter, binding)
-      if (sameJson(value, readBinding({ nodes, targets }, binding)) || (value === undefined && path[0] === TARGET_CHAIN)) return []
+      if (sameJson(value, readBinding({ nodes, targets }, binding)) || (value === undefined && targetFieldOf(binding))) return []
       const message = `This setting differs from its parameter “${parameter.label}”. The workflow uses the setting, but its form uses the parameter. Give both the same value.`
       return [{ ...warning, node, path: path.join('.'), message }]
     })

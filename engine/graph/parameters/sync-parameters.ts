@@ -1,7 +1,7 @@
 import type { Binding, Graph, Parameter } from '../graph'
 import type { Json } from '../settings-path'
 import { withParameters } from './apply-parameters'
-import { readBinding, sameJson, TARGET_CHAIN, withSetting } from './write-parameters'
+import { readBinding, sameJson, targetFieldOf, withSetting } from './write-parameters'
 
 /**
  * Updates a graph’s parameters after an edit of its bricks. A changed setting gives its value to its parameter, and so to the settings that
@@ -27,7 +27,7 @@ export function syncParameters(before: Graph, after: Graph): Graph {
     const settings = parameter.settings.filter(isKept)
     const edited = settings.find(isChanged)
     const value = edited ? read(after, edited) : old
-    if (edited && value === undefined) cleared.push(...settings.filter(({ text, path }) => text === undefined && path[0] !== TARGET_CHAIN))
+    if (edited && value === undefined) cleared.push(...settings.filter((one) => one.text === undefined && !targetFieldOf(one)))
     return settings.length === 0 ? [] : [{ ...parameter, settings, ...(value === undefined ? {} : { default: value }) }]
   })
   const nodes = after.nodes.map((node) =>

@@ -1,11 +1,16 @@
 import { Fault, truncate } from '../../../bricks/kit'
 import { CHAIN_ID } from '../../../bricks/kit/chain-id'
-import { type Binding, type Graph, type GraphNode, MAX_GRAPH_BYTES, type Parameter } from '../graph'
+import { type Binding, type Graph, type GraphNode, MAX_GRAPH_BYTES, type Parameter, type Target, targetSchema } from '../graph'
 import { ofNode } from '../of-node'
 import { type Json, valueAt, withValueAt } from '../settings-path'
 
 /** The path of a binding that sets the chain of a brick’s first target instead of a setting. */
 export const TARGET_CHAIN = '$target'
+const TARGET_CONTRACT = '$contract'
+
+/** Returns the field of a brick’s first target that a binding sets, or undefined if it sets a setting. */
+export const targetFieldOf = ({ path: [key] }: Pick<Binding, 'path'>): keyof Target | undefined =>
+  key === TARGET_CHAIN ? 'chain' : key === TARGET_CONTRACT ? 'contract' : undefined
 
 /** Values by parameter name. */
 export type ParameterValues = Readonly<Record<string, Json>>
@@ -22,7 +27,7 @@ export const PLACEHOLDER = /\{\{(\w+)\}\}/g
 export const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 /** Explains why a value does not fit a parameter’s type, or returns undefined. The bricks check everything else. */
-export function explainMisfit({ type, label, choices = [] }: Parameter, value: Json): string | undefined {
+export function explainMisfit({ type, label, choices = [], settings }: Parameter, value: Json): string | undefined {
   const isText = (pattern: RegExp) => typeof value === 'string' && pattern.test(value)
   const rules: Record<Parameter['type'], [fits: boolean, expected: string]> = {
     text: [typeof value === 'string', 'text'],
@@ -34,13 +39,19 @@ export function explainMisfit({ type, label, choices = [] }: Parameter, value: J
     chain: [isText(CHAIN_ID), 'a chain id such as eip155:31337'],
     json: [true, 'JSON'],
   }
-  const [fits, expected] = rules[type]
+  // The brick cannot tell that a part of its text is missing.
+  if (value === '' && settings.some(({ text }) => text !== undefined)) return `“${label}” cannot be empty.`
+  // No brick checks a target, so the target’s own rule replaces that of the type.
+  const field = settings.map((one) => one.text === undefined && targetFieldOf(one)).find(Boolean)
+  const ofContract = [targetSchema.shape.contract.safeParse(value).success, 'an address of 0x and 40 hex digits'] as const
+  const [fits, expected] = field === 'contract' ? ofContract : rules[field || type]
   return fits ? undefined : `“${label}” must be ${expected}, not ${truncate(JSON.stringify(value), 60)}.`
 }
 
 /** Reads what a binding’s setting holds now. */
 export function readBinding({ nodes, targets }: Bindable, { node, path }: Pick<Binding, 'node' | 'path'>): Json | undefined {
-  return path[0] === TARGET_CHAIN ? ofNode(targets, node)?.[0]?.chain : valueAt(nodes.find(({ id }) => id === node)?.config, path)
+  const field = targetFieldOf({ path })
+  return field ? ofNode(targets, node)?.[0]?.[field] : valueAt(nodes.find(({ id }) => id === node)?.config, path)
 }
 
 /** Returns the value that a parameter’s default gives to one of its settings. In a URL, values are percent-encoded. */
@@ -70,6 +81,7 @@ export function writeParameters(body: Bindable, parameters: readonly Parameter[]
   if (parameters.length === 0) return body
   const nodes = new Map(body.nodes.map((node) => [node.id, node]))
   const targets = new Map(Object.entries(body.targets))
+  const changes = new Map<string, object>()
   let bytes = 0
   for (const parameter of parameters)
     for (const binding of parameter.settings) {
@@ -78,12 +90,15 @@ export function writeParameters(body: Bindable, parameters: readonly Parameter[]
       if (!node || value === undefined) continue
       bytes += JSON.stringify(value).length
       if (bytes > MAX_GRAPH_BYTES) throw tooLarge()
-      if (binding.path[0] === TARGET_CHAIN) {
-        const [first, ...others] = targets.get(node.id) ?? []
-        if (typeof value === 'string' && CHAIN_ID.test(value))
-          targets.set(node.id, [{ chain: value, contract: first?.contract ?? 'feed' }, ...others])
-      } else if (!sameJson(valueAt(node.config, binding.path), value)) nodes.set(node.id, withSetting(node, binding.path, value))
+      const field = targetFieldOf(binding)
+      if (field) changes.set(node.id, { ...changes.get(node.id), [field]: value })
+      else if (!sameJson(valueAt(node.config, binding.path), value)) nodes.set(node.id, withSetting(node, binding.path, value))
     }
+  for (const [id, change] of changes) {
+    const [first, ...others] = targets.get(id) ?? []
+    const { data } = targetSchema.safeParse({ contract: 'feed', ...first, ...change })
+    if (data) targets.set(id, [data, ...others])
+  }
   return { nodes: [...nodes.values()], targets: Object.fromEntries(targets) }
 }
 

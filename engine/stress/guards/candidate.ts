@@ -1,4 +1,5 @@
 import type { Compiled } from '../../compile/plan'
+import type { Expansion } from '../../graph/custom/expand'
 import type { Fix } from '../../graph/diagnostic'
 import type { Graph, Wire } from '../../graph/graph'
 import type { Target } from '../cases'
@@ -11,7 +12,9 @@ export const GUARD_BRICKS = ['bound', 'max-age', 'formula', 'condition', 'stop']
 
 /** What a stress test knows about a workflow when it looks for guards. */
 export interface GuardContext {
+  /** The workflow with its custom bricks expanded. */
   graph: Graph
+  expansion: Expansion
   compiled: Compiled
   setting: Setting
   replies: Replies

@@ -1,5 +1,6 @@
 import { groupBy } from '../../agree/group-by'
 import { compile } from '../../compile/compile'
+import { locateFix } from '../../graph/custom/locate'
 import type { Case, Target } from '../cases'
 import { isEqual, isInRange } from '../compare'
 import { createJudge, type Judge } from '../judge'
@@ -52,7 +53,8 @@ export async function findGuards(cases: readonly Case[], context: GuardContext):
       const tested: { guard: Guard; stopped: Case[] }[] = []
       for (const candidate of open.length > 0 ? candidates(target, context) : []) {
         if (budget <= 0 || tested.some(({ stopped }) => stopped.length === open.length)) break
-        tested.push({ guard: { kind: candidate.kind, fix: candidate.fix }, stopped: await stoppedBy(candidate, open) })
+        const fix = locateFix(context.expansion, candidate.fix)
+        if (fix) tested.push({ guard: { kind: candidate.kind, fix }, stopped: await stoppedBy(candidate, open) })
       }
       for (const { guard, stopped } of tested.sort((a, b) => b.stopped.length - a.stopped.length))
         for (const testCase of stopped) if (!guards.has(testCase)) guards.set(testCase, guard)

@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest'
+import { compile } from '../../compile/compile'
+import { bundleIdOf, catalogue, TEMPLATE_SLUGS, templateFile, templateForm, unwrap } from '../custom/custom.fixture'
+import { parseGraph } from '../parse-graph'
+import { applyParameters } from './apply-parameters'
+import { detachSetting, freeName, parameterAt, putParameter, removeParameter } from './edit-parameters'
+import { syncParameters } from './sync-parameters'
+
+const configOf = (graph, id) => graph.nodes.find((node) => node.id === id).config
+const edit = (graph, id, change) => ({
+  ...graph,
+  nodes: graph.nodes.map((node) => (node.id === id ? { ...node, config: change(node.config) } : node)),
+})
+const fill = (slug, values) => unwrap(applyParameters(templateForm(slug), values)).graph
+const named = (graph, name) => graph.meta.parameters.find((parameter) => parameter.name === name)
+
+it.each(TEMPLATE_SLUGS)('%s has parameters whose defaults give the template’s bundle and diagnostics', (slug) => {
+  const [file, form] = [templateFile(slug), templateForm(slug)]
+  expect(form.meta.parameters.length).toBeGreaterThan(0)
+  expect(bundleIdOf(form)).toBe(bundleIdOf(file))
+  expect(form.meta.targets).toEqual(file.meta.targets)
+  expect(compile(form, catalogue).diagnostics).toEqual(compile(file, catalogue).diagnostics)
+})
+
+describe('filling a form', () => {
+  it('writes one value to every setting that shares it', () => {
+    const graph = fill('btc-usd-feed', { base: 'LINK', chain: 'eip155:10' })
+    expect([configOf(graph, 'oracle').pair, configOf(graph, 'feed').description]).toEqual(['LINK/USD', 'LINK / USD'])
+    expect(graph.meta.targets).toEqual({ feed: [{ chain: 'eip155:10', contract: 'feed' }] })
+    expect(named(graph, 'base').default).toBe('LINK')
+  })
+
+  it('sets the contract that is read and the one that is written', () => {
+    const contract = `0x${'ab'.repeat(20)}`
+    const graph = fill('upkeep', { contract })
+    expect([configOf(graph, 'check').contract, graph.meta.targets.perform[0].contract]).toEqual([contract, contract])
+  })
+
+  it('keeps a value in a URL as text', () =>
+    expect(configOf(fill('protocol-tvl', { protocol: '../a?b=$&{{min}}\ud800' }), 'defillama').url).toBe(
+      'https://api.llama.fi/tvl/..%2Fa%3Fb%3D%24%26%7B%7Bmin%7D%7D%EF%BF%BD',
+    ))
+
+  it.each([
+    ['eth-usd-feed', { treshold: '1' }, 'threshold'],
+    ['eth-usd-feed', { threshold: 1 }, 'a decimal number'],
+    ['eth-usd-feed', { chain: 'mainnet' }, 'a chain id'],
+    ['eth-usd-feed', { sources: 'kraken' }, 'a list'],
+    ['cre-report', { receiver: '0x12' }, 'an address'],
+    ['weather-insurance', { latitude: '' }, 'cannot be empty'],
+  ])('refuses in %s the value %j', (slug, values, words) =>
+    expect(applyParameters(templateForm(slug), values)).toMatchObject({
+      ok: false,
+      diagnostics: [{ code: 'bad_parameter', path: Object.keys(values)[0], message: expect.stringContaining(words) }],
+    }),
+  )
+
+  it('warns when a file’s setting differs from its parameter, and compiles the setting', () => {
+    const change = (config) => ({ ...config, percent: '3' })
+    const graph = edit(templateForm('eth-usd-feed'), 'deviation', change)
+    expect(compile(graph, catalogue).diagnostics).toMatchObject([
+      { severity: 'warning', code: 'parameter_mismatch', node: 'deviation', path: 'percent' },
+    ])
+    expect(bundleIdOf(graph)).toBe(bundleIdOf(edit(templateFile('eth-usd-feed'), 'deviation', change)))
+  })
+
+  it.each(['__proto__', '$prefix'])('refuses a file that binds %s', (key) => {
+    const graph = templateForm('eth-usd-feed')
+    const parameters = [{ name: 'a', label: 'A', type: 'json', settings: [{ node: 'oracle', path: [key] }] }]
+    expect(parseGraph({ ...graph, meta: { ...graph.meta, parameters } }).ok).toBe(false)
+  })
+})
+
+describe('editing', () => {
+  it('follows a changed or cleared setting to those that share its parameter', () => {
+    const before = templateForm('backup-source')
+    const after = syncParameters(
+      before,
+      edit(before, 'backup-limits', (config) => ({ ...config, min: '5' })),
+    )
+    expect([named(after, 'min').default, configOf(after, 'main-limits').min]).toEqual(['5', '5'])
+    const cleared = syncParameters(
+      after,
+      edit(after, 'main-limits', ({ min: _, ...config }) => config),
+    )
+    expect([named(cleared, 'min').default, configOf(cleared, 'backup-limits').min]).toEqual([undefined, undefined])
+  })
+
+  it('detaches a text that is edited by hand, and the settings of a removed brick', () => {
+    const before = templateForm('btc-usd-feed')
+    const after = syncParameters(
+      before,
+      edit(before, 'feed', (config) => ({ ...config, description: 'Bitcoin' })),
+    )
+    expect(configOf(after, 'feed').description).toBe('Bitcoin')
+    expect(parameterAt(after, { node: 'feed', path: ['description'] })).toBeUndefined()
+    expect(syncParameters(after, { ...after, nodes: [] })).toMatchObject({ format: 'phat.graph/1' })
+  })
+
+  it('renames a parameter in the texts of others, and leaves its value when it is removed', () => {
+    const before = templateForm('btc-usd-feed')
+    const renamed = putParameter(before, { ...named(before, 'base'), name: 'asset', default: 'SOL' }, 'base')
+    expect(configOf(renamed, 'oracle').pair).toBe('SOL/USD')
+    const removed = unwrap(applyParameters(removeParameter(renamed, 'asset'), { quote: 'EUR' })).graph
+    expect(configOf(removed, 'oracle').pair).toBe('SOL/EUR')
+  })
+
+  it('gives a setting to one parameter only, and refuses a name that is taken', () => {
+    const before = templateForm('eth-usd-feed')
+    const setting = { node: 'deviation', path: ['percent'] }
+    const after = putParameter(before, { name: 'move', label: 'Move', type: 'decimal', default: '2', settings: [setting] })
+    expect([named(after, 'threshold'), configOf(after, 'deviation').percent]).toEqual([undefined, '2'])
+    expect(() => putParameter(after, { ...named(after, 'move'), name: 'pair' }, 'move')).toThrow(/already a parameter/)
+    expect(named(detachSetting(after, setting), 'move')).toBeUndefined()
+  })
+
+  it.each([
+    ['Max age', 'maxAge'],
+    ['URL', 'url2'],
+    ['Équipe', 'equipe'],
+    ['24 hours', 'value24Hours'],
+    ['価格', 'value'],
+  ])('names “%s” %s', (label, name) => expect(freeName(label, ['url'])).toBe(name))
+})
