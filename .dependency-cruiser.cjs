@@ -34,6 +34,8 @@ const NON_STAGES = [
   'runtime',
   'telemetry',
   'cli',
+  'sdk',
+  'mcp',
   'bench',
 ]
 const PURE = [
@@ -84,7 +86,12 @@ module.exports = {
       severity: 'error',
       from: { path: [stages(STAGES), '^engine/core\\.ts$'], pathNot: TEST },
       to: {
-        path: ['^engine/(supervisor|start|backup|node|adapters|runtime|telemetry|cli)/', '^engine/server[^/]*\\.ts$', '^prisma/', '^app/'],
+        path: [
+          '^engine/(supervisor|start|backup|node|adapters|runtime|telemetry|cli|sdk|mcp)/',
+          '^engine/server[^/]*\\.ts$',
+          '^prisma/',
+          '^app/',
+        ],
       },
     },
     {
@@ -152,13 +159,13 @@ module.exports = {
     {
       name: 'app-uses-entry-points',
       comment:
-        'The app enters by engine/core, engine/server, the catalogue and the kit. Statuses have their own entry point, which loads only zod.',
+        'The app enters by engine/core, engine/server, the catalogue and the kit. Statuses and toTypeScript have small entry points of their own.',
       severity: 'error',
       from: { path: '^app/', pathNot: TEST },
       to: {
         path: '^(engine|bricks)/',
         pathNot:
-          '^engine/(core|server|record/statuses|telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
+          '^engine/(core|server|record/statuses|sdk/to-typescript|telemetry/index|adapters/prisma/shared-transaction)\\.ts$|^bricks/(index|on-demand)\\.ts$|^bricks/kit/',
       },
     },
     {

@@ -1,0 +1,48 @@
+import type { Json } from './graph'
+import type { Recording } from './results'
+
+/** An inline reply. `json` is serialised for you; use `body` for other formats, or for numbers that a float would round. */
+export type Reply = { status?: number; headers?: Record<string, string> } & (
+  | { json: unknown; body?: never }
+  | { body?: string; json?: never }
+)
+
+/** A request of a brick. Secrets appear as `{secret:NAME}`. */
+export interface SourceRequest {
+  method: string
+  url: string
+  headers: Record<string, string>
+  body?: string
+}
+
+/** Where a run gets its data. A request is answered by the first of `replies`, `recording`, and `sample` or `live` that applies. */
+export interface RunOptions {
+  /** Replies by URL; a URL without a query matches any query. A function may return undefined to leave a request to the other options. */
+  replies?: Record<string, Reply> | ((request: SourceRequest) => Reply | undefined | Promise<Reply | undefined>)
+  /** The `recording` of an earlier dry run. */
+  recording?: Recording
+  /** Uses the model-written sample replies that cover the templates’ sources. */
+  sample?: boolean
+  /** Allows network requests. `{secret:NAME}` is read from the environment variable `PHAT_SECRET_NAME`. */
+  live?: boolean
+  /** The time of the run, in Unix ms. Defaults to that of the recording or the samples, or else to the current time. */
+  nowMs?: number
+  /** The input that starts the run, in the form of a run’s `input`. Defaults to the trigger’s sample. */
+  trigger?: Json
+}
+
+type SourceFault = '429' | '451' | 'html' | 'slow' | 'stale'
+
+/** The options of `dryRun`. */
+export interface DryRunOptions extends RunOptions {
+  /** The number of workers, from 1 to 31. Defaults to 7. */
+  committee?: number
+  /** Determines the workers’ keys, and which of them get a fault. Defaults to `phat`. */
+  seed?: string
+  /** How many workers misbehave in each way. */
+  faults?: { crash?: number; lag?: number; lie?: number; collude?: number; equivocate?: number }
+  /** Makes a host or a chain fail, for all workers or for some. */
+  sourceFaults?: Record<string, SourceFault | { fault: SourceFault; workers?: number }>
+  /** Outputs to use instead of running a brick, by its id in the bundle and port. The pins in a workflow file apply only if passed here. */
+  pins?: Record<string, Record<string, Json>>
+}

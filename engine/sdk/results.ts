@@ -1,0 +1,136 @@
+import type { Json } from './graph'
+
+/** A mistake in a workflow, or a warning about it. */
+export interface Diagnostic {
+  severity: 'error' | 'warning'
+  /** A stable code, which the manual’s list of errors explains. */
+  code: string
+  message: string
+  /** The brick’s id. Absent if the diagnostic is about the whole workflow. */
+  node?: string
+  port?: string
+  /** The affected setting, as a dotted path. */
+  path?: string
+  /** Set if `node` is a custom brick: the affected brick inside it, by its id in the bundle. */
+  inside?: { node: string; port?: string; path?: string }
+}
+
+/** The result of `compile`. A workflow that compiles can still have warnings. */
+export type CompileResult =
+  | {
+      ok: true
+      /** The content id of the bundle, which the owner signs. */
+      bundleId: string
+      diagnostics: Diagnostic[]
+      /** The exact type of each output, by `node.port`, such as `price(ETH/USD)`. */
+      types: Record<string, string>
+      /** The hosts that the workflow may call. */
+      hosts: string[]
+    }
+  | { ok: false; bundleId?: undefined; diagnostics: Diagnostic[] }
+
+/** What went wrong in a run, and what to do about it. */
+export interface Failure {
+  code: string
+  message: string
+  remedy: string
+}
+
+/** The requests of a run with their replies, as plain JSON. `phat dry-run --http-replay` reads the same format. */
+export interface Recording {
+  /** The time of the run, in Unix ms. */
+  nowMs?: number
+  exchanges: {
+    request: { method: string; url: string; headers: Record<string, string>; body?: string | undefined }
+    reply?: { status: number; headers: Record<string, string>; body: string; bytes?: string; receivedAtMs: number } | undefined
+    fault?: (Failure & { retry: boolean }) | undefined
+  }[]
+}
+
+/** What one brick did in a dry run. */
+export interface StepResult {
+  state: 'ok' | 'skipped' | 'fault'
+  inputs: Record<string, Json>
+  outputs: Record<string, Json>
+  /** Why the brick was skipped, its note on what it did, or the message that it would send. */
+  reason?: string
+  fault?: Failure
+}
+
+/** The result of `dryRun`. */
+export interface DryRunResult {
+  /**
+   * - `completed`: the committee agreed, and a deployment would write and send what the workflow produced.
+   * - `skipped`: the committee agreed, but there is nothing to write or send, as when a value has not moved.
+   * - `failed`: the committee did not agree, or a brick failed.
+   * - `invalid`: the workflow does not compile.
+   */
+  status: 'completed' | 'skipped' | 'failed' | 'invalid'
+  /** Why the status is not `completed`. */
+  reason?: Failure
+  bundleId?: string
+  diagnostics: Diagnostic[]
+  /** The agreed values, by Agree brick and port. Numbers are exact decimals in strings. */
+  agreed: Record<string, Record<string, Json>>
+  /** What each brick did, by its id in the bundle. Bricks before agreement are shown as one worker ran them. */
+  steps: Record<string, StepResult>
+  /** What would be written, one entry for each target. `payload` is hex, encoded as `interface` describes. */
+  writes: { node: string; chain: string; interface: string; payload: string }[]
+  /** How each worker’s observation was judged. */
+  workers: { address: string; status: 'inlier' | 'outlier' | 'late' | 'abstained' | 'crashed' | 'equivocated' }[]
+  /** One worker’s requests and replies, without injected faults. Pass it as `recording` to repeat the run offline. */
+  recording: Recording
+}
+
+/** A corrupted reply that reaches the chain. */
+export interface StressFinding {
+  /** The source’s host or chain, followed by its path if several sources share the host. */
+  source: string
+  /** What was done to the reply, such as `zero` or `× 1000`. */
+  corruption: string
+  /** The corrupted part of the reply, such as `$.price`. Absent if the whole reply was changed. */
+  field?: string
+  /** The other source that was down in this case. */
+  down?: string
+  /** The brick that writes or sends the wrong value. */
+  node: string
+  value: string
+  /** What that brick writes or sends in the clean run, or null if it does nothing there. */
+  expected: string | null
+  /** A change to the workflow that was tested, and stops this case. */
+  guard?: string
+}
+
+/** The result of `stress`. `tried` equals `same + refused + reached.length`. */
+export interface StressResult {
+  /**
+   * - `safe`: cases were tried, and none reaches the chain.
+   * - `reached`: at least one case reaches the chain.
+   * - `no-sources`: the workflow requests nothing.
+   * - `inconclusive`: the workflow does not compile, or its clean run fails, writes nothing or reads no field.
+   */
+  verdict: 'safe' | 'reached' | 'no-sources' | 'inconclusive'
+  /** Why the verdict is `inconclusive`. */
+  reason?: string
+  tried: number
+  same: number
+  refused: number
+  reached: StressFinding[]
+  /** True if some cases or a whole source were not tested, so that `safe` holds only for the rest. */
+  incomplete: boolean
+  /** True if a written value depends on a single source, so that a plausible wrong number cannot be detected. */
+  oneSource: boolean
+  /** What the test could not cover. */
+  notes: string[]
+  /** The errors of a workflow that does not compile. */
+  diagnostics: Diagnostic[]
+}
+
+/** The result of `verify`. */
+export interface VerifyResult {
+  /** True if the replay matches and all signatures are valid. Evidence of a failed run can be valid too: see `failure`. */
+  ok: boolean
+  checks: { id: string; title: string; ok: boolean; detail: string }[]
+  /** Set if the evidence states that the run failed or settled only partly. No signature covers this. */
+  failure?: { end: string; reason: string }
+}

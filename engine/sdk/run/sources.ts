@@ -1,0 +1,100 @@
+import * as z from 'zod'
+import { Fault, type HttpReply, type HttpRequest } from '../../../bricks/kit'
+import { makeBundle } from '../../bundle/make-bundle'
+import { secretsFromEnv } from '../../cli/env-secrets'
+import type { Catalogue } from '../../compile/catalogue'
+import type { Compiled } from '../../compile/plan'
+import type { Given } from '../../dry-run/dry-options'
+import { recordedFirst } from '../../dry-run/recording'
+import { describeRequest, sampleData } from '../../dry-run/sample/sample-data'
+import { answerDemo, DEFAULT_DEMO_SEED, isDemoUrl } from '../../network/market'
+import { exchangeSchema } from '../../observe/observation'
+import { withSecrets } from '../../observe/secrets'
+import type { WallClock } from '../../world/clock'
+import type { Http } from '../../world/http'
+import type { DryRunOptions, Reply, RunOptions } from '../options'
+
+const recordingSchema = z.looseObject({ nowMs: z.int().optional(), exchanges: z.array(exchangeSchema) })
+
+/** The clock of a run, and a function that makes one worker’s HTTP. */
+interface Sources {
+  clock: WallClock
+  httpOf(): Http
+}
+
+/** Calls `work` with the data sources that the options describe, and closes any connections afterwards. */
+export async function withSources<T>(
+  { compiled, catalogue }: { compiled?: Compiled; catalogue: Catalogue },
+  { replies, recording = { exchanges: [] }, sample, live, nowMs }: RunOptions,
+  work: (sources: Sources) => Promise<T>,
+): Promise<T> {
+  if (sample && live) throw new RangeError('“sample” cannot be combined with “live”. Choose one of them.')
+  if (nowMs !== undefined && !Number.isSafeInteger(nowMs)) throw new RangeError(`“nowMs” must be whole Unix milliseconds, not ${nowMs}.`)
+  const { data: recorded, error } = recordingSchema.safeParse(recording)
+  if (error) throw new RangeError(`“recording” is not the recording of a dry run:\n${z.prettifyError(error)}`)
+  const fixedMs = nowMs ?? recorded.nowMs ?? (sample ? sampleData.clock.nowMs() : live ? undefined : Date.now())
+  const clock = { nowMs: () => fixedMs ?? Date.now() }
+
+  // A brick would report an error of the caller’s function as a failed source, and might fall back to another.
+  const thrown: unknown[] = []
+  const run = async (last: Http): Promise<T> => {
+    const httpOf = (): Http => {
+      const rest = recordedFirst(recorded.exchanges, last, () => {})
+      return {
+        async request(request) {
+          const reply = await inlineReply(replies, request, clock.nowMs()).catch((cause: unknown) => void thrown.push(cause))
+          return reply ?? rest.request(request)
+        },
+      }
+    }
+    const result = await work({ clock, httpOf })
+    if (thrown.length > 0) throw thrown[0]
+    return result
+  }
+  if (!live || !compiled) return run(sample ? sampleData.httpOf('') : offline(clock))
+  const { withOutside } = await import('../../cli/outside')
+  const secrets = secretsFromEnv(makeBundle(compiled).content, catalogue)
+  return withOutside(clock, (http) => run(withSecrets(http, secrets, clock.nowMs)))
+}
+
+async function inlineReply(replies: RunOptions['replies'], request: HttpRequest, nowMs: number): Promise<HttpReply | undefined> {
+  const { method, url, headers, body } = request
+  const reply: Reply | undefined =
+    typeof replies === 'function'
+      ? await replies({ method, url, headers, ...(body !== undefined && { body }) })
+      : (replies?.[url] ?? replies?.[url.replace(/\?.*/s, '')])
+  if (!reply) return undefined
+  const unknownKey = Object.keys(reply).find((key) => !['status', 'headers', 'json', 'body'].includes(key))
+  if (unknownKey !== undefined)
+    throw new RangeError(`The reply for ${url} has the key “${unknownKey}”. Put its data under “json” or “body”.`)
+  const isJson = reply.json !== undefined
+  const text = isJson ? JSON.stringify(reply.json) : (reply.body ?? '')
+  const given = Object.entries(reply.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])
+  return {
+    status: reply.status ?? 200,
+    headers: { ...(isJson && { 'content-type': 'application/json' }), ...Object.fromEntries(given) },
+    body: text,
+    receivedAtMs: nowMs,
+  }
+}
+
+/** Answers only for the demo market, which is computed in this process. */
+const offline = (clock: WallClock): Http => ({
+  async request(request) {
+    if (isDemoUrl(request.url)) return answerDemo(request, DEFAULT_DEMO_SEED, clock.nowMs())
+    throw new Fault('not_recorded', `There is no reply for ${describeRequest(request)}, and the network is off.`, {
+      remedy: `Add ${request.url} to “replies”, pass a “recording”, or set “sample” or “live”.`,
+    })
+  },
+})
+
+/** Returns the pins and the trigger’s input as the engine takes them. @throws {RangeError} for a pin on an unknown brick. */
+export function givenOf(compiled: Compiled | undefined, { pins = {}, trigger }: Pick<DryRunOptions, 'pins' | 'trigger'>): Given {
+  if (!compiled) return {}
+  const { steps } = compiled.plan
+  const ids = steps.map(({ id }) => id)
+  const unknown = Object.keys(pins).find((id) => !ids.includes(id))
+  if (unknown !== undefined) throw new RangeError(`“pins” names “${unknown}”, but the workflow’s bricks are ${ids.join(', ')}.`)
+  const id = steps.find(({ part }) => part === 'trigger')?.id
+  return { pins: id === undefined || trigger === undefined ? pins : { ...pins, [id]: { ...pins[id], input: trigger } } }
+}

@@ -1,0 +1,33 @@
+import { compile } from '../../compile/compile'
+import { bricksNeeded } from '../../compile/typed-inputs'
+import { loadCatalogue } from '../../start/load-catalogue'
+import { GUARD_BRICKS } from '../../stress/guards/candidate'
+import { stressTest } from '../../stress/stress-test'
+import type { WorkflowSource } from '../graph'
+import type { RunOptions } from '../options'
+import type { StressResult } from '../results'
+import { readWorkflow, withoutFixes } from './compile'
+import { givenOf, withSources } from './sources'
+
+/** Implements `stress`. */
+export async function stressWorkflow(source: WorkflowSource, options: RunOptions): Promise<StressResult> {
+  const parsed = readWorkflow(source)
+  if (!parsed.ok) {
+    const untested = { tried: 0, same: 0, refused: 0, reached: [], incomplete: false, oneSource: false, notes: [] }
+    return { verdict: 'inconclusive', reason: 'The workflow does not compile.', ...untested, diagnostics: withoutFixes(parsed.diagnostics) }
+  }
+  const { graph } = parsed
+  const catalogue = await loadCatalogue([...bricksNeeded(graph).map(({ brick }) => brick), ...GUARD_BRICKS])
+  const built = { ...compile(graph, catalogue), catalogue }
+  const given = givenOf(built.compiled, options)
+  const result = await withSources(built, options, ({ clock, httpOf }) =>
+    stressTest({ graph, catalogue, given, http: httpOf(), nowMs: clock.nowMs() }),
+  )
+  const { limited, incomplete, reached, diagnostics = [], ...rest } = result
+  return {
+    ...rest,
+    reached: reached.map(({ guard, ...finding }) => ({ ...finding, ...(guard && { guard: guard.fix.title }) })),
+    incomplete: incomplete || limited,
+    diagnostics: withoutFixes(diagnostics),
+  }
+}

@@ -1,0 +1,10 @@
+import { replayEvidence } from '../../dry-run/verify-evidence'
+import { loadBricksOf } from '../../start/load-catalogue'
+import type { VerifyResult } from '../results'
+
+/** Implements `verify`. */
+export async function verifyRun(evidence: unknown): Promise<VerifyResult> {
+  const { ok, checks, replay } = await replayEvidence(evidence, loadBricksOf)
+  const { end, reason = '' } = replay?.evidence.run ?? {}
+  return { ok, checks, ...((end === 'failed' || end === 'partly_settled') && { failure: { end, reason } }) }
+}
