@@ -1,6 +1,7 @@
 import { editorTexts } from '../texts'
 import * as arrange from './arrange'
 import * as bricks from './bricks'
+import * as custom from './custom'
 import * as data from './data'
 import type { Command, CommandContext } from './define-command'
 import * as dry from './dry-run'
@@ -49,6 +50,9 @@ export const commands: readonly Command[] = [
   parts.group,
   parts.ungroupParts,
   parts.foldGroup,
+  custom.saveAsBrick,
+  custom.openCustomBrick,
+  custom.unpack,
   ...parts.colours,
   ...parts.resizes,
   arrange.alignLeft,

@@ -12,6 +12,7 @@ const PARTS: Readonly<Record<MenuName, readonly (readonly string[])[]>> = {
     ['view.inspect', 'edit.add-next', 'edit.connect'],
     ['edit.cut', 'edit.copy', 'edit.paste', 'edit.duplicate'],
     ['edit.group', 'edit.ungroup', 'view.zoom-selection'],
+    ['custom.save', 'custom.open', 'custom.unpack'],
     ['dry-run.to', 'dry-run.from', 'dry-run.pause', 'data.pin', 'edit.disable'],
     ['edit.remove-wires', 'edit.remove-keeping', 'edit.delete'],
   ],
@@ -25,7 +26,7 @@ const PARTS: Readonly<Record<MenuName, readonly (readonly string[])[]>> = {
   note: [['edit.edit-part'], ['edit.cut', 'edit.copy', 'edit.duplicate'], COLOURS, ['edit.delete']],
   group: [
     ['edit.edit-part', 'edit.fold-group', 'edit.ungroup', 'view.zoom-selection'],
-    ['edit.cut', 'edit.copy', 'edit.duplicate', 'edit.disable'],
+    ['edit.cut', 'edit.copy', 'edit.duplicate', 'edit.disable', 'custom.save'],
     COLOURS,
     ['edit.delete'],
   ],

@@ -24,6 +24,10 @@ const KeepSecret = lazyComponent(() => import('./keep-secret').then(({ KeepSecre
 const Deploy = lazyComponent(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
 const StressWindow = lazyComponent(() => import('./stress-window').then(({ StressWindow }) => StressWindow), { rare: true })
 const DraftOverlay = lazyComponent(() => import('./draft').then(({ DraftOverlay }) => DraftOverlay), { rare: true })
+const SaveBrickDialog = lazyComponent(() => import('../custom/save/save-brick-dialog').then(({ SaveBrickDialog }) => SaveBrickDialog), {
+  rare: true,
+  typed: true,
+})
 const Tour = lazyComponent(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
 /** The window that is open over the editor, if any. */
@@ -46,6 +50,7 @@ export function Overlays() {
       {overlay?.kind === 'deploy' && <Deploy />}
       {overlay?.kind === 'stress' && <StressWindow />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
+      {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {touring && <Tour />}
       {conflict && <ConflictDialog />}
     </>

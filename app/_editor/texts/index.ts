@@ -1,6 +1,7 @@
 import { arrangeTexts } from './arrange'
 import { canvasTexts } from './canvas'
 import { commandTexts } from './commands'
+import { customTexts } from './custom'
 import { dryRunTexts } from './dry-run'
 import { editTexts } from './edit'
 import { emptyTexts } from './empty'
@@ -27,6 +28,7 @@ export const editorTexts = {
   ...arrangeTexts,
   ...canvasTexts,
   ...commandTexts,
+  ...customTexts,
   ...dryRunTexts,
   ...editTexts,
   ...emptyTexts,

@@ -1,0 +1,32 @@
+/** “My bricks”, and what can be done with a brick in it. */
+export const libraryTexts = {
+  title: 'My bricks',
+  empty: 'Select bricks and choose “Save as brick…” to reuse them in any workflow.',
+  loading: 'Loading…',
+  failed: 'Could not load My bricks.',
+  embedded: 'Only in this workflow',
+  more: (name: string) => `More about ${name}`,
+  add: 'Add to My bricks',
+  addMore: 'Add to My bricks…',
+  share: 'Share…',
+  download: 'Download',
+  remove: 'Remove…',
+  removeTitle: (name: string) => `Remove “${name}”?`,
+  removeText: 'It is removed from My bricks for the whole team. Workflows and deployments that use it keep their own copy.',
+  removeConfirm: 'Remove',
+  removed: (name: string) => `Removed “${name}” from My bricks`,
+  notRemoved: 'Could not remove the brick',
+  shareTitle: (name: string) => `Share “${name}”`,
+  shareText: 'Anyone with the link can see what is inside this version of the brick, and add a copy. The link never includes secrets.',
+  shareShort: 'The brick is encoded in the link. No server stores it.',
+  shareStored: 'The brick is too large for a link, so this installation stores it under its content id.',
+  plainKey: (places: string) =>
+    `A setting looks like a key in plain text: ${places}. Everyone who gets this brick, including your whole team, can read it. Store the key as a secret first.`,
+  added: 'This version is in My bricks.',
+  notAdded: 'Could not add it to My bricks',
+  replaces: (name: string, version: number) =>
+    `Adding it replaces version ${version} of “${name}” in My bricks for the whole team. Workflows that use that version are offered the update.`,
+  useInNew: 'Use in a new workflow',
+  useHere: 'Add to this workflow',
+  notCreated: 'Could not create a workflow',
+} as const
