@@ -151,9 +151,9 @@ describe('an instance', () => {
 describe('running', () => {
   const nowMs = Date.UTC(2026, 0, 1)
   const http = {
-    request: async ({ url }) => ({
-      url,
+    request: async () => ({
       status: 200,
+      receivedAtMs: nowMs,
       headers: {},
       body: JSON.stringify({ price: '3000', time: new Date(nowMs).toISOString() }),
     }),
