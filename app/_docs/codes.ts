@@ -4,6 +4,7 @@ import { chainTriggerCodes } from './codes/chain-triggers'
 import { effectCodes } from './codes/effects'
 import type { CodeEntry, CodeGroup } from './codes/entry'
 import { installationCodes } from './codes/installation'
+import { libraryCodes } from './codes/library'
 import { ownerCodes } from './codes/owner'
 import { requestCodes } from './codes/requests'
 import { runCodes } from './codes/run'
@@ -25,6 +26,7 @@ export type { CodeEntry, CodeGroup } from './codes/entry'
 /** All documented error codes, by group. To add a code, add one entry to its group's file. */
 export const codeGroups: readonly CodeGroup[] = [
   workflowCodes,
+  libraryCodes,
   settingsCodes,
   trustCodes,
   sourceCodes,

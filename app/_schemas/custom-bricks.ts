@@ -6,7 +6,10 @@ import { graphInput, graphSchema, timeMs } from './ids'
 export const customBrickSchema = z.object({
   id: z.string(),
   version: z.int(),
-  file: graphSchema.meta({ description: 'The brick file: a graph with one instance, and the definitions that it needs.' }),
+  file: graphSchema.meta({
+    description: 'The brick file: a graph with one instance, and the definitions that it needs.',
+    schemaOf: 'graph',
+  }),
   isShipped: z.boolean().meta({ description: 'A shipped brick comes with Phat Bricks, and cannot be changed or removed.' }),
   updatedMs: timeMs.meta({ description: 'When this version was saved; 0 for a shipped brick.' }),
   updatedBy: z.string().optional().meta({ description: 'The name of the member who saved this version.' }),

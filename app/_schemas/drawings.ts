@@ -14,6 +14,8 @@ export const drawingSchema = z.object({
   }),
   graph: graphSchema,
   outline: outlineSchema,
-  titles: z.record(z.string(), z.string()).meta({ description: 'What each brick of the graph is called, by its id there.' }),
+  titles: z
+    .record(z.string(), z.string())
+    .meta({ description: 'The title of each brick by its id, including the bricks inside custom bricks.' }),
 })
 export type Drawing = z.output<typeof drawingSchema>

@@ -122,7 +122,8 @@ export const sharedSchema = z.object({ cid: contentId, path: z.string() })
 export const shareParams = z.object({ cid: contentId })
 export const sharedGraphSchema = z.object({ cid: contentId, graph: graphSchema, createdMs: timeMs })
 
-const templateSummary = z.object({
+/** A template as the gallery lists it. */
+export const templateSummarySchema = z.object({
   slug: z.string(),
   name: z.string(),
   summary: z.string(),
@@ -155,11 +156,11 @@ const templateSummary = z.object({
   canEdit: z.boolean().optional().meta({ description: 'Of a published template: whether the caller may replace or remove it.' }),
 })
 /** `GET templates`. */
-export const templateListSchema = z.object({ templates: z.array(templateSummary) })
-export type TemplateSummary = z.output<typeof templateSummary>
+export const templateListSchema = z.object({ templates: z.array(templateSummarySchema) })
+export type TemplateSummary = z.output<typeof templateSummarySchema>
 export const templateParams = z.object({ slug: z.string().regex(/^[a-z0-9-]{1,80}$/) })
-export const templateSchema = templateSummary.extend({
-  graph: graphSchema.meta({ description: 'Always phat.graph/1: without parameters, and with custom bricks unpacked.' }),
+export const templateSchema = templateSummarySchema.extend({
+  graph: graphSchema.meta({ description: 'Always phat.graph/1: without parameters, and with custom bricks unpacked.', schemaOf: 'graph' }),
   packedGraph: graphSchema
     .optional()
     .meta({ description: 'If the template has custom bricks: the graph as it was published, with its definitions and parameters.' }),

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import type { Problem } from '@/app/_schemas'
 import { GET as brick } from '@/app/api/v1/bricks/[id]/route'
 import { GET as list } from '@/app/api/v1/bricks/route'
@@ -6,7 +6,9 @@ import { POST as compile } from '@/app/api/v1/compile/route'
 import { GET as template } from '@/app/api/v1/templates/[slug]/route'
 import { GET as templates } from '@/app/api/v1/templates/route'
 import { bricks } from '@/bricks'
-import { ask } from './test-api'
+import { ask, useTestDatabase } from './test-api'
+
+beforeAll(async () => (await useTestDatabase()).drop)
 
 test('every brick is listed with its settings as JSON Schema', async () => {
   const { body } = await ask<{ bricks: { id: string; config: { type: string } }[] }>(list)

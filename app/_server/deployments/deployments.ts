@@ -8,7 +8,7 @@ import { type Database, database } from '../database'
 import { installation } from '../installation'
 import { presentNotices } from '../owners/notices'
 import { deploymentUnknown, type VersionTerms, withTerms } from '../queries/deployment-rows'
-import { isAhead } from '../queries/workflow-rows'
+import { findAhead } from '../queries/workflow-ahead'
 import { findDrawing } from './drawings'
 import { viewHandovers, viewOperators } from './operator-views'
 import { policyViewOf } from './policy-view'
@@ -68,7 +68,7 @@ export async function getDeployment({
       id: workflow.id,
       name: workflow.name,
       revision: workflow.revision,
-      ahead: workflow.deletedMs === null && (await isAhead(db, id)),
+      ahead: workflow.deletedMs === null && (await findAhead(db, [id])).has(id),
       deleted: workflow.deletedMs !== null,
     },
     hook: hookOf(content, id),

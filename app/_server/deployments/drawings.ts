@@ -4,6 +4,7 @@ import { Fault } from '@/bricks/kit'
 import {
   compile,
   drawBundle,
+  expandGraph,
   findBrick,
   type Graph,
   graphSchema,
@@ -40,8 +41,17 @@ export async function getRunDrawing({ params: { id } }: RouteCall<typeof routes.
 const present = (found: Found): Drawing => ({
   ...found,
   outline: outlineOf(found.graph, catalogue),
-  titles: Object.fromEntries(found.graph.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)?.title ?? brick])),
+  titles: titlesOf(found.graph),
 })
+
+/** The titles of the bricks on the canvas, and of those inside custom bricks by their ids in the bundle. */
+function titlesOf(packed: Graph): Drawing['titles'] {
+  const { graph, instances } = expandGraph(packed)
+  return Object.fromEntries([
+    ...graph.nodes.map(({ id, brick, version }) => [id, findBrick(catalogue, brick, version)?.title ?? brick]),
+    ...[...instances].map(([id, { definition }]) => [id, definition.name]),
+  ])
+}
 
 /** The graph that the bundle of a version came from. */
 export async function findDrawing(db: Database, deploymentId: string, n: number): Promise<Found> {

@@ -1,5 +1,5 @@
 import type { DeploymentSummary, OutdatedBrick } from '@/app/_schemas'
-import { compile, findBrick, type Graph, graphSchema, upgradeFixOf } from '@/engine/core'
+import { compile, expandGraph, findBrick, type Graph, graphSchema, upgradeFixOf } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 import { findDrawing } from './drawings'
@@ -38,13 +38,17 @@ async function storedGraphs(db: Database, rows: readonly Deployed[]): Promise<Ma
   return new Map(drawings.map(({ id, n, text }) => [`${id} ${n}`, text]))
 }
 
-function findOutdatedBricks(graph: Graph): OutdatedBrick[] {
+/** Compiles the expanded graph, because the compiler offers no upgrade for a brick inside a custom brick. */
+function findOutdatedBricks(packed: Graph): OutdatedBrick[] {
+  const { graph, parents } = expandGraph(packed)
   return compile(graph, catalogue).diagnostics.flatMap((diagnostic) => {
     const upgrade = upgradeFixOf(diagnostic)
     const node = graph.nodes.find(({ id }) => id === upgrade?.node)
     if (!upgrade || !node) return []
     const { id, brick, version } = node
     const title = findBrick(catalogue, brick, version)?.title ?? brick
-    return [{ node: id, brick, title, version, newestVersion: upgrade.version, message: diagnostic.message }]
+    const parent = parents.get(id)?.definition.name
+    const message = parent === undefined ? diagnostic.message : `${diagnostic.message} It is inside the custom brick “${parent}”.`
+    return [{ node: id, brick, title, version, newestVersion: upgrade.version, message }]
   })
 }

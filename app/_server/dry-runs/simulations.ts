@@ -1,7 +1,7 @@
 import type { RouteCall, RouteReply, routes } from '@/app/_schemas'
 import { type Hex, hexSchema } from '@/bricks/kit'
 import { familyOf } from '@/bricks/kit/chain-id'
-import { compile, fittingTargets, makeBundle } from '@/engine/core'
+import { compile, expandGraph, fittingTargets, makeBundle } from '@/engine/core'
 import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { Refusal } from '../http/problem'
@@ -25,7 +25,8 @@ export async function simulate({
   const { chains, substrateChains } = installation()
   const terms = deployment ? (await newestVersions(database(), [deployment])).get(deployment)?.act.terms : undefined
   const accounts = await accountsOf(deployment)
-  const fitted = { ...graph, meta: { ...graph.meta, targets: fittingTargets(graph.meta.targets, content.settlements) } }
+  const expanded = expandGraph(graph).graph
+  const fitted = { ...expanded, meta: { ...expanded.meta, targets: fittingTargets(expanded.meta.targets, content.settlements) } }
   const context = { graph: fitted, content, chains, substrateChains, accounts, deployment: deployment ?? null, terms, committee }
   return { slots: await Promise.all(slots.map((slot) => SIMULATORS[familyOf(slot.chain)](slot, context))) }
 }

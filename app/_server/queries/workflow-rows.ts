@@ -3,6 +3,7 @@ import { deploymentStatusSchema, type RouteResult, type routes, type workflowSum
 import { Fault } from '@/bricks/kit'
 import { Prisma } from '@/prisma/client/client'
 import type { Database, Transaction } from '../database'
+import { findAhead } from './workflow-ahead'
 
 const MAX_BRICK_IDS = 12
 
@@ -25,28 +26,7 @@ const deploymentSchema = z.object({
   version: z.int(),
   revision: z.int().nullable(),
   bundle_cid: z.string(),
-  ahead: z.boolean().optional(),
 })
-
-/** What would run of a graph: its bricks without their places, and its wires, both in any order. */
-const meaningOf = (graph: Prisma.Sql): Prisma.Sql =>
-  Prisma.sql`(select jsonb_agg(node - 'position' order by node->>'id') from jsonb_array_elements(${graph}->'nodes') as node),
-    (select jsonb_agg(wire order by wire) from jsonb_array_elements(${graph}->'wires') as wire)`
-
-/** Matches the JSON escapes that jsonb rejects, NUL and lone surrogates, unless their backslash is escaped itself. */
-const UNSTORABLE_ESCAPE = String.raw`(?<!\\)((?:\\\\)*)(?:\\u(?:0000|d[89a-f][0-9a-f]{2}))+`
-
-/** The graph that version `v` runs: its revision, or its drawing if the request named no revision or one that gives another bundle. */
-const deployedGraph = Prisma.sql`coalesce(
-    (select graph from revision where workflow_id = w.id and n = v.revision),
-    (select regexp_replace(text, ${UNSTORABLE_ESCAPE}, ${String.raw`\1?`}, 'g')::jsonb from drawing where deployment_id = v.deployment_id and n = v.n))`
-
-/** Whether the newest revision of a workflow `w` would run something else than version `v`. */
-const aheadSql = Prisma.sql`case when v.revision = w.revision then false else coalesce((
-    select (${meaningOf(Prisma.sql`now.graph`)}) is distinct from (${meaningOf(Prisma.sql`was.graph`)})
-    from revision now, (select ${deployedGraph} as graph offset 0) was
-    where now.workflow_id = w.id and now.n = w.revision and was.graph is not null
-  ), v.revision < w.revision, false) end`
 
 /** Workflows as lists show them, newest edit first; the database reads the graphs, so that none travels. */
 export async function readSummaries(
@@ -61,9 +41,13 @@ export async function readSummaries(
       where ${where} order by w.updated_ms desc, w.id desc ${limit === undefined ? Prisma.empty : Prisma.sql`limit ${limit}`}`,
   )
   const deployments = deploymentSchema.array().parse(
-    await db.$queryRaw`select d.workflow_id, d.id, d.name, d.status, d.version, v.revision, v.bundle_cid, ${aheadSql} as ahead
-      from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version join workflow w on w.id = d.workflow_id
+    await db.$queryRaw`select d.workflow_id, d.id, d.name, d.status, d.version, v.revision, v.bundle_cid
+      from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
       where d.status <> 'closed' and d.workflow_id = any(${rows.map(({ id }) => id)}) order by d.created_ms desc`,
+  )
+  const ahead = await findAhead(
+    db,
+    deployments.map(({ id }) => id),
   )
   const running = new Map<string, (typeof deployments)[number][]>()
   for (const one of deployments) running.set(one.workflow_id, [...(running.get(one.workflow_id) ?? []), one])
@@ -77,8 +61,9 @@ export async function readSummaries(
     updatedMs: row.updated_ms,
     bricks: row.brick_ids.length,
     brickIds: row.brick_ids.slice(0, MAX_BRICK_IDS),
-    deployments: (running.get(row.id) ?? []).map(({ id, name, status, version, revision, bundle_cid, ahead = false }) => ({
-      ...{ id, name, status, version, revision, ahead },
+    deployments: (running.get(row.id) ?? []).map(({ id, name, status, version, revision, bundle_cid }) => ({
+      ...{ id, name, status, version, revision },
+      ahead: ahead.has(id),
       bundleId: bundle_cid,
     })),
   }))
@@ -119,17 +104,6 @@ export async function readRevisions(
     })),
     more: rows.length > limit,
   }
-}
-
-const aheadSchema = z.tuple([z.object({ ahead: z.boolean() })])
-
-/** Whether a deployment’s workflow has been edited since so that something else would run. */
-export async function isAhead(db: Database, deployment: string): Promise<boolean> {
-  const [{ ahead }] = aheadSchema.parse(
-    await db.$queryRaw`select ${aheadSql} as ahead from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
-      join workflow w on w.id = d.workflow_id where d.id = ${deployment}`,
-  )
-  return ahead
 }
 
 /** Nothing has this id. */

@@ -16,7 +16,9 @@ const RAW_FIELDS: Partial<Record<OperationName, RegExp>> = {
   dryRun: /^(graph\.(?!name$)|given\.)/,
   simulate: GRAPH,
   tryBrick: /^(config|inputs)\./,
-  // Pins are removed before a share is stored, and the importer cleans its text.
+  // Pins are removed before a share, template or custom brick is stored, and the importer cleans its text.
+  publishTemplate: /^graph\.meta\.pins\./,
+  saveCustomBrick: /^file\.meta\.pins\./,
   shareGraph: /^graph\.meta\.pins\./,
   makeDraft: /^(text$|answers\.)/,
 }

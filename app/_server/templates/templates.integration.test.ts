@@ -5,11 +5,13 @@ import { filterTemplates } from '@/app/_workflows/filter-templates'
 import { costWords } from '@/app/_workflows/template-cost'
 import { GET } from '@/app/api/v1/templates/route'
 import { shelf } from '@/engine/server'
-import { ask } from '../test-api'
+import { ask, useTestDatabase } from '../test-api'
 
 let templates: TemplateSummary[]
 beforeAll(async () => {
+  const { drop } = await useTestDatabase()
   templates = (await ask<{ templates: TemplateSummary[] }>(GET)).body.templates
+  return drop
 })
 
 test('every template has its place, a cost unless it writes to a Substrate chain, and the list carries no graph', () => {

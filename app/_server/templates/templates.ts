@@ -1,70 +1,67 @@
-import { readdir, readFile } from 'node:fs/promises'
-import path from 'node:path'
-import type { RouteCall, routes, TemplateSummary } from '@/app/_schemas'
+import { type TemplateSummary, templateSummarySchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
-import { familyOf } from '@/bricks/kit/chain-id'
-import { compile, dependsOnOneSource, type Graph, makeBundle, parseGraphText } from '@/engine/core'
-import { compareTemplates, shelf, templateKeywords } from '@/engine/server'
-import { catalogue } from '../catalogue'
-import { templateCost } from './template-cost'
-import { templateNeeds } from './template-needs'
+import type { Graph } from '@/engine/core'
+import { compareTemplates } from '@/engine/server'
+import { type Caller, callerOf } from '../access/caller'
+import { type Asking, suffices } from '../access/roles'
+import { database } from '../database'
+import type { Call, Reply } from '../http/use-case'
+import { skipInvalid } from '../skip-invalid'
+import { parseStoredGraph } from '../stored-graph'
+import { describeTemplate } from './describe-template'
+import { readTemplateFile, readTemplateFiles } from './template-files'
 
-const folder = (): string => path.join(process.cwd(), 'public', 'templates')
+const publisher = { memberId: true, member: { select: { name: true } } } as const
 
-/** A template with its graph. */
-export interface Template extends TemplateSummary {
-  graph: Graph
+/** Lists the shipped templates in the gallery’s order. Added files and published templates follow by name. */
+export async function listTemplates(_: unknown, request: Asking): Reply<'listTemplates'> {
+  const [files, caller] = await Promise.all([readTemplateFiles(), callerOf(request)])
+  const rows = await database().publishedTemplate.findMany({
+    where: { slug: { notIn: files.map(({ slug }) => slug) } },
+    select: { slug: true, summary: true, ...publisher },
+    orderBy: { slug: 'asc' },
+  })
+  const published = rows.flatMap((row) => {
+    const summary = skipInvalid(`The published template ${row.slug}`, () => templateSummarySchema.parse(JSON.parse(row.summary)))
+    return summary ? [{ ...summary, ...publicationOf(row, caller) }] : []
+  })
+  return { templates: [...files, ...published].sort(compareTemplates) }
 }
 
-/** A file is compiled and priced once, until it changes. */
-const known = new Map<string, { text: string; template: Template }>()
-
-/** Reads a template by its slug. @throws {Fault} `template_unknown`. */
-export async function readTemplate(slug: string): Promise<Template> {
-  const unknown = (cause?: unknown) =>
-    new Fault('template_unknown', `There is no template “${slug}”.`, { remedy: 'Choose one from the Templates page.', cause })
-  if (!/^[a-z0-9-]{1,80}$/.test(slug)) throw unknown()
-  let text: string
-  try {
-    text = await readFile(path.join(folder(), `${slug}.json`), 'utf8')
-  } catch (cause) {
-    throw unknown(cause)
-  }
-  const before = known.get(slug)
-  if (before?.text === text) return before.template
-  const parsed = parseGraphText(text)
-  if (!parsed.ok) throw unknown(new Error(parsed.diagnostics.map(({ message }) => message).join(' ')))
-  const template = templateOf(slug, parsed.graph)
-  known.set(slug, { text, template })
-  return template
+/** Returns a template with its graph. @throws {Fault} `template_unknown`. */
+export async function getTemplate({ params: { slug } }: Call<'getTemplate'>, request: Asking): Reply<'getTemplate'> {
+  const file = await readTemplateFile(slug)
+  if (file) return file.template
+  const { row, source } = await readPublished(slug)
+  const template = skipInvalid(`The published template ${slug}`, () => describeTemplate(slug, source))
+  if (!template) throw templateUnknown(slug)
+  return { ...template, ...publicationOf(row, await callerOf(request)) }
 }
 
-function templateOf(slug: string, graph: Graph): Template {
-  const brickIds = graph.nodes.map(({ brick }) => brick)
-  const { summary, tags } = graph.meta
-  const { topics = [] } = shelf.find((one) => one.slug === slug) ?? {}
-  const { compiled } = compile(graph, catalogue, { deploying: true })
-  const content = compiled && makeBundle(compiled).content
-  // Costs are estimated as gas on a rollup, which says nothing about the fees of a Substrate chain.
-  const isGas = Object.values(graph.meta.targets).every((targets) => targets.every(({ chain }) => familyOf(chain) === 'evm'))
-  return {
-    ...{ slug, name: graph.name, summary, tags, bricks: brickIds.length, brickIds: [...new Set(brickIds)], graph },
-    topics,
-    parameters: [],
-    isPublished: false,
-    oneSource: compiled ? dependsOnOneSource(compiled, catalogue) : false,
-    keywords: templateKeywords(slug, brickIds),
-    ...(content ? templateNeeds(content, graph.meta.targets) : { data: null, needs: ['its problems fixed'] }),
-    cost: content && isGas && !content.settlements.some(({ call }) => call) ? templateCost(content) : null,
-  }
+/** Returns a template’s graph as its file has it, or as it was published. @throws {Fault} `template_unknown`. */
+export const readTemplateSource = async (slug: string): Promise<Graph> =>
+  ((await readTemplateFile(slug)) ?? (await readPublished(slug))).source
+
+async function readPublished(slug: string) {
+  const row = await database().publishedTemplate.findUnique({ where: { slug }, select: { text: true, ...publisher } })
+  const source = row && skipInvalid(`The published template ${slug}`, () => parseStoredGraph(row.text))
+  if (!row || !source) throw templateUnknown(slug)
+  return { row, source }
 }
 
-/** Gives a template. */
-export const getTemplate = ({ params: { slug } }: RouteCall<typeof routes.getTemplate>): Promise<Template> => readTemplate(slug)
+const publicationOf = (
+  { memberId, member }: { memberId: string | null; member: { name: string } | null },
+  caller: Caller,
+): Pick<TemplateSummary, 'isPublished' | 'publishedBy' | 'canEdit'> => ({
+  isPublished: true,
+  ...(member ? { publishedBy: member.name } : {}),
+  canEdit: canEditTemplate(caller, memberId),
+})
 
-/** Lists the templates of this installation in the gallery’s order; those that an admin added follow by name. */
-export async function listTemplates(): Promise<{ templates: TemplateSummary[] }> {
-  const files = (await readdir(folder()).catch(() => [])).filter((file) => file.endsWith('.json'))
-  const templates = await Promise.all(files.map((file) => readTemplate(file.slice(0, -'.json'.length))))
-  return { templates: templates.sort(compareTemplates) }
-}
+/** Whether a caller may replace or remove a template that the member `publisherId` published. */
+export const canEditTemplate = ({ role, member }: Caller, publisherId: string | null): boolean =>
+  role === 'admin' || (suffices(role, 'editor') && member?.id === publisherId)
+
+/** The fault of a slug that names no template. */
+export const templateUnknown = (slug: string): Fault =>
+  new Fault('template_unknown', `There is no template “${slug}”.`, { remedy: 'Choose one from the Templates page.' })

@@ -3,7 +3,7 @@ import type { DraftResponse } from '@/app/_schemas'
 import { POST } from '@/app/api/v1/drafts/route'
 import { readTemplates } from '@/engine/cli/draft-templates'
 import { emptyGraph } from '@/engine/core'
-import { listTemplates } from '../templates/templates'
+import { readTemplateFiles } from '../templates/template-files'
 import { ask, useTestDatabase } from '../test-api'
 
 let database: Awaited<ReturnType<typeof useTestDatabase>>
@@ -26,7 +26,7 @@ it('offers the nearest templates when no shape fits', async () => {
 })
 
 it('searches the same templates as the command line', async () => {
-  const { templates } = await listTemplates()
+  const templates = await readTemplateFiles()
   expect(templates).toMatchObject(await readTemplates('public/templates'))
 })
 

@@ -4,7 +4,7 @@ import { catalogue } from '../catalogue'
 import { statuses } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
-import { listTemplates } from '../templates/templates'
+import { readTemplateFiles } from '../templates/template-files'
 
 /** Drafts a graph from a sentence or a job. Nothing of the text is stored or logged: it may hold keys. */
 export async function makeDraft({ body: { text, fileName, answers } }: Call<'makeDraft'>): Reply<'makeDraft'> {
@@ -12,9 +12,7 @@ export async function makeDraft({ body: { text, fileName, answers } }: Call<'mak
     const { filled, ...modelError } = isSentence(text, fileName) && wantsModel(text) ? await askModel(text) : {}
     const draft = draftText(text, { catalogue, answers, fileName, filled })
     if (draft.from !== 'sentence' || draft.graph) return { ...draft, ...modelError }
-    // Templates are only a suggestion, so an invalid template file does not fail the draft. The gallery reports it.
-    const { templates } = await listTemplates().catch(() => ({ templates: [] }))
-    return { ...withNearestTemplates(draft, text, templates), ...modelError }
+    return { ...withNearestTemplates(draft, text, await readTemplateFiles()), ...modelError }
   } catch (error) {
     throw unlogged(error)
   }

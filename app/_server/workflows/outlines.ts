@@ -1,7 +1,7 @@
 import { outlineOf } from '@/app/_previews/outline'
 import type { Outline, RouteCall, routes } from '@/app/_schemas'
 import { catalogue } from '../catalogue'
-import { readTemplate } from '../templates/templates'
+import { readTemplateSource } from '../templates/templates'
 import { newestGraph } from './workflows'
 
 /** Outlines a workflow’s newest graph. */
@@ -10,4 +10,4 @@ export const outlineWorkflow = async ({ params: { id } }: RouteCall<typeof route
 
 /** Outlines a template’s graph. */
 export const outlineTemplate = async ({ params: { slug } }: RouteCall<typeof routes.outlineTemplate>): Promise<Outline> =>
-  outlineOf((await readTemplate(slug)).graph, catalogue)
+  outlineOf(await readTemplateSource(slug), catalogue)

@@ -14,7 +14,7 @@ import type { Call, Reply } from '../http/use-case'
 import { newId } from '../new-id'
 import { readRevisions, readSummaries, workflowUnknown } from '../queries/workflow-rows'
 import { countWorkflows, matching, readTags, searchedBy } from '../queries/workflow-search'
-import { readTemplate } from '../templates/templates'
+import { readTemplateSource } from '../templates/templates'
 import { eraseExpired, KEPT_MS, stillKept } from './deleted-workflows'
 import { freeName } from './free-name'
 
@@ -42,7 +42,7 @@ export async function createWorkflow(
   { body: { name, graph, template, numbered } }: Call<'createWorkflow'>,
   request: Asking,
 ): Reply<'createWorkflow'> {
-  const source = graph ?? (template === undefined ? emptyGraph() : (await readTemplate(template)).graph)
+  const source = graph ?? (template === undefined ? emptyGraph() : await readTemplateSource(template))
   const wanted = name ?? (source.name.trim() || 'Untitled')
   const id = newId()
   const { member } = await callerOf(request)

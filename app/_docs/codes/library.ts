@@ -1,0 +1,45 @@
+import type { CodeGroup } from './entry'
+
+/** Errors of saving a custom brick or publishing a template. */
+export const libraryCodes: CodeGroup = {
+  id: 'library',
+  title: 'Library and gallery',
+  text: 'These errors occur when you save a custom brick to the team’s library, or publish a template to the gallery.',
+  codes: {
+    not_a_brick_file: {
+      title: 'Not a brick file',
+      cause: 'A brick file is a graph with exactly one custom brick, its definition, and no wires. This file is an ordinary workflow.',
+      remedy: 'Open the workflow in the editor, select its bricks, and choose Save as brick.',
+    },
+    custom_brick_invalid: {
+      title: 'Invalid custom brick',
+      cause: 'The custom brick contains itself, is nested too deeply, expands to too many bricks, or refers to a brick that it lacks.',
+      remedy: 'Correct what the message names, and save it again.',
+    },
+    custom_brick_conflict: {
+      title: 'The library has this version or a newer one',
+      cause: 'Someone saved the custom brick while you edited it, or your file or link holds an older version.',
+      remedy: 'Use the library’s version, save yours with a higher version to replace it, or save it as a new custom brick.',
+    },
+    custom_brick_shipped: {
+      title: 'A shipped custom brick cannot be changed',
+      cause: 'The id belongs to a custom brick that comes with Phat Bricks.',
+      remedy: 'Unpack it in a workflow, and save the bricks as a new custom brick.',
+    },
+    custom_brick_unknown: {
+      title: 'Custom brick not found',
+      cause: 'The library has no custom brick with this id. Someone may have removed it.',
+      remedy: 'Reload the list. Workflows that use the custom brick keep their copy of it.',
+    },
+    template_shipped: {
+      title: 'A shipped template cannot be changed',
+      cause: 'The slug belongs to a template file of the installation.',
+      remedy: 'Publish your workflow as a new template, without a slug.',
+    },
+    library_full: {
+      title: 'The library or gallery is full',
+      cause: 'An installation holds at most 200 custom bricks of 5 MB in total, and 200 published templates.',
+      remedy: 'Remove those that are no longer needed. Existing workflows are not affected.',
+    },
+  },
+}

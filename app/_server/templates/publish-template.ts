@@ -1,0 +1,94 @@
+import { type Graph, MAX_GRAPH_BYTES, pruneDefinitions, slugOf, withoutPins } from '@/engine/core'
+import { type Caller, callerOf } from '../access/caller'
+import type { Asking } from '../access/roles'
+import { bundleToDeploy } from '../bundles/compile'
+import { database, type Transaction } from '../database'
+import { Refusal } from '../http/problem'
+import type { Call, Reply } from '../http/use-case'
+import { newId } from '../new-id'
+import { checkForm } from './check-form'
+import { describeTemplate } from './describe-template'
+import { readTemplateFile } from './template-files'
+import { canEditTemplate, templateUnknown } from './templates'
+
+const MAX_TEMPLATES = 200
+/** The list of templates includes each one’s parameters. */
+const MAX_PARAMETER_BYTES = 40_000
+
+/**
+ * Publishes a graph to the gallery, or replaces a published template.
+ * @throws {Fault} `does_not_compile`, `too_large`, `library_full`, and those of {@link requireEditable}.
+ */
+export async function publishTemplate({ body }: Call<'publishTemplate'>, request: Asking): Reply<'publishTemplate'> {
+  const caller = await callerOf(request)
+  const source = pruneDefinitions(withoutPins({ ...body.graph, name: body.graph.name.trim() || 'Untitled' }))
+  // The random suffix keeps a new slug apart from those of later releases, and from links to a removed template.
+  const slug = body.slug ?? `${slugOf(source.name)}-${newId().slice(-6)}`
+  const data = { ...columnsOf(slug, source), updatedMs: Date.now() }
+  await database().$transaction(async (tx) => {
+    await lockTemplates(tx)
+    if (body.slug !== undefined) {
+      await requireEditable(tx, slug, caller)
+      return tx.publishedTemplate.update({ where: { slug }, data, select: { slug: true } })
+    }
+    if ((await tx.publishedTemplate.count()) >= MAX_TEMPLATES)
+      throw new Refusal(
+        'library_full',
+        `The gallery is full: it holds at most ${MAX_TEMPLATES} published templates.`,
+        'Remove or replace a template that is no longer needed.',
+      )
+    return tx.publishedTemplate.create({ data: { slug, ...data, memberId: caller.member?.id ?? null }, select: { slug: true } })
+  })
+  return { slug }
+}
+
+/** Removes a published template. @throws {Fault} those of {@link requireEditable}. */
+export async function unpublishTemplate({ params: { slug } }: Call<'unpublishTemplate'>, request: Asking): Reply<'unpublishTemplate'> {
+  const caller = await callerOf(request)
+  await database().$transaction(async (tx) => {
+    await lockTemplates(tx)
+    await requireEditable(tx, slug, caller)
+    await tx.publishedTemplate.deleteMany({ where: { slug } })
+  })
+  return { slug }
+}
+
+const lockTemplates = (tx: Transaction) => tx.$executeRaw`select pg_advisory_xact_lock(hashtext('published_template'))`
+
+function columnsOf(slug: string, source: Graph): { text: string; summary: string } {
+  requireSize('The template', source, MAX_GRAPH_BYTES)
+  bundleToDeploy(source)
+  checkForm(source)
+  const { graph, packedGraph: _, ...summary } = describeTemplate(slug, source)
+  requireSize('The template with its custom bricks unpacked', graph, MAX_GRAPH_BYTES)
+  requireSize('The list of parameters', summary.parameters, MAX_PARAMETER_BYTES)
+  return { text: JSON.stringify(source), summary: JSON.stringify(summary) }
+}
+
+function requireSize(what: string, value: unknown, maxBytes: number): void {
+  const bytes = Buffer.byteLength(JSON.stringify(value))
+  if (bytes <= maxBytes) return
+  throw new Refusal(
+    'too_large',
+    `${what} has ${Math.ceil(bytes / 1000)} kB, and the limit is ${maxBytes / 1000} kB.`,
+    'Shorten the longest settings and default values.',
+  )
+}
+
+/** @throws {Fault} `template_shipped`, `template_unknown`, `role_missing`. */
+async function requireEditable(tx: Transaction, slug: string, caller: Caller): Promise<void> {
+  if (await readTemplateFile(slug))
+    throw new Refusal(
+      'template_shipped',
+      `The template “${slug}” comes with this installation, and cannot be replaced or removed.`,
+      'Publish your workflow as a new template.',
+    )
+  const row = await tx.publishedTemplate.findUnique({ where: { slug }, select: { memberId: true } })
+  if (!row) throw templateUnknown(slug)
+  if (!canEditTemplate(caller, row.memberId))
+    throw new Refusal(
+      'role_missing',
+      'Only its publisher or an admin can replace or remove a published template.',
+      'Ask one of them, or publish your workflow as a new template.',
+    )
+}
