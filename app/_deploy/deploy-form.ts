@@ -2,6 +2,7 @@ import {
   type CommitteePolicy,
   type CommitteeTerms,
   type DeploymentTerms,
+  expandGraph,
   type Generation,
   type Graph,
   generationOf,
@@ -9,6 +10,7 @@ import {
   operatorsOf,
   policyOf,
   type SettlementPoint,
+  TARGET_CHAIN,
   termsTargetSchema,
 } from '@/engine/core'
 import { answerTexts } from './answer-texts'
@@ -64,19 +66,37 @@ export const chainsFor = ({ feed, call }: SettlementPoint, chains: readonly Offe
 
 const isAnswerContract = (contract: string): boolean => contract === 'requests' || contract === 'randomness'
 
-/** The form a sheet opens with: the terms in force for an upgrade, else the graph’s own targets, else the first chain. */
+/** Whether a parameter or a custom brick sets the chain of a settle brick. */
+const hasPresetChain = (graph: Graph, node: string): boolean =>
+  expandGraph(graph).parents.has(node) ||
+  (graph.meta.parameters ?? []).some(({ settings }) => settings.some((one) => one.node === node && one.path[0] === TARGET_CHAIN))
+
+/**
+ * The form a sheet opens with: the terms in force for an upgrade, else the graph’s own targets, else the first chain. A preset chain is never
+ * replaced by another: if it has changed since `runningGraph`, it overrides the terms, and if it is not offered, the owner must choose.
+ */
 export function initialForm(
   graph: Graph,
   settlements: readonly SettlementPoint[],
   offered: readonly OfferedChain[],
   terms?: DeploymentTerms,
+  runningGraph?: Graph,
 ): DeployForm {
   const targetsOf = (point: SettlementPoint): TargetDraft[] => {
     const { node, feed, call, answer } = point
     if (answer) return [{ chain: answer.chain, contract: answer.contract }]
     if (call) return [{ chain: call.chain, contract: 'call' }]
     const chains = chainsFor(point, offered).map(({ id }) => id)
-    const named: readonly TargetDraft[] = terms?.targets[node] ?? graph.meta.targets[node] ?? []
+    const own = expandGraph(graph).graph.meta.targets[node] ?? []
+    const preset = hasPresetChain(graph, node) ? own[0]?.chain : undefined
+    const signed = terms?.targets[node]
+    const isRetargeted =
+      preset !== undefined &&
+      runningGraph !== undefined &&
+      expandGraph(runningGraph).graph.meta.targets[node]?.[0]?.chain !== preset &&
+      !signed?.some(({ chain }) => chain === preset)
+    const named: readonly TargetDraft[] = signed && !isRetargeted ? signed : own
+    if (named === own && preset !== undefined && !chains.includes(preset)) return []
     const wanted = named.filter(({ chain, contract }) => chains.includes(chain) && !isAnswerContract(contract))
     if (wanted.length > 0)
       return wanted.map((target) => (feed ? target : { chain: target.chain, contract: target.contract === 'feed' ? '' : target.contract }))

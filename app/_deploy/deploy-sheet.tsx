@@ -120,16 +120,17 @@ function Filled({
   onSign,
   onFail,
 }: FilledProps) {
-  const { upgrade, runningGraph } = purpose
-  const edits = useMemo(
-    () => (runningGraph === undefined ? [] : listWorkflowChanges(graphSchema.parse(runningGraph), graph, catalogue)),
-    [runningGraph, graph],
-  )
+  const { upgrade, runningGraph: stored } = purpose
+  const runningGraph = useMemo(() => (stored === undefined ? undefined : graphSchema.parse(stored)), [stored])
+  const edits = useMemo(() => (runningGraph ? listWorkflowChanges(runningGraph, graph, catalogue) : []), [runningGraph, graph])
   const isReplacing = replacesOperatorIn !== undefined
   // Replacing an operator must not adopt a multiplier that the chain has been given since.
   const offered = isReplacing ? chains.map((chain) => ({ ...chain, deliveryMultiplier: 1 })) : chains
   const context = { chains: offered, running: upgrade?.terms }
-  const deploying = useDeploy({ graph, workflowId, revision, upgrade, calls: lastDryRun.calls, typed, onType, onSign, onFail }, offered)
+  const deploying = useDeploy(
+    { graph, workflowId, revision, upgrade, runningGraph, calls: lastDryRun.calls, typed, onType, onSign, onFail },
+    offered,
+  )
   const { form, change, quote, quoteProblem, settlements, stage, generation, isQuoted } = deploying
   const warnings = useWarnings(graph)
   const policy = { form, change, quote }

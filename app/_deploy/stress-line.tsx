@@ -6,7 +6,7 @@ import { useStressTest } from '@/app/_stress/use-stress-test'
 import { Badge } from '@/app/_ui/badge'
 import { Button } from '@/app/_ui/button'
 import { bricks } from '@/bricks'
-import { catalogueOf, compile, dependsOnOneSource, type Graph } from '@/engine/core'
+import { catalogueOf, compile, dependsOnOneSource, expandGraph, type Graph } from '@/engine/core'
 
 const catalogue = catalogueOf(bricks)
 
@@ -58,7 +58,7 @@ function RunningVerdict({ graph }: { graph: Graph }) {
 }
 
 /** Returns the first HTTP method other than GET and HEAD that an HTTP fetch uses. GraphQL also posts, but refuses mutations. */
-const unsafeMethodOf = ({ nodes }: Graph): string | undefined =>
-  nodes
-    .flatMap(({ brick, config: { method } }) => (brick === 'http-fetch' && typeof method === 'string' ? [method] : []))
+const unsafeMethodOf = (graph: Graph): string | undefined =>
+  expandGraph(graph)
+    .graph.nodes.flatMap(({ brick, config: { method } }) => (brick === 'http-fetch' && typeof method === 'string' ? [method] : []))
     .find((method) => method !== 'GET' && method !== 'HEAD')

@@ -25,6 +25,8 @@ export interface DeploySubject {
   revision?: number | undefined
   /** The deployment that gets a new version; a new one starts when absent. */
   upgrade?: { id: Hex; owner: Hex; terms: DeploymentTerms } | undefined
+  /** The workflow that the upgraded deployment runs now. */
+  runningGraph?: Graph | undefined
   /** The calldata of the last dry run, by node, with which the targets are checked. */
   calls?: Record<string, string> | undefined
   /** What was typed so far. It is kept outside, because connecting a wallet takes the form off the screen for a moment. */
@@ -45,12 +47,12 @@ export type DeployPhase =
 
 /** The form, what it would do, the act to sign, and the signing. */
 export function useDeploy(
-  { graph, workflowId, revision, upgrade, calls, typed, onType, onSign, onFail }: DeploySubject,
+  { graph, workflowId, revision, upgrade, runningGraph, calls, typed, onType, onSign, onFail }: DeploySubject,
   chains: readonly OfferedChain[],
 ) {
   const { account, isGone } = useWallet()
   const compiled = useMemo(() => compile(graph, catalogue, { deploying: true }).compiled, [graph])
-  const [initial] = useState(() => initialForm(graph, compiled?.settlements ?? [], chains, upgrade?.terms))
+  const [initial] = useState(() => initialForm(graph, compiled?.settlements ?? [], chains, upgrade?.terms, runningGraph))
   const form: DeployForm = { ...(typed ?? initial), signer: account?.owner }
   const [stage, setStage] = useState<DeployPhase>({ phase: 'editing' })
   const [renewedMs, setRenewedMs] = useState(0)

@@ -2,14 +2,18 @@ import * as z from 'zod'
 import { diffGraphs } from '@/app/_editor/versions/diff/diff-graphs'
 import { type Change, listChanges, nameBricks } from '@/app/_editor/versions/diff/diff-words'
 import { formatDuration, readSettings } from '@/bricks/kit'
-import { type Catalogue, emptyGraph, findBrick, type Graph, type GraphNode } from '@/engine/core'
+import { type Catalogue, emptyGraph, expandGraph, findBrick, type Graph, type GraphNode } from '@/engine/core'
 
 const configSchema = z.record(z.string(), z.json())
 const fieldSchema = z.object({ title: z.string(), widget: z.string(), unit: z.string() }).partial()
 const fieldsSchema = z.object({ properties: z.record(z.string(), fieldSchema) })
 
-/** Lists the edits that change what runs: bricks, settings and wires. Settings are named by their labels. */
-export function listWorkflowChanges(running: Graph, next: Graph, catalogue: Catalogue): Change[] {
+/**
+ * Lists the edits that change what runs: bricks, settings and wires. Settings are named by their labels. Custom bricks are expanded, so an
+ * edit inside one is listed, and packing or unpacking is not.
+ */
+export function listWorkflowChanges(before: Graph, after: Graph, catalogue: Catalogue): Change[] {
+  const [running, next] = [expandGraph(before).graph, expandGraph(after).graph]
   const diff = diffGraphs(normalize(running, catalogue), normalize(next, catalogue))
   return listChanges(diff, nameBricks(catalogue, running, next)).map((change) => {
     const node = change.settings.length > 0 ? next.nodes.find(({ id }) => id === change.bricks[0]) : undefined
