@@ -1,7 +1,6 @@
 'use client'
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { DryRunResult } from '@/engine/core'
-import { callApi, type Problem, routes, toProblem } from '../_client/api'
 import { agreedValue, marksOf, outcomeSentence } from '../_editor/dry-run/view'
 import { sayJudged } from '../_editor/show/values'
 import { WorkerSquares } from '../_marks/worker-squares'
@@ -10,11 +9,9 @@ import { Skeleton } from '../_ui/skeleton'
 import { ToneText } from '../_ui/tone-text'
 import type { Drawn } from './draw-draft'
 import { draftTexts } from './texts'
+import { useDryRun } from './use-dry-run'
 
 const texts = draftTexts.dry
-/** Who answers quickly starts no dry run for each answer. */
-const SETTLE_MS = 400
-const BUSY_MS = 2000
 
 /** The dry run beside a draft. `onDemo` is there where the draft can change to the demo market. */
 export function DraftDryRun({ drawn, onDemo }: { drawn: Drawn | undefined; onDemo: (() => void) | undefined }) {
@@ -33,26 +30,7 @@ export function DraftDryRun({ drawn, onDemo }: { drawn: Drawn | undefined; onDem
 
 function Run({ drawn: { graph, held }, onDemo }: { drawn: Drawn; onDemo: (() => void) | undefined }) {
   const [body, setBody] = useState(held.length === 0 ? { graph } : undefined)
-  const [outcome, setOutcome] = useState<{ result?: DryRunResult; problem?: Problem }>()
-  useEffect(() => {
-    if (!body) return
-    const leave = new AbortController()
-    const run = () =>
-      callApi(routes.dryRun, { body }, { signal: leave.signal }).then(
-        (result) => setOutcome({ result }),
-        (error: unknown) => {
-          if (leave.signal.aborted) return
-          const problem = toProblem(error)
-          if (problem.code === 'dry_runs_busy') timer = window.setTimeout(run, BUSY_MS)
-          else setOutcome({ problem })
-        },
-      )
-    let timer: number = window.setTimeout(run, SETTLE_MS)
-    return () => {
-      clearTimeout(timer)
-      leave.abort()
-    }
-  }, [body])
+  const outcome = useDryRun(body)
   const running = body !== undefined && !outcome
   const { result, problem } = outcome ?? {}
   return (
@@ -80,14 +58,7 @@ function Run({ drawn: { graph, held }, onDemo }: { drawn: Drawn; onDemo: (() => 
             {texts.demo}
           </Button>
         )}
-        <Button
-          size="sm"
-          busy={running}
-          onClick={() => {
-            setOutcome(undefined)
-            setBody({ graph })
-          }}
-        >
+        <Button size="sm" busy={running} onClick={() => setBody({ graph })}>
           {running ? texts.title : body ? texts.again : texts.send}
         </Button>
       </div>

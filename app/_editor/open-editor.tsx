@@ -2,6 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { emptyGraph, type Graph } from '@/engine/core'
 import { callApi, type Problem, routes, toProblem } from '../_client/api'
+import { bringCode } from '../_client/bring-code'
 import { newId } from '../_client/new-id'
 import { useWho } from '../_client/use-who'
 import type { Workflow } from '../_schemas'
@@ -58,7 +59,9 @@ export function OpenEditor({
   brought,
   still,
   template,
+  filled,
   run,
+  deploy = false,
 }: {
   /** Every brick there is. */
   sketches: readonly BrickSketch[]
@@ -68,7 +71,11 @@ export function OpenEditor({
   /** A first picture of it, for the canvas until that is drawn. */
   still?: ReactNode
   template?: string
+  /** The query string of the template’s form. With it, the template opens with its parameters and these values. */
+  filled?: string | undefined
   run?: string
+  /** Opens the deploy sheet over the workflow. */
+  deploy?: boolean
 }) {
   const [opened, setOpened] = useState<Opened>({ state: 'loading' })
   const [tries, setTries] = useState(0)
@@ -117,10 +124,12 @@ export function OpenEditor({
       if (id !== undefined) {
         const workflow = (await takeBrought(brought)) ?? (await callApi(routes.getWorkflow, { params: { id } }, { signal: leave.signal }))
         wasDeployed = workflow.deployments.length > 0
-        await open(workflow.graph, workflow)
+        const store = await open(workflow.graph, workflow)
+        if (store && deploy) (await bringCode(() => import('../_deploy/open-from-link'))).openDeploySheet(store)
       } else if (template !== undefined) {
         // It becomes a workflow with the first change.
-        const { graph } = await callApi(routes.getTemplate, { params: { slug: template } }, { signal: leave.signal })
+        const found = await callApi(routes.getTemplate, { params: { slug: template } }, { signal: leave.signal })
+        const graph = filled === undefined ? found.graph : (await bringCode(() => import('../_form/open-filled'))).openFilled(found, filled)
         await open(graph, undefined, true)
       } else if (run !== undefined) {
         const { openRun } = await import('./dry-run/open-run')
@@ -140,7 +149,7 @@ export function OpenEditor({
       leave.abort()
       saver?.close()
     }
-  }, [id, template, run, tries, isNewToViewer])
+  }, [id, template, filled, run, tries, isNewToViewer])
 
   if (opened.state === 'loading') return <EditorSkeleton>{still}</EditorSkeleton>
   if (opened.state === 'open') return <Editor store={opened.store} saver={opened.saver} still={still} wasDeployed={opened.wasDeployed} />

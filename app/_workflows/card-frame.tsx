@@ -33,7 +33,7 @@ export function CardFrame({
           <h2 className="min-w-0 break-words font-strong text-sm">{title}</h2>
           {corner}
         </div>
-        <p className="min-h-9 text-ink-2 text-xs">{text}</p>
+        <p className="min-h-9 break-words text-ink-2 text-xs">{text}</p>
         {live}
         <div className="mt-auto flex min-h-control-sm flex-wrap items-center gap-x-3 gap-y-1 pt-2 text-ink-3 text-xs">{foot}</div>
       </div>

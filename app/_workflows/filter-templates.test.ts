@@ -9,7 +9,7 @@ const template = (name: string, summary: string, tags: string[], brickIds: strin
   name,
   summary,
   tags,
-  ...{ topics: tags, keywords: [], data: 'internet', needs: [], cost: null },
+  ...{ topics: tags, keywords: [], data: 'internet', needs: [], cost: null, parameters: [], isPublished: false },
   bricks: brickIds.length,
   brickIds,
 })
@@ -36,6 +36,12 @@ describe('finding a template', () => {
     expect(names('', { reads: 'http-fetch' })).toEqual(['Frost alert', 'Gas hint'])
     expect(names('', { reads: 'http-fetch', writes: 'feed-write' })).toEqual(['Gas hint'])
   })
+})
+
+it('offers published templates as a topic', () => {
+  const all = [...templates, { ...template('Ours', '', [], []), isPublished: true }]
+  expect(filterChoices(all, { words: '' }, brickRoles).tags).toContainEqual({ id: 'Published', title: 'Published', count: 1 })
+  expect(filterTemplates(all, { words: '', tag: 'Published' }, brickRoles)).toMatchObject([{ name: 'Ours' }])
 })
 
 describe('what the filters offer', () => {

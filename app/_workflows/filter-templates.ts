@@ -27,7 +27,11 @@ export interface FilterChoices {
 type BrickRole = 'reads' | 'writes'
 
 const isOffline = ({ data }: TemplateSummary): boolean => data === 'demo' || data === 'local'
-const topicsOf = (template: TemplateSummary): string[] => [...template.topics, ...(isOffline(template) ? [templateTexts.offline] : [])]
+const topicsOf = (template: TemplateSummary): string[] => [
+  ...template.topics,
+  ...(isOffline(template) ? [templateTexts.offline] : []),
+  ...(template.isPublished ? [templateTexts.published] : []),
+]
 
 /** Words that say nothing of a template. */
 const FILLERS = new Set('a an and by for from in me my of on or the to when with oracle template'.split(' '))

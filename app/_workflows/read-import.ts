@@ -1,4 +1,5 @@
-import { decodeShare, type ParsedGraph, parseGraphText, readShareLink } from '@/engine/core'
+import { brickOfFile, decodeShare, encodeShare, type Graph, type ParsedGraph, parseGraphText, readShareLink } from '@/engine/core'
+import { callApi, routes } from '../_client/api'
 import { workflowTexts } from './texts'
 
 export { readTextFile } from '../_client/read-text-file'
@@ -14,4 +15,11 @@ export function readImport(text: string): Import {
   if (text.includes('{')) return { kind: 'graph', parsed: parseGraphText(text) }
   const message = workflowTexts.import.neither
   return { kind: 'graph', parsed: { ok: false, diagnostics: [{ severity: 'error', code: 'not_json', message }] } }
+}
+
+/** The path of a brick file’s share preview, which shows what the brick reaches before it is added. Undefined for any other graph. */
+export async function brickPreviewPath(graph: Graph): Promise<string | undefined> {
+  if (!brickOfFile(graph)) return undefined
+  const payload = encodeShare(graph)
+  return payload === undefined ? `/s/${(await callApi(routes.shareGraph, { body: { graph } })).cid}` : `/s#${payload}`
 }

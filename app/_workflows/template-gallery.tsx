@@ -1,17 +1,21 @@
 'use client'
+import { useState } from 'react'
 import { routes } from '../_client/api'
 import { useQuery } from '../_client/use-query'
 import { GraphPreview } from '../_previews/graph-preview'
 import type { TemplateSummary } from '../_schemas'
-import { SimulatedBadge } from '../_ui/badge'
+import { Badge, SimulatedBadge } from '../_ui/badge'
 import { Button } from '../_ui/button'
+import { lazyComponent } from '../_ui/lazy-component'
 import { Skeleton } from '../_ui/skeleton'
 import { CardFrame, CardGrid } from './card-frame'
 import { basisWords, costWords } from './template-cost'
 import { templateTexts, workflowTexts } from './texts'
 import { useInView } from './use-in-view'
 
-/** Templates as cards; using one makes a workflow of it. The button shows on the card that is pointed at, so that only one is primary. */
+const UnpublishDialog = lazyComponent(() => import('./unpublish-dialog').then(({ UnpublishDialog }) => UnpublishDialog), { rare: true })
+
+/** Templates as cards; using one opens its form. The button shows on the card that is pointed at, so that only one is primary. */
 export function TemplateGallery({
   templates,
   busy,
@@ -19,29 +23,39 @@ export function TemplateGallery({
 }: {
   templates: readonly TemplateSummary[]
   busy: boolean
-  onUse: (slug: string) => void
+  onUse: (template: TemplateSummary) => void
 }) {
+  const [removing, setRemoving] = useState<TemplateSummary>()
   const basis = templates.find(({ cost }) => cost)?.cost?.basis
   return (
     <div className="flex flex-col gap-3">
       {basis && <p className="text-ink-3 text-xs">{basisWords(basis)}</p>}
       <CardGrid label={templateTexts.title}>
         {templates.map((template) => (
-          <TemplateCard key={template.slug} template={template} busy={busy} onUse={() => onUse(template.slug)} />
+          <TemplateCard
+            key={template.slug}
+            template={template}
+            busy={busy}
+            onUse={() => onUse(template)}
+            onRemove={() => setRemoving(template)}
+          />
         ))}
       </CardGrid>
+      {removing && <UnpublishDialog template={removing} onClose={() => setRemoving(undefined)} />}
     </div>
   )
 }
 
 function TemplateCard({
-  template: { slug, name, summary, bricks, data, needs, oneSource, cost },
+  template: { slug, name, summary, bricks, data, needs, oneSource, cost, isPublished, publishedBy, canEdit },
   busy,
   onUse,
+  onRemove,
 }: {
   template: TemplateSummary
   busy: boolean
   onUse: () => void
+  onRemove: () => void
 }) {
   const [ref, seen] = useInView<HTMLLIElement>()
   const detail = useQuery(routes.outlineTemplate, { params: { slug } }, { enabled: seen })
@@ -58,11 +72,21 @@ function TemplateCard({
         )
       }
       title={name}
+      corner={
+        canEdit && (
+          // It lies above the button that covers the card.
+          <Button variant="ghost" size="sm" className="relative z-10 -my-1" aria-label={templateTexts.removing(name)} onClick={onRemove}>
+            {templateTexts.remove}
+          </Button>
+        )
+      }
       text={summary}
       live={needs.length > 0 && <p className="text-warn text-xs">{templateTexts.needs(needs)}</p>}
       foot={
         <>
           {cost && <span className="w-full font-medium text-ink">{costWords(cost)}</span>}
+          {isPublished && <Badge>{templateTexts.published}</Badge>}
+          {publishedBy !== undefined && <span className="wrap-anywhere">{templateTexts.by(publishedBy)}</span>}
           <span>{templateTexts.bricks(bricks)}</span>
           {data === 'demo' ? <SimulatedBadge>{templateTexts.data.demo}</SimulatedBadge> : data && <span>{templateTexts.data[data]}</span>}
           {oneSource && <span className="text-warn">{templateTexts.oneSource}</span>}

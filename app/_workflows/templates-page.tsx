@@ -55,7 +55,7 @@ export function TemplatesPage({ roles }: { roles: BrickRoles }) {
               filter={filter}
               change={change}
               busy={making.busy}
-              onUse={(template) => making.begin(template)}
+              onUse={making.openTemplate}
               begin={begin}
             />
           )}
@@ -79,7 +79,7 @@ function Found({
   filter: TemplateFilter
   change: (part: Partial<TemplateFilter>) => void
   busy: boolean
-  onUse: (slug: string) => void
+  onUse: (template: TemplateSummary) => void
   begin: ReactNode
 }) {
   const search = useRef<HTMLInputElement>(null)

@@ -112,7 +112,7 @@ export const workflowTexts = {
 /** The texts of the templates page. */
 export const templateTexts = {
   title: 'Templates',
-  lead: 'Each template runs as it is, or lists what it needs. Open one, dry-run it and adapt it.',
+  lead: 'Each template runs as it is, or lists what it needs. Fill in its form and deploy it, or adapt it in the editor.',
   failed: 'The templates did not load',
   search: 'Search templates',
   all: 'All',
@@ -127,6 +127,13 @@ export const templateTexts = {
   use: 'Use',
   using: (name: string) => `Use ${name}`,
   bricks: (count: number) => `${count} ${count === 1 ? 'brick' : 'bricks'}`,
+  published: 'Published',
+  by: (name: string) => `by ${name}`,
+  remove: 'Remove',
+  removing: (name: string) => `Remove ${name}`,
+  removeText: 'It disappears from the gallery for everyone, and links to its form stop working. Workflows created from it are not changed.',
+  removeFailed: 'The template was not removed',
+  removed: (name: string) => `${name} was removed from the gallery.`,
   oneSource: 'one source',
   offline: 'Works offline',
   data: { internet: 'Live data', demo: 'Demo data', local: 'Local chain' },

@@ -6,6 +6,7 @@ import { callApi, localProblem, type Problem, ProblemError, routes } from '../_c
 import { bringCode } from '../_client/bring-code'
 import { useMutation } from '../_client/use-mutation'
 import type { DraftSource } from '../_draft/source'
+import type { TemplateSummary } from '../_schemas'
 import { toast } from '../_ui/toast'
 import { workflowTexts } from './texts'
 
@@ -24,6 +25,8 @@ export function useCreate(): {
   draft: (source: DraftSource | undefined) => void
   /** Opens a template, or an empty canvas. The first change makes a workflow of it. */
   begin: (template?: string) => void
+  /** Opens a template’s form. A shipped template without parameters opens on the canvas. */
+  openTemplate: (template: TemplateSummary) => void
   importText: (text: string) => void
   importFile: (file: File) => void
 } {
@@ -41,6 +44,8 @@ export function useCreate(): {
     const source = await read()
     if (looksLikeJob(source.text, source.fileName)) return draft(source)
     const graph = await graphOf(source.text, source.fileName === undefined)
+    const preview = await (await reader()).brickPreviewPath(graph)
+    if (preview !== undefined) return navigate(preview)
     const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
     navigate(`/w/${id}`)
   })
@@ -53,6 +58,8 @@ export function useCreate(): {
     drafted,
     draft,
     begin: (template) => navigate(template === undefined ? '/w/new' : `/w/new?template=${template}`),
+    openTemplate: ({ slug, parameters, isPublished }) =>
+      navigate(parameters.length > 0 || isPublished ? `/templates/${slug}` : `/w/new?template=${slug}`),
     importText: (text) => run(async () => ({ text })),
     importFile: (file) => run(async () => ({ text: await textOf(file), fileName: file.name })),
   }

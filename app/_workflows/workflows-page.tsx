@@ -76,13 +76,7 @@ export function WorkflowsPage() {
           failed={texts.failed}
           loading={<GallerySkeleton />}
           isEmpty={() => isEmpty}
-          empty={
-            !mayMake ? (
-              <EmptyState title={texts.unsharedTitle} text={texts.unsharedText} />
-            ) : (
-              <Begin busy={making.busy} onNew={() => making.begin()} onTemplate={(template) => making.begin(template)} />
-            )
-          }
+          empty={!mayMake ? <EmptyState title={texts.unsharedTitle} text={texts.unsharedText} /> : <Begin making={making} />}
         >
           {({ tags, total }) => (
             <>
@@ -110,7 +104,7 @@ export function WorkflowsPage() {
   )
 }
 
-function Begin({ busy, onNew, onTemplate }: { busy: boolean; onNew: () => void; onTemplate: (slug: string) => void }) {
+function Begin({ making: { busy, begin, openTemplate } }: { making: ReturnType<typeof useCreate> }) {
   const templates = useQuery(routes.listTemplates, {})
   return (
     <>
@@ -120,10 +114,10 @@ function Begin({ busy, onNew, onTemplate }: { busy: boolean; onNew: () => void; 
         ghost={<GhostBricks bricks={texts.ghosts} joinsAt={2} />}
         action={
           <>
-            <Button variant="primary" busy={busy} onClick={() => onTemplate(DEMO)}>
+            <Button variant="primary" busy={busy} onClick={() => begin(DEMO)}>
               {texts.tryDemo}
             </Button>
-            <Button busy={busy} onClick={onNew}>
+            <Button busy={busy} onClick={() => begin()}>
               {texts.new}
             </Button>
             <ButtonLink href="/templates">{templateTexts.title}</ButtonLink>
@@ -136,7 +130,7 @@ function Begin({ busy, onNew, onTemplate }: { busy: boolean; onNew: () => void; 
             <h2 className="font-strong text-sm">{texts.orTemplates}</h2>
             <TextLink href="/templates">{texts.allTemplates}</TextLink>
           </div>
-          <TemplateGallery templates={templates.data.templates.slice(0, 4)} busy={busy} onUse={onTemplate} />
+          <TemplateGallery templates={templates.data.templates.slice(0, 4)} busy={busy} onUse={openTemplate} />
         </section>
       )}
     </>

@@ -10,14 +10,22 @@ import { sketches } from '../sketches'
 
 export const metadata: Metadata = { title: 'Workflow' }
 
-export default async function WorkflowPage({ params }: { params: Promise<{ id: string }> }) {
+export default async function WorkflowPage({
+  params,
+  searchParams,
+}: {
+  params: Promise<{ id: string }>
+  searchParams: Promise<{ deploy?: string | string[] }>
+}) {
   const { id } = await params
+  const { deploy } = await searchParams
   // It travels while the page’s code does.
   const workflow = workflowToShow(id, { headers: await headers() })
   return (
     <OpenEditor
       sketches={sketches}
       id={id}
+      deploy={deploy === '1'}
       brought={workflow.then((found) => JSON.stringify(found))}
       still={
         <Suspense fallback={null}>

@@ -7,9 +7,10 @@ export const metadata: Metadata = { title: 'New workflow' }
 export default async function NewWorkflowPage({
   searchParams,
 }: {
-  searchParams: Promise<{ template?: string | string[]; run?: string | string[] }>
+  searchParams: Promise<{ template?: string | string[]; form?: string | string[]; run?: string | string[] }>
 }) {
-  const { template, run } = await searchParams
+  const { template, form, run } = await searchParams
   if (typeof run === 'string') return <OpenEditor sketches={sketches} run={run} />
-  return typeof template === 'string' ? <OpenEditor sketches={sketches} template={template} /> : <OpenEditor sketches={sketches} />
+  if (typeof template !== 'string') return <OpenEditor sketches={sketches} />
+  return <OpenEditor sketches={sketches} template={template} filled={typeof form === 'string' ? form : undefined} />
 }

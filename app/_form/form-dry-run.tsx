@@ -1,0 +1,85 @@
+'use client'
+import { findBrick } from '@/engine/core'
+import { SimulatedBadge } from '../_ui/badge'
+import { Button } from '../_ui/button'
+import { Skeleton } from '../_ui/skeleton'
+import { ToneText } from '../_ui/tone-text'
+import type { Runnable } from './check-form'
+import { RunResult } from './run-result'
+import { formTexts } from './texts'
+import type { FormRun } from './use-form-run'
+
+const texts = formTexts.dry
+
+/** The dry run of a form that compiles: its result, or why it waits, and the choice between live and sample data. */
+export function FormDryRun({ runnable, run }: { runnable: Runnable; run: FormRun }) {
+  const { data, hold, unapproved, isRunning, result, problem, start } = run
+  const { plan, permissions } = runnable.compiled
+  const [first] = plan.steps
+  const trigger = first && findBrick(runnable.catalogue, first.brick, first.version)?.trigger
+  const isSample = data === 'sample'
+  const hasExampleInput = result?.start ? result.start.kind === 'sample' : Boolean(trigger?.delivery)
+  const offersSample =
+    !isSample && (hold !== undefined || problem !== undefined || (result?.ok === false && result.sourceErrors?.hasSample))
+  return (
+    <>
+      {unapproved.length > 0 && (
+        <div role="alert" className="flex flex-col items-start gap-2 rounded-3 bg-warn-soft p-3">
+          <p>{formTexts.link.consent}</p>
+          <p className="figures whitespace-pre-line">{unapproved.join('\n')}</p>
+          {hold !== 'viewer' && (
+            <Button size="sm" onClick={run.allow}>
+              {formTexts.link.allow}
+            </Button>
+          )}
+        </div>
+      )}
+      <div role="status" className="flex flex-col gap-3">
+        {isSample ? (
+          <p className="text-ink-2">
+            <SimulatedBadge>{texts.sample}</SimulatedBadge> {texts.sampleNote}
+          </p>
+        ) : (
+          permissions.hosts.some((host) => host.endsWith('.demo.invalid')) && (
+            <p>
+              <SimulatedBadge>{texts.demo}</SimulatedBadge>
+            </p>
+          )
+        )}
+        {hold === 'viewer' && <p className="text-ink-2">{texts.viewer}</p>}
+        {hold === 'requests' && (
+          <>
+            <p className="text-ink-2">{texts.held}</p>
+            <p className="figures whitespace-pre-line text-2xs">{runnable.held.join('\n')}</p>
+          </>
+        )}
+        {isRunning && (
+          <>
+            <p className="text-ink-3">{texts.running}</p>
+            <Skeleton className="h-8 w-3/4" />
+            <Skeleton className="h-5 w-full" />
+          </>
+        )}
+        {result && <RunResult runnable={runnable} result={result} hasExampleInput={hasExampleInput} />}
+        {problem && <ToneText tone="bad">{`${problem.detail} ${problem.remedy}`}</ToneText>}
+      </div>
+      <div className="flex flex-wrap gap-2">
+        {(hold === undefined || hold === 'requests') && (
+          <Button size="sm" busy={isRunning} onClick={hold ? run.sendHeld : () => start(data)}>
+            {hold ? texts.send : texts.again}
+          </Button>
+        )}
+        {(isSample || offersSample) && (
+          <Button size="sm" onClick={() => start(isSample ? 'live' : 'sample')}>
+            {isSample ? texts.useLive : texts.useSample}
+          </Button>
+        )}
+        {trigger?.watch && !isSample && hold === undefined && (
+          <Button size="sm" onClick={() => start(data === 'latest' ? 'live' : 'latest')}>
+            {data === 'latest' ? texts.useExample : texts.useLatest}
+          </Button>
+        )}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,59 @@
+'use client'
+import { routes } from '../_client/api'
+import { ProblemState } from '../_client/queried'
+import { useQuery } from '../_client/use-query'
+import { Badge } from '../_ui/badge'
+import { ButtonLink } from '../_ui/button-link'
+import { lazyComponent } from '../_ui/lazy-component'
+import { PageBody } from '../_ui/page-body'
+import { PageHeader } from '../_ui/page-header'
+import { PageSkeleton } from '../_ui/skeleton'
+import { TemplateForm } from './template-form'
+import { formTexts as texts } from './texts'
+
+const MarkdownText = lazyComponent(() => import('../_ui/markdown-view').then(({ MarkdownText }) => MarkdownText))
+
+/** A template’s page: what it does and needs, its form, and the notes from its canvas. */
+export function FormPage({ slug }: { slug: string }) {
+  const query = useQuery(routes.getTemplate, { params: { slug } })
+  if (query.state === 'loading') return <PageSkeleton />
+  if (query.state === 'failed')
+    return (
+      <PageBody>
+        <ProblemState
+          title={texts.failed}
+          problem={query.problem}
+          onRetry={query.retry}
+          retrying={query.retrying}
+          elsewhere={<ButtonLink href="/templates">{texts.allTemplates}</ButtonLink>}
+        />
+      </PageBody>
+    )
+  const { name, summary, needs, isPublished, graph } = query.data
+  const notes = graph.meta.notes?.filter(({ text }) => text.trim() !== '') ?? []
+  return (
+    <PageBody>
+      <div className="wrap-anywhere mx-auto flex w-full max-w-260 flex-col gap-4">
+        <PageHeader
+          crumbs={[{ label: texts.templates, href: '/templates' }, { label: name }]}
+          title={name}
+          text={summary || undefined}
+          badge={isPublished && <Badge>{texts.published}</Badge>}
+        />
+        {needs.length > 0 && <p className="text-warn text-xs">{texts.needs(needs)}</p>}
+        <TemplateForm key={slug} source={query.data} />
+        {notes.length > 0 && (
+          <section aria-label={texts.notes} className="flex flex-col gap-2 border-line border-t pt-4 text-ink-2 text-xs">
+            <h2 className="font-strong text-ink text-sm">{texts.notes}</h2>
+            {notes.map(({ id, text }) => (
+              <div key={id} className="flex max-w-160 flex-col gap-2">
+                <MarkdownText text={text} />
+              </div>
+            ))}
+            <p className="text-ink-3">{texts.notesHint}</p>
+          </section>
+        )}
+      </div>
+    </PageBody>
+  )
+}

@@ -1,0 +1,120 @@
+'use client'
+import { useMemo, useState } from 'react'
+import type { Diagnostic } from '@/engine/core'
+import { routes } from '../_client/api'
+import { ProblemState } from '../_client/queried'
+import { useQuery } from '../_client/use-query'
+import { useMay } from '../_client/use-who'
+import { brickTitle } from '../_deploy/brick-title'
+import { ParameterFields } from '../_parameters/parameter-fields'
+import type { TemplateSummary } from '../_schemas'
+import { Field } from '../_ui/field'
+import { Skeleton } from '../_ui/skeleton'
+import { TextInput } from '../_ui/text-input'
+import { ToneText } from '../_ui/tone-text'
+import { checkForm, checkTargetChains } from './check-form'
+import { fillTemplate, graphOfTemplate, type TemplateSource } from './fill-template'
+import { FormActions } from './form-actions'
+import { FormDryRun } from './form-dry-run'
+import { MAX_NAME } from './form-link'
+import { LinkChanges, LinkRejections } from './link-notices'
+import { formTexts as texts } from './texts'
+import { useBricks } from './use-bricks'
+import { useFormInput } from './use-form-input'
+import { useFormRun } from './use-form-run'
+
+/** A template’s fields, beside the dry run of their current values. */
+export function TemplateForm({ source }: { source: TemplateSummary & TemplateSource }) {
+  const { slug, isPublished } = source
+  const template = useMemo(() => graphOfTemplate(source), [source])
+  const parameters = useMemo(() => template.meta.parameters ?? [], [template])
+  const input = useFormInput(parameters)
+  const { values, link } = input
+  const filled = useMemo(() => fillTemplate(template, values), [template, values])
+  const graph = filled.ok ? filled.graph : undefined
+  const { catalogue, problem, retry } = useBricks(graph ?? template)
+  const checked = useMemo(
+    () => graph && catalogue && checkForm(graph, template, catalogue, isPublished),
+    [graph, template, catalogue, isPublished],
+  )
+  const chains = useQuery(routes.listChains, {})
+  const diagnostics: Diagnostic[] = filled.ok
+    ? [
+        ...(checked?.diagnostics ?? []),
+        ...(chains.state === 'ready' ? checkTargetChains(filled.graph, [...chains.data.chains, ...chains.data.substrateChains]) : []),
+      ]
+    : filled.diagnostics
+  const errors = diagnostics.filter(({ severity }) => severity === 'error')
+  const mayEdit = useMay('editor')
+  const run = useFormRun(checked?.runnable, { hasLinkValues: Object.keys(link.values).length > 0, mayRun: mayEdit })
+  const [isDismissed, setDismissed] = useState(false)
+  const hasRejections = link.rejected.length > 0 && !isDismissed
+  const name = input.name ?? (graph ?? template).name
+  const isNameless = name.trim() === ''
+
+  function whyBlocked(): string | undefined {
+    if (!mayEdit) return texts.blocked.viewer
+    if (errors.length > 0) return texts.blocked.errors
+    if (!checked?.runnable) return texts.blocked.loading
+    if (isNameless) return texts.noName
+    if (hasRejections) return texts.blocked.rejected
+    // The deploy sheet’s stress test would contact the hosts.
+    return run.unapproved.length > 0 ? texts.blocked.consent : undefined
+  }
+
+  return (
+    <div className="grid items-start gap-x-8 gap-y-4 md:grid-cols-2 md:grid-rows-[auto_1fr]">
+      <section aria-label={texts.settings} className="flex min-w-0 flex-col gap-3">
+        {hasRejections && <LinkRejections rejected={link.rejected} onDismiss={() => setDismissed(true)} />}
+        <LinkChanges parameters={parameters} linked={link.values} values={values} onReset={input.resetLinkValues} />
+        <Field label={texts.name} error={isNameless ? texts.noName : undefined}>
+          <TextInput maxLength={MAX_NAME} value={name} onChange={(event) => input.setName(event.target.value)} />
+        </Field>
+        {parameters.length === 0 ? (
+          <p className="text-ink-2 text-xs">{texts.noParameters}</p>
+        ) : (
+          <ParameterFields graph={template} values={values} diagnostics={diagnostics} onChange={input.setValue} />
+        )}
+        {input.query !== '' && diagnostics.some(({ code }) => code === 'plain_key') && (
+          <ToneText tone="warn" className="text-xs">
+            {texts.keyInLink}
+          </ToneText>
+        )}
+      </section>
+      <section
+        aria-label={texts.dry.title}
+        className="wrap-anywhere flex min-w-0 flex-col gap-3 rounded-3 border border-line bg-panel p-4 text-xs md:sticky md:top-16 md:row-span-2"
+      >
+        <h2 className="font-strong text-sm">{texts.dry.title}</h2>
+        {checked?.runnable ? (
+          <FormDryRun runnable={checked.runnable} run={run} />
+        ) : errors.length > 0 ? (
+          <p className="text-ink-2">{texts.dry.waits}</p>
+        ) : problem ? (
+          <ProblemState title={texts.dry.loadFailed} problem={problem} onRetry={retry} />
+        ) : (
+          <Skeleton className="h-8 w-3/4" />
+        )}
+        {diagnostics.length > 0 && (
+          <ul aria-label={errors.length > 0 ? texts.dry.problems : texts.dry.warnings} className="flex flex-col gap-2">
+            {(errors.length > 0 ? errors : diagnostics).map(({ severity, node, inside, path, port, message }) => {
+              const title = catalogue && brickTitle(graph ?? template, catalogue, inside ?? node)
+              return (
+                <li key={`${node} ${inside} ${path} ${port} ${message}`}>
+                  <ToneText tone={severity === 'error' ? 'bad' : 'warn'}>{title ? `${title}: ${message}` : message}</ToneText>
+                </li>
+              )
+            })}
+          </ul>
+        )}
+      </section>
+      <FormActions
+        slug={slug}
+        graph={graph && { ...graph, name: name.trim() || graph.name }}
+        query={input.query}
+        blocked={whyBlocked()}
+        lastDryRun={run.lastDryRun}
+      />
+    </div>
+  )
+}
