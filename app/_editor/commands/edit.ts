@@ -1,4 +1,5 @@
 import { looksLikeJob } from '@/engine/core'
+import { loadCode, tellMissingCode } from '../../_ui/load-code'
 import { copyNodes, duplicateNodes, pasteGraph, readPasted, toText } from '../edit/clipboard'
 import { moveParts, removeParts, shiftedBy } from '../edit/move-parts'
 import { keysIn, partsOf, sayParts } from '../edit/parts'
@@ -74,10 +75,19 @@ export const copy = defineCommand({
   },
 })
 
+/** Recognises a share link without loading the code that reads one. */
+const SHARE_LINK = /^\s*https?:\/\/\S*\/s(\/?#v\d|\/\w{20})\S*\s*$/
+
 /** Takes bricks from text, whoever wrote it. */
-export function pasteText({ graph, state, shell }: CommandContext, text: string): void {
+export function pasteText(context: CommandContext, text: string): void {
+  const { graph, state, shell } = context
   const parsed = readPasted(text)
   if (looksLikeJob(text)) state.set({ overlay: { kind: 'draft', source: { text } } })
+  else if (SHARE_LINK.test(text))
+    loadCode(() => import('../share/paste-link')).then(
+      ({ pasteLink }) => pasteLink(context, text),
+      () => tellMissingCode(() => pasteText(context, text)),
+    )
   else if (!parsed) shell.refuse(...said.noPaste)
   else if (!parsed.ok) shell.refuse(said.notPasted, parsed.diagnostics[0]?.message)
   else {

@@ -28,6 +28,10 @@ const SaveBrickDialog = lazyComponent(() => import('../custom/save/save-brick-di
   rare: true,
   typed: true,
 })
+const ImportBrickDialog = lazyComponent(
+  () => import('../custom/library/import-brick-dialog').then(({ ImportBrickDialog }) => ImportBrickDialog),
+  { rare: true },
+)
 const Tour = lazyComponent(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
 /** The window that is open over the editor, if any. */
@@ -51,6 +55,7 @@ export function Overlays() {
       {overlay?.kind === 'stress' && <StressWindow />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
+      {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}
       {touring && <Tour />}
       {conflict && <ConflictDialog />}
     </>

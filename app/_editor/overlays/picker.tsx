@@ -5,6 +5,9 @@ import type { Brick } from '@/bricks/kit'
 import type { Graph, PortRef } from '@/engine/core'
 import { BrickIcon } from '../../_marks/brick-icon'
 import { TypeGlyph } from '../../_marks/type-glyph'
+import { type LibraryBrick, withInstance } from '../custom/library/library-brick'
+import { libraryTexts } from '../custom/library/texts'
+import { useMyBricks } from '../custom/library/use-my-bricks'
 import { bricksBefore } from '../edit/compatible'
 import { faceOf } from '../edit/face'
 import type { Point } from '../edit/geometry'
@@ -25,6 +28,7 @@ interface Offer {
   brick: Brick
   said: string
   put: (graph: Graph) => Edit
+  isCustom?: true
 }
 
 /** The bricks that fit a loose end or a wire, at their place; all of them where there is neither. */
@@ -35,23 +39,20 @@ export function BrickPicker({ overlay }: { overlay: PickerOverlay }) {
   const views = useEditor((state) => state.compiled.views)
   const catalogue = useEditor((state) => state.catalogue)
   const close = () => store.getState().set({ overlay: undefined })
-  const offers = useMemo(
-    () =>
-      offersOf(
-        overlay,
-        sectionsOf(bricks).flatMap((section) => section.bricks),
-        { graph, views, catalogue },
-      ),
-    [overlay, bricks, graph, views, catalogue],
-  )
+  const { bricks: mine } = useMyBricks()
+  const offers = useMemo(() => {
+    const drawn = { graph, views, catalogue }
+    const builtIn = sectionsOf(bricks).flatMap((section) => section.bricks)
+    return [...offersOf(overlay, builtIn, drawn), ...mine.flatMap((custom) => customOffers(overlay, custom, drawn))]
+  }, [overlay, bricks, mine, graph, views, catalogue])
   const texts = overlay.splice ? editorTexts.splice : editorTexts.picker
   const added = useRef<string | undefined>(undefined)
-  function choose({ brick, said, put }: Offer) {
+  function choose({ brick, said, put, isCustom }: Offer) {
     const state = store.getState()
     state.seal()
     const edit = put(state.history.present)
     state.add(edit)
-    rememberBrick(brick.id)
+    if (!isCustom) rememberBrick(brick.id)
     ;[added.current] = edit.selection ?? []
     state.announce(said)
     state.set({ aside: 'brick', overlay: undefined })
@@ -80,12 +81,16 @@ export function BrickPicker({ overlay }: { overlay: PickerOverlay }) {
             placeholder={editorTexts.picker.placeholder}
             nothing={texts.nothing}
             choices={offers.map((offer) => ({
-              id: offer.brick.id,
+              id: `${offer.brick.id}@${offer.brick.version}`,
               title: offer.brick.title,
               note: offer.brick.summary,
               rank: (search) => rankBrick(offer.brick, search),
               icon: <BrickIcon name={offer.brick.icon} />,
-              end: <TypeGlyph type={mainType(offer.brick)} size={11} />,
+              end: offer.isCustom ? (
+                <span className="shrink-0 text-2xs text-ink-3">{libraryTexts.title}</span>
+              ) : (
+                <TypeGlyph type={mainType(offer.brick)} size={11} />
+              ),
               choose: () => choose(offer),
             }))}
           />
@@ -93,6 +98,13 @@ export function BrickPicker({ overlay }: { overlay: PickerOverlay }) {
       </Radix.Portal>
     </Radix.Root>
   )
+}
+
+/** A custom brick is offered like a built-in one, unless that would wire a port that it lacks. */
+function customOffers(overlay: PickerOverlay, custom: LibraryBrick, drawn: Drawn): Offer[] {
+  return offersOf(overlay, [custom.brick], drawn)
+    .filter(({ put }) => withInstance(custom, put(drawn.graph)))
+    .map((offer) => ({ ...offer, isCustom: true, put: (graph) => withInstance(custom, offer.put(graph)) ?? { graph } }))
 }
 
 function offersOf({ at, from, after, splice }: PickerOverlay, bricks: readonly Brick[], drawn: Drawn): Offer[] {

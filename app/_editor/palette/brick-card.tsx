@@ -44,8 +44,8 @@ function Facts({ brick }: { brick: Brick }) {
   const { takes, gives } = portsOf(brick)
   return (
     <>
-      <p className="font-strong text-sm leading-tight">{brick.title}</p>
-      <p className="mt-1 text-ink-2">{brick.summary}</p>
+      <p className="wrap-anywhere font-strong text-sm leading-tight">{brick.title}</p>
+      <p className="wrap-anywhere mt-1 line-clamp-10 text-ink-2">{brick.summary}</p>
       <Ports label={texts.takes} ports={takes} />
       <Ports label={texts.gives} ports={gives} />
     </>
@@ -58,8 +58,9 @@ function Ports({ label, ports }: { label: string; ports: readonly { title: strin
     <p className="mt-2 flex gap-2">
       <span className="w-9 shrink-0 text-ink-3">{label}</span>
       <span className="flex min-w-0 flex-wrap gap-x-2.5 gap-y-0.5">
-        {ports.map(({ title, type }) => (
-          <span key={title} className="flex items-center gap-1.5">
+        {ports.map(({ title, type }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two ports of a custom brick can have the same label
+          <span key={at} className="flex items-center gap-1.5">
             <TypeGlyph type={type} size={11} className="shrink-0" />
             {title}
           </span>

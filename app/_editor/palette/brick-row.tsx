@@ -7,6 +7,10 @@ import { BrickCard } from './brick-card'
 import { BRICK_MIME } from './brick-mime'
 import { mainType } from './sections'
 
+/** The look of a row, which custom bricks share. */
+export const BRICK_ROW_CLASS =
+  'flex h-[27px] w-full items-center gap-2.5 rounded-2 px-2.5 text-left text-sm transition-colors duration-hover hover:bg-hover active:bg-press pointer-coarse:h-11'
+
 /** A brick in the list: a click adds it, a drag carries it to the canvas. */
 export function BrickRow({ brick, onChoose }: { brick: Brick; onChoose: () => void }) {
   const store = useEditorStore()
@@ -22,7 +26,7 @@ export function BrickRow({ brick, onChoose }: { brick: Brick; onChoose: () => vo
         }}
         onDragEnd={() => store.getState().set({ carried: undefined })}
         onClick={onChoose}
-        className="flex h-[27px] w-full items-center gap-2.5 rounded-2 px-2.5 text-left text-sm transition-colors duration-hover hover:bg-hover active:bg-press pointer-coarse:h-11"
+        className={BRICK_ROW_CLASS}
       >
         <span className="shrink-0 text-ink-3">
           <BrickIcon name={brick.icon} />

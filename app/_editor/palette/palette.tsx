@@ -1,18 +1,23 @@
 'use client'
-import { LayoutGrid, PanelLeft, Plus, Search } from 'lucide-react'
+import { LayoutGrid, Package, PanelLeft, Plus, Search } from 'lucide-react'
 import { type KeyboardEvent, type RefObject, startTransition, useEffect, useMemo, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { Brick } from '@/bricks/kit'
 import { BrickIcon } from '../../_marks/brick-icon'
 import { IconButton } from '../../_ui/icon-button'
 import { Kbd } from '../../_ui/kbd'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { TextInput } from '../../_ui/text-input'
 import { Tooltip } from '../../_ui/tooltip'
+import { useTouched } from '../../_ui/use-touched'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { BrickRow } from './brick-row'
 import { recentBricks } from './recent-bricks'
 import { bestMatch, ledByBest, recentSection, sectionsOf } from './sections'
 import { useAddBrick } from './use-add-brick'
+
+const MyBricks = lazyComponent(() => import('../custom/library/my-bricks').then(({ MyBricks }) => MyBricks))
 
 /** The list of bricks at the left: search, then drag, click or Enter. Folded it is a rail of icons. */
 export function Palette({ searchRef }: { searchRef: RefObject<HTMLInputElement | null> }) {
@@ -51,13 +56,23 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
   useEffect(() => setRecent(recentBricks()), [])
   const sections = useMemo(() => [...recentSection(bricks, recent, search), ...found], [bricks, recent, search, found])
 
-  function choose(brick: Brick) {
-    add(brick)
+  const best = bestMatch(found, search)
+  // The library is not requested with the page. A phone’s sheet opens only after a touch.
+  const showsCustom = useTouched() || onAdded !== undefined || search !== ''
+
+  function added() {
     setSearch('')
     onAdded?.()
   }
+  function choose(brick: Brick) {
+    add(brick)
+    added()
+  }
+  const myBricks = (place: 'first' | 'last') => showsCustom && <MyBricks place={place} search={search} bestBuiltIn={best} onAdded={added} />
   function press(event: KeyboardEvent<HTMLElement>) {
-    const items = [...(list.current?.querySelectorAll<HTMLElement>('button') ?? [])]
+    // The menus and dialogs of custom bricks are portals, whose keys also bubble to here.
+    if (event.defaultPrevented || !event.currentTarget.contains(document.activeElement)) return
+    const items = [...(list.current?.querySelectorAll<HTMLElement>('button:not([aria-haspopup])') ?? [])]
     const at = items.indexOf(document.activeElement as HTMLElement)
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     if (step === 0) return
@@ -76,8 +91,9 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
           onChange={(event) => setSearch(event.target.value)}
           onFocus={readRecent}
           onKeyDown={(event) => {
-            const first = bestMatch(found, search)
-            if (event.key === 'Enter' && first) choose(first)
+            const custom = list.current?.querySelector<HTMLElement>('[data-best]')
+            if (event.key === 'Enter' && custom) custom.click()
+            else if (event.key === 'Enter' && best) choose(best)
             if (event.key === 'Escape') {
               setSearch('')
               event.currentTarget.blur()
@@ -90,6 +106,7 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
         />
       </div>
       <div ref={list} onPointerLeave={readRecent} className="min-h-0 flex-1 overflow-y-auto px-1.5 pb-2">
+        {myBricks('first')}
         {(drawn ? sections : []).map(({ id, title, bricks: items }) => (
           <section key={id} aria-label={title} className="mb-1.5">
             <h2 className="px-2.5 py-1 text-2xs text-ink-3">{title}</h2>
@@ -98,11 +115,24 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
             ))}
           </section>
         ))}
-        {sections.length === 0 && <p className="px-2.5 py-4 text-ink-3 text-xs">{editorTexts.palette.nothing(search)}</p>}
+        {myBricks('last')}
+        {sections.length === 0 && <p className="not-only:hidden px-2.5 py-4 text-ink-3 text-xs">{editorTexts.palette.nothing(search)}</p>}
       </div>
       <div className="flex h-strip shrink-0 items-center gap-2.5 border-line border-t pr-1.5 pl-4 text-ink-3 text-xs max-md:hidden">
         <LayoutGrid size={13} aria-hidden="true" />
         <span className="flex-1">{editorTexts.palette.all(bricks.length)}</span>
+        <IconButton
+          size="sm"
+          side="top"
+          label={editorTexts.custom.showLibrary}
+          icon={<Package size={14} aria-hidden="true" />}
+          onClick={() => {
+            flushSync(() => setSearch(''))
+            const section = list.current?.lastElementChild
+            section?.scrollIntoView()
+            section?.querySelector('button')?.focus()
+          }}
+        />
         <IconButton
           size="sm"
           side="right"

@@ -56,7 +56,7 @@ export function useAddBrick(): (brick: Brick, at?: Point) => string {
 }
 
 /** Does something on the canvas in the next frame, or once its code has come. */
-function whenDrawn(store: EditorStore, work: (canvas: CanvasHandle) => void): void {
+export function whenDrawn(store: EditorStore, work: (canvas: CanvasHandle) => void): void {
   requestAnimationFrame(() => {
     const { canvas } = store.getState()
     if (canvas) return work(canvas)

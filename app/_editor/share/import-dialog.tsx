@@ -1,6 +1,6 @@
 'use client'
 import { FileUp } from 'lucide-react'
-import { useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import type { TextPlace } from '@/bricks/kit'
 import { looksLikeJob, type ParsedGraph } from '@/engine/core'
 import { type Problem, toProblem } from '../../_client/api'
@@ -12,6 +12,8 @@ import { Field } from '../../_ui/field'
 import { TextArea } from '../../_ui/text-input'
 import { toast } from '../../_ui/toast'
 import { Window } from '../../_ui/window'
+import { readImport as readText } from '../../_workflows/read-import'
+import { asBrickFile } from '../custom/library/as-brick-file'
 import { pasteGraph } from '../edit/clipboard'
 import { useEditor, useEditorStore } from '../state/context'
 import { importDialogTexts } from '../texts/share-dialogs'
@@ -30,6 +32,16 @@ export function ImportDialog() {
   const convert = (source: DraftSource) => store.getState().set({ overlay: { kind: 'draft', source } })
   const isJob = looksLikeJob(text)
 
+  // A stored link is recognised only once it is fetched, and then leads to the same preview.
+  const isBrick = useMemo(() => {
+    const read = readText(text)
+    return read.kind === 'graph' && read.parsed.ok && asBrickFile(read.parsed.graph) !== undefined
+  }, [text])
+
+  function enter(next: string) {
+    setText(next)
+    setError(undefined)
+  }
   const showProblem = ({ detail, remedy }: Problem) => setError(`${detail} ${remedy}`)
 
   const { run: take, busy } = useMutation(
@@ -40,8 +52,8 @@ export function ImportDialog() {
         if (parsed.place && area.current) showPlace(area.current, parsed.place)
         return
       }
-      importGraph(store.getState(), parsed, how)
       close()
+      importGraph(store.getState(), parsed, how)
     },
     { onError: showProblem },
   )
@@ -51,8 +63,7 @@ export function ImportDialog() {
       const read = await readTextFile(chosen)
       if (looksLikeJob(read, chosen.name)) return convert({ text: read, fileName: chosen.name })
       // The field has one kind of line end, and places are counted in it.
-      setText(read.replace(/\r\n?/g, '\n'))
-      setError(undefined)
+      enter(read.replace(/\r\n?/g, '\n'))
     } catch (thrown) {
       showProblem(toProblem(thrown))
     }
@@ -67,10 +78,7 @@ export function ImportDialog() {
           rows={6}
           value={text}
           placeholder={texts.placeholder}
-          onChange={(event) => {
-            setText(event.target.value)
-            setError(undefined)
-          }}
+          onChange={(event) => enter(event.target.value)}
         />
       </Field>
       <div className="flex flex-wrap items-center gap-2">
@@ -92,7 +100,7 @@ export function ImportDialog() {
           {texts.file}
         </Button>
         <span className="ml-auto flex gap-2">
-          {!empty && !isJob && (
+          {!empty && !isJob && !isBrick && (
             <Button busy={busy} disabledReason={text.trim() === '' ? texts.nothing : undefined} onClick={() => take(text, 'add')}>
               {texts.add}
             </Button>
@@ -103,7 +111,7 @@ export function ImportDialog() {
             disabledReason={text.trim() === '' ? texts.nothing : undefined}
             onClick={() => (isJob ? convert({ text }) : take(text, 'replace'))}
           >
-            {isJob ? texts.convert : texts.replace}
+            {isJob ? texts.convert : isBrick ? texts.previewBrick : texts.replace}
           </Button>
         </span>
       </div>
@@ -121,11 +129,13 @@ function showPlace(area: HTMLTextAreaElement, { at, line }: TextPlace) {
 
 type State = ReturnType<ReturnType<typeof useEditorStore>['getState']>
 
-/** Puts an imported graph in place of the one shown, or beside it, and says what of it was lost on the way. */
+/** Puts an imported graph in place of the one shown, or beside it, and reports what was lost. A brick file is previewed instead. */
 export function importGraph(state: State, { graph, warnings = [] }: Extract<ParsedGraph, { ok: true }>, how: 'replace' | 'add'): void {
   const { done, lossy } = importDialogTexts
+  const file = asBrickFile(graph)
+  if (file) return state.set({ overlay: { kind: 'custom-import', file } })
   if (how === 'replace') state.commit({ graph, selection: [] })
-  else state.add(pasteGraph(state.history.present, graph, state.canvas?.middle()))
+  else state.add((now) => pasteGraph(now, graph, state.canvas?.middle()))
   requestAnimationFrame(() => state.canvas?.fit())
   if (warnings.length === 0) toast.ok(done, { id: 'imported', text: graph.name })
   else toast.warn(lossy, { id: 'imported', text: warnings.map(({ message }) => message).join(' '), durationMs: 20_000 })

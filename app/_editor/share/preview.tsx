@@ -1,6 +1,6 @@
 'use client'
 import { useRouter } from 'next/navigation'
-import { useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { useStore } from 'zustand'
 import { callApi, routes } from '../../_client/api'
 import { OnlyFor } from '../../_client/only-for'
@@ -20,8 +20,8 @@ import type { EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { useShell } from '../use-shell'
 
-/** A graph to look at, with the settings of its bricks. Who may make workflows can open a copy. */
-export function Preview({ store, text }: { store: EditorStore; text: string }) {
+/** A graph to look at, with the settings of its bricks. Who may make workflows can open a copy. `children` are shown above the canvas. */
+export function Preview({ store, text, children }: { store: EditorStore; text: string; children?: ReactNode }) {
   const texts = editorTexts.preview
   const router = useRouter()
   const none = useRef(null)
@@ -54,6 +54,7 @@ export function Preview({ store, text }: { store: EditorStore; text: string }) {
               </TopBarEnd>
             </TopBarFrame>
             <main id={MAIN_ID} tabIndex={-1} className="relative flex min-h-0 flex-1 flex-col outline-none">
+              {children}
               <div className="relative min-h-0 flex-1">
                 <Canvas />
                 {chosen !== undefined && (

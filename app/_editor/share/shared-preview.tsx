@@ -1,20 +1,29 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { bricks } from '@/bricks'
-import { type Diagnostic, decodeShare, type ParsedGraph } from '@/engine/core'
+import { type Diagnostic, decodeShare, type Graph, isCustom, type ParsedGraph } from '@/engine/core'
 import { ButtonLink } from '../../_ui/button-link'
 import { ErrorState } from '../../_ui/error-state'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { MAIN_ID } from '../../_ui/skip-link'
 import { TopBar } from '../../_ui/top-bar'
+import { asBrickFile } from '../custom/library/as-brick-file'
 import { EditorSkeleton } from '../editor-skeleton'
 import { createEditorStore, type EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { Preview } from './preview'
+import { ReachPanel } from './reach/reach-panel'
 import { readStored } from './read-import'
+
+const BrickPreview = lazyComponent(() => import('./brick-preview').then(({ BrickPreview }) => BrickPreview), {
+  rare: true,
+  meanwhile: <EditorSkeleton />,
+})
 
 type Shown =
   | { state: 'loading' }
   | { state: 'bad'; diagnostic: Diagnostic | undefined }
+  | { state: 'brick'; file: Graph; turn: number }
   | { state: 'open'; store: EditorStore; turn: number }
 
 /** A shared graph, to look at; nothing runs or is saved until a copy is opened. Without `cid` it is read from the address’s fragment. */
@@ -25,6 +34,8 @@ export function SharedPreview({ cid }: { cid?: string }) {
     let turn = 0
     const show = (parsed: ParsedGraph) => {
       if (!here) return
+      const file = parsed.ok && asBrickFile(parsed.graph)
+      if (file) return setShown({ state: 'brick', file, turn: ++turn })
       setShown(
         parsed.ok
           ? { state: 'open', store: createEditorStore(bricks, parsed.graph, { readOnly: true }), turn: ++turn }
@@ -41,7 +52,15 @@ export function SharedPreview({ cid }: { cid?: string }) {
     }
   }, [cid])
   if (shown.state === 'loading') return <EditorSkeleton />
-  if (shown.state === 'open') return <Preview key={shown.turn} store={shown.store} text={editorTexts.preview.text} />
+  if (shown.state === 'brick') return <BrickPreview key={shown.turn} file={shown.file} />
+  if (shown.state === 'open') {
+    const graph = shown.store.getState().history.present
+    return (
+      <Preview key={shown.turn} store={shown.store} text={editorTexts.preview.text}>
+        {graph.nodes.some(isCustom) && <ReachPanel graph={graph} />}
+      </Preview>
+    )
+  }
   return (
     <div className="flex min-h-dvh flex-col">
       <TopBar />

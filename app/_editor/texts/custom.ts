@@ -5,6 +5,6 @@ export const customTexts = {
     open: 'Open custom brick',
     unpack: 'Unpack',
     selectOne: 'Select one custom brick first.',
-    library: 'My bricks',
+    showLibrary: 'Go to My bricks',
   },
 } as const

@@ -19,11 +19,12 @@ export const shareDialogTexts = {
 export const importDialogTexts = {
   ...shareTexts.import,
   title: 'Import a workflow',
-  text: 'Paste a workflow’s JSON or a share link, or choose a file. It opens as a copy, and your workflow is unchanged unless you replace it. Chainlink, Switchboard, n8n and Node-RED jobs are converted.',
+  text: 'Paste a share link or the JSON of a workflow or a custom brick, or choose a file. It opens as a copy, and your workflow is unchanged unless you replace it. Chainlink, Switchboard, n8n and Node-RED jobs are converted.',
   paste: 'Workflow JSON or link',
   placeholder: 'https://…/s#v1.…  or  {"format":"phat.graph/1",…}',
   file: 'Choose a file',
   replace: 'Replace this workflow',
+  previewBrick: 'Preview this brick',
   convert: 'Convert this job',
   add: 'Add to this workflow',
   nothing: 'This is not a workflow file or a share link.',

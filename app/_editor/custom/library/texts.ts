@@ -5,6 +5,7 @@ export const libraryTexts = {
   loading: 'Loading…',
   failed: 'Could not load My bricks.',
   embedded: 'Only in this workflow',
+  embeddedMark: 'here only',
   more: (name: string) => `More about ${name}`,
   add: 'Add to My bricks',
   addMore: 'Add to My bricks…',
@@ -29,4 +30,18 @@ export const libraryTexts = {
   useInNew: 'Use in a new workflow',
   useHere: 'Add to this workflow',
   notCreated: 'Could not create a workflow',
+} as const
+
+/** The preview of a custom brick. */
+export const brickFactsTexts = {
+  kind: (version: number) => `Custom brick, version ${version}`,
+  help: 'Help from its author',
+  inputs: 'Inputs',
+  outputs: 'Outputs',
+  settings: 'Settings',
+  inside: 'Bricks inside',
+  within: (name: string) => `in “${name}”`,
+  disabled: 'disabled',
+  defaults: 'Default settings',
+  none: 'None',
 } as const

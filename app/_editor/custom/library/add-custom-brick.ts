@@ -1,0 +1,43 @@
+import { type Graph, parseGraphText } from '@/engine/core'
+import { userActs } from '../../canvas/focus-brick'
+import { freePlace } from '../../edit/apply-fix'
+import type { Point } from '../../edit/geometry'
+import { addNode } from '../../edit/nodes'
+import { addAfter } from '../../edit/onward'
+import { placeBeside } from '../../edit/place-next'
+import { whenDrawn } from '../../palette/use-add-brick'
+import type { EditorStore } from '../../state/store'
+import { editorTexts } from '../../texts'
+import { libraryBrick, withInstance } from './library-brick'
+
+/** Adds the custom brick of a brick file: at `at`, else after the selected brick and wired to it where that fits, else in free space. */
+export function addCustomBrick(store: EditorStore, file: Graph, at?: Point): void {
+  const state = store.getState()
+  const { catalogue, compiled, selection } = state
+  const graph = state.history.present
+  const custom = libraryBrick(file, catalogue)
+  if (!custom) return
+  const { brick } = custom
+  const beside = !at && selection.size === 1 ? graph.nodes.find(({ id }) => selection.has(id)) : undefined
+  const side = brick.kind === 'trigger' ? 'left' : 'right'
+  const place = at ?? (beside ? placeBeside(graph, catalogue, beside.id, brick) : freePlace(graph, side))
+  const wired = beside && withInstance(custom, addAfter({ graph, views: compiled.views, catalogue }, { node: beside.id }, brick, place))
+  const edit = wired ?? withInstance(custom, addNode(graph, brick, place))
+  const [id] = edit?.selection ?? []
+  if (!edit || id === undefined) return
+  state.seal()
+  state.add(edit)
+  state.set({ aside: 'brick' })
+  state.announce(editorTexts.palette.added(brick.title, edit.graph.wires.length > graph.wires.length ? beside?.id : undefined))
+  const since = userActs()
+  whenDrawn(store, (canvas) => {
+    if (!at) canvas.fit()
+    canvas.focus(id, since)
+  })
+}
+
+/** Adds a dropped brick file, given as text, so that its title is under the pointer. */
+export function addDroppedBrick(store: EditorStore, text: string, pointer?: Point): void {
+  const parsed = parseGraphText(text)
+  if (parsed.ok) addCustomBrick(store, parsed.graph, pointer && { x: pointer.x - 89, y: pointer.y - 24 })
+}

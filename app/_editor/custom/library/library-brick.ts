@@ -1,0 +1,46 @@
+import type { Brick } from '@/bricks/kit'
+import { parseType } from '@/bricks/kit/types'
+import { addInstance, type BrickDefinition, brickOfFile, type Catalogue, type Graph, type PortRef } from '@/engine/core'
+import { syntheticBrick } from '../../catalogue/custom'
+import type { Edit } from '../../edit/nodes'
+
+/** A custom brick that can be added: its brick file, and the `Brick` by which the editor lists and wires it. */
+export interface LibraryBrick {
+  file: Graph
+  definition: BrickDefinition
+  brick: Brick
+}
+
+/** Describes the custom brick of a brick file. Returns undefined for any other graph. */
+export function libraryBrick(file: Graph, catalogue: Catalogue): LibraryBrick | undefined {
+  const definition = brickOfFile(file)
+  if (!definition) return undefined
+  const inputs = definition.inputs.map((port) => (port.type === 'any' ? port : withKnownType(port)))
+  const ports = { inputs, outputs: definition.outputs.map(withKnownType) }
+  return { file, definition, brick: syntheticBrick({ ...definition, ...ports }, file.meta.definitions ?? [], catalogue) }
+}
+
+/** Port types come from a file, and wiring throws on one that does not parse. */
+function withKnownType<Port extends { type: string }>(port: Port): Port {
+  try {
+    parseType(port.type)
+    return port
+  } catch {
+    return { ...port, type: 'json' }
+  }
+}
+
+/**
+ * Completes an edit that added and selected `brick` like a built-in one: that node becomes an instance, and its definitions are embedded.
+ * Returns undefined if the edit wired a port that the custom brick lacks, such as the `run` input of every built-in brick.
+ */
+export function withInstance({ file, definition }: LibraryBrick, { graph, selection = [] }: Edit): Edit | undefined {
+  const placed = graph.nodes.find(({ id }) => id === selection[0])
+  if (!placed) return undefined
+  if (graph.wires.some(({ to }) => to.node === placed.id && !definition.inputs.some(({ name }) => name === to.port))) return undefined
+  const added = addInstance({ ...graph, nodes: graph.nodes.filter((node) => node !== placed) }, file, placed.position)
+  if (!added) return undefined
+  const rename = (ref: PortRef): PortRef => (ref.node === placed.id ? { ...ref, node: added.node } : ref)
+  const wires = graph.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) }))
+  return { graph: { ...added.graph, wires }, selection: [added.node] }
+}

@@ -1,0 +1,155 @@
+'use client'
+import { Ellipsis } from 'lucide-react'
+import { useState } from 'react'
+import type { Brick } from '@/bricks/kit'
+import { graphFile } from '../../../_client/graph-file'
+import { saveFile } from '../../../_client/save-file'
+import { toastProblem, useMutation } from '../../../_client/use-mutation'
+import { useMay } from '../../../_client/use-who'
+import { BrickIcon } from '../../../_marks/brick-icon'
+import { Button } from '../../../_ui/button'
+import { Dialog } from '../../../_ui/dialog'
+import { lazyComponent } from '../../../_ui/lazy-component'
+import { Menu, type MenuEntry } from '../../../_ui/menu'
+import { uiTexts } from '../../../_ui/texts'
+import { toast } from '../../../_ui/toast'
+import { BrickCard } from '../../palette/brick-card'
+import { BRICK_FILE_MIME, BRICK_MIME } from '../../palette/brick-mime'
+import { BRICK_ROW_CLASS } from '../../palette/brick-row'
+import { rankBrick, rankedBy } from '../../palette/rank'
+import { useEditorStore } from '../../state/context'
+import { addCustomBrick } from './add-custom-brick'
+import { libraryTexts as texts } from './texts'
+import { removeFromLibrary } from './use-library'
+import { type MyBrick, useMyBricks } from './use-my-bricks'
+
+const ShareBrickDialog = lazyComponent(() => import('./share-brick-dialog').then(({ ShareBrickDialog }) => ShareBrickDialog), {
+  rare: true,
+})
+
+/**
+ * The palette’s section of custom bricks. The palette renders it before and after the built-in sections, and one of the two shows: the
+ * first only if a custom brick matches the search at least as well as `bestBuiltIn`. That row has `data-best`, and Enter adds it.
+ */
+export function MyBricks({
+  place,
+  search,
+  bestBuiltIn,
+  onAdded,
+}: {
+  place: 'first' | 'last'
+  search: string
+  bestBuiltIn: Brick | undefined
+  onAdded: () => void
+}) {
+  const { bricks, query } = useMyBricks()
+  const isSearch = search.trim() !== ''
+  const rankOf = (brick: Brick | undefined) => (brick && rankBrick(brick, search)) ?? Number.POSITIVE_INFINITY
+  const found = rankedBy(bricks, ({ brick }) => rankBrick(brick, search))
+  const isBest = isSearch && rankOf(found[0]?.brick) <= rankOf(bestBuiltIn)
+  if ((isSearch && found.length === 0) || isBest !== (place === 'first')) return null
+  return (
+    <section aria-label={texts.title} className="mb-1.5">
+      <h2 className="px-2.5 py-1 text-2xs text-ink-3">{texts.title}</h2>
+      {found.map((custom, at) => (
+        <Row key={custom.key} custom={custom} isBest={isBest && at === 0} onAdded={onAdded} />
+      ))}
+      {query.state === 'failed' ? (
+        <p role="status" className="flex flex-wrap items-center gap-x-2 px-2.5 py-1 text-ink-3 text-xs">
+          {texts.failed}
+          <Button size="sm" busy={query.retrying} onClick={query.retry}>
+            {uiTexts.retry}
+          </Button>
+        </p>
+      ) : (
+        !isSearch &&
+        found.every(({ origin }) => origin === 'shipped') && (
+          <p className="px-2.5 py-1 text-ink-3 text-xs">{query.state === 'loading' ? texts.loading : texts.empty}</p>
+        )
+      )}
+    </section>
+  )
+}
+
+function Row({ custom: { file, brick, origin }, isBest, onAdded }: { custom: MyBrick; isBest: boolean; onAdded: () => void }) {
+  const store = useEditorStore()
+  const mayEdit = useMay('editor')
+  const [dialog, setDialog] = useState<'share' | 'remove'>()
+  const close = () => setDialog(undefined)
+  const removal = useMutation(
+    async () => {
+      await removeFromLibrary(brick.id)
+      toast.ok(texts.removed(brick.title))
+    },
+    { onError: toastProblem(texts.notRemoved) },
+  )
+  function download() {
+    const { name, text } = graphFile(file)
+    saveFile(name, text)
+  }
+  const offer = () => store.getState().set({ overlay: { kind: 'custom-import', file } })
+  const entries: MenuEntry[] = [
+    ...(origin === 'embedded' && mayEdit ? [{ id: 'add', label: texts.addMore, note: texts.embedded, onSelect: offer }] : []),
+    { id: 'share', label: texts.share, onSelect: () => setDialog('share') },
+    { id: 'download', label: texts.download, onSelect: download },
+    ...(origin === 'team' && mayEdit ? [{ id: 'remove', label: texts.remove, danger: true, onSelect: () => setDialog('remove') }] : []),
+  ]
+  return (
+    <div className="flex items-center">
+      <BrickCard brick={brick}>
+        <button
+          type="button"
+          draggable
+          data-best={isBest || undefined}
+          onDragStart={(event) => {
+            event.dataTransfer.setData(BRICK_MIME, brick.id)
+            event.dataTransfer.setData(BRICK_FILE_MIME, JSON.stringify(file))
+            event.dataTransfer.effectAllowed = 'copy'
+          }}
+          onClick={() => {
+            addCustomBrick(store, file)
+            onAdded()
+          }}
+          className={`${BRICK_ROW_CLASS} min-w-0`}
+        >
+          <span className="shrink-0 text-ink-3">
+            <BrickIcon name={brick.icon} />
+          </span>
+          <span className="min-w-0 flex-1 truncate">{brick.title}</span>
+          {origin === 'embedded' && (
+            <span title={texts.embedded} className="shrink-0 text-2xs text-ink-3">
+              {texts.embeddedMark}
+            </span>
+          )}
+        </button>
+      </BrickCard>
+      <Menu
+        label={texts.more(brick.title)}
+        align="start"
+        entries={entries}
+        trigger={
+          <Button
+            size="sm"
+            variant="ghost"
+            square
+            busy={removal.busy}
+            aria-label={texts.more(brick.title)}
+            icon={<Ellipsis size={14} aria-hidden="true" />}
+          />
+        }
+      />
+      {dialog === 'share' && <ShareBrickDialog file={file} onClose={close} />}
+      {dialog === 'remove' && (
+        <Dialog
+          open
+          danger
+          title={texts.removeTitle(brick.title)}
+          text={texts.removeText}
+          confirm={texts.removeConfirm}
+          onOpenChange={close}
+          onConfirm={() => removal.run()}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,16 @@
+'use client'
+import type { Graph } from '@/engine/core'
+import { Window } from '../../../_ui/window'
+import { LinkField } from '../../share/link-field'
+import { FileKeyWarning } from './file-key-warning'
+import { libraryTexts as texts } from './texts'
+
+/** A link to a custom brick. */
+export function ShareBrickDialog({ file, onClose }: { file: Graph; onClose: () => void }) {
+  return (
+    <Window title={texts.shareTitle(file.name)} text={texts.shareText} onClose={onClose}>
+      <LinkField graph={file} help={{ short: texts.shareShort, stored: texts.shareStored }} />
+      <FileKeyWarning file={file} />
+    </Window>
+  )
+}

@@ -1,0 +1,56 @@
+'use client'
+import { useEffect, useState } from 'react'
+import type { Graph } from '@/engine/core'
+import { type Problem, toProblem } from '../../_client/api'
+import { CopyButton } from '../../_ui/copy-button'
+import { ErrorState } from '../../_ui/error-state'
+import { Field } from '../../_ui/field'
+import { Skeleton } from '../../_ui/skeleton'
+import { TextInput } from '../../_ui/text-input'
+import { uiTexts } from '../../_ui/texts'
+import { shareDialogTexts as texts } from '../texts/share-dialogs'
+import { makeLink, type ShareLink } from './make-link'
+
+/** Creates a share link and offers to copy it. `help` explains a link that holds the graph, and one that this installation stores. */
+export function LinkField({ graph, help }: { graph: Graph; help: { short: string; stored: string } }) {
+  const [link, setLink] = useState<ShareLink | undefined>(undefined)
+  const [problem, setProblem] = useState<Problem | undefined>(undefined)
+  const [tries, setTries] = useState(0)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a retry repeats the request
+  useEffect(() => {
+    let shown = true
+    setProblem(undefined)
+    makeLink(graph, location.origin).then(
+      (made) => shown && setLink(made),
+      (error: unknown) => shown && setProblem(toProblem(error)),
+    )
+    return () => {
+      shown = false
+    }
+  }, [graph, tries])
+  if (problem)
+    return (
+      <ErrorState
+        title={texts.failed}
+        what={problem.detail}
+        remedy={problem.remedy}
+        code={problem.code}
+        onRetry={() => setTries(tries + 1)}
+      />
+    )
+  return link ? (
+    <Field label={texts.link} help={link.stored ? help.stored : help.short}>
+      <div className="flex gap-2">
+        <TextInput mono readOnly value={link.url} onFocus={(event) => event.target.select()} />
+        <CopyButton text={link.url} variant="primary" size="md" label={texts.copyLink}>
+          {uiTexts.copy}
+        </CopyButton>
+      </div>
+    </Field>
+  ) : (
+    <div role="status" aria-label={texts.making}>
+      <Skeleton className="mb-2 h-3 w-10" />
+      <Skeleton className="h-control w-full" />
+    </div>
+  )
+}

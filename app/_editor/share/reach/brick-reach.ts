@@ -1,0 +1,58 @@
+import { type Brick, Fault } from '@/bricks/kit'
+import { type Binding, type Json, valueAt, withValueAt } from '@/engine/core'
+import { formFields } from '../../inspector/schema-fields'
+
+/** The hosts and chains that one built-in brick reaches with its settings. `writes` is set only by a brick that fixes its own chain. */
+export type Places = Record<'hosts' | 'reads' | 'writes', readonly string[]>
+
+const KINDS = ['hosts', 'reads', 'writes'] as const
+const PROBE_TEXTS = ['https://probe.invalid/', 'PROBE/PROBE']
+
+/** Reads what a brick declares for some settings. Returns undefined if it cannot, as for a URL that does not parse. */
+export function declaredBy(brick: Brick, config: unknown): (Places & { secrets: readonly string[] }) | undefined {
+  try {
+    const { hosts = [], chainsRead: reads = [], secrets = [] } = brick.permissions?.(config) ?? {}
+    const call = brick.settle?.extrinsic?.(config)
+    return { hosts, reads, writes: call ? [call.chain] : [], secrets }
+  } catch (error) {
+    if (error instanceof Fault || error instanceof TypeError) return undefined
+    throw error
+  }
+}
+
+/**
+ * Finds which of a brick’s places a parameter can change. A brick declares its places as a function of its settings, so this calls that
+ * function with other values in the bound setting. The values come from the brick’s schema, never from the parameter’s own description.
+ */
+export function placesChangedBy(brick: Brick, config: Json, name: string, { path, text }: Binding): (keyof Places)[] {
+  if (!brick.permissions && !brick.settle?.extrinsic) return []
+  const placesWith = (value: Json) => declaredBy(brick, withValueAt(config, path, value))
+  const own = declaredBy(brick, config)
+  // Digits are valid in a host, a port, a path and a chain id. The other placeholders of a text are the same in both.
+  const filled = (digit: string) => text?.replace(/\{\{(\w+)\}\}/g, (_, other) => (other === name ? digit : '1')) ?? ''
+  const base = text === undefined ? own : placesWith(filled('1'))
+  const probes = text === undefined ? probesFor(brick, path, valueAt(config, path)) : [filled('2')]
+  const results = probes.flatMap((value) => placesWith(value) ?? [])
+  // If no other value can be evaluated, the setting is one that the places are computed from.
+  if (!base || results.length === 0) return KINDS.filter((kind) => own?.[kind].length)
+  const keyOf = (places: readonly string[]) => [...new Set(places)].sort().join(' ')
+  return KINDS.filter((kind) => results.some((result) => keyOf(result[kind]) !== keyOf(base[kind])))
+}
+
+function probesFor(brick: Brick, path: Binding['path'], value: Json | undefined): Json[] {
+  const field = formFields(brick).find(({ name }) => name === path[0])?.schema
+  const choices = [...(field?.enum ?? field?.items?.enum ?? [])]
+  if (choices.length > 0) return Array.isArray(value) ? choices.map((choice) => [choice]) : choices
+  if (typeof value === 'boolean') return [!value]
+  if (typeof value === 'number') return [value + 1]
+  if (value === undefined || value === null) return PROBE_TEXTS
+  const replaced = PROBE_TEXTS.map((probe) => withTexts(value, probe))
+  return Array.isArray(value) ? [...replaced, [], ...PROBE_TEXTS.map((probe) => [probe])] : replaced
+}
+
+function withTexts(value: Json, text: string): Json {
+  if (typeof value === 'string') return text
+  if (Array.isArray(value)) return value.map((item) => withTexts(item, text))
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withTexts(item, text)]))
+}

@@ -1,0 +1,149 @@
+import * as z from 'zod'
+import { readSettings } from '@/bricks/kit'
+import {
+  type Binding,
+  brickOfFile,
+  type Catalogue,
+  type Expansion,
+  expandGraph,
+  findBrick,
+  type Graph,
+  isCustom,
+  type Parameter,
+  type PortRef,
+  TARGET_CHAIN,
+} from '@/engine/core'
+import { declaredBy, type Places, placesChangedBy } from './brick-reach'
+
+/** A host, a chain or a secret, and what it depends on. */
+export interface Reached {
+  /** Undefined if a parameter, the deployment or the request decides it, and nothing in the file does. */
+  name: string | undefined
+  /** The labels of the parameters that can change it. */
+  parameters: string[]
+  /** The labels of the inputs that shape the request or the call. An input never changes the host or the chain itself. */
+  inputs: string[]
+  /** For a secret: the hosts of the bricks that use it. */
+  hosts: string[]
+  /** Whether only disabled bricks reach it. */
+  isDisabled: boolean
+}
+
+/** A reason why the lists may be incomplete. `subject` is a brick’s id, or the compiler’s message. */
+export interface ReachGap {
+  reason: 'refused' | 'unknown' | 'invalid' | 'disabled'
+  subject: string
+}
+
+/** What a custom brick or a workflow can reach. */
+export interface Reach extends Record<keyof Places | 'secrets', Reached[]> {
+  /** The ids of the bricks that run code. */
+  scripts: string[]
+  /** Whether it answers requests, which is a write on the chain that the request came from. */
+  answers: boolean
+  gaps: ReachGap[]
+}
+
+/**
+ * Computes what a graph reaches from the built-in bricks inside it, so that no name, help or port of the file has a say. The graph need not
+ * compile. In a brick file the brick’s own settings and inputs are open, and in a workflow its parameters.
+ */
+export function reachOf(drawn: Graph, catalogue: Catalogue): Reach {
+  const expansion = expandGraph(drawn)
+  const { nodes, wires, meta } = expansion.graph
+  const lone = brickOfFile(drawn) && expansion.instances.get(drawn.nodes[0]?.id ?? '')
+  const bindings = Map.groupBy(openBindings(expansion, lone?.parameters ?? drawn.meta.parameters ?? []), ({ binding }) => binding.node)
+  const next = Map.groupBy(wires, ({ from }) => from.node)
+  const fed = (lone?.definition.inputs ?? []).map(({ name, label }) => {
+    const ids = new Set(innerInputs(expansion, lone?.inputs.get(name) ?? []).flatMap(({ node, port }) => (port === 'run' ? [] : [node])))
+    // A Set’s iterator also visits what is added during the loop.
+    for (const id of ids) for (const { to } of next.get(id) ?? []) if (to.port !== 'run') ids.add(to.node)
+    return { label: label || name, ids }
+  })
+
+  const reach: Reach = { hosts: [], reads: [], writes: [], secrets: [], scripts: [], answers: false, gaps: [] }
+  if (expansion.graph === drawn && nodes.some(isCustom))
+    for (const { message } of expansion.diagnostics) reach.gaps.push({ reason: 'refused', subject: message })
+  for (const node of nodes) {
+    const brick = isCustom(node) ? undefined : findBrick(catalogue, node.brick, node.version)
+    if (!brick) {
+      reach.gaps.push({ reason: 'unknown', subject: `${node.id} (${node.brick}, version ${node.version})` })
+      continue
+    }
+    if (node.disabled) reach.gaps.push({ reason: 'disabled', subject: node.id })
+    if (brick.needs.includes('script')) reach.scripts.push(node.id)
+    const config = z.json().safeParse(readSettings(brick, node.config).data).data
+    const declared = config === undefined ? undefined : declaredBy(brick, config)
+    if (!declared && (brick.permissions || brick.settle?.extrinsic)) reach.gaps.push({ reason: 'invalid', subject: node.id })
+
+    const changedBy: Record<keyof Places, string[]> = { hosts: [], reads: [], writes: [] }
+    for (const { label, name, binding } of bindings.get(node.id) ?? []) {
+      if (binding.path[0] === TARGET_CHAIN) changedBy.writes.push(label)
+      else if (declared && config !== undefined)
+        for (const kind of placesChangedBy(brick, config, name, binding)) changedBy[kind].push(label)
+    }
+    const inputs = fed.filter(({ ids }) => ids.has(node.id)).map(({ label }) => label)
+    const isDisabled = node.disabled === true
+    const add = (kind: keyof Places, names: readonly string[], isOpen: boolean) => {
+      for (const name of names.length === 0 && isOpen ? [undefined] : names)
+        merge(reach[kind], { name, parameters: changedBy[kind], inputs, hosts: [], isDisabled })
+    }
+    add('hosts', declared?.hosts ?? [], changedBy.hosts.length > 0)
+    add('reads', declared?.reads ?? [], changedBy.reads.length > 0)
+    if (brick.settle?.answers) reach.answers = true
+    else if (brick.settle?.extrinsic) add('writes', declared?.writes ?? [], false)
+    else if (brick.settle) {
+      const targets = Object.hasOwn(meta.targets, node.id) ? meta.targets[node.id] : undefined
+      add('writes', targets?.map(({ chain }) => chain) ?? [], true)
+    }
+    for (const name of declared?.secrets ?? [])
+      merge(reach.secrets, { name, parameters: changedBy.hosts, inputs: [], hosts: [...(declared?.hosts ?? [])], isDisabled })
+  }
+  return reach
+}
+
+function merge(list: Reached[], found: Reached): void {
+  const at = list.findIndex(({ name }) => name === found.name)
+  const known = list[at]
+  const union = (key: 'parameters' | 'inputs' | 'hosts') => [...new Set([...(known?.[key] ?? []), ...found[key]])]
+  const isDisabled = found.isDisabled && (known?.isDisabled ?? true)
+  list[known ? at : list.length] = {
+    name: found.name,
+    parameters: union('parameters'),
+    inputs: union('inputs'),
+    hosts: union('hosts'),
+    isDisabled,
+  }
+}
+
+/** Follows parameters through nested instances to the settings of built-in bricks. `name` is the placeholder in the binding’s text. */
+function openBindings({ instances }: Expansion, parameters: readonly Parameter[]): { label: string; name: string; binding: Binding }[] {
+  return parameters.flatMap(({ name: outerName, label }) => {
+    const seen = new Set<string>()
+    const follow = (list: readonly Parameter[], name: string): ReturnType<typeof openBindings> =>
+      list
+        // A placeholder is filled in any text of the list, whichever parameter lists that setting.
+        .flatMap((one) => one.settings.filter(({ text }) => (text === undefined ? one.name === name : text.includes(`{{${name}}}`))))
+        .flatMap((binding) => {
+          const key = JSON.stringify([name, binding])
+          if (seen.has(key)) return []
+          seen.add(key)
+          const instance = instances.get(binding.node)
+          return instance ? follow(instance.parameters, String(binding.path[0])) : [{ label: label || outerName, name, binding }]
+        })
+    return follow(parameters, outerName)
+  })
+}
+
+/** Follows inputs of nested instances to the inputs of built-in bricks. */
+function innerInputs(expansion: Expansion, refs: readonly PortRef[]): PortRef[] {
+  const unique = [...new Map(refs.map((ref) => [`${ref.node}/${ref.port}`, ref])).values()]
+  if (!unique.some(({ node }) => expansion.instances.has(node))) return unique
+  return innerInputs(
+    expansion,
+    unique.flatMap((ref) => {
+      const instance = expansion.instances.get(ref.node)
+      return instance ? (instance.inputs.get(ref.port) ?? []) : [ref]
+    }),
+  )
+}
