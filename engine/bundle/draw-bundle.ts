@@ -1,28 +1,39 @@
-import { emptyGraph, type Graph } from '../graph/graph'
-import type { BundleContent, BundleStep } from './bundle'
+import { runOrder } from '../compile/order'
+import { emptyGraph, type Graph, type GraphNode, type Wire } from '../graph/graph'
+import type { BundleContent } from './bundle'
 
 /** From one brick to the next on the canvas, px. */
 const PITCH = { x: 280, y: 200 }
 
-/** A graph that compiles to a bundle. Places, notes and disabled bricks are no part of one, so its bricks stand in columns, as values flow. */
+/** A graph that compiles to a bundle. A bundle has no positions, notes or disabled bricks, so its bricks are placed in columns. */
 export function drawBundle({ plan: { steps } }: BundleContent, name: string): Graph {
-  const columns = columnsOf(steps)
+  const wires = steps.flatMap(({ id, inputs }) => Object.entries(inputs).map(([port, from]) => ({ from, to: { node: id, port } })))
+  const positions = drawInColumns({ nodes: steps, wires })
+  const nodes = steps.map(({ id, brick, version, config }) => ({
+    id,
+    brick,
+    version,
+    config,
+    position: positions.get(id) ?? { x: 0, y: 0 },
+  }))
+  return { ...emptyGraph(name), nodes, wires }
+}
+
+/** Positions each brick to the right of all that feed it. Within a column, bricks keep their given order. */
+export function drawInColumns(graph: { nodes: readonly { id: string }[]; wires: readonly Wire[] }): Map<string, GraphNode['position']> {
+  const columns = new Map<string, number>()
+  const sources = new Map<string, string[]>()
+  for (const { from, to } of graph.wires) sources.set(to.node, [...(sources.get(to.node) ?? []), from.node])
+  const { order, cyclic } = runOrder(graph)
+  for (const id of [...order, ...cyclic])
+    columns.set(id, Math.max(0, ...(sources.get(id) ?? []).map((node) => (columns.get(node) ?? 0) + 1)))
   const filled = new Map<number, number>()
-  return {
-    ...emptyGraph(name),
-    nodes: steps.map(({ id, brick, version, config }) => {
+  return new Map(
+    graph.nodes.map(({ id }) => {
       const column = columns.get(id) ?? 0
       const row = filled.get(column) ?? 0
       filled.set(column, row + 1)
-      return { id, brick, version, config, position: { x: column * PITCH.x, y: row * PITCH.y } }
+      return [id, { x: column * PITCH.x, y: row * PITCH.y }]
     }),
-    wires: steps.flatMap(({ id, inputs }) => Object.entries(inputs).map(([port, from]) => ({ from, to: { node: id, port } }))),
-  }
-}
-
-/** Each step stands behind all that feed it; steps come in run order. */
-function columnsOf(steps: readonly BundleStep[]): Map<string, number> {
-  const columns = new Map<string, number>()
-  for (const { id, inputs } of steps) columns.set(id, Math.max(0, ...Object.values(inputs).map(({ node }) => (columns.get(node) ?? 0) + 1)))
-  return columns
+  )
 }

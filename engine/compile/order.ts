@@ -1,7 +1,7 @@
-import type { Graph } from '../graph/graph'
+import type { Wire } from '../graph/graph'
 
 /** Node ids in run order, ties by id so that array order never matters; and the ids that lie on or behind a cycle. */
-export function runOrder(graph: Graph): { order: string[]; cyclic: string[] } {
+export function runOrder(graph: { nodes: readonly { id: string }[]; wires: readonly Wire[] }): { order: string[]; cyclic: string[] } {
   const ids = new Set(graph.nodes.map(({ id }) => id))
   const waits = new Map<string, number>([...ids].map((id) => [id, 0]))
   const next = new Map<string, string[]>()

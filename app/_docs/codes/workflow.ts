@@ -68,6 +68,11 @@ export const workflowCodes: CodeGroup = {
       cause: 'With its custom bricks and parameters filled in, the workflow exceeds 2,000 bricks, 8,000 wires or 1 MB of settings.',
       remedy: 'Use fewer copies or shorter values, or split the workflow.',
     },
+    no_installation: {
+      title: 'The MCP server has no installation',
+      cause: 'Saving a workflow, reading one and explaining a run need an installation, but `phat mcp` was started without one.',
+      remedy: 'Add `--url` to the command in the assistant’s configuration, or set `PHAT_URL`.',
+    },
     newer_format: {
       title: 'The file is from a newer version',
       cause: 'This installation does not support the file’s format version, and could misread it.',

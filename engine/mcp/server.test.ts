@@ -1,0 +1,101 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { callTool, connectAssistant, DEMO_FEED, wiresOf } from './mcp.fixture'
+
+let client
+const call = (name, input) => callTool(client, name, input)
+beforeAll(async () => {
+  client = await connectAssistant()
+})
+afterAll(() => client.close())
+
+const URL = 'https://api.example.com/price'
+const apiFeed = (config = {}) => ({
+  name: 'API feed',
+  nodes: [
+    { id: 'trigger', brick: 'manual' },
+    { id: 'fetch', brick: 'http-fetch', config: { url: URL, retries: 0, ...config } },
+    { id: 'price', brick: 'json-select', config: { path: '$.usd', as: 'decimal' } },
+    ...DEMO_FEED.nodes.slice(2),
+  ],
+  wires: wiresOf(['trigger.run', 'fetch.run'], ['fetch.body', 'price.json'], ['price.value', 'agree.value'], ['agree.value', 'feed.value']),
+})
+
+it('lists its tools, none of which deploys, with schemas that need no references', async () => {
+  const { tools } = await client.listTools()
+  expect(tools.map(({ name }) => name).join(' ')).toBe(
+    'search_bricks get_brick search_templates get_template compile dry_run stress get_workflow save_workflow explain_run',
+  )
+  expect(JSON.stringify(tools)).not.toContain('$ref')
+})
+
+it('lets a client find bricks, build a feed, correct it and dry-run it', { timeout: 60_000 }, async () => {
+  const [oracle] = (await call('search_bricks', { query: 'price oracle' })).bricks
+  expect(await call('get_brick', { id: oracle.id })).toMatchObject({
+    config: { properties: { pair: { type: 'string' } } },
+    outputs: { price: expect.stringContaining('price') },
+    help: expect.stringContaining('# Price oracle'),
+  })
+  const unagreed = {
+    ...DEMO_FEED,
+    nodes: DEMO_FEED.nodes.toSpliced(2, 1),
+    wires: wiresOf(['trigger.run', 'oracle.run'], ['oracle.price', 'feed.value']),
+  }
+  expect(await call('compile', { workflow: unagreed })).toMatchObject({ isError: true, diagnostics: [{ node: 'feed', severity: 'error' }] })
+  const { bundleId } = await call('compile', { workflow: DEMO_FEED })
+  const run = await call('dry_run', { workflow: DEMO_FEED, faults: { lie: 2 } })
+  expect(run).toMatchObject({
+    isError: false,
+    status: 'completed',
+    bundleId,
+    writes: [{ node: 'feed' }],
+    note: expect.stringContaining('not real'),
+  })
+  expect(run.workers.filter((status) => status === 'outlier')).toHaveLength(2)
+})
+
+it('fills a template, and names a value that does not fit', async () => {
+  const [{ slug }] = (await call('search_templates', { query: 'weather insurance' })).templates
+  const { workflow, parameters } = await call('get_template', { slug, values: { latitude: '47.4' } })
+  expect(parameters[0]).toMatchObject({ name: 'latitude', default: '47.4' })
+  expect(workflow.nodes[1].config.url).toContain('latitude=47.4&')
+  expect(await call('compile', { workflow })).toMatchObject({ ok: true, hosts: ['api.open-meteo.com'] })
+  expect(await call('get_template', { slug, values: { latitud: '1' } })).toMatchObject({ isError: true, code: 'bad_parameter' })
+})
+
+it('uses no network unless asked, marks a failed run as an error, and shortens long values', async () => {
+  expect(await call('dry_run', { workflow: apiFeed() })).toMatchObject({
+    isError: true,
+    status: 'failed',
+    reason: { code: 'not_recorded' },
+  })
+  const replies = { [URL]: { body: JSON.stringify({ usd: 3000.5, padding: 'x'.repeat(50_000) }) } }
+  const run = await call('dry_run', { workflow: apiFeed(), replies })
+  expect(run).toMatchObject({ status: 'completed', agreed: { agree: { value: '3000.5' } } })
+  expect(JSON.stringify(run).length).toBeLessThan(6000)
+})
+
+it('reports the corruptions that reach the chain', { timeout: 60_000 }, async () => {
+  const { verdict, reached } = await call('stress', { workflow: apiFeed(), replies: { [URL]: { body: '{"usd":3000}' } } })
+  expect(verdict).toBe('reached')
+  expect(reached).toContainEqual(expect.objectContaining({ corruption: '× 1000', guard: expect.any(String) }))
+})
+
+it('refuses a live run that would send a secret of this machine', async () => {
+  vi.stubEnv('PHAT_SECRET_KEY', 'do-not-send-this')
+  const workflow = apiFeed({ url: 'https://market.demo.invalid/price', headers: { 'x-key': '{secret:KEY}' } })
+  for (const tool of ['dry_run', 'stress'])
+    expect(await call(tool, { workflow, data: 'live' })).toMatchObject({
+      isError: true,
+      message: expect.stringContaining('cannot use secrets'),
+    })
+})
+
+it('explains input that is no workflow, and tools that need an installation', async () => {
+  expect(await call('compile', { workflow: { ...DEMO_FEED, nodes: [{ id: 'a', brick: 'manual', settings: {} }] } })).toMatchObject({
+    isError: true,
+    code: 'bad_graph',
+    message: expect.stringContaining('settings'),
+  })
+  expect(await call('get_brick', { id: 'mediam' })).toMatchObject({ isError: true, code: 'brick_unknown' })
+  expect(await call('save_workflow', { workflow: DEMO_FEED })).toMatchObject({ isError: true, code: 'no_installation' })
+})
