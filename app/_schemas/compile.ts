@@ -77,5 +77,14 @@ export const dryRunRequestSchema = z.object({
 export const pastRequestSchema = z.object({ graph: graphInput, past: pastSchema.default('newest') })
 
 /** How a dry run went: each worker’s values per brick, the agreement, the report. */
-export const dryRunResponseSchema = dryRunResultSchema
+export const dryRunResponseSchema = dryRunResultSchema.extend({
+  sourceErrors: z
+    .object({
+      offline: z.boolean().meta({ description: 'The server has no internet connection.' }),
+      causes: z.array(z.object({ cause: z.string(), sources: z.array(z.string()) })),
+      hasSample: z.boolean().meta({ description: 'Sample data has a response to at least one of the failed requests.' }),
+    })
+    .exactOptional()
+    .meta({ description: 'The hosts and chains whose requests failed at every worker, by cause.' }),
+})
 export type DryRunResponse = z.output<typeof dryRunResponseSchema>

@@ -63,6 +63,12 @@ export const createWorkflowSchema = z.object({
   graph: graphInput.optional(),
   template: z.string().max(80).optional(),
   numbered: z.boolean().optional().meta({ description: 'If another workflow has this name, a number is appended.' }),
+  saveId: z
+    .string()
+    .min(8)
+    .max(64)
+    .optional()
+    .meta({ description: 'An idempotency key: the same caller’s repeated request within a day returns the same workflow.' }),
 })
 
 /** `PUT workflows/{id}`: `revision` is the one this graph was edited from; `saveId` makes a repeated save one revision. */

@@ -14,6 +14,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   stress: { summary: 'Corrupt the responses of a dry run, and report which reach the chain', load: () => import('./stress') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./verify') },
   offences: { summary: 'List the workers that misbehaved in a run, with proofs', load: () => import('./offences') },
+  mcp: { summary: 'Serve tools for an assistant, over the Model Context Protocol', load: () => import('./mcp') },
   brick: { summary: 'List the bricks, or run one by itself', load: () => import('./brick') },
   eval: { summary: 'Evaluate a path or a formula over a file', load: () => import('./eval') },
   network: { summary: 'Simulate the worker network, or compute a scenario', load: () => import('./network') },

@@ -1,11 +1,8 @@
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, expect, it, vi } from 'vitest'
 import { callTool, connectAssistant, DEMO_FEED, wiresOf } from './mcp.fixture'
 
-let client
+const client = await connectAssistant()
 const call = (name, input) => callTool(client, name, input)
-beforeAll(async () => {
-  client = await connectAssistant()
-})
 afterAll(() => client.close())
 
 const URL = 'https://api.example.com/price'
@@ -66,7 +63,7 @@ it('uses no network unless asked, marks a failed run as an error, and shortens l
   expect(await call('dry_run', { workflow: apiFeed() })).toMatchObject({
     isError: true,
     status: 'failed',
-    reason: { code: 'not_recorded' },
+    reason: { message: expect.stringContaining('the network is off') },
   })
   const replies = { [URL]: { body: JSON.stringify({ usd: 3000.5, padding: 'x'.repeat(50_000) }) } }
   const run = await call('dry_run', { workflow: apiFeed(), replies })

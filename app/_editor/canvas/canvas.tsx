@@ -65,6 +65,7 @@ function Flow({ still }: { still: ReactNode }) {
   return (
     <ReactFlow<CanvasNode, WireEdge>
       aria-label={editorTexts.canvas}
+      id={`${keysId}flow`}
       aria-describedby={keysId}
       tabIndex={0}
       nodes={overview ? parts : nodes}

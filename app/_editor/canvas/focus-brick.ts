@@ -12,13 +12,16 @@ export const userActs = (): number => acts
  */
 export function focusBrick(id: string, since = acts, frames = FRAMES): void {
   if (acts !== since) return
-  const brick = document.querySelector<HTMLElement>(`.react-flow__node[data-id="${CSS.escape(id)}"]`)
+  const brick = topCanvas()?.querySelector<HTMLElement>(`.react-flow__node[data-id="${CSS.escape(id)}"]`)
   if (brick && document.activeElement !== brick) brick.focus({ preventScroll: true })
   if (frames > 0) requestAnimationFrame(() => focusBrick(id, since, frames - 1))
 }
 
 /** Puts the keyboard on the canvas itself. */
-export const focusPane = (): void => document.querySelector<HTMLElement>('.react-flow')?.focus({ preventScroll: true })
+export const focusPane = (): void => topCanvas()?.focus({ preventScroll: true })
 
 /** The length of a movement of the view, ms; none for those who asked for none. */
 export const moveMs = (): number => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 0 : 160)
+
+/** Returns the canvas on top. A custom brick opens in a dialog with a canvas of its own, which comes later in the document. */
+export const topCanvas = (): HTMLElement | undefined => [...document.querySelectorAll<HTMLElement>('.react-flow')].at(-1)

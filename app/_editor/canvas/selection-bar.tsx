@@ -13,10 +13,12 @@ import {
   Copy,
   Group,
   type LucideIcon,
+  PackagePlus,
   Trash2,
 } from 'lucide-react'
 import { IconButton } from '../../_ui/icon-button'
 import * as arrange from '../commands/arrange'
+import { saveAsBrick } from '../commands/custom'
 import type { Command } from '../commands/define-command'
 import { duplicate, remove } from '../commands/edit'
 import { refuseCommand } from '../commands/index'
@@ -41,13 +43,14 @@ const ACTS: readonly (readonly (readonly [Command, LucideIcon])[])[] = [
   ],
   [
     [group, Group],
+    [saveAsBrick, PackagePlus],
     [duplicate, Copy],
     [remove, Trash2],
   ],
 ]
 
 /** Half the width of the bar, with a margin, px. */
-const HALF = 190
+const HALF = 205
 /** What the bar needs over or below the selection, px. */
 const ROOM = 56
 

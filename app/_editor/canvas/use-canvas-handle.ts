@@ -9,7 +9,7 @@ import { useEditorStore } from '../state/context'
 import { FAR, LARGE } from './draw'
 import type { Drawing } from './drawing-context'
 import { fitted, MIN_ZOOM } from './fitted'
-import { focusBrick, focusPane, moveMs, userActs } from './focus-brick'
+import { focusBrick, focusPane, moveMs, topCanvas, userActs } from './focus-brick'
 import { centreOn } from './in-view'
 import { placeOfNext, placeOfWire } from './places'
 import { createZoomAim } from './zoom-aim'
@@ -25,7 +25,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
 
   const fitTo = useCallback(
     (ids?: readonly string[], duration = 0) => {
-      const frame = document.querySelector('.react-flow')?.getBoundingClientRect()
+      const frame = topCanvas()?.getBoundingClientRect()
       const { hulls, nodes, groups, notes } = drawn.current
       if (ids) {
         // The overview holds no bricks of the flow’s own, so their bounds are taken from the drawing.
@@ -58,7 +58,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
       // A brick that was added just now is drawn in the next frame.
       requestAnimationFrame(() => {
         const node = drawn.current.nodes.find((one) => one.id === id)
-        const frame = document.querySelector('.react-flow')?.getBoundingClientRect()
+        const frame = topCanvas()?.getBoundingClientRect()
         const view = flow.getViewport()
         const centre = node && frame && centreOn(node, view, frame)
         if (centre) void flow.setCenter(centre.x, centre.y, { zoom: view.zoom, duration: moveMs() })
@@ -110,11 +110,11 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
 }
 
 const placeOfCanvas = (): Point => {
-  const { left: x = 0, top: y = 0 } = document.querySelector('.react-flow')?.getBoundingClientRect() ?? {}
+  const { left: x = 0, top: y = 0 } = topCanvas()?.getBoundingClientRect() ?? {}
   return { x, y }
 }
 
 function middleOf(flow: ReturnType<typeof useReactFlow>): Point {
-  const box = document.querySelector('.react-flow')?.getBoundingClientRect()
+  const box = topCanvas()?.getBoundingClientRect()
   return flow.screenToFlowPosition({ x: (box?.left ?? 0) + (box?.width ?? 800) / 2, y: (box?.top ?? 0) + (box?.height ?? 600) / 2 })
 }

@@ -1,4 +1,4 @@
-import type { Wire } from '@/engine/core'
+import type { Graph, Wire } from '@/engine/core'
 import type { DraftSource } from '../../_draft/source'
 import type { Point } from '../edit/geometry'
 import type { KeepSecretFix } from '../edit/keep-secret'
@@ -22,6 +22,7 @@ export type Overlay =
   | { kind: 'custom-inside'; node: string; inner?: string }
   | { kind: 'custom-update'; brick: string }
   | { kind: 'custom-save' }
+  | { kind: 'custom-import'; file: Graph }
   | { kind: 'publish' }
   | { kind: 'connect'; node: string }
   | { kind: 'picker'; at: Point; screen: Point; from?: PortEnd; after?: string; splice?: Wire['to'] }

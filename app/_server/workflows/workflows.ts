@@ -18,6 +18,9 @@ import { readTemplateSource } from '../templates/templates'
 import { eraseExpired, KEPT_MS, stillKept } from './deleted-workflows'
 import { freeName } from './free-name'
 
+/** How long a repeated request to create a workflow is recognised. The limit lets the lookup use an index. */
+const RETRY_WINDOW_MS = 86_400_000
+
 /** Lists workflows that are not deleted. */
 export async function listWorkflows(
   { query: { limit, before, ...wanted } }: Call<'listWorkflows'>,
@@ -39,7 +42,7 @@ export async function listWorkflows(
 
 /** Makes a workflow: from a graph, else a template, else empty. Who makes it is its admin. */
 export async function createWorkflow(
-  { body: { name, graph, template, numbered } }: Call<'createWorkflow'>,
+  { body: { name, graph, template, numbered, saveId } }: Call<'createWorkflow'>,
   request: Asking,
 ): Reply<'createWorkflow'> {
   const source = graph ?? (template === undefined ? emptyGraph() : await readTemplateSource(template))
@@ -48,6 +51,12 @@ export async function createWorkflow(
   const { member } = await callerOf(request)
   await eraseExpired()
   const nowMs = Date.now()
+  if (saveId !== undefined) {
+    const own = member && { roles: { some: { memberId: member.id } } }
+    const where = { updatedMs: { gte: nowMs - RETRY_WINDOW_MS }, deletedMs: null, revisions: { some: { n: 1, saveId } }, ...own }
+    const created = await database().workflow.findFirst({ where, select: { id: true } })
+    if (created) return readWorkflow(database(), created.id)
+  }
   await database().$transaction(async (tx) => {
     const named: Graph = { ...source, name: numbered ? await freeName(tx, wanted) : wanted }
     await tx.workflow.create({
@@ -58,7 +67,7 @@ export async function createWorkflow(
         createdMs: nowMs,
         updatedMs: nowMs,
         roles: { create: member ? [{ memberId: member.id, role: 'admin' }] : [] },
-        revisions: { create: { n: 1, graph: named, createdMs: nowMs } },
+        revisions: { create: { n: 1, graph: named, createdMs: nowMs, saveId: saveId ?? null } },
       },
     })
   })

@@ -1,5 +1,6 @@
 import { type BrickDefinition, emptyGraph, type Graph, type GraphNode, withReusables } from '../graph'
 import { withParameters } from '../parameters/apply-parameters'
+import { sameJson } from '../parameters/write-parameters'
 import { definitionsUsed, findDefinition, pruneDefinitions } from './definitions'
 import { type BrickHeader, type CustomPorts, freeInstanceId, parseDefinition, slugOf } from './pack'
 
@@ -59,15 +60,7 @@ export function adoptDefinitions(graph: Graph, incoming: Graph): { graph: Graph;
 }
 
 /** Whether two definitions have the same contents, in any order of keys. */
-export const isSameDefinition = (a: BrickDefinition, b: BrickDefinition): boolean => a === b || sortedJson(a) === sortedJson(b)
-
-/** Unlike `canonicalJson`, it accepts -0 and lone surrogates, which a position or a half-typed text may hold. */
-const sortedJson = (definition: BrickDefinition): string =>
-  JSON.stringify(definition, (_, value: unknown) =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : value,
-  )
+export const isSameDefinition = (a: BrickDefinition, b: BrickDefinition): boolean => sameJson(a, b)
 
 /** Adds an instance of a brick file’s custom brick to a graph. Returns undefined if `file` is no brick file. */
 export function addInstance(graph: Graph, file: Graph, position: GraphNode['position']): { graph: Graph; node: string } | undefined {

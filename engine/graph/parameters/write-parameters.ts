@@ -24,7 +24,16 @@ export interface Bindable {
 /** Matches `{{name}}` in a binding’s text. */
 export const PLACEHOLDER = /\{\{(\w+)\}\}/g
 
-export const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+/** JSON with sorted keys, because the database reorders them. Unlike `canonicalJson`, it accepts -0 and lone surrogates. */
+const sortedJson = (json: unknown): string | undefined =>
+  JSON.stringify(json, (_, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
+  )
+
+/** Whether two JSON values are equal, in any order of keys. */
+export const sameJson = (a: unknown, b: unknown): boolean => a === b || sortedJson(a) === sortedJson(b)
 
 /** Explains why a value does not fit a parameter’s type, or returns undefined. The bricks check everything else. */
 export function explainMisfit({ type, label, choices = [], settings }: Parameter, value: Json): string | undefined {
@@ -61,7 +70,7 @@ export function boundValue(parameters: readonly Parameter[], parameter: Paramete
   return text.replace(PLACEHOLDER, (placeholder, name) => {
     const named = parameters.find((other) => other.name === name)
     if (!named) return placeholder
-    const plain = typeof named.default === 'string' ? named.default : (JSON.stringify(named.default) ?? '')
+    const plain = typeof named.default === 'string' ? named.default : (sortedJson(named.default) ?? '')
     length += plain.length
     if (length > MAX_GRAPH_BYTES) throw tooLarge()
     // A lone surrogate, which encodeURIComponent rejects, becomes the replacement character.
