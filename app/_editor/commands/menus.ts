@@ -32,7 +32,7 @@ const PARTS: Readonly<Record<MenuName, readonly (readonly string[])[]>> = {
   ],
   workflow: [
     ['workflow.rename'],
-    ['workflow.share', 'workflow.export', 'workflow.import'],
+    ['workflow.share', 'workflow.publish', 'workflow.export', 'workflow.copy-typescript', 'workflow.import'],
     ['workflow.stress-test', 'workflow.deploy'],
     ['help.keys', 'help.guide', 'help.tour'],
   ],

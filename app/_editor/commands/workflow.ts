@@ -1,4 +1,5 @@
 import { graphFile } from '../../_client/graph-file'
+import { loadCode } from '../../_ui/load-code'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
 
@@ -78,6 +79,28 @@ export const exportFile = defineCommand({
   run: ({ graph, shell }) => {
     const { name, text } = graphFile(graph)
     shell.download(name, text)
+  },
+})
+
+export const publish = defineCommand({
+  id: 'workflow.publish',
+  title: texts.publish,
+  group: 'Workflow',
+  menus: ['workflow'],
+  when: (context) => refuseDryRun(context) ?? true,
+  run: ({ state }) => state.set({ overlay: { kind: 'publish' } }),
+})
+
+export const copyTypeScript = defineCommand({
+  id: 'workflow.copy-typescript',
+  title: texts.copyTypeScript,
+  group: 'Workflow',
+  menus: ['workflow'],
+  when: hasBricks,
+  run: async ({ graph, shell }) => {
+    const { toTypeScript } = await loadCode(() => import('@/engine/sdk/to-typescript'))
+    await shell.writeClipboard(toTypeScript(graph))
+    shell.say(texts.copiedTypeScript)
   },
 })
 

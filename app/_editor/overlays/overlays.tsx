@@ -32,6 +32,7 @@ const ImportBrickDialog = lazyComponent(
   () => import('../custom/library/import-brick-dialog').then(({ ImportBrickDialog }) => ImportBrickDialog),
   { rare: true },
 )
+const Publish = lazyComponent(() => import('./publish').then(({ Publish }) => Publish), { rare: true })
 const Tour = lazyComponent(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
 /** The window that is open over the editor, if any. */
@@ -56,6 +57,7 @@ export function Overlays() {
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}
+      {overlay?.kind === 'publish' && <Publish />}
       {touring && <Tour />}
       {conflict && <ConflictDialog />}
     </>

@@ -133,7 +133,10 @@ type State = ReturnType<ReturnType<typeof useEditorStore>['getState']>
 export function importGraph(state: State, { graph, warnings = [] }: Extract<ParsedGraph, { ok: true }>, how: 'replace' | 'add'): void {
   const { done, lossy } = importDialogTexts
   const file = asBrickFile(graph)
-  if (file) return state.set({ overlay: { kind: 'custom-import', file } })
+  if (file) {
+    state.set({ overlay: { kind: 'custom-import', file } })
+    return
+  }
   if (how === 'replace') state.commit({ graph, selection: [] })
   else state.add((now) => pasteGraph(now, graph, state.canvas?.middle()))
   requestAnimationFrame(() => state.canvas?.fit())

@@ -6,6 +6,9 @@ export const workflowTexts = {
     save: 'Save now',
     rename: 'Rename…',
     share: 'Share…',
+    publish: 'Publish to gallery…',
+    copyTypeScript: 'Copy as TypeScript',
+    copiedTypeScript: 'Copied as TypeScript',
     import: 'Import…',
   },
 } as const

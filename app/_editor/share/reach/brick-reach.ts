@@ -33,8 +33,8 @@ export function placesChangedBy(brick: Brick, config: Json, name: string, { path
   const base = text === undefined ? own : placesWith(filled('1'))
   const probes = text === undefined ? probesFor(brick, path, valueAt(config, path)) : [filled('2')]
   const results = probes.flatMap((value) => placesWith(value) ?? [])
-  // If no other value can be evaluated, the setting is one that the places are computed from.
-  if (!base || results.length === 0) return KINDS.filter((kind) => own?.[kind].length)
+  // A value that cannot be evaluated shows that the places are computed from this setting.
+  if (!base || results.length < probes.length) return KINDS.filter((kind) => own?.[kind].length)
   const keyOf = (places: readonly string[]) => [...new Set(places)].sort().join(' ')
   return KINDS.filter((kind) => results.some((result) => keyOf(result[kind]) !== keyOf(base[kind])))
 }
