@@ -16,8 +16,8 @@ export function WarningsSection({ graph, warnings }: { graph: Graph; warnings: r
     <SheetSection title={deployTexts.warningsTitle} hint={deployTexts.warningsHint}>
       <ul className="flex flex-col gap-2 text-xs">
         {warnings.map(({ node, inside, code, path, port, message }) => (
-          <li key={`${node}${inside}${code}${path}${port}${message}`}>
-            <ToneText tone="warn">{brickTitle(graph, catalogue, inside ?? node) ?? deployTexts.wholeWorkflow}</ToneText>
+          <li key={`${node}${inside?.node}${code}${path}${port}${message}`}>
+            <ToneText tone="warn">{brickTitle(graph, catalogue, inside?.node ?? node) ?? deployTexts.wholeWorkflow}</ToneText>
             <p className="mt-0.5 text-ink-2">
               {message}{' '}
               <TextLink href={docsHref(code)} target="_blank" className="figures font-normal text-2xs">

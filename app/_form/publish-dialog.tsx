@@ -148,6 +148,6 @@ function checkPublication(graph: Graph) {
   const keys = compile(enabled, catalogue).diagnostics.filter(({ code }) => code === 'plain_key')
   return {
     error: compile(graph, catalogue, { deploying: true }).diagnostics.find(({ severity }) => severity === 'error'),
-    keyHolders: [...new Set(keys.flatMap(({ node, inside }) => brickTitle(graph, catalogue, inside ?? node) ?? []))],
+    keyHolders: [...new Set(keys.flatMap(({ node, inside }) => brickTitle(graph, catalogue, inside?.node ?? node) ?? []))],
   }
 }

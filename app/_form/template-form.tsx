@@ -98,9 +98,9 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
         {diagnostics.length > 0 && (
           <ul aria-label={errors.length > 0 ? texts.dry.problems : texts.dry.warnings} className="flex flex-col gap-2">
             {(errors.length > 0 ? errors : diagnostics).map(({ severity, node, inside, path, port, message }) => {
-              const title = catalogue && brickTitle(graph ?? template, catalogue, inside ?? node)
+              const title = catalogue && brickTitle(graph ?? template, catalogue, inside?.node ?? node)
               return (
-                <li key={`${node} ${inside} ${path} ${port} ${message}`}>
+                <li key={`${node} ${inside?.node} ${path} ${port} ${message}`}>
                   <ToneText tone={severity === 'error' ? 'bad' : 'warn'}>{title ? `${title}: ${message}` : message}</ToneText>
                 </li>
               )
