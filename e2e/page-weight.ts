@@ -7,6 +7,7 @@ export const LIMITS_KB: Readonly<Record<string, number>> = {
   '/deployments': 250,
   '/runs': 250,
   '/templates': 250,
+  '/templates/eth-usd-demo': 350,
   '/chain': 250,
   '/operator': 250,
   '/operators': 250,

@@ -224,6 +224,7 @@ test('a phone reads a workflow, runs it and changes a setting', async ({ browser
     .getByRole('button', { name: /^Use .*demo/i })
     .first()
     .tap()
+  await page.getByRole('button', { name: 'Open in editor' }).tap()
   await page.waitForURL(/\/w\//)
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   await page.getByRole('button', { name: /^Dry run/ }).tap()

@@ -7,6 +7,7 @@ const pages = [
   '/workflows',
   '/w/new',
   '/templates',
+  '/templates/http-json-feed?min=1&colour=red',
   '/deployments',
   '/runs',
   '/chain',
@@ -85,6 +86,7 @@ test('what is not there says so, with a way out', async ({ page }) => {
     `/operators/0x${'3'.repeat(40)}`,
     '/operators/not-an-address',
     '/s/bafkreih3zhccl2rsjhzxqyishzwsnbt3gyaxhfsvyh4mb4wgwyltq5ionq',
+    '/templates/no-such-template',
     '/nowhere',
   ]) {
     await page.goto(path)

@@ -43,6 +43,7 @@ test('the README’s tour works word for word, from a template to verified evide
     const use = page.getByRole('button', { name: `${label('Use')} ${label('ETH/USD demo feed')}`, exact: true })
     await expect(use).toHaveText(label('Use'))
     await use.click()
+    await button('Open in editor').click()
     await page.waitForURL(/\/w\//)
     await expect(page.getByText('Compiles')).toBeVisible()
   })

@@ -26,6 +26,9 @@ test('a template is found by its purpose, says what it costs and needs, and runs
   await page.getByRole('button', { name: /^Works offline/ }).click()
   await expect(cards).toHaveCount(1)
   await page.getByRole('button', { name: 'Use Audit report from IPFS' }).click()
+  await expect(page.getByRole('region', { name: 'Notes' })).toContainText('The report is made up.')
+  await page.getByRole('button', { name: 'Open in editor' }).click()
+  await page.waitForURL(/\/w\//)
   await expect(page.getByText('The report is made up.')).toBeVisible()
   await expect(page.getByText('Compiles')).toBeVisible()
   await page

@@ -55,6 +55,8 @@ async function openTemplate(page: Page, url: string): Promise<void> {
   await link.click()
   await expect(link).toHaveAttribute('aria-current', 'page')
   await page.getByRole('button', { name: 'Use ETH/USD demo feed' }).click()
+  await page.waitForURL(`${url}/templates/eth-usd-demo`)
+  await page.getByRole('button', { name: 'Open in editor' }).click()
   await page.waitForURL(`${url}/w/*`)
   await expect(page.getByText('Compiles').first()).toBeVisible()
 }

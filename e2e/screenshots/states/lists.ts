@@ -1,4 +1,4 @@
-import { expect, open, withReply } from '../shared-steps'
+import { expect, open, openWorkflowMenu, withReply } from '../shared-steps'
 import type { State } from '../state'
 
 const lists = [
@@ -28,6 +28,30 @@ export const listStates: readonly State[] = [
       await open(page, '/templates')
       await page.getByRole('searchbox', { name: 'Search templates' }).fill('no such thing')
       await expect(page.getByRole('heading', { name: 'No template matches' })).toBeVisible()
+    },
+  },
+  {
+    name: 'template-form',
+    steps: async ({ page }) => {
+      await open(page, '/templates/eth-usd-demo')
+      await expect(page.getByText('The dry run passed')).toBeVisible()
+    },
+  },
+  {
+    name: 'template-form-link',
+    steps: async ({ page }) => {
+      await open(page, '/templates/http-json-feed?url=https://other.invalid/price&min=low')
+      await expect(page.getByRole('button', { name: 'Allow and dry run' })).toBeVisible()
+    },
+  },
+  { name: 'template-form-failed', steps: withReply('/templates/eth-usd-demo', 'templates/eth-usd-demo', 'fails') },
+  {
+    name: 'template-publish',
+    steps: async ({ page }) => {
+      await open(page, '/w/new?template=eth-usd-demo&form=')
+      await openWorkflowMenu(page)
+      await page.getByRole('menuitem', { name: /^Publish/ }).click()
+      await expect(page.getByRole('region', { name: 'Form fields' })).toBeVisible()
     },
   },
   {
