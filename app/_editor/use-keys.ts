@@ -1,6 +1,7 @@
 'use client'
-import { useEffect } from 'react'
+import { type RefObject, useEffect } from 'react'
 import { commands, refuseCommand, runCommand } from './commands'
+import type { Command } from './commands/define-command'
 import { pasteText } from './commands/edit'
 import { commandFor } from './commands/keys'
 import { useCommandContext } from './commands/use-run'
@@ -17,14 +18,26 @@ const CONTROLS =
 const CANVAS = '.react-flow'
 const WINDOWS = '[role=dialog], [role=alertdialog], [role=menu], [role=listbox]'
 
+/** An editor inside a dialog, and the commands that have a shortcut there. */
+interface Scope {
+  frame: RefObject<HTMLElement | null>
+  commands: readonly Command[]
+}
+
+/** Whether an event belongs to another dialog, menu or editor. The focus can fall to the page behind a dialog when its element is removed. */
+const isElsewhere = (target: Element, scope: Scope | undefined): boolean =>
+  scope
+    ? target.closest(WINDOWS) !== scope.frame.current
+    : Boolean(target.closest(WINDOWS) ?? document.querySelector('[data-inner-editor]'))
+
 /** Turns key presses and the browser’s copy, cut and paste into commands. */
-export function useKeys(enabled: boolean): void {
+export function useKeys(enabled: boolean, scope?: Scope): void {
   const context = useCommandContext()
   useEffect(() => {
     if (!enabled) return
     function press(event: KeyboardEvent) {
       const target = event.target instanceof Element ? event.target : document.body
-      if (event.defaultPrevented || event.isComposing || target.closest(WINDOWS)) return
+      if (event.defaultPrevented || event.isComposing || isElsewhere(target, scope)) return
       const typing = target.matches(TYPING)
       const plain = !event.ctrlKey && !event.metaKey && !event.altKey
       if (plain && target.closest(CONTROLS) && (event.key === 'Enter' || event.key === ' ' || event.key.startsWith('Arrow'))) return
@@ -34,7 +47,7 @@ export function useKeys(enabled: boolean): void {
         event.preventDefault()
         return void runCommand(toCanvas, now)
       }
-      const command = commandFor(commands, event, typing)
+      const command = commandFor(scope?.commands ?? commands, event, typing)
       if (!command) return
       const refusal = refuseCommand(command, now)
       if (refusal === undefined) {
@@ -48,7 +61,7 @@ export function useKeys(enabled: boolean): void {
     }
     function isText(event: ClipboardEvent): boolean {
       const target = event.target instanceof Element ? event.target : document.body
-      return target.matches(TYPING) || target.closest(WINDOWS) !== null
+      return target.matches(TYPING) || isElsewhere(target, scope)
     }
     function take(event: ClipboardEvent) {
       const now = context()
@@ -85,5 +98,5 @@ export function useKeys(enabled: boolean): void {
       document.removeEventListener('cut', take)
       document.removeEventListener('paste', paste)
     }
-  }, [enabled, context])
+  }, [enabled, context, scope])
 }

@@ -3,28 +3,26 @@ import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react'
 import { type Diagnostic, fixesOf } from '@/engine/core'
 import { docsHref } from '../../_ui/docs-href'
 import { TextLink } from '../../_ui/text-link'
-import { useFaces } from '../canvas/faces-context'
 import { focusField } from '../inspector/first-field'
 import { FixButtons } from '../inspector/fix-buttons'
 import { firstLine } from '../inspector/widgets/code/issue-place'
+import { goToStep, useStepName } from '../show/step-names'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 
 /** Everything the compiler says, each with its place and, where there is one, its fix. */
 export function Problems() {
   const store = useEditorStore()
-  const faces = useFaces()
+  const nameOf = useStepName()
   const diagnostics = useEditor((state) => state.compiled.result.diagnostics)
   /** To the brick, and into the field that is wrong. */
-  function go({ node, path }: Diagnostic) {
-    if (node === undefined) return
-    const state = store.getState()
-    state.set({ aside: 'brick' })
-    state.canvas?.focus(node)
-    state.select([node])
+  function go({ node, path, inside }: Diagnostic, root: ParentNode) {
+    // A setting that a custom brick exposes is corrected on the instance.
+    const id = path === undefined ? (inside?.node ?? node) : node
+    if (id === undefined || !goToStep(store.getState(), id)) return
     const field = path?.split('.')[0]
     // The form of the brick is drawn first.
-    if (field !== undefined) requestAnimationFrame(() => requestAnimationFrame(() => focusField(document, field)))
+    if (field !== undefined) requestAnimationFrame(() => requestAnimationFrame(() => focusField(root, field)))
   }
   if (diagnostics.length === 0)
     return (
@@ -52,10 +50,10 @@ export function Problems() {
               <button
                 type="button"
                 className="group flex min-h-6 min-w-0 flex-1 items-center gap-3 rounded-2 text-left pointer-coarse:min-h-11"
-                onClick={() => go(one)}
+                onClick={({ currentTarget }) => go(one, currentTarget.closest('[data-inner-editor]') ?? document)}
               >
-                <span className="w-32 shrink-0 truncate font-medium group-hover:text-accent max-md:w-20">
-                  {faces.get(one.node)?.title ?? one.node}
+                <span className="w-32 shrink-0 break-words font-medium group-hover:text-accent max-md:w-20">
+                  {nameOf(one.inside?.node ?? one.node)}
                 </span>
                 <span className="min-w-0 flex-1">{firstLine(one.message)}</span>
               </button>

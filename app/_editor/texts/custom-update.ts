@@ -8,6 +8,7 @@ export const customUpdateTexts = {
   title: (name: string) => `Update “${name}”`,
   summary: (from: number, to: number, copies: number) =>
     `From version ${from} to version ${to}, for ${count(copies, 'copy', 'copies')} in this workflow.`,
+  replaces: (name: string, copies: number) => `“${name}” replaces it in ${count(copies, 'place')} in this workflow.`,
   from: 'Compare with',
   version: (version: number) => `Version ${version}`,
   deployments: 'Deployments do not change until you upgrade them.',
@@ -21,13 +22,16 @@ export const customUpdateTexts = {
   reach: {
     title: 'New access',
     hosts: 'Hosts',
-    chains: 'Chains',
+    reads: 'Reads from',
+    writes: 'Writes to',
+    unnamed: 'one that is not chosen yet',
+    sentTo: (secret: string, hosts: readonly string[]) => `${secret} (sent to ${hosts.join(', ')})`,
     secrets: 'Secrets',
     unknown: 'Some bricks inside have incomplete settings, so this list may be incomplete.',
   },
   lost: {
     title: 'The new version lacks what this workflow uses',
-    text: 'These wires and values are kept, and appear under Problems until you remove or move them.',
+    text: 'Check these after updating. Wires and settings are kept, and appear under Problems until you remove them.',
     input: (brick: string, port: string) => `${brick}: the input “${port}”`,
     output: (brick: string, port: string) => `${brick}: the output “${port}”`,
     value: (brick: string, label: string) => `${brick}: the setting “${label}”`,
@@ -36,5 +40,5 @@ export const customUpdateTexts = {
   },
   input: (label: string) => `Input “${label}”`,
   output: (label: string) => `Output “${label}”`,
-  details: 'Icon or help changed',
+  details: 'Icon or help',
 } as const

@@ -7,7 +7,7 @@ import { compileGraph } from '../../state/compiled'
 import { useEditor } from '../../state/context'
 import { versionPanelTexts } from '../../texts/version-panel'
 import { diffGraphs } from '../diff/diff-graphs'
-import { listChanges, nameBricks, type Sign } from '../diff/diff-words'
+import { type Change, listChanges, nameBricks, type Sign } from '../diff/diff-words'
 import { ChangeList } from './change-list'
 import { DiffFlow } from './diff-flow'
 import { compileUnion, marksOf, openGroups, quiet, unionGraph } from './union-graph'
@@ -15,14 +15,25 @@ import { compileUnion, marksOf, openGroups, quiet, unionGraph } from './union-gr
 const NOTHING: readonly string[] = []
 const SIGNS: readonly Sign[] = ['added', 'removed', 'changed', 'moved']
 
+interface Props {
+  before: Graph
+  after: Graph
+  view: 'overlay' | 'sides'
+  /** Changes that the graphs do not show, listed first. */
+  more?: readonly Change[]
+}
+
 /** How two graphs differ, in words and as a drawing. */
-export function Comparison({ before, after, view }: { before: Graph; after: Graph; view: 'overlay' | 'sides' }) {
+export function Comparison({ before, after, view, more }: Props) {
   const texts = versionPanelTexts
   const catalogue = useEditor((state) => state.catalogue)
   const announce = useEditor((state) => state.announce)
   const [chosen, setChosen] = useState<string>()
   const diff = useMemo(() => diffGraphs(before, after), [before, after])
-  const changes = useMemo(() => listChanges(diff, nameBricks(catalogue, before, after)), [diff, catalogue, before, after])
+  const changes = useMemo(
+    () => [...(more ?? []), ...listChanges(diff, nameBricks(catalogue, before, after))],
+    [more, diff, catalogue, before, after],
+  )
   const marks = useMemo(() => marksOf(diff), [diff])
   const looked = changes.find(({ key }) => key === chosen)?.bricks ?? NOTHING
   const drawings = useMemo(

@@ -1,0 +1,221 @@
+'use client'
+import { Plus } from 'lucide-react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import { Fault } from '@/bricks/kit'
+import { type BrickDefinition, type BrickHeader, brickFile, type CustomPorts, definitionOfGraph, type Graph } from '@/engine/core'
+import { localProblem, ProblemError } from '../../../_client/api'
+import { useMutation } from '../../../_client/use-mutation'
+import { Button } from '../../../_ui/button'
+import { Dialog } from '../../../_ui/dialog'
+import { ErrorState } from '../../../_ui/error-state'
+import { Fence } from '../../../_ui/fence'
+import { Tabs } from '../../../_ui/tabs'
+import { BrickPanel } from '../../inspector/inspector'
+import { Palette } from '../../palette/palette'
+import { customInsideTexts } from '../../texts/custom-inside'
+import { useShell } from '../../use-shell'
+import { same } from '../../versions/same'
+import { Caution } from '../library/caution'
+import { PlainKeyWarning } from '../library/plain-key-warning'
+import { addToLibrary, useLibrary } from '../library/use-library'
+import { BrickDetails } from '../save/brick-details'
+import { newBrickId } from '../save/new-brick-id'
+import { fittingPorts } from './edit-ports'
+import { EditorOverlays } from './editor-overlays'
+import { InnerEditorProvider, InsideCanvas } from './inside-canvas'
+import { InsideFrame } from './inside-frame'
+import { PortChecklist } from './port-checklist'
+import { useBrickStore } from './use-brick-store'
+
+const texts = customInsideTexts.editor
+
+type Details = BrickHeader & CustomPorts
+
+interface Props {
+  definition: BrickDefinition
+  /** The definitions of the custom bricks nested in it. */
+  available: readonly BrickDefinition[]
+  /** The overlay that shows the inside of a nested custom brick. */
+  nested: ReactNode
+  onSaved: (file: Graph, saved: BrickDefinition) => void
+  onClose: () => void
+}
+
+/** Edits a custom brick with the editor’s own components, and saves the result to the library. The workflow is not changed. */
+export function BrickEditor({ definition, available, nested, onSaved, onClose }: Props) {
+  const { parameters: _parameters, nodes: _nodes, wires: _wires, targets: _targets, ...original } = definition
+  const [details, setDetails] = useState<Details>(original)
+  const store = useBrickStore(definition, available, details)
+  const graph = useStore(store, (state) => state.history.present)
+  const { views, result } = useStore(store, (state) => state.compiled)
+  const selected = useStore(store, ({ selection, wires }) => [...selection, ...wires].join())
+  const [opened] = useState(graph)
+  const [tab, setTab] = useState<keyof typeof texts.tabs>('settings')
+  const [isLeaving, setLeaving] = useState(false)
+  const frame = useRef<HTMLDivElement>(null)
+  const search = useRef<HTMLInputElement>(null)
+  const aside = useRef<HTMLElement>(null)
+  const pageShell = useShell(store, undefined, search, aside)
+  const shell = useMemo(() => ({ ...pageShell, dryRun: () => pageShell.refuse(texts.notHere) }), [pageShell])
+  const library = useLibrary()
+  const entry = library.state === 'ready' ? library.data.bricks.find(({ id }) => id === definition.id) : undefined
+  const shown = { ...details, ...fittingPorts(details, graph, views) }
+  const isChanged = !same(graph, opened) || !same(details, original)
+
+  useEffect(() => void (selected !== '' && setTab('settings')), [selected])
+  useEffect(() => {
+    if (!isChanged) return
+    const warn = (event: BeforeUnloadEvent) => event.preventDefault()
+    addEventListener('beforeunload', warn)
+    return () => removeEventListener('beforeunload', warn)
+  }, [isChanged])
+
+  const save = useMutation(async (version: number | 'copy') => {
+    const name = shown.name.trim()
+    const copy = { id: newBrickId(name), version: 1, name: name === definition.name ? texts.copyName(name) : name }
+    const saved = toDefinition(graph, { ...shown, ...(version === 'copy' ? copy : { name, version }) })
+    const file = brickFile(saved, graph.meta.definitions)
+    await addToLibrary(file)
+    onSaved(file, saved)
+  })
+  const { problem } = save
+  const isShipped = entry?.isShipped || problem?.code === 'custom_brick_shipped'
+  const nextVersion = problem?.code === 'custom_brick_conflict' && typeof problem.nextVersion === 'number' ? problem.nextVersion : undefined
+  const refusal = !isChanged
+    ? texts.unchanged
+    : graph.nodes.length === 0
+      ? texts.noBricks
+      : shown.name.trim() === ''
+        ? texts.noName
+        : undefined
+
+  /** Escape leaves a field, then clears the selection, and only then closes the dialog. */
+  function handleEscape(event: KeyboardEvent) {
+    const { canvas, select } = store.getState()
+    const isInPanel = event.target instanceof Element && event.target.closest('aside, nav') !== null
+    if (!isInPanel && selected === '') return
+    event.preventDefault()
+    if (isInPanel) canvas?.focusCanvas()
+    else select([])
+  }
+  function addBrick() {
+    const { canvas, set } = store.getState()
+    if (canvas) set({ overlay: { kind: 'picker', at: canvas.middle(), screen: { x: 16, y: 96 } } })
+  }
+  /** Changes to the listed ports are merged into the full list, which also has those that an undo would bring back. */
+  const relabel = (next: Details) => {
+    const labelled = <Port extends { name: string; label: string }>(all: Port[], edited: Port[]) =>
+      all.map((port) => ({ ...port, label: edited.find(({ name }) => name === port.name)?.label ?? port.label }))
+    setDetails({ ...next, inputs: labelled(details.inputs, next.inputs), outputs: labelled(details.outputs, next.outputs) })
+  }
+
+  return (
+    <InnerEditorProvider store={store} shell={shell}>
+      <InsideFrame
+        ref={frame}
+        title={texts.title(definition.name)}
+        onClose={() => (isChanged ? setLeaving(true) : onClose())}
+        onEscape={handleEscape}
+        actions={
+          <>
+            <Button size="sm" className="md:hidden" icon={<Plus size={13} aria-hidden="true" />} onClick={addBrick}>
+              {texts.addBrick}
+            </Button>
+            <Button
+              size="sm"
+              variant="primary"
+              busy={save.busy}
+              disabledReason={refusal}
+              onClick={() => save.run(isShipped ? 'copy' : definition.version + 1)}
+            >
+              {isShipped ? texts.saveCopy : texts.save}
+            </Button>
+          </>
+        }
+      >
+        <div className="flex max-h-2/5 shrink-0 flex-col gap-2 overflow-y-auto border-line border-b px-4 py-2 empty:hidden">
+          {isShipped && <p className="text-ink-2 text-xs">{texts.shipped}</p>}
+          {entry && !isShipped && !save.busy && entry.version > definition.version && (
+            <Caution>{texts.behind(definition.version, entry.version)}</Caution>
+          )}
+          {(graph.meta.notes?.length ?? 0) + (graph.meta.groups?.length ?? 0) > 0 && <Caution>{texts.notKept}</Caution>}
+          <PlainKeyWarning diagnostics={result.diagnostics} />
+          {problem && nextVersion === undefined && (
+            <ErrorState title={texts.notSaved} what={problem.detail} remedy={problem.remedy} code={problem.code} />
+          )}
+          {problem && nextVersion !== undefined && (
+            <ErrorState
+              title={texts.conflict}
+              what={problem.detail}
+              remedy={texts.conflictRemedy}
+              action={
+                <>
+                  <Button size="sm" disabledReason={refusal} onClick={() => save.run(nextVersion)}>
+                    {texts.saveAs(nextVersion)}
+                  </Button>
+                  <Button size="sm" disabledReason={refusal} onClick={() => save.run('copy')}>
+                    {texts.saveCopy}
+                  </Button>
+                </>
+              }
+            />
+          )}
+        </div>
+        <InsideCanvas start={<Palette searchRef={search} />} asideRef={aside}>
+          <Tabs
+            label={texts.panel}
+            value={tab}
+            onValueChange={setTab}
+            className="flex-1"
+            contentClassName="overflow-y-auto"
+            tabs={[
+              {
+                value: 'settings',
+                label: texts.tabs.settings,
+                content: (
+                  <Fence key={selected}>
+                    {selected === '' ? <p className="px-4 py-3 text-ink-3 text-xs">{texts.select}</p> : <BrickPanel />}
+                  </Fence>
+                ),
+              },
+              {
+                value: 'ports',
+                label: texts.tabs.ports,
+                count: shown.inputs.length + shown.outputs.length,
+                content: (
+                  <PortChecklist
+                    ports={details}
+                    original={original}
+                    onChange={({ inputs, outputs }) => setDetails({ ...details, inputs, outputs })}
+                  />
+                ),
+              },
+              {
+                value: 'details',
+                label: texts.tabs.details,
+                content: (
+                  <div className="px-4 py-3">
+                    <BrickDetails value={shown} onChange={relabel} />
+                  </div>
+                ),
+              },
+            ]}
+          />
+        </InsideCanvas>
+        <EditorOverlays frame={frame} nested={nested} />
+        <Dialog open={isLeaving} onOpenChange={setLeaving} danger {...texts.discard} onConfirm={onClose} />
+      </InsideFrame>
+    </InnerEditorProvider>
+  )
+}
+
+/** @throws {ProblemError} */
+function toDefinition(graph: Graph, details: Details): BrickDefinition {
+  const labelled = <Port extends { name: string; label: string }>(port: Port): Port => ({ ...port, label: port.label.trim() || port.name })
+  try {
+    return definitionOfGraph(graph, { ...details, inputs: details.inputs.map(labelled), outputs: details.outputs.map(labelled) })
+  } catch (error) {
+    throw error instanceof Fault ? new ProblemError(localProblem(error.code, 422, error.message, error.remedy)) : error
+  }
+}

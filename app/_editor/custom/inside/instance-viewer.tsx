@@ -1,0 +1,98 @@
+'use client'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+import type { Instance, PortRef } from '@/engine/core'
+import { Fence } from '../../../_ui/fence'
+import { staleReason } from '../../dry-run/view'
+import { BrickPanel } from '../../inspector/inspector'
+import { useStepName } from '../../show/step-names'
+import { useEditor, useEditorStore } from '../../state/context'
+import { startHistory } from '../../state/history'
+import { createEditorStore } from '../../state/store'
+import { customInsideTexts as texts } from '../../texts/custom-inside'
+import { useShell } from '../../use-shell'
+import { InnerEditorProvider, InsideCanvas } from './inside-canvas'
+import { insideCompiled, insideGraph, insideRun } from './inside-view'
+
+/** The bricks inside an instance on a read-only canvas, with the workflow’s diagnostics and last dry run. Key it by the instance’s id. */
+export function InstanceViewer({ instance, inner }: { instance: Instance; inner: string | undefined }) {
+  const outer = useEditorStore()
+  const graph = useEditor((state) => state.history.present)
+  const compiled = useEditor((state) => state.compiled)
+  const bricks = useEditor((state) => state.bricks)
+  const run = useEditor((state) => state.dry.run)
+  const { id } = instance.node
+  const inside = useMemo(() => insideGraph(graph, id), [graph, id])
+  const [store] = useState(() => createEditorStore(bricks, inside, { readOnly: true }))
+  const none = useRef(null)
+  const shell = useShell(store, undefined, none, none)
+  const selected = useStore(store, ({ selection, wires }) => [...selection, ...wires].join())
+
+  useLayoutEffect(() => {
+    const { catalogue, dry } = outer.getState()
+    store.setState({
+      bricks,
+      catalogue,
+      history: startHistory(inside),
+      compiled: insideCompiled(graph, id, compiled),
+      dry: { ...dry, run: insideRun(graph, id, inside, run) },
+    })
+  }, [outer, store, bricks, graph, id, inside, compiled, run])
+  useLayoutEffect(() => store.getState().select(inner === undefined ? [] : [inner]), [store, inner])
+  // A nested instance opens in this dialog, not in another one on top.
+  useEffect(
+    () =>
+      store.subscribe(({ overlay, set }) => {
+        if (!overlay) return
+        set({ overlay: undefined })
+        if (overlay.kind === 'custom-inside') outer.getState().set({ overlay })
+      }),
+    [store, outer],
+  )
+
+  const isStale = run.state === 'done' && staleReason(run.graph, graph, id) !== undefined
+  return (
+    <InnerEditorProvider store={store} shell={shell}>
+      {isStale && <p className="border-line border-b bg-warn-soft px-4 py-1.5 text-xs">{texts.outdated}</p>}
+      <InsideCanvas>
+        <Fence key={selected}>{selected === '' ? <Overview instance={instance} /> : <BrickPanel />}</Fence>
+      </InsideCanvas>
+    </InnerEditorProvider>
+  )
+}
+
+/** The instance’s values, and where its ports lead. */
+function Overview({ instance: { definition, parameters, inputs, outputs } }: { instance: Instance }) {
+  const nameOf = useStepName()
+  const endOf = (ref: PortRef | undefined) => (ref ? `${nameOf(ref.node)}: ${ref.port}` : '')
+  const format = (value: unknown) => (value === undefined ? texts.notSet : typeof value === 'string' ? value : JSON.stringify(value))
+  return (
+    <div className="flex flex-col gap-4 px-4 py-3 text-xs [overflow-wrap:anywhere]">
+      {definition.help !== '' && <p className="whitespace-pre-wrap text-ink-2">{definition.help}</p>}
+      <Facts title={texts.values} rows={parameters.map((one) => ({ ...one, text: format(one.default) }))} />
+      <Facts
+        title={texts.inputs}
+        rows={definition.inputs.map((one) => ({ ...one, text: (inputs.get(one.name) ?? []).map(endOf).join(', ') }))}
+      />
+      <Facts title={texts.outputs} rows={definition.outputs.map((one) => ({ ...one, text: endOf(outputs.get(one.name)) }))} />
+      <p className="text-ink-3">{texts.select}</p>
+    </div>
+  )
+}
+
+function Facts({ title, rows }: { title: string; rows: readonly { name: string; label: string; text: string }[] }) {
+  if (rows.length === 0) return null
+  return (
+    <section>
+      <h3 className="mb-1 font-medium text-ink-2">{title}</h3>
+      <dl className="rounded-2 border border-line bg-field">
+        {rows.map(({ name, label, text }) => (
+          <div key={name} className="border-line border-t px-2 py-1 first:border-t-0">
+            <dt className="text-2xs text-ink-3">{label || name}</dt>
+            <dd className="figures line-clamp-4">{text}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  )
+}

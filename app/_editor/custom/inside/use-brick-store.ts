@@ -1,0 +1,37 @@
+'use client'
+import { useEffect, useLayoutEffect, useState } from 'react'
+import { type BrickDefinition, type CustomPorts, graphOfDefinition } from '@/engine/core'
+import { keepLearning } from '../../catalogue/learn'
+import type { Compiled } from '../../state/compiled'
+import { useEditor } from '../../state/context'
+import { createEditorStore, type EditorStore } from '../../state/store'
+import { ownDiagnostics } from './edit-ports'
+import { withDiagnostics } from './with-diagnostics'
+
+/** The compiler’s own result behind each filtered one, so that hiding a port brings its diagnostic back. */
+const unfiltered = new WeakMap<Compiled, Compiled>()
+
+/** Creates the store in which a custom brick is edited. Its diagnostics leave out what a workflow supplies through `ports`. */
+export function useBrickStore(definition: BrickDefinition, available: readonly BrickDefinition[], ports: CustomPorts): EditorStore {
+  const bricks = useEditor((state) => state.bricks)
+  const [store] = useState(() => createEditorStore(bricks, graphOfDefinition(definition, available)))
+  useEffect(() => {
+    const leave = new AbortController()
+    keepLearning(store, leave.signal)
+    return () => leave.abort()
+  }, [store])
+  useLayoutEffect(() => {
+    function filter(shown: Compiled) {
+      const whole = unfiltered.get(shown) ?? shown
+      const compiled = withDiagnostics(whole, ownDiagnostics(whole.result.diagnostics, ports))
+      unfiltered.set(compiled, whole)
+      store.setState({ compiled })
+    }
+    filter(store.getState().compiled)
+    return store.subscribe(() => {
+      const { compiled } = store.getState()
+      if (!unfiltered.has(compiled)) filter(compiled)
+    })
+  }, [store, ports])
+  return store
+}

@@ -1,0 +1,121 @@
+'use client'
+import { useEffect, useMemo, useState } from 'react'
+import { type BrickDefinition, bricksNeeded, findDefinition } from '@/engine/core'
+import { Button } from '../../../_ui/button'
+import { Select } from '../../../_ui/select'
+import { PageSkeleton } from '../../../_ui/skeleton'
+import { toast } from '../../../_ui/toast'
+import { withBricks } from '../../catalogue/learn'
+import { useEditor, useEditorStore } from '../../state/context'
+import { customUpdateTexts as texts } from '../../texts/custom-update'
+import { Comparison } from '../../versions/compare/comparison'
+import { InsideFrame } from '../inside/inside-frame'
+import type { Outdated } from './outdated'
+import { applyUpdate, compareVersions, listLosses, newReach } from './update-effects'
+
+/** Shows what a custom brick’s new version changes for this workflow, and updates its instances in one undo step. */
+export function UpdateDialog({ outdated, onClose }: { outdated: Outdated; onClose: () => void }) {
+  const store = useEditorStore()
+  const graph = useEditor((state) => state.history.present)
+  const { file, next, instances } = outdated
+  const [loaded, setLoaded] = useState<Outdated['file']>()
+  const [chosen, setChosen] = useState<string>()
+  const olds = [...new Set(instances.flatMap((node) => findDefinition(graph.meta.definitions, node) ?? []))].toSorted(
+    (a, b) => a.version - b.version,
+  )
+  const old = olds.find(({ version }) => String(version) === chosen) ?? olds[0]
+  // The new version may use bricks whose code the editor has not loaded yet.
+  useEffect(() => {
+    const needed = bricksNeeded(file).map(({ brick }) => brick)
+    withBricks(store, needed, () => setLoaded(file))
+  }, [store, file])
+
+  function update() {
+    const state = store.getState()
+    state.seal()
+    state.commit((now) => ({ graph: applyUpdate(now, outdated) }))
+    state.seal()
+    toast.ok(texts.updated(next.name, next.version), { text: `${texts.undoHint} ${texts.deployments}` })
+    onClose()
+  }
+  return (
+    <InsideFrame
+      title={texts.title(old?.name ?? next.name)}
+      onClose={onClose}
+      path={
+        olds.length > 1 && (
+          <div className="w-32">
+            <Select
+              size="sm"
+              label={texts.from}
+              value={String(old?.version)}
+              options={olds.map(({ version }) => ({ value: String(version), label: texts.version(version) }))}
+              onValueChange={setChosen}
+            />
+          </div>
+        )
+      }
+      actions={
+        <>
+          <Button size="sm" variant="ghost" onClick={onClose}>
+            {texts.later}
+          </Button>
+          <Button size="sm" variant="primary" busy={loaded !== file} disabledReason={old ? undefined : texts.upToDate} onClick={update}>
+            {texts.confirm}
+          </Button>
+        </>
+      }
+    >
+      {!old ? (
+        <p className="p-4 text-sm">{texts.upToDate}</p>
+      ) : loaded === file ? (
+        <Effects key={old.version} old={old} outdated={outdated} />
+      ) : (
+        <PageSkeleton label={texts.loading} />
+      )}
+    </InsideFrame>
+  )
+}
+
+function Effects({ old, outdated }: { old: BrickDefinition; outdated: Outdated }) {
+  const graph = useEditor((state) => state.history.present)
+  const catalogue = useEditor((state) => state.catalogue)
+  const { before, after, changes } = useMemo(() => compareVersions(old, graph, outdated, catalogue), [old, graph, outdated, catalogue])
+  const losses = useMemo(() => listLosses(graph, outdated), [graph, outdated])
+  const { isComplete, ...added } = useMemo(() => newReach(graph, outdated, catalogue), [graph, outdated, catalogue])
+  const reach = [
+    ...(['hosts', 'reads', 'writes', 'secrets'] as const).flatMap((kind) =>
+      added[kind].length > 0 ? `${texts.reach[kind]}: ${added[kind].join(', ')}` : [],
+    ),
+    ...(isComplete ? [] : [texts.reach.unknown]),
+  ]
+  const { next, instances } = outdated
+  return (
+    <>
+      <div className="flex max-h-1/3 shrink-0 flex-col gap-2 overflow-y-auto border-line border-b px-4 py-2.5 text-xs [overflow-wrap:anywhere]">
+        <p className="text-ink-2">
+          {next.id === old.id ? texts.summary(old.version, next.version, instances.length) : texts.replaces(next.name, instances.length)}{' '}
+          {texts.deployments}
+        </p>
+        <Notice title={texts.reach.title} lines={reach} />
+        <Notice title={texts.lost.title} lines={losses} text={texts.lost.text} />
+      </div>
+      <Comparison before={before} after={after} view="overlay" more={changes} />
+    </>
+  )
+}
+
+function Notice({ title, lines, text }: { title: string; lines: readonly string[]; text?: string }) {
+  if (lines.length === 0) return null
+  return (
+    <section aria-label={title} className="rounded-2 bg-warn-soft px-2.5 py-2">
+      <h3 className="font-strong">{title}</h3>
+      <ul>
+        {lines.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      {text !== undefined && <p className="mt-1 text-ink-2">{text}</p>}
+    </section>
+  )
+}

@@ -1,0 +1,30 @@
+import { useCallback } from 'react'
+import { type Catalogue, expandGraph, findBrick, findDefinition, type Graph, instancesAround } from '@/engine/core'
+import { useEditor } from '../state/context'
+import type { EditorState } from '../state/store'
+
+/** Names a brick by its id in the bundle. One inside a custom brick is named with its path, such as “ERC-20 balance › EVM read”. */
+export function stepName(graph: Graph, catalogue: Catalogue, id: string): string {
+  const around = instancesAround(expandGraph(graph), id)
+  const node = (around.at(-1) ?? graph).nodes.find((one) => one.id === id)
+  if (!node) return id
+  const title = findDefinition(graph.meta.definitions, node)?.name ?? findBrick(catalogue, node.brick, node.version)?.title ?? node.brick
+  return [...around.map(({ definition }) => definition.name), title].join(' › ')
+}
+
+/** Returns {@link stepName} for the graph shown. */
+export function useStepName(): (id: string) => string {
+  const graph = useEditor((state) => state.history.present)
+  const catalogue = useEditor((state) => state.catalogue)
+  return useCallback((id) => stepName(graph, catalogue, id), [graph, catalogue])
+}
+
+/** Selects and focuses a brick by its id in the bundle. Returns false if it is inside a custom brick, which is opened at it instead. */
+export function goToStep(state: EditorState, id: string): boolean {
+  const [outer] = instancesAround(expandGraph(state.history.present), id)
+  state.select([id])
+  state.set({ aside: 'brick' })
+  if (outer) state.set({ overlay: { kind: 'custom-inside', node: outer.node.id, inner: id } })
+  else state.canvas?.focus(id)
+  return outer === undefined
+}
