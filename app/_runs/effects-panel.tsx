@@ -12,10 +12,12 @@ const ResendEffectButton = lazyComponent(() => import('./resend-effect-button').
   rare: true,
 })
 
+const StepPath = lazyComponent(() => import('./step-path').then(({ StepPath }) => StepPath), { rare: true })
+
 const texts = runTexts.effects
 const TONES = { pending: 'idle', retrying: 'warn', done: 'ok', failed: 'bad' } as const
 
-type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'signed'>
+type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'signed'> & Partial<Pick<Run, 'graph'>>
 
 /**
  * Lists the messages and uploads of a run, with the next attempt of those that are being retried. Absent for a run without effects. The
@@ -23,6 +25,7 @@ type EffectsRun = Pick<Run, 'id' | 'owner' | 'role' | 'effects' | 'dueMs' | 'sig
  */
 export function EffectsPanel({ view, run }: { view: RunView; run: EffectsRun }) {
   if (run.effects.length === 0) return null
+  const hasCustomBricks = Object(run.graph).meta?.definitions !== undefined
   const hasOperators = isRunByOperators(run)
   // Effects use the owner’s secrets, which nodes never get, so the installation performs them for operators.
   const nameOf = (address: string) =>
@@ -35,7 +38,9 @@ export function EffectsPanel({ view, run }: { view: RunView; run: EffectsRun }) 
           return (
             <li key={step} className="flex flex-col gap-0.5">
               <span className="flex justify-between gap-2">
-                <span className="font-medium">{step}</span>
+                <span className="min-w-0 break-words font-medium">
+                  {hasCustomBricks ? <StepPath graph={run.graph} step={step} /> : step}
+                </span>
                 <ToneText tone={TONES[state]}>{texts.states[state]}</ToneText>
               </span>
               <span className="break-words text-ink-2">

@@ -22,8 +22,17 @@ export interface Leg {
 export const usesSample = ({ kind }: Course, before: { sample?: true } | undefined): boolean =>
   kind === 'sample' || (kind !== 'all' && before?.sample === true)
 
-/** Plans a dry run. `ran` are the bricks whose last values still hold; `pauses` those to stop at. */
-export function planCourse(course: Course, steps: PlanSteps, ran: ReadonlySet<string>, pauses: ReadonlySet<string>): Leg {
+/**
+ * Plans a dry run. `ran` are the bricks whose last values still hold; `pauses` those to stop at. `idsOf` gives the steps of a brick
+ * on the canvas, of which a custom brick has several.
+ */
+export function planCourse(
+  course: Course,
+  steps: PlanSteps,
+  ran: ReadonlySet<string>,
+  pauses: ReadonlySet<string>,
+  idsOf = (node: string): readonly string[] => [node],
+): Leg {
   const all = new Set(steps.map(({ id }) => id))
   const none = new Set<string>()
   switch (course.kind) {
@@ -39,9 +48,9 @@ export function planCourse(course: Course, steps: PlanSteps, ran: ReadonlySet<st
     case 'continue':
       return { kept: ran, wanted: untilPause(steps, ran, pauses) }
     case 'to':
-      return { kept: none, wanted: upstreamOf(steps, course.node) }
+      return { kept: none, wanted: new Set(idsOf(course.node).flatMap((id) => [...upstreamOf(steps, id)])) }
     case 'from': {
-      const again = downstreamOf(steps, [course.node])
+      const again = downstreamOf(steps, idsOf(course.node))
       return { kept: new Set([...ran].filter((id) => !again.has(id))), wanted: all }
     }
   }

@@ -8,9 +8,9 @@ import { cx } from '../../_ui/cx'
 import { formatCount } from '../../_ui/format'
 import { IconButton } from '../../_ui/icon-button'
 import { Kbd } from '../../_ui/kbd'
-import { useFaces } from '../canvas/faces-context'
 import * as acts from '../commands/dry-run'
 import { useRun } from '../commands/use-run'
+import { useStepName } from '../show/step-names'
 import { useEditor, useEditorStore } from '../state/context'
 import type { Pause } from '../state/dry-run'
 import { editorTexts } from '../texts'
@@ -122,12 +122,12 @@ function Toolbar() {
 /** Where the dry run stands, and the two ways on. */
 function Paused({ pause }: { pause: Pause }) {
   const texts = dryRunPanelTexts
-  const faces = useFaces()
+  const nameOf = useStepName()
   const perform = useRun()
   return (
     <span className="ml-1 flex shrink-0 items-center gap-1.5 border-line border-l pl-2">
       <CirclePause size={14} aria-hidden="true" className="text-accent" />
-      <span className="whitespace-nowrap font-medium">{texts.pausedBefore(faces.get(pause.next)?.title ?? pause.next)}</span>
+      <span className="max-w-80 truncate font-medium">{texts.pausedBefore(nameOf(pause.next))}</span>
       <Button size="sm" icon={<StepForward size={12} aria-hidden="true" />} onClick={() => perform(acts.stepDryRun)}>
         {texts.stepShort}
         <Kbd keys="." className="max-sm:hidden" />

@@ -1,4 +1,4 @@
-import type { DryRunResult, Given, Graph } from '@/engine/core'
+import { type DryRunResult, expandGraph, type Given, type Graph, outermostId } from '@/engine/core'
 import { toProblem } from '../../_client/api'
 import { tellMissingCode } from '../../_ui/load-code'
 import { learnGraph } from '../catalogue/learn'
@@ -31,7 +31,8 @@ export async function runDry(store: EditorStore, course: Course = { kind: 'all' 
   const steps = compiled.result.compiled?.plan.steps ?? []
   const before = dry.run.state === 'done' ? dry.run : undefined
   const ran = before ? stillHolds(before.graph, graph, steps, before.pause?.ran ?? steps.map(({ id }) => id)) : new Set<string>()
-  const leg = planCourse(course, steps, ran, dry.pauses)
+  const idsOf = (node: string) => steps.flatMap(({ id }) => (id === node || outermostId(expandGraph(graph), id) === node ? [id] : []))
+  const leg = planCourse(course, steps, ran, dry.pauses, idsOf)
   const sample = usesSample(course, before)
   const marked = sample ? ({ sample } as const) : {}
   const stop = new AbortController()

@@ -8,6 +8,7 @@ import {
   defaultRosterSize,
   dryCommittee,
   dryRun,
+  expandGraph,
   type FaultPlan,
   type Graph,
   type Recording,
@@ -86,7 +87,7 @@ export async function runHere(request: DryRunRequest, { origin, onStep, fetch: a
     ...(ask ? { fetch: ask } : {}),
   })
   // The curve’s code is large. Its download must not count against the workers’ deadline.
-  if (graph.nodes.some(({ brick }) => BEACON_BRICKS.includes(brick))) await import('@/bricks/kit/drand/points')
+  if (expandGraph(graph).graph.nodes.some(({ brick }) => BEACON_BRICKS.includes(brick))) await import('@/bricks/kit/drand/points')
   const aheadMs = !recording && !sample && asksOutside(graph, given.pins ?? {}) ? (await outside.nowMs()) - Date.now() : 0
   const told = new Set<string>()
   const members = recording?.members ? recordedCommittee(seed, recording.members) : dryCommittee(seed, committee)

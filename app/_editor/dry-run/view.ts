@@ -1,4 +1,13 @@
-import { type DryRunOutcome, type DryRunResult, type Graph, type GraphNode, INPUT_VALUES, type TraceView } from '@/engine/core'
+import {
+  type DryRunOutcome,
+  type DryRunResult,
+  expandGraph,
+  type Graph,
+  type GraphNode,
+  INPUT_VALUES,
+  instancesAround,
+  type TraceView,
+} from '@/engine/core'
 import type { StrandState } from '../../_marks/strands'
 import type { WorkerMark, WorkerState } from '../../_marks/workers'
 import { formatSignedPercent } from '../../_ui/format'
@@ -101,7 +110,20 @@ export function staleReason(ran: Graph, now: Graph, id: string): string | undefi
   return reasons.get(id)
 }
 
+/** Compares the bricks that run. An instance of a custom brick is stale if it changed, or if any brick inside it is. */
 function staleReasons(ran: Graph, now: Graph): Map<string, string> {
+  const expansion = expandGraph(now)
+  const reasons = staleSteps(expandGraph(ran).graph, expansion.graph)
+  for (const id of expansion.instances.keys()) {
+    const reason = ownReason(ran, now, id)
+    if (reason !== undefined) reasons.set(id, reason)
+  }
+  for (const [id, reason] of [...reasons])
+    for (const { node } of instancesAround(expansion, id)) if (!reasons.has(node.id)) reasons.set(node.id, reason)
+  return reasons
+}
+
+function staleSteps(ran: Graph, now: Graph): Map<string, string> {
   const own = now.nodes.flatMap(({ id }): [string, string][] => {
     const reason = ownReason(ran, now, id)
     return reason === undefined ? [] : [[id, reason]]
@@ -123,7 +145,7 @@ function ownReason(ran: Graph, now: Graph, id: string): string | undefined {
   const after = now.nodes.find((node) => node.id === id)
   if (!after) return undefined
   if (!before) return editorTexts.dry.addedSince
-  const field = changedField(before, after)
+  const field = before.brick === after.brick && before.version === after.version ? changedField(before, after) : 'version'
   if (field) return editorTexts.dry.staleSetting(field === INPUT_VALUES ? editorTexts.inspector.inputs : field)
   const fed = (graph: Graph) =>
     graph.wires

@@ -2,15 +2,15 @@
 import { CircleAlert, CircleCheck, CircleDashed, CloudOff, RotateCw } from 'lucide-react'
 import { familyOf } from '@/bricks/kit/chain-id'
 import { readCallPayload } from '@/bricks/kit/substrate/call-payload'
-import { type DryRunResult, type GraphNode, sayArgument } from '@/engine/core'
+import { type DryRunResult, expandGraph, type GraphNode, sayArgument } from '@/engine/core'
 import type { SimulatedSlot } from '../../_schemas'
 import { Button } from '../../_ui/button'
 import { CopyButton } from '../../_ui/copy-button'
 import { formatCount, formatUtc } from '../../_ui/format'
 import { MonoId } from '../../_ui/mono'
 import { Table } from '../../_ui/table'
-import { useFaces } from '../canvas/faces-context'
 import { ss58Of } from '../show/accounts'
+import { useStepName } from '../show/step-names'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
 import { useEditor } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
@@ -30,8 +30,8 @@ export function CallData() {
 }
 
 function NotYet({ next }: { next: string }) {
-  const faces = useFaces()
-  return <p className="p-4 text-ink-2 text-sm">{dryRunPanelTexts.noCallsYet(faces.get(next)?.title ?? next)}</p>
+  const nameOf = useStepName()
+  return <p className="p-4 text-ink-2 text-sm">{dryRunPanelTexts.noCallsYet(nameOf(next))}</p>
 }
 
 function NoCalls({ result: { reason } }: { result: DryRunResult }) {
@@ -39,7 +39,7 @@ function NoCalls({ result: { reason } }: { result: DryRunResult }) {
 }
 
 function Calls({ run, report }: { run: DoneRun; report: NonNullable<DryRunResult['report']> }) {
-  const faces = useFaces()
+  const nameOf = useStepName()
   const chainName = useChainName()
   const simulation = useSimulation(run.result, run.graph)
   return (
@@ -47,14 +47,14 @@ function Calls({ run, report }: { run: DoneRun; report: NonNullable<DryRunResult
       {report.slots.map((slot) => (
         <li key={slot.slot} className="min-w-0 p-4">
           <p className="flex flex-wrap items-baseline gap-x-4 gap-y-1 text-xs">
-            <span className="font-strong text-sm">{faces.get(slot.node)?.title ?? slot.node}</span>
+            <span className="font-strong text-sm">{nameOf(slot.node)}</span>
             <span className="text-ink-3">{chainName(slot.chain)}</span>
             {familyOf(slot.chain) === 'evm' && <MonoId id={slot.receiver} />}
             <span className="text-ink-3">{dryRunPanelTexts.calls.validUntil(formatUtc(report.validUntilMs))}</span>
           </p>
           <Landing simulation={simulation} slot={slot} />
           {readCallPayload(slot.payload)?.isMessage && <p className="mt-1 text-ink-2 text-xs">{dryRunPanelTexts.calls.message}</p>}
-          <Call slot={slot} node={run.graph.nodes.find(({ id }) => id === slot.node)} />
+          <Call slot={slot} node={expandGraph(run.graph).graph.nodes.find(({ id }) => id === slot.node)} />
           <div className="mt-2 flex items-start gap-2">
             <code className="figures max-h-24 min-w-0 flex-1 overflow-y-auto break-all rounded-2 border border-line bg-field px-2.5 py-2 text-2xs leading-relaxed">
               {slot.payload}

@@ -2,9 +2,9 @@
 import { ChevronDown, CircleAlert, CircleCheck, CirclePause } from 'lucide-react'
 import { IconButton } from '../../_ui/icon-button'
 import { Tabs } from '../../_ui/tabs'
-import { useFaces } from '../canvas/faces-context'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
 import { agreedValue, isOutdated } from '../dry-run/view'
+import { useStepName } from '../show/step-names'
 import { useSayAgreed } from '../show/use-say-agreed'
 import { useEditor, useEditorStore } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
@@ -102,11 +102,11 @@ function Outcome() {
 
 /** Where the dry run stands. */
 function PausedAt({ next }: { next: string }) {
-  const faces = useFaces()
+  const nameOf = useStepName()
   return (
     <span className="flex items-center gap-1.5">
       <CirclePause size={14} aria-hidden="true" className="text-accent" />
-      {dryRunPanelTexts.pausedBefore(faces.get(next)?.title ?? next)}
+      {dryRunPanelTexts.pausedBefore(nameOf(next))}
     </span>
   )
 }

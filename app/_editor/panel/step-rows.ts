@@ -1,4 +1,4 @@
-import type { DryRunResult, Graph, TraceView } from '@/engine/core'
+import { type DryRunResult, expandGraph, type Graph, type TraceView } from '@/engine/core'
 import { staleReason, traceOf } from '../dry-run/view'
 
 /** A brick of a dry run as the list of steps shows it. */
@@ -26,7 +26,7 @@ export function stepRows(
   titleOf: (id: string) => string,
 ): StepRow[] {
   const places = new Map(order.map((id, place) => [id, place]))
-  const drawn = new Set(graph.nodes.map(({ id }) => id))
+  const drawn = new Set(expandGraph(graph).graph.nodes.map(({ id }) => id))
   // A value typed into an input is a step of its own, which is not drawn.
   const ids = Object.keys(result.steps)
     .filter((id) => drawn.has(id))

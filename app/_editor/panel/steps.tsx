@@ -1,10 +1,11 @@
 'use client'
 import { ArrowDownNarrowWide } from 'lucide-react'
 import { useMemo, useState } from 'react'
+import { expandGraph, outermostId } from '@/engine/core'
 import { cx } from '../../_ui/cx'
 import { Table } from '../../_ui/table'
 import { Wide } from '../../_ui/wide'
-import { useFaces } from '../canvas/faces-context'
+import { goToStep, useStepName } from '../show/step-names'
 import { useSs58Prefix } from '../show/use-chains'
 import { sayTook, sayValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
@@ -12,7 +13,7 @@ import { editorTexts } from '../texts'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { type StepOrder, type StepRow, sortSteps, stepRows } from './step-rows'
 
-/** Each brick of the dry run: state, value, time, and why. A press on its name selects it. */
+/** Each brick of the dry run: state, value, time, and why. A press on its name selects it, or opens the custom brick that contains it. */
 export function Steps() {
   const texts = dryRunPanelTexts
   const store = useEditorStore()
@@ -21,14 +22,15 @@ export function Steps() {
   const graph = useEditor((state) => state.history.present)
   const plan = useEditor((state) => state.compiled.result.compiled?.plan)
   const selection = useEditor((state) => state.selection)
-  const faces = useFaces()
+  const nameOf = useStepName()
+  const { views, result } = useEditor((state) => state.compiled)
   const prefix = useSs58Prefix()
   const [by, setBy] = useState<StepOrder>('place')
   const rows = useMemo(() => {
     if (run.state !== 'done') return []
     const order = plan?.steps.map(({ id }) => id) ?? []
-    return stepRows(run, graph, order, seenBy, (id) => faces.get(id)?.title ?? id)
-  }, [run, graph, plan, seenBy, faces])
+    return stepRows(run, graph, order, seenBy, nameOf)
+  }, [run, graph, plan, seenBy, nameOf])
   if (run.state !== 'done') return <p className="p-4 text-ink-3 text-sm">{run.state === 'running' ? texts.running : texts.noRun}</p>
   const head = (order: StepOrder, label: string) => (
     <button
@@ -40,19 +42,14 @@ export function Steps() {
       {by === order && <ArrowDownNarrowWide size={11} aria-hidden="true" />}
     </button>
   )
-  function choose(id: string) {
-    const state = store.getState()
-    state.set({ aside: 'brick' })
-    state.select([id])
-    state.canvas?.focus(id)
-  }
+  const choose = (id: string) => void goToStep(store.getState(), id)
   return (
     <Table
       caption={editorTexts.panel.steps}
       rows={sortSteps(rows, by)}
       rowKey={({ id }) => id}
       onRowClick={({ id }) => choose(id)}
-      rowClassName={({ id }) => (selection.has(id) ? 'bg-accent-soft' : undefined)}
+      rowClassName={({ id }) => (selection.has(outermostId(expandGraph(graph), id)) ? 'bg-accent-soft' : undefined)}
       columns={[
         {
           id: 'brick',
@@ -74,7 +71,7 @@ export function Steps() {
           id: 'value',
           head: texts.step.value,
           numeric: true,
-          cell: ({ id, trace }) => <Wide text={sayMain(trace, faces.get(id), prefix)} />,
+          cell: ({ id, trace }) => <Wide text={sayMain(trace, (views[id] ?? result.nodes[id])?.outputs, prefix)} />,
         },
         {
           id: 'took',
@@ -108,11 +105,7 @@ function State({ row: { trace, stale } }: { row: StepRow }) {
   )
 }
 
-function sayMain(
-  { outputs }: StepRow['trace'],
-  face: { ports: readonly { id: string; type: string }[] } | undefined,
-  prefix: number | undefined,
-): string {
+function sayMain({ outputs }: StepRow['trace'], types: Readonly<Record<string, string>> | undefined, prefix: number | undefined): string {
   const [port, value] = Object.entries(outputs).find(([, one]) => one !== true) ?? Object.entries(outputs)[0] ?? []
-  return port === undefined ? '' : sayValue(value, face?.ports.find((one) => one.id === port)?.type, { prefix })
+  return port === undefined ? '' : sayValue(value, types?.[port], { prefix })
 }

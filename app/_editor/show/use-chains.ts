@@ -2,7 +2,7 @@
 import { useMemo } from 'react'
 import { familyOf } from '@/bricks/kit/chain-id'
 import { chainName } from '@/bricks/kit/chain-names'
-import type { Graph } from '@/engine/core'
+import { expandGraph, type Graph } from '@/engine/core'
 import { routes } from '../../_client/api'
 import { useQuery } from '../../_client/use-query'
 import { useEditor } from '../state/context'
@@ -14,10 +14,8 @@ const chainsByGraph = new WeakMap<Graph, string>()
 function substrateChainsOf(graph: Graph): string {
   const known = chainsByGraph.get(graph)
   if (known !== undefined) return known
-  const named = [
-    ...graph.nodes.map(({ config }) => config.chain),
-    ...Object.values(graph.meta.targets).flatMap((all) => all.map(({ chain }) => chain)),
-  ]
+  const { nodes, meta } = expandGraph(graph).graph
+  const named = [...nodes.map(({ config }) => config.chain), ...Object.values(meta.targets).flatMap((all) => all.map(({ chain }) => chain))]
   const ids = [...new Set(named.filter((id) => typeof id === 'string' && familyOf(id) === 'substrate'))].join(' ')
   chainsByGraph.set(graph, ids)
   return ids

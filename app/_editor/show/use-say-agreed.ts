@@ -1,5 +1,4 @@
 'use client'
-import { useFaces } from '../canvas/faces-context'
 import { agreedValue } from '../dry-run/view'
 import { useEditor } from '../state/context'
 import { ss58Of } from './accounts'
@@ -9,9 +8,9 @@ import { sayJudged, sayValue } from './values'
 /** Returns a function that formats a value of the last dry run’s first agree brick. A Substrate account becomes an SS58 address. */
 export function useSayAgreed(): (value: unknown) => string {
   const run = useEditor((state) => state.dry.run)
-  const faces = useFaces()
+  const { views, result } = useEditor((state) => state.compiled)
   const prefix = useSs58Prefix()
   const agreed = run.state === 'done' ? agreedValue(run.result) : undefined
-  const type = agreed && faces.get(agreed.node)?.ports.find(({ id, side }) => id === agreed.port && side === 'right')?.type
+  const type = agreed && (views[agreed.node] ?? result.nodes[agreed.node])?.outputs?.[agreed.port]
   return (value) => (ss58Of(value, type) === undefined ? sayJudged(value) : sayValue(value, type, { prefix }))
 }

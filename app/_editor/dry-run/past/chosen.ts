@@ -1,5 +1,5 @@
 import type { ChainWatch } from '@/bricks/kit'
-import { type Catalogue, findBrick, type Given, type Graph } from '@/engine/core'
+import { type Catalogue, expandGraph, findBrick, type Given, type Graph } from '@/engine/core'
 import type { ChosenPast } from '../../state/dry-run'
 
 /** The trigger that a chain wakes. `subject` is another once it looks at something else, and stays with another filter or line. */
@@ -10,8 +10,8 @@ export interface Watcher {
 }
 
 /** Undefined where no chain wakes the graph, or its trigger is not set up. */
-export function watcherOf({ nodes }: Graph, catalogue: Catalogue): Watcher | undefined {
-  for (const { id, brick: name, version, config, disabled } of nodes) {
+export function watcherOf(graph: Graph, catalogue: Catalogue): Watcher | undefined {
+  for (const { id, brick: name, version, config, disabled } of expandGraph(graph).graph.nodes) {
     const brick = findBrick(catalogue, name, version)
     if (disabled || !brick?.trigger?.watch) continue
     try {

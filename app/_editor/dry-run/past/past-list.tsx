@@ -74,7 +74,7 @@ function Found({ graph, node, past, onChoose, onAgain }: Props & { node: string;
 }
 
 function Row({ input, values, wakes, verdict, node, onChoose }: LookedBack['found'][number] & Pick<Props, 'onChoose'> & { node: string }) {
-  const types = useEditor((state) => state.compiled.views[node]?.outputs)
+  const types = useEditor((state) => (state.compiled.views[node] ?? state.compiled.result.nodes[node])?.outputs)
   const prefix = useSs58Prefix()
   return (
     <button

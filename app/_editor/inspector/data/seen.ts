@@ -1,5 +1,5 @@
 import type { PortValues } from '@/bricks/kit'
-import { type DryRunResult, type Graph, inputValues } from '@/engine/core'
+import { type DryRunResult, expandGraph, type Graph, innerOutput, inputValues } from '@/engine/core'
 import { traceOf } from '../../dry-run/view'
 
 /** What would reach a brick’s inputs now: values edited by hand, then those typed into inputs without a wire, then pinned ones, then those of the last dry run, also over wires drawn since. */
@@ -12,8 +12,9 @@ export function inputsNow(
   const found: Record<string, unknown> = node ? { ...inputValues(node) } : {}
   const trace = result && traceOf(result, id, seenBy)
   const own = trace?.inputs
-  for (const { from, to } of graph.wires) {
+  for (const { from: output, to } of graph.wires) {
     if (to.node !== id || to.port === 'run') continue
+    const from = innerOutput(expandGraph(graph), output)
     delete found[to.port]
     const pinned = graph.meta.pins?.[from.node]
     const before = result && traceOf(result, from.node, seenBy)

@@ -1,7 +1,7 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { type Brick, canonicalJson, type Json, parseLossless } from '@/bricks/kit'
-import { type Fix, type GraphNode, tryBrick } from '@/engine/core'
+import { type Fix, type GraphNode, isCustom, tryBrick } from '@/engine/core'
 import { isWithin } from './preview-json'
 
 /** What a brick gives on its last input with the settings shown. */
@@ -31,7 +31,7 @@ export function usePreview(
   types: Readonly<Record<string, string>>,
 ): Preview {
   const [preview, setPreview] = useState<Preview>({ state: 'none' })
-  const subject = brick && isPure(brick) && Object.keys(inputs).length > 0 ? brick : undefined
+  const subject = brick && !isCustom(node) && isPure(brick) && Object.keys(inputs).length > 0 ? brick : undefined
   const { id, config } = node
   useEffect(() => {
     if (!subject) return setPreview({ state: 'none' })
