@@ -1,16 +1,14 @@
 'use client'
 import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import { routes } from '../_client/api'
 import { graphFile } from '../_client/graph-file'
 import { saveFile } from '../_client/save-file'
-import { useQuery } from '../_client/use-query'
-import { withChainNames } from '../_deploy/chain-names'
 import { Ground } from '../_previews/graph-preview'
 import { layoutPreview, PREVIEW_BRICK } from '../_previews/preview-layout'
 import type { Drawing } from '../_schemas'
 import { Button } from '../_ui/button'
 import { cx } from '../_ui/cx'
+import { DrawingSettings, titleOf } from './drawing-settings'
 import { drawingTexts as texts } from './texts'
 
 /** How much larger than a preview it is: names stay readable, and what does not fit then scrolls. */
@@ -28,7 +26,7 @@ export function DrawingView({ drawing }: { drawing: Drawing }) {
   return (
     <>
       <Bricks drawing={drawing} chosen={chosen} onChoose={(id) => choose(id === chosen ? undefined : id)} />
-      <Settings drawing={drawing} id={chosen} />
+      <DrawingSettings drawing={drawing} id={chosen} />
       {notes.length > 0 && (
         <details className="border-line border-t px-4 py-2 text-ink-2 text-xs">
           <summary className="cursor-pointer font-medium">{texts.notes}</summary>
@@ -51,15 +49,8 @@ export function DrawingView({ drawing }: { drawing: Drawing }) {
   )
 }
 
-function Bricks({
-  drawing: { graph, outline, titles, version },
-  chosen,
-  onChoose,
-}: {
-  drawing: Drawing
-  chosen: string | undefined
-  onChoose: (id: string) => void
-}) {
+function Bricks({ drawing, chosen, onChoose }: { drawing: Drawing; chosen: string | undefined; onChoose: (id: string) => void }) {
+  const { graph, outline, version } = drawing
   const { width, height, hulls, wires, bricks } = useMemo(() => layoutPreview(outline, { crowd: Number.POSITIVE_INFINITY }), [outline])
   const disabled = new Set(graph.nodes.flatMap((node) => (node.disabled ? node.id : [])))
   const across = (x: number) => `${(100 * x) / width}%`
@@ -75,7 +66,7 @@ function Bricks({
             key={id}
             type="button"
             aria-pressed={id === chosen}
-            title={titles[id]}
+            title={titleOf(drawing, id)}
             onClick={() => onChoose(id)}
             style={{ left: across(x), top: down(y), width: across(PREVIEW_BRICK.width), height: down(PREVIEW_BRICK.height) }}
             className={cx(
@@ -83,38 +74,11 @@ function Bricks({
               disabled.has(id) && 'border-dashed text-ink-3',
             )}
           >
-            <span className="block truncate font-medium text-xs">{titles[id]}</span>
+            <span className="block truncate font-medium text-xs">{titleOf(drawing, id)}</span>
             <span className="figures block truncate text-2xs text-ink-3">{disabled.has(id) ? texts.disabled : id}</span>
           </button>
         ))}
       </div>
-    </section>
-  )
-}
-
-function Settings({ drawing: { graph, titles }, id }: { drawing: Drawing; id: string | undefined }) {
-  const query = useQuery(routes.listChains, {}, { enabled: id !== undefined })
-  const chains = query.state === 'ready' ? query.data.chains : []
-  const node = graph.nodes.find((one) => one.id === id)
-  if (!node) return null
-  const title = texts.settings(titles[node.id] ?? node.brick)
-  const settings = Object.entries(node.config).map(([name, value]) => [
-    name,
-    typeof value === 'string' ? withChainNames(value, chains) : JSON.stringify(value),
-  ])
-  const inputs = graph.wires.filter(({ to }) => to.node === id).map(({ from, to }) => [to.port, texts.wired(from.node, from.port)])
-  return (
-    <section aria-label={title} className="border-line border-t px-4 py-3 text-xs">
-      <h3 className="mb-1 font-medium">{title}</h3>
-      {settings.length === 0 && <p className="text-ink-3">{texts.defaults}</p>}
-      <dl>
-        {[...settings, ...inputs].map(([name, value]) => (
-          <div key={`${name} ${value}`} className="flex gap-3 py-0.5">
-            <dt className="w-28 shrink-0 break-words text-ink-3">{name}</dt>
-            <dd className="figures min-w-0 whitespace-pre-wrap break-words">{value}</dd>
-          </div>
-        ))}
-      </dl>
     </section>
   )
 }

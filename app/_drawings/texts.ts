@@ -11,6 +11,7 @@ export const drawingTexts = {
   save: 'Workflow file',
   settings: (title: string) => `Settings of ${title}`,
   defaults: 'All settings are the brick’s defaults.',
+  inside: (count: number) => `Bricks inside (${count})`,
   disabled: 'disabled',
   wired: (node: string, port: string) => `← ${node}.${port}`,
   notes: 'Notes',

@@ -19,8 +19,9 @@ export function BrickBody({ face, id }: { face: Face; id: string }) {
       {face.nextDue ? (
         <NextRow id={id} nextDue={face.nextDue} />
       ) : (
-        face.rows.slice(0, agree ? face.bodyRows - 3 : face.bodyRows).map(({ label, value }) => (
-          <div key={label} className="flex h-[21px] items-center justify-between gap-3 text-2xs">
+        face.rows.slice(0, agree ? face.bodyRows - 3 : face.bodyRows).map(({ label, value }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two parameters of a custom brick may have the same label
+          <div key={at} className="flex h-[21px] items-center justify-between gap-3 text-2xs">
             <span className="shrink-0 text-ink-2">{label}</span>
             <span className="figures min-w-0 truncate text-ink-3">{value}</span>
           </div>

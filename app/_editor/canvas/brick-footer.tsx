@@ -1,17 +1,20 @@
 'use client'
 import { CircleAlert, CircleCheck, CircleDashed, CirclePause, Loader } from 'lucide-react'
+import { useShallow } from 'zustand/react/shallow'
 import type { PortValues } from '@/bricks/kit'
 import { familyOf } from '@/bricks/kit/chain-id'
 import { cx } from '../../_ui/cx'
 import { isThrough } from '../dry-run/progress'
-import { staleReason, traceOf } from '../dry-run/view'
+import { staleReason } from '../dry-run/view'
 import type { Face } from '../edit/face'
 import { useSs58Prefix } from '../show/use-chains'
 import { sayTook, sayValue } from '../show/values'
 import { useEditor } from '../state/context'
-import type { DoneRun } from '../state/dry-run'
+import type { DoneRun, DryRun } from '../state/dry-run'
 import { editorTexts } from '../texts'
+import { customCardTexts } from '../texts/custom-card'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
+import { type BrickOutcome, outcomeOf, sourceOf, stepIdsOf } from './brick-outcome'
 
 /** While a dry run is under way, how far the brick has come; after it, how it went, its value, and how long it took. */
 export function BrickFooter({ face, id }: { face: Face; id: string }) {
@@ -22,36 +25,61 @@ export function BrickFooter({ face, id }: { face: Face; id: string }) {
 
 function Progress({ face, id }: { face: Face; id: string }) {
   const n = useEditor((state) => state.dry.n)
-  const come = useEditor(({ dry: { run } }) => (run.state === 'running' ? run.progress[id] : undefined))
+  const steps = useEditor(
+    useShallow(({ dry: { run } }) => (run.state === 'running' ? stepIdsOf(run.graph, id).map((step) => run.progress[step]) : [])),
+  )
+  const outputs = useEditor(useShallow(({ dry: { run } }) => (run.state === 'running' ? outputsSoFar(run, face, id) : {})))
   const prefix = useSs58Prefix()
   const texts = dryRunPanelTexts
-  const [value, type] = mainValue(face, come?.outputs ?? {})
-  const through = come !== undefined && isThrough(come, n)
-  const failed = through && come.faults >= come.ended
+  const [value, type] = mainValue(face, outputs)
+  const begun = steps.filter((step) => step !== undefined)
+  const come = begun.length > 0
+  const through = come && steps.every((step) => step !== undefined && isThrough(step, n))
+  const failed = begun.some((step) => isThrough(step, n) && step.faults >= step.ended)
+  const counts = begun.flatMap(({ once, ended }) => (once ? [] : [ended]))
   const Icon = !come ? CircleDashed : failed ? CircleAlert : through ? CircleCheck : Loader
+  // Progress does not tell a skipped step from one that ran, so a custom brick turns green only with the result.
+  const tone = failed ? 'text-bad' : through && !face.isCustom ? 'text-ok' : 'text-ink-3'
   return (
     <footer className="brick-footer">
-      <Icon size={13} aria-hidden="true" className={cx('shrink-0', failed ? 'text-bad' : through ? 'text-ok' : 'text-ink-3')} />
+      <Icon size={13} aria-hidden="true" className={cx('shrink-0', tone)} />
       <span className={cx('figures min-w-0 flex-1 truncate text-xs', !come && 'text-ink-3')}>
         {!come ? texts.waits : value === undefined ? (through ? editorTexts.done : texts.running) : sayValue(value, type, { prefix })}
       </span>
-      {come && !come.once && <span className="figures text-2xs text-ink-3">{texts.endedOf(come.ended, n)}</span>}
+      {counts.length > 0 && <span className="figures text-2xs text-ink-3">{texts.endedOf(Math.min(...counts), n)}</span>}
     </footer>
+  )
+}
+
+function outputsSoFar({ graph, progress }: Extract<DryRun, { state: 'running' }>, face: Face, id: string): PortValues {
+  if (!face.isCustom) return progress[id]?.outputs ?? {}
+  return Object.fromEntries(
+    face.ports.flatMap(({ id: name, side }) => {
+      const { node, port } = sourceOf(graph, { node: id, port: name })
+      const value = side === 'right' ? progress[node]?.outputs[port] : undefined
+      return value === undefined ? [] : [[name, value]]
+    }),
   )
 }
 
 function Outcome({ face, id }: { face: Face; id: string }) {
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
+  const catalogue = useEditor((state) => state.catalogue)
   const stale = useEditor(({ dry, history }) => (dry.run.state === 'done' ? staleReason(dry.run.graph, history.present, id) : undefined))
   const prefix = useSs58Prefix()
   if (run.state !== 'done') return null
-  if (run.pause && !run.pause.ran.has(id)) return <NotYet next={run.pause.next === id} />
-  const trace = traceOf(run.result, id, seenBy)
-  const settled = face.kind === 'settle' ? run.result.report?.slots.find(({ node }) => node === id) : undefined
-  const shortfall = face.kind === 'agree' && !run.result.agreed[id] && run.result.reason?.code === 'agreement_shortfall'
-  const well = !shortfall && (trace?.state === 'ok' || settled !== undefined)
-  const failed = shortfall || trace?.state === 'fault'
+  const { pause } = run
+  const steps = stepIdsOf(run.graph, id)
+  const outcome = outcomeOf(run, catalogue, id, seenBy)
+  const { state, trace, slots, shortfall } = outcome
+  const isPartlyRun = pause && face.isCustom && steps.some((step) => pause.ran.has(step))
+  if (pause && !steps.every((step) => pause.ran.has(step)) && !(isPartlyRun && state === 'fault'))
+    return <NotYet next={steps.includes(pause.next)} />
+  const [well, failed] = [state === 'ok', state === 'fault']
+  // Every target of a brick has a slot, and the first one’s gas is shown.
+  const writes = slots.filter((slot) => slots.find(({ node }) => node === slot.node) === slot && familyOf(slot.chain) === 'evm')
+  const gas = writes.reduce((sum, { deliveryGas }) => sum + deliveryGas, 0)
   const Icon = failed ? CircleAlert : well ? CircleCheck : CircleDashed
   const tone = stale ? 'text-ink-3' : failed ? 'text-bad' : well ? 'text-ok' : 'text-ink-3'
   return (
@@ -61,12 +89,12 @@ function Outcome({ face, id }: { face: Face; id: string }) {
     >
       <Icon size={13} aria-hidden="true" className={cx('shrink-0', tone)} />
       <span className={cx('figures min-w-0 flex-1 truncate text-xs', stale && 'text-ink-3')}>
-        {shortfall ? dryRunPanelTexts.refused : wordsOf(face, trace, settled !== undefined, prefix)}
+        {shortfall ? dryRunPanelTexts.refused : wordsOf(face, outcome, prefix)}
       </span>
       {stale !== undefined ? (
         <span className="shrink-0 text-2xs text-ink-3">{dryRunPanelTexts.stale}</span>
-      ) : settled && familyOf(settled.chain) === 'evm' ? (
-        <span className="figures text-2xs text-ink-3">{settled.deliveryGas.toLocaleString('en-US')} gas</span>
+      ) : writes.length > 0 ? (
+        <span className="figures text-2xs text-ink-3">{gas.toLocaleString('en-US')} gas</span>
       ) : (
         trace?.ms !== undefined && <span className="figures text-2xs text-ink-3">{sayTook(trace.ms)}</span>
       )}
@@ -87,10 +115,11 @@ function NotYet({ next }: { next: boolean }) {
   )
 }
 
-function wordsOf(face: Face, trace: ReturnType<typeof traceOf> | undefined, settled: boolean, prefix: number | undefined): string {
+function wordsOf(face: Face, { trace, slots, isPartial }: BrickOutcome, prefix: number | undefined): string {
+  const settled = slots.length > 0
   if (!trace) return settled ? editorTexts.ready : editorTexts.notRun
   if (trace.state === 'fault') return trace.fault?.code ?? 'fault'
-  if (trace.state === 'skipped') return editorTexts.skipped
+  if (trace.state === 'skipped') return isPartial ? customCardTexts.partial : editorTexts.skipped
   if (settled) return editorTexts.ready
   if (trace.items) return editorTexts.items(trace.items.length)
   const [value, type] = mainValue(face, trace.outputs)

@@ -11,6 +11,7 @@ import type { Find } from '../state/store'
 import { editorTexts } from '../texts'
 import { BrickBody } from './brick-body'
 import { BrickFooter } from './brick-footer'
+import { CustomMark } from './custom-mark'
 import { type BrickNode, FAR } from './draw'
 import { PauseMark } from './pause-mark'
 import { Port } from './port'
@@ -40,6 +41,7 @@ export const BrickNodeView = memo(function BrickNodeView({ id, data: { face, nod
             !far && face.subtitle !== '' && <span className="mt-0.5 block truncate text-2xs text-ink-3 leading-tight">{face.subtitle}</span>
           )}
         </span>
+        {face.isCustom && <CustomMark />}
         {worst && <Problem severity={worst} />}
       </header>
       {!far && (
@@ -102,7 +104,7 @@ function PortNames({ face }: { face: Face }) {
       {data.length > 0 && (
         <span className="absolute right-0 left-0 border-line border-t" style={{ top: Math.min(...data.map(({ y }) => y)) - 16 }} />
       )}
-      {data.map(({ id, side, y, optional, wired }) => (
+      {data.map(({ id, title, side, y, optional, wired }) => (
         <span
           key={`${side}${id}`}
           className={cx(
@@ -112,17 +114,17 @@ function PortNames({ face }: { face: Face }) {
           )}
           style={{ top: y - 8 }}
         >
-          {id}
+          {face.isCustom ? title : id}
         </span>
       ))}
       {branches.length > 1 &&
-        branches.map(({ id, x, y }) => (
+        branches.map(({ id, title, x, y }) => (
           <span
             key={id}
-            className="-translate-x-1/2 absolute text-2xs text-ink-3"
+            className="-translate-x-1/2 absolute max-w-24 truncate text-2xs text-ink-3"
             style={{ left: x, top: y - 24 - (face.ran ? SIZE.footer : 0) }}
           >
-            {id}
+            {face.isCustom ? title : id}
           </span>
         ))}
     </>

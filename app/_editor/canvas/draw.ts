@@ -1,5 +1,5 @@
 import type { Edge, Node, Position } from '@xyflow/react'
-import { type Graph, type GraphNode, type Wire, wiresPassing } from '@/engine/core'
+import type { Graph, GraphNode, Wire } from '@/engine/core'
 import type { Face } from '../edit/face'
 import type { Box, Point } from '../edit/geometry'
 import { routeWire } from '../edit/route'
@@ -7,6 +7,7 @@ import type { Compiled } from '../state/compiled'
 import { wireKey } from '../state/store'
 import { editorTexts } from '../texts'
 import { sameBrick } from './faces'
+import { isPerWorker, passingWires } from './instance-wires'
 
 /** A brick on the canvas. */
 export type BrickNode = Node<{ node: GraphNode; face: Face }, 'brick'>
@@ -77,7 +78,7 @@ export class Drafter {
               width: face.width,
               height: face.height,
               measured: { width: face.width, height: face.height },
-              ariaLabel: `${face.title}${node.disabled ? ', disabled' : ''}${face.subtitle ? `, ${face.subtitle}` : ''}`,
+              ariaLabel: `${face.title}${face.isCustom ? ', custom brick' : ''}${node.disabled ? ', disabled' : ''}${face.subtitle ? `, ${face.subtitle}` : ''}`,
               handles: face.ports.map(({ id, side, x, y }) => ({
                 id,
                 type: side === 'left' || side === 'top' ? ('target' as const) : ('source' as const),
@@ -112,8 +113,8 @@ export class Drafter {
       const before = this.ends.get(edge)
       if (!before || !edge.data) return edge
       const ends = { ...before, from: moved.get(edge.source) ?? before.from, to: moved.get(edge.target) ?? before.to }
-      const way = wayOf(edge.data.wire, ends, [])
-      const kept = way && !sameWay(edge.data, way) ? { ...edge, data: { ...edge.data, ...way } } : edge
+      const data = { ...edge.data, points: wayOf(edge.data.wire, ends, [])?.points ?? edge.data.points }
+      const kept = sameWay(edge.data, data) ? edge : { ...edge, data }
       this.ends.set(kept, ends)
       this.edges.set(kept.id, kept)
       return kept
@@ -134,7 +135,7 @@ export class Drafter {
     const wrong = new Set(
       compiled.result.diagnostics.flatMap(({ code, node, port }) => (code === 'type_mismatch' && node && port ? [`${node}.${port}`] : [])),
     )
-    const passing = graph.nodes.some(({ disabled }) => disabled) ? wiresPassing(graph) : NO_WIRES
+    const passing = graph.nodes.some(({ disabled }) => disabled) ? passingWires(graph) : NO_WIRES
     const next = new Map<string, WireEdge>()
     for (const wire of graph.wires) {
       const ends = endsOf(wire, nodes, faces)
@@ -143,9 +144,10 @@ export class Drafter {
       const before = this.edges.get(key)
       // Where wires go straight through, nothing but their ends decides their way.
       const lies = boxes.length === 0 && before?.data?.wire === wire && sameEnds(this.ends.get(before), ends)
-      const way = lies && before?.data ? before.data : wayOf(wire, ends, boxes)
-      if (!way) continue
+      const found = lies && before?.data ? before.data : wayOf(wire, ends, boxes)
+      if (!found) continue
       const { from, to } = wire
+      const way = ends.fromFace.isCustom ? { ...found, perWorker: found.type !== 'signal' && isPerWorker(graph, compiled, from) } : found
       const refused = wrong.has(`${to.node}.${to.port}`)
       const selected = chosen.has(key)
       const className = !(ends.from.disabled || ends.to.disabled) ? '' : passing.has(wire) ? 'wire-passing' : 'wire-cut'

@@ -9,6 +9,7 @@ import { sayValue } from '../show/values'
 import { useEditor } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
 import { editorTexts } from '../texts'
+import { sourceOf } from './brick-outcome'
 import { FAR, LARGE, type WireEdge } from './draw'
 import { useDrawing } from './drawing-context'
 
@@ -56,10 +57,10 @@ export function LabelsLayer() {
 }
 
 /** What a wire carried, in words; nothing for one that says no more than that it ran. */
-function labelOf({ id, data }: WireEdge, { result }: DoneRun, seenBy: string | undefined, prefix: number | undefined): Label[] {
+function labelOf({ id, data }: WireEdge, { graph, result }: DoneRun, seenBy: string | undefined, prefix: number | undefined): Label[] {
   if (!data) return []
   const { wire, points, type, perWorker } = data
-  const { node, port } = wire.from
+  const { node, port } = sourceOf(graph, wire.from)
   if (perWorker && seenBy === undefined) {
     if (!wasJudged(result)) return []
     const note = outlierNote(result)
@@ -69,6 +70,10 @@ function labelOf({ id, data }: WireEdge, { result }: DoneRun, seenBy: string | u
   const value = agreedValue(result)?.node === node ? result.agreed[node]?.[port] : trace?.outputs[port]
   if (value === undefined || (type === 'signal' && port === 'run')) return []
   const text =
-    type === 'signal' ? port : trace?.items ? editorTexts.items(trace.items.length) : sayValue(value, type, { short: true, prefix })
+    type === 'signal'
+      ? wire.from.port
+      : trace?.items
+        ? editorTexts.items(trace.items.length)
+        : sayValue(value, type, { short: true, prefix })
   return [{ wire: id, points, reach: perWorker ? REACH.ribbon : REACH.wire, texts: [text] }]
 }

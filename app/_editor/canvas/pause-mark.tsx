@@ -1,11 +1,14 @@
 'use client'
 import { CirclePause } from 'lucide-react'
+import { withInnerIds } from '../edit/instances'
 import { useEditor } from '../state/context'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 /** On the corner of a brick before which dry runs pause. */
 export function PauseMark({ id }: { id: string }) {
-  const on = useEditor((state) => state.dry.pauses.has(id))
+  const on = useEditor(
+    ({ dry: { pauses }, history }) => pauses.size > 0 && [...withInnerIds(history.present, [id])].some((one) => pauses.has(one)),
+  )
   if (!on) return null
   return (
     <span title={dryRunPanelTexts.pausesHere} className="-top-2 -left-2 absolute rounded-full bg-raised text-accent">

@@ -2,6 +2,7 @@
 import { getNodesBounds, getViewportForBounds, useReactFlow } from '@xyflow/react'
 import { type RefObject, useCallback, useEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
+import { expandGraph, outermostId } from '@/engine/core'
 import type { Point } from '../edit/geometry'
 import { boxesOf } from '../edit/group-frame'
 import { editGroup, groupOf } from '../edit/groups'
@@ -23,13 +24,15 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
   const flow = useReactFlow()
   const [aim] = useState(() => createZoomAim())
 
+  const onCanvas = useCallback((id: string) => outermostId(expandGraph(store.getState().history.present), id), [store])
+
   const fitTo = useCallback(
     (ids?: readonly string[], duration = 0) => {
       const frame = topCanvas()?.getBoundingClientRect()
       const { hulls, nodes, groups, notes } = drawn.current
       if (ids) {
         // The overview holds no bricks of the flow’s own, so their bounds are taken from the drawing.
-        const wanted = new Set(ids)
+        const wanted = new Set(ids.map(onCanvas))
         const bounds = getNodesBounds([...groups, ...notes, ...nodes].filter(({ id }) => wanted.has(id)))
         const least = nodes.length > LARGE ? MIN_ZOOM.large : MIN_ZOOM.small
         if (frame) void flow.setViewport(getViewportForBounds(bounds, frame.width, frame.height, least, 1, 0.2), { duration: moveMs() })
@@ -43,7 +46,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
         { duration },
       )
     },
-    [flow, store, drawn],
+    [flow, store, drawn, onCanvas],
   )
 
   const reveal = useCallback(
@@ -88,11 +91,12 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
         zoomBy: (factor) => void flow.zoomTo(aim.by(factor, flow.getZoom(), STEP_MS), { duration: STEP_MS }),
         middle: () => middleOf(flow),
         zoomTo: (zoom) => void flow.zoomTo(aim.to(zoom, moveMs()), { duration: moveMs() }),
-        reveal,
+        reveal: (id) => reveal(onCanvas(id)),
         boxes: () => boxesOf(store.getState().history.present, drawn.current.faces),
         placeOfWire: (key) => placeOfWire(drawn.current, flow, key),
         placeOfNext: (id) => placeOfNext(drawn.current, flow, store, id),
-        focus: (id, since = userActs()) => {
+        focus: (wanted, since = userActs()) => {
+          const id = onCanvas(wanted)
           // The keyboard needs the brick itself, which the overview does not have.
           if (drawn.current.nodes.length > LARGE && flow.getZoom() < FAR) fitTo([id])
           reveal(id)
@@ -106,7 +110,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
       },
     })
     return () => store.getState().set({ canvas: undefined })
-  }, [flow, fitTo, reveal, store, drawn, aim])
+  }, [flow, fitTo, reveal, store, drawn, aim, onCanvas])
 }
 
 const placeOfCanvas = (): Point => {

@@ -64,7 +64,7 @@ export const WireEdgeView = memo(function WireEdgeView(props: EdgeProps<WireEdge
       ) : (
         <path d={whole} fill="none" stroke={colour} strokeDasharray={refused ? '4 3' : undefined} style={{ strokeWidth: 'var(--wire)' }} />
       )}
-      <WireFlow from={data.wire.from.node} path={whole} colour={colour} />
+      <WireFlow from={data.wire.from} path={whole} colour={colour} />
       <BaseEdge id={id} path={whole} interactionWidth={18} style={{ stroke: 'transparent' }} />
     </>
   )

@@ -1,17 +1,28 @@
 import * as z from 'zod'
-import { type Brick, type BrickKind, type BrickRow, truncate } from '@/bricks/kit'
+import { type Brick, type BrickKind, type BrickRow, type InputPort, inputPorts, onwardPorts, truncate } from '@/bricks/kit'
 import { type BrickDefinition, type Catalogue, definitionsUsed, findBrick, type Graph, isCustom } from '@/engine/core'
-import { brickIconOf } from '../../_marks/custom-icons'
+import { brickIconOf } from '../../_marks/custom-icon-names'
 
 /** A custom brick has the first of these kinds that it contains. */
 const KINDS: readonly BrickKind[] = ['trigger', 'settle', 'effect', 'agree', 'observe', 'state', 'flow']
 const ANY_SETTINGS = z.looseObject({})
 
-const innerKinds = new WeakMap<Brick, ReadonlySet<BrickKind>>()
+const origins = new WeakMap<Brick, { definition: BrickDefinition; kinds: ReadonlySet<BrickKind> }>()
+
+/** Returns the definition behind a synthetic brick, or undefined for a built-in one. */
+export const definitionOf = (brick: Brick | undefined): BrickDefinition | undefined => brick && origins.get(brick)?.definition
+
+/** Like `inputPorts`, but a custom brick has a `run` input only if its definition has one. */
+export const inputsOf = (brick: Brick, config: unknown): Record<string, InputPort> =>
+  inputPorts(origins.has(brick) ? { ...brick, kind: 'trigger' } : brick, config)
+
+/** Like `onwardPorts`, but a custom brick’s first signal controls later bricks whatever its kind is, because it may contain a condition. */
+export const onwardOf: (brick: Brick, outputs: Readonly<Record<string, string>>) => ReturnType<typeof onwardPorts> = (brick, outputs) =>
+  onwardPorts(origins.has(brick) ? { kind: 'flow' } : brick, outputs)
 
 /** Whether a brick is of a kind, or is a custom brick that contains one. */
 export const hasKind = (brick: Brick | undefined, ...kinds: BrickKind[]): boolean =>
-  brick !== undefined && kinds.some((kind) => brick.kind === kind || innerKinds.get(brick)?.has(kind))
+  brick !== undefined && kinds.some((kind) => brick.kind === kind || origins.get(brick)?.kinds.has(kind))
 
 /**
  * Describes a custom brick as a `Brick`, so that the editor can draw, list and wire it. It cannot run: the compiler expands instances before
@@ -22,7 +33,7 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
   const kinds = new Set(
     [definition, ...definitionsUsed(definition.nodes, definitions)]
       .flatMap(({ nodes }) => nodes)
-      .flatMap((node) => (isCustom(node) ? [] : (findBrick(catalogue, node.brick, node.version)?.kind ?? []))),
+      .flatMap((node) => (isCustom(node) || node.disabled ? [] : (findBrick(catalogue, node.brick, node.version)?.kind ?? []))),
   )
   const rows = (config: Record<string, unknown>): BrickRow[] =>
     parameters.flatMap((parameter) => {
@@ -38,7 +49,9 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
     icon: brickIconOf(icon),
     needs: [],
     config: ANY_SETTINGS,
-    inputs: Object.fromEntries(inputs.map((port) => [port.name, { title: port.label, accepts: [port.type] }])),
+    inputs: Object.fromEntries(
+      inputs.map((port) => [port.name, { title: port.label, accepts: [port.type], optional: port.type === 'signal' }]),
+    ),
     outputs: Object.fromEntries(outputs.map((port) => [port.name, port.type])),
     subtitle: (config) =>
       rows(config)
@@ -48,7 +61,7 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
     // The subtitle already shows a single value.
     rows: (config) => (parameters.length > 1 ? rows(config).slice(0, 5) : []),
   }
-  innerKinds.set(brick, kinds)
+  origins.set(brick, { definition, kinds })
   return brick
 }
 

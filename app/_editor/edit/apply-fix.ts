@@ -1,10 +1,10 @@
 import { type Brick, inputPorts, onwardPorts, outputTypes } from '@/bricks/kit'
-import { type Catalogue, type Fix, type Graph, newestBrick, type Wire } from '@/engine/core'
+import { allNodeIds, type Catalogue, type Fix, type Graph, newestBrick, type Wire } from '@/engine/core'
 import { renameSetting, setNamed, upgradeNode } from './config'
 import { setDisabled } from './disable'
 import type { Point } from './geometry'
 import { keepSecret } from './keep-secret'
-import { addNode, connect, type Edit, idsOf, removeNodes, removeWires, samePort, spliceNode, type Through } from './nodes'
+import { addNode, connect, type Edit, removeNodes, removeWires, samePort, spliceNode, type Through } from './nodes'
 
 /** Carries out a diagnostic’s fix; undefined when it no longer fits the graph. */
 export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | undefined {
@@ -32,7 +32,7 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
     case 'add-wire':
       return connect(graph, fix.from, fix.to)
     case 'add-bricks': {
-      const taken = idsOf(graph)
+      const taken = allNodeIds(graph)
       const ids = new Set([...taken, ...fix.nodes.map(({ id }) => id)])
       if (fix.nodes.some(({ id }) => taken.has(id)) || fix.wires.some(({ from, to }) => !ids.has(from.node) || !ids.has(to.node)))
         return undefined

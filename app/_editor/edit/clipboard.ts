@@ -1,19 +1,27 @@
-import { GRAPH_FORMAT, type Graph, type ParsedGraph, parseGraphText } from '@/engine/core'
+import { adoptDefinitions, definitionsUsed, emptyGraph, type Graph, type ParsedGraph, parseGraphText, withReusables } from '@/engine/core'
+import { mergeParameters, parametersOf } from './copy-parameters'
 import { type Point, snap } from './geometry'
-import { type Edit, freeId, idsOf } from './nodes'
+import { withInnerIds } from './instances'
+import { type Edit, freeId } from './nodes'
 import { groupKey, groupsOf, noteKey, notesOf, partsOf, withParts } from './parts'
+import { withFreeIds } from './paste-ids'
 
-/** What is selected, with the wires among its bricks, as a graph file: what Copy puts on the clipboard. A group whose bricks all are comes along. */
+/**
+ * Returns the selection as a graph file, with the wires among its bricks and the parameters and definitions that they use. A group comes along
+ * if all its bricks are selected.
+ */
 export function copyNodes(graph: Graph, selection: ReadonlySet<string>): Graph {
   const { bricks, notes, groups } = partsOf(graph, selection)
+  const nodes = graph.nodes.filter(({ id }) => bricks.has(id))
+  const ids = withInnerIds(graph, bricks)
   const copied: Graph = {
-    format: GRAPH_FORMAT,
-    name: graph.name,
-    nodes: graph.nodes.filter(({ id }) => bricks.has(id)),
+    ...emptyGraph(graph.name),
+    nodes,
     wires: graph.wires.filter(({ from, to }) => bricks.has(from.node) && bricks.has(to.node)),
-    meta: { summary: '', tags: [], targets: Object.fromEntries(Object.entries(graph.meta.targets).filter(([id]) => bricks.has(id))) },
+    meta: { summary: '', tags: [], targets: Object.fromEntries(Object.entries(graph.meta.targets).filter(([id]) => ids.has(id))) },
   }
-  return withParts(copied, {
+  const reusables = { parameters: parametersOf(graph, bricks), definitions: definitionsUsed(nodes, graph.meta.definitions) }
+  return withParts(withReusables(copied, reusables), {
     notes: notesOf(graph).filter(({ id }) => notes.has(id)),
     groups: groupsOf(graph).filter(({ id, nodes }) => groups.has(id) || nodes.every((node) => bricks.has(node))),
   })
@@ -22,19 +30,16 @@ export function copyNodes(graph: Graph, selection: ReadonlySet<string>): Graph {
 /** The clipboard’s text for some bricks. */
 export const toText = (graph: Graph): string => `${JSON.stringify(graph, null, 2)}\n`
 
-/** Puts the bricks of another graph into this one under new ids, with their wires among each other; `at` is where their middle goes. */
-export function pasteGraph(graph: Graph, pasted: Graph, at?: Point): Edit {
-  const taken = idsOf(graph)
-  const names = new Map<string, string>()
-  for (const { id, brick } of pasted.nodes) {
-    const name = taken.has(id) ? freeId(taken, brick) : id
-    taken.add(name)
-    names.set(id, name)
-  }
+/** Puts the bricks of another graph into this one under free ids, with their wires, parameters and definitions; `at` is where their middle goes. */
+export function pasteGraph(into: Graph, pasted: Graph, at?: Point): Edit {
+  const { graph: adopted, nodes: incoming } = adoptDefinitions(into, pasted)
+  const { nodes: renamed, names } = withFreeIds(adopted, incoming)
+  const graph = pasted.meta.parameters
+    ? withReusables(adopted, { parameters: mergeParameters(adopted.meta.parameters ?? [], pasted.meta.parameters, names) })
+    : adopted
   const shift = shiftOf(pasted, at)
-  const nodes = pasted.nodes.map((node) => ({
+  const nodes = renamed.map((node) => ({
     ...node,
-    id: names.get(node.id) ?? node.id,
     position: snap({ x: node.position.x + shift.x, y: node.position.y + shift.y }),
   }))
   const wires = pasted.wires.flatMap(({ from, to }) => {

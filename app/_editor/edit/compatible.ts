@@ -1,5 +1,6 @@
-import { type Brick, type OutputTypes, onwardPorts, outputTypes } from '@/bricks/kit'
+import { type Brick, type OutputTypes, outputTypes } from '@/bricks/kit'
 import { type Graph, type NodeView, type PortRef, refuseAtPort, typeOf } from '@/engine/core'
+import { onwardOf } from '../catalogue/custom'
 import { connectTexts } from '../texts/connect'
 
 const texts = connectTexts.refusedWires
@@ -67,7 +68,7 @@ export function bricksBefore(bricks: readonly Brick[], views: Readonly<Record<st
   if (!input) return []
   return bricks.flatMap((brick) => {
     const outputs = outputsOf(brick)
-    const { values, asides, gate } = onwardPorts(brick, outputs)
+    const { values, asides, gate } = onwardOf(brick, outputs)
     const given = [...(values.length > 0 ? values : asides), ...(gate === undefined ? [] : [gate])]
     const port = given.find((name) => refuseAtPort(typeOf(outputs[name] ?? 'signal'), input) === undefined)
     return port === undefined ? [] : [{ brick, port }]

@@ -1,6 +1,7 @@
-import { type Brick, type BrickKind, type BrickRow, inputPorts, outputTypes, readSettings } from '@/bricks/kit'
+import { type Brick, type BrickKind, type BrickRow, outputTypes, readSettings } from '@/bricks/kit'
 import { type GraphNode, inputValues, type NodeView } from '@/engine/core'
 import type { Zone } from '../../_marks/zone-mark'
+import { definitionOf, hasKind, inputsOf } from '../catalogue/custom'
 import type { Point } from './geometry'
 
 /** A port as it is drawn. */
@@ -23,6 +24,8 @@ export interface Face {
   subtitle: string
   icon: string | undefined
   kind: BrickKind | 'unknown'
+  /** Whether it is an instance of a custom brick. Its ports are shown by their titles. */
+  isCustom: boolean
   rows: readonly BrickRow[]
   /** For a trigger with a schedule: the next due time after a moment, Unix ms. It stands in the place of rows. */
   nextDue?: ((afterMs: number) => number | null) | undefined
@@ -62,6 +65,7 @@ export function faceOf(node: GraphNode, brick: Brick | undefined, view: NodeView
       return otherwise
     }
   }
+  const definition = definitionOf(brick)
   const known = brick ? (view ?? guessView(brick, config)) : undefined
   const nextDue = config === undefined ? undefined : scheduleOf(brick, config)
   // What was typed into an input has no wire by which it is seen.
@@ -82,7 +86,12 @@ export function faceOf(node: GraphNode, brick: Brick | undefined, view: NodeView
       .map((id) => ({ id, type: id === 'run' ? 'signal' : 'json', optional: false, title: id })),
   ]
   const outputs = [
-    ...Object.entries(known?.outputs ?? {}).map(([id, type]) => ({ id, type, optional: false, title: id })),
+    ...Object.entries(known?.outputs ?? {}).map(([id, type]) => ({
+      id,
+      type,
+      optional: false,
+      title: definition?.outputs.find(({ name }) => name === id)?.label || id,
+    })),
     ...used.outputs
       .filter((id) => !known?.outputs[id])
       .map((id) => ({ id, type: id === 'run' ? 'signal' : 'json', optional: false, title: id })),
@@ -92,7 +101,7 @@ export function faceOf(node: GraphNode, brick: Brick | undefined, view: NodeView
   const dataOut = outputs.filter((port) => !isSignal(port))
   const signalsOut = outputs.filter(isSignal)
   const portRows = Math.max(dataIn.length, dataOut.length)
-  const writes = brick?.kind === 'settle' || brick?.kind === 'effect'
+  const writes = hasKind(brick, 'settle', 'effect')
   const flows = dataIn.length > 0 && (dataOut.length > 0 || writes)
   const bodyRows = brick?.kind === 'agree' || (rows.length > 0 && (flows || brick?.kind === 'observe')) ? FULL_ROWS : rows.length
   const bodyHeight = bodyRows > 0 ? 2 * SIZE.pad + bodyRows * SIZE.row : 0
@@ -102,7 +111,9 @@ export function faceOf(node: GraphNode, brick: Brick | undefined, view: NodeView
   const height = portsTop + portsHeight + branches + (ran ? SIZE.footer : 0)
   const title = brick?.title ?? node.brick
   const subtitle = say(brick?.subtitle, brick ? '' : `version ${node.version}`)
-  const width = widthFor(title, subtitle, rows, dataIn, dataOut)
+  const namesOf = (ports: typeof outputs) => ports.map((port) => (definition ? port.title : port.id))
+  // The mark of a custom brick is as wide as three letters.
+  const width = widthFor(definition ? `${title}   ` : title, subtitle, rows, namesOf(dataIn), namesOf(dataOut))
   const row = (index: number) => portsTop + SIZE.pad + index * SIZE.port + SIZE.port / 2
   const spread = (index: number, count: number) => Math.round((width * (index + 1)) / (count + 1))
   const place =
@@ -118,6 +129,7 @@ export function faceOf(node: GraphNode, brick: Brick | undefined, view: NodeView
     subtitle,
     icon: brick?.icon,
     kind: brick?.kind ?? 'unknown',
+    isCustom: definition !== undefined,
     rows,
     nextDue,
     bodyRows,
@@ -127,7 +139,7 @@ export function faceOf(node: GraphNode, brick: Brick | undefined, view: NodeView
       ...dataOut.map(place('right', used.outputs, (index) => ({ x: width, y: row(index) }))),
       ...signalsOut.map(place('bottom', used.outputs, (index, count) => ({ x: spread(index, count), y: height }))),
     ],
-    zone: zoneOf(brick?.kind, view),
+    zone: zoneOf(brick, view),
     agreed: view?.agreed ?? false,
     ran,
     width,
@@ -154,10 +166,10 @@ function scheduleOf(brick: Brick | undefined, config: unknown): Face['nextDue'] 
 }
 
 /** Who sees what a brick hands on: each worker alone, the committee, or the chain. */
-export function zoneOf(kind: BrickKind | undefined, view: NodeView | undefined): Zone | undefined {
-  if (kind === 'settle' || kind === 'effect') return 'chain'
-  if (kind === 'agree' || view?.part === 'frontier' || view?.part === 'tail') return 'agreed'
-  return kind === undefined ? undefined : 'worker'
+export function zoneOf(brick: Brick | undefined, view: NodeView | undefined): Zone | undefined {
+  if (hasKind(brick, 'settle', 'effect')) return 'chain'
+  if (hasKind(brick, 'agree') || view?.part === 'frontier' || view?.part === 'tail') return 'agreed'
+  return brick && 'worker'
 }
 
 /** Ports of a brick that has not been compiled yet. */
@@ -165,7 +177,7 @@ function guessView(brick: Brick, config: unknown): NodeView | undefined {
   try {
     const settings = config ?? brick.config.parse({})
     const inputs = Object.fromEntries(
-      Object.entries(inputPorts(brick, settings)).map(([id, { title, accepts, optional = false }]) => [id, { title, accepts, optional }]),
+      Object.entries(inputsOf(brick, settings)).map(([id, { title, accepts, optional = false }]) => [id, { title, accepts, optional }]),
     )
     return { agreed: false, inputs, outputs: outputTypes(brick, settings, {}) }
   } catch {
@@ -174,20 +186,14 @@ function guessView(brick: Brick, config: unknown): NodeView | undefined {
 }
 
 /** A width that holds the longest line, judged by its characters so that server, tests and browser agree. */
-function widthFor(
-  title: string,
-  subtitle: string,
-  rows: readonly BrickRow[],
-  left: readonly { id: string }[],
-  right: readonly { id: string }[],
-): number {
+function widthFor(title: string, subtitle: string, rows: readonly BrickRow[], left: readonly string[], right: readonly string[]): number {
   const lines = [
     title.length * 7.2 + 64,
     Math.min(subtitle.length, 26) * 6 + 58,
     ...rows.map(({ label, value }) => label.length * 6.1 + Math.min(value.length, 22) * 6.7 + 40),
     ...Array.from(
       { length: Math.max(left.length, right.length) },
-      (_, at) => ((left[at]?.id.length ?? 0) + (right[at]?.id.length ?? 0)) * 6.4 + 48,
+      (_, at) => ((left[at]?.length ?? 0) + (right[at]?.length ?? 0)) * 6.4 + 48,
     ),
   ]
   // Steps of twice the grid keep the middles of bricks on one grid, so that signal wires run straight.

@@ -1,13 +1,14 @@
 import { parseType, type WireType } from '@/bricks/kit'
-import { type Graph, type Json, withValueAt } from '@/engine/core'
+import { expandGraph, type Graph, innerOutput, type Json, type PortRef, withValueAt } from '@/engine/core'
 
 /** Outputs as a brick might give them, to go on with while its source does not answer. JSON holds what the next brick looks for. */
 export function madeUpOutputs(graph: Graph, node: string, types: Readonly<Record<string, string>>, nowMs: number): Record<string, Json> {
+  const expansion = expandGraph(graph)
   return Object.fromEntries(
     Object.entries(types).flatMap(([port, text]) => {
       const type = typeOr(text)
       if (type.kind === 'signal') return []
-      return [[port, type.kind === 'json' ? lookedFor(graph, node, port) : sample(type, nowMs)]]
+      return [[port, type.kind === 'json' ? lookedFor(expansion.graph, innerOutput(expansion, { node, port })) : sample(type, nowMs)]]
     }),
   )
 }
@@ -22,7 +23,7 @@ function typeOr(text: string): WireType {
 }
 
 /** An object in which each path that is read from an output leads to a value. */
-function lookedFor({ nodes, wires }: Graph, node: string, port: string): Json {
+function lookedFor({ nodes, wires }: Graph, { node, port }: PortRef): Json {
   const readers = new Set(wires.flatMap(({ from, to }) => (from.node === node && from.port === port ? [to.node] : [])))
   const paths = nodes.flatMap(({ id, config }) => (readers.has(id) && typeof config.path === 'string' ? [namesIn(config.path)] : []))
   return paths.reduce<Json>((made, path) => (path ? (withValueAt(made, path, '1') ?? made) : made), {})

@@ -1,6 +1,7 @@
 import { truncate } from '@/bricks/kit'
-import type { Graph, GraphNode, PortRef, Wire } from '@/engine/core'
+import { allNodeIds, type Graph, type GraphNode, type PortRef, type Wire } from '@/engine/core'
 import { type Point, snap } from './geometry'
+import { withInnerIds } from './instances'
 
 /** A graph after an edit, and what is selected in it. */
 export interface Edit {
@@ -16,9 +17,6 @@ export function freeId(taken: ReadonlySet<string>, brick: string): string {
   for (let n = 2; ; n++) if (!taken.has(`${base}-${n}`)) return `${base}-${n}`
 }
 
-/** The ids in use. */
-export const idsOf = (graph: Graph): Set<string> => new Set(graph.nodes.map(({ id }) => id))
-
 /** Adds a brick and selects it; settings that are not given are its defaults. */
 export function addNode(
   graph: Graph,
@@ -26,12 +24,12 @@ export function addNode(
   position: Point,
   config: GraphNode['config'] = {},
 ): Edit & { id: string } {
-  const id = freeId(idsOf(graph), brick.id)
+  const id = freeId(allNodeIds(graph), brick.id)
   const node: GraphNode = { id, brick: brick.id, version: brick.version, config, position: snap(position) }
   return { graph: { ...graph, nodes: [...graph.nodes, node] }, selection: [id], id }
 }
 
-/** Removes bricks with their wires and targets. */
+/** Removes bricks with their wires, targets and pins, including those of the bricks inside a custom brick. */
 export function removeNodes(graph: Graph, ids: ReadonlySet<string>): Edit {
   if (!graph.nodes.some(({ id }) => ids.has(id))) return { graph }
   return {
@@ -39,7 +37,7 @@ export function removeNodes(graph: Graph, ids: ReadonlySet<string>): Edit {
       ...graph,
       nodes: graph.nodes.filter(({ id }) => !ids.has(id)),
       wires: graph.wires.filter(({ from, to }) => !ids.has(from.node) && !ids.has(to.node)),
-      meta: metaWithout(graph.meta, ids),
+      meta: metaWithout(graph.meta, withInnerIds(graph, ids)),
     },
     selection: [],
   }

@@ -1,7 +1,8 @@
-import { type Brick, type InputPort, inputPorts, onwardPorts } from '@/bricks/kit'
+import type { Brick, InputPort } from '@/bricks/kit'
 import {
   type Catalogue,
   findBrick,
+  findDefinition,
   type Graph,
   type GraphNode,
   type NodeView,
@@ -10,6 +11,7 @@ import {
   typeOf,
   type Wire,
 } from '@/engine/core'
+import { definitionOf, inputsOf, onwardOf } from '../catalogue/custom'
 import { completeAdded } from './complete-added'
 import { setNamed } from './config'
 import type { Point } from './geometry'
@@ -45,7 +47,7 @@ export function joinsAfter({ graph, views, catalogue }: Drawn, { node, port: out
   const brick = brickOf(graph, catalogue, node)
   const ports = next.kind === 'trigger' ? undefined : portsOf(next, config)
   if (!outputs || !brick || !ports) return []
-  const { values, asides, gate } = onwardPorts(brick, outputs)
+  const { values, asides, gate } = onwardOf(brick, outputs)
   const at = (port: string): PortRef => ({ node, port })
   const judged = brick.kind === 'flow' || brick.kind === 'state' ? judgedBy(graph, views, node)?.from : undefined
   const asked = out !== undefined && outputs[out] !== 'signal'
@@ -58,7 +60,8 @@ export function joinsAfter({ graph, views, catalogue }: Drawn, { node, port: out
   const opened = out !== undefined && !asked ? out : asked && asides.includes(out) ? undefined : starts ? gate : undefined
   const run = opened === undefined ? undefined : at(opened)
   const begun = run ?? (value === undefined && next.kind === 'observe' ? startOf(graph, catalogue, node) : undefined)
-  return [...(value ? [value] : []), ...(begun ? [{ from: begun, port: 'run' }] : [])]
+  const start = runPortOf(next)
+  return [...(value ? [value] : []), ...(begun && start !== undefined ? [{ from: begun, port: start }] : [])]
 }
 
 /** Adds a brick behind another, so that the workflow goes on through it. */
@@ -90,7 +93,7 @@ function withUnparsedText({ graph, catalogue }: Drawn, id: string): Graph {
 function misfit({ graph, views, catalogue }: Drawn, node: string, next: Brick, config: Settings): Join[] {
   const brick = brickOf(graph, catalogue, node)
   const [port] = (next.kind !== 'trigger' && portsOf(next, config)?.find(([, { optional }]) => !optional)) || []
-  const [value] = brick ? onwardPorts(brick, views[node]?.outputs ?? {}).values : []
+  const [value] = brick ? onwardOf(brick, views[node]?.outputs ?? {}).values : []
   return port === undefined || value === undefined ? [] : [{ from: { node, port: value }, port }]
 }
 
@@ -113,7 +116,13 @@ function firstFit(
 /** The inputs of a brick as it is added, but for the one that runs it. */
 function portsOf(brick: Brick, config: Settings): [string, InputPort][] | undefined {
   const parsed = brick.config.safeParse(config)
-  return parsed.success ? Object.entries(inputPorts(brick, parsed.data)).filter(([port]) => port !== 'run') : undefined
+  return parsed.success ? Object.entries(inputsOf(brick, parsed.data)).filter(([port]) => port !== runPortOf(brick)) : undefined
+}
+
+/** The input that starts a brick. A custom brick may have none, or give it another name. */
+function runPortOf(brick: Brick): string | undefined {
+  const definition = definitionOf(brick)
+  return definition ? definition.inputs.find(({ type }) => type === 'signal')?.name : 'run'
 }
 
 const brickOf = ({ nodes }: Graph, catalogue: Catalogue, id: string): Brick | undefined => {
@@ -132,5 +141,7 @@ export function judgedBy({ wires }: Graph, views: Drawn['views'], id: string): W
 export function startOf(graph: Graph, catalogue: Catalogue, id?: string): PortRef | undefined {
   const own = graph.wires.find(({ to }) => to.node === id && to.port === 'run')?.from
   const trigger = graph.nodes.find((node) => findBrick(catalogue, node.brick, node.version)?.kind === 'trigger')
-  return own ?? (trigger && { node: trigger.id, port: 'run' })
+  const definition = trigger && findDefinition(graph.meta.definitions, trigger)
+  const port = definition ? definition.outputs.find(({ type }) => type === 'signal')?.name : 'run'
+  return own ?? (trigger && port !== undefined ? { node: trigger.id, port } : undefined)
 }

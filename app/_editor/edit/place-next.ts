@@ -1,5 +1,6 @@
-import { type Brick, onwardPorts } from '@/bricks/kit'
+import type { Brick } from '@/bricks/kit'
 import { type Catalogue, findBrick, type Graph } from '@/engine/core'
+import { onwardOf } from '../catalogue/custom'
 import { type Face, type FacePort, faceOf } from './face'
 import type { Point } from './geometry'
 
@@ -10,7 +11,7 @@ const BELOW = 160
 /** The port at which the road leaves a brick: its value, or else the signal on which what follows runs. */
 export function nextPort(brick: Brick, face: Face): FacePort | undefined {
   const outputs = face.ports.filter(({ side }) => side === 'right' || side === 'bottom')
-  const { values, asides, gate } = onwardPorts(brick, Object.fromEntries(outputs.map(({ id, type }) => [id, type])))
+  const { values, asides, gate } = onwardOf(brick, Object.fromEntries(outputs.map(({ id, type }) => [id, type])))
   const name = brick.kind === 'trigger' ? gate : (values[0] ?? gate ?? asides[0])
   return outputs.find(({ id }) => id === name)
 }

@@ -1,5 +1,5 @@
-import { onwardPorts } from '@/bricks/kit'
 import { findBrick, type PortRef, type Wire } from '@/engine/core'
+import { onwardOf } from '../catalogue/custom'
 import { connectTexts } from '../texts/connect'
 import { refuseWireBetween } from './compatible'
 import type { Drawn } from './onward'
@@ -23,7 +23,7 @@ export function wireToBrick(
   const isSignal = fromOutput
     ? views[end.node]?.outputs[end.port] === 'signal'
     : views[end.node]?.inputs[end.port]?.accepts.includes('signal')
-  const onward = brick ? onwardPorts(brick, outputs) : undefined
+  const onward = brick ? onwardOf(brick, outputs) : undefined
   const isWired = (port: string) => graph.wires.some(({ to }) => to.node === id && to.port === port)
   const cost = (port: string): number =>
     (port === end.port ? 0 : 2) + (fromOutput ? 4 * Number(isWired(port)) + Number(inputs[port]?.optional ?? false) : 0)

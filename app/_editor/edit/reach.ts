@@ -1,11 +1,12 @@
-import { type BundlePermissions, bypass, type Catalogue, findBrick, type Graph } from '@/engine/core'
+import { type BundlePermissions, bypass, type Catalogue, expandGraph, findBrick, type Graph } from '@/engine/core'
 
 /** Counts the hosts that a workflow reads, its on-chain writes, and the chains that it writes to. */
 export function reachOf(
-  graph: Graph,
+  drawn: Graph,
   catalogue: Catalogue,
   permissions: BundlePermissions | undefined,
 ): { hosts: number; writes: number; chains: number } {
+  const { graph } = expandGraph(drawn)
   const writers = bypass(graph).nodes.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.kind === 'settle')
   const chains = new Set(Object.values(graph.meta.targets).flatMap((targets) => targets.map(({ chain }) => chain)))
   return { hosts: permissions?.hosts.length ?? 0, writes: writers.length, chains: Math.max(chains.size, writers.length > 0 ? 1 : 0) }

@@ -1,22 +1,26 @@
-import { type Brick, inputPorts, type OutputTypes, onwardPorts, outputTypes } from '@/bricks/kit'
+import { type Brick, type InputPort, type OutputTypes, outputTypes } from '@/bricks/kit'
 import { type Catalogue, findBrick, type Graph, type NodeView, refuseAtPort, typeOf, type Wire } from '@/engine/core'
+import { definitionOf, inputsOf, onwardOf } from '../catalogue/custom'
 import { type Edit, moveNodes, passThrough, roomBefore, type Through } from './nodes'
 
 type Views = Readonly<Record<string, NodeView>>
 
-/** How a brick with these settings fits into a wire: one of its inputs takes what the wire carries, and the workflow goes on from it to the wire’s end. */
-export function throughOf(brick: Brick, settings: unknown, wire: Wire, views: Views): Through | undefined {
+/**
+ * How a brick with these settings fits into a wire: one of its inputs takes what the wire carries, and the workflow goes on from it to the
+ * wire’s end. `own` replaces the brick’s ports with the compiler’s view of them.
+ */
+export function throughOf(brick: Brick, settings: unknown, wire: Wire, views: Views, own?: NodeView): Through | undefined {
   const type = views[wire.from.node]?.outputs[wire.from.port]
   const end = views[wire.to.node]
   const target = end?.inputs[wire.to.port]
   const parsed = brick.config.safeParse(settings)
   if (type === undefined || !end || !target || !parsed.success) return undefined
-  const entering = Object.entries(inputPorts(brick, parsed.data))
+  const entering = Object.entries<InputPort>(own?.inputs ?? inputsOf(brick, parsed.data))
     .filter(([, port]) => refuseAtPort(typeOf(type), port) === undefined)
     .sort(([, a], [, b]) => Number(a.optional ?? false) - Number(b.optional ?? false))
   for (const [port] of entering) {
-    const outputs = outputsOf(brick, parsed.data, port, type)
-    const { values, gate } = onwardPorts(brick, outputs)
+    const outputs = own?.outputs ?? outputsOf(brick, parsed.data, port, type)
+    const { values, gate } = onwardOf(brick, outputs)
     const fits = (name: string) => refuseAtPort(typeOf(outputs[name] ?? 'signal'), target) === undefined
     const out =
       type === 'signal' && gate !== undefined && fits(gate)
@@ -54,7 +58,7 @@ export const bricksBetween = (bricks: readonly Brick[], wire: Wire, views: Views
 /** How many inputs a brick still needs once it stands in the wire. */
 const lackingIn = (brick: Brick, through: Through): number => {
   const parsed = brick.config.safeParse({})
-  const inputs = parsed.success ? Object.entries(inputPorts(brick, parsed.data)) : []
+  const inputs = parsed.success ? Object.entries(inputsOf(brick, parsed.data)) : []
   return inputs.filter(([name, { optional }]) => name !== through.in && !optional).length
 }
 
@@ -63,7 +67,7 @@ export function throughNode(graph: Graph, id: string, wire: Wire, views: Views, 
   const node = graph.nodes.find((one) => one.id === id)
   const brick = node && findBrick(catalogue, node.brick, node.version)
   if (!brick || graph.wires.some(({ from, to }) => from.node === id || to.node === id)) return undefined
-  return throughOf(brick, node.config, wire, views)
+  return throughOf(brick, node.config, wire, views, definitionOf(brick) && views[id])
 }
 
 /** Leads a wire through a brick that is there, which takes its place between the two ends. */

@@ -1,5 +1,5 @@
 import { LOCAL_CHAIN } from '@/bricks/kit/chain-id'
-import type { Graph, GraphNode } from '@/engine/core'
+import { expandGraph, type Graph, type GraphNode } from '@/engine/core'
 
 const calls = (signature: unknown, name: string): boolean => typeof signature === 'string' && signature.includes(`${name}(`)
 const performsUpkeep = ({ config }: GraphNode): boolean => calls(config.signature, 'performUpkeep')
@@ -21,11 +21,12 @@ const keyOf = (targets: Graph['meta']['targets'][string] = []): string =>
  * the user has pointed elsewhere is kept.
  */
 export function followUpkeepContract(before: Graph, after: Graph): Graph {
-  const [was, is] = [checkedContract(before), checkedContract(after)]
+  const running = expandGraph(after).graph
+  const [was, is] = [checkedContract(expandGraph(before).graph), checkedContract(running)]
   if (!was || !is || keyOf(was) === keyOf(is)) return after
   const targets = { ...after.meta.targets }
-  for (const { id } of after.nodes.filter(performsUpkeep)) {
-    if (![keyOf(was), ''].includes(keyOf(targets[id]))) continue
+  for (const { id } of running.nodes.filter(performsUpkeep)) {
+    if (![keyOf(was), ''].includes(keyOf(running.meta.targets[id]))) continue
     if (is.length > 0) targets[id] = is
     else delete targets[id]
   }

@@ -1,6 +1,6 @@
 import { type Brick, readSettings } from '@/bricks/kit'
 import { chainName } from '@/bricks/kit/chain-names'
-import { bypass, type Catalogue, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
+import { bypass, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
 import type { Compiled } from '../state/compiled'
 import { editorTexts } from '../texts'
 
@@ -21,13 +21,14 @@ interface Step {
 export function wordsOf(
   drawn: Graph,
   catalogue: Catalogue,
-  { views, result }: Pick<Compiled, 'views' | 'result'>,
+  { views: outer, result }: Pick<Compiled, 'views' | 'result'>,
   n: number,
   nameChain = chainName,
 ): string[] {
-  const graph = bypass(drawn)
+  const graph = bypass(expandGraph(drawn).graph)
+  const views = drawn.meta.definitions ? { ...result.nodes, ...outer } : outer
   const steps = stepsOf(graph, catalogue)
-  const idle = new Set(result.diagnostics.flatMap(({ code, node }) => (code === 'unused_decision' ? [node] : [])))
+  const idle = new Set(result.diagnostics.flatMap(({ code, node, inside }) => (code === 'unused_decision' ? [inside?.node ?? node] : [])))
   const isSignal = ({ from }: Wire) => views[from.node]?.outputs[from.port] === 'signal'
   const hasManySignals = (id: string) => Object.values(views[id]?.outputs ?? {}).filter((type) => type === 'signal').length > 1
   const guards = new Set(graph.wires.filter(isSignal).map(({ from }) => from.node))

@@ -1,16 +1,19 @@
 import * as z from 'zod'
-import { agreementFor, type Brick, onwardPorts, withoutOption } from '@/bricks/kit'
+import { agreementFor, type Brick, withoutOption } from '@/bricks/kit'
 import {
   type Catalogue,
   compile,
+  expandGraph,
   findBrick,
   type Graph,
   type GraphNode,
   newestBrick,
+  outermostId,
   type PortRef,
   refuseAtPort,
   typeOf,
 } from '@/engine/core'
+import { hasKind, onwardOf } from '../catalogue/custom'
 import { avoidOverlap } from '../edit/avoid-overlap'
 import { addNode, connect, type Edit, spliceNode } from '../edit/nodes'
 import { addAfter, type Drawn, judgedBy } from '../edit/onward'
@@ -33,12 +36,12 @@ const MAIN_INPUTS = ['value', 'price']
 const readContract = z.object({ chain: z.string(), contract: z.string().regex(/^0x[0-9a-fA-F]{40}$/) })
 
 const brickOf = (node: GraphNode, catalogue: Catalogue) => findBrick(catalogue, node.brick, node.version)
-const has = ({ nodes }: Graph, id: string): boolean => nodes.some(({ brick }) => brick === id)
+const has = (graph: Graph, id: string): boolean => expandGraph(graph).graph.nodes.some(({ brick }) => brick === id)
 const drawnOf = (graph: Graph, catalogue: Catalogue): Drawn => ({ graph, catalogue, views: compile(graph, catalogue).nodes })
 
 /** The next question, judged by what the graph already has; undefined when all are answered. */
 export function guideStep(graph: Graph, catalogue: Catalogue, skipped: ReadonlySet<string>): GuideStep | undefined {
-  const kinds = new Set(graph.nodes.map((node) => brickOf(node, catalogue)?.kind))
+  const kinds = new Set(expandGraph(graph).graph.nodes.map((node) => brickOf(node, catalogue)?.kind))
   if (!kinds.has('trigger')) return 'when'
   const writes = kinds.has('settle') || kinds.has('effect')
   const isFiltered = kinds.has('state') || has(graph, 'condition')
@@ -49,8 +52,12 @@ export function guideStep(graph: Graph, catalogue: Catalogue, skipped: ReadonlyS
   return isFiltered || skipped.has('onlyIf') ? 'write' : 'onlyIf'
 }
 
-/** The chain trigger of a graph. Its values need no agreement. */
-export const chainTriggerOf = ({ nodes }: Graph, catalogue: Catalogue) => nodes.find((node) => brickOf(node, catalogue)?.trigger?.watch)
+/** The chain trigger of a graph, or the custom brick that contains it. Its values need no agreement. */
+export function chainTriggerOf(graph: Graph, catalogue: Catalogue): GraphNode | undefined {
+  const expansion = expandGraph(graph)
+  const trigger = expansion.graph.nodes.find((node) => brickOf(node, catalogue)?.trigger?.watch)
+  return trigger && graph.nodes.find(({ id }) => id === outermostId(expansion, trigger.id))
+}
 
 /** The answers that fit the graph so far. After a chain trigger, skipping is the most likely answer and comes first. */
 export function guideAnswers(step: GuideStep, drawn: Drawn, bricks: readonly Brick[]): GuideChoice[] {
@@ -82,7 +89,9 @@ export function guideChoices(step: GuideStep, bricks: readonly Brick[], catalogu
   })
 }
 
-const canGuardAge = (graph: Graph): boolean => !has(graph, 'max-age') && (has(graph, 'csv') || jsonSelectOf(graph) !== undefined)
+/** Only a CSV brick on the canvas can be given a second one for its timestamp. */
+const hasCsv = ({ nodes }: Graph): boolean => nodes.some(({ brick }) => brick === 'csv')
+const canGuardAge = (graph: Graph): boolean => !has(graph, 'max-age') && (hasCsv(graph) || jsonSelectOf(graph) !== undefined)
 const jsonSelectOf = ({ nodes, wires }: Graph) =>
   nodes.find(({ id, brick }) => brick === 'json-select' && wires.some(({ to }) => to.node === id && to.port === 'json'))
 
@@ -107,7 +116,7 @@ function extend(drawn: Drawn, brick: Brick, config: GraphNode['config']): Edit {
   if (end === undefined) return addNode(graph, brick, { x: 0, y: 0 }, config)
   const through = { in: 'value', out: 'value' }
   // The timestamp is in the whole response, so Max age goes before the number is selected from it.
-  const select = brick.id === 'max-age' && !has(graph, 'csv') ? jsonSelectOf(graph) : undefined
+  const select = brick.id === 'max-age' && !hasCsv(graph) ? jsonSelectOf(graph) : undefined
   if (select) return spliceNode(graph, brick, { node: select.id, port: 'json' }, through, config)
   // A brick that branches or remembers must do so on the agreed value.
   const judged = brick.kind === 'agree' && decides(end, catalogue) ? judgedBy(graph, drawn.views, end.id) : undefined
@@ -154,11 +163,11 @@ const decides = (node: GraphNode, catalogue: Catalogue): boolean => ['flow', 'st
 
 /** The brick that the workflow’s data comes from: its last source, or else its chain trigger. */
 const sourceOf = ({ graph, catalogue }: Drawn): GraphNode | undefined =>
-  graph.nodes.findLast((node) => brickOf(node, catalogue)?.kind === 'observe') ?? chainTriggerOf(graph, catalogue)
+  graph.nodes.findLast((node) => hasKind(brickOf(node, catalogue), 'observe')) ?? chainTriggerOf(graph, catalogue)
 
 function valuesOf({ views, catalogue }: Drawn, node: GraphNode | undefined): readonly string[] {
   const brick = node && brickOf(node, catalogue)
-  return brick ? onwardPorts(brick, views[node.id]?.outputs ?? {}).values : []
+  return brick ? onwardOf(brick, views[node.id]?.outputs ?? {}).values : []
 }
 
 /** The output that the next brick will be wired to. */

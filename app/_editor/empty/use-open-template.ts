@@ -11,7 +11,8 @@ export function useOpenTemplate(): (slug: string) => Promise<void> {
   const saver = useSaver()
   return async (slug) => {
     try {
-      const parsed = parseGraph((await callApi(routes.getTemplate, { params: { slug } })).graph)
+      const { graph, packedGraph } = await callApi(routes.getTemplate, { params: { slug } })
+      const parsed = parseGraph(packedGraph ?? graph)
       if (!parsed.ok) return void toast.bad(parsed.diagnostics[0]?.message ?? slug)
       if (saver) saver.begin(parsed.graph)
       else store.getState().commit({ graph: parsed.graph, selection: [] })

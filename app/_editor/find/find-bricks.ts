@@ -1,7 +1,9 @@
 import { type Catalogue, findBrick, type Graph, type GraphNode } from '@/engine/core'
+import { hasKind } from '../catalogue/custom'
 import { staleReason } from '../dry-run/view'
 import type { Json } from '../edit/config'
 import { faceOf, zoneOf } from '../edit/face'
+import { bricksInside } from '../edit/instances'
 import type { Compiled } from '../state/compiled'
 import { excerptName } from '../versions/same'
 import { type FindTerm, parseQuery } from './query'
@@ -29,7 +31,8 @@ export function findBricks(searched: Searched, query: string): string[] {
 }
 
 function testsOf(searched: Searched): Record<NonNullable<FindTerm['key']> | 'text', Test> {
-  const { compiled, catalogue } = searched
+  const { graph, compiled, catalogue } = searched
+  const withInner = (node: GraphNode) => [node, ...bricksInside(graph, node.id)]
   const brickOf = ({ brick, version }: GraphNode) => findBrick(catalogue, brick, version)
   const states = statesOf(searched)
   return {
@@ -40,8 +43,8 @@ function testsOf(searched: Searched): Record<NonNullable<FindTerm['key']> | 'tex
       const inputs = Object.values(view?.inputs ?? {}).flatMap(({ wired, accepts }) => (wired === undefined ? accepts : [wired]))
       return [...inputs, ...Object.values(view?.outputs ?? {})].some((type) => type.toLowerCase().startsWith(value))
     },
-    brick: (node, value) => node.brick.toLowerCase().startsWith(value),
-    zone: (node, value) => zoneOf(brickOf(node)?.kind, compiled.views[node.id])?.startsWith(value) ?? false,
+    brick: (node, value) => withInner(node).some(({ brick }) => brick.toLowerCase().startsWith(value)),
+    zone: (node, value) => zoneOf(brickOf(node), compiled.views[node.id])?.startsWith(value) ?? false,
     has: (node, value) => 'note'.startsWith(value) && notesBeside(searched, node).length > 0,
   }
 }
@@ -49,10 +52,7 @@ function testsOf(searched: Searched): Record<NonNullable<FindTerm['key']> | 'tex
 function statesOf({ graph, compiled, catalogue, ran }: Searched): Readonly<Record<string, (node: GraphNode) => boolean>> {
   const reached = reachedFromTriggers(graph, catalogue)
   const feeding = new Set(graph.wires.map(({ from }) => from.node))
-  const writes = (node: GraphNode) => {
-    const kind = findBrick(catalogue, node.brick, node.version)?.kind
-    return kind === 'settle' || kind === 'effect'
-  }
+  const writes = (node: GraphNode) => hasKind(findBrick(catalogue, node.brick, node.version), 'settle', 'effect')
   const says =
     (severity: 'error' | 'warning') =>
     ({ id }: GraphNode) =>
@@ -62,7 +62,8 @@ function statesOf({ graph, compiled, catalogue, ran }: Searched): Readonly<Recor
     warning: says('warning'),
     unused: (node: GraphNode) => !reached.has(node.id) || (!feeding.has(node.id) && !writes(node)),
     disabled: (node: GraphNode) => node.disabled === true,
-    pinned: ({ id }: GraphNode) => Object.keys(graph.meta.pins?.[id] ?? {}).length > 0,
+    pinned: (node: GraphNode) =>
+      [node, ...bricksInside(graph, node.id)].some(({ id }) => Object.keys(graph.meta.pins?.[id] ?? {}).length > 0),
     stale: ({ id }: GraphNode) => ran !== undefined && staleReason(ran, graph, id) !== undefined,
   })
 }
@@ -78,16 +79,14 @@ function reachedFromTriggers(graph: Graph, catalogue: Catalogue): Set<string> {
   return reached
 }
 
-/** Everything of a brick that people read: names, settings, its group and the notes beside it. */
+/** Everything of a brick that people read: names, settings, the bricks inside it, its group and the notes beside it. */
 function textsOf(searched: Searched, node: GraphNode): string[] {
   const { graph, catalogue } = searched
-  const brick = findBrick(catalogue, node.brick, node.version)
   return [
-    node.id,
-    node.brick,
-    brick?.title ?? '',
-    brick?.summary ?? '',
-    ...leaves(node.config),
+    ...[node, ...bricksInside(graph, node.id)].flatMap(({ id, brick, version, config }) => {
+      const { title = '', summary = '' } = findBrick(catalogue, brick, version) ?? {}
+      return [id, brick, title, summary, ...leaves(config)]
+    }),
     ...(graph.meta.groups ?? []).filter(({ nodes }) => nodes.includes(node.id)).map(({ name }) => name),
     ...notesBeside(searched, node).map(({ text }) => text),
   ]

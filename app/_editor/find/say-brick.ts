@@ -1,4 +1,4 @@
-import { type Catalogue, findBrick, type Graph } from '@/engine/core'
+import { type Catalogue, findBrick, type Graph, isCustom } from '@/engine/core'
 import type { Compiled } from '../state/compiled'
 import { editorTexts } from '../texts'
 
@@ -15,7 +15,7 @@ export function sayBrick(graph: Graph, catalogue: Catalogue, compiled: Compiled,
   const targets = graph.wires.filter(({ from }) => from.node === id).map(({ from, to }) => texts.to(from.port, titleOf(to.node)))
   const problems = compiled.result.diagnostics.filter((one) => one.node === id)
   return [
-    texts.brick(titleOf(id), brick?.kind ?? texts.unknown),
+    texts.brick(titleOf(id), brick && isCustom(node) ? 'custom' : (brick?.kind ?? texts.unknown)),
     node?.disabled ? texts.disabled : '',
     sources.length > 0 ? texts.takes(sources.join(', ')) : texts.takesNothing,
     targets.length > 0 ? texts.gives(targets.join(', ')) : texts.givesNothing,

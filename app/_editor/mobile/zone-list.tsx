@@ -6,9 +6,11 @@ import { TypeGlyph } from '../../_marks/type-glyph'
 import { WorkerSquares } from '../../_marks/worker-squares'
 import { ZoneCaption } from '../../_marks/zone-mark'
 import { cx } from '../../_ui/cx'
+import { outcomeOf } from '../canvas/brick-outcome'
+import { CustomMark } from '../canvas/custom-mark'
 import { useFaces } from '../canvas/faces-context'
 import { haveSettingsChanged } from '../dry-run/changed-faults'
-import { agreedValue, isOutdated, marksOf, outcomeSentence, traceOf } from '../dry-run/view'
+import { agreedValue, isOutdated, marksOf, outcomeSentence } from '../dry-run/view'
 import type { Face } from '../edit/face'
 import { wordsOf } from '../edit/words'
 import { useChainName, useSs58Prefix } from '../show/use-chains'
@@ -78,7 +80,7 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
             {own.map(({ id }) => {
               const face = faces.get(id)
               if (!face) return null
-              const trace = result && traceOf(result, id, seenBy)
+              const trace = run.state === 'done' ? outcomeOf(run, catalogue, id, seenBy).trace : undefined
               const port = mainPort(face)
               const value = port && trace?.outputs[port.id]
               const problem = compiled.result.diagnostics.find(({ node }) => node === id)
@@ -96,7 +98,10 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
                 >
                   <BrickTile name={face.icon} />
                   <span className="min-w-0 flex-1">
-                    <span className="block truncate text-sm">{face.title}</span>
+                    <span className="flex items-center gap-1.5 text-sm">
+                      <span className="truncate">{face.title}</span>
+                      {face.isCustom && <CustomMark />}
+                    </span>
                     {problem ? (
                       <span className={cx('flex gap-1 text-xs', problem.severity === 'warning' ? 'text-warn' : 'text-bad')}>
                         <Mark size={13} aria-hidden="true" className="mt-0.5 shrink-0" />

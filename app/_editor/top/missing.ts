@@ -1,4 +1,4 @@
-import { type Catalogue, findBrick, type Graph } from '@/engine/core'
+import { type Catalogue, expandGraph, findBrick, type Graph } from '@/engine/core'
 import type { Compiled } from '../state/compiled'
 import { editorTexts } from '../texts'
 
@@ -9,7 +9,8 @@ const MAX_SHOWN = 6
 
 /** Everything that a graph needs before it can be deployed, the most basic first; nothing when it can be. */
 export function missingFor(graph: Graph, catalogue: Catalogue, { result, views }: Pick<Compiled, 'result' | 'views'>): Missing[] {
-  const kinds = new Set(graph.nodes.map(({ brick, version }) => findBrick(catalogue, brick, version)?.kind))
+  const running = expandGraph(graph).graph
+  const kinds = new Set(running.nodes.map(({ brick, version }) => findBrick(catalogue, brick, version)?.kind))
   const texts = editorTexts.missing
   const add = (search: 'trigger' | 'agree' | 'settle'): Missing => ({ id: search, text: texts.add[search], kind: 'add', search })
   const errors = result.diagnostics.filter(({ severity, code }) => severity === 'error' && code !== 'no_trigger' && code !== 'no_settle')
@@ -19,7 +20,7 @@ export function missingFor(graph: Graph, catalogue: Catalogue, { result, views }
   }
   return [
     ...(kinds.has('trigger') ? [] : [add('trigger')]),
-    ...(kinds.has('agree') || !needsAgreement(graph, catalogue, { result, views }) ? [] : [add('agree')]),
+    ...(kinds.has('agree') || !needsAgreement(running, catalogue, { result, views }) ? [] : [add('agree')]),
     ...(kinds.has('settle') || kinds.has('effect') ? [] : [add('settle')]),
     ...errors.slice(0, MAX_SHOWN).map(
       ({ node, code, message, port, path }): Missing => ({
@@ -40,7 +41,7 @@ function needsAgreement(graph: Graph, catalogue: Catalogue, { result, views }: P
   if (result.diagnostics.some(({ code }) => code === 'settle_unagreed' || code === 'state_unagreed')) return true
   const kinds = graph.nodes.map(({ id, brick, version }) => ({
     kind: findBrick(catalogue, brick, version)?.kind,
-    agreed: views[id]?.agreed,
+    agreed: (views[id] ?? result.nodes[id])?.agreed,
   }))
   if (kinds.every(({ kind }) => kind === 'trigger' || kind === undefined)) return true
   return !result.ok && kinds.some(({ kind, agreed }) => kind === 'observe' && agreed !== true)

@@ -1,9 +1,9 @@
 'use client'
 import { ViewportPortal } from '@xyflow/react'
 import { useMemo, useRef } from 'react'
-import { traceOf } from '../../dry-run/view'
 import { useEditor } from '../../state/context'
 import { editorTexts } from '../../texts'
+import { outcomeOf } from '../brick-outcome'
 import { useDrawing } from '../drawing-context'
 import { type Scene, type SceneMarks, sceneOf } from './scene'
 import { usePicture } from './use-picture'
@@ -30,14 +30,15 @@ function useScene(): Scene {
   const worst = useEditor((state) => state.compiled.worst)
   const run = useEditor((state) => state.dry.run)
   const seenBy = useEditor((state) => state.dry.seenBy)
+  const catalogue = useEditor((state) => state.catalogue)
   const find = useEditor((state) => state.find)
   return useMemo(() => {
     const marks: SceneMarks = {
       worst: (id) => worst.get(id),
-      ran: (id) => (run.state === 'done' ? (traceOf(run.result, id, seenBy)?.state ?? 'skipped') : undefined),
+      ran: (id) => (run.state === 'done' ? (outcomeOf(run, catalogue, id, seenBy).state ?? 'skipped') : undefined),
       found: (id) =>
         !find || find.query.trim() === '' ? undefined : find.current === id ? 'current' : find.ids.has(id) ? 'match' : 'other',
     }
     return sceneOf(nodes, edges, hulls, marks)
-  }, [nodes, edges, hulls, worst, run, seenBy, find])
+  }, [nodes, edges, hulls, worst, run, catalogue, seenBy, find])
 }

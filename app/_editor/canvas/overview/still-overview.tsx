@@ -1,5 +1,6 @@
 import { type Catalogue, findBrick, type Graph, type Wire } from '@/engine/core'
 import { glyphShapeOf } from '../../../_marks/glyph-shape'
+import { withCustomBricks } from '../../catalogue/custom'
 import { type Face, type FacePort, faceOf } from '../../edit/face'
 import { boundsOf, type Point } from '../../edit/geometry'
 import { groupBoxes } from '../../edit/group-frame'
@@ -19,7 +20,7 @@ const FRAME = { width: 900, height: 700 }
  * it compiles nothing, which would hold up the code.
  */
 export function StillOverview({ graph, catalogue }: { graph: Graph; catalogue: Catalogue }) {
-  const faces = likelyFaces(graph, catalogue)
+  const faces = likelyFaces(graph, withCustomBricks(catalogue, graph))
   const groups = groupBoxes(graph, faces)
   const hidden = hiddenBy(groups)
   const zones = zonesOf(graph, faces, hidden)

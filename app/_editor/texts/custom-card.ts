@@ -1,0 +1,5 @@
+/** The texts on a custom brick’s card. */
+export const customCardTexts = {
+  mark: 'Custom brick',
+  partial: 'partly skipped',
+} as const
