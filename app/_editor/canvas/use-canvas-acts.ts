@@ -27,6 +27,7 @@ import { connect } from '../edit/nodes'
 import { wireToBrick } from '../edit/port-on-brick'
 import { reconnect, withoutWire } from '../edit/reconnect'
 import { BRICK_MIME } from '../palette/brick-mime'
+import { dropCustomBrick } from '../palette/drop-custom-brick'
 import { useEditorStore } from '../state/context'
 import type { PortEnd } from '../state/store'
 import { editorTexts } from '../texts'
@@ -225,7 +226,8 @@ export function useCanvasActs(readOnly: boolean) {
         const id = event.dataTransfer.getData(BRICK_MIME)
         if (id === '' || readOnly) return
         event.preventDefault()
-        splice.place(id, flow.screenToFlowPosition({ x: event.clientX, y: event.clientY }))
+        const at = flow.screenToFlowPosition({ x: event.clientX, y: event.clientY })
+        if (!dropCustomBrick(store, event, at)) splice.place(id, at)
       },
       onNodeDrag: (event: MouseEvent | TouchEvent | ReactMouseEvent, { id }: { id: string }, all: readonly unknown[]) => {
         if (all.length === 1 && 'clientX' in event) splice.drag(id, flow.screenToFlowPosition({ x: event.clientX, y: event.clientY }))

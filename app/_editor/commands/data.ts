@@ -1,4 +1,5 @@
 import type { PortValues } from '@/bricks/kit'
+import { isCustom } from '@/engine/core'
 import { traceOf } from '../dry-run/view'
 import { pinValues } from '../edit/pins'
 import { pinTexts } from '../texts/pin'
@@ -27,6 +28,7 @@ export const togglePin = defineCommand({
   menus: ['brick'],
   when: (context) => {
     if (context.selection.size !== 1) return pinTexts.oneBrick
+    if (context.graph.nodes.some((node) => context.selection.has(node.id) && isCustom(node))) return pinTexts.custom
     return pinned(context) || given(context) !== undefined || pinTexts.noOutput
   },
   run: (context) => {

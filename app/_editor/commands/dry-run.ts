@@ -90,8 +90,8 @@ export const runToHere = defineCommand({
   menus: ['brick'],
   when: (context) => refuseStart(context) ?? refuseBrick(context) ?? true,
   run: (context) => {
-    const step = chosenStep(context)
-    if (step) context.shell.dryRun({ kind: 'to', node: step.id })
+    const [node] = context.selection
+    if (node !== undefined) context.shell.dryRun({ kind: 'to', node })
   },
 })
 
@@ -104,8 +104,8 @@ export const rerunFromHere = defineCommand({
   when: (context) =>
     refuseBrick(context) ?? (context.state.dry.run.state === 'none' ? refusals.noResult : (refuseGoingOn(context) ?? true)),
   run: (context) => {
-    const step = chosenStep(context)
-    if (step) context.shell.dryRun({ kind: 'from', node: step.id })
+    const [node] = context.selection
+    if (node !== undefined) context.shell.dryRun({ kind: 'from', node })
   },
 })
 
@@ -178,7 +178,7 @@ function refuseBrick(context: CommandContext): string | undefined {
 
 function chosenStep({ selection, state }: CommandContext): Step | undefined {
   const [only] = selection
-  return state.compiled.result.compiled?.plan.steps.find(({ id }) => id === only)
+  return state.compiled.result.compiled?.plan.steps.find(({ id }) => outermostId(expandGraph(state.history.present), id) === only)
 }
 
 const refuseWorkers = ({ state: { dry } }: CommandContext): string | undefined =>

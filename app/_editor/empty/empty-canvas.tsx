@@ -15,8 +15,9 @@ import { useRun } from '../commands/use-run'
 import { importGraph } from '../commands/workflow'
 import { addNode } from '../edit/nodes'
 import { BRICK_MIME } from '../palette/brick-mime'
+import { dropCustomBrick } from '../palette/drop-custom-brick'
 import { useAddBrick } from '../palette/use-add-brick'
-import { useEditor } from '../state/context'
+import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { TourOffer } from '../tour/tour-offer'
 import { moveAmong } from './move-among'
@@ -34,7 +35,9 @@ export function EmptyCanvas() {
   const bricks = useEditor((state) => state.bricks)
   const set = useEditor((state) => state.set)
   const add = useAddBrick()
+  const store = useEditorStore()
   function drop(event: DragEvent) {
+    if (dropCustomBrick(store, event)) return
     const brick = bricks.find(({ id }) => id === event.dataTransfer.getData(BRICK_MIME))
     if (!brick) return
     event.preventDefault()

@@ -2,6 +2,7 @@
 import { lazyComponent } from '../../_ui/lazy-component'
 import { useSaveView } from '../save/save-context'
 import { useEditor } from '../state/context'
+import { InsideOverlay } from './inside-overlay'
 
 const HelpSheet = lazyComponent(() => import('./help-sheet').then(({ HelpSheet }) => HelpSheet))
 const ShareDialog = lazyComponent(() => import('../share/share-dialog').then(({ ShareDialog }) => ShareDialog))
@@ -32,6 +33,7 @@ const ImportBrickDialog = lazyComponent(
   () => import('../custom/library/import-brick-dialog').then(({ ImportBrickDialog }) => ImportBrickDialog),
   { rare: true },
 )
+const CustomUpdate = lazyComponent(() => import('../custom/update/custom-update').then(({ CustomUpdate }) => CustomUpdate), { rare: true })
 const Publish = lazyComponent(() => import('./publish').then(({ Publish }) => Publish), { rare: true })
 const Tour = lazyComponent(() => import('../tour/tour').then(({ Tour }) => Tour), { rare: true })
 
@@ -57,6 +59,8 @@ export function Overlays() {
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}
+      <InsideOverlay />
+      {overlay?.kind === 'custom-update' && <CustomUpdate />}
       {overlay?.kind === 'publish' && <Publish />}
       {touring && <Tour />}
       {conflict && <ConflictDialog />}

@@ -14,6 +14,7 @@ import { Canvas } from '../canvas/canvas'
 import { FacesProvider } from '../canvas/faces-context'
 import { ShellProvider } from '../commands/use-run'
 import { BrickPanel } from '../inspector/inspector'
+import { InsideOverlay } from '../overlays/inside-overlay'
 import { BottomPanel } from '../panel/bottom-panel'
 import { EditorProvider } from '../state/context'
 import type { EditorStore } from '../state/store'
@@ -83,6 +84,7 @@ export function Preview({ store, text, children }: { store: EditorStore; text: s
             </main>
           </div>
         </FacesProvider>
+        <InsideOverlay />
       </ShellProvider>
     </EditorProvider>
   )

@@ -1,8 +1,7 @@
 'use client'
 import { useMemo, useState } from 'react'
-import { type BrickHeader, CUSTOM_PREFIX, type CustomPorts, type Graph, proposePorts, slugOf } from '@/engine/core'
+import { type BrickHeader, type CustomPorts, type Graph, proposePorts } from '@/engine/core'
 import { DialogForm } from '../../../_client/form-dialog'
-import { newId } from '../../../_client/new-id'
 import { useMutation } from '../../../_client/use-mutation'
 import { Button } from '../../../_ui/button'
 import { ErrorState } from '../../../_ui/error-state'
@@ -14,6 +13,7 @@ import { useEditor, useEditorStore } from '../../state/context'
 import { PlainKeyWarning } from '../library/plain-key-warning'
 import { addToLibrary } from '../library/use-library'
 import { BrickDetails } from './brick-details'
+import { newBrickId } from './new-brick-id'
 import { type Packed, packSelection, promotableSettings } from './pack-selection'
 import { SettingsChecklist } from './settings-checklist'
 import { saveBrickTexts as texts } from './texts'
@@ -59,7 +59,7 @@ export function SaveBrickDialog() {
     if (name === '') return
     if (graph.nodes.filter(({ id }) => ids.has(id)).length < ids.size)
       return setPacked({ ok: false, refusals: [{ code: 'bad_definition', message: texts.noSelection }] })
-    const id = `${CUSTOM_PREFIX}${slugOf(name)}-${newId().slice(0, 6)}`
+    const id = newBrickId(name)
     const promoted = settings.filter(({ key }) => chosen.has(key))
     const result = packSelection(graph, ids, { ...details, id, name, help: details.help.trim() }, promoted)
     setPacked(result)
