@@ -52,8 +52,8 @@ export function reachOf(drawn: Graph, catalogue: Catalogue): Reach {
   const expansion = expandGraph(drawn)
   const { nodes, wires, meta } = expansion.graph
   const lone = brickOfFile(drawn) && expansion.instances.get(drawn.nodes[0]?.id ?? '')
-  const bindings = Map.groupBy(openBindings(expansion, lone?.parameters ?? drawn.meta.parameters ?? []), ({ binding }) => binding.node)
-  const next = Map.groupBy(wires, ({ from }) => from.node)
+  const bindings = groupBy(openBindings(expansion, lone?.parameters ?? drawn.meta.parameters ?? []), ({ binding }) => binding.node)
+  const next = groupBy(wires, ({ from }) => from.node)
   const fed = (lone?.definition.inputs ?? []).map(({ name, label }) => {
     const ids = new Set(innerInputs(expansion, lone?.inputs.get(name) ?? []).flatMap(({ node, port }) => (port === 'run' ? [] : [node])))
     // A Set’s iterator also visits what is added during the loop.
@@ -100,6 +100,16 @@ export function reachOf(drawn: Graph, catalogue: Catalogue): Reach {
       merge(reach.secrets, { name, parameters: changedBy.hosts, inputs: [], hosts: [...(declared?.hosts ?? [])], isDisabled })
   }
   return reach
+}
+
+function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
+  const groups = new Map<string, Item[]>()
+  for (const item of items) {
+    const group = groups.get(keyOf(item))
+    if (group) group.push(item)
+    else groups.set(keyOf(item), [item])
+  }
+  return groups
 }
 
 function merge(list: Reached[], found: Reached): void {
