@@ -80,6 +80,7 @@ export {
   type ParameterValues,
   readBinding,
   TARGET_CHAIN,
+  TARGET_CONTRACT,
   targetFieldOf,
 } from './graph/parameters/write-parameters'
 export { type ParsedGraph, parseGraph, parseGraphFile, parseGraphText } from './graph/parse-graph'

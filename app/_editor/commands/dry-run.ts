@@ -1,4 +1,4 @@
-import { findBrick, type Step } from '@/engine/core'
+import { expandGraph, findBrick, outermostId, type Step } from '@/engine/core'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
 import { refuseDryRun } from './workflow'

@@ -6,7 +6,8 @@ import { type Json, valueAt, withValueAt } from '../settings-path'
 
 /** The path of a binding that sets the chain of a brick’s first target instead of a setting. */
 export const TARGET_CHAIN = '$target'
-const TARGET_CONTRACT = '$contract'
+/** The path of a binding that sets the contract of a brick’s first target. */
+export const TARGET_CONTRACT = '$contract'
 
 /** Returns the field of a brick’s first target that a binding sets, or undefined if it sets a setting. */
 export const targetFieldOf = ({ path: [key] }: Pick<Binding, 'path'>): keyof Target | undefined =>
