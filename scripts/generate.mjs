@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util'
 import { writeCatalogue, writeLoaders } from './generate/catalogue.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './generate/docs.mjs'
 import { loadDefinitions } from './generate/load-definitions.mjs'
+import { renderSdkBricks } from './generate/sdk/bricks.mjs'
 import { providePrismaClient } from './prisma/client.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
@@ -16,7 +17,8 @@ update('bricks/on-demand.ts', writeLoaders(path.join(root, 'bricks')))
 
 // The definitions are loaded through the catalogue, so it has to be current first.
 if (!process.exitCode) {
-  const { bricks, codeGroups, commands } = await loadDefinitions(root)
+  const { bricks, sdkTools, codeGroups, commands } = await loadDefinitions(root)
+  update('engine/sdk/bricks.gen.ts', renderSdkBricks(bricks, sdkTools))
   update('bricks/README.md', renderBrickIndex(bricks))
   update('docs/errors.md', renderErrorIndex(codeGroups))
   update('docs/editor.md', renderShortcuts(readFileSync(path.join(root, 'docs/editor.md'), 'utf8'), commands))

@@ -50,6 +50,12 @@ async function measureCompile(root: string): Promise<Record<'wall' | 'cpu' | 'me
   return { wall, cpu: (usage.userCPUTime + usage.systemCPUTime) / 1e6, memory: (usage.maxRSS * 1024) / 1e6 }
 }
 
+/** Seconds that `import('phat-bricks')` takes in a new process. */
+async function measureImport(root: string): Promise<Record<'seconds', number>> {
+  const code = "const from = performance.now(); await import('phat-bricks'); console.log(String(performance.now() - from))"
+  return { seconds: Number(execFileSync(process.execPath, ['--input-type=module', '-e', code], { cwd: root, encoding: 'utf8' })) / 1000 }
+}
+
 /** What `phat start` makes before the engine. */
 async function setUp(root: string, chainUrl: string, dir: string): Promise<Home> {
   const database = new URL(testDatabaseServer())
@@ -106,6 +112,9 @@ const compiled = await inTurns(versions, COMPILED, measureCompile)
 printBeside('phat compile, p50', compiled('wall'), 's')
 printBeside('phat compile, processor time', compiled('cpu'), 's')
 printBeside('phat compile, most memory', compiled('memory'), 'MB')
+
+const imported = await inTurns([here], COMPILED, measureImport)
+printBeside('import of the package, p50', imported('seconds'), 's')
 
 const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-bench-start-'))
 const anvil = await startAnvil({ blockTimeSeconds: 1, mixedMining: true })

@@ -5,6 +5,7 @@ import path from 'node:path'
 import { assembleWeb } from './assemble-web.mjs'
 import { readNotices, writeNotices } from './notices.mjs'
 import { keepOnlyPrograms, providePrograms } from './programs.mjs'
+import { buildSdk } from './sdk.mjs'
 import { buildIfChanged, isWebBuilt } from './web.mjs'
 
 const root = path.resolve(import.meta.dirname, '../..')
@@ -20,6 +21,7 @@ async function buildWeb() {
 await providePrograms(root)
 // Programs that run in this clone may still need those of earlier builds; a package does not.
 if (['prepack', 'prepare'].includes(process.env.npm_lifecycle_event ?? '')) keepOnlyPrograms(root)
+await buildSdk(root)
 await buildIfChanged(root, buildWeb, { say: (line) => console.log(line) })
 if (!isWebBuilt(root)) throw new Error('Sources changed while they were built. Build again.')
 const timeOf = (/** @type {string} */ file) => statSync(path.join(root, 'dist', file), { throwIfNoEntry: false })?.mtimeMs ?? 0

@@ -19,8 +19,8 @@ import { cacheFolder } from './cache-folder.mjs'
 import { fastKeccak } from './fast-keccak.mjs'
 
 /**
- * What runs outside the browser and Next.js: the command line with engine and supervisor, the engine’s threads, the local Substrate chain
- * and the web app’s job process.
+ * What runs outside the browser and Next.js: the command line with engine and supervisor, the engine’s threads, the local Substrate chain,
+ * the web app’s job process, and the module that the package exports.
  */
 export const PROGRAMS = {
   phat: 'engine/cli/main.ts',
@@ -28,6 +28,7 @@ export const PROGRAMS = {
   network: 'engine/start/play-network.ts',
   substrate: 'engine/supervisor/substrate/main.ts',
   job: 'app/_server/job-process/main.ts',
+  index: 'engine/sdk/index.ts',
 }
 
 /** npm writes these whenever it installs or removes a package. */

@@ -73,7 +73,8 @@ async function inlineReply(replies: RunOptions['replies'], request: HttpRequest,
   return {
     status: reply.status ?? 200,
     headers: { ...(isJson && { 'content-type': 'application/json' }), ...Object.fromEntries(given) },
-    body: text,
+    body: request.bytesOnly ? '' : text,
+    ...((request.keepBytes || request.bytesOnly) && { bytes: Buffer.from(text).toString('base64') }),
     receivedAtMs: nowMs,
   }
 }

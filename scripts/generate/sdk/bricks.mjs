@@ -1,0 +1,134 @@
+import { PORT_RULES } from './port-rules.mjs'
+import { genericOf, kindExpression, kindOf, probePorts } from './probe-ports.mjs'
+import { docComment, key, literal, typeOfObject, typeOfSchema } from './settings.mjs'
+
+/**
+ * @typedef {import('./probe-ports.mjs').Brick} Brick
+ * @typedef {import('./probe-ports.mjs').Probe} Probe
+ * @typedef {import('./port-rules.mjs').PortRule} PortRule
+ * @typedef {typeof import('./tools')} Tools
+ */
+
+const HEADER = `// Written by "npm run generate" from the catalogue. Do not edit.
+import { type Brick, brickFactory } from './brick'
+import type { DeclaredInputs, Dynamic, DynamicInputs, DynamicPorts, Input, InputsArgument, KindFor, KindOf, Numbered, Output, ValueKind } from './ports'
+`
+const BRICKS_DOCS = docComment(
+  '',
+  'Every built-in brick, by name and version. A version never changes its results, so a program keeps its bundle id.',
+  '@example',
+  "flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: oracle.price }))",
+)
+
+/** Renders engine/sdk/bricks.gen.ts: one typed function for each version of each brick. @param {readonly Brick[]} bricks @param {Tools} tools */
+export function renderSdkBricks(bricks, tools) {
+  const interfaces = []
+  const members = []
+  const factories = []
+  for (const newest of bricks) {
+    const name = tools.brickName(newest.id)
+    const versions = [newest, ...(newest.earlier ?? [])].sort((a, b) => a.version - b.version)
+    /** Versions with equal settings share an interface. @type {Map<string, string>} */
+    const names = new Map()
+    const methods = versions.map((brick) => {
+      const signature = renderSignature(brick, tools, (body) => {
+        if (!names.has(body)) names.set(body, `${genericOf(name)}SettingsV${brick.version}`)
+        return String(names.get(body))
+      })
+      const deprecated = brick !== newest && `@deprecated Still supported, but \`v${newest.version}\` corrects some of its results.`
+      return `${docComment('    ', brick.summary, deprecated)}    v${brick.version}${signature}\n`
+    })
+    interfaces.push(...[...names].map(([body, settings]) => `interface ${settings}${body}\n`))
+    members.push(`${docComment('  ', `${newest.title}: ${newest.summary}`)}  readonly ${name}: {\n${methods.join('')}  }\n`)
+    factories.push(`  ${name}: { ${versions.map(({ id, version }) => `v${version}: brickFactory('${id}', ${version})`).join(', ')} },\n`)
+  }
+  const catalogue = `${BRICKS_DOCS}export const bricks: Bricks = {\n${factories.join('')}}\n`
+  return [HEADER, catalogue, `export interface Bricks {\n${members.join('')}}\n`, ...interfaces].join('\n')
+}
+
+/** @param {Brick} brick @param {Tools} tools @param {(body: string) => string} declare names the interface of the settings */
+function renderSignature(brick, tools, declare) {
+  const schema = tools.settingsSchema(brick)
+  const fields = Object.fromEntries(
+    Object.entries(schema.properties ?? {}).flatMap(([name, field]) => (typeof field === 'object' ? [[name, field]] : [])),
+  )
+  const choices = Object.fromEntries(
+    Object.entries(fields).flatMap(([name, field]) =>
+      field.enum ? [[name, field.enum]] : field.type === 'boolean' ? [[name, [true, false]]] : [],
+    ),
+  )
+  const given = PORT_RULES[brick.id]
+  const by = (given?.by ?? []).filter((name) => name in choices)
+  const rule = { ...(given ?? (typeof brick.outputs === 'function' ? { fixed: [] } : {})), by }
+  const text = given?.jsonWithout
+  const probes = probePorts(brick, { ...choices, ...(text && { [text]: ['a'] }) }, text ? [text, ...by] : by, tools)
+  const custom = given?.inputs ?? (typeof brick.inputs === 'function' && !given ? 'DynamicInputs' : undefined)
+
+  const outputs = renderOutputs(probes, rule)
+  const passesValue = /\bK\b/.test(outputs)
+  const inputs = renderInputs(probes, by, custom, passesValue, tools)
+  const generics = [...by, ...(rule.generics ?? [])]
+    .filter((name) => new RegExp(`\\b${genericOf(name)}\\b`).test(inputs.type + outputs))
+    .map((name) => {
+      const type = typeOfSchema(fields[name])
+      return { name, generic: genericOf(name), type, initial: fields[name]?.default === undefined ? type : literal(fields[name].default) }
+    })
+  const list = (/** @type {string[]} */ items) => (items.length > 0 ? `<${items.join(', ')}>` : '')
+  const names = list(generics.map(({ generic }) => generic))
+  const settings = declare(`${names} ${typeOfObject(schema, '', Object.fromEntries(generics.map(({ name, generic }) => [name, generic])))}`)
+  const parameters = generics.map(({ generic, type, initial }) => `const ${generic} extends ${type} = ${initial}`)
+  if (passesValue) parameters.push(`K extends ${acceptedKinds(probes, 'value')} = Dynamic`)
+
+  const isComputed = custom !== undefined && custom !== 'DynamicInputs'
+  const inputsArgument = isComputed ? `...inputs: InputsArgument<${inputs.type}>` : `inputs${inputs.isRequired ? '' : '?'}: ${inputs.type}`
+  const needsSettings = inputs.isRequired || isComputed || (schema.required ?? []).length > 0
+  const args = [`settings${needsSettings ? '' : '?'}: ${settings}${names}`, ...(inputs.type ? [inputsArgument] : [])]
+  return `${list(parameters)}(${args.join(', ')}): Brick<${outputs}>`
+}
+
+/** The union of the kinds that an input takes. @param {Probe[]} probes @param {string} port */
+function acceptedKinds(probes, port) {
+  const kinds = [...new Set(probes.flatMap(({ inputs }) => inputs[port]?.accepts.map(kindOf) ?? []))]
+  return kinds.includes('any') ? 'ValueKind' : kinds.map(literal).join(' | ') || undefined
+}
+
+/**
+ * An input is required only if all settings require it.
+ * @param {Probe[]} probes @param {string[]} by @param {string | undefined} custom replaces the inputs other than `run`
+ * @param {boolean} passesValue whether an output has the kind `K` of the input `value` @param {Tools} tools
+ */
+function renderInputs(probes, by, custom, passesValue, { typesByHand }) {
+  const names = [...new Set(probes.flatMap(({ inputs }) => Object.keys(inputs)))].filter((port) => !custom || port === 'run')
+  const ports = names.map((port) => {
+    const specs = probes.flatMap(({ inputs }) => inputs[port] ?? [])
+    const isRequired = specs.length === probes.length && specs.every(({ optional }) => !optional)
+    const kind = passesValue && port === 'value' ? 'K' : kindExpression(probes, by, (equal) => acceptedKinds(equal, port))
+    const type = `${specs.some((spec) => typesByHand(spec).length > 0) ? 'Input' : 'Output'}<${kind}>`
+    return { isRequired, text: isRequired ? `${key(port)}: ${type}` : `${key(port)}?: ${type} | undefined` }
+  })
+  const own = ports.length > 0 ? [`{ ${ports.map(({ text }) => text).join('; ')} }`] : []
+  return { type: [...own, ...(custom ? [custom] : [])].join(' & '), isRequired: ports.some(({ isRequired }) => isRequired) }
+}
+
+/** @param {Probe[]} probes @param {PortRule & { by: string[] }} rule */
+function renderOutputs(probes, { by, outputs: custom, fixed, jsonWithout, dynamicWhen = {} }) {
+  if (custom) return custom
+  const names = [...new Set(probes.flatMap(({ outputs = {} }) => Object.keys(outputs)))].filter((port) => fixed?.includes(port) ?? true)
+  const ports = names.map((port) => {
+    const kind = kindExpression(probes, by, (equal) => {
+      const seen = equal.filter(({ outputs }) => outputs?.[port] !== undefined)
+      const kinds = new Set(seen.map(({ outputs }) => outputs?.[port]))
+      const [first] = kinds
+      if (!fixed && equal.some(({ outputs }) => !outputs)) return 'Dynamic'
+      if (first === undefined) return undefined
+      // A list is a list whatever its items are.
+      if (first !== 'list' && Object.entries(dynamicWhen).some(([name, value]) => seen[0]?.config[name] === value)) return 'Dynamic'
+      if (kinds.size === 1) return literal(first)
+      return seen.every(({ outputs, valueKind }) => outputs?.[port] === valueKind) ? 'K' : 'Dynamic'
+    })
+    const text = jsonWithout && genericOf(jsonWithout)
+    return `${key(port)}: Output<${text ? `'' extends ${text} ? KindFor<${text}, { '': 'json' }> : ${kind}` : kind}>`
+  })
+  const own = ports.length > 0 ? [`{ ${ports.join('; ')} }`] : []
+  return [...own, ...(fixed ? ['DynamicPorts'] : [])].join(' & ') || 'Record<never, never>'
+}
