@@ -1,5 +1,6 @@
 import { Fault } from '../../bricks/kit/fault'
 import packageJson from '../../package.json'
+import { ApiError } from '../sdk/client/api-error'
 import { loadSavedEnv } from '../start/saved-env'
 import type { Command } from './command'
 import { EXIT, UsageError } from './command'
@@ -13,6 +14,9 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   'dry-run': { summary: 'Run a workflow on a simulated committee, without writing to a chain', load: () => import('./dry-run') },
   stress: { summary: 'Corrupt the responses of a dry run, and report which reach the chain', load: () => import('./stress') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./verify') },
+  deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./deploy') },
+  deployments: { summary: 'List, pause or resume the deployments of an installation', load: () => import('./deployments') },
+  runs: { summary: 'List, show or follow the runs of an installation', load: () => import('./runs') },
   offences: { summary: 'List the workers that misbehaved in a run, with proofs', load: () => import('./offences') },
   mcp: { summary: 'Serve tools for an assistant, over the Model Context Protocol', load: () => import('./mcp') },
   brick: { summary: 'List the bricks, or run one by itself', load: () => import('./brick') },
@@ -76,12 +80,14 @@ async function runCommand(argv: readonly string[]): Promise<number> {
   }
 }
 
+const faultOf = ({ code, message, remedy, retry }: ApiError): Fault => new Fault(code, message, { remedy, retry })
+
 function explain(error: unknown, command: Command, json: boolean): number {
   if (error instanceof UsageError || (error instanceof TypeError && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'))) {
     console.error(`${error.message}\n\n${command.help}`)
     return EXIT.usage
   }
-  const fault = Fault.from(error)
+  const fault = error instanceof ApiError ? faultOf(error) : Fault.from(error)
   if (json) console.log(JSON.stringify({ ok: false, fault }))
   else console.error(`${fault.message}\n${fault.remedy}`)
   if (fault.code === 'internal' && error instanceof Error && process.env.PHAT_DEBUG) console.error(error.stack)

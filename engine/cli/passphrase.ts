@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { createInterface } from 'node:readline'
 import { Fault } from '../../bricks/kit/fault'
-import { EXIT } from './command'
+import { promptHidden } from './prompt-hidden'
 
 const SHORTEST = 12
 
@@ -31,20 +30,7 @@ async function typed(twice: boolean): Promise<string> {
       'No passphrase was given, and there is no terminal to prompt for one.',
       'Add --passphrase-file FILE, or set PHAT_PASSPHRASE.',
     )
-  // Without an output nothing that is typed is shown.
-  const keyboard = createInterface({ input: process.stdin, terminal: true, historySize: 0 })
-  const lines = keyboard[Symbol.asyncIterator]()
-  const ask = async (question: string): Promise<string> => {
-    process.stderr.write(question)
-    const { done, value } = await lines.next()
-    process.stderr.write('\n')
-    return done ? process.exit(EXIT.stopped) : value
-  }
-  try {
-    const passphrase = await ask('Passphrase: ')
-    if (twice && passphrase !== (await ask('Repeat the passphrase: '))) throw wrong('The two passphrases differ.', 'Run the command again.')
-    return passphrase
-  } finally {
-    keyboard.close()
-  }
+  const [passphrase = '', repeated = passphrase] = await promptHidden('Passphrase: ', ...(twice ? ['Repeat the passphrase: '] : []))
+  if (passphrase !== repeated) throw wrong('The two passphrases differ.', 'Run the command again.')
+  return passphrase
 }

@@ -1,0 +1,101 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { parseArgs } from 'node:util'
+import { zeroAddress } from 'viem'
+import { expect, test } from 'vitest'
+import { initialForm, readTerms } from '@/app/_deploy/deploy-form'
+import { bricks } from '../../../bricks'
+import { makeBundle } from '../../bundle/make-bundle'
+import { catalogueOf } from '../../compile/catalogue'
+import { compile } from '../../compile/compile'
+import type { DeploymentTerms } from '../../deploy/act'
+import { type Graph, graphSchema } from '../../graph/graph'
+import { buildTerms, type TermsInput } from './build-terms'
+import { formatChange, listChanges } from './list-changes'
+import { readChoices, TERMS_OPTIONS } from './options'
+
+const LOCAL = 'eip155:31337'
+const ADDRESS = `0x${'11'.repeat(20)}` as const
+const owner = `0x${'22'.repeat(32)}` as const
+const local = { id: LOCAL, name: 'Local', state: 'up', secondAnchor: ADDRESS, deliveryMultiplier: 2 } as const
+const catalogue = catalogueOf(bricks)
+const templates = path.resolve(import.meta.dirname, '../../../public/templates')
+
+function load(file: string) {
+  const graph: Graph = graphSchema.parse(JSON.parse(readFileSync(path.join(templates, file), 'utf8')))
+  const { compiled } = compile(graph, catalogue)
+  if (!compiled) throw new Error(`${file} does not compile.`)
+  return { graph, bundle: makeBundle(compiled), settlements: compiled.settlements }
+}
+
+const feed = load('eth-usd-feed.json')
+const node = feed.settlements[0]?.node ?? ''
+
+function termsFor(args: string[], input: Partial<TermsInput> = {}): DeploymentTerms {
+  const choices = readChoices(parseArgs({ args, options: TERMS_OPTIONS }).values)
+  return buildTerms({ ...feed, owner, choices, running: undefined, chains: [local], ...input })
+}
+
+test('every template gets the terms that the deploy sheet would sign', () => {
+  for (const file of readdirSync(templates).filter((name) => name.endsWith('.json'))) {
+    const { graph, bundle, settlements } = load(file)
+    const named = Object.values(graph.meta.targets).flatMap((targets) => targets.map(({ chain }) => chain))
+    const chains = [local, ...named.map((id) => ({ ...local, id }))]
+    const form = { ...initialForm(graph, settlements, chains), signer: owner }
+    const sheet = readTerms(form, { chains }, { bundleId: bundle.id })
+    if (sheet.ok) expect(termsFor([], { graph, bundle, chains }), file).toEqual(sheet.terms)
+    else expect(() => termsFor([], { graph, bundle, chains }), file).toThrow()
+  }
+})
+
+test('an upgrade keeps the terms that are left out, except stateFrom', () => {
+  const terms = termsFor([
+    '--operator',
+    `Ada=${ADDRESS}`,
+    '--stake',
+    '5',
+    '--controller',
+    `${LOCAL}=${ADDRESS}`,
+    '--history',
+    `${LOCAL}=full`,
+  ])
+  expect(terms.chains).toEqual({ [LOCAL]: { controller: ADDRESS, keepsAll: true } })
+  const running = { ...terms, stateFrom: 0 }
+  expect(termsFor([], { running })).toEqual(terms)
+  const version = { name: 'Feed', bundle: feed.bundle }
+  expect(listChanges({ ...version, terms: running }, { ...version, terms })).toEqual([])
+  const next = termsFor(['--controller', `${LOCAL}=none`], { running })
+  expect(listChanges({ ...version, terms }, { ...version, terms: next }).map(formatChange)).toEqual([
+    `~ term       controller on ${LOCAL}: ${ADDRESS} → none`,
+  ])
+  expect(() => termsFor(['--committee', '4'], { running })).toThrow('cannot go back')
+})
+
+test('the server’s list of chains never chooses a target', () => {
+  const graph = { ...feed.graph, meta: { ...feed.graph.meta, targets: {} } }
+  const chains = [{ ...local, id: 'eip155:1' }]
+  expect(() => termsFor([], { graph, chains })).toThrow('has no chain')
+  expect(termsFor(['--target', `${node}=eip155:1/feed:${ADDRESS}`], { graph, chains }).targets).toEqual({
+    [node]: [{ chain: 'eip155:1', contract: ADDRESS, feed: true }],
+  })
+})
+
+test('the first generation is used only where a chain is known to lack the second', () => {
+  const chains = [{ ...local, secondAnchor: null }]
+  const running = termsFor([], { chains })
+  expect(running.chains).toBeUndefined()
+  expect(termsFor([], { running })).toEqual(running)
+  expect(() => termsFor(['--history', `${LOCAL}=full`], { chains })).toThrow('does not have')
+  expect(() => termsFor(['--history', `${LOCAL}=full`], { running })).toThrow('an upgrade cannot change')
+  expect(() => termsFor([], { chains: [{ ...local, secondAnchor: null, state: 'down' }] })).toThrow('is down')
+})
+
+test.each([
+  ['--target', `nobody=${LOCAL}`],
+  ['--target', `${node}=${LOCAL}/0x12`],
+  ['--history', 'eip155:5=full'],
+  ['--operator', `Ada=${zeroAddress}`],
+  ['--stake', '0.5'],
+])('%s %s is a usage error', (...args) => {
+  expect(() => termsFor(args)).toThrow(expect.objectContaining({ name: 'UsageError' }))
+})

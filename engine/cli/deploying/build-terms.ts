@@ -1,0 +1,147 @@
+import { zeroAddress } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import { familyOf, LOCAL_CHAIN } from '../../../bricks/kit/chain-id'
+import type { Bundle } from '../../bundle/bundle'
+import type { ChainTerms, CommitteeTerms, DeploymentTerms } from '../../deploy/act'
+import type { OwnerKey } from '../../deploy/owner-key'
+import { generationOf } from '../../deploy/terms'
+import { expandGraph } from '../../graph/custom/expand'
+import type { Graph } from '../../graph/graph'
+import { ofNode } from '../../graph/of-node'
+import type { ReplyOf } from '../../sdk/client'
+import { UsageError } from '../command'
+import type { Choices, TermsTarget } from './options'
+
+type Settlement = Bundle['content']['settlements'][number]
+
+export interface TermsInput {
+  graph: Graph
+  bundle: Bundle
+  owner: OwnerKey
+  choices: Choices
+  /** The verified terms of the deployment that is upgraded. */
+  running: DeploymentTerms | undefined
+  /** The installation’s EVM chains. They decide only the generation and the gas multiplier, never a target. */
+  chains: ReadonlyArray<Pick<ReplyOf<'listChains'>['chains'][number], 'id' | 'state' | 'secondAnchor' | 'deliveryMultiplier'>>
+}
+
+/** The deploy sheet’s defaults. */
+const DEFAULTS = { n: 7, minConfidence: 3, stakePha: 1_000, validityMs: 600_000, answerValidityMs: 3_600_000 }
+
+/**
+ * The terms to sign. Each comes from the command line, else from the file, else from the running version, else from the defaults.
+ * @throws {UsageError} @throws {Fault} `target_missing`, `anchor_missing`, `chain_unreachable`, `act_unfit`.
+ */
+export function buildTerms(input: TermsInput): DeploymentTerms {
+  const { bundle, choices, running } = input
+  const { settlements } = bundle.content
+  const nodes = settlements.map(({ node }) => node)
+  const stray = [...choices.targets.keys()].find((node) => !nodes.includes(node))
+  if (stray !== undefined)
+    throw new UsageError(`--target names ${stray}, which writes to no chain. The bricks that do: ${nodes.join(', ') || 'none'}.`)
+  const targets = Object.fromEntries(settlements.map((settlement) => [settlement.node, targetsOf(settlement, input)]))
+  const all = Object.values(targets).flat()
+  const chainIds = [...new Set(all.map(({ chain }) => chain))]
+  const unused = [...choices.controllers.keys(), ...choices.keepsAll.keys()].find((chain) => !chainIds.includes(chain))
+  if (unused !== undefined) throw new UsageError(`--controller or --history names ${unused}, which is not a target chain.`)
+  const hasAnswer = settlements.some(({ answer }) => answer)
+  const needsSecond =
+    hasAnswer ||
+    choices.operators !== undefined ||
+    choices.controllers.size + choices.keepsAll.size > 0 ||
+    all.some(({ chain, feed }) => feed || familyOf(chain) === 'substrate')
+  return {
+    bundleId: bundle.id,
+    targets,
+    committee: committeeOf(choices, running?.committee),
+    stakePha: choices.stakePha ?? running?.stakePha ?? DEFAULTS.stakePha,
+    validityMs: choices.validityMs ?? running?.validityMs ?? (hasAnswer ? DEFAULTS.answerValidityMs : DEFAULTS.validityMs),
+    ...(usesSecondGeneration(chainIds, needsSecond, input) && {
+      chains: Object.fromEntries(chainIds.map((chain) => [chain, chainTermsOf(chain, all, input)])),
+    }),
+  }
+}
+
+function targetsOf({ node, feed, call, answer }: Settlement, { graph, choices, running, chains }: TermsInput): TermsTarget[] {
+  const chosen = choices.targets.get(node)
+  const fixed = answer ? { chain: answer.chain, contract: answer.contract } : call && { chain: call.chain, contract: 'call' }
+  if (fixed && chosen) throw new UsageError(`The target of ${node} follows from the workflow’s settings. Remove --target ${node}.`)
+  if (fixed) return [fixed]
+  const current = (running && ofNode(running.targets, node)) ?? []
+  // A file cannot mark an existing feed, so the running version’s mark is kept.
+  const inFile = (ofNode(expandGraph(graph).graph.meta.targets, node) ?? []).map(
+    (target) => current.find((one) => placeOf(one) === placeOf(target)) ?? target,
+  )
+  const local = chains.some(({ id }) => id === LOCAL_CHAIN) ? [{ chain: LOCAL_CHAIN, contract: 'feed' }] : []
+  const targets: TermsTarget[] = chosen ?? [inFile, current].find((list) => list.length > 0) ?? local
+  const fits = ({ chain, contract }: TermsTarget) => (contract === 'feed' ? feed : contract.startsWith('0x') && familyOf(chain) === 'evm')
+  if (targets.length === 0 || !targets.every(fits))
+    throw new Fault('target_missing', `Brick ${node} has no ${feed ? 'chain' : 'contract'} to write to.`, {
+      remedy: `Add --target ${node}=CHAIN${feed ? '' : '/ADDRESS'}, or set its target in the workflow.`,
+    })
+  if (new Set(targets.map(placeOf)).size < targets.length || targets.length > 8)
+    throw new Fault('act_unfit', `Brick ${node} has the same target twice, or more than 8 targets.`, { remedy: 'Remove the extra ones.' })
+  return targets
+}
+
+const placeOf = ({ chain, contract }: TermsTarget): string => `${chain}/${contract.toLowerCase()}`
+
+function committeeOf({ operators, n, minConfidence, regions }: Choices, running: CommitteeTerms | undefined): CommitteeTerms {
+  if (operators) return { operators }
+  if (running && 'operators' in running) {
+    if ((n ?? minConfidence ?? regions) === undefined) return running
+    throw new Fault('act_unfit', 'A deployment cannot go back from operators to simulated workers.', {
+      remedy: 'Remove --committee, --confidence and --region, or create another deployment with --name.',
+    })
+  }
+  const where = regions ?? running?.regions ?? []
+  return {
+    n: n ?? running?.n ?? DEFAULTS.n,
+    minConfidence: minConfidence ?? running?.minConfidence ?? DEFAULTS.minConfidence,
+    ...(where.length > 0 && { regions: where }),
+  }
+}
+
+/** A deployment keeps its generation. A new one gets the second if all of its chains have it. */
+function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { running, chains }: TermsInput): boolean {
+  const needs =
+    'Operators, answers, controllers, full history, existing feeds and Substrate targets need the second generation of contracts'
+  if (running) {
+    if (generationOf(running) === 2 || !isNeeded) return generationOf(running) === 2
+    throw new Fault('act_unfit', `${needs}. This deployment uses the first, which an upgrade cannot change.`, {
+      remedy: 'Create another deployment with --name, and close this one once its readers have switched.',
+    })
+  }
+  const without = chains.filter(({ id, secondAnchor }) => secondAnchor === null && chainIds.includes(id))
+  const down = without.find(({ state }) => state === 'down')
+  // The generation is for life, so an outage must not decide it.
+  if (down)
+    throw new Fault('chain_unreachable', `${down.id} is down, so the installation cannot tell which contracts it has.`, {
+      remedy: 'Run the command again when the chain responds.',
+      retry: true,
+    })
+  if (without[0] && isNeeded)
+    throw new Fault('anchor_missing', `${needs}, which ${without[0].id} does not have.`, {
+      remedy: 'Ask an admin to deploy it from the chain’s settings.',
+    })
+  return without.length === 0
+}
+
+function chainTermsOf(chain: string, targets: readonly TermsTarget[], { bundle, owner, choices, running, chains }: TermsInput): ChainTerms {
+  const current = running?.chains?.[chain]
+  const controller = choices.controllers.get(chain) ?? current?.controller
+  if (familyOf(chain) === 'substrate') {
+    if (!controller && owner.length === 42)
+      throw new UsageError(`An Ethereum key cannot control the account on ${chain}. Add --controller ${chain}=ADDRESS.`)
+    const calls = [...new Set(bundle.content.settlements.flatMap(({ call }) => (call?.chain === chain ? [call.name] : [])))].sort()
+    return { controller: controller ?? owner, ...(calls.length > 0 && { calls }) }
+  }
+  const hasCalls = targets.some((target) => target.chain === chain && target.contract !== 'feed' && !target.feed)
+  const needed = (hasCalls && chains.find(({ id }) => id === chain)?.deliveryMultiplier) || 1
+  const deliveryMultiplier = Math.max(current?.deliveryMultiplier ?? 1, needed)
+  return {
+    controller: controller ?? zeroAddress,
+    ...((choices.keepsAll.get(chain) ?? current?.keepsAll) && { keepsAll: true }),
+    ...(deliveryMultiplier > 1 && { deliveryMultiplier }),
+  }
+}

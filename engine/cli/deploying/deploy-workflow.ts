@@ -1,0 +1,58 @@
+import { Fault } from '../../../bricks/kit'
+import { deploymentIdOf } from '../../deploy/deployment-id'
+import type { Client } from '../../sdk/client'
+import { type Deployment, getOwnDeployment, verifyFeedAddresses } from './find-deployment'
+import { type DeployRequest, type Plan, planDeployment } from './plan-deployment'
+import type { Signer } from './read-key'
+import { createSender } from './sender'
+import { withRetries } from './signed-action'
+
+export interface DeployOptions {
+  /** Undefined for a dry run. */
+  signer: Signer | undefined
+  /** Whether an upgrade may stop writing a feed. */
+  mayAbandonFeeds: boolean
+  /** Called with each plan before it is applied. */
+  onPlan(plan: Plan): void
+}
+
+/** Plans a deployment and applies the plan. Returns the plan that took effect, and the deployment afterwards. */
+export async function deployWorkflow(
+  client: Client,
+  request: DeployRequest,
+  { signer, mayAbandonFeeds, onPlan }: DeployOptions,
+): Promise<{ plan: Plan; deployment: Deployment | undefined }> {
+  const sender = createSender(client, request.graph)
+  const sent = new Map<string, Plan>()
+  let deployment: Deployment | undefined
+
+  async function attempt(): Promise<Plan> {
+    deployment = undefined
+    const plan = await planDeployment(client, request)
+    deployment = plan.deployment
+    // An earlier attempt took effect, and only its reply was lost.
+    const applied = sent.get(plan.signature ?? '')
+    if (applied) return applied
+    onPlan(plan)
+    const left = plan.warnings.find(({ code }) => code === 'feed_left')
+    if (left && !mayAbandonFeeds)
+      throw new Fault('feed_left', `The upgrade was refused, because it would abandon a feed. ${left.message}`, {
+        remedy: `${left.remedy} To upgrade anyway, add --abandon-feeds.`,
+      })
+    if (!plan.act || !signer) return plan
+    const signed = signer.sign(plan.act)
+    sent.set(signed.signature, plan)
+    await sender.send(signed)
+    deployment = await getOwnDeployment(client, plan.act.action === 'deploy' ? deploymentIdOf(plan.act) : plan.act.deployment, signer.owner)
+    return plan
+  }
+
+  try {
+    const plan = await withRetries(attempt)
+    if (signer && plan.act && plan.deployment) await sender.updateWorkflow(plan.deployment)
+    if (deployment) await verifyFeedAddresses(deployment)
+    return { plan, deployment }
+  } finally {
+    await sender.cleanUp(deployment)
+  }
+}

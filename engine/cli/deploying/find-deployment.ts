@@ -1,0 +1,94 @@
+import { Fault } from '../../../bricks/kit'
+import { readBundle } from '../../bundle/make-bundle'
+import { signedActSchema } from '../../deploy/act'
+import { deploymentIdOf } from '../../deploy/deployment-id'
+import { addressOf, type OwnerKey } from '../../deploy/owner-key'
+import { verifyAct } from '../../deploy/verify-act'
+import { ofNode } from '../../graph/of-node'
+import { feedKeyOf } from '../../runtime/runs/targets'
+import type { Client, ReplyOf } from '../../sdk/client'
+import { movableFeedAddress } from '../../settle/second-generation'
+import { oneLine } from '../safe-console'
+import type { Version } from './list-changes'
+
+export type Deployment = ReplyOf<'getDeployment'>
+
+export interface Wanted {
+  owner: OwnerKey
+  name: string
+  /** Selects the deployment instead of the name. */
+  id: string | undefined
+  /** Whether a closed deployment of this name may be succeeded by a new one. */
+  mayRecreate: boolean
+}
+
+/** The deployment to upgrade, or undefined if there is none. @throws {Fault} `deployment_ambiguous`, `not_running`, `act_foreign`. */
+export async function findDeployment(client: Client, { owner, name, id, mayRecreate }: Wanted): Promise<Deployment | undefined> {
+  if (id !== undefined) return getOwnDeployment(client, id, owner)
+  const named = []
+  for await (const one of client.paginate('listDeployments', { query: { owner, limit: 200 } })) if (one.name === name) named.push(one)
+  const [open, ...others] = named.filter(({ status }) => status !== 'closed')
+  if (open && others.length > 0)
+    throw new Fault(
+      'deployment_ambiguous',
+      `This key owns several deployments named “${name}”: ${[open, ...others].map((one) => one.id).join(', ')}.`,
+      {
+        remedy: 'Choose one with --deployment ID.',
+      },
+    )
+  if (open) return getOwnDeployment(client, open.id, owner, name)
+  if (!named[0] || mayRecreate) return undefined
+  throw new Fault('not_running', `The deployment “${name}” (${named[0].id}) was closed.`, {
+    remedy: 'Add --recreate to deploy it again. The new deployment has new feed addresses.',
+  })
+}
+
+/** @throws {Fault} `act_foreign`, `not_running`, `reply_unexpected`. */
+export async function getOwnDeployment(client: Client, id: string, owner: OwnerKey, name?: string): Promise<Deployment> {
+  const deployment = await client.getDeployment({ params: { id } })
+  if (deployment.id !== id) throw untrusted(id)
+  if (deployment.owner !== owner)
+    throw new Fault('act_foreign', `The deployment belongs to ${addressOf(deployment.owner)}, and this key is ${addressOf(owner)}.`, {
+      remedy: 'Use the owner’s key file, and check --key-type.',
+    })
+  if (deployment.status === 'closed')
+    throw new Fault('not_running', `The deployment “${oneLine(deployment.name)}” is closed.`, {
+      remedy: 'A closed deployment cannot be changed. Deploy the workflow again, without its id and with --recreate.',
+    })
+  // The signed name counts, so that the server cannot pass off another of the owner’s deployments as this one.
+  if (name !== undefined && (await runningVersion(deployment)).name !== name) throw untrusted(id)
+  return deployment
+}
+
+/** The newest version of a deployment. An upgrade inherits its terms, so they count only with the owner’s signature. @throws {Fault} */
+export async function runningVersion({ id, owner, name, version, versions, bundle }: Deployment): Promise<Version & { signature: string }> {
+  const { data: signed } = signedActSchema.safeParse(versions.find(({ n }) => n === version)?.signed)
+  if (!signed || !('terms' in signed.act)) throw untrusted(id)
+  const { act, signature } = signed
+  if (act.owner !== owner || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id) throw untrusted(id)
+  await verifyAct(signed).catch((cause: unknown) => Promise.reject(untrusted(id, cause)))
+  return { name: act.text?.name ?? name, bundle: readBundle(bundle, act.terms.bundleId), terms: act.terms, signature }
+}
+
+/** Consumers will trust the printed feed addresses, so those of the second generation are derived here from the signed terms. @throws {Fault} */
+export async function verifyFeedAddresses(deployment: Deployment): Promise<void> {
+  const { bundle, terms } = await runningVersion(deployment)
+  if (!terms.chains) return
+  for (const { node, chain, address } of deployment.targets) {
+    const feed = bundle.content.settlements.find((settlement) => settlement.node === node)?.feed
+    const signed = terms.chains[chain]
+    if (!feed) continue
+    const addresses = (ofNode(terms.targets, node) ?? [])
+      .filter((target) => target.chain === chain)
+      .map(({ contract }) =>
+        contract === 'feed' && signed ? movableFeedAddress({ ...feedKeyOf(deployment.id, node, feed), ...signed }) : contract,
+      )
+    if (!addresses.some((one) => one.toLowerCase() === address.toLowerCase())) throw untrusted(deployment.id)
+  }
+}
+
+const untrusted = (id: string, cause?: unknown) =>
+  new Fault('reply_unexpected', `The installation’s description of the deployment ${id} does not match what its owner signed.`, {
+    remedy: 'Check the URL, and that this command is not older than the installation. If both are right, tell its admin.',
+    cause,
+  })

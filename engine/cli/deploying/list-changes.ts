@@ -1,0 +1,122 @@
+import { zeroAddress } from 'viem'
+import { canonicalJson, truncate } from '../../../bricks/kit'
+import { familyOf } from '../../../bricks/kit/chain-id'
+import { encodeSs58 } from '../../../bricks/kit/ss58'
+import type { Bundle } from '../../bundle/bundle'
+import type { DeploymentTerms } from '../../deploy/act'
+import { generationOf } from '../../deploy/terms'
+import { oneLine } from '../safe-console'
+
+/** What an owner signs for one version of a deployment. */
+export interface Version {
+  name: string
+  bundle: Bundle
+  terms: DeploymentTerms
+}
+
+/** One difference between two versions. `before` is null for something added, and `after` for something removed. */
+export interface Change {
+  kind: 'name' | 'bundle' | 'brick' | 'setting' | 'wire' | 'host' | 'chain' | 'secret' | 'permission' | 'target' | 'term'
+  subject: string
+  before: string | null
+  after: string | null
+}
+
+type Fact = [kind: Change['kind'], subject: string, value: string]
+
+const ORDER: readonly Change['kind'][] = [
+  'name',
+  'bundle',
+  'brick',
+  'setting',
+  'wire',
+  'host',
+  'chain',
+  'secret',
+  'permission',
+  'target',
+  'term',
+]
+const MAX_VALUE_LENGTH = 100
+
+/** The differences between two versions; empty exactly if `next` needs no upgrade. Without `running`, everything is added. */
+export function listChanges(running: Version | undefined, next: Version): Change[] {
+  const changes = new Map<string, Change>()
+  for (const [side, version] of [
+    ['before', running],
+    ['after', next],
+  ] as const)
+    for (const [kind, subject, value] of version ? factsOf(version) : []) {
+      const key = `${kind} ${subject}`
+      changes.set(key, { kind, subject, before: null, after: null, ...changes.get(key), [side]: value })
+    }
+  // The settings and wires of a removed brick go with it. Those of a first version would only repeat the file.
+  const kept = new Set(running ? next.bundle.content.plan.steps.map(({ id }) => id) : [])
+  return [...changes.values()]
+    .filter(({ before, after }) => before !== after)
+    .filter(({ kind, subject }) => (kind !== 'setting' && kind !== 'wire') || kept.has(subject.slice(0, subject.indexOf('.'))))
+    .sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))
+}
+
+function factsOf({ name, bundle, terms }: Version): Fact[] {
+  const { hosts, chainsRead, secrets = [], calls = [], gatewayTrust } = bundle.content.permissions
+  const each = (kind: Change['kind'], subjects: readonly string[]) => subjects.map((subject): Fact => [kind, subject, ''])
+  return [
+    ['name', '', name],
+    ['bundle', '', bundle.id],
+    ...bundle.content.plan.steps.flatMap(({ id, brick, version, config, inputs }): Fact[] => [
+      ['brick', id, `${brick}@${version}`],
+      ...Object.entries(config).map(([key, value]): Fact => ['setting', `${id}.${key}`, canonicalJson(value)]),
+      ...Object.entries(inputs).map(([port, from]): Fact => ['wire', `${id}.${port}`, `from ${from.node}.${from.port}`]),
+    ]),
+    ...each('host', hosts),
+    ...each('chain', chainsRead),
+    ...each('secret', secrets),
+    ...each('permission', [...calls.map((call) => `call ${call}`), ...(gatewayTrust ? ['trust the gateway'] : [])]),
+    ...Object.entries(terms.targets).flatMap(([node, targets]) =>
+      each(
+        'target',
+        targets.map(({ chain, contract, feed }) => `${node} → ${chain} ${feed ? 'feed:' : ''}${contract.toLowerCase()}`),
+      ),
+    ),
+    ...Object.entries(termsOf(terms)).map(([subject, value]): Fact => ['term', subject, value]),
+  ]
+}
+
+/** `stateFrom` is left out: it applies once, so a version that had it equals one without. */
+function termsOf(terms: DeploymentTerms): Record<string, string> {
+  const { committee } = terms
+  const chains = Object.entries(terms.chains ?? {}).flatMap(([chain, { controller, keepsAll, deliveryMultiplier }]) =>
+    familyOf(chain) === 'substrate'
+      ? [[`controller on ${chain}`, encodeSs58(controller)]]
+      : [
+          [`controller on ${chain}`, controller === zeroAddress ? 'none' : controller],
+          [`history on ${chain}`, keepsAll ? 'full' : 'last16'],
+          ...(deliveryMultiplier ? [[`gas multiplier on ${chain}`, String(deliveryMultiplier)]] : []),
+        ],
+  )
+  return {
+    contracts: `generation ${generationOf(terms)}`,
+    ...('operators' in committee
+      ? Object.fromEntries(committee.operators.map(({ name, address }) => [`operator ${address}`, name]))
+      : {
+          committee: `${committee.n} simulated workers`,
+          confidence: String(committee.minConfidence),
+          regions: committee.regions?.toSorted().join(', ') || 'any',
+        }),
+    stake: `${terms.stakePha} test PHA`,
+    validity: `${terms.validityMs / 60_000} min`,
+    ...Object.fromEntries(chains),
+  }
+}
+
+/** A change as one line: `+` added, `-` removed, `~` changed. Long values are shown from where they differ. */
+export function formatChange({ kind, subject, before, after }: Change): string {
+  const values = [before, after].filter((value) => value !== null)
+  let start = 0
+  if (before !== null && after !== null && values.some(({ length }) => length > MAX_VALUE_LENGTH))
+    while (start < before.length && before[start] === after[start]) start++
+  const shown = values.map((value) => truncate(start > 20 ? `…${value.slice(start - 20)}` : value, MAX_VALUE_LENGTH)).join(' → ')
+  const sign = before === null ? '+' : after === null ? '-' : '~'
+  return oneLine(`${sign} ${kind.padEnd(10)} ${[subject, shown].filter(Boolean).join(': ')}`)
+}

@@ -1,0 +1,71 @@
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { Fault, readPlainJson } from '../../../bricks/kit'
+import type { Graph, Parameter } from '../../graph/graph'
+import { graphNodeSchema } from '../../graph/graph'
+import { applyParameters } from '../../graph/parameters/apply-parameters'
+import { type ParsedGraph, parseGraphFile } from '../../graph/parse-graph'
+import { UsageError } from '../command'
+import { readBytes, readGraph } from '../read-graph'
+import { splitPair } from './options'
+import { registerTypeScript } from './typescript-hooks'
+
+/** Reads a graph file, or runs a module and takes its default export. @throws {Fault} `no_file`, `module_failed`. */
+export async function loadWorkflow(file: string): Promise<ParsedGraph> {
+  if (!/\.m?[jt]s$/.test(file)) return readGraph(file)
+  // A missing file gets the same message as a missing graph file.
+  await readBytes(file)
+  if (file.endsWith('ts')) await registerTypeScript()
+  return parseGraphFile(new TextEncoder().encode(await evaluate(file)))
+}
+
+async function evaluate(file: string): Promise<string> {
+  const { log, info } = console
+  // Standard output belongs to the command’s result.
+  Object.assign(console, { log: console.error, info: console.error })
+  try {
+    const module: { default?: unknown } = await import(pathToFileURL(path.resolve(file)).href)
+    const workflow = await module.default
+    if (typeof workflow !== 'object' || workflow === null) throw new Error('Its default export is not a workflow.')
+    return JSON.stringify(workflow, (key, value: unknown) => {
+      if (typeof value === 'number' && !Number.isFinite(value)) throw new Error(`“${key}” is ${value}.`)
+      return value
+    })
+  } catch (cause) {
+    throw new Fault('module_failed', `${file} could not be loaded: ${cause instanceof Error ? cause.message : String(cause)}`, {
+      remedy: 'Fix the module, and export its workflow with “export default”. An ES module in a CommonJS project must end in .mjs or .ts.',
+      cause,
+    })
+  } finally {
+    Object.assign(console, { log, info })
+  }
+}
+
+/** Fills in parameters from `--set NAME=VALUE` options. @throws {UsageError} */
+export function setParameters(graph: Graph, settings: readonly string[]): ParsedGraph {
+  if (settings.length === 0) return { ok: true, graph }
+  const values = new Map<string, Graph['nodes'][number]['config'][string]>()
+  for (const setting of settings) {
+    const [name, text] = splitPair(setting, '--set NAME=VALUE')
+    if (values.has(name)) throw new UsageError(`--set ${name} is given twice.`)
+    values.set(
+      name,
+      readValue(
+        graph.meta.parameters?.find((parameter) => parameter.name === name),
+        text,
+      ),
+    )
+  }
+  return applyParameters(graph, Object.fromEntries(values))
+}
+
+function readValue(parameter: Parameter | undefined, text: string) {
+  if (!parameter || ['text', 'decimal', 'choice', 'chain'].includes(parameter.type)) return text
+  try {
+    const { value, losses } = readPlainJson(text)
+    if (losses[0]) throw losses[0]
+    return graphNodeSchema.shape.config.valueType.parse(value)
+  } catch (error) {
+    throw new UsageError(`--set ${parameter.name} takes a ${parameter.type} value, written as JSON. ${Fault.from(error).message}`)
+  }
+}

@@ -1,0 +1,126 @@
+import { isAddress, zeroAddress } from 'viem'
+import { CHAIN_ID, familyOf } from '../../../bricks/kit/chain-id'
+import { decodeSs58 } from '../../../bricks/kit/ss58'
+import { type DeploymentTerms, type Operator, operatorListSchema, termsTargetSchema } from '../../deploy/act'
+import { type OwnerKey, ownerKeyOf } from '../../deploy/owner-key'
+import { UsageError, wholeNumber } from '../command'
+
+const one = { type: 'string' } as const
+const many = { type: 'string', multiple: true } as const
+
+/** The options of `phat deploy` that set terms. */
+export const TERMS_OPTIONS = {
+  target: many,
+  committee: one,
+  confidence: one,
+  region: many,
+  operator: many,
+  stake: one,
+  validity: one,
+  controller: many,
+  history: many,
+} as const
+
+type Values = { [Name in keyof typeof TERMS_OPTIONS]?: (typeof TERMS_OPTIONS)[Name] extends typeof many ? string[] : string }
+export type TermsTarget = DeploymentTerms['targets'][string][number]
+
+/** The terms that the command line sets. What is undefined or absent keeps its current value, or gets the default. */
+export interface Choices {
+  /** By brick id. */
+  targets: Map<string, TermsTarget[]>
+  n: number | undefined
+  minConfidence: number | undefined
+  regions: string[] | undefined
+  operators: Operator[] | undefined
+  stakePha: number | undefined
+  validityMs: number | undefined
+  /** By chain. */
+  controllers: Map<string, `0x${string}`>
+  /** By chain. */
+  keepsAll: Map<string, boolean>
+}
+
+/** @throws {UsageError} */
+export function readChoices(values: Values): Choices {
+  const number = (name: 'committee' | 'confidence' | 'stake' | 'validity', max: number) =>
+    values[name] === undefined ? undefined : wholeNumber(values[name], `--${name}`, 1, max)
+  if (values.operator && (values.committee ?? values.confidence ?? values.region) !== undefined)
+    throw new UsageError('--committee, --confidence and --region choose simulated workers, and cannot be combined with --operator.')
+  const minutes = number('validity', 1_440)
+  return {
+    targets: readTargets(values.target ?? []),
+    n: number('committee', 31),
+    minConfidence: number('confidence', 5),
+    regions: values.region && (values.region.includes('any') ? [] : [...new Set(values.region)]),
+    operators: values.operator && readOperators(values.operator),
+    stakePha: number('stake', 1_000_000_000),
+    validityMs: minutes && minutes * 60_000,
+    controllers: byChain(values.controller, '--controller CHAIN=ADDRESS', readController),
+    keepsAll: byChain(values.history, '--history CHAIN=full or CHAIN=last16', (text, chain) =>
+      familyOf(chain) === 'evm' && ['full', 'last16'].includes(text) ? text === 'full' : undefined,
+    ),
+  }
+}
+
+/** Splits `NAME=VALUE` at its first “=”. @throws {UsageError} that shows `form`. */
+export function splitPair(text: string, form: string): [string, string] {
+  const at = text.indexOf('=')
+  if (at < 1) throw new UsageError(`Write the option as ${form}.`)
+  return [text.slice(0, at), text.slice(at + 1)]
+}
+
+/** A deployment’s or a run’s id. The text is not quoted, because a misplaced argument can be part of a key. @throws {UsageError} */
+export function readId(text: string | undefined, what: string): `0x${string}` {
+  if (text === undefined || !/^0x[0-9a-f]{64}$/i.test(text)) throw new UsageError(`Specify the id of the ${what}: 0x and 64 hex digits.`)
+  return `0x${text.slice(2).toLowerCase()}`
+}
+
+/** The owner behind `--owner`. @throws {UsageError} */
+export function readOwner(address: string): OwnerKey {
+  try {
+    return ownerKeyOf(address)
+  } catch {
+    throw new UsageError('--owner takes the owner’s address, as a wallet shows it.')
+  }
+}
+
+function readTargets(options: readonly string[]): Choices['targets'] {
+  const targets: Choices['targets'] = new Map()
+  for (const option of options) {
+    const [node, place] = splitPair(option, '--target BRICK=CHAIN[/ADDRESS]')
+    const [, chain, feed, contract = 'feed'] = /^([^/]+)(?:\/(feed:)?(0x.*))?$/.exec(place) ?? []
+    const { data } = termsTargetSchema.safeParse({ chain, contract, ...(feed && { feed: true }) })
+    if (!data || (contract !== 'feed' && !isAddress(contract)))
+      throw new UsageError(`--target ${node} takes a chain id such as eip155:31337, and optionally /ADDRESS with a valid checksum.`)
+    targets.set(node, [...(targets.get(node) ?? []), data])
+  }
+  return targets
+}
+
+function readOperators(options: readonly string[]): Operator[] {
+  const operators = options.map((option) => {
+    const [name, address] = splitPair(option, '--operator NAME=ADDRESS')
+    if (!isAddress(address)) throw new UsageError(`--operator ${name} takes a 20-byte address with a valid checksum.`)
+    return { name, address: address.toLowerCase() }
+  })
+  const parsed = operatorListSchema.safeParse({ operators: operators.sort((a, b) => (a.address < b.address ? -1 : 1)) })
+  if (!parsed.success) throw new UsageError(`--operator: ${parsed.error.issues[0]?.message}`)
+  return parsed.data.operators
+}
+
+function readController(text: string, chain: string): `0x${string}` | undefined {
+  if (familyOf(chain) === 'substrate') return decodeSs58(text) ?? undefined
+  if (text === 'none') return zeroAddress
+  return isAddress(text) ? `0x${text.slice(2).toLowerCase()}` : undefined
+}
+
+function byChain<Value>(options: readonly string[] | undefined, form: string, read: (text: string, chain: string) => Value | undefined) {
+  const values = new Map<string, Value>()
+  for (const option of options ?? []) {
+    const [chain, text] = splitPair(option, form)
+    const value = CHAIN_ID.test(chain) ? read(text, chain) : undefined
+    if (value === undefined || values.has(chain)) throw new UsageError(`Write ${form} once for a chain, with a value that fits the chain.`)
+    values.set(chain, value)
+  }
+  return values
+}

@@ -1,0 +1,83 @@
+import { Fault } from '../../../bricks/kit'
+import type { Bundle } from '../../bundle/bundle'
+import { type DeploymentTerms, type OwnerAct, ownerActSchema } from '../../deploy/act'
+import { deployedName } from '../../deploy/deployed-name'
+import type { OwnerKey } from '../../deploy/owner-key'
+import { generationOf, operatorsOf } from '../../deploy/terms'
+import type { Graph } from '../../graph/graph'
+import type { Client, ReplyOf } from '../../sdk/client'
+import { buildTerms } from './build-terms'
+import { type Deployment, findDeployment, runningVersion } from './find-deployment'
+import { type Change, listChanges } from './list-changes'
+import type { Choices } from './options'
+import { nextAction } from './signed-action'
+
+export type Warning = ReplyOf<'quote'>['warnings'][number]
+
+export interface DeployRequest {
+  graph: Graph
+  /** Compiled on this machine. */
+  bundle: Bundle
+  account: { owner: OwnerKey; address: string }
+  choices: Choices
+  deploymentId: string | undefined
+  mayRecreate: boolean
+}
+
+export interface Plan {
+  /** The deployment as it is now; undefined if it does not exist yet. */
+  deployment: Deployment | undefined
+  /** The owner’s signature of its running version. */
+  signature: string | undefined
+  terms: DeploymentTerms
+  changes: Change[]
+  warnings: Warning[]
+  /** The action to sign; undefined if nothing changes. */
+  act: OwnerAct | undefined
+}
+
+/** Works out what a request changes, without changing anything. No bundle id or target in the action comes from the server. */
+export async function planDeployment(client: Client, request: DeployRequest): Promise<Plan> {
+  const { graph, bundle, account, choices, deploymentId, mayRecreate } = request
+  const { owner, address } = account
+  const name = deployedName(graph)
+  // The nonce is read first: see withRetries.
+  const next = await nextAction(client, owner)
+  const [deployment, { chains }] = await Promise.all([
+    findDeployment(client, { owner, name, id: deploymentId, mayRecreate }),
+    client.listChains(),
+  ])
+  const running = deployment && (await runningVersion(deployment))
+  const terms = buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains })
+  const changes = listChanges(running, { name, bundle, terms })
+  const plan = { deployment, signature: running?.signature, terms, changes }
+  if (changes.length === 0) return { ...plan, warnings: [], act: undefined }
+
+  const { bundleId, stakePha, ...quoted } = terms
+  const quote = await client.quote({ body: { graph, ...quoted, owner, ...(deployment && { deployment: deployment.id }) } })
+  if (quote.bundleId !== bundleId)
+    throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {
+      remedy: 'Use the same version of phat-bricks as the installation.',
+    })
+  const freePha = (quote.owner?.balancePha ?? 0) + (running?.terms.stakePha ?? 0)
+  if (stakePha > freePha)
+    throw new Fault('stake_short', `The stake needs ${stakePha} test PHA, and ${freePha} are available.`, {
+      remedy: 'Set a lower --stake, or close a deployment to get its stake back.',
+    })
+  const isSecond = generationOf(terms) === 2
+  const common = { text: { version: isSecond ? 3 : 2, name, address }, instance: quote.instance, owner, ...next, terms }
+  // Founders can open a chain with any keys, so operators are their own founders, whatever the installation replies.
+  const founders = operatorsOf(terms)?.map((operator) => operator.address) ?? quote.founders
+  const act = ownerActSchema.safeParse(
+    deployment
+      ? { action: 'upgrade', ...common, deployment: deployment.id }
+      : { action: 'deploy', ...common, ...(isSecond && { founders }) },
+  )
+  if (!act.success) {
+    const [issue] = act.error.issues
+    throw new Fault('act_unfit', `The action cannot be signed: ${issue?.path.join('.')}: ${issue?.message}`, {
+      remedy: 'Check the options, and use the same version of phat-bricks as the installation.',
+    })
+  }
+  return { ...plan, warnings: quote.warnings, act: act.data }
+}

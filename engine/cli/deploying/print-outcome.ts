@@ -1,0 +1,83 @@
+import type { Diagnostic } from '../../graph/diagnostic'
+import { oneLine } from '../safe-console'
+import type { Deployment } from './find-deployment'
+import { formatChange } from './list-changes'
+import type { Plan } from './plan-deployment'
+
+interface Subject {
+  name: string
+  /** The owner’s address. */
+  owner: string
+  /** The installation’s URL. */
+  url: string
+}
+
+interface Outcome extends Subject {
+  plan: Plan
+  deployment: Deployment | undefined
+  diagnostics: Diagnostic[]
+  isDryRun: boolean
+}
+
+/** Prints what a plan changes. */
+export function printPlan({ deployment, changes, warnings }: Plan, { name, owner, url }: Subject): void {
+  if (changes.length === 0) return
+  const action = deployment ? `Upgrade “${name}” from version ${deployment.version}` : `Deploy “${name}”`
+  console.log([oneLine(`${action} on ${url}, as ${owner}:`), ...changes.map((change) => `  ${formatChange(change)}`), ''].join('\n'))
+  for (const { code, message, remedy } of warnings) console.error(oneLine(`warning ${code}: ${message} ${remedy}`))
+}
+
+/** Prints what happened, and where the deployment and its feeds are. */
+export function printOutcome({ plan, deployment, name, owner, url, diagnostics, isDryRun }: Outcome, json: boolean): void {
+  const action = plan.act?.action ?? 'none'
+  const summary = deployment && {
+    id: deployment.id,
+    version: deployment.version,
+    status: deployment.status,
+    url: `${url}/deployments/${deployment.id}`,
+    targets: targetsOf(deployment),
+  }
+  if (deployment?.status === 'paused')
+    console.error(
+      deployment.operatorStop
+        ? oneLine(`Warning: an admin has paused the deployment: ${deployment.operatorStop.reason}`)
+        : `Warning: the deployment is paused. Resume it with: phat deployments resume ${deployment.id}`,
+    )
+  if (json) {
+    const { terms, changes, warnings } = plan
+    const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null }
+    console.log(JSON.stringify({ ok: true, ...result, changes, warnings, diagnostics }))
+    return
+  }
+  const done = action === 'deploy' ? `Deployed “${name}”.` : `Upgraded “${name}” to version ${deployment?.version}.`
+  const unchanged = `No changes: “${name}” is at version ${deployment?.version}.`
+  const lines = [action === 'none' ? unchanged : isDryRun ? 'Dry run: nothing was signed or changed.' : done]
+  if (summary && (action === 'none' || !isDryRun)) {
+    lines.push(summary.url)
+    for (const { node, chain, kind, address, forwarder, key } of summary.targets) {
+      const detail = key ? `, key ${key}` : kind === 'contract' ? `, called by ${forwarder}` : ''
+      lines.push(`${node}: ${kind} on ${chain} at ${address ?? 'an account that is being opened'}${detail}`)
+    }
+  }
+  console.log(lines.map(oneLine).join('\n'))
+}
+
+/** On a Substrate chain, `address` is the deployment’s account and `key` is the feed’s attribute. */
+const targetsOf = ({ targets, substrateTargets, substrateAccounts }: Deployment) => [
+  ...targets.map(({ node, chain, feed, address, forwarder }) => ({
+    node,
+    chain,
+    kind: feed ? 'feed' : 'contract',
+    address,
+    forwarder,
+    key: null,
+  })),
+  ...substrateTargets.map(({ node, chain, feed }) => ({
+    node,
+    chain,
+    kind: feed ? 'feed' : 'call',
+    address: substrateAccounts.find((account) => account.chain === chain)?.address ?? null,
+    forwarder: null,
+    key: feed?.key ?? null,
+  })),
+]

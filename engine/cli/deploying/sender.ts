@@ -1,0 +1,57 @@
+import type { SignedAct } from '../../deploy/act'
+import type { Graph } from '../../graph/graph'
+import { ApiError, type Client } from '../../sdk/client'
+import type { Deployment } from './find-deployment'
+import { isTransient } from './signed-action'
+
+/**
+ * Sends signed actions, and keeps the deployment’s workflow in the web app equal to the file. One instance serves all attempts of a command,
+ * so that they share one new workflow.
+ */
+export function createSender(client: Client, graph: Graph) {
+  let created: { workflowId: string; revision: number } | undefined
+  let isOutcomeUnknown = false
+
+  return {
+    async send(signed: SignedAct): Promise<void> {
+      const { act } = signed
+      if (act.action === 'deploy' && !created) {
+        const { id, revision } = await client.createWorkflow({ body: { graph } })
+        created = { workflowId: id, revision }
+      }
+      try {
+        if (act.action === 'deploy') await client.deploy({ body: { graph, signed, ...created } })
+        else await client.upgradeDeployment({ params: { id: act.deployment }, body: { graph, signed } })
+      } catch (error) {
+        isOutcomeUnknown ||= isTransient(error)
+        throw error
+      }
+    },
+
+    /** Saves the file as a new revision after an upgrade, unless that would replace edits. Takes the deployment as it was before. */
+    async updateWorkflow({ workflow }: Deployment): Promise<void> {
+      if (!workflow || workflow.deleted) return
+      if (workflow.ahead)
+        return console.error('Warning: the workflow in the web app has edits that were not deployed, so it was not updated.')
+      const saving = client.saveWorkflow({ params: { id: workflow.id }, body: { graph, revision: workflow.revision } })
+      await warnOnFailure(saving, 'the workflow in the web app was not updated')
+    },
+
+    /** Deletes the new workflow if the deployment was refused, or if another job created it first. */
+    async cleanUp(deployment: Deployment | undefined): Promise<void> {
+      if (!created || (deployment ? deployment.workflowId === created.workflowId : isOutcomeUnknown)) return
+      const params = { id: created.workflowId }
+      const deleting = client.getWorkflow({ params }).then(({ deployments }) => deployments.length > 0 || client.deleteWorkflow({ params }))
+      await warnOnFailure(deleting, 'an unused workflow remains in the web app')
+    },
+  }
+}
+
+async function warnOnFailure(request: Promise<unknown>, consequence: string): Promise<void> {
+  try {
+    await request
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error
+    console.error(`Warning: ${consequence}. ${error.message}`)
+  }
+}
