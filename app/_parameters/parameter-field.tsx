@@ -7,7 +7,7 @@ import type { WidgetProps } from '../_editor/inspector/widgets/widget'
 import { JsonWidget } from './json-widget'
 import type { ResolvedField } from './resolve-field'
 
-interface ParameterFieldProps extends Pick<WidgetProps, 'value' | 'error' | 'warning' | 'below'> {
+interface ParameterFieldProps extends Pick<WidgetProps, 'value' | 'error' | 'warning' | 'below' | 'action'> {
   resolved: ResolvedField
   /** Emptying the field restores the default, instead of setting an empty text. A target chain always does. */
   clearsToDefault?: boolean
@@ -33,7 +33,7 @@ export function ParameterField({ resolved, value, clearsToDefault = false, onCha
         field={field}
         node={node}
         defaults={defaults}
-        value={isEmptied && value === undefined ? '' : value}
+        value={isEmptied && (value === undefined || value === field.schema.default) ? '' : value}
         onChange={change}
       />
     </div>

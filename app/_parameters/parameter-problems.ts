@@ -1,4 +1,4 @@
-import { type Binding, type Diagnostic, INPUT_VALUES, type Parameter, TARGET_CHAIN } from '@/engine/core'
+import { type Binding, type Diagnostic, INPUT_VALUES, type Parameter, TARGET_CHAIN, TARGET_CONTRACT } from '@/engine/core'
 
 /** Whether a diagnostic is about a parameter’s value, or about one of the settings that it fills. */
 export function isAboutParameter(diagnostic: Diagnostic, { name, settings }: Parameter): boolean {
@@ -8,7 +8,7 @@ export function isAboutParameter(diagnostic: Diagnostic, { name, settings }: Par
 
 function isAboutSetting({ code, path, port }: Diagnostic, binding: Binding): boolean {
   const [first, second] = binding.path
-  if (first === TARGET_CHAIN && code === 'target_unfit') return true
+  if ((first === TARGET_CHAIN || first === TARGET_CONTRACT) && code === 'target_unfit') return true
   if (first === INPUT_VALUES && port === second) return true
   const bound = `${binding.path.join('.')}.`
   return path !== undefined && (`${path}.`.startsWith(bound) || bound.startsWith(`${path}.`))

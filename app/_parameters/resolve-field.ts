@@ -1,5 +1,5 @@
 import type { Widget } from '@/bricks/kit'
-import { familyOf } from '@/bricks/kit/chain-id'
+import { familyOf, LOCAL_CHAIN } from '@/bricks/kit/chain-id'
 import {
   type Binding,
   type Catalogue,
@@ -10,7 +10,10 @@ import {
   MAX_CUSTOM_DEPTH,
   type Parameter,
   TARGET_CHAIN,
+  TARGET_CONTRACT,
+  valueAt,
 } from '@/engine/core'
+import { isSketched } from '../_editor/catalogue/sketch'
 import { defaultsOf, type FieldSchema, type FormField, formFields, widgetFor } from '../_editor/inspector/schema-fields'
 
 /** The field that edits a parameter, and the built-in brick whose other settings its widget may read. */
@@ -26,6 +29,7 @@ export interface ResolvedField {
 
 /** Widgets that change or read several settings of their brick at once, so that they only work in its own form. */
 const COUPLED_WIDGETS = new Set<Widget>(['substrate-entry', 'substrate-arguments', 'substrate-amounts'])
+const CONTRACT_FIELD: FormField = { name: 'contract', widget: 'contract', schema: { type: 'string' } }
 const NO_NODE: GraphNode = { id: '', brick: '', version: 1, config: {}, position: { x: 0, y: 0 } }
 
 /** Returns the type of a parameter that fills a whole field. */
@@ -42,8 +46,10 @@ export function parameterTypeOf({ widget, schema }: FormField): Parameter['type'
 /** Chooses a parameter’s field: that of the first whole setting that it fills, or else a plain one for its type. */
 export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Parameter): ResolvedField {
   const { node = NO_NODE, path = [] } = builtInSetting(graph, graph.nodes, parameter, 0) ?? {}
-  const brick = findBrick(catalogue, node.brick, node.version)
-  const own = brick && fieldAt(formFields(brick), path)
+  const found = findBrick(catalogue, node.brick, node.version)
+  const brick = found && !isSketched(found) ? found : undefined
+  const isContract = path[0] === TARGET_CONTRACT
+  const own = isContract ? CONTRACT_FIELD : brick && fieldAt(formFields(brick), path)
   const fitting = own && fits(own, parameter) ? own : undefined
   const { widget, schema } = fitting ?? plainField(parameter)
   const isTarget = path[0] === TARGET_CHAIN
@@ -60,7 +66,8 @@ export function resolveField(graph: Graph, catalogue: Catalogue, parameter: Para
         ...(isTarget ? { placeholder: 'the default chain' } : {}),
       },
     },
-    node,
+    // The contract widget suggests the contracts on its brick’s `chain`.
+    node: isContract ? { ...node, config: { chain: valueAt(graph.meta.targets, [node.id, 0, 'chain']) ?? LOCAL_CHAIN } } : node,
     defaults: brick ? defaultsOf(brick) : {},
     isTarget,
     isJson: !fitting && (parameter.type === 'json' || parameter.type === 'list'),

@@ -9,17 +9,21 @@ import { lazyComponent } from '../../_ui/lazy-component'
 import { PastButton } from '../dry-run/past/past-button'
 import { type Json, setConfig } from '../edit/config'
 import { followPair } from '../edit/follow-pair'
+import { commitSetting } from '../parameters/commit-setting'
+import { Promotable } from '../parameters/promotable'
+import { proposeParameter } from '../parameters/propose-parameter'
 import { useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { ExampleCallView } from './example-call'
 import { FixButtons } from './fix-buttons'
 import { NextTimes } from './next-times'
 import { rowNames } from './row-names'
-import { defaultsOf, type FormField, formFields, isMeant, isWide } from './schema-fields'
+import { defaultOf, defaultsOf, type FormField, formFields, isMeant, isWide } from './schema-fields'
 import { WidgetField } from './widgets'
-import type { WidgetProps } from './widgets/widget'
+import { nameOf, type WidgetProps } from './widgets/widget'
 
 const TokenOffer = lazyComponent(() => import('./token/token-offer').then((module) => module.TokenOffer), { rare: true })
+const TargetFields = lazyComponent(() => import('./target-fields').then((module) => module.TargetFields), { rare: true })
 const FeedTargets = lazyComponent(() => import('./feed-targets').then((module) => module.FeedTargets), { rare: true })
 
 /** The form of a brick’s settings. What is typed goes into the graph at once, right or wrong, so undo and autosave hold it; the compiler says what is wrong. */
@@ -37,13 +41,13 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
   const open = readOnly || (opened ?? troubled)
 
   function change(path: readonly (string | number)[], value: Json | undefined) {
-    const { history, commit } = store.getState()
     const step = `config:${node.id}:${path.join('.')}`
-    commit(setConfig(history.present, node.id, path, value), step)
+    const field = path.length === 1 ? fields.find(({ name }) => name === path[0]) : undefined
+    commitSetting(store, { node: node.id, path: [...path], value, standard: field && defaultOf(field) }, step)
     const pair = fields.find(({ name, widget }) => widget === 'pair' && name === path[0])
     if (!pair) return
     const { past, present } = store.getState().history
-    commit({ graph: followPair(past, present, node.id, pair.schema.default) }, step)
+    store.getState().commit({ graph: followPair(past, present, node.id, pair.schema.default) }, step)
   }
   if (fields.length === 0) return <p className="text-ink-3 text-xs">{editorTexts.inspector.noSettings}</p>
   return (
@@ -63,6 +67,7 @@ export function ConfigForm({ node, brick, diagnostics }: { node: GraphNode; bric
       )}
       {open && <Fields fields={advanced} brick={brick} node={node} diagnostics={diagnostics} onChange={change} />}
       {brick.trigger?.watch && !node.disabled && <PastButton className="self-start" />}
+      {brick.settle && <TargetFields node={node} brick={brick} />}
       {brick.settle?.feed && <FeedTargets node={node} />}
       {brick.settle && <ExampleCallView node={node} brick={brick} />}
       {brick.trigger && !brick.trigger.wake && <NextTimes node={node} trigger={brick.trigger} config={brick.config} />}
@@ -96,16 +101,25 @@ function Fields({
     <div className="grid grid-cols-2 gap-x-3 gap-y-2">
       {fields.map((field) => (
         <div key={field.name} data-field={field.name} className={cx('min-w-0', isWide(field) && 'col-span-2')}>
-          <WidgetField
-            field={field}
-            node={node}
-            defaults={defaultsOf(brick)}
-            value={node.config[field.name]}
-            names={rowNames(brick, node.config, field.name)}
-            {...problemsOf(diagnostics, field.name)}
-            onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
-            onChangeSettings={changeSettings}
-          />
+          <Promotable
+            setting={{ node: node.id, path: [field.name] }}
+            title={nameOf(field)}
+            propose={(graph) => proposeParameter(graph, node, brick, field.name)}
+          >
+            {(action) => (
+              <WidgetField
+                action={action}
+                field={field}
+                node={node}
+                defaults={defaultsOf(brick)}
+                value={node.config[field.name]}
+                names={rowNames(brick, node.config, field.name)}
+                {...problemsOf(diagnostics, field.name)}
+                onChange={(value, sub = []) => onChange([field.name, ...sub], value)}
+                onChangeSettings={changeSettings}
+              />
+            )}
+          </Promotable>
           {field.name === tokenFieldOf(brick) && <TokenOffer node={node} brick={brick} />}
         </div>
       ))}

@@ -1,7 +1,7 @@
 'use client'
 import { familyOf } from '@/bricks/kit/chain-id'
 import { chainName } from '@/bricks/kit/chain-names'
-import type { Graph, GraphNode } from '@/engine/core'
+import { expandGraph, type Graph, type GraphNode } from '@/engine/core'
 import { routes } from '../../_client/api'
 import { useQuery } from '../../_client/use-query'
 import { Checkbox } from '../../_ui/checkbox'
@@ -13,7 +13,9 @@ const texts = substrateTexts.targets
 
 /** Adds a feed on a chain to a brick’s targets, or removes it. Its other targets stay. */
 export function setFeedTarget(graph: Graph, id: string, chain: string, isOn: boolean): Graph {
-  const { [id]: before = [], ...others } = graph.meta.targets
+  const { [id]: _own, ...others } = graph.meta.targets
+  // A brick inside a custom brick starts from the targets in its definition.
+  const before = expandGraph(graph).graph.meta.targets[id] ?? []
   const kept = before.filter((target) => target.chain !== chain || target.contract !== 'feed')
   const targets: typeof before = isOn ? [...kept, { chain, contract: 'feed' }] : kept
   return { ...graph, meta: { ...graph.meta, targets: targets.length === 0 ? others : { ...others, [id]: targets } } }
@@ -22,7 +24,7 @@ export function setFeedTarget(graph: Graph, id: string, chain: string, isOn: boo
 /** Chooses the chains on which a brick writes its feed. It is shown only where a Substrate chain is a choice. */
 export function FeedTargets({ node }: { node: GraphNode }) {
   const store = useEditorStore()
-  const targets = useEditor((state) => state.history.present.meta.targets[node.id])
+  const targets = expandGraph(useEditor((state) => state.history.present)).graph.meta.targets[node.id]
   const query = useQuery(routes.listChains, {})
   if (query.state !== 'ready') return null
   const { chains, substrateChains } = query.data

@@ -1,7 +1,8 @@
 /** Where a field stands in the form, for focusing it from elsewhere. */
 export const FIELD_MARK = 'data-field'
 
-const CONTROLS = 'input, textarea, [contenteditable=true], select, [role=combobox], [role=switch], [role=checkbox], [role=radio], button'
+const CONTROLS =
+  'input, textarea, [contenteditable=true], select, [role=combobox], [role=switch], [role=checkbox], [role=radio], button:not([data-field-action])'
 
 /** Puts the focus into a field of the form, or the first there is; false when there is none in view. */
 export function focusField(root: ParentNode, name?: string): boolean {

@@ -1,11 +1,12 @@
 'use client'
 import { CircleHelp, Ellipsis, TriangleAlert } from 'lucide-react'
 import { useMemo } from 'react'
-import { type Diagnostic, findBrick, fixesOf, type GraphNode, INPUT_VALUES } from '@/engine/core'
+import { type Diagnostic, findBrick, findDefinition, type GraphNode, INPUT_VALUES } from '@/engine/core'
 import { BrickTile } from '../../_marks/brick-icon'
 import { Button } from '../../_ui/button'
 import { ButtonLink } from '../../_ui/button-link'
 import { IconButton } from '../../_ui/icon-button'
+import { lazyComponent } from '../../_ui/lazy-component'
 import { Menu } from '../../_ui/menu'
 import { Skeleton } from '../../_ui/skeleton'
 import { uiTexts } from '../../_ui/texts'
@@ -18,11 +19,14 @@ import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
 import { ConfigForm } from './config-form'
 import { BrickData } from './data/brick-data'
-import { FixButtons } from './fix-buttons'
 import { FormSceneProvider } from './form-scene'
+import { instanceTexts } from './instance/texts'
+import { Problems } from './problems'
 import { formFields } from './schema-fields'
 import { TypedInputs } from './typed-inputs'
 import { useScene } from './use-scene'
+
+const InstancePanel = lazyComponent(() => import('./instance/instance-panel').then((module) => module.InstancePanel), { rare: true })
 
 /** Settings, problems and data of one brick, once its definition is here. */
 export function OneBrick({ node }: { node: GraphNode }) {
@@ -47,6 +51,7 @@ function Known({ node }: { node: GraphNode }) {
   const zone = useFaces().get(node.id)?.zone
   const menu = useMenuEntries('brick')
   const brick = findBrick(catalogue, node.brick, node.version)
+  const definition = useEditor((state) => findDefinition(state.history.present.meta.definitions, node))
   const scene = useScene(node)
   const { diagnostics } = scene
   const dataTypes = useMemo(() => ({ inputs: scene.inputs, outputs: scene.outputs }), [scene.inputs, scene.outputs])
@@ -55,17 +60,18 @@ function Known({ node }: { node: GraphNode }) {
   const hasField = ({ path }: Diagnostic) => fields.has(path?.split('.')[0] ?? '')
   const { runsOn } = editorTexts.inspector
   const runs = zone && (zone === 'worker' ? runsOn.worker(n) : brick?.kind === 'effect' ? runsOn.told : runsOn[zone])
+  const about = definition ? instanceTexts.about(definition.version) : [brick && kindName(brick.kind), runs].filter(Boolean).join(' · ')
   return (
     <FormSceneProvider scene={scene}>
       <header className="flex items-center gap-2.5 px-4 pt-3 pb-2.5">
         <BrickTile name={brick?.icon} dashed={!brick} />
         <div className="min-w-0 flex-1">
           <h2 className="truncate font-strong text-sm leading-tight">{brick?.title ?? node.brick}</h2>
-          <p className="truncate text-ink-3 text-xs">{[brick && kindName(brick.kind), runs].filter(Boolean).join(' · ')}</p>
+          <p className="truncate text-ink-3 text-xs">{about}</p>
         </div>
         {brick && (
           <ButtonLink
-            href={`/docs/bricks/${brick.id}`}
+            href={definition ? '/docs/custom-bricks' : `/docs/bricks/${brick.id}`}
             variant="ghost"
             square
             aria-label={editorTexts.inspector.help}
@@ -83,21 +89,25 @@ function Known({ node }: { node: GraphNode }) {
           />
         )}
       </header>
-      <fieldset role="none" disabled={readOnly} className="min-w-0 px-4 pb-4">
-        {brick ? (
-          <ConfigForm node={node} brick={brick} diagnostics={diagnostics} />
-        ) : (
-          <>
-            <p className="text-ink-2 text-xs">{editorTexts.inspector.unknown}</p>
-            <pre className="figures mt-2 overflow-x-auto rounded-2 border border-line bg-field p-2 text-2xs">
-              {JSON.stringify(node.config, null, 2)}
-            </pre>
-          </>
-        )}
-        {brick && <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />}
-        {/* Below the fields, which would move under the hand of whoever types into them. */}
-        <Problems diagnostics={diagnostics.filter((one) => !hasField(one))} />
-      </fieldset>
+      {brick && definition ? (
+        <InstancePanel node={node} brick={brick} definition={definition} diagnostics={diagnostics} />
+      ) : (
+        <fieldset role="none" disabled={readOnly} className="min-w-0 px-4 pb-4">
+          {brick ? (
+            <ConfigForm node={node} brick={brick} diagnostics={diagnostics} />
+          ) : (
+            <>
+              <p className="text-ink-2 text-xs">{editorTexts.inspector.unknown}</p>
+              <pre className="figures mt-2 overflow-x-auto rounded-2 border border-line bg-field p-2 text-2xs">
+                {JSON.stringify(node.config, null, 2)}
+              </pre>
+            </>
+          )}
+          {brick && <TypedInputs node={node} brick={brick} diagnostics={diagnostics} />}
+          {/* Below the fields, which would move under the hand of whoever types into them. */}
+          <Problems diagnostics={diagnostics.filter((one) => !hasField(one))} />
+        </fieldset>
+      )}
       <BrickData node={node} brick={brick} inputs={scene.seen.inputs} types={dataTypes} />
       <Elsewhere node={node.id} />
     </FormSceneProvider>
@@ -105,24 +115,6 @@ function Known({ node }: { node: GraphNode }) {
 }
 
 const kindName = (kind: string): string => kind.charAt(0).toUpperCase() + kind.slice(1)
-
-/** What is wrong with the brick as a whole, or with a setting that has no field. */
-function Problems({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
-  if (diagnostics.length === 0) return null
-  return (
-    <ul className="mt-3 flex flex-col gap-2">
-      {diagnostics.map((one) => (
-        <li
-          key={`${one.code}${one.port ?? ''}${one.path ?? ''}`}
-          className={`rounded-2 px-2.5 py-2 text-xs ${one.severity === 'error' ? 'bg-bad-soft' : 'bg-warn-soft'}`}
-        >
-          <p>{one.message}</p>
-          <FixButtons fixes={fixesOf(one)} className="mt-1.5" />
-        </li>
-      ))}
-    </ul>
-  )
-}
 
 /** Problems of other bricks: the next one is a press away. */
 function Elsewhere({ node }: { node: string }) {

@@ -4,6 +4,9 @@ import { type Diagnostic, type Graph, type GraphNode, INPUT_VALUES, inputValues,
 import { Field } from '../../_ui/field'
 import { TextInput } from '../../_ui/text-input'
 import { setInputValue } from '../edit/config'
+import { commitSetting } from '../parameters/commit-setting'
+import { Promotable } from '../parameters/promotable'
+import { proposeInputParameter } from '../parameters/propose-parameter'
 import { useEditor, useEditorStore } from '../state/context'
 import { editorTexts } from '../texts'
 import { formFields, isMeant } from './schema-fields'
@@ -43,23 +46,36 @@ export function TypedInputs({ node, brick, diagnostics }: { node: GraphNode; bri
     <fieldset className="mt-2 flex min-w-0 flex-col gap-1" disabled={readOnly} onBlur={() => store.getState().seal()}>
       <legend className="mb-1.5 font-strong text-sm">{texts.inputs}</legend>
       {open.map(({ port, title, type, value }) => (
-        <Field
+        <Promotable
           key={port}
-          label={title}
-          hint={<span className="figures">{type}</span>}
-          error={diagnostics.find(({ path }) => path === `${INPUT_VALUES}.${port}`)?.message}
+          setting={{ node: node.id, path: [INPUT_VALUES, port] }}
+          title={title}
+          propose={(now) => proposeInputParameter(now, node, port, title, type)}
         >
-          <TextInput
-            mono
-            value={value ?? ''}
-            placeholder={texts.typeValue}
-            onChange={({ target }) => {
-              const state = store.getState()
-              const text = target.value === '' ? undefined : target.value
-              state.commit(setInputValue(state.history.present, node.id, port, text), `input:${node.id}:${port}`)
-            }}
-          />
-        </Field>
+          {(action) => (
+            <Field
+              label={title}
+              hint={
+                <span className="flex items-baseline gap-1.5">
+                  <span className="figures">{type}</span>
+                  {action}
+                </span>
+              }
+              error={diagnostics.find(({ path }) => path === `${INPUT_VALUES}.${port}`)?.message}
+            >
+              <TextInput
+                mono
+                value={value ?? ''}
+                placeholder={texts.typeValue}
+                onChange={({ target }) => {
+                  const text = target.value === '' ? undefined : target.value
+                  const edit = () => setInputValue(store.getState().history.present, node.id, port, text)
+                  commitSetting(store, { node: node.id, path: [INPUT_VALUES, port], value: text, edit }, `input:${node.id}:${port}`)
+                }}
+              />
+            </Field>
+          )}
+        </Promotable>
       ))}
     </fieldset>
   )

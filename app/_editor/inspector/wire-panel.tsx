@@ -1,6 +1,6 @@
 'use client'
 import { ArrowRight, CircleAlert, Trash2 } from 'lucide-react'
-import { fixesOf, type Wire } from '@/engine/core'
+import { expandGraph, fixesOf, innerOutput, type Wire } from '@/engine/core'
 import { TypeGlyph } from '../../_marks/type-glyph'
 import { Button } from '../../_ui/button'
 import { useFaces } from '../canvas/faces-context'
@@ -26,14 +26,16 @@ export function WirePanel({ wire }: { wire: Wire }) {
   const seenBy = useEditor((state) => state.dry.seenBy)
   const readOnly = useEditor((state) => state.readOnly)
   const all = useEditor((state) => state.compiled.result.diagnostics)
-  const pinned = useEditor((state) => state.history.present.meta.pins?.[wire.from.node])
+  const graph = useEditor((state) => state.history.present)
+  // Traces and pins belong to the built-in brick that gives the value.
+  const { node: origin, port } = innerOutput(expandGraph(graph), wire.from)
+  const pinned = graph.meta.pins?.[origin]
   const menu = useMenuEntries('wire')
   const from = faces.get(wire.from.node)
   const to = faces.get(wire.to.node)
   const type = from?.ports.find(({ id, side }) => id === wire.from.port && (side === 'right' || side === 'bottom'))?.type ?? 'json'
   const problems = all.filter(({ node, port }) => node !== undefined && port !== undefined && samePort({ node, port }, wire.to))
-  const source = run.state === 'done' ? traceOf(run.result, wire.from.node, seenBy) : undefined
-  const { port } = wire.from
+  const source = run.state === 'done' ? traceOf(run.result, origin, seenBy) : undefined
   const value = pinned ? pinned[port] : source?.items ? source.items.map(({ outputs }) => outputs[port] ?? null) : source?.outputs[port]
   const go = (node: string) => {
     store.getState().canvas?.focus(node)

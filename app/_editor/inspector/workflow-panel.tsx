@@ -1,4 +1,5 @@
 'use client'
+import { expandGraph, outermostId } from '@/engine/core'
 import { Field } from '../../_ui/field'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { MonoId } from '../../_ui/mono'
@@ -9,6 +10,8 @@ import { useEditor, useEditorStore } from '../state/context'
 import { useBundleId } from '../state/use-bundle-id'
 import { editorTexts } from '../texts'
 
+const ParameterList = lazyComponent(() => import('../parameters/parameter-list').then((module) => module.ParameterList), { rare: true })
+const UpdateOffer = lazyComponent(() => import('../custom/update/update-offer').then((module) => module.UpdateOffer), { rare: true })
 const ChainName = lazyComponent(() => import('../show/chain-name').then(({ ChainName }) => ChainName))
 
 /** What the whole workflow is for, and what its bundle may reach: shown while no brick is selected. */
@@ -40,6 +43,8 @@ export function WorkflowPanel() {
           onBlur={() => store.getState().seal()}
         />
       </Field>
+      {graph.meta.definitions && <UpdateOffer />}
+      {graph.meta.parameters && <ParameterList />}
       <Facts
         title={texts.reads}
         lines={compiled ? [...compiled.permissions.hosts, ...compiled.permissions.chainsRead] : undefined}
@@ -49,7 +54,8 @@ export function WorkflowPanel() {
       <Facts
         title={texts.writes}
         lines={compiled?.settlements.map(
-          ({ node, interface: signature, call }) => `${faces.get(node)?.title ?? node}: ${call?.name ?? signature}`,
+          ({ node, interface: signature, call }) =>
+            `${faces.get(outermostId(expandGraph(graph), node))?.title ?? node}: ${call?.name ?? signature}`,
         )}
         none={compiled ? texts.writesNothing : texts.incomplete}
       />
@@ -82,8 +88,9 @@ function Facts({ title, lines, chains, none }: FactsProps) {
       <h3 className="mb-1 font-medium text-ink-2 text-xs">{title}</h3>
       {lines && lines.length > 0 ? (
         <ul className="rounded-2 border border-line bg-field">
-          {lines.map((line) => (
-            <li key={line} className="figures truncate border-line border-t px-2 py-1 text-2xs first:border-t-0" title={line}>
+          {lines.map((line, at) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two bricks can give the same line
+            <li key={at} className="figures truncate border-line border-t px-2 py-1 text-2xs first:border-t-0" title={line}>
               {chains?.includes(line) ? <ChainName id={line} /> : line}
             </li>
           ))}

@@ -12,6 +12,8 @@ import {
   type Json,
   type Parameter,
   TARGET_CHAIN,
+  TARGET_CONTRACT,
+  type Target,
   valueAt,
 } from '@/engine/core'
 import { parameterTypeOf } from '../../_parameters/resolve-field'
@@ -41,11 +43,15 @@ export function proposeInputParameter(graph: Graph, node: GraphNode, port: strin
   return propose(graph, setting, { label, type: types === 'decimal' ? 'decimal' : 'text' }, valueAt(inputValues(node), [port]))
 }
 
-/** Proposes a parameter for the chain that a settle brick writes to. */
-export function proposeTargetParameter(graph: Graph, node: GraphNode): Parameter {
-  const described = { label: 'Target chain', help: 'The chain that the workflow writes to.', type: 'chain' } as const
-  const chain = valueAt(graph.meta.targets, [node.id, 0, 'chain'])
-  return propose(graph, { node: node.id, path: [TARGET_CHAIN] }, described, chain)
+const TARGET_FIELDS = {
+  chain: { key: TARGET_CHAIN, label: 'Target chain', help: 'The chain that the workflow writes to.', type: 'chain' },
+  contract: { key: TARGET_CONTRACT, label: 'Target contract', help: 'The contract that the workflow calls.', type: 'text' },
+} as const
+
+/** Proposes a parameter for the chain or the contract that a settle brick writes to. */
+export function proposeTargetParameter(graph: Graph, node: GraphNode, field: keyof Target = 'chain'): Parameter {
+  const { key, ...described } = TARGET_FIELDS[field]
+  return propose(graph, { node: node.id, path: [key] }, described, valueAt(graph.meta.targets, [node.id, 0, field]))
 }
 
 function propose(graph: Graph, setting: Binding, { label, help, type, choices }: Described, value: Json | undefined): Parameter {

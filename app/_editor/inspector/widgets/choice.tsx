@@ -38,10 +38,13 @@ export function SelectWidget(props: WidgetProps) {
 
 /** On or off. */
 export function ToggleWidget(props: WidgetProps) {
-  const { field, error, onChange } = props
+  const { field, error, action, onChange } = props
   return (
     <div className="col-span-2 py-1">
-      <Switch checked={shownValue(props) === true} onCheckedChange={onChange} label={nameOf(field)} />
+      <div className="flex items-center justify-between gap-2">
+        <Switch checked={shownValue(props) === true} onCheckedChange={onChange} label={nameOf(field)} />
+        {action}
+      </div>
       {field.schema.description && <p className="text-2xs text-ink-3">{field.schema.description}</p>}
       {error !== undefined && <p className="text-2xs text-bad">{error}</p>}
     </div>

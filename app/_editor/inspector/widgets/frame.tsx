@@ -8,7 +8,7 @@ import { nameOf, type WidgetProps } from './widget'
 
 /** What stands around every widget: its name, what it is for, what is wrong, and the way back to the default once it was changed. */
 export function WidgetFrame({
-  props: { field, value, error, warning, below, onChange },
+  props: { field, value, error, warning, below, action, onChange },
   hint,
   help,
   group = false,
@@ -33,7 +33,7 @@ export function WidgetFrame({
         warning={warning}
         group={group}
         hint={
-          hint === undefined && !changed ? undefined : (
+          hint === undefined && !changed && !action ? undefined : (
             <span className="flex items-baseline gap-1.5">
               {hint}
               {changed && (
@@ -47,6 +47,7 @@ export function WidgetFrame({
                   <RotateCcw size={11} aria-hidden="true" />
                 </button>
               )}
+              {action}
             </span>
           )
         }

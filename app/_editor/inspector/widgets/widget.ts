@@ -15,6 +15,8 @@ export interface WidgetProps {
   warning?: string | undefined
   /** What stands below the field, such as clicks that mend it. */
   below?: ReactNode
+  /** A button beside the label, such as “Make parameter”. */
+  action?: ReactNode
   /** What the rows of a map may be called. */
   names?: readonly { value: string; note: string }[] | undefined
   onChange: (value: Json | undefined, path?: readonly (string | number)[]) => void

@@ -1,0 +1,40 @@
+'use client'
+import { type Diagnostic, fixesOf } from '@/engine/core'
+import { Button } from '../../_ui/button'
+import { useEditorStore } from '../state/context'
+import { FixButtons } from './fix-buttons'
+import { instanceTexts } from './instance/texts'
+
+/** The problems of a brick as a whole, or of a setting that has no field. */
+export function Problems({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
+  if (diagnostics.length === 0) return null
+  return (
+    <ul className="mt-3 flex flex-col gap-2">
+      {diagnostics.map((one) => (
+        <li
+          key={`${one.code}${one.port ?? ''}${one.path ?? ''}${one.inside ? JSON.stringify(one.inside) : ''}`}
+          className={`break-words rounded-2 px-2.5 py-2 text-xs ${one.severity === 'error' ? 'bg-bad-soft' : 'bg-warn-soft'}`}
+        >
+          <p>{one.message}</p>
+          <FixButtons fixes={fixesOf(one)} className="mt-1.5" />
+          <ShowInside diagnostic={one} />
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Opens a custom brick at the brick that a diagnostic is about. It draws nothing for any other diagnostic. */
+export function ShowInside({ diagnostic: { node, inside } }: { diagnostic: Diagnostic }) {
+  const store = useEditorStore()
+  if (node === undefined || !inside) return null
+  return (
+    <Button
+      size="sm"
+      className="mt-1.5"
+      onClick={() => store.getState().set({ overlay: { kind: 'custom-inside', node, inner: inside.node } })}
+    >
+      {instanceTexts.showInside}
+    </Button>
+  )
+}
