@@ -67,7 +67,7 @@ export function updateParameter(graph: Graph, before: Parameter, after: Paramete
 function clearUnset(graph: Graph, { default: value, settings }: Parameter): Graph {
   if (value !== undefined) return graph
   return settings
-    .filter(({ text, path }) => text === undefined && path[0] !== TARGET_CHAIN && typeof path.at(-1) === 'string')
+    .filter(({ text, path }) => text === undefined && !targetFieldOf({ path }) && typeof path.at(-1) === 'string')
     .reduce((now, { node, path }) => setConfig(now, node, path, undefined).graph, graph)
 }
 
