@@ -1,6 +1,6 @@
 /** The texts of the dialog that publishes a workflow. */
 export const publishTexts = {
-  title: 'Publish as a template',
+  title: 'Publish to gallery',
   lead: 'A copy of this workflow appears in the gallery, with a form for its parameters.',
   name: 'Name',
   noName: 'Enter a name for the template.',

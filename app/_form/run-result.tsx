@@ -1,4 +1,5 @@
-import type { DryRunOutcome, Step, TraceView } from '@/engine/core'
+import { isPrice } from '@/bricks/kit'
+import type { Compiled, DryRunOutcome, Step, TraceView } from '@/engine/core'
 import { brickTitle } from '../_deploy/brick-title'
 import { agreedValue, marksOf, outcomeSentence } from '../_editor/dry-run/view'
 import { sayJudged, sayValue } from '../_editor/show/values'
@@ -53,7 +54,7 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
       {ok && outputs.length > 0 && (
         <ul aria-label={texts.outputs} className="flex flex-col gap-3">
           {outputs.map(({ step, trace }) => (
-            <Output key={step.id} title={titleOf(step.id)} step={step} trace={trace} types={runnable.compiled.types} />
+            <Output key={step.id} title={titleOf(step.id)} step={step} trace={trace} compiled={runnable.compiled} />
           ))}
         </ul>
       )}
@@ -73,17 +74,26 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
   )
 }
 
-function Output({ title, step, trace, types }: { title: string; step: Step; trace: TraceView; types: Readonly<Record<string, string>> }) {
+/** Records and lists are shown in full, where the editor’s wires only count their entries. */
+const formatWritten = (value: unknown, type: string | undefined): string =>
+  typeof value === 'object' && value !== null && !isPrice(value) ? JSON.stringify(value) : sayValue(value, type)
+
+function Output({ title, step, trace, compiled }: { title: string; step: Step; trace: TraceView; compiled: Compiled }) {
   const isWrite = trace.state === 'ok' && step.kind === 'settle'
+  const point = compiled.settlements.find(({ node }) => node === step.id)
+  // An answer’s request is not written. It is shown only if there is no response, as for randomness.
+  const hidden =
+    point?.answer && Object.keys(step.inputs).some((port) => port !== 'run' && port !== 'request') ? ['run', 'request'] : ['run']
   const values = Object.entries(step.inputs).flatMap(([port, from]) =>
-    isWrite && port !== 'run' && Object.hasOwn(trace.inputs, port)
-      ? [{ port, text: sayValue(trace.inputs[port], types[`${from.node}.${from.port}`]) }]
+    isWrite && !hidden.includes(port) && Object.hasOwn(trace.inputs, port)
+      ? [{ port, text: formatWritten(trace.inputs[port], compiled.types[`${from.node}.${from.port}`]) }]
       : [],
   )
   return (
     <li>
       <p className="text-ink-3">
         {trace.state !== 'ok' ? texts.skipped : isWrite ? texts.writes : texts.sends} · {title}
+        {point?.feed?.description && ` · ${point.feed.description}`}
       </p>
       {values.map(({ port, text }) => (
         <p key={port} className={values.length === 1 && text.length <= 24 ? 'figures text-xl leading-tight' : 'figures line-clamp-6'}>
