@@ -6,6 +6,9 @@ import { readSecretFile } from './secret-file'
 /** The options of every command that calls an installation’s API. */
 export const REMOTE_OPTIONS = { url: { type: 'string' }, 'token-file': { type: 'string' } } as const
 
+export const REMOTE_HELP = `  --url URL            the installation, with its base path (default: PHAT_URL)
+  --token-file FILE    a file with an API token (default: the token in PHAT_TOKEN)`
+
 export interface Remote {
   client: Client
   /** The installation’s URL without a trailing slash, for links to its pages. */
