@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { writeCatalogue, writeLoaders } from './generate/catalogue.mjs'
+import { loadApi, renderClient } from './generate/client.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './generate/docs.mjs'
 import { loadDefinitions } from './generate/load-definitions.mjs'
 import { renderSdkBricks } from './generate/sdk/bricks.mjs'
@@ -22,6 +23,7 @@ if (!process.exitCode) {
   update('bricks/README.md', renderBrickIndex(bricks))
   update('docs/errors.md', renderErrorIndex(codeGroups))
   update('docs/editor.md', renderShortcuts(readFileSync(path.join(root, 'docs/editor.md'), 'utf8'), commands))
+  update('engine/sdk/client/operations.gen.ts', renderClient(await loadApi(root)))
 }
 
 if (!check) {

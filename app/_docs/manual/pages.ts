@@ -20,6 +20,17 @@ export const manualPages = [
     icon: 'upload',
     text: 'Migrate from Chainlink, Switchboard, n8n or Node-RED.',
   },
+  { id: 'parameters', group: 'build', title: 'Parameters', icon: 'ruler', text: 'Turn settings into the fields of a form.' },
+  {
+    id: 'custom-bricks',
+    group: 'build',
+    title: 'Custom bricks',
+    icon: 'box',
+    text: 'Save bricks as one, then reuse, update and share it.',
+  },
+  { id: 'typescript', group: 'build', title: 'TypeScript', icon: 'code', text: 'Build and test workflows in code.' },
+  { id: 'ci', group: 'build', title: 'Deploy from CI', icon: 'send', text: 'Deploy from a pipeline, and call the API from TypeScript.' },
+  { id: 'mcp', group: 'build', title: 'Assistants (MCP)', icon: 'plug', text: 'Let an assistant build and test workflows.' },
   { id: 'stress-test', group: 'build', title: 'Stress test', icon: 'gauge', text: 'Find bad responses that would reach the chain.' },
   { id: 'chain-triggers', group: 'build', title: 'Chain triggers', icon: 'radio', text: 'Start runs on events, thresholds and blocks.' },
   {
