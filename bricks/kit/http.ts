@@ -12,14 +12,6 @@ export interface RetryPolicy {
 const MAX_RETRY_AFTER_MS = 5000
 
 /**
- * Returns a URL’s host in the form that permissions use: with `:port` only if the port is not the scheme’s default.
- *
- * @example
- * hostOf('https://api.example.com:443/price') // => 'api.example.com'
- */
-export const hostOf = (url: string): string => new URL(url).host
-
-/**
  * Sends a request and resolves with a 2xx response. Transient failures (timeouts, 429, 5xx) are retried with exponential backoff.
  * @throws {Fault} the faults of {@link refuseStatus} and of `host.http`.
  *

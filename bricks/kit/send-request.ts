@@ -1,6 +1,6 @@
 import { Fault } from './fault'
 import type { Host, HttpReply, HttpRequest } from './host'
-import { hostOf } from './http'
+import { hostOf } from './host-of'
 import { refuseStatus } from './http-status'
 import { findReportedError, isTransientStoreError, requestedDelayMs } from './receiver-reply'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from './redirect'

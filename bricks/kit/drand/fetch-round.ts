@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { Fault, type MissedSource } from '../fault'
 import type { Hex } from '../hex'
 import type { Host, HttpRequest } from '../host'
-import { hostOf } from '../http'
+import { hostOf } from '../host-of'
 import type { Beacon } from './beacons'
 
 /** The limits of one request to a relay. A round’s reply has about 210 bytes. */

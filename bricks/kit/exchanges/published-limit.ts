@@ -1,4 +1,4 @@
-import { hostOf } from '../http'
+import { hostOf } from '../host-of'
 import type { PublishedLimit } from './exchange'
 import { exchanges } from './exchanges'
 
