@@ -26,7 +26,7 @@ import { withMembers } from '../edit/group-frame'
 import { connect } from '../edit/nodes'
 import { wireToBrick } from '../edit/port-on-brick'
 import { reconnect, withoutWire } from '../edit/reconnect'
-import { BRICK_MIME } from '../palette/brick-mime'
+import { BRICK_FILE_MIME, BRICK_MIME } from '../palette/brick-mime'
 import { dropCustomBrick } from '../palette/drop-custom-brick'
 import { useEditorStore } from '../state/context'
 import type { PortEnd } from '../state/store'
@@ -227,6 +227,7 @@ export function useCanvasActs(readOnly: boolean) {
         if (id === '' || readOnly) return
         event.preventDefault()
         const at = flow.screenToFlowPosition({ x: event.clientX, y: event.clientY })
+        if (splice.placeCustom(event.dataTransfer.getData(BRICK_FILE_MIME), at)) return
         if (!dropCustomBrick(store, event, at)) splice.place(id, at)
       },
       onNodeDrag: (event: MouseEvent | TouchEvent | ReactMouseEvent, { id }: { id: string }, all: readonly unknown[]) => {

@@ -1,6 +1,8 @@
 'use client'
 import { useReactFlow } from '@xyflow/react'
 import { useMemo, useRef } from 'react'
+import { parseGraphText } from '@/engine/core'
+import { libraryBrick, withInstance } from '../custom/library/library-brick'
 import type { Point } from '../edit/geometry'
 import { addNode, spliceNode } from '../edit/nodes'
 import { leadThrough, throughNode, throughOf } from '../edit/splice'
@@ -33,9 +35,9 @@ export function useSplice() {
       if (carried && carried.over !== over) store.getState().set({ carried: { ...carried, over } })
     }
     const fitNew = (brickId: string, at: Point) => {
-      const { bricks, compiled } = store.getState()
+      const { bricks, compiled, carried } = store.getState()
       const wire = under(at)
-      const brick = bricks.find(({ id }) => id === brickId)
+      const brick = carried?.brick ?? bricks.find(({ id }) => id === brickId)
       const through = wire && brick && throughOf(brick, {}, wire, compiled.views)
       return wire && brick && through ? { wire, brick, through } : undefined
     }
@@ -58,6 +60,21 @@ export function useSplice() {
         state.add(found ? spliceNode(graph, brick, found.wire.to, found.through) : addNode(graph, brick, { x: at.x - 89, y: at.y - 24 }))
         state.announce(found ? editorTexts.splice.done(brick.title) : editorTexts.splice.added(brick.title))
         state.set({ carried: undefined, aside: 'brick' })
+      },
+      /** A custom brick of the list is dropped, as the text of its brick file. Returns false unless it went into a wire. */
+      placeCustom(text: string, at: Point): boolean {
+        const state = store.getState()
+        const found = state.carried?.brick && fitNew(state.carried.id, at)
+        if (!found) return false
+        const parsed = parseGraphText(text)
+        const custom = parsed.ok ? libraryBrick(parsed.graph, state.catalogue) : undefined
+        const edit = custom && withInstance(custom, spliceNode(state.history.present, custom.brick, found.wire.to, found.through))
+        if (!edit) return false
+        state.seal()
+        state.add(edit)
+        state.announce(editorTexts.splice.done(found.brick.title))
+        state.set({ carried: undefined, aside: 'brick' })
+        return true
       },
       /** A brick of the canvas is dragged. */
       drag(id: string, at: Point) {

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type Brick, type BrickKind, type BrickRow, type InputPort, inputPorts, onwardPorts, truncate } from '@/bricks/kit'
+import { type Brick, type BrickKind, type BrickRow, type InputPort, inputPorts, onwardPorts, parseType, truncate } from '@/bricks/kit'
 import { type BrickDefinition, type Catalogue, definitionsUsed, findBrick, type Graph, isCustom } from '@/engine/core'
 import { brickIconOf } from '../../_marks/custom-icon-names'
 
@@ -50,9 +50,12 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
     needs: [],
     config: ANY_SETTINGS,
     inputs: Object.fromEntries(
-      inputs.map((port) => [port.name, { title: port.label, accepts: [port.type], optional: port.type === 'signal' }]),
+      inputs.map((port) => [
+        port.name,
+        { title: port.label, accepts: [port.type === 'any' ? 'any' : knownType(port.type)], optional: port.type === 'signal' },
+      ]),
     ),
-    outputs: Object.fromEntries(outputs.map((port) => [port.name, port.type])),
+    outputs: Object.fromEntries(outputs.map((port) => [port.name, knownType(port.type)])),
     subtitle: (config) =>
       rows(config)
         .slice(0, 3)
@@ -63,6 +66,16 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
   }
   origins.set(brick, { definition, kinds })
   return brick
+}
+
+/** A port’s type comes from a file, and wiring throws on one that does not parse. */
+function knownType(type: string): string {
+  try {
+    parseType(type)
+    return type
+  } catch {
+    return 'json'
+  }
 }
 
 function formatValue(value: unknown): string {

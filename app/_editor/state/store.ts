@@ -97,8 +97,8 @@ export interface EditorState {
   wiring: Wiring | undefined
   /** Where bricks and notes that are dragged stand for the moment. The graph follows once they are let go, so that nothing but the canvas looks at each step. */
   moving: ReadonlyMap<string, Point> | undefined
-  /** What is dragged over the canvas, a brick of the list or of the graph, and the wire it would be put into. */
-  carried: { id: string; over: string | undefined } | undefined
+  /** What is dragged over the canvas, a brick of the list or of the graph, and the wire it would be put into. A custom brick from the list comes with its `brick`. */
+  carried: { id: string; over: string | undefined; brick?: Brick } | undefined
   /** The note or group whose words are typed on the canvas. */
   editing: string | undefined
   /** Goes to the next graph; edits with the same `merge` in a row are one step of undo. An edit that took a while to make is given as a function: others may have come before it. */
