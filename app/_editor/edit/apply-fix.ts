@@ -2,9 +2,9 @@ import { type Brick, inputPorts, onwardPorts, outputTypes } from '@/bricks/kit'
 import { allNodeIds, type Catalogue, type Fix, type Graph, newestBrick, type Wire } from '@/engine/core'
 import { renameSetting, setNamed, upgradeNode } from './config'
 import { setDisabled } from './disable'
-import type { Point } from './geometry'
 import { keepSecret } from './keep-secret'
 import { addNode, connect, type Edit, removeNodes, removeWires, samePort, spliceNode, type Through } from './nodes'
+import { freePlace } from './place-next'
 
 /** Carries out a diagnostic’s fix; undefined when it no longer fits the graph. */
 export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | undefined {
@@ -66,10 +66,4 @@ function throughPorts(brick: Brick, config: Readonly<Record<string, unknown>> = 
   return enter === undefined || leave === undefined ? undefined : { in: enter, out: leave }
 }
 
-/** A place beside everything that is drawn. */
-export function freePlace({ nodes }: Graph, side: 'left' | 'right'): Point {
-  if (nodes.length === 0) return { x: 0, y: 0 }
-  const xs = nodes.map(({ position }) => position.x)
-  const ys = nodes.map(({ position }) => position.y)
-  return { x: side === 'left' ? Math.min(...xs) - 264 : Math.max(...xs) + 264, y: Math.min(...ys) }
-}
+export { freePlace }

@@ -37,3 +37,11 @@ export function placeBeside(graph: Graph, catalogue: Catalogue, id: string, next
     y: y + Math.max(BELOW, height + 48),
   }
 }
+
+/** A place beside everything that is drawn. */
+export function freePlace({ nodes }: Graph, side: 'left' | 'right'): Point {
+  if (nodes.length === 0) return { x: 0, y: 0 }
+  const xs = nodes.map(({ position }) => position.x)
+  const ys = nodes.map(({ position }) => position.y)
+  return { x: side === 'left' ? Math.min(...xs) - 264 : Math.max(...xs) + 264, y: Math.min(...ys) }
+}
