@@ -1,5 +1,5 @@
 import type { Graph } from '@/engine/core'
-import { carryHistory } from '../versions/carry-history'
+import { renameHistory } from '../state/history'
 import { restoreNextDraft, storeDraft } from './draft-recovery'
 import type { Refused, SaveOutcome } from './keeper'
 import { RemoteChanges, type SaveLoop } from './remote-changes'
@@ -126,7 +126,7 @@ export class Autosave implements SaveLoop {
     const { present, parts } = this.session
     const next = present === sent ? stored : present.name === sent.name ? { ...present, name: outcome.name } : present
     const state = parts.store.getState()
-    if (next !== present) state.follow(carryHistory(state.history, next))
+    if (next !== present) state.follow(renameHistory(state.history, next))
     return stored
   }
 

@@ -1,9 +1,9 @@
 import type { Graph } from '@/engine/core'
-import { carryHistory } from '../versions/carry-history'
-import { mergeGraphs } from '../versions/merge/merge-graphs'
+import { toProblem } from '../../_client/problem'
 import { same } from '../versions/same'
 import { storeDraft } from './draft-recovery'
 import type { Kept, Refused } from './keeper'
+import { loadMergeCode, type MergeCode, mergeCode } from './merge-code'
 import type { SaveSession } from './save-session'
 import { conflictOver } from './save-state'
 
@@ -31,7 +31,7 @@ export class RemoteChanges {
     const { id, revision } = view.getState()
     if (id === undefined || busy || sending || closed) return
     const remote = await parts.keeper.later(id, revision)
-    if (remote) this.receive(remote)
+    if (remote) await this.receiveOnceLoaded(remote)
   }
 
   /** Applies a revision from the server or from another tab, unless this tab already knows it. */
@@ -39,9 +39,11 @@ export class RemoteChanges {
     const { view, busy, sending, closed, present, saved } = this.session
     const { save, revision } = view.getState()
     if (closed || remote.revision <= (save.state === 'conflict' ? save.revision : revision)) return
-    if (busy || sending) this.deferred = remote
+    const code = mergeCode()
+    if (!code) void this.receiveOnceLoaded(remote)
+    else if (busy || sending) this.deferred = remote
     else if (save.state === 'conflict') view.setState({ save: conflictOver(save.base, remote) })
-    else if (present === saved) this.fastForward(remote)
+    else if (present === saved) this.fastForward(remote, code)
     else void this.mergeBetweenSaves(remote)
   }
 
@@ -55,6 +57,10 @@ export class RemoteChanges {
   /** Merges the unsaved edits with `remote`, or reports a conflict. `tries` counts the failed saves so far, for the backoff. */
   async merge(remote: Kept, tries: number): Promise<void> {
     const { session } = this
+    const code = mergeCode() ?? (await loadMergeCode().catch(toProblem))
+    if (session.closed) return
+    if ('detail' in code)
+      return this.loop.onRefused({ kind: 'refused', code: code.code, message: code.detail, remedy: code.remedy, retry: true }, tries)
     const { id, revision } = session.view.getState()
     let base = session.saved
     if (!base && id !== undefined) {
@@ -64,7 +70,7 @@ export class RemoteChanges {
       else if (read.retry) return this.loop.onRefused(read, tries)
     }
     session.saved = base
-    const { graph, clashes } = mergeGraphs(base, session.present, remote.graph)
+    const { graph, clashes } = code.mergeGraphs(base, session.present, remote.graph)
     if (clashes.length > 0) {
       session.view.setState({ save: conflictOver(base, remote) })
       storeDraft(session)
@@ -88,6 +94,11 @@ export class RemoteChanges {
     if (next !== session.saved) loop.schedule(0)
   }
 
+  /** If the merge code cannot be loaded, the revision is skipped: the next poll or save finds it again. */
+  private async receiveOnceLoaded(remote: Kept): Promise<void> {
+    if (mergeCode() ?? (await loadMergeCode().catch(() => undefined))) this.receive(remote)
+  }
+
   private async mergeBetweenSaves(remote: Kept): Promise<void> {
     this.session.busy = true
     await this.merge(remote, 0)
@@ -95,7 +106,7 @@ export class RemoteChanges {
     this.loop.scheduleNext()
   }
 
-  private fastForward({ graph, revision }: Kept): void {
+  private fastForward({ graph, revision }: Kept, { carryHistory }: MergeCode): void {
     const { session } = this
     const { store, onNews, now } = session.parts
     const before = session.present

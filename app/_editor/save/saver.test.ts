@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { bricks } from '@/bricks'
 import { emptyGraph, type Graph } from '@/engine/core'
 import { addNode, rename } from '../edit/nodes'
@@ -8,6 +8,7 @@ import { diffGraphs } from '../versions/diff/diff-graphs'
 import { sayDiff } from '../versions/diff/say-diff'
 import { readDraft, type Shelf } from './draft'
 import { MemoryBrowser, MemoryKeeper, MemoryShelf } from './memory-keeper.fixture'
+import { loadMergeCode } from './merge-code'
 import { Saver } from './saver'
 
 let saveCount = 0
@@ -19,6 +20,9 @@ function open(keeper: MemoryKeeper, shelf: Shelf, id?: string) {
   return { store, saver, call, name: () => store.getState().history.present.name, save: () => saver.view.getState().save.state }
 }
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+
+// Fake timers do not wait for an import.
+beforeAll(async () => void (await loadMergeCode()))
 
 describe('saving', () => {
   let keeper: MemoryKeeper

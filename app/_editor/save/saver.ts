@@ -2,8 +2,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { truncate } from '@/bricks/kit'
 import type { Graph } from '@/engine/core'
 import type { Choices } from '../versions/merge/clash'
-import { mergeGraphs } from '../versions/merge/merge-graphs'
 import { Autosave } from './autosave'
+import { mergeCode } from './merge-code'
 import { type SaverParts, SaveSession } from './save-session'
 import type { Conflict, SaveView } from './save-state'
 
@@ -79,7 +79,9 @@ export class Saver {
 
   /** Resolves a conflict by merging with these choices. The result is saved as the revision after the remote revision. */
   resolve(choices: Choices): void {
-    this.endConflict(({ base, theirs }) => mergeGraphs(base, this.session.present, theirs, choices).graph)
+    // A conflict is found by a merge, so the code has loaded.
+    const code = mergeCode()
+    if (code) this.endConflict(({ base, theirs }) => code.mergeGraphs(base, this.session.present, theirs, choices).graph)
   }
 
   /** Resolves a conflict by saving the local graph unchanged as the revision after the remote revision. */

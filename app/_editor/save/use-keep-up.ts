@@ -1,4 +1,6 @@
 import { useEffect } from 'react'
+import { atFirstTouch } from '../../_ui/first-touch'
+import { loadMergeCode } from './merge-code'
 import type { Saver } from './saver'
 
 /** A page that is looked at asks this often whether others saved. */
@@ -15,12 +17,16 @@ export function useKeepUp(saver: Saver | undefined): void {
       saver.saveNow()
       look()
     }
+    const gone = new AbortController()
+    // If it does not load now, it is requested again with the first remote change.
+    atFirstTouch(() => void loadMergeCode().catch(() => {}), gone.signal)
     const timer = setInterval(look, LOOK_EVERY_MS)
     addEventListener('online', back)
     addEventListener('focus', look)
     addEventListener('pageshow', look)
     document.addEventListener('visibilitychange', look)
     return () => {
+      gone.abort()
       clearInterval(timer)
       removeEventListener('online', back)
       removeEventListener('focus', look)

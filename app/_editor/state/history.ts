@@ -1,4 +1,5 @@
 import type { Graph } from '@/engine/core'
+import { same } from '../versions/same'
 
 /** Every graph there was and the one shown. Graphs are immutable, so a history is a list of them. */
 export interface History {
@@ -49,4 +50,11 @@ export function redo(history: History): History {
   const [after, ...future] = history.future
   if (!after) return history
   return { past: [...history.past, history.present], present: after, future, changedAtMs: 0 }
+}
+
+/** Shows `renamed` instead of the present graph, and gives every other step its name. Steps that only changed the name are dropped. */
+export function renameHistory({ past, future }: History, renamed: Graph): History {
+  const rename = (graphs: readonly Graph[]): Graph[] =>
+    graphs.map((graph) => ({ ...graph, name: renamed.name })).filter((graph, at, all) => !same(graph, all[at - 1] ?? renamed))
+  return { past: rename(past.toReversed()).toReversed(), present: renamed, future: rename(future), changedAtMs: 0 }
 }

@@ -1,0 +1,22 @@
+import { bringCode } from '../../_client/bring-code'
+
+const importCode = () =>
+  Promise.all([import('../versions/carry-history'), import('../versions/merge/merge-graphs')]).then(
+    ([{ carryHistory }, { mergeGraphs }]) => ({
+      carryHistory,
+      mergeGraphs,
+    }),
+  )
+
+export type MergeCode = Awaited<ReturnType<typeof importCode>>
+
+let loaded: MergeCode | undefined
+
+/** Returns the code that merges revisions, if it has loaded. Only a workflow that is also edited elsewhere needs it. */
+export const mergeCode = (): MergeCode | undefined => loaded
+
+/** Loads the code that merges revisions. @throws {ProblemError} `offline`. */
+export async function loadMergeCode(): Promise<MergeCode> {
+  loaded ??= await bringCode(importCode)
+  return loaded
+}
