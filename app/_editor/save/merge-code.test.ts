@@ -15,7 +15,7 @@ it('keeps an edit and retries if the merge code does not load, and merges once i
   keeper.keep('w', first)
   const store = createEditorStore([], first)
   const saver = new Saver({ store, keeper, shelf: new MemoryShelf(), now: Date.now, newSaveId: () => crypto.randomUUID() }, 'w', 1)
-  keeper.keep('w', { ...first, meta: { ...first.meta, summary: 'Theirs' } })
+  await keeper.save('w', 1, { ...first, meta: { ...first.meta, summary: 'Theirs' } }, 'theirs')
   store.getState().commit({ graph: { ...first, name: 'Mine' } })
 
   network.isUp = false
