@@ -115,11 +115,13 @@ const upgradeBricks = async (graph: Graph) => (await import('./upgrade-bricks'))
 /** Warns about old brick versions, and offers to upgrade them in the workflow. */
 function OutdatedBricks({ deployment: { outdatedBricks, role }, workflowId }: { deployment: Deployment; workflowId: string | undefined }) {
   if (outdatedBricks.length === 0) return null
+  // The button cannot edit the definition of a custom brick.
+  const canUpgrade = workflowId !== undefined && outdatedBricks.some(({ customBrick }) => customBrick === undefined)
   return (
     <Notice
       icon={<TriangleAlert size={14} />}
       lead={texts.outdatedLead}
-      action={workflowId !== undefined && <FixButton workflowId={workflowId} title={texts.upgrade} fix={upgradeBricks} />}
+      action={canUpgrade && <FixButton workflowId={workflowId} title={texts.upgrade} fix={upgradeBricks} />}
       details={
         <ul className="basis-full space-y-1 break-words pb-1 text-ink-2 sm:pl-5.5">
           {outdatedBricks.map(({ node, title, version, message }) => (

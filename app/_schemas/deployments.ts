@@ -132,6 +132,7 @@ const outdatedBrickSchema = z.object({
   title: z.string(),
   version: z.int(),
   newestVersion: z.int(),
+  customBrick: z.string().optional().meta({ description: 'The name of the custom brick that it is inside.' }),
   message: z.string(),
 })
 export type OutdatedBrick = z.output<typeof outdatedBrickSchema>

@@ -206,9 +206,7 @@ describe('a workflow of custom bricks', () => {
     expect(titles).toMatchObject({ out: 'Median feed', 'out-feed': 'Feed write' })
     const deployment = await vic.does('getDeployment', { params: { id } })
     expect(deployment).toMatchObject({ graph, versions: [{ revision: 1 }] })
-    expect(deployment.outdatedBricks).toContainEqual(
-      expect.objectContaining({ node: 'in-fetch', message: expect.stringContaining('“source”') }),
-    )
+    expect(deployment.outdatedBricks).toContainEqual(expect.objectContaining({ node: 'in-fetch', customBrick: 'source' }))
 
     const { secret } = await ada.does('makeLink', { body: { subject: `deployment:${id}`, days: 1 } })
     const guest = new Visitor(secret)

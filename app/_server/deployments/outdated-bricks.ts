@@ -47,8 +47,10 @@ function findOutdatedBricks(packed: Graph): OutdatedBrick[] {
     if (!upgrade || !node) return []
     const { id, brick, version } = node
     const title = findBrick(catalogue, brick, version)?.title ?? brick
-    const parent = parents.get(id)?.definition.name
-    const message = parent === undefined ? diagnostic.message : `${diagnostic.message} It is inside the custom brick “${parent}”.`
-    return [{ node: id, brick, title, version, newestVersion: upgrade.version, message }]
+    const outdated = { node: id, brick, title, version, newestVersion: upgrade.version, message: diagnostic.message }
+    const customBrick = parents.get(id)?.definition.name
+    if (customBrick === undefined) return [outdated]
+    const message = `${diagnostic.message} It is inside the custom brick “${customBrick}”: upgrade it there, or unpack that first.`
+    return [{ ...outdated, customBrick, message }]
   })
 }
