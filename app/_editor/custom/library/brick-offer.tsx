@@ -7,8 +7,9 @@ import { useMutation } from '../../../_client/use-mutation'
 import { Button } from '../../../_ui/button'
 import { ErrorState } from '../../../_ui/error-state'
 import { ToneText } from '../../../_ui/tone-text'
+import { builtIns } from './built-ins'
 import { Caution } from './caution'
-import { FileKeyWarning } from './file-key-warning'
+import { KeyWarning } from './key-warning'
 import { libraryTexts as texts } from './texts'
 import { addToLibrary, useLibrary } from './use-library'
 
@@ -30,7 +31,7 @@ export function BrickOffer({ file, definition, children }: { file: Graph; defini
   ]
   return (
     <div className="flex flex-col gap-3">
-      <FileKeyWarning file={file} />
+      <KeyWarning graph={file} catalogue={builtIns} />
       {stored && !entry.isShipped && stored.version < definition.version && (
         <Caution>{texts.replaces(stored.name, stored.version)}</Caution>
       )}
@@ -46,7 +47,12 @@ export function BrickOffer({ file, definition, children }: { file: Graph; defini
         <Button busy={create.busy || create.succeeded} onClick={() => create.run()}>
           {texts.useInNew}
         </Button>
-        <Button variant="primary" busy={add.busy} onClick={() => add.run()}>
+        <Button
+          variant="primary"
+          busy={add.busy}
+          disabledReason={isStored && entry?.isShipped ? texts.shipped : undefined}
+          onClick={() => add.run()}
+        >
           {texts.add}
         </Button>
       </div>

@@ -29,7 +29,7 @@ const ShareBrickDialog = lazyComponent(() => import('./share-brick-dialog').then
 
 /**
  * The palette’s section of custom bricks. The palette renders it before and after the built-in sections, and one of the two shows: the
- * first only if a custom brick matches the search at least as well as `bestBuiltIn`. That row has `data-best`, and Enter adds it.
+ * first only if a custom brick matches the search better than `bestBuiltIn`. That row has `data-best`, and Enter adds it.
  */
 export function MyBricks({
   place,
@@ -46,7 +46,7 @@ export function MyBricks({
   const isSearch = search.trim() !== ''
   const rankOf = (brick: Brick | undefined) => (brick && rankBrick(brick, search)) ?? Number.POSITIVE_INFINITY
   const found = rankedBy(bricks, ({ brick }) => rankBrick(brick, search))
-  const isBest = isSearch && rankOf(found[0]?.brick) <= rankOf(bestBuiltIn)
+  const isBest = isSearch && rankOf(found[0]?.brick) < rankOf(bestBuiltIn)
   if ((isSearch && found.length === 0) || isBest !== (place === 'first')) return null
   return (
     <section aria-label={texts.title} className="mb-1.5">

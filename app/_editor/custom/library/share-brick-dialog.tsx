@@ -2,7 +2,8 @@
 import type { Graph } from '@/engine/core'
 import { Window } from '../../../_ui/window'
 import { LinkField } from '../../share/link-field'
-import { FileKeyWarning } from './file-key-warning'
+import { builtIns } from './built-ins'
+import { KeyWarning } from './key-warning'
 import { libraryTexts as texts } from './texts'
 
 /** A link to a custom brick. */
@@ -10,7 +11,7 @@ export function ShareBrickDialog({ file, onClose }: { file: Graph; onClose: () =
   return (
     <Window title={texts.shareTitle(file.name)} text={texts.shareText} onClose={onClose}>
       <LinkField graph={file} help={{ short: texts.shareShort, stored: texts.shareStored }} />
-      <FileKeyWarning file={file} />
+      <KeyWarning graph={file} catalogue={builtIns} />
     </Window>
   )
 }

@@ -10,7 +10,7 @@ import { toast } from '../../../_ui/toast'
 import { Window } from '../../../_ui/window'
 import { partsOf } from '../../edit/parts'
 import { useEditor, useEditorStore } from '../../state/context'
-import { PlainKeyWarning } from '../library/plain-key-warning'
+import { KeyWarning } from '../library/key-warning'
 import { addToLibrary } from '../library/use-library'
 import { BrickDetails } from './brick-details'
 import { newBrickId } from './new-brick-id'
@@ -23,7 +23,6 @@ export function SaveBrickDialog() {
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
   const catalogue = useEditor((state) => state.catalogue)
-  const diagnostics = useEditor((state) => state.compiled.result.diagnostics)
   const [ids] = useState(() => partsOf(graph, store.getState().selection).bricks)
   const [details, setDetails] = useState<BrickHeader & CustomPorts>(() => ({
     id: '',
@@ -40,7 +39,10 @@ export function SaveBrickDialog() {
 
   function close() {
     // The library may answer after the user has moved on to another window.
-    if (store.getState().overlay?.kind === 'custom-save') store.getState().set({ overlay: undefined })
+    if (store.getState().overlay?.kind !== 'custom-save') return
+    store.getState().set({ overlay: undefined })
+    // The button that opened the dialog may have gone with the selection.
+    requestAnimationFrame(() => store.getState().canvas?.focusCanvas())
   }
   const upload = useMutation(
     async (file: Graph) => {
@@ -103,7 +105,7 @@ export function SaveBrickDialog() {
           chosen={chosen}
           onChange={setChosen}
         />
-        <PlainKeyWarning diagnostics={diagnostics.filter(({ node }) => node !== undefined && ids.has(node))} />
+        <KeyWarning graph={graph} catalogue={catalogue} ids={ids} />
         {packed?.refusals.map(({ code, message }) => (
           <ErrorState key={message} title={texts.refused} what={message} code={code} />
         ))}
