@@ -7,6 +7,7 @@ const root = path.resolve(import.meta.dirname, '..')
 
 /** The product, installed by npm into a temporary folder. */
 export interface Installed {
+  folder: string
   /** The executable that `npx phat` runs in that folder. */
   phat: string
   remove(): void
@@ -24,5 +25,5 @@ export function installProduct(address?: string): Installed {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-installed-'))
   const packed = address ?? path.join(folder, npm(['pack', '--silent', '--pack-destination', folder], root).trim().split('\n').at(-1) ?? '')
   npm(['install', '--silent', packed], folder)
-  return { phat: path.join(folder, 'node_modules/.bin/phat'), remove: () => rmSync(folder, { recursive: true, force: true }) }
+  return { folder, phat: path.join(folder, 'node_modules/.bin/phat'), remove: () => rmSync(folder, { recursive: true, force: true }) }
 }

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process'
-import { writeFile } from 'node:fs/promises'
+import { randomBytes } from 'node:crypto'
+import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
@@ -9,6 +10,7 @@ import { test } from '../csp-test.fixture'
 import { type Installed, installProduct } from '../install'
 import { startInstance } from '../instance'
 import { checkApi, checkPages, TOKEN, visit } from '../proxy/checks.fixture'
+import { createProject, WRONG_WIRE_ERROR } from '../typescript-project.fixture'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
@@ -47,6 +49,29 @@ test.describe('installed from a tarball', () => {
   test.afterAll(() => installed?.remove())
 
   test('the product starts and settles a run', ({ browser }) => expectRunToSettle(browser, installed))
+
+  test('the manual’s TypeScript workflow passes tsc and Vitest, and deploying it twice deploys once', async () => {
+    const { folder, phat } = installed
+    const project = createProject(folder)
+    expect(project.tsc(project.sources)).toEqual({ status: 0, output: '' })
+    expect(project.tsc(['wrong-wire.ts']).output).toContain(WRONG_WIRE_ERROR)
+    const { status, output } = project.vitest(...project.tests)
+    expect(status, output).toBe(0)
+
+    await writeFile(path.join(folder, 'owner.key'), `0x${randomBytes(32).toString('hex')}`, { mode: 0o600 })
+    const { url, stop } = await startInstance({ log: test.info().outputPath('instance.log'), phat })
+    try {
+      // With the demo market as its host, the deployed workflow makes no network request.
+      project.write('local.ts', (await readFile(path.join(folder, 'feed.ts'), 'utf8')).replace('api.example.com', 'market.demo.invalid'))
+      const args = [phat, 'deploy', 'local.ts', '--url', url, '--key-file', 'owner.key', '--json']
+      const deploy = async () => JSON.parse((await promisify(execFile)(process.execPath, args, { cwd: folder })).stdout)
+      const first = await deploy()
+      expect(first).toMatchObject({ action: 'deploy', deployment: { version: 1 } })
+      expect(await deploy()).toMatchObject({ action: 'none', deployment: { id: first.deployment.id, version: 1 } })
+    } finally {
+      await stop()
+    }
+  })
 
   test('the same package serves a second installation under a base path', async ({ browser }, info) => {
     const env = { BASE_PATH: '/tools/phat', PHAT_ACCESS_TOKEN: TOKEN }

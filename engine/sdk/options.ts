@@ -27,7 +27,7 @@ export interface RunOptions {
   live?: boolean
   /** The time of the run, in Unix ms. Defaults to that of the recording or the samples, or else to the current time. */
   nowMs?: number
-  /** The input that starts the run, in the form of a run’s `input`. Defaults to the trigger’s sample. */
+  /** The input that starts the run, as in `run.input` of an evidence file. Defaults to the trigger’s sample. */
   trigger?: Json
 }
 

@@ -34,14 +34,10 @@ export interface DynamicInputs {
 /** The kind that `Kinds` lists for a setting’s value. It is dynamic if the value is not a single literal. */
 export type KindFor<Value, Kinds, All = Value> = Value extends keyof Kinds ? ([All] extends [Value] ? Kinds[Value] : Dynamic) : Dynamic
 
+type KindsMatching<Type extends string> = { [K in Kind]: Type extends K | `${K}${'(' | '<' | '{' | '?'}${string}` ? K : never }[Kind]
+
 /** The kind of a wire type: `decimal(USD,8)` gives `decimal`. */
-export type KindOf<Type extends string> = {
-  [K in Kind]: Type extends K | `${K}${'(' | '<' | '{' | '?'}${string}` ? K : never
-}[Kind] extends infer K
-  ? [K] extends [never]
-    ? Dynamic
-    : K
-  : never
+export type KindOf<Type extends string> = [KindsMatching<Type>] extends [never] ? Dynamic : KindsMatching<Type>
 
 /** The inputs that a setting declares, as wire types by name. A `decimal` input also takes the kind `ForDecimal`. */
 export type DeclaredInputs<Types extends Record<string, string>, ForDecimal extends Kind = never> = string extends keyof Types
@@ -56,7 +52,7 @@ type UpTo<Count extends number, Seen extends unknown[] = [unknown]> = Seen['leng
 
 /** The ports `value1` to `value3`, for the prefix `value` and the count 3. */
 export type Numbered<Prefix extends string, Count extends number, Port> = number extends Count
-  ? { [port: `${Prefix}${number}`]: Dynamic }
+  ? DynamicPorts
   : { [N in UpTo<Count> as `${Prefix}${N}`]: Port }
 
 /** Makes the argument `inputs` optional if no input is required. */

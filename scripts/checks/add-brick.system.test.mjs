@@ -94,6 +94,7 @@ describe('a brick added as a folder', () => {
       'bricks/twice/example.json',
       'bricks/twice/index.test.ts',
       'bricks/twice/index.ts',
+      'engine/sdk/bricks.gen.ts',
     ])
   })
   it('is listed, run and compiled like every other', () => {

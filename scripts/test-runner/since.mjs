@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 
 // Vitest finds affected tests by their imports. It cannot see the built programs that tests start,
 const PROGRAMS = /^((bricks|engine|prisma|scripts\/build)\/|package-lock\.json$)/
-const STARTS_PROGRAMS = ['engine/adapters/worker-threads', 'engine/cli', 'engine/runtime', 'e2e/released']
+const STARTS_PROGRAMS = ['engine/adapters/worker-threads', 'engine/cli', 'engine/runtime', 'engine/sdk', 'e2e/released']
 // nor the generated Prisma client and the migrations,
 const USES_DATABASE = ['engine', 'app/_server', 'scripts/prisma', 'scripts/generate']
 // nor the pages, examples and sources that tests read as files.
@@ -13,6 +13,7 @@ const READ_FILES = [
   'bricks/catalogue',
   'scripts/checks/root-addresses',
 ]
+const READ_BY_SDK_TESTS = /^(docs\/typescript\.md|package\.json)$|^public\/(templates|template-parameters|custom-bricks)\//
 const PRODUCT =
   /^(app|bricks|docs|engine|prisma|public|scripts\/build)\/|^(scripts\/load-env-files\.mjs|next\.config\.ts|proxy\.ts|package(-lock)?\.json|phat\.mjs|postcss\.config\.mjs)$/
 const ONLY_TESTED = /\.(test|fixture)\.(tsx?|mjs)$|^engine\/bench\//
@@ -40,6 +41,7 @@ export function touchedBy(changed) {
     tests: [
       ...READ_FILES,
       ...(sources.some((file) => PROGRAMS.test(file)) ? STARTS_PROGRAMS : []),
+      ...(sources.some((file) => READ_BY_SDK_TESTS.test(file)) ? ['engine/sdk'] : []),
       ...(sources.some((file) => file.startsWith('prisma/')) ? USES_DATABASE : []),
     ],
     journeys: sources.some((file) => PRODUCT.test(file)) ? 'all' : 'changed',
