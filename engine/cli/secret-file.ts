@@ -28,15 +28,27 @@ function readStart(file: string, option: string): Uint8Array {
       console.error(`Warning: other users can read the file of ${option}. Restrict it with chmod 600.`)
     const bytes = new Uint8Array(MAX_BYTES + 1)
     let length = 0
-    for (let count = 1; count > 0 && length < bytes.length; length += count)
-      count = readSync(descriptor, bytes, length, bytes.length - length, null)
+    for (let count = 1; count > 0 && length < bytes.length; length += count) count = readBlocking(descriptor, bytes.subarray(length))
     return bytes.subarray(0, length)
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'unknown error'
-    throw new Fault('no_file', `The file of ${option} cannot be read (${code}).`, {
+    throw new Fault('no_file', `The file of ${option} cannot be read (${codeOf(error)}).`, {
       remedy: `${option} takes the path of a file, never the secret itself. Check the path and its permissions.`,
     })
   } finally {
     if (descriptor) closeSync(descriptor)
+  }
+}
+
+const codeOf = (error: unknown): string => (error instanceof Error && 'code' in error ? String(error.code) : 'unknown error')
+
+/** Standard input may be a non-blocking pipe whose writer, such as a password manager, has not written yet. */
+function readBlocking(descriptor: number, into: Uint8Array): number {
+  for (;;) {
+    try {
+      return readSync(descriptor, into)
+    } catch (error) {
+      if (codeOf(error) !== 'EAGAIN') throw error
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20)
+    }
   }
 }

@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { inspect } from 'node:util'
 import { Keyring } from '@polkadot/keyring'
-import { cryptoWaitReady } from '@polkadot/util-crypto'
+import { cryptoWaitReady, naclEncrypt, scryptEncode, scryptToU8a } from '@polkadot/util-crypto'
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { verifyAct } from '../../deploy/verify-act'
 import { connect } from '../remote'
@@ -41,7 +41,14 @@ test.each([
 
 test('a JSON export opens with the password from a file or the environment', async () => {
   await cryptoWaitReady()
-  const file = save(`\ufeff${JSON.stringify(new Keyring({ type: 'sr25519' }).createFromUri('//Alice').toJson('pass word'))}\r\n`)
+  const plain = new Keyring({ type: 'sr25519' }).createFromUri('//Alice').toJson()
+  expect((await readKey({ 'key-file': save(JSON.stringify(plain)) })).address).toBe(ALICE)
+  // These are the cheapest scrypt parameters that wallets have used.
+  const { params, password, salt } = scryptEncode('pass word', undefined, { N: 1 << 15, p: 1, r: 8 })
+  const { encrypted, nonce } = naclEncrypt(Buffer.from(plain.encoded, 'base64'), password.subarray(0, 32))
+  const encoded = Buffer.concat([scryptToU8a(salt, params), nonce, encrypted]).toString('base64')
+  const encoding = { ...plain.encoding, type: ['scrypt', 'xsalsa20-poly1305'] }
+  const file = save(`\ufeff${JSON.stringify({ ...plain, encoded, encoding })}\r\n`)
   expect((await readKey({ 'key-file': file, 'password-file': save('pass word\r\n', 'password') })).address).toBe(ALICE)
   vi.stubEnv('PHAT_KEY_PASSWORD', 'wrong')
   await expect(readKey({ 'key-file': file })).rejects.toMatchObject({ code: 'key_password_wrong' })
