@@ -2,6 +2,7 @@
 
 export { agreeOn, setHashOf } from './agree/agree-on'
 export type { Agreement, Shortfall } from './agree/agreement'
+export { groupBy } from './agree/group-by'
 export type { Attestation, Outcome, ResolvedTarget, SlotReport } from './attest/attestation'
 export { OUTCOME_SLOT } from './attest/attestation'
 export { type CallArgument, type CallWords, describeCall, sayArgument } from './attest/describe-call'
@@ -17,6 +18,7 @@ export { type Committee, isOperator, quorumOf, type WorkerCard } from './committ
 export { findBrickByRef, versionsOf } from './compile/brick-ref'
 export { fittingTargets } from './compile/check-targets'
 export { type CompileOptions, type CompileResult, compile } from './compile/compile'
+export { knownType } from './compile/instance-views'
 export { mostRunsOf } from './compile/loops'
 export type { NodeView } from './compile/node-view'
 export type { BundlePermissions, Compiled, Part, Plan, SettlementPoint, Step } from './compile/plan'
@@ -52,20 +54,20 @@ export type { SignerSummary } from './dry-run/verify/signers'
 export { type EvidenceCheck, type Verification, verifyEvidence } from './dry-run/verify-evidence'
 export type { StepTrace } from './evaluate/evaluate'
 export { bypass, wiresPassing } from './graph/bypass'
+export { adoptDefinitions, isSameDefinition } from './graph/custom/adopt'
 export {
   addInstance,
-  adoptDefinitions,
   brickFile,
   brickOfFile,
   definitionOfGraph,
   graphOfDefinition,
-  isSameDefinition,
   updateInstances,
 } from './graph/custom/brick-file'
 export { definitionsUsed, findDefinition, isCustom, MAX_CUSTOM_DEPTH, pruneDefinitions } from './graph/custom/definitions'
 export { allNodeIds, type Expansion, expandGraph, innerOutput, instancesAround, outermostId } from './graph/custom/expand'
 export { ID_PREFIX, type Instance, innerId } from './graph/custom/inline'
-export { type BrickHeader, type CustomPorts, freeInstanceId, packBrick, proposePorts, slugOf } from './graph/custom/pack'
+export { freeInstanceId, slugOf } from './graph/custom/instance-id'
+export { type BrickHeader, type CustomPorts, packBrick, proposePorts } from './graph/custom/pack'
 export { unpackBrick } from './graph/custom/unpack'
 export { type Diagnostic, diagnosticSchema, type Fix, fixesOf, isClean } from './graph/diagnostic'
 export * from './graph/graph'

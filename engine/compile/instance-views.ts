@@ -1,3 +1,4 @@
+import { parseType } from '../../bricks/kit'
 import type { Expansion } from '../graph/custom/expand'
 import { inputValues } from '../graph/input-values'
 import { ofNode } from '../graph/of-node'
@@ -18,11 +19,19 @@ export function withInstanceViews(inner: Readonly<Record<string, NodeView>>, { i
         return view ? [{ ...view, optional: view.optional || typed }] : []
       })
       const strictest = ports.find(({ accepts }) => !accepts.includes('any')) ?? ports[0]
-      return [name, { accepts: [type], ...strictest, title: label, optional: ports.every(({ optional }) => optional) }]
+      return [
+        name,
+        {
+          accepts: [type === 'any' ? type : knownType(type)],
+          ...strictest,
+          title: label,
+          optional: ports.every(({ optional }) => optional),
+        },
+      ]
     }
     const output = ({ name, type }: (typeof definition.outputs)[number]): [string, string] => {
       const from = outputs.get(name)
-      return [name, (from && ofNode(ofNode(views, from.node)?.outputs ?? {}, from.port)) ?? type]
+      return [name, (from && ofNode(ofNode(views, from.node)?.outputs ?? {}, from.port)) ?? knownType(type)]
     }
     const ends = outputs.size > 0 ? [...outputs.values()].map(({ node }) => node) : nodes.map((node) => node.id)
     views[id] = {
@@ -33,4 +42,14 @@ export function withInstanceViews(inner: Readonly<Record<string, NodeView>>, { i
     }
   }
   return views
+}
+
+/** A definition’s saved port type is text from a file, so one that does not parse is shown as JSON. */
+export function knownType(type: string): string {
+  try {
+    parseType(type)
+    return type
+  } catch {
+    return 'json'
+  }
 }

@@ -1,4 +1,4 @@
-import { adoptDefinitions } from '../graph/custom/brick-file'
+import { adoptDefinitions } from '../graph/custom/adopt'
 import { allNodeIds } from '../graph/custom/expand'
 import { emptyGraph, type GraphNode, graphNodeSchema, type Wire } from '../graph/graph'
 import { INPUT_VALUES } from '../graph/input-values'

@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { type Brick, type BrickKind, type BrickRow, type InputPort, inputPorts, onwardPorts, parseType, truncate } from '@/bricks/kit'
-import { type BrickDefinition, type Catalogue, definitionsUsed, findBrick, type Graph, isCustom } from '@/engine/core'
+import { type Brick, type BrickKind, type BrickRow, type InputPort, inputPorts, onwardPorts, truncate } from '@/bricks/kit'
+import { type BrickDefinition, type Catalogue, definitionsUsed, findBrick, type Graph, isCustom, knownType } from '@/engine/core'
 import { brickIconOf } from '../../_marks/custom-icon-names'
 
 /** A custom brick has the first of these kinds that it contains. */
@@ -66,16 +66,6 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
   }
   origins.set(brick, { definition, kinds })
   return brick
-}
-
-/** A port’s type comes from a file, and wiring throws on one that does not parse. */
-function knownType(type: string): string {
-  try {
-    parseType(type)
-    return type
-  } catch {
-    return 'json'
-  }
 }
 
 function formatValue(value: unknown): string {

@@ -1,6 +1,6 @@
 import type { PortValues } from '@/bricks/kit'
 import { isCustom } from '@/engine/core'
-import { traceOf } from '../dry-run/view'
+import { traceOf } from '../dry-run/trace-of'
 import { pinValues } from '../edit/pins'
 import { pinTexts } from '../texts/pin'
 import { type CommandContext, defineCommand } from './define-command'

@@ -13,6 +13,7 @@ import type { WorkerMark, WorkerState } from '../../_marks/workers'
 import { formatSignedPercent } from '../../_ui/format'
 import { sameMeaning } from '../state/compiled'
 import { editorTexts } from '../texts'
+import { traceOf } from './trace-of'
 
 type Observation = DryRunResult['observations'][number]
 
@@ -59,13 +60,7 @@ export function strandsOf({ observations }: DryRunResult): StrandState[] {
   return [...count('inlier', 'agreed'), ...count('outlier', 'out'), ...count('equivocated', 'out'), ...count('late', 'late')]
 }
 
-/** What a brick did: at one worker, or as the set saw it. Steps of the tail are the same for all. */
-export function traceOf(result: DryRunResult, node: string, worker: string | undefined): TraceView | undefined {
-  const own = worker === undefined ? undefined : result.observations.find((one) => one.worker === worker)?.traces[node]
-  const trace = own ?? result.steps[node]
-  const agreed = result.agreed[node]
-  return agreed ? { state: 'ok', inputs: {}, ...trace, outputs: agreed } : trace
-}
+export { traceOf }
 
 /** The agreed value of the first agree brick: what the run is about. */
 export function agreedValue({ agreed }: DryRunResult): { node: string; port: string; value: unknown } | undefined {

@@ -65,5 +65,3 @@ function throughPorts(brick: Brick, config: Readonly<Record<string, unknown>> = 
   const [leave] = onwardPorts(brick, outputTypes(brick, parsed.data, {})).values
   return enter === undefined || leave === undefined ? undefined : { in: enter, out: leave }
 }
-
-export { freePlace }

@@ -2,7 +2,7 @@
 import { Command } from 'cmdk'
 import { Search } from 'lucide-react'
 import { type ReactNode, useRef, useState } from 'react'
-import { rankedBy } from '../palette/rank'
+import { rankedBy } from '@/bricks/kit/rank-bricks'
 
 /** One thing to choose. */
 interface Choice {

@@ -1,6 +1,6 @@
 import type { Brick, BrickKind } from '@/bricks/kit'
+import { rankBrick, rankedBy } from '@/bricks/kit/rank-bricks'
 import { editorTexts } from '../texts'
-import { rankBrick, rankedBy } from './rank'
 
 /** A section of the palette. */
 export interface Section {

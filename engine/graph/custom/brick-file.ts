@@ -1,8 +1,9 @@
 import { type BrickDefinition, emptyGraph, type Graph, type GraphNode, withReusables } from '../graph'
 import { withParameters } from '../parameters/apply-parameters'
-import { sameJson } from '../parameters/write-parameters'
+import { adoptDefinitions } from './adopt'
 import { definitionsUsed, findDefinition, pruneDefinitions } from './definitions'
-import { type BrickHeader, type CustomPorts, freeInstanceId, parseDefinition, slugOf } from './pack'
+import { freeInstanceId, slugOf } from './instance-id'
+import { type BrickHeader, type CustomPorts, parseDefinition } from './pack'
 
 /**
  * Returns a custom brick as a brick file: a graph with one instance and the definitions that it needs. Files, share links and the library all
@@ -30,37 +31,6 @@ export function definitionOfGraph({ nodes, wires, meta }: Graph, described: Bric
   const targets = Object.fromEntries(Object.entries(meta.targets).filter(([id]) => nodes.some((node) => node.id === id)))
   return parseDefinition({ ...described, parameters: meta.parameters ?? [], nodes, wires, targets })
 }
-
-/**
- * Embeds another graph’s definitions, and returns that graph’s nodes as they must be added. Two installations can give different contents the
- * same id and version. The incoming definition then gets a new id, so that neither replaces the other.
- */
-export function adoptDefinitions(graph: Graph, incoming: Graph): { graph: Graph; nodes: GraphNode[] } {
-  const definitions = [...(graph.meta.definitions ?? [])]
-  const adopted = new Map<BrickDefinition, string>()
-  const adopt = (node: GraphNode): GraphNode => {
-    const definition = findDefinition(incoming.meta.definitions, node)
-    if (!definition) return node
-    const known = adopted.get(definition)
-    if (known !== undefined) return { ...node, brick: known }
-    // The entry ends the recursion of a cycle, which the compiler reports.
-    adopted.set(definition, definition.id)
-    const nodes = definition.nodes.map(adopt)
-    for (let n = 1; ; n++) {
-      const candidate = { ...definition, nodes, id: n === 1 ? definition.id : `${definition.id.slice(0, 56)}-${n}` }
-      const present = findDefinition(definitions, { brick: candidate.id, version: candidate.version })
-      if (present && !isSameDefinition(present, candidate)) continue
-      if (!present) definitions.push(candidate)
-      adopted.set(definition, candidate.id)
-      return { ...node, brick: candidate.id }
-    }
-  }
-  const nodes = incoming.nodes.map(adopt)
-  return { graph: definitions.length === 0 ? graph : withReusables(graph, { definitions }), nodes }
-}
-
-/** Whether two definitions have the same contents, in any order of keys. */
-export const isSameDefinition = (a: BrickDefinition, b: BrickDefinition): boolean => sameJson(a, b)
 
 /** Adds an instance of a brick file’s custom brick to a graph. Returns undefined if `file` is no brick file. */
 export function addInstance(graph: Graph, file: Graph, position: GraphNode['position']): { graph: Graph; node: string } | undefined {

@@ -5,8 +5,9 @@ import { checkBindings, diagnosticOf } from '../parameters/apply-parameters'
 import { freeName } from '../parameters/edit-parameters'
 import type { ParsedGraph } from '../parse-graph'
 import { findDefinition } from './definitions'
-import { allNodeIds, expandGraph } from './expand'
+import { expandGraph } from './expand'
 import { ID_PREFIX } from './inline'
+import { freeInstanceId } from './instance-id'
 
 /** The ports of a custom brick. */
 export type CustomPorts = Pick<BrickDefinition, 'inputs' | 'outputs'>
@@ -161,26 +162,4 @@ export function parseDefinition(definition: BrickDefinition): BrickDefinition {
   if (parsed.success) return parsed.data
   const [issue] = parsed.error.issues
   throw badDefinition(`The custom brick’s ${issue?.path.join('.')} is not valid.`, issue?.message ?? '')
-}
-
-/** Turns a name into the readable part of an id: “ERC-20 balance” gives `erc-20-balance`. */
-export const slugOf = (name: string): string =>
-  (
-    name
-      .normalize('NFKD')
-      .replace(/\p{M}/gu, '')
-      .toLowerCase()
-      .match(/[a-z0-9]+/g) ?? ['brick']
-  )
-    .join('-')
-    .slice(0, 24)
-    .replace(/-$/, '')
-
-/** Returns an id for a new instance that no brick has or starts with, so that the ids inside the instance are free too. */
-export function freeInstanceId(graph: Graph, { name }: Pick<BrickDefinition, 'name'>): string {
-  const taken = [...allNodeIds(graph)]
-  const base = slugOf(name)
-  let id = base
-  for (let n = 2; taken.some((other) => `${other}-`.startsWith(`${id}-`)); n++) id = `${base}_${n}`
-  return id
 }

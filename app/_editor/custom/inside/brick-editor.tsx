@@ -17,7 +17,7 @@ import { customInsideTexts } from '../../texts/custom-inside'
 import { useShell } from '../../use-shell'
 import { same } from '../../versions/same'
 import { Caution } from '../library/caution'
-import { PlainKeyWarning } from '../library/plain-key-warning'
+import { KeyWarning } from '../library/key-warning'
 import { addToLibrary, useLibrary } from '../library/use-library'
 import { BrickDetails } from '../save/brick-details'
 import { newBrickId } from '../save/new-brick-id'
@@ -48,7 +48,7 @@ export function BrickEditor({ definition, available, nested, onSaved, onClose }:
   const [details, setDetails] = useState<Details>(original)
   const store = useBrickStore(definition, available, details)
   const graph = useStore(store, (state) => state.history.present)
-  const { views, result } = useStore(store, (state) => state.compiled)
+  const { views } = useStore(store, (state) => state.compiled)
   const selected = useStore(store, ({ selection, wires }) => [...selection, ...wires].join())
   const [opened] = useState(graph)
   const [tab, setTab] = useState<keyof typeof texts.tabs>('settings')
@@ -140,7 +140,7 @@ export function BrickEditor({ definition, available, nested, onSaved, onClose }:
             <Caution>{texts.behind(definition.version, entry.version)}</Caution>
           )}
           {(graph.meta.notes?.length ?? 0) + (graph.meta.groups?.length ?? 0) > 0 && <Caution>{texts.notKept}</Caution>}
-          <PlainKeyWarning diagnostics={result.diagnostics} />
+          <KeyWarning graph={graph} catalogue={store.getState().catalogue} />
           {problem && nextVersion === undefined && (
             <ErrorState title={texts.notSaved} what={problem.detail} remedy={problem.remedy} code={problem.code} />
           )}

@@ -1,5 +1,4 @@
 import type { Brick } from '@/bricks/kit'
-import { parseType } from '@/bricks/kit/types'
 import { addInstance, type BrickDefinition, brickOfFile, type Catalogue, type Graph, type PortRef } from '@/engine/core'
 import { syntheticBrick } from '../../catalogue/custom'
 import type { Edit } from '../../edit/nodes'
@@ -15,19 +14,7 @@ export interface LibraryBrick {
 export function libraryBrick(file: Graph, catalogue: Catalogue): LibraryBrick | undefined {
   const definition = brickOfFile(file)
   if (!definition) return undefined
-  const inputs = definition.inputs.map((port) => (port.type === 'any' ? port : withKnownType(port)))
-  const ports = { inputs, outputs: definition.outputs.map(withKnownType) }
-  return { file, definition, brick: syntheticBrick({ ...definition, ...ports }, file.meta.definitions ?? [], catalogue) }
-}
-
-/** Port types come from a file, and wiring throws on one that does not parse. */
-function withKnownType<Port extends { type: string }>(port: Port): Port {
-  try {
-    parseType(port.type)
-    return port
-  } catch {
-    return { ...port, type: 'json' }
-  }
+  return { file, definition, brick: syntheticBrick(definition, file.meta.definitions ?? [], catalogue) }
 }
 
 /**

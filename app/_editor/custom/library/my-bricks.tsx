@@ -2,6 +2,7 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import type { Brick } from '@/bricks/kit'
+import { rankBrick, rankedBy } from '@/bricks/kit/rank-bricks'
 import { graphFile } from '../../../_client/graph-file'
 import { saveFile } from '../../../_client/save-file'
 import { toastProblem, useMutation } from '../../../_client/use-mutation'
@@ -16,7 +17,6 @@ import { toast } from '../../../_ui/toast'
 import { BrickCard } from '../../palette/brick-card'
 import { BRICK_FILE_MIME, BRICK_MIME } from '../../palette/brick-mime'
 import { BRICK_ROW_CLASS } from '../../palette/brick-row'
-import { rankBrick, rankedBy } from '../../palette/rank'
 import { useEditorStore } from '../../state/context'
 import { addCustomBrick } from './add-custom-brick'
 import { libraryTexts as texts } from './texts'
@@ -105,7 +105,9 @@ function Row({ custom: { file, brick, origin }, isBest, onAdded }: { custom: MyB
             event.dataTransfer.setData(BRICK_MIME, brick.id)
             event.dataTransfer.setData(BRICK_FILE_MIME, JSON.stringify(file))
             event.dataTransfer.effectAllowed = 'copy'
+            store.getState().set({ carried: { id: brick.id, over: undefined, brick } })
           }}
+          onDragEnd={() => store.getState().set({ carried: undefined })}
           onClick={() => {
             addCustomBrick(store, file)
             onAdded()

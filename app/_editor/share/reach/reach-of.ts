@@ -8,6 +8,7 @@ import {
   expandGraph,
   findBrick,
   type Graph,
+  groupBy,
   isCustom,
   type Parameter,
   type PortRef,
@@ -100,16 +101,6 @@ export function reachOf(drawn: Graph, catalogue: Catalogue): Reach {
       merge(reach.secrets, { name, parameters: changedBy.hosts, inputs: [], hosts: [...(declared?.hosts ?? [])], isDisabled })
   }
   return reach
-}
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
-  const groups = new Map<string, Item[]>()
-  for (const item of items) {
-    const group = groups.get(keyOf(item))
-    if (group) group.push(item)
-    else groups.set(keyOf(item), [item])
-  }
-  return groups
 }
 
 function merge(list: Reached[], found: Reached): void {

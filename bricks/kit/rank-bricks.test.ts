@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { rankBrick, rankedBy } from './rank'
+import { rankBrick, rankedBy } from './rank-bricks'
 
 const BRICKS = [
   { id: 'query', kind: 'observe', title: 'Query', summary: 'Reads decimals of a keeper.' },

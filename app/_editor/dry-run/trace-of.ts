@@ -1,0 +1,9 @@
+import type { DryRunResult, TraceView } from '@/engine/core'
+
+/** What a brick did: at one worker, or as the set saw it. Steps of the tail are the same for all. */
+export function traceOf(result: DryRunResult, node: string, worker: string | undefined): TraceView | undefined {
+  const own = worker === undefined ? undefined : result.observations.find((one) => one.worker === worker)?.traces[node]
+  const trace = own ?? result.steps[node]
+  const agreed = result.agreed[node]
+  return agreed ? { state: 'ok', inputs: {}, ...trace, outputs: agreed } : trace
+}
