@@ -1,5 +1,14 @@
 import { familyOf } from '@/bricks/kit/chain-id'
-import { type Binding, type Catalogue, type Graph, type Parameter, putParameter, TARGET_CHAIN, withReusables } from '@/engine/core'
+import {
+  type Binding,
+  type Catalogue,
+  type Graph,
+  type Parameter,
+  putParameter,
+  TARGET_CHAIN,
+  targetFieldOf,
+  withReusables,
+} from '@/engine/core'
 import { resolveField } from '../../_parameters/resolve-field'
 import { setConfig } from '../edit/config'
 import { detachWithin, isWithin } from './bindings'
