@@ -6,7 +6,6 @@ import {
   type GraphNode,
   INPUT_VALUES,
   instancesAround,
-  type TraceView,
 } from '@/engine/core'
 import type { StrandState } from '../../_marks/strands'
 import type { WorkerMark, WorkerState } from '../../_marks/workers'

@@ -13,6 +13,7 @@ import { Fence } from '../../../_ui/fence'
 import { Tabs } from '../../../_ui/tabs'
 import { BrickPanel } from '../../inspector/inspector'
 import { Palette } from '../../palette/palette'
+import { ParameterList } from '../../parameters/parameter-list'
 import { customInsideTexts } from '../../texts/custom-inside'
 import { useShell } from '../../use-shell'
 import { same } from '../../versions/same'
@@ -175,7 +176,14 @@ export function BrickEditor({ definition, available, nested, onSaved, onClose }:
                 label: texts.tabs.settings,
                 content: (
                   <Fence key={selected}>
-                    {selected === '' ? <p className="px-4 py-3 text-ink-3 text-xs">{texts.select}</p> : <BrickPanel />}
+                    {selected === '' ? (
+                      <div className="flex flex-col gap-4 px-4 py-3">
+                        {graph.meta.parameters && <ParameterList />}
+                        <p className="text-ink-3 text-xs">{texts.select}</p>
+                      </div>
+                    ) : (
+                      <BrickPanel />
+                    )}
                   </Fence>
                 ),
               },
