@@ -9,6 +9,7 @@ import { makeBundle } from '../../bundle/make-bundle'
 import { catalogueOf } from '../../compile/catalogue'
 import { compile } from '../../compile/compile'
 import type { DeploymentTerms } from '../../deploy/act'
+import { pack } from '../../graph/custom/custom.fixture'
 import { type Graph, graphSchema } from '../../graph/graph'
 import { buildTerms, type TermsInput } from './build-terms'
 import { formatChange, listChanges } from './list-changes'
@@ -78,6 +79,13 @@ test('the server’s list of chains never chooses a target', () => {
   expect(termsFor(['--target', `${node}=eip155:1/feed:${ADDRESS}`], { graph, chains }).targets).toEqual({
     [node]: [{ chain: 'eip155:1', contract: ADDRESS, feed: true }],
   })
+})
+
+test('a target inside a custom brick is signed under the expanded id', () => {
+  const targets = { [node]: [{ chain: 'eip155:1', contract: 'feed' }] }
+  const { graph } = pack({ ...feed.graph, meta: { ...feed.graph.meta, targets } }, [node])
+  expect(graph.nodes.map(({ brick }) => brick)).not.toContain('feed-write')
+  expect(termsFor([], { graph }).targets).toEqual(targets)
 })
 
 test('the first generation is used only where a chain is known to lack the second', () => {
