@@ -128,7 +128,7 @@ export const sharedSchema = z.object({ cid: contentId, path: z.string() })
 export const shareParams = z.object({ cid: contentId })
 export const sharedGraphSchema = z.object({ cid: contentId, graph: graphSchema, createdMs: timeMs })
 
-/** A template as the gallery lists it. */
+/** A template as the gallery lists it. Published templates store this, so a new field must be optional or have a default. */
 export const templateSummarySchema = z.object({
   slug: z.string(),
   name: z.string(),

@@ -1,3 +1,5 @@
+import * as z from 'zod'
+import { truncate } from '@/bricks/kit'
 import { log } from '@/engine/telemetry'
 
 const logged = new Set<string>()
@@ -7,7 +9,8 @@ export function skipInvalid<Entry>(what: string, read: () => Entry): Entry | und
   try {
     return read()
   } catch (error) {
-    const message = `${what} is invalid and was left out: ${error instanceof Error ? error.message : String(error)}`
+    const reason = error instanceof z.ZodError ? z.prettifyError(error) : error instanceof Error ? error.message : String(error)
+    const message = `${what} is invalid and was left out: ${truncate(reason.replace(/\s+/g, ' '), 300)}`
     if (!logged.has(message)) log('warn', message)
     logged.add(message)
     return undefined

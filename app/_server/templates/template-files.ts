@@ -8,7 +8,7 @@ import { parseStoredGraph } from '../stored-graph'
 import { describeTemplate, type Template } from './describe-template'
 
 /** A template, and its graph as it is stored. */
-export interface StoredTemplate {
+interface StoredTemplate {
   template: Template
   source: Graph
 }
