@@ -1,5 +1,5 @@
 // The graph file’s public types. They repeat engine/graph/graph.ts, because the published declarations cannot refer to zod.
-// The builder and toTypeScript pass graphs between the two, so the type check fails if they drift apart.
+// The builder passes graphs between the two, so the type check fails if they drift apart.
 
 /** Any JSON value. */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }

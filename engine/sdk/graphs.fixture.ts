@@ -48,9 +48,8 @@ function awkwardGraph(): Graph {
 /** Every template with its parameters, every brick’s example, and an awkward graph, by a name that can be a file’s. */
 export function sampleGraphs(): [string, Graph][] {
   const templates = readdirSync(path.join(root, 'public/templates')).map((file): [string, Graph] => {
-    const parameters = `public/template-parameters/${file}`
     const graph = graphSchema.parse(readJson(`public/templates/${file}`))
-    return [`template-${path.parse(file).name}`, withParameters(graph, existsSync(path.join(root, parameters)) ? readJson(parameters) : [])]
+    return [`template-${path.parse(file).name}`, withParameters(graph, readJson(`public/template-parameters/${file}`))]
   })
   const examples = readdirSync(path.join(root, 'bricks'))
     .filter((id) => existsSync(path.join(root, 'bricks', id, 'example.json')))

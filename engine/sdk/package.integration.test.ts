@@ -26,7 +26,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 test('the manual’s examples, the code of every template and the type tests pass the strictest tsc', () => {
   const files = new Map(sampleGraphs().map(([name, graph]) => [`${name}.ts`, toTypeScript(graph)]))
   files.set('types.ts', readFileSync(path.join(import.meta.dirname, 'types.fixture.ts'), 'utf8').replace('./index', 'phat-bricks'))
-  files.set('client.ts', "import { createClient } from 'phat-bricks/client'\nexport const runs = createClient({ url: '' }).listRuns()")
+  files.set(
+    'client.ts',
+    `import { compile } from 'phat-bricks'
+    import { createClient } from 'phat-bricks/client'
+    import flow from './feed.js'
+    const saved = await createClient({ url: '' }).createWorkflow({ body: { graph: flow.toJSON() } })
+    await compile(saved.graph)`,
+  )
   for (const [name, code] of files) project.write(name, code)
   const strictest = { noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true, noUnusedLocals: true, declaration: true }
   expect(project.tsc([...project.sources, ...files.keys()], strictest)).toEqual(PASSED)

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { transform } from 'sucrase'
 import { expect, test } from 'vitest'
+import { graphSchema } from '../graph/graph'
 import { AWKWARD_TEXT, sampleGraphs } from './graphs.fixture'
 import * as sdk from './index'
 
@@ -31,7 +32,7 @@ test.each(sampleGraphs())('the code of %s compiles to the same bundle, with the 
   expect([rebuilt.name, rebuilt.format, rebuilt.meta]).toEqual([graph.name, graph.format, kept])
 })
 
-test('the code reads as if it was written by hand', () => {
+test('the code has one statement for each brick, and names only those that feed another', () => {
   expect(toTypeScript(small())).toBe(`import { bricks, workflow } from 'phat-bricks'
 
 const flow = workflow('Small')
@@ -47,10 +48,9 @@ test('any text and any key survive', () => {
   const text = fc.string({ unit: fc.oneof(fc.constantFrom(...AWKWARD_TEXT, '${', '\ud800', '__proto__'), fc.string({ unit: 'binary' })) })
   fc.assert(
     fc.property(text, text, text, (brick, key, value) => {
-      const node = { id: 'a', brick, version: 1, config: { map: { [key]: [value] } }, position: { x: 0, y: 0 } }
-      expect(run(toTypeScript({ ...small(), nodes: [{ ...node, brick: `?${brick}` }], wires: [] })).nodes).toEqual([
-        { ...node, brick: `?${brick}` },
-      ])
+      const node = { id: 'a', brick: `?${brick}`.slice(0, 64), version: 1, config: { map: { [key]: [value] } }, position: { x: 0, y: 0 } }
+      const graph = graphSchema.parse({ ...small(), nodes: [node], wires: [] })
+      expect(run(toTypeScript(graph))).toEqual(graph)
     }),
     { numRuns: 40 },
   )
@@ -73,4 +73,9 @@ test('a parameter that differs from its setting does not overwrite it', () => {
     { name: 'body', label: '', type: 'text', default: 'other', settings: [{ node: 'send-it', path: ['$inputs', 'body'] }] },
   ]
   expect(run(toTypeScript(graph)).nodes).toEqual(graph.nodes)
+})
+
+test('a file may leave out what has a default, but must be a graph', () => {
+  expect(toTypeScript({ ...small(), meta: {} })).toBe(toTypeScript(small()))
+  expect(() => toTypeScript({ nodes: [] })).toThrow('not a Phat Bricks workflow file')
 })

@@ -5,22 +5,27 @@ import { type BrickDefinition, type GraphNode, withoutPins } from '../graph/grap
 import { INPUT_VALUES, inputValues } from '../graph/input-values'
 import { sameJson, writeParameters } from '../graph/parameters/write-parameters'
 import { brickName } from './brick-name'
-import type { Graph } from './graph'
+import type { Graph, WorkflowSource } from './graph'
 import { Code, printCall, printMember, printValue } from './print-value'
+import { readWorkflow } from './read-workflow'
 
 const RESERVED = `anyBrick arguments async await break bricks case catch class const continue customBrick debugger default delete do else enum
   eval export exports extends false finally flow for function globalThis if implements import in instanceof interface let new null package
   private protected public require return static super switch this throw true try typeof undefined var void while with workflow yield`
 
 /**
- * Returns a TypeScript module whose default export compiles to the same bundle as `graph`. It keeps targets, parameters and custom bricks,
+ * Returns a TypeScript module whose default export compiles to the same bundle as `workflow`. It keeps targets, parameters and custom bricks,
  * and leaves out positions, notes, groups and pins. A graph that the builder cannot express, such as one with a cycle, is printed as an
  * object.
+ * @throws {TypeError} if `workflow` is not a graph.
  *
  * @example
  * await writeFile('feed.ts', toTypeScript(JSON.parse(await readFile('feed.json', 'utf8'))))
  */
-export function toTypeScript(graph: Graph): string {
+export function toTypeScript(workflow: WorkflowSource): string {
+  const parsed = readWorkflow(workflow)
+  if (!parsed.ok) throw new TypeError(`toTypeScript takes a workflow, or the parsed JSON of its file. ${parsed.diagnostics[0]?.message}`)
+  const { graph } = parsed
   const nodes = inWireOrder(graph)
   if (!nodes || !parametersMatch(graph))
     return `import type { Graph } from 'phat-bricks'\n\nexport default ${printValue(withoutPins(graph))} satisfies Graph\n`

@@ -1,13 +1,9 @@
 import { makeBundle } from '../../bundle/make-bundle'
 import { compileGraph } from '../../cli/compile-graph'
 import type { Diagnostic as EngineDiagnostic } from '../../graph/diagnostic'
-import { type ParsedGraph, parseGraph } from '../../graph/parse-graph'
 import type { WorkflowSource } from '../graph'
+import { readWorkflow } from '../read-workflow'
 import type { CompileResult, Diagnostic } from '../results'
-
-/** Validates a workflow from the builder or from a file. */
-export const readWorkflow = (source: WorkflowSource): ParsedGraph =>
-  parseGraph(typeof source === 'object' && source !== null && 'toJSON' in source ? source.toJSON() : source)
 
 /** Leaves out the editor’s one-click fixes, which are not part of the public result. */
 export const withoutFixes = (diagnostics: readonly EngineDiagnostic[]): Diagnostic[] =>

@@ -12,8 +12,9 @@ import type { DryRunResult as EngineResult, TraceView } from '../../record/dry-r
 import { allowedAddresses } from '../../start/allowed-addresses'
 import type { WorkflowSource } from '../graph'
 import type { DryRunOptions } from '../options'
+import { readWorkflow } from '../read-workflow'
 import type { DryRunResult, Failure, Recording, StepResult } from '../results'
-import { readWorkflow, withoutFixes } from './compile'
+import { withoutFixes } from './compile'
 import { givenOf, withSources } from './sources'
 
 const MAX_COMMITTEE = 31

@@ -5,8 +5,9 @@ import { GUARD_BRICKS } from '../../stress/guards/candidate'
 import { stressTest } from '../../stress/stress-test'
 import type { WorkflowSource } from '../graph'
 import type { RunOptions } from '../options'
+import { readWorkflow } from '../read-workflow'
 import type { StressResult } from '../results'
-import { readWorkflow, withoutFixes } from './compile'
+import { withoutFixes } from './compile'
 import { givenOf, withSources } from './sources'
 
 /** Implements `stress`. */

@@ -25,7 +25,7 @@ export function typeOfSchema(schema, indent = '  ') {
   if (schema.type === 'array') return `ReadonlyArray<${Array.isArray(schema.items) ? 'unknown' : inner(schema.items)}>`
   if (schema.properties) return typeOfObject(schema, indent)
   if (schema.type === 'object') return `Record<string, ${inner(schema.additionalProperties)}>`
-  return schema.type === 'integer' ? 'number' : (schema.type ?? 'unknown')
+  return [schema.type ?? 'unknown'].flat().join(' | ').replace('integer', 'number')
 }
 
 /**
