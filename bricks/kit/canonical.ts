@@ -1,4 +1,4 @@
-import { canonicalDecimal } from './decimal'
+import { canonicalDecimal } from './decimal-text'
 import { isLosslessNumber } from './json'
 import { keysOf } from './key-order'
 

@@ -1,5 +1,5 @@
 import { LosslessNumber, parse } from 'lossless-json'
-import { canonicalDecimal } from './decimal'
+import { canonicalDecimal } from './decimal-text'
 import { Fault } from './fault'
 import { parseInOrder } from './key-order'
 

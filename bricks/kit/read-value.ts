@@ -1,5 +1,5 @@
 import { parseCalendar } from './calendar'
-import { canonicalDecimal } from './decimal'
+import { canonicalDecimal } from './decimal-text'
 import { Fault } from './fault'
 import { parseLossless } from './json'
 import { formatType, type WireType } from './types'

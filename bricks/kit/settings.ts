@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { Brick } from './brick'
-import { isDecimal } from './decimal'
+import { isDecimal } from './decimal-text'
 import { MISSED } from './trigger'
 
 /**

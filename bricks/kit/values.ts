@@ -1,4 +1,4 @@
-import { isDecimal } from './decimal'
+import { isDecimal } from './decimal-text'
 import { isLosslessNumber, type Json } from './json'
 import type { WireType } from './types'
 

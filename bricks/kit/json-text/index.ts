@@ -1,5 +1,5 @@
 import { LosslessNumber } from 'lossless-json'
-import { canonicalDecimal } from '../decimal'
+import { canonicalDecimal } from '../decimal-text'
 import { Fault } from '../fault'
 import { isLosslessNumber, type Json, MAX_DEPTH, readNumber } from '../json'
 import { positionAt, TextFault } from './position'
