@@ -6,7 +6,7 @@ import { countQuorum, planWorkers } from '../../_marks/workers'
 import { marksOf, outlierNote, wasJudged } from '../dry-run/view'
 import { type Face, SIZE } from '../edit/face'
 import { useEditor } from '../state/context'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { NextRow } from './next-row'
 
 /** The rows between header and ports; an agree brick begins with its committee. */
@@ -45,12 +45,12 @@ function Committee({ id }: { id: string }) {
         workers={marks}
         q={q}
         size="fill"
-        label={judged ? editorTexts.agreeOf(agree, marks.length, q) : editorTexts.neededOf(q, n)}
+        label={judged ? cardTexts.agreeOf(agree, marks.length, q) : cardTexts.neededOf(q, n)}
         className="[&_li]:h-3"
       />
       <div className="mt-1 flex justify-between gap-2 whitespace-nowrap text-2xs leading-tight">
         <span className={judged ? (agree >= q ? 'text-ok' : 'text-bad') : 'text-ink-2'}>
-          {judged ? editorTexts.agree(agree, q) : markTexts.quorum.needed(q)}
+          {judged ? cardTexts.agree(agree, q) : markTexts.quorum.needed(q)}
         </span>
         <span className="text-ink-3">{(judged && outlierNote(run.result)) || markTexts.quorum.spare(f)}</span>
       </div>

@@ -11,8 +11,7 @@ import { useSs58Prefix } from '../show/use-chains'
 import { sayTook, sayValue } from '../show/values'
 import { useEditor } from '../state/context'
 import type { DoneRun, DryRun } from '../state/dry-run'
-import { editorTexts } from '../texts'
-import { customCardTexts } from '../texts/custom-card'
+import { cardTexts } from '../texts/cards'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 import { type BrickOutcome, outcomeOf, sourceOf, stepIdsOf } from './brick-outcome'
 
@@ -44,7 +43,7 @@ function Progress({ face, id }: { face: Face; id: string }) {
     <footer className="brick-footer">
       <Icon size={13} aria-hidden="true" className={cx('shrink-0', tone)} />
       <span className={cx('figures min-w-0 flex-1 truncate text-xs', !come && 'text-ink-3')}>
-        {!come ? texts.waits : value === undefined ? (through ? editorTexts.done : texts.running) : sayValue(value, type, { prefix })}
+        {!come ? texts.waits : value === undefined ? (through ? cardTexts.done : texts.running) : sayValue(value, type, { prefix })}
       </span>
       {counts.length > 0 && <span className="figures text-2xs text-ink-3">{texts.endedOf(Math.min(...counts), n)}</span>}
     </footer>
@@ -117,13 +116,13 @@ function NotYet({ next }: { next: boolean }) {
 
 function wordsOf(face: Face, { trace, slots, isPartial }: BrickOutcome, prefix: number | undefined): string {
   const settled = slots.length > 0
-  if (!trace) return settled ? editorTexts.ready : editorTexts.notRun
+  if (!trace) return settled ? cardTexts.ready : cardTexts.notRun
   if (trace.state === 'fault') return trace.fault?.code ?? 'fault'
-  if (trace.state === 'skipped') return isPartial ? customCardTexts.partial : editorTexts.skipped
-  if (settled) return editorTexts.ready
-  if (trace.items) return editorTexts.items(trace.items.length)
+  if (trace.state === 'skipped') return isPartial ? cardTexts.partlySkipped : cardTexts.skipped
+  if (settled) return cardTexts.ready
+  if (trace.items) return cardTexts.items(trace.items.length)
   const [value, type] = mainValue(face, trace.outputs)
-  return value === undefined ? editorTexts.done : sayValue(value, type, { prefix })
+  return value === undefined ? cardTexts.done : sayValue(value, type, { prefix })
 }
 
 /** The value a brick is about, of those it gave, with its type. */

@@ -9,6 +9,7 @@ import { type Face, SIZE } from '../edit/face'
 import { useEditor } from '../state/context'
 import type { Find } from '../state/store'
 import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { BrickBody } from './brick-body'
 import { BrickFooter } from './brick-footer'
 import { CustomMark } from './custom-mark'
@@ -91,7 +92,7 @@ function Problem({ severity }: { severity: Diagnostic['severity'] }) {
   return severity === 'error' ? (
     <CircleAlert size={15} role="img" aria-label={editorTexts.hasProblem} className="shrink-0 text-bad" />
   ) : (
-    <TriangleAlert size={15} role="img" aria-label={editorTexts.hasWarning} className="shrink-0 text-warn" />
+    <TriangleAlert size={15} role="img" aria-label={cardTexts.hasWarning} className="shrink-0 text-warn" />
   )
 }
 

@@ -6,7 +6,7 @@ import './parts.css'
 import { memo, type ReactNode, useId, useMemo, useState } from 'react'
 import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { useEditor } from '../state/context'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { BrickNodeView } from './brick-node'
 import { CardsLayer } from './cards-layer'
 import { ConnectionLine } from './connection-line'
@@ -64,7 +64,7 @@ function Flow({ still }: { still: ReactNode }) {
   const { acts: overviewActs, frame } = useOverviewActs(readOnly)
   return (
     <ReactFlow<CanvasNode, WireEdge>
-      aria-label={editorTexts.canvas}
+      aria-label={cardTexts.canvas}
       id={`${keysId}flow`}
       aria-describedby={keysId}
       tabIndex={0}
@@ -104,7 +104,7 @@ function Flow({ still }: { still: ReactNode }) {
       proOptions={{ hideAttribution: true }}
     >
       <p id={keysId} className="sr-only">
-        {editorTexts.canvasKeys}
+        {cardTexts.canvasKeys}
       </p>
       <Layers overview={overview} settled={opened} onPainted={setPainted} />
       {still && overview && !painted && <div className="pointer-events-none absolute inset-0 z-panel">{still}</div>}

@@ -13,6 +13,7 @@ import { wordsOf } from '../edit/words'
 import { useChainName } from '../show/use-chains'
 import { useEditor } from '../state/context'
 import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { useFix } from '../use-fix'
 import { useHulls } from './drawing-context'
 import { useFaces } from './faces-context'
@@ -94,7 +95,7 @@ function ProblemCard({
         <header className="flex items-center gap-2.5">
           <Icon size={15} aria-hidden="true" className={warning ? 'shrink-0 text-warn' : 'shrink-0 text-bad'} />
           <h3 className="min-w-0 flex-1 truncate font-strong text-sm">{face?.title ?? editorTexts.panel.problems}</h3>
-          {of > 1 && <span className="text-2xs text-ink-3">{editorTexts.nthOf(place, of)}</span>}
+          {of > 1 && <span className="text-2xs text-ink-3">{cardTexts.nthOf(place, of)}</span>}
           <TextLink href={docsHref(diagnostic.code)} className="figures font-normal text-2xs">
             {diagnostic.code}
           </TextLink>
@@ -124,7 +125,7 @@ function WordsCard({ words, left, top }: { words: readonly string[]; left: numbe
   const reach = reachOf(graph, catalogue, permissions)
   return (
     <section className="canvas-card nopan nodrag" style={{ left, top, width: WIDTH }}>
-      <h3 className="font-strong text-sm">{editorTexts.inWords}</h3>
+      <h3 className="font-strong text-sm">{cardTexts.inWords}</h3>
       <p className="mt-1.5 text-ink-2 text-xs leading-relaxed">{words.join(' ')}</p>
       {permissions && (
         <p className="mt-2 flex gap-4 text-ink-3 text-xs">
@@ -134,11 +135,11 @@ function WordsCard({ words, left, top }: { words: readonly string[]; left: numbe
           </span>
           <span className="inline-flex items-center gap-1.5">
             <Blocks size={12} aria-hidden="true" />
-            {editorTexts.contracts(reach.writes)}
+            {cardTexts.contracts(reach.writes)}
           </span>
           <span title={permissions.secrets?.join(', ')} className="inline-flex items-center gap-1.5">
             <Lock size={12} aria-hidden="true" />
-            {editorTexts.secrets(permissions.secrets?.length ?? 0)}
+            {cardTexts.secrets(permissions.secrets?.length ?? 0)}
           </span>
         </p>
       )}

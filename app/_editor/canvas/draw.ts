@@ -5,7 +5,7 @@ import type { Box, Point } from '../edit/geometry'
 import { routeWire } from '../edit/route'
 import type { Compiled } from '../state/compiled'
 import { wireKey } from '../state/store'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { sameBrick } from './faces'
 import { isPerWorker, passingWires } from './instance-wires'
 
@@ -151,7 +151,7 @@ export class Drafter {
       const refused = wrong.has(`${to.node}.${to.port}`)
       const selected = chosen.has(key)
       const className = !(ends.from.disabled || ends.to.disabled) ? '' : passing.has(wire) ? 'wire-passing' : 'wire-cut'
-      const ariaLabel = editorTexts.names.wire(ends.fromFace.title, from.port, ends.toFace.title, to.port)
+      const ariaLabel = cardTexts.names.wire(ends.fromFace.title, from.port, ends.toFace.title, to.port)
       const data = before?.data && before.data.wire === wire && before.data.refused === refused && sameWay(before.data, way)
       const kept =
         data && before.selected === selected && before.className === className && before.ariaLabel === ariaLabel ? before : undefined

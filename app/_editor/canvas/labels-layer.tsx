@@ -8,7 +8,7 @@ import { useSs58Prefix } from '../show/use-chains'
 import { sayValue } from '../show/values'
 import { useEditor } from '../state/context'
 import type { DoneRun } from '../state/dry-run'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { sourceOf } from './brick-outcome'
 import { FAR, LARGE, type WireEdge } from './draw'
 import { useDrawing } from './drawing-context'
@@ -64,16 +64,12 @@ function labelOf({ id, data }: WireEdge, { graph, result }: DoneRun, seenBy: str
   if (perWorker && seenBy === undefined) {
     if (!wasJudged(result)) return []
     const note = outlierNote(result)
-    return [{ wire: id, points, reach: REACH.ribbon, texts: [editorTexts.alike(result.quorum.got), ...(note === undefined ? [] : [note])] }]
+    return [{ wire: id, points, reach: REACH.ribbon, texts: [cardTexts.alike(result.quorum.got), ...(note === undefined ? [] : [note])] }]
   }
   const trace = traceOf(result, node, seenBy)
   const value = agreedValue(result)?.node === node ? result.agreed[node]?.[port] : trace?.outputs[port]
   if (value === undefined || (type === 'signal' && port === 'run')) return []
   const text =
-    type === 'signal'
-      ? wire.from.port
-      : trace?.items
-        ? editorTexts.items(trace.items.length)
-        : sayValue(value, type, { short: true, prefix })
+    type === 'signal' ? wire.from.port : trace?.items ? cardTexts.items(trace.items.length) : sayValue(value, type, { short: true, prefix })
   return [{ wire: id, points, reach: perWorker ? REACH.ribbon : REACH.wire, texts: [text] }]
 }

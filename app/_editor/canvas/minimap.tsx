@@ -3,7 +3,7 @@ import { Panel, useReactFlow, useStoreApi } from '@xyflow/react'
 import { useTheme } from 'next-themes'
 import { type PointerEvent, useEffect, useMemo, useRef } from 'react'
 import { type Box, boundsOf, type Point } from '../edit/geometry'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import type { BrickNode } from './draw'
 import { useDrawing } from './drawing-context'
 import type { View } from './overview/commands'
@@ -93,7 +93,7 @@ export function Minimap() {
       <div
         ref={panelRef}
         role="img"
-        aria-label={editorTexts.minimapName}
+        aria-label={cardTexts.minimapName}
         style={{ width: WIDTH, height: HEIGHT }}
         className="relative touch-none overflow-hidden"
         onPointerDown={take}

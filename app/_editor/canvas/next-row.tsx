@@ -2,7 +2,7 @@
 import { useNow } from '../../_ui/use-now'
 import { sayTime, zoneOf } from '../inspector/say-time'
 import { useEditor } from '../state/context'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 
 /** When a trigger starts the next run, by the clock of its time zone. */
 export function NextRow({ id, nextDue }: { id: string; nextDue: (afterMs: number) => number | null }) {
@@ -11,9 +11,9 @@ export function NextRow({ id, nextDue }: { id: string; nextDue: (afterMs: number
   const dueMs = nowMs === undefined ? null : nextDue(nowMs)
   return (
     <div className="flex h-[21px] items-center justify-between gap-3 text-2xs">
-      <span className="shrink-0 text-ink-2">{editorTexts.nextRun}</span>
+      <span className="shrink-0 text-ink-2">{cardTexts.nextRun}</span>
       <span className="figures min-w-0 truncate text-ink-3">
-        {nowMs === undefined ? '' : dueMs === null ? editorTexts.neverRuns : sayNext(dueMs, nowMs, zone)}
+        {nowMs === undefined ? '' : dueMs === null ? cardTexts.neverRuns : sayNext(dueMs, nowMs, zone)}
       </span>
     </div>
   )

@@ -4,7 +4,7 @@ import { type GroupBox, slotY } from '../edit/group-frame'
 import { groupKey, noteKey, notesOf } from '../edit/parts'
 import { routeWire } from '../edit/route'
 import { wireKey } from '../state/store'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import type { BrickNode, WireEdge } from './draw'
 
 /** A note on the canvas. */
@@ -38,7 +38,7 @@ export class PartsDrafter {
         data: { note },
         selected,
         ...sized(note.size),
-        ariaLabel: editorTexts.names.note(note.text),
+        ariaLabel: cardTexts.names.note(note.text),
       }
     })
     this.notes = new Map(next.map((node) => [node.id, node]))
@@ -68,7 +68,7 @@ export class PartsDrafter {
           : { zIndex: selected ? BEHIND - LIFT : BEHIND, dragHandle: '.group-bar', style: { pointerEvents: 'none' as const } }),
         connectable: false,
         className: folded ? 'group-folded' : 'group-open',
-        ariaLabel: editorTexts.names.group(group.name, group.nodes.length, folded),
+        ariaLabel: cardTexts.names.group(group.name, group.nodes.length, folded),
         handles: [
           ...drawn.entering.map((wire, at) => handle(`in:${wireKey(wire)}`, 'target', 0, slotY(at))),
           ...drawn.leaving.map((wire, at) => handle(`out:${wireKey(wire)}`, 'source', box.width, slotY(at))),

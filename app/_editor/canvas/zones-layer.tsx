@@ -4,7 +4,7 @@ import { findBrick, quorumOf } from '@/engine/core'
 import { ZoneCaption } from '../../_marks/zone-mark'
 import { outlinePath } from '../edit/zones'
 import { useEditor } from '../state/context'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { useHulls } from './drawing-context'
 
 const RADIUS = 12
@@ -41,7 +41,7 @@ export function ZonesLayer() {
             <ZoneCaption
               zone={zone}
               kinds={kinds.split(',')}
-              note={zone === 'chain' ? editorTexts.zoneNotes.chain() : editorTexts.zoneNotes[zone](zone === 'agreed' ? q : n)}
+              note={zone === 'chain' ? cardTexts.zoneNotes.chain() : cardTexts.zoneNotes[zone](zone === 'agreed' ? q : n)}
             />
           </span>
         ))}

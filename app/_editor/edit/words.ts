@@ -2,9 +2,9 @@ import { type Brick, readSettings } from '@/bricks/kit'
 import { chainName } from '@/bricks/kit/chain-names'
 import { bypass, type Catalogue, expandGraph, findBrick, type Graph, type GraphNode, quorumOf, type Wire } from '@/engine/core'
 import type { Compiled } from '../state/compiled'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 
-const texts = editorTexts.sentences
+const texts = cardTexts.sentences
 
 /** A brick that runs, with the wires into it. */
 interface Step {

@@ -17,7 +17,7 @@ import { useChainName, useSs58Prefix } from '../show/use-chains'
 import { useSayAgreed } from '../show/use-say-agreed'
 import { sayValue } from '../show/values'
 import { useEditor, useEditorStore } from '../state/context'
-import { editorTexts } from '../texts'
+import { cardTexts } from '../texts/cards'
 import { dryRunPanelTexts } from '../texts/dry-run-panels'
 
 const LOOKS = {
@@ -61,7 +61,7 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
       )}
       {!result && words.length > 0 && (
         <section className="rounded-3 border border-line bg-raised p-3.5">
-          <h3 className="font-strong text-sm">{editorTexts.inWords}</h3>
+          <h3 className="font-strong text-sm">{cardTexts.inWords}</h3>
           <p className="mt-1 text-ink-2 text-sm">{words.join(' ')}</p>
         </section>
       )}
@@ -74,7 +74,7 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
               <ZoneCaption
                 zone={zone}
                 kinds={own.map(({ id }) => faces.get(id)?.kind)}
-                note={zone === 'chain' ? editorTexts.zoneNotes.chain() : editorTexts.zoneNotes[zone](zone === 'agreed' ? q : n)}
+                note={zone === 'chain' ? cardTexts.zoneNotes.chain() : cardTexts.zoneNotes[zone](zone === 'agreed' ? q : n)}
               />
             </h3>
             {own.map(({ id }) => {
@@ -113,7 +113,7 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
                   </span>
                   {value !== undefined && (
                     <span className="figures text-xs">
-                      {trace?.items ? editorTexts.items(trace.items.length) : sayValue(value, port?.type, { short: true, prefix })}
+                      {trace?.items ? cardTexts.items(trace.items.length) : sayValue(value, port?.type, { short: true, prefix })}
                     </span>
                   )}
                   {port && <TypeGlyph type={port.type} size={12} />}

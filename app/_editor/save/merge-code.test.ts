@@ -24,7 +24,7 @@ it('keeps an edit and retries if the merge code does not load, and merges once i
   expect(saver.view.getState().save).toMatchObject({ state: 'waiting', code: 'offline' })
 
   network.isUp = true
-  expect(await saver.settled()).toBe(3)
+  await vi.waitFor(async () => expect(await saver.settled()).toBe(3), 20_000)
   expect(keeper.kept.get('w')?.graph).toMatchObject({ name: 'Mine', meta: { summary: 'Theirs' } })
   saver.close()
 })

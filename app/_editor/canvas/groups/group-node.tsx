@@ -10,6 +10,7 @@ import { editGroup } from '../../edit/groups'
 import { useEditor, useEditorStore } from '../../state/context'
 import { wireKey } from '../../state/store'
 import { editorTexts } from '../../texts'
+import { cardTexts } from '../../texts/cards'
 import type { GroupNode } from '../parts-of'
 
 /** A group: a tinted frame with its name behind its bricks, or one box for all of them. */
@@ -54,7 +55,7 @@ export const GroupNodeView = memo(function GroupNodeView({ id, data: { drawn, wo
           <Problem
             size={14}
             role="img"
-            aria-label={worst === 'error' ? editorTexts.hasProblem : editorTexts.hasWarning}
+            aria-label={worst === 'error' ? editorTexts.hasProblem : cardTexts.hasWarning}
             className={worst === 'error' ? 'shrink-0 text-bad' : 'shrink-0 text-warn'}
           />
         )}

@@ -2,7 +2,7 @@
 import { ViewportPortal } from '@xyflow/react'
 import { useMemo, useRef } from 'react'
 import { useEditor } from '../../state/context'
-import { editorTexts } from '../../texts'
+import { cardTexts } from '../../texts/cards'
 import { outcomeOf } from '../brick-outcome'
 import { useDrawing } from '../drawing-context'
 import { type Scene, type SceneMarks, sceneOf } from './scene'
@@ -18,7 +18,7 @@ export function Overview({ settled, onPainted }: { settled: boolean; onPainted: 
       <canvas
         ref={ref}
         role="img"
-        aria-label={editorTexts.overview(scene.bricks.length, scene.wires.length)}
+        aria-label={cardTexts.overview(scene.bricks.length, scene.wires.length)}
         className="pointer-events-none absolute z-[-1] max-w-none"
       />
     </ViewportPortal>
