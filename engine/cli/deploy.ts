@@ -76,7 +76,8 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
     if (values.name !== undefined && !/^.{1,120}$/.test(values.name.trim())) throw new UsageError('--name takes 1 to 120 characters.')
     const remote = connect(values)
     // The key is read first, so that swapped arguments fail before a parser can quote it.
-    const account = values.owner === undefined ? await readKey(values) : accountOf(values.owner)
+    const signer = values.owner === undefined ? await readKey(values) : undefined
+    const account = signer ?? accountOf(values.owner ?? '')
 
     const { graph, bundle, diagnostics } = await compileFile(file, values.set ?? [], values.name)
     if (!json) for (const diagnostic of diagnostics) console.error(oneLine(sayDiagnostic(diagnostic)))
@@ -89,7 +90,7 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
       remote.client,
       { graph, bundle, account, choices, deploymentId, mayRecreate: values.recreate },
       {
-        signer: !isDryRun && 'sign' in account ? account : undefined,
+        signer: isDryRun ? undefined : signer,
         mayAbandonFeeds: values['abandon-feeds'],
         onPlan: (plan) => json || printPlan(plan, subject),
       },

@@ -3,6 +3,7 @@
  * @typedef {object} TypeOptions
  * @property {(schema: Schema) => string | undefined} [substitute] returns the type to write instead of a nested schema, such as an alias
  * @property {(schema: Schema) => string | undefined} [describe] returns the doc comment of a property
+ * @property {(schema: Schema) => boolean} [acceptsUndefined] whether an object’s optional properties may also be set to undefined
  */
 
 /**
@@ -32,7 +33,7 @@ export function schemaType(schema, options = {}) {
     case 'array':
       return arrayType(schema, nested)
     case 'object':
-      return objectType(schema, nested, options.describe)
+      return objectType(schema, nested, options)
     default:
       return 'unknown'
   }
@@ -54,11 +55,13 @@ function arrayType({ items, prefixItems }, nested) {
   return prefixItems ? `[${[...prefixItems.map(nested), ...(items ? [`...${list}`] : [])].join(', ')}]` : list
 }
 
-/** @param {Schema} schema @param {(schema: Schema | boolean) => string} nested @param {TypeOptions['describe']} describe */
-function objectType({ properties = {}, required = [], additionalProperties, propertyNames }, nested, describe) {
+/** @param {Schema} schema @param {(schema: Schema | boolean) => string} nested @param {TypeOptions} options */
+function objectType(schema, nested, { describe, acceptsUndefined }) {
+  const { properties = {}, required = [], additionalProperties, propertyNames } = schema
   const members = Object.entries(properties).map(([name, property]) => {
     const comment = docComment(typeof property === 'object' ? describe?.(property) : undefined)
-    return `${comment}${propertyKey(name)}${required.includes(name) ? '' : '?'}: ${nested(property)}`
+    if (required.includes(name)) return `${comment}${propertyKey(name)}: ${nested(property)}`
+    return `${comment}${propertyKey(name)}?: ${nested(property)}${acceptsUndefined?.(schema) ? ' | undefined' : ''}`
   })
   if (members.length > 0) return `{ ${[...members, ...(additionalProperties ? ['[key: string]: unknown'] : [])].join('; ')} }`
   const value = nested(additionalProperties ?? true)

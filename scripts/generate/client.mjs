@@ -81,6 +81,7 @@ function describeOperations({ z, schemas }) {
       override({ zodSchema, jsonSchema }) {
         const isGraphInput = z.globalRegistry.get(zodSchema)?.schemaOf === 'graph'
         if (isGraphInput) Object.assign(jsonSchema, toJson(schemas.graphSchema, io))
+        if (io === 'input') jsonSchema.writeOnly = true
         if (io === 'output' && jsonSchema.pattern?.startsWith('^0x')) jsonSchema.format = 'hex'
         if (zodSchema === schemas.runEventSchema) Object.assign(jsonSchema, toJson(z.looseObject({ seq: z.int(), type: z.string() }), io))
       },
@@ -119,8 +120,10 @@ function describeOperations({ z, schemas }) {
 function typeWriter(roots) {
   /** @param {Schema} schema */
   const hex = (schema) => (schema.type === 'string' && schema.format === 'hex' ? 'Hex' : undefined)
+  /** Requests leave out what is undefined, so their types allow it. @param {Schema} schema */
+  const acceptsUndefined = (schema) => schema.writeOnly === true
   /** @param {Schema} schema */
-  const keyOf = (schema) => schemaType(schema, { substitute: hex })
+  const keyOf = (schema) => schemaType(schema, { substitute: hex, acceptsUndefined })
   /** @type {Map<string, { schema: Schema, place: string, count: number }>} */
   const seen = new Map()
   /** @param {unknown} node @param {string} place */
@@ -150,7 +153,11 @@ function typeWriter(roots) {
     named.set(key, { name, schema })
   }
   /** @type {Required<import('./client-schema-type.mjs').TypeOptions>} */
-  const options = { substitute: (schema) => hex(schema) ?? named.get(keyOf(schema))?.name, describe: (schema) => schema.description }
+  const options = {
+    substitute: (schema) => hex(schema) ?? named.get(keyOf(schema))?.name,
+    describe: (schema) => schema.description,
+    acceptsUndefined,
+  }
   return {
     typeOf: (/** @type {Schema} */ schema) => options.substitute(schema) ?? schemaType(schema, options),
     aliases: () => [...named.values()].map(({ name, schema }) => `type ${name} = ${schemaType(schema, options)}`),

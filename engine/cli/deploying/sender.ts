@@ -41,7 +41,9 @@ export function createSender(client: Client, graph: Graph) {
     async cleanUp(deployment: Deployment | undefined): Promise<void> {
       if (!created || (deployment ? deployment.workflowId === created.workflowId : isOutcomeUnknown)) return
       const params = { id: created.workflowId }
-      const deleting = client.getWorkflow({ params }).then(({ deployments }) => deployments.length > 0 || client.deleteWorkflow({ params }))
+      const deleting = client
+        .getWorkflow({ params })
+        .then(({ deployments }) => (deployments.length > 0 ? undefined : client.deleteWorkflow({ params })))
       await warnOnFailure(deleting, 'an unused workflow remains in the web app')
     },
   }
