@@ -96,7 +96,7 @@ describe('the library', () => {
       id: `custom:filler-${at}`,
       version: 1,
       name: 'Filler',
-      text: '{',
+      text: at === 0 ? '{' : JSON.stringify(saving(`filler-${at}`).body.file),
       updatedMs: 1,
     }))
     await database().customBrick.createMany({ data })
