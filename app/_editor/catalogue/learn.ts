@@ -3,12 +3,14 @@ import { brickLoaders } from '@/bricks/on-demand'
 import { bricksNeeded, findBrick, type Graph, newestBrick } from '@/engine/core'
 import { atFirstTouch } from '../../_ui/first-touch'
 import { loadCode, tellMissingCode } from '../../_ui/load-code'
+import { EMPTY_COMPILED, loadCompiler } from '../state/lazy-compiler'
 import type { EditorState, EditorStore } from '../state/store'
 import { type BrickSketch, isSketched, standIn } from './sketch'
 
-/** Every brick: by its definition where a graph has it, else by a stand-in. */
+/** Every brick: by its definition where a graph has it, else by a stand-in. Unless the graph is empty, this also loads the compiler. */
 export async function bricksAround(graph: Graph, sketches: readonly BrickSketch[]): Promise<Brick[]> {
-  const known = await loadBricks(new Set(bricksNeeded(graph).map(({ brick }) => brick)))
+  const isEmpty = graph.nodes.length + graph.wires.length === 0
+  const known = isEmpty ? [] : await withCompiler(loadBricks(new Set(bricksNeeded(graph).map(({ brick }) => brick))))
   return sketches.map((sketch) => known.find(({ id, version }) => id === sketch.id && version === sketch.version) ?? standIn(sketch))
 }
 
@@ -19,6 +21,9 @@ export const loadBricks = (ids: ReadonlySet<string>): Promise<Brick[]> =>
       .flatMap((id) => (Object.hasOwn(brickLoaders, id) ? (brickLoaders[id] ?? []) : []))
       .map(async (load) => (await loadCode(load)).default),
   )
+
+/** Resolves once the compiler has loaded too, so that a store which learns definitions can compile them. */
+const withCompiler = async <T>(loading: Promise<T>): Promise<T> => (await Promise.all([loading, loadCompiler()]))[0]
 
 /** The bricks of the graph shown, and of `more`, whose definitions are still to come. */
 const lackingIn = ({ history, catalogue, bricks }: EditorState, more: readonly string[] = []): Set<string> =>
@@ -33,8 +38,11 @@ const lackingIn = ({ history, catalogue, bricks }: EditorState, more: readonly s
 
 /** Loads what the graph shown lacks; undefined when it lacks nothing, which is so but for bricks added in the first moment. */
 export function learnGraph(store: EditorStore): Promise<void> | undefined {
+  const { compiled, history } = store.getState()
   const lacking = lackingIn(store.getState())
-  return lacking.size > 0 ? loadBricks(lacking).then((found) => store.getState().learn(found)) : undefined
+  // A graph of unknown bricks lacks no definition, but still needs the compiler.
+  const needsCompiler = compiled === EMPTY_COMPILED && history.present.nodes.length > 0
+  return lacking.size > 0 || needsCompiler ? withCompiler(loadBricks(lacking)).then((found) => store.getState().learn(found)) : undefined
 }
 
 /** Does something that asks the definitions of some bricks for their ports: at once, or as soon as they are here. */
@@ -42,7 +50,7 @@ export function withBricks(store: EditorStore, ids: readonly string[], work: () 
   const lacking = lackingIn(store.getState(), ids)
   if (lacking.size === 0) work()
   else
-    loadBricks(lacking).then(
+    withCompiler(loadBricks(lacking)).then(
       (found) => {
         store.getState().learn(found)
         // Ports are known once the whole graph is, and it may have grown meanwhile.
@@ -64,5 +72,5 @@ export function keepLearning(store: EditorStore, until: AbortSignal): void {
     if (now.nodes !== last.nodes || now.meta.definitions !== last.meta.definitions) learnt(() => learnGraph(store))
   })
   until.addEventListener('abort', stop)
-  atFirstTouch(() => learnt(async () => store.getState().learn((await loadCode(() => import('@/bricks'))).bricks)), until)
+  atFirstTouch(() => learnt(async () => store.getState().learn((await withCompiler(loadCode(() => import('@/bricks')))).bricks)), until)
 }

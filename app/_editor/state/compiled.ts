@@ -26,25 +26,4 @@ export function compileGraph(graph: Graph, catalogue: Catalogue, before?: Compil
   return { result, views, worst }
 }
 
-/** Whether two graphs say the same to the compiler: they differ in places and names only. Cheap, since edits share what they do not change. */
-export function sameMeaning(a: Graph, b: Graph): boolean {
-  return (
-    a.wires === b.wires &&
-    a.meta.definitions === b.meta.definitions &&
-    a.meta.parameters === b.meta.parameters &&
-    a.meta.targets === b.meta.targets &&
-    a.nodes.length === b.nodes.length &&
-    a.nodes.every((node, at) => {
-      const other = b.nodes[at]
-      return (
-        node === other ||
-        (other !== undefined &&
-          node.id === other.id &&
-          node.config === other.config &&
-          node.brick === other.brick &&
-          node.disabled === other.disabled &&
-          node.version === other.version)
-      )
-    })
-  )
-}
+export { sameMeaning } from './same-meaning'

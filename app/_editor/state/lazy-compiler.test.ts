@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest'
+import { bricks } from '@/bricks'
+import { catalogueOf, emptyGraph } from '@/engine/core'
+import { bricksAround, learnGraph } from '../catalogue/learn'
+import { sketchOf } from '../catalogue/sketch'
+import { addNode } from '../edit/nodes'
+import { compileGraph } from './compiled'
+import { EMPTY_COMPILED, loadedCompiler } from './lazy-compiler'
+import { makeStore } from './make-store'
+
+it('has the compiler’s result for an empty graph', () => {
+  expect(EMPTY_COMPILED).toEqual(compileGraph(emptyGraph(), catalogueOf(bricks)))
+})
+
+it('opens an empty graph without the compiler, and loads it for the first brick, known or not', async () => {
+  const standIns = await bricksAround(emptyGraph(), bricks.map(sketchOf))
+  const stores = ['manual', 'no-such-brick'].map((id) => {
+    const store = makeStore(standIns, emptyGraph())
+    store.getState().add((graph) => addNode(graph, { id, version: 1 }, { x: 0, y: 0 }))
+    return store
+  })
+  expect(loadedCompiler()).toBeUndefined()
+  await Promise.all(stores.map(learnGraph))
+  const [known, unknown] = stores.map((store) => store.getState().compiled)
+  expect(known?.result.ok).toBe(true)
+  expect(unknown?.worst.get('no-such-brick')).toBe('error')
+})

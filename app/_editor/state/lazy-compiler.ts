@@ -1,0 +1,36 @@
+import { loadCode } from '../../_ui/load-code'
+import type { Compiled, compileGraph } from './compiled'
+
+let compiler: typeof compileGraph | undefined
+
+/** Returns the compiler, if it has loaded. An empty canvas does not need it, so it loads together with the first brick definitions. */
+export const loadedCompiler = (): typeof compileGraph | undefined => compiler
+
+export async function loadCompiler(): Promise<void> {
+  compiler ??= (await loadCode(() => import('./compiled'))).compileGraph
+}
+
+/** The compiler’s result for an empty graph. A test keeps the two equal. */
+export const EMPTY_COMPILED: Compiled = {
+  result: {
+    ok: false,
+    diagnostics: [
+      {
+        severity: 'warning',
+        code: 'no_settle',
+        message:
+          'This workflow writes nothing to a chain and sends no message. Add a Feed write, a Contract write or a Notify before deploying.',
+        fix: { kind: 'add-node', title: 'Add a Feed write', brick: 'feed-write' },
+      },
+      {
+        severity: 'error',
+        code: 'no_trigger',
+        message: 'This workflow has no trigger. Add one, such as Manual or Cron.',
+        fix: { kind: 'add-node', title: 'Add a Manual trigger', brick: 'manual' },
+      },
+    ],
+    nodes: {},
+  },
+  views: {},
+  worst: new Map(),
+}

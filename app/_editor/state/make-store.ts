@@ -1,0 +1,150 @@
+import { createStore } from 'zustand/vanilla'
+import type { Brick } from '@/bricks/kit'
+import { bricksNeeded, catalogueOf, expandGraph, findBrick, type Graph, newestBrick, outermostId } from '@/engine/core'
+import { setCustomBricks, withCustomBricks } from '../catalogue/custom'
+import { isSketched } from '../catalogue/sketch'
+import { avoidOverlap } from '../edit/avoid-overlap'
+import { moveParts } from '../edit/move-parts'
+import { keysIn } from '../edit/parts'
+import { startDry } from './dry-run'
+import type { EditorState, EditorStore } from './editor-state'
+import { type History, record, redo, seal, startHistory, undo } from './history'
+import { EMPTY_COMPILED, loadedCompiler } from './lazy-compiler'
+import { reconcile } from './reconcile'
+import { sameMeaning } from './same-meaning'
+import { wireKey } from './wire-key'
+
+/** Graphs up to this size are compiled within the keystroke; larger ones once typing pauses. */
+const COMPILE_AT_ONCE = 120
+const COMPILE_AFTER_MS = 120
+
+export interface StoreOptions {
+  now?: () => number
+  readOnly?: boolean
+  /** Returns the compiler, or undefined while it loads. By default, that is the one that loads with the first brick. */
+  compiler?: typeof loadedCompiler
+}
+
+/** Makes an editor’s state around a graph, without importing the compiler. Unless the graph is empty, the compiler must have loaded. */
+export function makeStore(
+  bricks: readonly Brick[],
+  graph: Graph,
+  { now = Date.now, readOnly = false, compiler = loadedCompiler }: StoreOptions = {},
+): EditorStore {
+  const catalogue = new Map(catalogueOf(bricks))
+  setCustomBricks(catalogue, graph)
+  const isKnown = (next: Graph) =>
+    bricksNeeded(next).every(({ brick, version }) => {
+      const found = findBrick(catalogue, brick, version) ?? newestBrick(catalogue, brick)
+      return !found || !isSketched(found)
+    })
+  let waits = false
+  let timer: ReturnType<typeof setTimeout> | undefined
+  return createStore<EditorState>((set, get) => {
+    function show(history: History, selection?: Iterable<string>) {
+      const state = get()
+      const next = history.present
+      if (next === state.history.present && history === state.history) return
+      if (next.meta.definitions !== state.history.present.meta.definitions) setCustomBricks(catalogue, next)
+      set({
+        history,
+        // The same sets while nothing was taken from them: much is drawn from a selection.
+        selection: kept(selection ? new Set(selection) : state.selection, state.selection, () => keysIn(next)),
+        wires:
+          next.wires === state.history.present.wires ? state.wires : kept(state.wires, state.wires, () => new Set(next.wires.map(wireKey))),
+      })
+      if (!sameMeaning(state.history.present, next)) recompile(next.nodes.length)
+    }
+    function recompile(size: number) {
+      clearTimeout(timer)
+      const work = () => {
+        const compileGraph = compiler()
+        waits = !compileGraph || !isKnown(get().history.present)
+        if (compileGraph && !waits) set((state) => ({ compiled: compileGraph(state.history.present, state.catalogue, state.compiled) }))
+      }
+      if (size <= COMPILE_AT_ONCE) work()
+      else timer = setTimeout(work, COMPILE_AFTER_MS)
+    }
+    return {
+      bricks,
+      catalogue,
+      readOnly,
+      history: startHistory(graph),
+      compiled: compiler()?.(graph, catalogue) ?? EMPTY_COMPILED,
+      selection: new Set(),
+      wires: new Set(),
+      overlay: undefined,
+      panel: undefined,
+      palette: 'open',
+      search: '',
+      find: undefined,
+      minimap: true,
+      guide: undefined,
+      tour: undefined,
+      aside: 'brick',
+      dry: startDry(),
+      canvas: undefined,
+      announcement: '',
+      pointer: { at: undefined },
+      wiring: undefined,
+      moving: undefined,
+      carried: undefined,
+      editing: undefined,
+      commit: (edit, merge) => {
+        if (readOnly) return
+        const { history } = get()
+        const { graph: edited, selection } = typeof edit === 'function' ? edit(history.present) : edit
+        const next = reconcile(history.present, edited)
+        if (next) show(record(history, next, now(), merge), selection)
+      },
+      add: (edit, merge) =>
+        get().commit((before) => {
+          const made = typeof edit === 'function' ? edit(before) : edit
+          return avoidOverlap(before, made, withCustomBricks(catalogue, made.graph), get().compiled.views)
+        }, merge),
+      drag: (moving) => {
+        if (!readOnly) set({ moving })
+      },
+      drop: () => {
+        const { moving, commit } = get()
+        if (!moving) return
+        commit((graph) => moveParts(graph, moving), 'drag')
+        set({ moving: undefined })
+      },
+      seal: () => set((state) => ({ history: seal(state.history) })),
+      undo: () => {
+        // What is being dragged is the last step.
+        get().drop()
+        show(undo(get().history))
+      },
+      redo: () => show(redo(get().history)),
+      follow: (history) => show(history),
+      select: (ids, wires = []) =>
+        set((state) => {
+          const expansion = expandGraph(state.history.present)
+          const selection = new Set([...ids].map((id) => outermostId(expansion, id)))
+          const chosen = new Set(wires)
+          return same(selection, state.selection) && same(chosen, state.wires) ? state : { selection, wires: chosen }
+        }),
+      // A live region is read out only when its text changes.
+      announce: (text) => set(({ announcement }) => ({ announcement: announcement === text ? `${text}\u00a0` : text })),
+      learn: (definitions) => {
+        const were = bricks.some(isSketched)
+        for (const [name, brick] of catalogueOf(definitions)) catalogue.set(name, brick)
+        set((state) => ({ bricks: state.bricks.map((brick) => findBrick(catalogue, brick.id, brick.version) ?? brick) }))
+        // A mistake may have a remedy now, in a brick that only a stand-in was known of.
+        if (waits || (were && !get().compiled.result.ok)) recompile(get().history.present.nodes.length)
+      },
+      set: (change) => set(change),
+    }
+  })
+}
+
+const same = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean => a.size === b.size && [...a].every((item) => b.has(item))
+
+/** What is left of a wished selection among the names there are; the one before, when it comes to the same. */
+function kept(wished: ReadonlySet<string>, before: ReadonlySet<string>, there: () => ReadonlySet<string>): ReadonlySet<string> {
+  const names = wished.size === 0 ? wished : there()
+  const left = new Set([...wished].filter((name) => names.has(name)))
+  return same(left, before) ? before : left
+}
