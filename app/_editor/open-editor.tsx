@@ -25,7 +25,8 @@ import { Saver } from './save/saver'
 import { takeTabName } from './save/tab-name'
 import { tabNeighbours } from './save/tab-neighbours'
 import { startDry } from './state/dry-run'
-import { createEditorStore, type EditorStore } from './state/store'
+import { makeStore } from './state/make-store'
+import type { EditorStore } from './state/store'
 import { editorTexts } from './texts'
 
 type Opened =
@@ -92,7 +93,7 @@ export function OpenEditor({
       const [tab, bricks] = await Promise.all([takeTabName(newId()), bricksAround(graph, sketches), canvas])
       if (!shown) return undefined
       const readOnly = workflow ? workflow.role === 'viewer' : isNewToViewer
-      const store = createEditorStore(bricks, graph, { readOnly })
+      const store = makeStore(bricks, graph, { readOnly })
       keepLearning(store, leave.signal)
       if (readOnly) {
         setOpened({ state: 'viewed', store })

@@ -1,7 +1,7 @@
 import { setDisabled } from '../edit/disable'
 import { partsOf, sayParts } from '../edit/parts'
 import { removeKeepingWires } from '../edit/remove-keeping'
-import { wireKey } from '../state/store'
+import { wireKey } from '../state/wire-key'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
 

@@ -3,7 +3,7 @@ import { loadCode, tellMissingCode } from '../../_ui/load-code'
 import { copyNodes, duplicateNodes, pasteGraph, readPasted, toText } from '../edit/clipboard'
 import { moveParts, removeParts, shiftedBy } from '../edit/move-parts'
 import { keysIn, partsOf, sayParts } from '../edit/parts'
-import { wireKey } from '../state/store'
+import { wireKey } from '../state/wire-key'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
 

@@ -5,7 +5,7 @@ import { Fence } from '../../_ui/fence'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { groupKey, groupsOf, noteKey, notesOf } from '../edit/parts'
 import { useEditor, useEditorStore } from '../state/context'
-import { wireKey } from '../state/store'
+import { wireKey } from '../state/wire-key'
 import { editorTexts } from '../texts'
 
 const FaultPanel = lazyComponent(() => import('../dry-run/fault-panel').then(({ FaultPanel }) => FaultPanel))
