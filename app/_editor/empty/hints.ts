@@ -1,4 +1,4 @@
-import type { Diagnostic, Graph, GraphNode } from '@/engine/core'
+import { type Diagnostic, expandGraph, type Graph, type GraphNode } from '@/engine/core'
 import type { Drawn } from '../edit/onward'
 import { guideCardTexts } from '../texts/guide-card'
 import { chainTriggerOf, type GuideStep, outputOf } from './guide'
@@ -10,7 +10,7 @@ const nodeOf = ({ nodes }: Graph, id: string) => nodes.find(({ brick }) => brick
 /** What to fill in before the next answer, or before deploying if all questions are answered. A hint goes once its setting is made. */
 export function guideHint(step: GuideStep | undefined, drawn: Drawn, diagnostics: readonly Diagnostic[]): string | undefined {
   const { graph, catalogue } = drawn
-  if (step === undefined) return deployHint(graph)
+  if (step === undefined) return deployHint(expandGraph(graph).graph)
   if (step === 'agree') return sourceHint(drawn)
   const trigger = step === 'look' ? chainTriggerOf(graph, catalogue) : undefined
   return trigger && diagnostics.some(({ node, severity }) => node === trigger.id && severity === 'error') ? hints.trigger : undefined
