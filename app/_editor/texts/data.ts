@@ -29,6 +29,8 @@ export const dataTexts = {
   previewTooLarge: 'The input is too large for a live preview. Start a dry run instead.',
   previewNothing: 'Start a dry run to get an input for the preview.',
   makeUp: 'Mock data',
+  mockedInside: (bricks: readonly string[]) => `Dry runs use mock data for ${bricks.join(', ')}.`,
+  removeMocks: 'Remove mock data',
   makeUpText: 'If the source does not respond, continue with a mock output.',
   pin: 'Pin',
   pinned: 'Pinned',

@@ -3,27 +3,29 @@ import { History, Pencil, Pin, PinOff, RotateCcw } from 'lucide-react'
 import { useState } from 'react'
 import type { Brick, Json, PortValues } from '@/bricks/kit'
 import { pathText } from '@/bricks/kit'
-import type { Fix, GraphNode } from '@/engine/core'
+import { type GraphNode, isCustom } from '@/engine/core'
 import { Badge } from '../../../_ui/badge'
 import { Button } from '../../../_ui/button'
 import { formatClock } from '../../../_ui/format'
 import { IconButton } from '../../../_ui/icon-button'
 import { Segmented } from '../../../_ui/segmented'
 import { Select } from '../../../_ui/select'
+import { outcomeOf } from '../../canvas/brick-outcome'
 import { togglePin } from '../../commands/data'
 import { dryRun, rerunFromHere } from '../../commands/dry-run'
 import { useRun } from '../../commands/use-run'
-import { sayJudgedAs, staleReason, traceOf } from '../../dry-run/view'
+import { sayJudgedAs, staleReason } from '../../dry-run/view'
 import { madeUpOutputs } from '../../edit/made-up'
 import { pinValues } from '../../edit/pins'
 import { useEditor, useEditorStore } from '../../state/context'
 import { dataTexts as texts } from '../../texts/data'
 import { pinTexts } from '../../texts/pin'
-import { FixButtons } from '../fix-buttons'
 import { useFormScene } from '../form-scene'
 import type { ValueLocation } from '../place'
 import { EditValue } from './edit-value'
+import { Failure } from './failure'
 import type { Picking } from './field-row'
+import { InnerMocks } from './inner-mocks'
 import { ItemBar, LoopItems } from './loop-items'
 import { PickedBar, useTarget } from './picked-bar'
 import { usePreview } from './use-preview'
@@ -51,6 +53,7 @@ export function BrickData({
   const edited = useEditor((state) => state.dry.inputs[node.id])
   const graph = useEditor((state) => state.history.present)
   const readOnly = useEditor((state) => state.readOnly)
+  const catalogue = useEditor((state) => state.catalogue)
   const { targets } = useFormScene()
   const target = useTarget()
   const [side, setSide] = useState<'in' | 'out'>('out')
@@ -61,7 +64,9 @@ export function BrickData({
   const preview = usePreview(node, brick, inputs, types.inputs)
 
   const result = run.state === 'done' ? run.result : undefined
-  const trace = result && traceOf(result, node.id, seenBy)
+  // Pins and edited inputs belong to steps, and an instance of a custom brick is none.
+  const canMock = !readOnly && !isCustom(node)
+  const trace = run.state === 'done' ? outcomeOf(run, catalogue, node.id, seenBy).trace : undefined
   const pins = graph.meta.pins?.[node.id]
   const stale = run.state === 'done' ? staleReason(run.graph, graph, node.id) : undefined
   const fresh = trace?.state === 'ok' && stale === undefined && edited === undefined
@@ -105,7 +110,7 @@ export function BrickData({
   }
   const outputs = pins ?? trace?.outputs
   // Whoever looks outside may fail for reasons that have nothing to do with the workflow.
-  const canMakeUp = brick?.kind === 'observe' && !pins && !readOnly && trace?.state !== 'ok'
+  const canMakeUp = brick?.kind === 'observe' && !pins && canMock && trace?.state !== 'ok'
   function makeUp() {
     const state = store.getState()
     state.seal()
@@ -183,7 +188,7 @@ export function BrickData({
               onValueChange={setLayout}
               options={(['schema', 'table', 'json'] as const).map((value) => ({ value, label: texts.views[value] }))}
             />
-            {side === 'out' && !readOnly && (
+            {side === 'out' && canMock && (
               <IconButton
                 size="sm"
                 label={pins ? texts.unpin : texts.pinTitle}
@@ -235,7 +240,7 @@ export function BrickData({
                       picking={picking}
                     />
                   </div>
-                  {!readOnly && !previewed && !items && typeOf(port) !== 'signal' && (
+                  {canMock && !previewed && !items && typeOf(port) !== 'signal' && (
                     <span className="flex">
                       {side === 'in' && edited && Object.hasOwn(edited, port) && (
                         <IconButton
@@ -281,18 +286,8 @@ export function BrickData({
         </div>
       )}
       {madeUp}
+      <InnerMocks node={node.id} />
     </section>
-  )
-}
-
-function Failure({ message, remedy, fixes = [] }: { message: string; remedy: string; fixes: readonly Fix[] | undefined }) {
-  return (
-    <div className="mb-2 rounded-2 bg-bad-soft px-2.5 py-2 text-xs">
-      <p className="whitespace-pre-wrap">
-        {message.split('\n')[0]} {remedy}
-      </p>
-      <FixButtons fixes={fixes} className="mt-1.5" />
-    </div>
   )
 }
 

@@ -1,0 +1,36 @@
+'use client'
+import { Button } from '../../../_ui/button'
+import { bricksInside } from '../../edit/instances'
+import { pinValues } from '../../edit/pins'
+import { useStepName } from '../../show/step-names'
+import { useEditor, useEditorStore } from '../../state/context'
+import { dataTexts as texts } from '../../texts/data'
+
+/** Lists the bricks inside an instance that kept pinned outputs or edited inputs when they were packed, and removes that mock data. */
+export function InnerMocks({ node }: { node: string }) {
+  const store = useEditorStore()
+  const graph = useEditor((state) => state.history.present)
+  const inputs = useEditor((state) => state.dry.inputs)
+  const readOnly = useEditor((state) => state.readOnly)
+  const nameOf = useStepName()
+  const ids = bricksInside(graph, node)
+    .map(({ id }) => id)
+    .filter((id) => Object.hasOwn(graph.meta.pins ?? {}, id) || Object.hasOwn(inputs, id))
+  if (ids.length === 0) return null
+  function remove() {
+    const { dry, set, seal, commit } = store.getState()
+    set({ dry: { ...dry, inputs: Object.fromEntries(Object.entries(dry.inputs).filter(([id]) => !ids.includes(id))) } })
+    seal()
+    commit((now) => ({ graph: ids.reduce((next, id) => (next.meta.pins ? pinValues(next, id, undefined).graph : next), now) }))
+  }
+  return (
+    <p className="flex items-center gap-2 px-4 pb-3 text-ink-2 text-xs">
+      <span className="min-w-0 flex-1 break-words">{texts.mockedInside(ids.map(nameOf))}</span>
+      {!readOnly && (
+        <Button size="sm" onClick={remove}>
+          {texts.removeMocks}
+        </Button>
+      )}
+    </p>
+  )
+}
