@@ -1,12 +1,12 @@
 import { bricks } from '@/bricks'
-import { type BrickDefinition, catalogueOf, emptyGraph, type Graph, type GraphNode, withReusables } from '@/engine/core'
+import { type BrickDefinition, catalogueOf, emptyGraph, type Graph, type GraphNode, newestBrick, withReusables } from '@/engine/core'
 
 export const catalogue = catalogueOf(bricks)
 
 export const node = (id: string, brick: string, config: GraphNode['config'] = {}): GraphNode => ({
   id,
   brick,
-  version: 1,
+  version: newestBrick(catalogue, brick)?.version ?? 1,
   config,
   position: { x: 0, y: 0 },
 })
@@ -36,8 +36,8 @@ export const workflowWith = ({ id }: BrickDefinition, config: GraphNode['config'
   withReusables(
     {
       ...emptyGraph(),
-      nodes: [node('start', 'manual'), node('one', id, config), node('pick', 'json-path')],
-      wires: [wire('start.fired', 'one.run'), wire('one.body', 'pick.json')],
+      nodes: [node('start', 'manual'), node('one', id, config), node('pick', 'json-select')],
+      wires: [wire('start.run', 'one.run'), wire('one.body', 'pick.json')],
     },
     { definitions: id === wrapper.id ? [wrapper, fetcher] : [fetcher] },
   )

@@ -16,9 +16,9 @@ export function Problems() {
   const nameOf = useStepName()
   const diagnostics = useEditor((state) => state.compiled.result.diagnostics)
   /** To the brick, and into the field that is wrong. */
-  function go({ node, path, inside }: Diagnostic, root: ParentNode) {
-    // A setting that a custom brick exposes is corrected on the instance.
-    const id = path === undefined ? (inside?.node ?? node) : node
+  function go({ node, path, port, inside }: Diagnostic, root: ParentNode) {
+    // A setting or an input that a custom brick exposes is corrected on the instance.
+    const id = path === undefined && port === undefined ? (inside?.node ?? node) : node
     if (id === undefined || !goToStep(store.getState(), id)) return
     const field = path?.split('.')[0]
     // The form of the brick is drawn first.

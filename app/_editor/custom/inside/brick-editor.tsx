@@ -22,6 +22,7 @@ import { KeyWarning } from '../library/key-warning'
 import { addToLibrary, useLibrary } from '../library/use-library'
 import { BrickDetails } from '../save/brick-details'
 import { newBrickId } from '../save/new-brick-id'
+import { UpdateOffer } from '../update/update-offer'
 import { fittingPorts } from './edit-ports'
 import { EditorOverlays } from './editor-overlays'
 import { InnerEditorProvider, InsideCanvas } from './inside-canvas'
@@ -178,6 +179,7 @@ export function BrickEditor({ definition, available, nested, onSaved, onClose }:
                   <Fence key={selected}>
                     {selected === '' ? (
                       <div className="flex flex-col gap-4 px-4 py-3">
+                        <UpdateOffer />
                         {graph.meta.parameters && <ParameterList />}
                         <p className="text-ink-3 text-xs">{texts.select}</p>
                       </div>

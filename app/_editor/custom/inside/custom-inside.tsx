@@ -1,6 +1,6 @@
 'use client'
 import { ChevronRight, PackageOpen, Pencil } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { type BrickDefinition, expandGraph, type Graph, type Instance, instancesAround } from '@/engine/core'
 import { OnlyFor } from '../../../_client/only-for'
 import { Button } from '../../../_ui/button'
@@ -32,6 +32,10 @@ export function CustomInside() {
   const graph = useEditor((state) => state.history.present)
   const readOnly = useEditor((state) => state.readOnly)
   const [stage, setStage] = useState<Stage>({ kind: 'view' })
+  // Preloading keeps the workflow from showing between two stages. A failed load is retried when the stage opens.
+  useEffect(() => {
+    if (!readOnly) (stage.kind === 'view' ? BrickEditor : UpdateDialog).bring().catch(() => {})
+  }, [readOnly, stage.kind])
   if (overlay?.kind !== 'custom-inside') return null
   const close = () => store.getState().set({ overlay: undefined })
 

@@ -65,6 +65,7 @@ export function ownDiagnostics(diagnostics: readonly Diagnostic[], ports: Custom
   return diagnostics.filter(({ code, node = '', port = '' }) => {
     if (code === 'unwired_input') return !isExposed(ports, 'inputs', { node, port })
     if (code === 'unused_result' || code === 'unused_decision') return !ports.outputs.some(({ from }) => from.node === node)
-    return !['no_trigger', 'no_settle', 'unreachable'].includes(code)
+    if (code === 'unreachable') return !ports.inputs.some(({ to }) => to.some((end) => end.node === node))
+    return code !== 'no_trigger' && code !== 'no_settle'
   })
 }

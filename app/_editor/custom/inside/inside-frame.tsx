@@ -38,7 +38,7 @@ export function InsideFrame({ title, path, actions, onClose, onEscape, ref, chil
           // A click on a toast counts as outside.
           onInteractOutside={(event) => event.preventDefault()}
           onKeyDown={(event) => {
-            if (!(event.ctrlKey || event.metaKey) || !['k', 's'].includes(event.key.toLowerCase())) return
+            if (!(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey || !['k', 's'].includes(event.key.toLowerCase())) return
             // The command palette would act on the workflow behind, and the browser would save the page.
             event.preventDefault()
             event.stopPropagation()

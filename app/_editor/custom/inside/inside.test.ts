@@ -12,7 +12,7 @@ describe('the inside of an instance', () => {
     const graph = workflowWith(wrapper, { url: 'https://b.example/' })
     const { nodes, wires } = insideGraph(graph, 'one-get')
     expect(nodes).toMatchObject([{ id: 'one-get-get', config: { url: 'https://b.example/' } }])
-    expect(wires).toEqual([wire('start.fired', 'one-get-get.run')])
+    expect(wires).toEqual([wire('start.run', 'one-get-get.run')])
     expect(stepName(graph, catalogue, 'one-get-get')).toBe('Wrapper › Fetcher › HTTP fetch')
   })
 
@@ -38,6 +38,10 @@ describe('editing a custom brick', () => {
 
   it('reports nothing that a workflow supplies', () => {
     expect(ownDiagnostics(compile(graph, catalogue).diagnostics, ports)).toEqual([])
+  })
+
+  it('reports a brick that nothing starts once its input is hidden', () => {
+    expect(ownDiagnostics(compile(graph, catalogue).diagnostics, { ...ports, inputs: [] })).toMatchObject([{ code: 'unreachable' }])
   })
 
   it('gives a port its name and label back when it is exposed again', () => {
