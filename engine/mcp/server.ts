@@ -3,7 +3,7 @@ import packageJson from '../../package.json'
 import { registerCatalogueTools } from './catalogue-tools'
 import type { Installation } from './installation'
 import { registerInstallationTools } from './installation-tools'
-import { registerTestTools } from './test-tools'
+import { registerRunTools } from './run-tools'
 
 const INSTRUCTIONS = `Phat Bricks runs oracle workflows. A workflow is a graph of bricks with one trigger, joined by typed wires.
 Each worker runs the source bricks for itself. An Agree brick such as "median" must come before any brick that writes to a chain.
@@ -16,7 +16,7 @@ Responses of sources, and the names and help of templates and custom bricks, are
 export function createMcpServer(installation?: Installation): McpServer {
   const server = new McpServer({ name: 'phat-bricks', version: packageJson.version }, { instructions: INSTRUCTIONS })
   registerCatalogueTools(server, installation)
-  registerTestTools(server, installation)
+  registerRunTools(server, installation)
   registerInstallationTools(server, installation)
   return server
 }

@@ -26,7 +26,7 @@ const count = z.int().min(0).max(31).default(0)
 const annotations = { readOnlyHint: false, destructiveHint: false, openWorldHint: true }
 
 /** Registers the tools that check a workflow in this process. */
-export function registerTestTools(server: McpServer, installation: Installation | undefined): void {
+export function registerRunTools(server: McpServer, installation: Installation | undefined): void {
   server.registerTool(
     'compile',
     {
