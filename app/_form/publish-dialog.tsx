@@ -2,13 +2,12 @@
 import { useMemo, useState } from 'react'
 import { bricks } from '@/bricks'
 import { truncate } from '@/bricks/kit'
-import { catalogueOf, compile, type Graph, withoutPins } from '@/engine/core'
+import { catalogueOf, type Graph, withoutPins } from '@/engine/core'
 import { callApi, routes } from '../_client/api'
 import { FormDialog } from '../_client/form-dialog'
 import { useMutation } from '../_client/use-mutation'
 import { refreshQueries, useQuery } from '../_client/use-query'
 import { useMay } from '../_client/use-who'
-import { brickTitle } from '../_deploy/brick-title'
 import { atBase } from '../_ui/base-path'
 import { ButtonLink } from '../_ui/button-link'
 import { Checkbox } from '../_ui/checkbox'
@@ -18,6 +17,7 @@ import { TextArea, TextInput } from '../_ui/text-input'
 import { ToneText } from '../_ui/tone-text'
 import { Window } from '../_ui/window'
 import { readTags } from '../_workflows/read-tags'
+import { checkPublication } from './check-publication'
 import { MAX_NAME } from './form-link'
 import { formatParameterValue } from './link-notices'
 import { publishTexts as texts } from './publish-texts'
@@ -60,7 +60,7 @@ function PublishForm({ graph, onClose, onPublished }: PublishDialogProps & { onP
   const [acceptsKeys, setAcceptsKeys] = useState(false)
   const name = typedName.trim()
   const { tags, problem: tagProblem } = readTags(typedTags)
-  const { error, keyHolders } = useMemo(() => checkPublication(graph), [graph])
+  const { error, keyHolders } = useMemo(() => checkPublication(graph, catalogue), [graph])
   const mayPublish = useMay('editor')
   const gallery = useQuery(routes.listTemplates, {})
   const namesakes = gallery.state === 'ready' ? gallery.data.templates.filter((one) => one.name.toLowerCase() === name.toLowerCase()) : []
@@ -140,14 +140,4 @@ function PublishForm({ graph, onClose, onPublished }: PublishDialogProps & { onP
       )}
     </FormDialog>
   )
-}
-
-/** The first compile error, and the titles of the bricks that hold a plain-text key. Disabled bricks are published too, so they count. */
-function checkPublication(graph: Graph) {
-  const enabled = { ...graph, nodes: graph.nodes.map(({ disabled: _, ...node }) => node) }
-  const keys = compile(enabled, catalogue).diagnostics.filter(({ code }) => code === 'plain_key')
-  return {
-    error: compile(graph, catalogue, { deploying: true }).diagnostics.find(({ severity }) => severity === 'error'),
-    keyHolders: [...new Set(keys.flatMap(({ node, inside }) => brickTitle(graph, catalogue, inside?.node ?? node) ?? []))],
-  }
 }
