@@ -32,7 +32,7 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
   const { values, link } = input
   const filled = useMemo(() => fillTemplate(template, values), [template, values])
   const graph = filled.ok ? filled.graph : undefined
-  const { catalogue, problem, retry } = useBricks(graph ?? template)
+  const { catalogue, problem, retry } = useBricks(template)
   const checked = useMemo(
     () => graph && catalogue && checkForm(graph, template, catalogue, isPublished),
     [graph, template, catalogue, isPublished],
@@ -67,13 +67,13 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
       <section aria-label={texts.settings} className="flex min-w-0 flex-col gap-3">
         {hasRejections && <LinkRejections rejected={link.rejected} onDismiss={() => setDismissed(true)} />}
         <LinkChanges parameters={parameters} linked={link.values} values={values} onReset={input.resetLinkValues} />
-        <Field label={texts.name} error={isNameless ? texts.noName : undefined}>
+        <Field label={texts.name} help={texts.nameHelp} error={isNameless ? texts.noName : undefined}>
           <TextInput maxLength={MAX_NAME} value={name} onChange={(event) => input.setName(event.target.value)} />
         </Field>
         {parameters.length === 0 ? (
           <p className="text-ink-2 text-xs">{texts.noParameters}</p>
         ) : (
-          <ParameterFields graph={template} values={values} diagnostics={diagnostics} onChange={input.setValue} />
+          <ParameterFields graph={template} catalogue={catalogue} values={values} diagnostics={diagnostics} onChange={input.setValue} />
         )}
         {input.query !== '' && diagnostics.some(({ code }) => code === 'plain_key') && (
           <ToneText tone="warn" className="text-xs">

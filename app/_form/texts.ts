@@ -12,6 +12,7 @@ export const formTexts = {
   notesHint: 'Settings that are not in this form can be changed in the editor.',
   settings: 'Settings',
   name: 'Workflow name',
+  nameHelp: 'It appears in lists, and in the text that you sign.',
   noName: 'Enter a name for the workflow.',
   noParameters: 'This template has no parameters. Deploy it as it is, or change it in the editor.',
   chainMissing: (chain: string) => `This installation has no chain ${chain}. Choose another, or add it on the Chain page.`,

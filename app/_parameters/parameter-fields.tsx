@@ -1,16 +1,17 @@
 'use client'
 import { useMemo } from 'react'
-import { applyParameters, type Diagnostic, type Graph, type Json, type ParameterValues, valueAt } from '@/engine/core'
+import { applyParameters, type Catalogue, type Diagnostic, type Graph, type Json, type ParameterValues, valueAt } from '@/engine/core'
 import { Field } from '../_ui/field'
 import { Skeleton } from '../_ui/skeleton'
 import { ParameterField } from './parameter-field'
 import { isAboutParameter, messagesOf } from './parameter-problems'
 import { resolveField } from './resolve-field'
-import { useCatalogue } from './use-catalogue'
 
 interface ParameterFieldsProps {
   /** Its parameters’ defaults are shown where `values` has none. */
   graph: Graph
+  /** Undefined while the graph’s bricks are loading. */
+  catalogue: Catalogue | undefined
   values: ParameterValues
   /** From `applyParameters` or `compile`. Those that are about no parameter (see {@link isAboutParameter}) are not shown. */
   diagnostics: readonly Diagnostic[]
@@ -19,8 +20,7 @@ interface ParameterFieldsProps {
 }
 
 /** One field for each parameter of a graph, with the widget of the setting that it fills. It needs no editor around it. */
-export function ParameterFields({ graph, values, diagnostics, onChange }: ParameterFieldsProps) {
-  const catalogue = useCatalogue(graph)
+export function ParameterFields({ graph, catalogue, values, diagnostics, onChange }: ParameterFieldsProps) {
   // A widget may read other settings of its brick, such as the chain of a contract, and these may be parameters too.
   const filled = useMemo(() => {
     const result = applyParameters(graph, values)
