@@ -1,5 +1,5 @@
 import { LOCAL_CHAIN } from '@/bricks/kit/chain-id'
-import { expandGraph, type Graph, type GraphNode } from '@/engine/core'
+import { expandGraph, type Graph, type GraphNode, parameterAt, TARGET_CHAIN, TARGET_CONTRACT } from '@/engine/core'
 
 const calls = (signature: unknown, name: string): boolean => typeof signature === 'string' && signature.includes(`${name}(`)
 const performsUpkeep = ({ config }: GraphNode): boolean => calls(config.signature, 'performUpkeep')
@@ -18,7 +18,7 @@ const keyOf = (targets: Graph['meta']['targets'][string] = []): string =>
 
 /**
  * Makes `performUpkeep` follow a change of the contract that `checkUpkeep` reads, so that a keeper’s address is entered once. A target that
- * the user has pointed elsewhere is kept.
+ * the user has pointed elsewhere is kept, and so is one whose contract a parameter fills.
  */
 export function followUpkeepContract(before: Graph, after: Graph): Graph {
   const running = expandGraph(after).graph
@@ -26,8 +26,14 @@ export function followUpkeepContract(before: Graph, after: Graph): Graph {
   if (!was || !is || keyOf(was) === keyOf(is)) return after
   const targets = { ...after.meta.targets }
   for (const { id } of running.nodes.filter(performsUpkeep)) {
-    if (![keyOf(was), ''].includes(keyOf(running.meta.targets[id]))) continue
+    const isFilled = (field: string) => parameterAt(after, { node: id, path: [field] }) !== undefined
+    const current = running.meta.targets[id] ?? []
+    // A target that has only a chain so far names the feed.
+    const named = current.filter(({ contract }) => contract !== 'feed')
+    if (isFilled(TARGET_CONTRACT) || ![keyOf(was), ''].includes(keyOf(named))) continue
     if (is.length > 0) targets[id] = is
+    // Removing the target would also clear the chain’s parameter.
+    else if (isFilled(TARGET_CHAIN)) targets[id] = current.map(({ chain }) => ({ chain, contract: 'feed' }))
     else delete targets[id]
   }
   return { ...after, meta: { ...after.meta, targets } }
