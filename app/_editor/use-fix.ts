@@ -5,6 +5,7 @@ import { toast } from '../_ui/toast'
 import { applyFix } from './edit/apply-fix'
 import { followPair } from './edit/follow-pair'
 import { useEditorStore } from './state/context'
+import { reportDetached } from './state/reconcile'
 import { editorTexts } from './texts'
 
 /** Carries out a one-click fix; undo takes it back. */
@@ -19,6 +20,7 @@ export function useFix(): (fix: Fix) => void {
       if (!edit) return void toast.warn(editorTexts.fixes.gone)
       state.seal()
       state.add(edit, 'fix')
+      reportDetached(state.history.present, store.getState().history.present)
       if (fix.kind === 'set-config' && fix.path === 'pair') {
         const { past, present } = store.getState().history
         state.commit({ graph: followPair(past, present, fix.node) }, 'fix')

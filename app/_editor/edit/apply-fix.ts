@@ -1,8 +1,9 @@
 import { type Brick, inputPorts, onwardPorts, outputTypes } from '@/bricks/kit'
 import { allNodeIds, type Catalogue, type Fix, type Graph, newestBrick, type Wire } from '@/engine/core'
-import { renameSetting, setNamed, upgradeNode } from './config'
+import { isWithin } from '../parameters/bindings'
+import { carryParameters } from './carry-parameters'
+import { pathIn, renameSetting, setNamed, upgradeNode } from './config'
 import { setDisabled } from './disable'
-import { keepSecret } from './keep-secret'
 import { addNode, connect, type Edit, removeNodes, removeWires, samePort, spliceNode, type Through } from './nodes'
 import { freePlace } from './place-next'
 
@@ -14,13 +15,17 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
     case 'enable-node':
       return { ...setDisabled(graph, new Set([fix.node]), false), selection: [fix.node] }
     case 'upgrade-node':
-      return upgradeNode(graph, fix.node, fix.version, fix.config)
-    case 'rename-setting':
-      return { ...renameSetting(graph, fix.node, fix.path, fix.to, fix.value), selection: [fix.node] }
+      return carryParameters(graph, upgradeNode(graph, fix.node, fix.version, fix.config))
+    case 'rename-setting': {
+      const path = pathIn(graph.nodes.find(({ id }) => id === fix.node)?.config, fix.path)
+      return carryParameters(graph, { ...renameSetting(graph, fix.node, fix.path, fix.to, fix.value), selection: [fix.node] }, (binding) =>
+        isWithin(binding, { node: fix.node, path }) ? { ...binding, path: binding.path.with(path.length - 1, fix.to) } : binding,
+      )
+    }
     case 'remove-wire':
       return removeLastWire(graph, fix.to)
     case 'remove-setting':
-      return { ...setNamed(graph, fix.node, fix.path, undefined), selection: [fix.node] }
+      return carryParameters(graph, { ...setNamed(graph, fix.node, fix.path, undefined), selection: [fix.node] })
     case 'set-config':
       return { ...setNamed(graph, fix.node, fix.path, fix.value), selection: [fix.node] }
     case 'set-settings': {
@@ -28,7 +33,8 @@ export function applyFix(graph: Graph, fix: Fix, catalogue: Catalogue): Edit | u
       return { graph: changed, selection: [fix.node] }
     }
     case 'keep-secret':
-      return keepSecret(graph, fix)
+      // The key must be stored first, so its dialog makes this edit.
+      return undefined
     case 'add-wire':
       return connect(graph, fix.from, fix.to)
     case 'add-bricks': {

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, emptyGraph, type Fix, type Graph } from '@/engine/core'
-import { applyFix } from './apply-fix'
-import { openKey } from './keep-secret'
+import { keepSecret, openKey } from './keep-secret'
 
 const catalogue = catalogueOf(bricks)
 const at = { x: 0, y: 0 }
@@ -22,7 +21,7 @@ it('writes the names of secrets in place of the keys that the compiler finds', (
   const keys: unknown[] = []
   for (let [fix] = fixesOf(graph); fix?.kind === 'keep-secret' && keys.length < 5; [fix] = fixesOf(graph)) {
     keys.push(openKey(graph, fix))
-    graph = applyFix(graph, { ...fix, name: `KEY_${keys.length}` }, catalogue)?.graph ?? graph
+    graph = keepSecret(graph, { ...fix, name: `KEY_${keys.length}` })?.graph ?? graph
   }
   expect(keys.sort()).toEqual(['12345678', 'a/b+c'])
   const { url, headers } = graph.nodes[1]?.config ?? {}

@@ -1,6 +1,17 @@
 import { secretReference } from '@/bricks/kit'
-import type { Fix, Graph } from '@/engine/core'
-import { pathIn, setNamed, valueAt } from './config'
+import {
+  boundValue,
+  detachSetting,
+  type Fix,
+  type Graph,
+  parameterAt,
+  parameterSchema,
+  removeParameter,
+  withParameters,
+} from '@/engine/core'
+import type { Setting } from '../parameters/bindings'
+import { editBoundText, templateAt } from '../parameters/bound-text'
+import { pathIn, setConfig, valueAt } from './config'
 import type { Edit } from './nodes'
 
 /** The repair of a key that stands in a setting for everyone to read. */
@@ -25,10 +36,39 @@ export function openKey(graph: Graph, fix: KeepSecretFix): string | undefined {
   }
 }
 
-/** Writes the secret’s name in place of the key. */
+/** Writes the secret’s name in place of the key, also in the parameter that fills the setting. */
 export function keepSecret(graph: Graph, fix: KeepSecretFix): Edit | undefined {
   const text = textAt(graph, fix)
   if (text === undefined || fix.to > text.length) return undefined
-  const next = `${text.slice(0, fix.from)}${secretReference(fix.name)}${text.slice(fix.to)}`
-  return { ...setNamed(graph, fix.node, fix.path, next), selection: [fix.node] }
+  const reference = secretReference(fix.name)
+  const next = `${text.slice(0, fix.from)}${reference}${text.slice(fix.to)}`
+  const setting = { node: fix.node, path: pathIn(graph.nodes.find(({ id }) => id === fix.node)?.config, fix.path) }
+  const write = (into: Graph) => setConfig(into, fix.node, setting.path, next).graph
+  const selection = [fix.node]
+
+  if (templateAt(graph, setting) !== undefined) {
+    // A value in a URL is percent-encoded, so the key’s parameter cannot hold the reference instead.
+    const without = parametersInKey(graph, setting, fix).reduce(removeParameter, graph)
+    return { graph: editBoundText(without, setting, next) ?? write(detachSetting(without, setting)), selection }
+  }
+  const parameter = parameterAt(graph, setting)
+  if (!parameter?.choices) return { graph: write(graph), selection }
+  const choices = parameter.choices
+    .map((choice) => choice.replaceAll(text.slice(fix.from, fix.to), reference))
+    .filter((choice) => parameterSchema.shape.choices.safeParse([choice]).success)
+  const parameters = (graph.meta.parameters ?? []).map((one) => (one === parameter ? { ...one, choices, default: next } : one))
+  return { graph: withParameters(graph, parameters), selection }
+}
+
+/** The names of the parameters whose values overlap the key, in a setting that is a text with parameters. */
+function parametersInKey(graph: Graph, setting: Setting, { from, to }: KeepSecretFix): string[] {
+  const { parameters = [] } = graph.meta
+  const template = templateAt(graph, setting) ?? ''
+  return parameters.flatMap((parameter) => {
+    const placeholder = `{{${parameter.name}}}`
+    const offsetOf = (end: number) => String(boundValue(parameters, parameter, { ...setting, text: template.slice(0, end) })).length
+    for (let at = template.indexOf(placeholder); at >= 0; at = template.indexOf(placeholder, at + 1))
+      if (offsetOf(at) < to && offsetOf(at + placeholder.length) > from) return [parameter.name]
+    return []
+  })
 }

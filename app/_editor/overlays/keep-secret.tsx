@@ -2,9 +2,9 @@
 import { readSettings } from '@/bricks/kit'
 import { type Catalogue, findBrick, type GraphNode } from '@/engine/core'
 import { SecretDialog } from '../../_settings/secret-dialog'
-import { applyFix } from '../edit/apply-fix'
-import { type KeepSecretFix, openKey } from '../edit/keep-secret'
+import { type KeepSecretFix, keepSecret, openKey } from '../edit/keep-secret'
 import { useEditorStore } from '../state/context'
+import { reportDetached } from '../state/reconcile'
 import { widgetTexts } from '../texts/widgets'
 
 /** Seals a key that stands in a brick’s settings, and writes its name there instead. The graph changes only once it is sealed. */
@@ -19,10 +19,11 @@ export function KeepSecret({ fix }: { fix: KeepSecretFix }) {
       text={widgetTexts.secret.keep}
       onSaved={(name) => {
         const state = store.getState()
-        const edit = applyFix(state.history.present, { ...fix, name }, state.catalogue)
+        const edit = keepSecret(state.history.present, { ...fix, name })
         if (!edit) return
         state.seal()
         state.commit(edit)
+        reportDetached(state.history.present, store.getState().history.present)
       }}
       onClose={() => store.getState().set({ overlay: undefined })}
     />

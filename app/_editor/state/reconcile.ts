@@ -30,12 +30,12 @@ function checkLimits(before: Graph, after: Graph): void {
   }
 }
 
-/** Tells the user when syncing removed a parameter, or took a setting from one although its brick is still there. */
-function reportDetached(edited: Graph, synced: Graph): void {
-  if (edited.meta.parameters === synced.meta.parameters) return
-  const ids = new Set(synced.nodes.map(({ id }) => id))
-  const news = (edited.meta.parameters ?? []).flatMap(({ name, label, settings }) => {
-    const left = synced.meta.parameters?.find((parameter) => parameter.name === name)
+/** Tells the user when an automatic change removed a parameter, or took a setting from one although its brick is still there. */
+export function reportDetached(before: Graph, after: Graph): void {
+  if (before.meta.parameters === after.meta.parameters) return
+  const ids = new Set(after.nodes.map(({ id }) => id))
+  const news = (before.meta.parameters ?? []).flatMap(({ name, label, settings }) => {
+    const left = after.meta.parameters?.find((parameter) => parameter.name === name)
     if (!left) return [`“${label}” was removed, because no setting uses it.`]
     return left.settings.length < settings.filter(({ node }) => ids.has(node)).length ? [`“${label}” no longer fills this setting.`] : []
   })
