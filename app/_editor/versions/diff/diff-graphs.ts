@@ -1,13 +1,5 @@
-import {
-  type BrickDefinition,
-  expandGraph,
-  type Graph,
-  type GraphNode,
-  type Group,
-  type Note,
-  type Parameter,
-  type Wire,
-} from '@/engine/core'
+import type { BrickDefinition, Graph, GraphNode, Group, Note, Parameter, Wire } from '@/engine/core'
+import { withInnerIds } from '../../edit/instances'
 import { wireKey } from '../../state/store'
 import { definitionKey, same } from '../same'
 import { diffSettings, type SettingChange } from './diff-settings'
@@ -80,6 +72,7 @@ export function diffGraphs(before: Graph, after: Graph): GraphDiff {
 
 function changeOf(before: GraphNode, after: GraphNode, was: Graph, is: Graph): BrickChange[] {
   const { id } = after
+  const ids = [...withInnerIds(is, [id])]
   const change: BrickChange = {
     id,
     before,
@@ -88,16 +81,10 @@ function changeOf(before: GraphNode, after: GraphNode, was: Graph, is: Graph): B
     moved: before.position.x !== after.position.x || before.position.y !== after.position.y,
     replaced: before.brick !== after.brick || before.version !== after.version,
     turned: before.disabled === after.disabled ? undefined : after.disabled ? 'off' : 'on',
-    targets: [id, ...idsInside(is, id)].some((one) => !same(at(was.meta.targets, one) ?? [], at(is.meta.targets, one) ?? [])),
-    pins: !same(at(was.meta.pins ?? {}, id) ?? {}, at(is.meta.pins ?? {}, id) ?? {}),
+    targets: ids.some((one) => !same(at(was.meta.targets, one) ?? [], at(is.meta.targets, one) ?? [])),
+    pins: ids.some((one) => !same(at(was.meta.pins ?? {}, one) ?? {}, at(is.meta.pins ?? {}, one) ?? {})),
   }
   return change.moved || meansMore(change) ? [change] : []
-}
-
-/** The ids of the bricks inside an instance, under which a workflow can choose their targets. */
-function idsInside(graph: Graph, id: string): string[] {
-  const inner = graph.meta.definitions && expandGraph(graph).instances.get(id)?.nodes
-  return inner?.flatMap((node) => [node.id, ...idsInside(graph, node.id)]) ?? []
 }
 
 /** Whether a brick did more than move. */

@@ -15,6 +15,8 @@ import {
   removeParameter,
   withReusables,
 } from '@/engine/core'
+import { pack, templateFile } from '@/engine/graph/custom/custom.fixture'
+import { removeNodes } from '../../edit/nodes'
 import { anyGraph } from '../any-graph.fixture'
 import { diffGraphs } from '../diff/diff-graphs'
 import { listChanges } from '../diff/diff-words'
@@ -94,6 +96,29 @@ describe('merging parameters and custom bricks', () => {
     const targets = [{ chain: 'eip155:1', contract: 'feed' }]
     const mine = { ...added, meta: { ...added.meta, targets: { 'one-inner': targets } } }
     expect(mergeGraphs(plain, mine, withInstance(plain, 90)).graph.meta.targets).toEqual({ 'one-2-inner': targets })
+  })
+
+  const targeted = (graph: Graph, id: string): Graph => ({
+    ...graph,
+    meta: { ...graph.meta, targets: { [id]: [{ chain: 'eip155:1', contract: 'feed' }] } },
+  })
+
+  it('asks before it removes an instance in which the other side chose a target', () => {
+    const [base, theirs] = [withInstance(plain), targeted(withInstance(plain), 'one-inner')]
+    expect(mergeGraphs(base, plain, theirs)).toMatchObject({ graph: theirs, clashes: [{ kind: 'removed' }] })
+    expect(mergeGraphs(base, plain, theirs, 'mine').graph).toEqual(plain)
+  })
+
+  it('keeps the targets inside an instance that one side removed and the merge kept', () => {
+    const base = targeted(withInstance(plain), 'one-inner')
+    const theirs = { ...base, nodes: base.nodes.map((node) => ({ ...node, disabled: true as const })) }
+    expect(mergeGraphs(base, removeNodes(base, new Set(['one'])).graph, theirs).graph.meta.targets).toEqual(base.meta.targets)
+  })
+
+  it('keeps the target that was chosen for a brick after it was packed', () => {
+    const base = templateFile('eth-usd-demo')
+    const mine = targeted(pack(base, ['feed']).graph, 'feed')
+    expect(mergeGraphs(base, mine, { ...base, name: 'New' }).graph.meta.targets).toEqual(mine.meta.targets)
   })
 
   it('describes their changes', () => {

@@ -1,4 +1,5 @@
 import type { Graph } from '@/engine/core'
+import { withInnerIds } from '../../edit/instances'
 import { portKey, same } from '../same'
 import type { Ledger, Side } from './clash'
 import { own, type Trio } from './three-way'
@@ -40,13 +41,13 @@ function isTouched(base: Graph, side: Graph, id: string): boolean {
   const { position: __, ...after } = is
   return (
     !same(before, after) ||
-    !same(own(base.meta.targets, id), own(side.meta.targets, id)) ||
-    !same(own(base.meta.pins ?? {}, id), own(side.meta.pins ?? {}, id)) ||
+    [...withInnerIds(side, [id])].some((one) => !same(storedFor(base, one), storedFor(side, one))) ||
     [...bindingsAt(side, id)].some((binding) => !bindingsAt(base, id).has(binding)) ||
     [...wiresAt(side, id)].some((wire) => !wiresAt(base, id).has(wire))
   )
 }
 
+const storedFor = ({ meta: { targets, pins = {} } }: Graph, id: string) => [own(targets, id), own(pins, id)]
 const byId = ({ nodes }: Graph) => new Map(nodes.map((node) => [node.id, node]))
 const bindingsAt = ({ meta: { parameters = [] } }: Graph, id: string): Set<string> =>
   new Set(parameters.flatMap(({ settings }) => settings.flatMap(({ node, path }) => (node === id ? [JSON.stringify(path)] : []))))

@@ -1,13 +1,14 @@
-import type { Graph, PortRef } from '@/engine/core'
+import { expandGraph, type Graph, outermostId, type PortRef } from '@/engine/core'
+import { withInnerIds } from '../../edit/instances'
 import { portKey, same } from '../same'
 import { own } from './three-way'
 
-/** A graph without some bricks and all that is said of them. */
+/** Removes bricks with their wires, targets and pins. A brick inside an instance, even one that was just packed, goes only with that instance. */
 export function without(graph: Graph, ids: ReadonlySet<string>): Graph {
   if (ids.size === 0) return graph
   const { pins, groups, ...meta } = graph.meta
   const keep = <T>(record: Readonly<Record<string, T>>): Record<string, T> =>
-    Object.fromEntries(Object.entries(record).filter(([id]) => !ids.has(id)))
+    Object.fromEntries(Object.entries(record).filter(([id]) => !ids.has(outermostId(expandGraph(graph), id))))
   return {
     ...graph,
     nodes: graph.nodes.filter(({ id }) => !ids.has(id)),
@@ -36,7 +37,7 @@ export function withAgain(graph: Graph, base: Graph, ids: ReadonlySet<string>): 
   })
   const { pins = {}, groups, ...meta } = graph.meta
   const back = <T>(record: Readonly<Record<string, T>>): [string, T][] =>
-    [...ids].flatMap((id): [string, T][] => {
+    [...withInnerIds(base, ids)].flatMap((id): [string, T][] => {
       const value = own(record, id)
       return value === undefined ? [] : [[id, value]]
     })
