@@ -1,6 +1,7 @@
 import { Fault, inputPorts, type Json, type PortValues, plainValue, type Value } from '../../bricks/kit'
 import type { Bundle, BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
+import { expandGraph, innerOutput } from '../graph/custom/expand'
 import type { Graph } from '../graph/graph'
 import type { Given } from './dry-options'
 import { readAs, readInput } from './read-input'
@@ -16,8 +17,21 @@ export interface CheckedGiven {
 }
 
 /** What is given, with the values that the graph’s author pinned in it; a value given here goes before one of the graph. */
-export function withPinsOf({ meta }: Graph, given: Given = {}): Given {
-  return meta.pins ? { ...given, pins: { ...meta.pins, ...given.pins } } : given
+export function withPinsOf(graph: Graph, given: Given = {}): Given {
+  if (!graph.meta.pins && !given.pins) return given
+  return { ...given, pins: { ...pinsOfSteps(graph, graph.meta.pins), ...pinsOfSteps(graph, given.pins) } }
+}
+
+/** An instance of a custom brick is no step, so a value pinned to its output moves to the brick inside that gives it. */
+function pinsOfSteps(graph: Graph, pins: Given['pins'] = {}): NonNullable<Given['pins']> {
+  const expansion = expandGraph(graph)
+  const moved = new Map(Object.entries(pins).filter(([id]) => !expansion.instances.has(id)))
+  for (const [id, values] of Object.entries(pins).filter(([id]) => expansion.instances.has(id)))
+    for (const [name, value] of Object.entries(values)) {
+      const { node, port } = innerOutput(expansion, { node: id, port: name })
+      moved.set(node, { ...moved.get(node), [port]: value })
+    }
+  return Object.fromEntries(moved)
 }
 
 /** Checks given values by the types of the wires they stand for. What is given for a brick that is not in the bundle stands for nothing. */

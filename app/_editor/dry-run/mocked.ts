@@ -1,4 +1,4 @@
-import type { Graph } from '@/engine/core'
+import { expandGraph, type Graph, innerOutput } from '@/engine/core'
 import type { DryRunState } from '../state/dry-run'
 
 /**
@@ -6,17 +6,21 @@ import type { DryRunState } from '../state/dry-run'
  * the previous run. A trigger’s pinned `input` only starts the run, so it does not count.
  */
 export function mockedSteps(
-  { meta }: Graph,
+  graph: Graph,
   steps: readonly { id: string; part: string }[],
   inputs: DryRunState['inputs'],
   reused: readonly string[],
 ): string[] {
+  // A file can also pin the output of a custom brick.
+  const pinned = Object.entries(graph.meta.pins ?? {}).flatMap(([node, values]) =>
+    Object.keys(values).map((port) => innerOutput(expandGraph(graph), { node, port })),
+  )
   return steps
     .filter(
       ({ id, part }) =>
         reused.includes(id) ||
         Object.keys(inputs[id] ?? {}).length > 0 ||
-        Object.keys(meta.pins?.[id] ?? {}).some((port) => part !== 'trigger' || port !== 'input'),
+        pinned.some(({ node, port }) => node === id && (part !== 'trigger' || port !== 'input')),
     )
     .map(({ id }) => id)
 }

@@ -13,9 +13,11 @@ export function InnerMocks({ node }: { node: string }) {
   const inputs = useEditor((state) => state.dry.inputs)
   const readOnly = useEditor((state) => state.readOnly)
   const nameOf = useStepName()
-  const ids = bricksInside(graph, node)
-    .map(({ id }) => id)
-    .filter((id) => Object.hasOwn(graph.meta.pins ?? {}, id) || Object.hasOwn(inputs, id))
+  const inside = bricksInside(graph, node).map(({ id }) => id)
+  // A file can also pin the instance’s own outputs.
+  const ids = (inside.length > 0 ? [node, ...inside] : []).filter(
+    (id) => Object.hasOwn(graph.meta.pins ?? {}, id) || Object.hasOwn(inputs, id),
+  )
   if (ids.length === 0) return null
   function remove() {
     const { dry, set, seal, commit } = store.getState()
