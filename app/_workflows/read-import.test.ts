@@ -1,6 +1,8 @@
+import { randomBytes } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { emptyGraph, encodeShare } from '@/engine/core'
-import { readImport } from './read-import'
+import { fileOf, nodeOf } from '../_editor/custom/library/custom-brick.fixture'
+import { brickPreviewPath, readImport } from './read-import'
 
 const codeOf = (text: string) => {
   const read = readImport(text)
@@ -24,5 +26,15 @@ describe('pasted text', () => {
     expect(codeOf(`{"x":"${'a'.repeat(1_000_001)}"}`)).toBe('too_large')
     expect(codeOf('https://bricks.example/s#v1.AAAA')).toBe('bad_share')
     expect(codeOf('https://bricks.example/s#v9.AAAA')).toBe('newer_share')
+  })
+})
+
+describe('an imported brick file', () => {
+  const file = fileOf({ nodes: [nodeOf('code', 'script', { code: randomBytes(20_000).toString('hex') })] })
+  it('is previewed from the fragment, however large it is', () => {
+    expect(readImport(`https://bricks.example${brickPreviewPath(file)}`)).toEqual({ kind: 'graph', parsed: { ok: true, graph: file } })
+  })
+  it('is a workflow if its instance has values', () => {
+    expect(brickPreviewPath({ ...file, nodes: file.nodes.map((node) => ({ ...node, config: { pair: 'BTC/USD' } })) })).toBeUndefined()
   })
 })

@@ -1,5 +1,5 @@
-import { brickOfFile, decodeShare, encodeShare, type Graph, type ParsedGraph, parseGraphText, readShareLink } from '@/engine/core'
-import { callApi, routes } from '../_client/api'
+import { decodeShare, encodeShare, type Graph, type ParsedGraph, parseGraphText, readShareLink } from '@/engine/core'
+import { asBrickFile } from '../_editor/custom/library/as-brick-file'
 import { workflowTexts } from './texts'
 
 export { readTextFile } from '../_client/read-text-file'
@@ -17,9 +17,11 @@ export function readImport(text: string): Import {
   return { kind: 'graph', parsed: { ok: false, diagnostics: [{ severity: 'error', code: 'not_json', message }] } }
 }
 
-/** The path of a brick file’s share preview, which shows what the brick reaches before it is added. Undefined for any other graph. */
-export async function brickPreviewPath(graph: Graph): Promise<string | undefined> {
-  if (!brickOfFile(graph)) return undefined
-  const payload = encodeShare(graph)
-  return payload === undefined ? `/s/${(await callApi(routes.shareGraph, { body: { graph } })).cid}` : `/s#${payload}`
+/**
+ * The path of a brick file’s preview, which shows what the brick reaches before it is added. Undefined for any other graph. The file is always
+ * in the fragment, which is not sent to the server: the limit on a link’s length is for links that people pass on.
+ */
+export function brickPreviewPath(graph: Graph): string | undefined {
+  const file = asBrickFile(graph)
+  return file && `/s#${encodeShare(file, Number.POSITIVE_INFINITY)}`
 }

@@ -44,7 +44,7 @@ export function useCreate(): {
     const source = await read()
     if (looksLikeJob(source.text, source.fileName)) return draft(source)
     const graph = await graphOf(source.text, source.fileName === undefined)
-    const preview = await (await reader()).brickPreviewPath(graph)
+    const preview = (await reader()).brickPreviewPath(graph)
     if (preview !== undefined) return navigate(preview)
     const { id } = await callApi(routes.createWorkflow, { body: { graph, numbered: true } })
     navigate(`/w/${id}`)

@@ -27,12 +27,12 @@ const compactSchema = z.tuple([
 /**
  * Packs a graph into a link’s payload: `v1.` or `v2.` and base64url of deflate-raw of the compact graph, positions rounded to whole pixels. Pinned
  * values may come from behind a secret, so they stay behind.
- * Undefined when it is longer than {@link MAX_SHARE_CHARS}.
+ * Undefined when it is longer than `maxChars`.
  */
-export function encodeShare(graph: Graph): string | undefined {
+export function encodeShare(graph: Graph, maxChars = MAX_SHARE_CHARS): string | undefined {
   const payload =
     (graph.format === GRAPH_FORMAT ? VERSION : VERSION_2) + toBase64Url(deflateSync(strToU8(JSON.stringify(compact(graph))), { level: 9 }))
-  return payload.length <= MAX_SHARE_CHARS ? payload : undefined
+  return payload.length <= maxChars ? payload : undefined
 }
 
 /** Unpacks a link’s payload. Codes: `newer_share`, `bad_share`, `too_large`, and those of {@link parseGraph}. */
