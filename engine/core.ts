@@ -80,6 +80,7 @@ export {
   boundValue,
   explainMisfit,
   type ParameterValues,
+  PLACEHOLDER,
   readBinding,
   TARGET_CHAIN,
   TARGET_CONTRACT,

@@ -1,4 +1,4 @@
-import type { Binding, Graph, Parameter } from '@/engine/core'
+import { type Binding, type Graph, type Parameter, PLACEHOLDER } from '@/engine/core'
 
 /** Returns the parameters that fill settings of some bricks, with only those settings. */
 export function parametersOf({ meta: { parameters = [] } }: Graph, ids: ReadonlySet<string>): Parameter[] {
@@ -32,7 +32,7 @@ export function mergeParameters(own: readonly Parameter[], pasted: readonly Para
   })
   const rebind = (binding: Binding): Binding[] => {
     const node = ids.get(binding.node)
-    const text = binding.text?.replace(/\{\{(\w+)\}\}/g, (_, name) => `{{${names.get(name) ?? name}}}`)
+    const text = binding.text?.replace(PLACEHOLDER, (_, name) => `{{${names.get(name) ?? name}}}`)
     return node === undefined ? [] : [{ ...binding, node, ...(text === undefined ? {} : { text }) }]
   }
   const merged = [...own]

@@ -3,10 +3,12 @@ import {
   type Binding,
   expandGraph,
   type Graph,
+  groupBy,
   INPUT_VALUES,
   type Instance,
   outermostId,
   type Parameter,
+  PLACEHOLDER,
   parameterSchema,
   withParameters,
 } from '@/engine/core'
@@ -14,7 +16,6 @@ import {
 /** A setting that the workflow’s parameter `name` fills. */
 type Bound = Binding & { name: string }
 
-const PLACEHOLDER = /\{\{(\w+)\}\}/g
 // These bound the work on a crafted graph. A result that they cut short fails the final comparison.
 const MAX_BINDINGS = 200
 const MAX_TEXT = 20_000
@@ -84,10 +85,4 @@ function fillsAlike(packed: Graph, graph: Graph, parameters: readonly Parameter[
   const settingsOf = ({ nodes, meta }: Graph) => canonicalJson([nodes, meta.targets])
   const expected = expandGraph(withParameters(packed, (packed.meta.parameters ?? []).map(probe))).graph
   return settingsOf(expected) === settingsOf(withParameters(graph, parameters.map(probe)))
-}
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Map<string, Item[]> {
-  const groups = new Map<string, Item[]>()
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])
-  return groups
 }

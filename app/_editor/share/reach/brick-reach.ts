@@ -1,5 +1,5 @@
 import { type Brick, Fault } from '@/bricks/kit'
-import { type Binding, type Json, valueAt, withValueAt } from '@/engine/core'
+import { type Binding, type Json, PLACEHOLDER, valueAt, withValueAt } from '@/engine/core'
 import { formFields } from '../../inspector/schema-fields'
 
 /** The hosts and chains that one built-in brick reaches with its settings. `writes` is set only by a brick that fixes its own chain. */
@@ -29,7 +29,7 @@ export function placesChangedBy(brick: Brick, config: Json, name: string, { path
   const placesWith = (value: Json) => declaredBy(brick, withValueAt(config, path, value))
   const own = declaredBy(brick, config)
   // Digits are valid in a host, a port, a path and a chain id. The other placeholders of a text are the same in both.
-  const filled = (digit: string) => text?.replace(/\{\{(\w+)\}\}/g, (_, other) => (other === name ? digit : '1')) ?? ''
+  const filled = (digit: string) => text?.replace(PLACEHOLDER, (_, other) => (other === name ? digit : '1')) ?? ''
   const base = text === undefined ? own : placesWith(filled('1'))
   const probes = text === undefined ? probesFor(brick, path, valueAt(config, path)) : [filled('2')]
   const results = probes.flatMap((value) => placesWith(value) ?? [])
