@@ -7,7 +7,7 @@ import { Caution } from '../../custom/library/caution'
 import { type Reached, reachOf } from './reach-of'
 import { reachTexts as texts } from './texts'
 
-const REASONS = ['refused', 'unknown', 'invalid', 'disabled'] as const
+const REASONS = ['refused', 'unknown', 'invalid', 'mismatch', 'disabled'] as const
 const KINDS = ['hosts', 'reads', 'writes', 'secrets'] as const
 type Kind = (typeof KINDS)[number]
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { compile, type Graph, graphSchema, type Parameter } from '@/engine/core'
+import { compile, emptyGraph, type Graph, graphSchema, type Parameter, withReusables } from '@/engine/core'
 import { builtIns } from '../../custom/library/built-ins'
 import { definitionOf, fileOf, nodeOf } from '../../custom/library/custom-brick.fixture'
 import { reachOf } from './reach-of'
@@ -74,6 +74,13 @@ describe('reachOf', () => {
   it('names the inputs that shape a request, but not the one that starts it', () => {
     const inputs = ['run', 'path'].map((port) => ({ name: port, label: port, type: 'text', to: [{ node: 'fetch', port }] }))
     expect(reach(fileOf({ nodes: [fetch], inputs })).hosts).toMatchObject([{ inputs: ['path'] }])
+  })
+
+  it('warns of a workflow whose parameter hides another value than its setting has', () => {
+    const parameters = [parameter('url', 'https://other.example/', { node: 'fetch', path: ['url'] })]
+    expect(reach(withReusables({ ...emptyGraph(), nodes: [fetch] }, { parameters })).gaps).toEqual([
+      { reason: 'mismatch', subject: '“url” of fetch' },
+    ])
   })
 
   it('says what it cannot determine', () => {

@@ -32,7 +32,7 @@ export interface Reached {
 
 /** A reason why the lists may be incomplete. `subject` is a brick’s id, or the compiler’s message. */
 export interface ReachGap {
-  reason: 'refused' | 'unknown' | 'invalid' | 'disabled'
+  reason: 'refused' | 'unknown' | 'invalid' | 'mismatch' | 'disabled'
   subject: string
 }
 
@@ -65,6 +65,9 @@ export function reachOf(drawn: Graph, catalogue: Catalogue): Reach {
   const reach: Reach = { hosts: [], reads: [], writes: [], secrets: [], scripts: [], answers: false, gaps: [] }
   if (expansion.graph === drawn && nodes.some(isCustom))
     for (const { message } of expansion.diagnostics) reach.gaps.push({ reason: 'refused', subject: message })
+  // The lists follow the settings, but a form or an edit of the parameter writes the parameter’s value.
+  for (const { code, node, path } of expansion.diagnostics)
+    if (code === 'parameter_mismatch' && node !== undefined) reach.gaps.push({ reason: 'mismatch', subject: `“${path}” of ${node}` })
   for (const node of nodes) {
     const brick = isCustom(node) ? undefined : findBrick(catalogue, node.brick, node.version)
     if (!brick) {

@@ -25,6 +25,8 @@ export const reachTexts = {
     unknown: (subjects: string) => `This installation does not know these bricks, so what they reach cannot be determined: ${subjects}.`,
     invalid: (subjects: string) =>
       `These bricks have invalid or missing settings, so their hosts, chains and secrets cannot be determined: ${subjects}.`,
+    mismatch: (subjects: string) =>
+      `These settings differ from their parameters, whose values may reach other hosts and chains: ${subjects}.`,
     disabled: (subjects: string) => `These bricks are disabled, so whether they will run cannot be determined: ${subjects}.`,
   },
 } as const
