@@ -25,6 +25,12 @@ test('every row, sequence and rule comes back under a role without special right
     url,
     String.raw`insert into chain (id, state, settings, created_ms, updated_ms) select n, repeat(E'é\t\n\\.\n😀', 200000), '1e40', 0, 0 from generate_series(1, 4) n`,
   )
+  await ask(
+    url,
+    String.raw`insert into member (id, name, role, created_ms) values ('ada', 'Ada', 'editor', 0);
+      insert into custom_brick values ('custom:one', 2, 'One', '{"z":"é\n\\","a":1}', 0, 'ada');
+      insert into published_template values ('one-abcdef', '{"z":"\t"}', '{}', 0, 'ada'), ('two-abcdef', '{}', '{}', 0, null)`,
+  )
   await ask(url, `select setval(oid, 41) from pg_class where relkind = 'S'`)
   const key = 'ab'.repeat(32)
   await backUpTo(file, { ...env, PHAT_SECRETS_KEY: key, PHAT_RELAYER_KEY: key })

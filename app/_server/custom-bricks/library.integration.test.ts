@@ -221,6 +221,22 @@ describe('a workflow of custom bricks', () => {
     expect(await isAheadAfter(2, JSON.parse(JSON.stringify(graph).replace('/price', '/other')))).toBe(true)
   })
 
+  test('is quoted like the same workflow unpacked', async () => {
+    const graph = packedFeed()
+    const terms = { targets: { 'out-feed': [{ chain: 'eip155:31337', contract: 'feed' }] }, committee: { n: 4, minConfidence: 5 } }
+    const quoteOf = (one: Graph) => ada.does('quote', { body: { graph: one, ...terms } })
+    const [packed, { bundleId, targets, warnings }] = [await quoteOf(graph), await quoteOf(expandGraph(graph).graph)]
+    expect(packed).toMatchObject({ bundleId, targets, warnings })
+    expect([bundleId, targets]).toMatchObject([bundleOf(graph).id, [{ node: 'out-feed' }]])
+  })
+
+  test('is created once for each member who sends an idempotency key', async () => {
+    const body = { graph: packedFeed(), saveId: 'the-same-key' }
+    const { id } = await ada.does('createWorkflow', { body })
+    expect((await ed.does('createWorkflow', { body })).id).not.toBe(id)
+    expect((await ada.does('createWorkflow', { body })).id).toBe(id)
+  })
+
   test('ERC-20 balance reads the sample token', async () => {
     const { chains } = await vic.does('listChains')
     const token = chains[0].samples.find(({ name }: { name: string }) => name === 'Sample token').address

@@ -51,6 +51,16 @@ test('a name that is taken gets a number where that is asked for', async () => {
   expect([await name('Top 100', numbered), await name('Top 100', numbered)]).toEqual(['Top 100', 'Top 100 2'])
 })
 
+test('requests with one idempotency key create one workflow, also when they overlap', async () => {
+  const saveId = 'retried-request'
+  const send = async () => (await ask<Workflow>(create, { method: 'POST', body: { graph: graphOf('Once'), numbered: true, saveId } })).body
+  const [first, ...others] = await Promise.all([send(), send(), send(), send()])
+  expect([...others, await send()]).toEqual(Array(4).fill(first))
+  expect((await save(first.id, { revision: 1, graph: graphOf('Once', 8), saveId })).body.revision).toBe(2)
+  await ask(remove, { method: 'DELETE', params: { id: first.id } })
+  expect((await send()).id).not.toBe(first.id)
+})
+
 test('the list comes whole, or page by page', async () => {
   for (const name of ['One', 'Two', 'Three']) await made(graphOf(name))
   const page = async (query = '') => (await ask<{ workflows: WorkflowSummary[]; cursor: string | null }>(list, { query })).body

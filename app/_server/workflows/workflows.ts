@@ -47,31 +47,43 @@ export async function createWorkflow(
 ): Reply<'createWorkflow'> {
   const source = graph ?? (template === undefined ? emptyGraph() : await readTemplateSource(template))
   const wanted = name ?? (source.name.trim() || 'Untitled')
-  const id = newId()
   const { member } = await callerOf(request)
+  // The prefix keeps the key apart from those of other members, and from those of later saves.
+  const key = saveId === undefined ? null : `create ${member?.id ?? ''} ${saveId}`
   await eraseExpired()
   const nowMs = Date.now()
-  if (saveId !== undefined) {
-    const own = member && { roles: { some: { memberId: member.id } } }
-    const where = { updatedMs: { gte: nowMs - RETRY_WINDOW_MS }, deletedMs: null, revisions: { some: { n: 1, saveId } }, ...own }
-    const created = await database().workflow.findFirst({ where, select: { id: true } })
-    if (created) return readWorkflow(database(), created.id)
-  }
-  await database().$transaction(async (tx) => {
+  const { id } = await database().$transaction(async (tx) => {
+    const created = key === null ? null : await findCreated(tx, key, member?.id, nowMs)
+    if (created) return created
     const named: Graph = { ...source, name: numbered ? await freeName(tx, wanted) : wanted }
-    await tx.workflow.create({
+    return tx.workflow.create({
       data: {
-        id,
+        id: newId(),
         ...searchedBy(named),
         revision: 1,
         createdMs: nowMs,
         updatedMs: nowMs,
         roles: { create: member ? [{ memberId: member.id, role: 'admin' }] : [] },
-        revisions: { create: { n: 1, graph: named, createdMs: nowMs, saveId: saveId ?? null } },
+        revisions: { create: { n: 1, graph: named, createdMs: nowMs, saveId: key } },
       },
+      select: { id: true },
     })
   })
   return readWorkflow(database(), id)
+}
+
+/** Finds the workflow that a request created, if its creator is still its admin. The lock makes a retry wait for a slow first request. */
+async function findCreated(tx: Transaction, saveId: string, memberId: string | undefined, nowMs: number) {
+  await tx.$executeRaw`select pg_advisory_xact_lock(hashtext(${saveId}))`
+  return tx.workflow.findFirst({
+    where: {
+      updatedMs: { gte: nowMs - RETRY_WINDOW_MS },
+      deletedMs: null,
+      revisions: { some: { n: 1, saveId } },
+      ...(memberId === undefined ? {} : { roles: { some: { memberId, role: 'admin' } } }),
+    },
+    select: { id: true },
+  })
 }
 
 /** Gives a workflow with its newest graph. */
