@@ -1,4 +1,4 @@
-import { type Catalogue, type Compiled, compile, type Diagnostic, type Graph, TARGET_CHAIN } from '@/engine/core'
+import { type Catalogue, type Compiled, compile, type Diagnostic, expandGraph, type Graph, TARGET_CHAIN } from '@/engine/core'
 import { heldRequests } from '../_draft/held-requests'
 import { formTexts } from './texts'
 
@@ -31,9 +31,10 @@ export function checkForm(
   const { compiled, diagnostics } = compile(graph, catalogue, { deploying: true })
   if (!compiled) return { diagnostics }
   const known = reachOf(compile(template, catalogue).compiled)
-  const harmless = isPublished ? [] : heldRequests(template, catalogue)
+  const { nodes, ...expanded } = expandGraph(graph).graph
+  const shipped = new Set(isPublished ? [] : expandGraph(template).graph.nodes.map((node) => JSON.stringify(node)))
   const addedReach = reachOf(compiled).filter((one) => !known.includes(one))
-  const held = heldRequests(graph, catalogue).filter((request) => !harmless.includes(request))
+  const held = heldRequests({ ...expanded, nodes: nodes.filter((node) => !shipped.has(JSON.stringify(node))) }, catalogue)
   return { diagnostics, runnable: { graph, compiled, catalogue, addedReach, held } }
 }
 

@@ -33,6 +33,7 @@ export const formTexts = {
   },
   link: {
     changed: 'Changed by this link',
+    differs: 'These values differ from the template’s',
     changedHint: 'Check these values before you deploy.',
     instead: (standard: string) => `instead of ${standard}`,
     empty: 'empty',

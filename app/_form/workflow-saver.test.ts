@@ -33,3 +33,16 @@ it('repeats a request whose response was lost, before it saves newer values', as
   expect(requests.map(({ method }) => method)).toEqual(['POST', 'POST', 'PUT'])
   expect(requests[1]).toEqual(requests[0])
 })
+
+it('creates another workflow if the first was edited elsewhere', async () => {
+  const requests = stubApi()
+  const save = createWorkflowSaver()
+  await save(first)
+  const accept = fetch
+  const stale = { type: 'about:blank', title: 'Stale', status: 409, code: 'stale_revision', detail: 'Stale.', remedy: 'Reload.' }
+  vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
+    init.method === 'PUT' ? Response.json(stale, { status: 409 }) : accept(url, init),
+  )
+  expect(await save(second)).toMatchObject({ revision: 1, graph: { meta: { summary: 'Changed' } } })
+  expect(requests.map(({ method }) => method)).toEqual(['POST', 'POST'])
+})

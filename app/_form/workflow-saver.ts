@@ -37,6 +37,11 @@ export function createWorkflowSaver(): (graph: Graph) => Promise<SavedForm> {
     } catch (error) {
       const { status } = toProblem(error)
       if (status >= 400 && status < 500) pending = undefined
+      // The workflow was edited or deleted elsewhere. It is left alone, and the form gets a new one.
+      if (last && [404, 409, 410].includes(status)) {
+        last = undefined
+        return save(graph)
+      }
       throw error
     }
     pending = undefined

@@ -5,6 +5,7 @@ import { Button } from '../../_ui/button'
 import { Window } from '../../_ui/window'
 import { useRun } from '../commands/use-run'
 import { exportFile } from '../commands/workflow'
+import { KeyWarning } from '../custom/library/key-warning'
 import { useSaveView } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
 import { shareDialogTexts } from '../texts/share-dialogs'
@@ -23,6 +24,7 @@ export function ShareDialog() {
   return (
     <Window title={texts.title} text={texts.text} onClose={() => store.getState().set({ overlay: undefined })}>
       <LinkField graph={graph} help={texts} />
+      {!open && <KeyWarning graph={graph} catalogue={store.getState().catalogue} />}
       {open && (
         <p className="flex flex-wrap items-center gap-2 rounded-2 bg-warn-soft px-2 py-1 text-xs">
           <TriangleAlert size={13} aria-hidden="true" className="shrink-0 text-warn" />

@@ -27,6 +27,7 @@ export const customUpdateTexts = {
     unnamed: 'one that is not chosen yet',
     sentTo: (secret: string, hosts: readonly string[]) => `${secret} (sent to ${hosts.join(', ')})`,
     secrets: 'Secrets',
+    scripts: 'Scripts',
     unknown: 'Some bricks inside have incomplete settings, so this list may be incomplete.',
   },
   lost: {

@@ -84,7 +84,7 @@ function Effects({ old, outdated }: { old: BrickDefinition; outdated: Outdated }
   const losses = useMemo(() => listLosses(graph, outdated), [graph, outdated])
   const { isComplete, ...added } = useMemo(() => newReach(graph, outdated, catalogue), [graph, outdated, catalogue])
   const reach = [
-    ...(['hosts', 'reads', 'writes', 'secrets'] as const).flatMap((kind) =>
+    ...(['hosts', 'reads', 'writes', 'secrets', 'scripts'] as const).flatMap((kind) =>
       added[kind].length > 0 ? `${texts.reach[kind]}: ${added[kind].join(', ')}` : [],
     ),
     ...(isComplete ? [] : [texts.reach.unknown]),

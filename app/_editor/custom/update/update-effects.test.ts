@@ -31,6 +31,14 @@ describe('updating a custom brick', () => {
     expect(newReach(graph, outdatedBy({ ...fetcher, version: 2 }), catalogue)).toMatchObject({ hosts: [], isComplete: true })
   })
 
+  it('lists a new Script and a new answer', () => {
+    const nodes = [...fetcher.nodes, node('code', 'script', {}), node('reply', 'answer', {})]
+    expect(newReach(graph, outdatedBy({ ...fetcher, version: 2, nodes }), catalogue)).toMatchObject({
+      scripts: ['one-code'],
+      writes: [expect.stringContaining('request')],
+    })
+  })
+
   it('replaces a brick by its copy, with the same values', () => {
     const copy = { ...fetcher, id: 'custom:copy' }
     const updated = applyUpdate(graph, outdatedBy(copy))

@@ -13,6 +13,7 @@ import {
   withReusables,
 } from '@/engine/core'
 import { type Reached, reachOf } from '../../share/reach/reach-of'
+import { reachTexts } from '../../share/reach/texts'
 import { customUpdateTexts as texts } from '../../texts/custom-update'
 import { diffParts } from '../../versions/diff/diff-graphs'
 import { type Change, listParts, nameBricks } from '../../versions/diff/diff-words'
@@ -111,7 +112,8 @@ export function newReach(graph: Graph, outdated: Outdated, catalogue: Catalogue)
   return {
     hosts: added('hosts').map(({ name }) => name ?? texts.reach.unnamed),
     reads: added('reads').map(chain),
-    writes: added('writes').map(chain),
+    writes: [...added('writes').map(chain), ...(after.answers && !before.answers ? [reachTexts.answers] : [])],
+    scripts: after.scripts.filter((id) => !before.scripts.includes(id)),
     secrets: added('secrets').map(({ name = '', hosts }) => (hosts.length > 0 ? texts.reach.sentTo(name, hosts) : name)),
     isComplete: after.gaps.every(({ reason }) => reason === 'disabled'),
   }
