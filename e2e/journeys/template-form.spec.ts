@@ -5,7 +5,7 @@ import { test } from './test.fixture'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const dryRunOf = (page: Page) => page.getByRole('region', { name: 'Dry run' })
-const thresholdOf = (page: Page) => page.getByLabel('Threshold (%)')
+const thresholdOf = (page: Page) => page.getByLabel('Threshold (%)', { exact: true })
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } })
