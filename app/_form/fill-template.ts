@@ -37,7 +37,7 @@ export function fillTemplate(template: Graph, values: ParameterValues): ParsedGr
   const isDescribed = (template.meta.parameters ?? []).every(
     ({ name, settings }) => !Object.hasOwn(values, name) || settings.some(({ path: [key] }) => key === 'pair' || key === TARGET_CHAIN),
   )
-  return { ok: true, graph: isDescribed ? graph : { ...graph, meta: { ...graph.meta, summary: '' } } }
+  return { ...filled, graph: isDescribed ? graph : { ...graph, meta: { ...graph.meta, summary: '' } } }
 }
 
 function withPairInName(template: Graph, filled: Graph): Graph {

@@ -40,6 +40,7 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
   const chains = useQuery(routes.listChains, {})
   const diagnostics: Diagnostic[] = filled.ok
     ? [
+        ...(filled.warnings ?? []),
         ...(checked?.diagnostics ?? []),
         ...(chains.state === 'ready' ? checkTargetChains(filled.graph, [...chains.data.chains, ...chains.data.substrateChains]) : []),
       ]

@@ -112,6 +112,6 @@ async function compileFile(file: string, settings: readonly string[], name: stri
   // Pinned values may come from behind a secret, so they never leave this machine.
   const graph = withoutPins({ ...filled.graph, name: name?.trim() ?? filled.graph.name })
   const result = compile(graph, await loadWholeCatalogue(), { deploying: true, allowedHosts: allowedAddresses() })
-  const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...result.diagnostics]
+  const diagnostics: Diagnostic[] = [...((loaded.ok && loaded.warnings) || []), ...(filled.warnings ?? []), ...result.diagnostics]
   return { graph, bundle: result.compiled && makeBundle(result.compiled), diagnostics }
 }

@@ -12,10 +12,11 @@ export function withInstanceViews(inner: Readonly<Record<string, NodeView>>, { i
   // Reversed, nested instances come before those that contain them.
   for (const [id, { definition, nodes, inputs, outputs }] of [...instances].reverse()) {
     const part = PARTS.findLast((one) => nodes.some((node) => ofNode(views, node.id)?.part === one))
+    const values = new Map(nodes.map((node) => [node.id, inputValues(node)]))
     const input = ({ name, label, type }: (typeof definition.inputs)[number]): [string, NodeView['inputs'][string]] => {
       const ports = (inputs.get(name) ?? []).flatMap(({ node, port }) => {
         const view = ofNode(ofNode(views, node)?.inputs ?? {}, port)
-        const typed = nodes.some((one) => one.id === node && Object.hasOwn(inputValues(one), port))
+        const typed = Object.hasOwn(values.get(node) ?? {}, port)
         return view ? [{ ...view, optional: view.optional || typed }] : []
       })
       const strictest = ports.find(({ accepts }) => !accepts.includes('any')) ?? ports[0]

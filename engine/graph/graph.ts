@@ -104,6 +104,11 @@ export const parameterSchema = z.strictObject({
   type: z.enum(PARAMETER_TYPES),
   choices: z.array(z.string().max(200)).max(200).exactOptional(),
   default: z.json().exactOptional(),
+  dependsOn: z
+    .array(identifier)
+    .max(MAX_PARAMETERS)
+    .exactOptional()
+    .meta({ description: 'The parameters whose defaults this default belongs to. Changing only one of those gives a warning.' }),
   settings: z.array(bindingSchema).min(1).max(100),
 })
 

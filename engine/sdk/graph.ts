@@ -48,6 +48,8 @@ export interface Parameter {
   /** The allowed values of a `choice`. */
   choices?: string[]
   default?: Json
+  /** The parameters whose defaults this default belongs to. A form warns if one of those is changed and this one is not. */
+  dependsOn?: string[]
   settings: {
     node: string
     /** Keys and list indices within the brick’s settings. `['$inputs', port]` is an input’s value, and `['$target']` the target chain. */

@@ -48,6 +48,11 @@ export const workflowCodes: CodeGroup = {
       cause: 'A workflow runs with its settings, but its form writes the parameters’ values, so the two would deploy different bundles.',
       remedy: 'Give the setting and the parameter the same value, or detach the setting from the parameter.',
     },
+    parameter_unchanged: {
+      title: 'A default may no longer fit',
+      cause: 'You changed a parameter, such as a source, and kept a default that belongs to its old value, such as the feed’s description.',
+      remedy: 'Change that value too, or keep it if it still fits.',
+    },
     bad_definition: {
       title: 'Invalid custom brick',
       cause: 'The definition of a custom brick refers to a brick outside itself, repeats a name, or lacks a port for a wire.',

@@ -72,6 +72,34 @@ describe('limits', () => {
     expect(codesOf({ ...graph, nodes: [...graph.nodes, nodeOf('start', 'manual')], wires })).toEqual(['expansion_too_large'])
   })
 
+  it('refuses many copies of a definition with few bricks but much else', () => {
+    const inputs = [{ name: 'run', label: 'Run', type: 'signal', to: Array(2000).fill({ node: 'n0', port: 'run' }) }]
+    const [outer, inner] = nested(2, 2000)
+    expect(codesOf(using([outer, { ...inner, nodes: inner.nodes.slice(0, 1), inputs }]))).toEqual(['expansion_too_large'])
+  })
+
+  it('refuses thousands of writes to a setting with thousands of keys', () => {
+    const config = Object.fromEntries(Array.from({ length: 10_000 }, (_, at) => [`k${at}`, 0]))
+    const parameters = Array.from({ length: 40 }, (_, at) => ({
+      ...{ name: `p${at}`, label: '', type: 'number', default: 1 },
+      settings: Array.from({ length: 100 }, (_, n) => ({ node: 'n0', path: [`k${at * 100 + n}`] })),
+    }))
+    expect(codesOf(using([define('wide', [nodeOf('n0', 'constant', config)], { parameters })]))).toEqual(['expansion_too_large'])
+    expect(codesOf(using(nested(1, 1), config)).filter((code) => code === 'bad_parameter')).toHaveLength(20)
+  })
+
+  it('compiles or refuses a default of any depth', () => {
+    for (const depth of [300, 600, 1000, 1500, 2500, 4000, 20_000]) {
+      const deep = JSON.parse(`${'['.repeat(depth)}${']'.repeat(depth)}`)
+      const parameters = [{ name: 'a', label: 'A', type: 'json', default: deep, settings: [{ node: 'n0', path: ['value'] }] }]
+      const parsed = parseGraph(using([{ ...nested(1, 1)[0], parameters }]))
+      expect(parsed.ok && compile(parsed.graph, catalogue).ok).toBe(false)
+    }
+  })
+
+  it('gives no brick the id __proto__', () =>
+    expect(parseGraph(expandGraph(using([define('a', [nodeOf('to__', 'constant')])], { $prefix: '__pro' })).graph).ok).toBe(true))
+
   it('keeps long ids valid, distinct and the same when unpacked level by level', () => {
     let graph = using(nested(4, 2, (at) => `${at}${'x'.repeat(63)}`))
     const ids = expandGraph(graph).graph.nodes.map(({ id }) => id)
@@ -131,6 +159,20 @@ describe('an instance', () => {
       wire.from.node === packed.node ? { ...wire, from: { ...wire.from, port: 'valeu' } } : wire,
     )
     expect(codesOf({ ...plain.graph, wires })).toContain('unknown_port')
+  })
+
+  it('warns of a value that is missing from a text or reaches no setting, and of a target of its own', () => {
+    const parameters = [
+      { name: 'coin', label: 'Coin', type: 'text', settings: [{ node: 'n0', path: ['value'], text: 'price of {{coin}}' }] },
+      { name: 'item', label: 'Item', type: 'text', default: 'x', settings: [{ node: 'n0', path: ['list', 3] }] },
+    ]
+    const graph = using([{ ...nested(1, 1)[0], parameters }])
+    const targets = { top: [{ chain: 'eip155:10', contract: 'feed' }] }
+    expect(expandGraph({ ...graph, meta: { ...graph.meta, targets } }).diagnostics).toMatchObject([
+      { code: 'target_unfit', node: 'top' },
+      { code: 'parameter_mismatch', node: 'top', path: 'coin' },
+      { code: 'parameter_mismatch', node: 'top', path: 'item' },
+    ])
   })
 
   it('passes a typed value to the input inside, and can be disabled', () => {

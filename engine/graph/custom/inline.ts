@@ -12,8 +12,8 @@ import {
 } from '../graph'
 import { INPUT_VALUES, inputValues } from '../input-values'
 import { ofNode } from '../of-node'
-import { checkValues } from '../parameters/apply-parameters'
-import { tooLarge, withDefaults, withSetting, writeParameters } from '../parameters/write-parameters'
+import { checkValues, createMatcher } from '../parameters/apply-parameters'
+import { type Bindable, type Budget, createBudget, tooLarge, withDefaults, writeParameters } from '../parameters/write-parameters'
 import { findDefinition, isCustom } from './definitions'
 
 /**
@@ -33,6 +33,9 @@ export interface Instance {
   parameters: Parameter[]
 }
 
+/** How much one level of instances may copy and write, counting each definition once per instance. It bounds time and memory. */
+const MAX_COPIED_BYTES = 5 * MAX_GRAPH_BYTES
+
 const prefixOf = ({ id, config }: GraphNode): string => {
   const prefix = config[ID_PREFIX]
   return typeof prefix === 'string' && /^[\w-]{0,1000}$/.test(prefix) ? prefix : `${id}-`
@@ -41,7 +44,7 @@ const prefixOf = ({ id, config }: GraphNode): string => {
 /** Returns the id in the workflow of a brick inside an instance. An id over 64 characters is shortened with its FNV-1a hash. */
 export function innerId(instance: GraphNode, id: string): string {
   const whole = prefixOf(instance) + id
-  if (whole.length <= 64) return whole
+  if (whole.length <= 64 && whole !== '__proto__') return whole
   let hash = 0x811c9dc5
   for (const char of whole) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193)
   return `${whole.slice(0, 24)}-${(hash >>> 0).toString(36)}-${whole.slice(-30)}`
@@ -49,7 +52,8 @@ export function innerId(instance: GraphNode, id: string): string {
 
 /**
  * Replaces the chosen instances with the bricks inside them, one level deep. Compiling and unpacking share it, so they cannot disagree.
- * Codes: `bad_parameter`, `unknown_port`, `dangling_wire`. @throws {Fault} `expansion_too_large`, `duplicate_node`.
+ * Codes: `bad_parameter`, `unknown_port`, `dangling_wire`, `parameter_mismatch`, `target_unfit`.
+ * @throws {Fault} `expansion_too_large`, `duplicate_node`.
  */
 export function inline(
   graph: Graph,
@@ -60,6 +64,7 @@ export function inline(
   const nodes: GraphNode[] = []
   const wires: Wire[] = []
   const targets = { ...graph.meta.targets }
+  const spend = createBudget(MAX_COPIED_BYTES)
   let bytes = 0
   const checkSize = () => {
     if (bytes > MAX_GRAPH_BYTES) throw tooLarge()
@@ -69,7 +74,7 @@ export function inline(
   }
   for (const node of graph.nodes) {
     const definition = isChosen(node) ? findDefinition(graph.meta.definitions, node) : undefined
-    const made = definition && instantiate(node, definition, graph.meta.targets, diagnostics)
+    const made = definition && instantiate(node, definition, graph.meta.targets, diagnostics, spend)
     if (made) instances.set(node.id, made.instance)
     Object.assign(targets, made?.targets)
     wires.push(...(made?.wires ?? []))
@@ -119,7 +124,35 @@ export const duplicateId = (id: string, instance: GraphNode): Fault =>
 const noPort = (instance: Instance, side: 'inputs' | 'outputs', port: string): string =>
   `${instance.definition.name} has no ${side.slice(0, -1)} “${port}”.${sayNearest(port, [...instance[side].keys()])}`
 
-function instantiate(node: GraphNode, definition: BrickDefinition, chosenTargets: Graph['meta']['targets'], diagnostics: Diagnostic[]) {
+/** Warns of each parameter whose value is missing from a text, or did not reach a setting, such as an item beyond the end of a list. */
+function checkWritten({ id }: GraphNode, written: Bindable, parameters: readonly Parameter[]): Diagnostic[] {
+  const isWritten = createMatcher(written, parameters)
+  return parameters.flatMap((parameter): Diagnostic[] => {
+    const { name, label, settings } = parameter
+    const isUnset = parameter.default === undefined
+    const missed = settings.find((binding) => (isUnset ? binding.text !== undefined : !isWritten(parameter, binding)))
+    if (!missed) return []
+    const place = `the setting “${missed.path.join('.')}” of ${missed.node}`
+    const message = isUnset
+      ? `“${label}” has no value, so its part of ${place} is empty. Enter a value.`
+      : `The value of “${label}” cannot be written to ${place}, which keeps another. Change the value, or edit the custom brick.`
+    return [{ severity: 'warning', code: 'parameter_mismatch', node: id, path: name, message }]
+  })
+}
+
+function instantiate(
+  node: GraphNode,
+  definition: BrickDefinition,
+  chosenTargets: Graph['meta']['targets'],
+  diagnostics: Diagnostic[],
+  spend: Budget,
+) {
+  // Help is not copied.
+  spend(JSON.stringify({ ...definition, help: '' }).length)
+  if (ofNode(chosenTargets, node.id)?.length) {
+    const message = 'A target of a custom brick is ignored. Set it for the brick inside that writes, by its id in the bundle.'
+    diagnostics.push({ severity: 'warning', code: 'target_unfit', node: node.id, message })
+  }
   const { [ID_PREFIX]: _prefix, [INPUT_VALUES]: _inputs, ...values } = node.config
   for (const problem of checkValues(definition.parameters, values)) {
     const fix = { kind: 'remove-setting', title: 'Remove the value', node: node.id, path: problem.path ?? '' } as const
@@ -143,13 +176,12 @@ function instantiate(node: GraphNode, definition: BrickDefinition, chosenTargets
     const list = ofNode(chosenTargets, id) ?? ofNode(definition.targets, inner.id)
     if (list) targets[id] = list
   }
-  const written = writeParameters({ nodes: [...placed.values()], targets }, parameters)
-  for (const one of written.nodes) placed.set(one.id, one)
-  for (const [name, text] of Object.entries(inputValues(node)))
-    for (const to of inputs.get(name) ?? []) {
-      const inner = placed.get(to.node)
-      if (inner) placed.set(to.node, withSetting(inner, [INPUT_VALUES, to.port], text))
-    }
-  const instance: Instance = { node, definition, nodes: [...placed.values()], inputs, outputs, parameters }
+  const written = writeParameters({ nodes: [...placed.values()], targets }, parameters, spend)
+  if (!node.disabled) diagnostics.push(...checkWritten(node, written, parameters))
+  const typed = Object.entries(inputValues(node)).map(([name, text]): Parameter => {
+    const settings = (inputs.get(name) ?? []).map((to) => ({ node: to.node, path: [INPUT_VALUES, to.port] }))
+    return { name, label: name, type: 'text', default: text, settings }
+  })
+  const instance: Instance = { node, definition, nodes: writeParameters(written, typed, spend).nodes, inputs, outputs, parameters }
   return { instance, targets: written.targets, wires: definition.wires.map(({ from, to }) => ({ from: rename(from), to: rename(to) })) }
 }

@@ -4,7 +4,7 @@ import { bricks } from '../../../bricks'
 import { compile } from '../../compile/compile'
 import { randomGraph } from '../../compile/random-graph.fixture'
 import { emptyGraph } from '../graph'
-import { applyParameters } from '../parameters/apply-parameters'
+import { applyParameters, withParameters } from '../parameters/apply-parameters'
 import { parseGraphText } from '../parse-graph'
 import { decodeShare, encodeShare } from '../share'
 import { adoptDefinitions } from './adopt'
@@ -96,6 +96,49 @@ describe('packing and unpacking', () => {
     }
     expect(outcome(packed.graph)).toEqual(outcome(form))
     expect(outcome(unwrap(unpackBrick(packed.graph, packed.node)).graph)).toEqual(outcome(form))
+  })
+
+  describe('a parameter of the workflow that fills an instance', () => {
+    const parameterOf = (name, value, ...settings) => ({ name, label: name, type: 'text', default: value, settings })
+    const expectSameEffect = (graph, node, values) => {
+      const unpacked = unwrap(parseGraphText(JSON.stringify(unwrap(unpackBrick(graph, node)).graph))).graph
+      const [before, after] = [graph, unpacked].map((one) => sorted(expandGraph(unwrap(applyParameters(one, values)).graph).graph.nodes))
+      expect(after).toEqual(before)
+      expect(before).not.toEqual(sorted(expandGraph(graph).graph.nodes))
+      expect(expandGraph(unpacked).diagnostics).toEqual([])
+    }
+
+    it('keeps its part of a text, and its item of a list', () => {
+      const { graph, node } = pack(templateForm('eth-usd-feed'), ['oracle'])
+      const pair = { node, path: ['pair'], text: '{{base}}/USD' }
+      const parameters = [
+        parameterOf('base', 'ETH', pair, { node: 'feed', path: ['description'] }),
+        parameterOf('first', 'coinbase', { node, path: ['sources', 0] }),
+      ]
+      expectSameEffect(withParameters(graph, parameters), node, { base: 'SOL', first: 'okx' })
+    })
+
+    it('keeps a typed input', () => {
+      const { graph, node } = pack(templateFile('http-json-feed'), ['limits'])
+      expectSameEffect(withParameters(graph, [parameterOf('price', '7', { node, path: ['$inputs', 'value'] })]), node, { price: '8' })
+    })
+
+    it('passes its value through two levels, under other names', () => {
+      const inner = pack(templateForm('btc-usd-feed'), ['oracle'])
+      const { graph, node } = pack(inner.graph, [inner.node], 'Outer')
+      const swapped = [parameterOf('quote', 'BTC', { node, path: ['base'] }), parameterOf('base', 'USD', { node, path: ['quote'] })]
+      expectSameEffect(withParameters(graph, swapped), node, { quote: 'SOL' })
+      const once = unwrap(unpackBrick(withParameters(graph, swapped), node)).graph
+      expectSameEffect(once, inner.node, { quote: 'SOL', base: 'EUR' })
+    })
+
+    it('prevents unpacking if it would be lost', () => {
+      const { graph, node } = pack(templateForm('protocol-tvl'), ['defillama'])
+      const inText = [parameterOf('version', '3', { node, path: ['protocol'], text: 'aave-v{{version}}' })]
+      const many = Array.from({ length: 40 }, (_, at) => parameterOf(`p${at}`, 'x', { node: 'feed', path: [`k${at}`] }))
+      for (const parameters of [inText, many])
+        expect(unpackBrick(withParameters(graph, parameters), node)).toMatchObject({ ok: false, diagnostics: [{ code: 'bad_parameter' }] })
+    })
   })
 
   it('refuses ports that would lose a wire, and a setting that differs from its parameter', () => {

@@ -1,15 +1,13 @@
 import { Fault } from '../../../bricks/kit'
 import { type Binding, type Graph, MAX_PARAMETERS, type Parameter, parameterSchema } from '../graph'
 import { withParameters } from './apply-parameters'
-import { boundValue, PLACEHOLDER, sameJson } from './write-parameters'
+import { boundValue, isInText, isSameSetting, PLACEHOLDER } from './write-parameters'
 
 type Setting = Pick<Binding, 'node' | 'path'>
 
-const isSame = (a: Setting, b: Setting): boolean => a.node === b.node && sameJson(a.path, b.path)
-
 /** Finds the parameter that fills a setting. */
 export const parameterAt = ({ meta }: Graph, setting: Setting): Parameter | undefined =>
-  meta.parameters?.find(({ settings }) => settings.some((binding) => isSame(binding, setting)))
+  meta.parameters?.find(({ settings }) => settings.some((binding) => isSameSetting(binding, setting)))
 
 /** Derives a name for a parameter or a port from a label: “Max age” gives `maxAge`, or `maxAge2` if that is taken. */
 export function freeName(label: string, taken: readonly string[]): string {
@@ -28,11 +26,25 @@ export function freeName(label: string, taken: readonly string[]): string {
   return name
 }
 
-/** Renames the placeholders in the texts of a parameter’s settings. */
-export function renamePlaceholders(parameter: Parameter, names: ReadonlyMap<string, string>): Parameter {
-  const rename = (text: string) => text.replace(PLACEHOLDER, (_, name) => `{{${names.get(name) ?? name}}}`)
-  return { ...parameter, settings: parameter.settings.map((one) => (one.text === undefined ? one : { ...one, text: rename(one.text) })) }
+/** Renames parameters, and their placeholders in the texts that they are in. */
+export function renameParameters(parameters: readonly Parameter[], names: ReadonlyMap<string, string>): Parameter[] {
+  const renameIn = (binding: Binding): Binding => {
+    const own = new Set(parameters.flatMap((one) => (names.has(one.name) && isInText(one, binding) ? [one.name] : [])))
+    const text = binding.text?.replace(PLACEHOLDER, (placeholder, name) => (own.has(name) ? `{{${names.get(name)}}}` : placeholder))
+    return text === undefined ? binding : { ...binding, text }
+  }
+  const rename = (name: string) => names.get(name) ?? name
+  return parameters.map((one) => ({
+    ...one,
+    name: rename(one.name),
+    ...(one.dependsOn && { dependsOn: one.dependsOn.map(rename) }),
+    settings: one.settings.map(renameIn),
+  }))
 }
+
+/** Returns the names of all placeholders in a parameter’s texts. It cannot be renamed to one of them. */
+export const placeholdersOf = ({ settings }: Parameter): string[] =>
+  settings.flatMap(({ text = '' }) => [...text.matchAll(PLACEHOLDER)].flatMap(([, name]) => name ?? []))
 
 /**
  * Adds a parameter, or replaces the one named `replaces`, and writes its default into its settings. A setting has one parameter, so it leaves
@@ -45,39 +57,43 @@ export function putParameter(graph: Graph, parameter: Parameter, replaces?: stri
   if (issue) throw refuse(`The parameter’s ${issue.path.join('.')} is not valid.`, issue.message)
   if (parameters.some(({ name }) => name === parameter.name && name !== replaces))
     throw refuse(`There is already a parameter named “${parameter.name}”.`, 'Choose another name, or add the setting to that parameter.')
+  const old = parameters.find(({ name }) => name === replaces)
+  if (old && old.name !== parameter.name && placeholdersOf(old).includes(parameter.name))
+    throw refuse(`A text that this parameter is in already uses {{${parameter.name}}}.`, 'Choose another name.')
   const isTaken = (binding: Binding) =>
-    parameter.settings.some((own) => isSame(own, binding) && (own.text === undefined || binding.text === undefined))
+    parameter.settings.some((own) => isSameSetting(own, binding) && (own.text === undefined || binding.text === undefined))
   const next = parameters
-    .map((other) => (other.name === replaces ? parameter : { ...other, settings: other.settings.filter((binding) => !isTaken(binding)) }))
-    .concat(parameters.some(({ name }) => name === replaces) ? [] : [parameter])
+    .map((other) =>
+      other === old ? { ...parameter, name: old.name } : { ...other, settings: other.settings.filter((binding) => !isTaken(binding)) },
+    )
+    .concat(old ? [] : [parameter])
     .filter(({ settings }) => settings.length > 0)
   if (next.length > MAX_PARAMETERS) throw refuse(`A workflow can have at most ${MAX_PARAMETERS} parameters.`, 'Remove one first.')
-  const names = new Map(replaces === undefined ? [] : [[replaces, parameter.name]])
-  return withParameters(
-    graph,
-    next.map((one) => renamePlaceholders(one, names)),
-  )
+  return withParameters(graph, old ? renameParameters(next, new Map([[old.name, parameter.name]])) : next)
 }
 
-/** Removes a parameter. Its settings keep their values, also in a text that it shares with other parameters. */
+/**
+ * Removes a parameter. Its settings keep their values, also in a text that it shares with other parameters. That text is detached if it would
+ * change, as when it becomes a URL and the other values would be encoded.
+ */
 export function removeParameter(graph: Graph, name: string): Graph {
   const { parameters = [] } = graph.meta
   const removed = parameters.filter((parameter) => parameter.name === name)
-  const next = parameters
-    .filter((parameter) => parameter.name !== name)
-    .map((parameter) => ({
-      ...parameter,
-      settings: parameter.settings.map((one) =>
-        one.text === undefined ? one : { ...one, text: String(boundValue(removed, parameter, one)) },
-      ),
-    }))
+  const kept = parameters.filter((parameter) => parameter.name !== name)
+  const next = kept.flatMap((parameter) => {
+    const settings = parameter.settings.flatMap((one) => {
+      const filled = one.text === undefined ? one : { ...one, text: String(boundValue(removed, parameter, one)) }
+      return boundValue(kept, parameter, filled) === boundValue(parameters, parameter, one) ? [filled] : []
+    })
+    return settings.length > 0 ? [{ ...parameter, settings }] : []
+  })
   return withParameters(graph, next)
 }
 
 /** Detaches a setting from its parameters, and removes those that are left without settings. The setting keeps its value. */
 export function detachSetting(graph: Graph, setting: Setting): Graph {
   const next = (graph.meta.parameters ?? []).flatMap((parameter) => {
-    const settings = parameter.settings.filter((binding) => !isSame(binding, setting))
+    const settings = parameter.settings.filter((binding) => !isSameSetting(binding, setting))
     return settings.length > 0 ? [{ ...parameter, settings }] : []
   })
   return withParameters(graph, next)

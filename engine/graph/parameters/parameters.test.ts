@@ -17,6 +17,7 @@ const named = (graph, name) => graph.meta.parameters.find((parameter) => paramet
 it.each(TEMPLATE_SLUGS)('%s has parameters whose defaults give the template’s bundle and diagnostics', (slug) => {
   const [file, form] = [templateFile(slug), templateForm(slug)]
   expect(form.meta.parameters.length).toBeGreaterThan(0)
+  for (const { dependsOn = [] } of form.meta.parameters) for (const name of dependsOn) expect(named(form, name)).toBeDefined()
   expect(bundleIdOf(form)).toBe(bundleIdOf(file))
   expect(form.meta.targets).toEqual(file.meta.targets)
   expect(compile(form, catalogue).diagnostics).toEqual(compile(file, catalogue).diagnostics)
@@ -36,12 +37,44 @@ describe('filling a form', () => {
     expect([configOf(graph, 'check').contract, graph.meta.targets.perform[0].contract]).toEqual([contract, contract])
   })
 
+  it('warns of a description that still names the old source', () => {
+    const warningsOf = (values) => unwrap(applyParameters(templateForm('protocol-tvl'), values)).warnings
+    expect(warningsOf({ protocol: 'lido' })).toMatchObject([{ code: 'parameter_unchanged', path: 'description' }])
+    expect(warningsOf({ protocol: 'lido', description: 'Lido TVL, USD' })).toBeUndefined()
+    expect(warningsOf({ protocol: 'aave' })).toBeUndefined()
+  })
+
   it('keeps a value in a URL as text', () =>
     expect(configOf(fill('protocol-tvl', { protocol: '../a?b=$&{{min}}\ud800' }), 'defillama').url).toBe(
       'https://api.llama.fi/tvl/..%2Fa%3Fb%3D%24%26%7B%7Bmin%7D%7D%EF%BF%BD',
     ))
 
+  it('keeps a secret’s reference in a URL, so that the workflow declares it', () =>
+    expect(compile(fill('protocol-tvl', { protocol: '{secret:KEY}' }), catalogue).compiled.permissions.secrets).toEqual(['KEY']))
+
   it.each([
+    ['{"id": "{{a}}"}', 'x", "admin": "1', false],
+    ['{"id": "{{a}}"}', 'x\\', false],
+    ['{"id": "{{a}}"}', "it's", true],
+    ["$.rates['{{a}}']", "EUR','USD", false],
+    ['return `{{a}}`', '$' + '{1}', false],
+    ["It's {{a}}", `"O'Neil"`, true],
+    ['https://example.com/?q={{a}}', '..', true],
+  ])('in %s, decides whether %s stays in its place', (text, a, ok) => {
+    const parameter = { name: 'a', label: 'A', type: 'text', default: 'x', settings: [{ node: 'feed', path: ['description'], text }] }
+    expect(applyParameters(putParameter(templateFile('eth-usd-feed'), parameter), { a }).ok).toBe(ok)
+  })
+
+  it.each([['4294967294'], [1000], ['length']])('does not write to the item %s of a short list, and warns', (key) => {
+    const parameter = { name: 'a', label: 'A', type: 'text', default: 'okx', settings: [{ node: 'oracle', path: ['sources', key] }] }
+    const graph = putParameter(templateFile('eth-usd-feed'), parameter)
+    expect(graph.nodes).toEqual(templateFile('eth-usd-feed').nodes)
+    expect(compile(graph, catalogue).diagnostics).toMatchObject([{ code: 'parameter_mismatch' }])
+  })
+
+  it.each([
+    ['weather-insurance', { noPayoutMm: '10' }, 'one of'],
+    ['protocol-tvl', { protocol: '..' }, 'the URL’s path'],
     ['eth-usd-feed', { treshold: '1' }, 'threshold'],
     ['eth-usd-feed', { threshold: 1 }, 'a decimal number'],
     ['eth-usd-feed', { chain: 'mainnet' }, 'a chain id'],
@@ -103,6 +136,24 @@ describe('editing', () => {
     expect(configOf(renamed, 'oracle').pair).toBe('SOL/USD')
     const removed = unwrap(applyParameters(removeParameter(renamed, 'asset'), { quote: 'EUR' })).graph
     expect(configOf(removed, 'oracle').pair).toBe('SOL/EUR')
+  })
+
+  it('leaves a message’s own placeholder to the brick, also if a parameter has its name', () => {
+    const before = templateForm('large-transfer')
+    const after = putParameter(before, { ...named(before, 'decimals'), name: 'value' }, 'decimals')
+    expect(after.nodes).toEqual(before.nodes)
+    expect(putParameter(after, { ...named(after, 'value'), name: 'digits' }, 'value').nodes).toEqual(before.nodes)
+    expect(() => putParameter(before, { ...named(before, 'symbol'), name: 'value' }, 'symbol')).toThrow(/already uses/)
+  })
+
+  it('keeps a text as it is when the removed parameter made it a URL', () => {
+    const settings = [{ node: 'defillama', path: ['url'], text: '{{base}}/{{rest}}' }]
+    const parameterOf = (name, value) => ({ name, label: name, type: 'text', default: value, settings })
+    const graph = [parameterOf('base', 'https://api.llama.fi'), parameterOf('rest', 'tvl/aave')].reduce(
+      (now, parameter) => putParameter(now, parameter),
+      templateFile('protocol-tvl'),
+    )
+    expect(configOf(removeParameter(graph, 'base'), 'defillama').url).toBe('https://api.llama.fi/tvl/aave')
   })
 
   it('gives a setting to one parameter only, and refuses a name that is taken', () => {
