@@ -25,7 +25,7 @@ const query = z.string().max(200).default('').describe('A few words. Without the
 export function registerCatalogueTools(server: McpServer, installation: Installation | undefined): void {
   server.registerTool(
     'search_bricks',
-    { description: 'Finds bricks, the steps of a workflow, best match first.', inputSchema: { query }, annotations },
+    { description: 'Finds bricks, the steps of a workflow, best match first.', inputSchema: z.strictObject({ query }), annotations },
     (input) =>
       toolResult(async () => {
         const catalogue = await loadWholeCatalogue()
@@ -45,7 +45,7 @@ export function registerCatalogueTools(server: McpServer, installation: Installa
     'get_brick',
     {
       description: 'Describes a brick: the JSON Schema of its settings, its ports with their types, and its help page.',
-      inputSchema: { id: z.string().max(80).describe('A brick’s id, or ID@VERSION for an earlier version.') },
+      inputSchema: z.strictObject({ id: z.string().max(80).describe('A brick’s id, or ID@VERSION for an earlier version.') }),
       annotations,
     },
     ({ id }) => toolResult(async () => (isCustom({ brick: id }) ? describeCustom(required(installation), id) : describeBuiltIn(id))),
@@ -53,7 +53,7 @@ export function registerCatalogueTools(server: McpServer, installation: Installa
 
   server.registerTool(
     'search_templates',
-    { description: 'Finds complete workflows to start from, best match first.', inputSchema: { query }, annotations },
+    { description: 'Finds complete workflows to start from, best match first.', inputSchema: z.strictObject({ query }), annotations },
     (input) =>
       toolResult(async () => {
         const all = installation ? (await installation.client.listTemplates()).templates : await readTemplates(shippedFolder())
@@ -68,19 +68,20 @@ export function registerCatalogueTools(server: McpServer, installation: Installa
     'get_template',
     {
       description: 'Returns a template’s workflow, and the parameters that “values” can set.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         slug: z.string().regex(/^[a-z0-9-]{1,80}$/),
         values: z.record(z.string(), z.unknown()).default({}).describe('Values by parameter name.'),
-      },
+      }),
       annotations,
     },
     ({ slug, values }) =>
       toolResult(async () => {
         const template = await (installation ? remoteTemplate(installation, slug) : shippedTemplate(slug))
-        const filled = unwrap(applyParameters(template, z.record(z.string(), z.json()).parse(values)))
+        const applied = applyParameters(template, z.record(z.string(), z.json()).parse(values))
+        const filled = unwrap(applied)
         const parameters = filled.meta.parameters?.map(({ settings: _, ...parameter }) => parameter) ?? []
         // An assistant edits settings directly, and would leave parameters out of date.
-        return { parameters, workflow: withParameters(filled, []) }
+        return { parameters, workflow: withParameters(filled, []), warnings: applied.ok ? applied.warnings : undefined }
       }),
   )
 }

@@ -19,7 +19,7 @@ export function registerInstallationTools(server: McpServer, installation: Insta
     'get_workflow',
     {
       description: 'Returns a saved workflow and its revision.',
-      inputSchema: { id: workflowId.describe('The last part of the editor’s URL.') },
+      inputSchema: z.strictObject({ id: workflowId.describe('The last part of the editor’s URL.') }),
       annotations: readOnly,
     },
     ({ id }) =>
@@ -34,13 +34,13 @@ export function registerInstallationTools(server: McpServer, installation: Insta
     {
       description:
         'Saves a workflow, and returns a link to its deploy sheet. It deploys nothing: give the link to the owner, who signs there.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         workflow: workflowInput,
         replaces: z
           .object({ id: workflowId, revision: z.int().min(0) })
           .optional()
           .describe('The saved workflow that this is a new revision of. Without it, a new one is created.'),
-      },
+      }),
       annotations: { readOnlyHint: false, destructiveHint: false, openWorldHint: false },
     },
     ({ workflow, replaces }) =>
@@ -63,10 +63,10 @@ export function registerInstallationTools(server: McpServer, installation: Insta
     {
       description:
         'Explains why a run of a deployment failed: which bricks failed at how many workers, which deliveries reverted, and what to do.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         run: hexId.optional().describe('Defaults to the newest run that failed, was refused or settled only partly.'),
         deployment: hexId.optional().describe('Limits that search to one deployment.'),
-      },
+      }),
       annotations: readOnly,
     },
     ({ run, deployment }) =>

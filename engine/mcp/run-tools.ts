@@ -19,7 +19,7 @@ const sources = {
     .record(z.string(), z.strictObject({ status: z.int().default(200), body: z.string() }))
     .default({})
     .describe('Responses by URL, used instead of the network.'),
-  trigger: z.unknown().optional().describe('The input that starts the run. Defaults to the trigger’s sample.'),
+  trigger: z.record(z.string(), z.unknown()).optional().describe('The input that starts the run. Defaults to the trigger’s sample.'),
 }
 const count = z.int().min(0).max(31).default(0)
 // A live run sends the workflow’s requests, which may be POSTs.
@@ -32,7 +32,7 @@ export function registerRunTools(server: McpServer, installation: Installation |
     {
       description:
         'Checks a workflow. Returns its diagnostics, and if it has no errors its bundle id, the type of each output and its hosts.',
-      inputSchema: { workflow: workflowInput },
+      inputSchema: z.strictObject({ workflow: workflowInput }),
       annotations: { readOnlyHint: true, openWorldHint: false },
     },
     ({ workflow }) =>
@@ -47,11 +47,11 @@ export function registerRunTools(server: McpServer, installation: Installation |
     {
       description:
         'Runs a workflow with seven simulated workers, and shows what each brick did. It writes to no chain and sends no notification.',
-      inputSchema: {
+      inputSchema: z.strictObject({
         workflow: workflowInput,
         ...sources,
         faults: z.strictObject({ crash: count, lag: count, lie: count }).prefault({}).describe('How many workers misbehave.'),
-      },
+      }),
       annotations,
     },
     ({ workflow, faults, ...given }) =>
@@ -80,7 +80,7 @@ export function registerRunTools(server: McpServer, installation: Installation |
     {
       description:
         'Corrupts the responses of one run in many ways, and reports which wrong values would reach the chain, each with a guard.',
-      inputSchema: { workflow: workflowInput, ...sources },
+      inputSchema: z.strictObject({ workflow: workflowInput, ...sources }),
       annotations,
     },
     ({ workflow, ...given }) =>

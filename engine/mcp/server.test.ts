@@ -23,7 +23,21 @@ it('lists its tools, none of which deploys, with schemas that need no references
     'search_bricks get_brick search_templates get_template compile dry_run stress get_workflow save_workflow explain_run',
   )
   expect(JSON.stringify(tools)).not.toContain('$ref')
+  // Some models’ APIs reject every tool if one argument has no type, or a list has no items.
+  for (const { inputSchema } of tools) for (const argument of Object.values(inputSchema.properties)) expect(argument).toHaveProperty('type')
+  JSON.stringify(tools, (_, value) => {
+    if (value?.type === 'array') expect(value.items).toHaveProperty('type')
+    return value
+  })
 })
+
+it.each([
+  ['dry_run', { workflow: DEMO_FEED, fault: { lie: 2 } }, 'fault'],
+  ['get_template', { slug: 'eth-usd-feed', pair: 'BTC/USD' }, 'pair'],
+  ['compile', { workflow: JSON.stringify(DEMO_FEED) }, 'expected object'],
+])('refuses a misplaced argument of %s instead of ignoring it', async (tool, input, words) =>
+  expect(await call(tool, input)).toMatchObject({ isError: true, message: expect.stringContaining(words) }),
+)
 
 it('lets a client find bricks, build a feed, correct it and dry-run it', { timeout: 60_000 }, async () => {
   const [oracle] = (await call('search_bricks', { query: 'price oracle' })).bricks

@@ -44,7 +44,7 @@ export async function completeWorkflow(input: z.output<typeof workflowInput>, in
     })),
     meta: input.meta ?? {},
   })
-  const embedded = (brick: string) => given.meta.definitions?.findLast(({ id }) => id === brick)
+  const embedded = (brick: string) => given.meta.definitions?.toSorted((a, b) => b.version - a.version).find(({ id }) => id === brick)
   const library =
     installation && given.nodes.some((node) => isCustom(node) && !embedded(node.brick))
       ? (await installation.client.listCustomBricks()).bricks
