@@ -1,6 +1,6 @@
 import { brickFile } from '../graph/custom/brick-file'
 import { findDefinition } from '../graph/custom/definitions'
-import { allNodeIds } from '../graph/custom/expand'
+import { expandGraph } from '../graph/custom/expand'
 import { type BrickDefinition, type GraphNode, withoutPins } from '../graph/graph'
 import { INPUT_VALUES, inputValues } from '../graph/input-values'
 import { sameJson, writeParameters } from '../graph/parameters/write-parameters'
@@ -63,7 +63,7 @@ export function toTypeScript(workflow: WorkflowSource): string {
   })
 
   const about = { ...(summary && { summary }), ...(tags.length > 0 && { tags }) }
-  const ids = new Set(allNodeIds(graph))
+  const ids = new Set(expandGraph(graph).graph.nodes.map(({ id }) => id))
   const sections = [
     [`import { ${[...imports].sort().join(', ')} } from 'phat-bricks'`],
     ...[...customBricks].map(([definition, name]) => [`const ${name} = ${printCall('customBrick', [brickFile(definition, definitions)])}`]),

@@ -1,5 +1,5 @@
 import { adoptDefinitions } from '../graph/custom/adopt'
-import { allNodeIds } from '../graph/custom/expand'
+import { allNodeIds, expandGraph } from '../graph/custom/expand'
 import { emptyGraph, type GraphNode, graphNodeSchema, type Wire } from '../graph/graph'
 import { INPUT_VALUES } from '../graph/input-values'
 import { withParameters } from '../graph/parameters/apply-parameters'
@@ -29,7 +29,7 @@ export interface Workflow {
   ): [Disabled] extends [true] ? NonNullable<Brick['~outputs']> : Outputs
   /**
    * Sets where a settle brick writes. For a brick inside a custom brick, pass its id in the bundle.
-   * @throws {TypeError} if the workflow has no such brick yet.
+   * @throws {TypeError} if the workflow has no such brick yet, or it is a custom brick.
    *
    * @example
    * flow.setTargets('feed', [{ chain: 'eip155:11155111', contract: 'feed' }])
@@ -107,6 +107,11 @@ export function workflow(name: string, { summary = '', tags = [] }: { summary?: 
 
     setTargets(id, targets) {
       if (!allNodeIds(graph).has(id)) throw new TypeError(`The workflow has no brick “${id}”. Add it before you set its targets.`)
+      const inside = expandGraph(graph)
+        .instances.get(id)
+        ?.nodes.map((node) => node.id)
+      if (inside)
+        throw new TypeError(`“${id}” is a custom brick. Set the targets of the brick inside it that writes: ${inside.join(', ')}.`)
       graph = { ...graph, meta: { ...graph.meta, targets: { ...graph.meta.targets, [id]: copyJson(targets) } } }
     },
 
