@@ -1,7 +1,9 @@
+import { Fault } from '../../../bricks/kit'
 import { type BrickDefinition, emptyGraph, type Graph, type GraphNode, withReusables } from '../graph'
 import { withParameters } from '../parameters/apply-parameters'
 import { adoptDefinitions } from './adopt'
 import { definitionsUsed, findDefinition, pruneDefinitions } from './definitions'
+import { expandGraph } from './expand'
 import { freeInstanceId, slugOf } from './instance-id'
 import { type BrickHeader, type CustomPorts, parseDefinition } from './pack'
 
@@ -27,7 +29,15 @@ export function graphOfDefinition(definition: BrickDefinition, available: readon
 }
 
 /** Makes a custom brick of a whole graph: the reverse of {@link graphOfDefinition}. @throws {Fault} `bad_definition`. */
-export function definitionOfGraph({ nodes, wires, meta }: Graph, described: BrickHeader & CustomPorts): BrickDefinition {
+export function definitionOfGraph(graph: Graph, described: BrickHeader & CustomPorts): BrickDefinition {
+  const { nodes, wires, meta } = graph
+  const { parents } = expandGraph(graph)
+  // A definition holds only its own bricks’ targets, so this one would be lost.
+  const [nested] = Object.entries(meta.targets).flatMap(([id, list]) => (list.length > 0 && parents.get(id)) || [])
+  if (nested)
+    throw new Fault('bad_definition', `A custom brick cannot store a target for a brick inside “${nested.definition.name}”.`, {
+      remedy: 'Unpack that custom brick here, or remove the target and choose it in each workflow.',
+    })
   const targets = Object.fromEntries(Object.entries(meta.targets).filter(([id]) => nodes.some((node) => node.id === id)))
   return parseDefinition({ ...described, parameters: meta.parameters ?? [], nodes, wires, targets })
 }

@@ -13,7 +13,7 @@ import {
 import { INPUT_VALUES, inputValues } from '../input-values'
 import { ofNode } from '../of-node'
 import { checkValues, createMatcher } from '../parameters/apply-parameters'
-import { type Bindable, type Budget, createBudget, tooLarge, withDefaults, writeParameters } from '../parameters/write-parameters'
+import { type Bindable, type Budget, createBudget, sameJson, tooLarge, withDefaults, writeParameters } from '../parameters/write-parameters'
 import { findDefinition, isCustom } from './definitions'
 
 /**
@@ -140,6 +140,17 @@ function checkWritten({ id }: GraphNode, written: Bindable, parameters: readonly
   })
 }
 
+/** Warns of the workflow’s targets that have no effect: one for the instance itself, and those that a parameter replaces. */
+function checkTargets({ id }: GraphNode, written: Bindable, chosen: Graph['meta']['targets']): Diagnostic[] {
+  const replaced = Object.entries(written.targets).filter(
+    ([inner, list]) => ofNode(chosen, inner)?.length && !sameJson(chosen[inner], list),
+  )
+  return [
+    ...(ofNode(chosen, id)?.length ? ['A custom brick has no target of its own. Set it for the brick inside that writes.'] : []),
+    ...replaced.map(([inner]) => `The workflow’s target for ${inner} is replaced by a setting of this custom brick. Change that setting.`),
+  ].map((message) => ({ severity: 'warning', code: 'target_unfit', node: id, message }))
+}
+
 function instantiate(
   node: GraphNode,
   definition: BrickDefinition,
@@ -149,10 +160,6 @@ function instantiate(
 ) {
   // Help is not copied.
   spend(JSON.stringify({ ...definition, help: '' }).length)
-  if (ofNode(chosenTargets, node.id)?.length) {
-    const message = 'A target of a custom brick is ignored. Set it for the brick inside that writes, by its id in the bundle.'
-    diagnostics.push({ severity: 'warning', code: 'target_unfit', node: node.id, message })
-  }
   const { [ID_PREFIX]: _prefix, [INPUT_VALUES]: _inputs, ...values } = node.config
   for (const problem of checkValues(definition.parameters, values)) {
     const fix = { kind: 'remove-setting', title: 'Remove the value', node: node.id, path: problem.path ?? '' } as const
@@ -177,7 +184,7 @@ function instantiate(
     if (list) targets[id] = list
   }
   const written = writeParameters({ nodes: [...placed.values()], targets }, parameters, spend)
-  if (!node.disabled) diagnostics.push(...checkWritten(node, written, parameters))
+  if (!node.disabled) diagnostics.push(...checkTargets(node, written, chosenTargets), ...checkWritten(node, written, parameters))
   const typed = Object.entries(inputValues(node)).map(([name, text]): Parameter => {
     const settings = (inputs.get(name) ?? []).map((to) => ({ node: to.node, path: [INPUT_VALUES, to.port] }))
     return { name, label: name, type: 'text', default: text, settings }

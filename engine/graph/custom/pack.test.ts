@@ -47,6 +47,37 @@ describe('packing and unpacking', () => {
     )
   }, 60_000)
 
+  it('gives the same result with disabled bricks and typed inputs on either side', () =>
+    fc.assert(
+      fc.property(fc.constantFrom(...TEMPLATE_SLUGS), fc.nat(), fc.nat(), picks, (slug, off, cut, chosen) => {
+        const file = templateFile(slug)
+        const { to } = file.wires[cut % file.wires.length]
+        const nodes = file.nodes.map((node, at) => ({
+          ...node,
+          ...(node.id === to.node && { config: { ...node.config, $inputs: { [to.port]: '7' } } }),
+          ...(at === off % file.nodes.length && { disabled: true }),
+        }))
+        const graph = { ...file, nodes, wires: file.wires.filter((wire) => cut % 2 === 0 || wire.to !== to) }
+        const outcomeOf = (one) => {
+          const { ok, diagnostics } = compile(one, catalogue)
+          return ok ? bundleIdOf(one) : diagnostics.map(({ code }) => code)
+        }
+        const packed = pack(graph, pick(nodes, chosen))
+        expect([packed.graph, unwrap(unpackBrick(packed.graph, packed.node)).graph].map(outcomeOf)).toEqual(Array(2).fill(outcomeOf(graph)))
+      }),
+      { numRuns: 50 },
+    ))
+
+  it('does not silently lose a workflow’s target for a brick inside', () => {
+    const { graph, definition } = pack(templateForm('eth-usd-feed'), ['feed'])
+    const targeted = { ...graph, meta: { ...graph.meta, targets: { feed: [{ chain: 'eip155:10', contract: 'feed' }] } } }
+    expect(expandGraph(targeted).diagnostics).toEqual([])
+    expect(expandGraph(unwrap(applyParameters(targeted, { chain: 'eip155:1' })).graph).diagnostics).toMatchObject([
+      { code: 'target_unfit' },
+    ])
+    expect(() => definitionOfGraph(targeted, { ...definition, id: 'custom:outer' })).toThrow('cannot store a target')
+  })
+
   it('keeps the errors of a graph that does not compile, and restores its wires', () => {
     fc.assert(
       fc.property(randomGraph(bricks.slice(0, 30)), picks, (drawn, chosen) => {
