@@ -7,16 +7,7 @@ import {
   type OnConnectStartParams,
   useReactFlow,
 } from '@xyflow/react'
-import {
-  type DragEvent,
-  type FocusEvent,
-  type KeyboardEvent,
-  type PointerEvent,
-  type MouseEvent as ReactMouseEvent,
-  useEffect,
-  useMemo,
-  useRef,
-} from 'react'
+import { type DragEvent, type FocusEvent, type PointerEvent, type MouseEvent as ReactMouseEvent, useEffect, useMemo, useRef } from 'react'
 import { findDefinition, type Wire } from '@/engine/core'
 import { toast } from '../../_ui/toast'
 import { candidatesFor, refuseWireBetween } from '../edit/compatible'
@@ -154,14 +145,6 @@ export function useCanvasActs(readOnly: boolean) {
       }
       state.set({ overlay: { kind: 'picker', at, screen, from: end } })
     }
-    /** Opens an instance of a custom brick. Returns false for any other brick. */
-    const openInside = (id: string | undefined): boolean => {
-      const { history, set } = store.getState()
-      const node = history.present.nodes.find((one) => one.id === id)
-      if (!node || !findDefinition(history.present.meta.definitions, node)) return false
-      set({ overlay: { kind: 'custom-inside', node: node.id } })
-      return true
-    }
     return {
       onInit: () => store.getState().canvas?.open(),
       onNodesChange: moved,
@@ -192,11 +175,11 @@ export function useCanvasActs(readOnly: boolean) {
         // A click on one of several means that one, as a drag means all of them.
         if (!shiftKey && !ctrlKey && !metaKey && state.selection.size > 1) state.select([id])
       },
-      onNodeDoubleClick: (_: unknown, { id }: CanvasNode) => void openInside(id),
-      onKeyDown: (event: KeyboardEvent) => {
-        const { target, key, ctrlKey, metaKey, altKey, shiftKey } = event
-        if (key !== 'Enter' || ctrlKey || metaKey || altKey || shiftKey) return
-        if (target instanceof HTMLElement && target.matches('.react-flow__node') && openInside(target.dataset.id)) event.preventDefault()
+      onNodeDoubleClick: (_: unknown, { id }: CanvasNode) => {
+        const { history, set } = store.getState()
+        const { nodes, meta } = history.present
+        if (nodes.some((node) => node.id === id && findDefinition(meta.definitions, node)))
+          set({ overlay: { kind: 'custom-inside', node: id } })
       },
       onNodeContextMenu: (_: unknown, { id }: CanvasNode) => {
         const state = store.getState()

@@ -2,7 +2,7 @@
 export const cardTexts = {
   canvas: 'Canvas',
   canvasKeys:
-    'Tab moves between bricks. With Ctrl or Command, the arrow keys follow the wires. Slash adds a brick, Enter opens its settings or a custom brick’s contents, C connects it, arrows move it, Delete removes it. Question mark lists all shortcuts.',
+    'Tab moves between bricks. With Ctrl or Command, the arrow keys follow the wires. Slash adds a brick, Enter opens its settings, C connects it, arrows move it, Delete removes it. Question mark lists all shortcuts.',
   minimapName: 'Minimap',
   overview: (bricks: number, wires: number) =>
     `Overview of ${bricks} bricks and ${wires} wires. Use Find to go to a brick by name, or zoom in to edit bricks.`,
