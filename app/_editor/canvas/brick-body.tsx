@@ -1,4 +1,5 @@
 'use client'
+import { chainName } from '@/bricks/kit/chain-names'
 import { quorumOf } from '@/engine/core'
 import { markTexts } from '../../_marks/texts'
 import { WorkerSquares } from '../../_marks/worker-squares'
@@ -8,6 +9,8 @@ import { type Face, SIZE } from '../edit/face'
 import { useEditor } from '../state/context'
 import { cardTexts } from '../texts/cards'
 import { NextRow } from './next-row'
+
+const CHAIN_ID = /^(eip155|polkadot):\w+$/
 
 /** The rows between header and ports; an agree brick begins with its committee. */
 export function BrickBody({ face, id }: { face: Face; id: string }) {
@@ -23,7 +26,7 @@ export function BrickBody({ face, id }: { face: Face; id: string }) {
           // biome-ignore lint/suspicious/noArrayIndexKey: two parameters of a custom brick may have the same label
           <div key={at} className="flex h-[21px] items-center justify-between gap-3 text-2xs">
             <span className="shrink-0 text-ink-2">{label}</span>
-            <span className="figures min-w-0 truncate text-ink-3">{value}</span>
+            <span className="figures min-w-0 truncate text-ink-3">{face.isCustom && CHAIN_ID.test(value) ? chainName(value) : value}</span>
           </div>
         ))
       )}

@@ -1,6 +1,15 @@
 import * as z from 'zod'
-import { type Brick, type BrickKind, type BrickRow, type InputPort, inputPorts, onwardPorts, truncate } from '@/bricks/kit'
-import { type BrickDefinition, type Catalogue, definitionsUsed, findBrick, type Graph, isCustom, knownType } from '@/engine/core'
+import { type Brick, type BrickKind, formatDuration, type InputPort, inputPorts, onwardPorts, truncate } from '@/bricks/kit'
+import {
+  type BrickDefinition,
+  type Catalogue,
+  definitionsUsed,
+  findBrick,
+  type Graph,
+  isCustom,
+  knownType,
+  type Parameter,
+} from '@/engine/core'
 import { brickIconOf } from '../../_marks/custom-icon-names'
 
 /** A custom brick has the first of these kinds that it contains. */
@@ -35,11 +44,10 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
       .flatMap(({ nodes }) => nodes)
       .flatMap((node) => (isCustom(node) || node.disabled ? [] : (findBrick(catalogue, node.brick, node.version)?.kind ?? []))),
   )
-  const rows = (config: Record<string, unknown>): BrickRow[] =>
-    parameters.flatMap((parameter) => {
-      const value = formatValue(Object.hasOwn(config, parameter.name) ? config[parameter.name] : parameter.default)
-      return value === '' ? [] : [{ label: truncate(parameter.label, 18), value: truncate(value, 80) }]
-    })
+  const textIn = (config: Record<string, unknown>, parameter: Parameter) =>
+    shorten(formatParameter(parameter, Object.hasOwn(config, parameter.name) ? config[parameter.name] : parameter.default), 80)
+  // A number means nothing without its label, so only a name or an address can be the subtitle.
+  const isNaming = ({ type }: Parameter) => type === 'text' || type === 'choice'
   const brick: Brick = {
     id,
     version,
@@ -56,20 +64,22 @@ export function syntheticBrick(definition: BrickDefinition, definitions: readonl
       ]),
     ),
     outputs: Object.fromEntries(outputs.map((port) => [port.name, knownType(port.type)])),
-    subtitle: (config) =>
-      rows(config)
-        .slice(0, 3)
-        .map(({ value }) => value)
-        .join(' · '),
-    // The subtitle already shows a single value.
-    rows: (config) => (parameters.length > 1 ? rows(config).slice(0, 5) : []),
+    subtitle: (config) => parameters.map((one) => (isNaming(one) ? textIn(config, one) : '')).find(Boolean) ?? 'Custom brick',
+    rows: (config) =>
+      parameters.length === 1 && parameters.every(isNaming)
+        ? []
+        : parameters.map((one) => ({ label: shorten(one.label || one.name, 20), value: textIn(config, one) })).filter(({ value }) => value),
   }
   origins.set(brick, { definition, kinds })
   return brick
 }
 
-function formatValue(value: unknown): string {
-  if (Array.isArray(value)) return value.map(formatValue).join(', ')
+const shorten = (text: string, maxLength: number): string => (text.length > maxLength ? `${truncate(text, maxLength - 1)}…` : text)
+
+/** Formats a parameter’s value for display. The settings of built-in bricks whose names end in `Ms` are durations. */
+export function formatParameter(parameter: Parameter, value: unknown): string {
+  if (Array.isArray(value)) return value.map((item) => formatParameter(parameter, item)).join(', ')
+  if (typeof value === 'number' && String(parameter.settings[0]?.path.at(-1)).endsWith('Ms')) return formatDuration(value)
   return typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
 }
 

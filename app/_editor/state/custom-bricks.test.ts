@@ -19,7 +19,7 @@ it('draws an instance with its name, values, ports and zone', () => {
   const { catalogue, compiled } = createEditorStore(bricks, source).getState()
   expect(new FaceDrafter(catalogue).facesOf(source, compiled, false).get('source')).toMatchObject({
     title: 'Source',
-    subtitle: expect.stringMatching(/^ETH\/USD · coinbase, kraken/),
+    subtitle: 'ETH/USD',
     icon: 'box',
     isCustom: true,
     zone: 'agreed',

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Instance, PortRef } from '@/engine/core'
 import { Fence } from '../../../_ui/fence'
+import { formatParameter } from '../../catalogue/custom'
 import { staleReason } from '../../dry-run/view'
 import { BrickPanel } from '../../inspector/inspector'
 import { useStepName } from '../../show/step-names'
@@ -65,11 +66,10 @@ export function InstanceViewer({ instance, inner }: { instance: Instance; inner:
 function Overview({ instance: { definition, parameters, inputs, outputs } }: { instance: Instance }) {
   const nameOf = useStepName()
   const endOf = (ref: PortRef | undefined) => (ref ? `${nameOf(ref.node)}: ${ref.port}` : '')
-  const format = (value: unknown) => (value === undefined ? texts.notSet : typeof value === 'string' ? value : JSON.stringify(value))
   return (
     <div className="flex flex-col gap-4 px-4 py-3 text-xs [overflow-wrap:anywhere]">
       {definition.help !== '' && <p className="whitespace-pre-wrap text-ink-2">{definition.help}</p>}
-      <Facts title={texts.values} rows={parameters.map((one) => ({ ...one, text: format(one.default) }))} />
+      <Facts title={texts.values} rows={parameters.map((one) => ({ ...one, text: formatParameter(one, one.default) || texts.notSet }))} />
       <Facts
         title={texts.inputs}
         rows={definition.inputs.map((one) => ({ ...one, text: (inputs.get(one.name) ?? []).map(endOf).join(', ') }))}

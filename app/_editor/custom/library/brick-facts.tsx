@@ -4,6 +4,7 @@ import { truncate } from '@/bricks/kit'
 import { type BrickDefinition, expandGraph, findBrick, type Graph, instancesAround } from '@/engine/core'
 import { BrickIcon } from '../../../_marks/brick-icon'
 import { TypeGlyph } from '../../../_marks/type-glyph'
+import { formatParameter } from '../../catalogue/custom'
 import { ReachList } from '../../share/reach/reach-list'
 import { reachTexts } from '../../share/reach/texts'
 import { sayType } from '../../show/say-type'
@@ -41,13 +42,16 @@ export function BrickFacts({ file, definition }: { file: Graph; definition: Bric
       </div>
       <Part title={texts.settings}>
         <List>
-          {definition.parameters.map(({ name, label, help, default: value }) => (
-            <li key={name}>
-              {label || name}
-              {value !== undefined && <span className="figures text-ink-2">{` · ${truncate(formatValue(value), 200)}`}</span>}
-              {help && <span className="block text-ink-3">{help}</span>}
-            </li>
-          ))}
+          {definition.parameters.map((parameter) => {
+            const value = truncate(formatParameter(parameter, parameter.default), 200)
+            return (
+              <li key={parameter.name}>
+                {parameter.label || parameter.name}
+                {value !== '' && <span className="text-ink-2">{` · ${value}`}</span>}
+                {parameter.help && <span className="block text-ink-3">{parameter.help}</span>}
+              </li>
+            )
+          })}
         </List>
       </Part>
       <Part title={texts.inside}>
