@@ -3,6 +3,7 @@ import { loadCode, tellMissingCode } from '../../_ui/load-code'
 import { copyNodes, duplicateNodes, pasteGraph, readPasted, toText } from '../edit/clipboard'
 import { moveParts, removeParts, shiftedBy } from '../edit/move-parts'
 import { keysIn, partsOf, sayParts } from '../edit/parts'
+import { refuseExpansion } from '../edit/refuse-expansion'
 import { wireKey } from '../state/wire-key'
 import { editorTexts } from '../texts'
 import { type CommandContext, defineCommand } from './define-command'
@@ -82,6 +83,7 @@ const SHARE_LINK = /^\s*https?:\/\/\S*\/s(\/?#v\d|\/\w{20})\S*\s*$/
 export function pasteText(context: CommandContext, text: string): void {
   const { graph, state, shell } = context
   const parsed = readPasted(text)
+  const refusal = parsed?.ok ? refuseExpansion(parsed.graph) : parsed?.diagnostics[0]?.message
   if (looksLikeJob(text)) state.set({ overlay: { kind: 'draft', source: { text } } })
   else if (SHARE_LINK.test(text))
     loadCode(() => import('../share/paste-link')).then(
@@ -89,7 +91,7 @@ export function pasteText(context: CommandContext, text: string): void {
       () => tellMissingCode(() => pasteText(context, text)),
     )
   else if (!parsed) shell.refuse(...said.noPaste)
-  else if (!parsed.ok) shell.refuse(said.notPasted, parsed.diagnostics[0]?.message)
+  else if (!parsed.ok || refusal) shell.refuse(said.notPasted, refusal)
   else {
     // The browser may have asked first whether it may read, and drawing went on.
     state.add((now) => pasteGraph(now, parsed.graph, state.pointer.at ?? state.canvas?.middle()))

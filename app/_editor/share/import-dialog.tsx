@@ -15,7 +15,9 @@ import { Window } from '../../_ui/window'
 import { readImport as readText } from '../../_workflows/read-import'
 import { asBrickFile } from '../custom/library/as-brick-file'
 import { pasteGraph } from '../edit/clipboard'
+import { refuseExpansion } from '../edit/refuse-expansion'
 import { useEditor, useEditorStore } from '../state/context'
+import { editorTexts } from '../texts'
 import { importDialogTexts } from '../texts/share-dialogs'
 import { readImport } from './read-import'
 
@@ -133,6 +135,12 @@ type State = ReturnType<ReturnType<typeof useEditorStore>['getState']>
 export function importGraph(state: State, { graph, warnings = [] }: Extract<ParsedGraph, { ok: true }>, how: 'replace' | 'add'): void {
   const { done, lossy } = importDialogTexts
   const file = asBrickFile(graph)
+  // A whole workflow still opens, so that it can be repaired.
+  const refusal = file || how === 'add' ? refuseExpansion(graph) : undefined
+  if (refusal) {
+    toast.bad(editorTexts.import.failed, { id: 'imported', text: refusal })
+    return
+  }
   if (file) {
     state.set({ overlay: { kind: 'custom-import', file } })
     return

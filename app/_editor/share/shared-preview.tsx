@@ -1,13 +1,14 @@
 'use client'
 import { useEffect, useState } from 'react'
 import { bricks } from '@/bricks'
-import { type Diagnostic, decodeShare, type Graph, isCustom, type ParsedGraph } from '@/engine/core'
+import { type Diagnostic, decodeShare, expandGraph, type Graph, isCustom, type ParsedGraph } from '@/engine/core'
 import { ButtonLink } from '../../_ui/button-link'
 import { ErrorState } from '../../_ui/error-state'
 import { lazyComponent } from '../../_ui/lazy-component'
 import { MAIN_ID } from '../../_ui/skip-link'
 import { TopBar } from '../../_ui/top-bar'
 import { asBrickFile } from '../custom/library/as-brick-file'
+import { refuseExpansion } from '../edit/refuse-expansion'
 import { EditorSkeleton } from '../editor-skeleton'
 import { createEditorStore, type EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
@@ -35,6 +36,7 @@ export function SharedPreview({ cid }: { cid?: string }) {
     const show = (parsed: ParsedGraph) => {
       if (!here) return
       const file = parsed.ok && asBrickFile(parsed.graph)
+      if (file && refuseExpansion(file)) return setShown({ state: 'bad', diagnostic: expandGraph(file).diagnostics[0] })
       if (file) return setShown({ state: 'brick', file, turn: ++turn })
       setShown(
         parsed.ok
