@@ -1,7 +1,6 @@
 'use client'
 import { LayoutGrid, Package, PanelLeft, Plus, Search } from 'lucide-react'
 import { type KeyboardEvent, type RefObject, startTransition, useEffect, useMemo, useRef, useState } from 'react'
-import { flushSync } from 'react-dom'
 import type { Brick } from '@/bricks/kit'
 import { BrickIcon } from '../../_marks/brick-icon'
 import { IconButton } from '../../_ui/icon-button'
@@ -57,8 +56,9 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
   const sections = useMemo(() => [...recentSection(bricks, recent, search), ...found], [bricks, recent, search, found])
 
   const best = bestMatch(found, search)
+  const [isWanted, setWanted] = useState(false)
   // The library is not requested with the page. A phone’s sheet opens only after a touch.
-  const showsCustom = useTouched() || onAdded !== undefined || search !== ''
+  const showsCustom = useTouched() || isWanted || onAdded !== undefined || search !== ''
 
   function added() {
     setSearch('')
@@ -68,7 +68,10 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
     add(brick)
     added()
   }
-  const myBricks = (place: 'first' | 'last') => showsCustom && <MyBricks place={place} search={search} bestBuiltIn={best} onAdded={added} />
+  const myBricks = (place: 'first' | 'last') =>
+    showsCustom && (
+      <MyBricks place={place} search={search} bestBuiltIn={best} onAdded={added} isWanted={isWanted} onShown={() => setWanted(false)} />
+    )
   function press(event: KeyboardEvent<HTMLElement>) {
     // The menus and dialogs of custom bricks are portals, whose keys also bubble to here.
     if (event.defaultPrevented || !event.currentTarget.contains(document.activeElement)) return
@@ -127,10 +130,8 @@ export function BrickList({ searchRef, onAdded }: { searchRef: RefObject<HTMLInp
           label={editorTexts.custom.showLibrary}
           icon={<Package size={14} aria-hidden="true" />}
           onClick={() => {
-            flushSync(() => setSearch(''))
-            const section = list.current?.lastElementChild
-            section?.scrollIntoView()
-            section?.querySelector('button')?.focus()
+            setSearch('')
+            setWanted(true)
           }}
         />
         <IconButton

@@ -1,6 +1,6 @@
 'use client'
 import { Ellipsis } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Brick } from '@/bricks/kit'
 import { rankBrick, rankedBy } from '@/bricks/kit/rank-bricks'
 import { graphFile } from '../../../_client/graph-file'
@@ -29,27 +29,40 @@ const ShareBrickDialog = lazyComponent(() => import('./share-brick-dialog').then
 
 /**
  * The palette’s section of custom bricks. The palette renders it before and after the built-in sections, and one of the two shows: the
- * first only if a custom brick matches the search better than `bestBuiltIn`. That row has `data-best`, and Enter adds it.
+ * first only if a custom brick matches the search better than `bestBuiltIn`. That row has `data-best`, and Enter adds it. While `isWanted`, the
+ * section scrolls into view, takes the focus once the library has loaded, and calls `onShown`.
  */
 export function MyBricks({
   place,
   search,
   bestBuiltIn,
   onAdded,
+  isWanted,
+  onShown,
 }: {
   place: 'first' | 'last'
   search: string
   bestBuiltIn: Brick | undefined
   onAdded: () => void
+  isWanted: boolean
+  onShown: () => void
 }) {
   const { bricks, query } = useMyBricks()
+  const section = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (!isWanted || !section.current) return
+    section.current.scrollIntoView()
+    if (query.state === 'loading') return
+    section.current.querySelector('button')?.focus()
+    onShown()
+  })
   const isSearch = search.trim() !== ''
   const rankOf = (brick: Brick | undefined) => (brick && rankBrick(brick, search)) ?? Number.POSITIVE_INFINITY
   const found = rankedBy(bricks, ({ brick }) => rankBrick(brick, search))
   const isBest = isSearch && rankOf(found[0]?.brick) < rankOf(bestBuiltIn)
   if ((isSearch && found.length === 0) || isBest !== (place === 'first')) return null
   return (
-    <section aria-label={texts.title} className="mb-1.5">
+    <section ref={section} aria-label={texts.title} className="mb-1.5">
       <h2 className="px-2.5 py-1 text-2xs text-ink-3">{texts.title}</h2>
       {found.map((custom, at) => (
         <Row key={custom.key} custom={custom} isBest={isBest && at === 0} onAdded={onAdded} />
