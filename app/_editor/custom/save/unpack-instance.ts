@@ -13,6 +13,8 @@ export function unpackInstance({ state, shell }: Pick<CommandContext, 'state' | 
       return { graph }
     }
     state.announce(texts.done(unpacked.nodes.length))
+    // The instance or its Unpack button had the focus, and both go.
+    requestAnimationFrame(() => state.canvas?.focusCanvas())
     return { graph: unpacked.graph, selection: unpacked.nodes }
   })
 }
