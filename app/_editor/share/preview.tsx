@@ -10,6 +10,7 @@ import { ErrorState } from '../../_ui/error-state'
 import { Fence } from '../../_ui/fence'
 import { MAIN_ID } from '../../_ui/skip-link'
 import { TopBarEnd, TopBarFrame } from '../../_ui/top-bar'
+import { useMediaQuery } from '../../_ui/use-media-query'
 import { Canvas } from '../canvas/canvas'
 import { FacesProvider } from '../canvas/faces-context'
 import { ShellProvider } from '../commands/use-run'
@@ -27,6 +28,7 @@ export function Preview({ store, text, children }: { store: EditorStore; text: s
   const router = useRouter()
   const none = useRef(null)
   const shell = useShell(store, undefined, none, none)
+  const isNarrow = useMediaQuery('(width < 48rem)')
   const graph = store.getState().history.present
   const chosen = useStore(store, ({ selection }) => (selection.size === 1 ? [...selection][0] : undefined))
   const {
@@ -43,7 +45,7 @@ export function Preview({ store, text, children }: { store: EditorStore; text: s
       <ShellProvider shell={shell}>
         <FacesProvider>
           <div className="flex h-dvh flex-col overflow-hidden">
-            <TopBarFrame>
+            <TopBarFrame markOnly={isNarrow}>
               <h1 className="min-w-0 truncate font-strong text-sm">{graph.name}</h1>
               <span className="truncate text-ink-3 text-xs max-md:hidden">{text}</span>
               <TopBarEnd>
