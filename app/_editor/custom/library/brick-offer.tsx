@@ -25,6 +25,8 @@ export function BrickOffer({ file, definition, children }: { file: Graph; defini
     router.push(`/w/${id}`)
   })
   const isStored = add.succeeded || (stored !== undefined && isSameDefinition(stored, definition))
+  const isOlder = stored !== undefined && stored.version > definition.version
+  const refusal = isStored ? (entry?.isShipped ? texts.shipped : texts.added) : isOlder ? texts.newer(stored.version) : undefined
   const problems = [
     { title: texts.notAdded, problem: add.problem },
     { title: texts.notCreated, problem: create.problem },
@@ -42,17 +44,13 @@ export function BrickOffer({ file, definition, children }: { file: Graph; defini
       <div className="flex flex-wrap items-center justify-end gap-2">
         <span role="status" className="mr-auto text-xs">
           {isStored && <ToneText tone="ok">{texts.added}</ToneText>}
+          {isOlder && <span className="text-ink-2">{refusal}</span>}
         </span>
         {children}
         <Button busy={create.busy || create.succeeded} onClick={() => create.run()}>
           {texts.useInNew}
         </Button>
-        <Button
-          variant="primary"
-          busy={add.busy}
-          disabledReason={isStored && entry?.isShipped ? texts.shipped : undefined}
-          onClick={() => add.run()}
-        >
+        <Button variant="primary" busy={add.busy} disabledReason={refusal} onClick={() => add.run()}>
           {texts.add}
         </Button>
       </div>

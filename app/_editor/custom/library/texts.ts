@@ -24,6 +24,7 @@ export const libraryTexts = {
   plainKey: (places: string) =>
     `A setting looks like a key in plain text: ${places}. Everyone who gets this brick, including your whole team, can read it. Store the key as a secret first.`,
   added: 'This version is in My bricks.',
+  newer: (version: number) => `My bricks already has version ${version} of this brick.`,
   shipped: 'This brick ships with Phat Bricks, so everyone has it.',
   notAdded: 'Could not add it to My bricks',
   replaces: (name: string, version: number) =>
