@@ -1,9 +1,14 @@
 import { randomUUID } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
+import { createPublicClient, formatUnits, http, parseAbi } from 'viem'
+import { findSeriousViolations } from '../accessibility'
 import { brick, bricksCalled, openEmpty, savedGraph, templateText, waitSaved } from './editor.fixture'
 import { test } from './test.fixture'
 
 const TITLE = { position: { x: 60, y: 20 } }
+
+const aggregator = parseAbi(['function latestAnswer() view returns (int256)'])
 
 const bundleIdOf = async (page: Page): Promise<string> => (await page.getByTestId('bundle-id').getAttribute('title')) ?? ''
 
@@ -11,6 +16,8 @@ const bundleIdOf = async (page: Page): Promise<string> => (await page.getByTestI
 async function addFromPalette(page: Page, title: string): Promise<void> {
   const palette = page.getByRole('navigation', { name: 'Bricks' })
   const search = palette.getByRole('textbox', { name: 'Add a brick' })
+  // A brick that was just added holds the focus until the user clicks or presses a key, and `fill` does neither.
+  await search.click()
   await search.fill(title)
   await expect(palette.getByRole('button', { name: title, exact: true })).toBeVisible()
   await search.press('Enter')
@@ -50,6 +57,7 @@ test('three bricks are saved as one, used twice with different settings, shared 
     await dialog.getByRole('radio', { name: 'coins' }).check()
     await dialog.getByRole('textbox', { name: /^Help/ }).fill('An agreed price, passed on when it moves.')
     await dialog.getByRole('checkbox', { name: 'Pair', exact: true }).check()
+    expect(await findSeriousViolations(page)).toEqual([])
     await dialog.getByRole('button', { name: 'Save brick' }).click()
     await expect(page.getByText(`Saved “${name}” to My bricks`)).toBeVisible()
     await expect(brick(page, name)).toBeVisible()
@@ -61,10 +69,16 @@ test('three bricks are saved as one, used twice with different settings, shared 
   await test.step('another workflow uses it twice, with different pairs', async () => {
     await openEmpty(page)
     await addFromPalette(page, 'Manual')
+    const baseAsset = page.getByRole('combobox', { name: 'Pair, base asset' })
     for (const base of ['BTC', 'DOT']) {
       await brick(page, 'Manual').click(TITLE)
       await addFromPalette(page, name)
-      await page.getByRole('combobox', { name: 'Pair, base asset' }).first().fill(base)
+      // Enter leads to the settings, as for any brick.
+      await expect(baseAsset).toBeVisible()
+      await page.keyboard.press('Enter')
+      await expect(baseAsset).toBeFocused()
+      await baseAsset.fill(base)
+      await baseAsset.press('Tab')
       await addFromPalette(page, 'Feed write')
     }
     await expect(page.getByText('Compiles').first()).toBeVisible()
@@ -96,6 +110,7 @@ test('three bricks are saved as one, used twice with different settings, shared 
     await expect(reach).toContainText('market.demo.invalid')
     await expect(theirs.getByRole('region', { name: 'Settings' })).toContainText('Pair · ETH/USD')
     await expect(theirs.getByRole('region', { name: 'Bricks inside' }).getByRole('listitem')).toHaveCount(3)
+    expect(await findSeriousViolations(theirs)).toEqual([])
     await theirs.getByRole('button', { name: 'Add to My bricks' }).click()
     await expect(theirs.getByText('This version is in My bricks.')).toBeVisible()
   })
@@ -127,7 +142,57 @@ test('three bricks are saved as one, used twice with different settings, shared 
     const runId = new URL(theirs.url()).pathname.split('/').at(-1)
     const { reports } = await (await page.request.get(`/api/v1/runs/${runId}/evidence`)).json()
     expect(reports).toHaveLength(2)
-    expect(reports[0].report.receiver).not.toBe(reports[1].report.receiver)
+    const chain = createPublicClient({ transport: http(process.env.PHAT_E2E_CHAIN) })
+    const prices: number[] = []
+    for (const { report } of reports) {
+      const answer = await chain.readContract({ address: report.receiver, abi: aggregator, functionName: 'latestAnswer' })
+      prices.push(Number(formatUnits(answer, 8)))
+    }
+    // The demo market stays within 10 % of 104,250 for BTC and of 6.42 for DOT.
+    const [btc = 0, dot = 0] = prices
+    expect(Math.abs(btc / 104_250 - 1)).toBeLessThan(0.11)
+    expect(Math.abs(dot / 6.42 - 1)).toBeLessThan(0.11)
   })
   await stranger.close()
+})
+
+test('an edited brick becomes a new version, which a workflow takes after reviewing the diff', async ({ page }) => {
+  const name = `Edited mid ${randomUUID().slice(0, 6)}`
+  const id = `custom:${name.toLowerCase().replaceAll(' ', '-')}`
+  const shipped = await readFile(new URL('../../public/custom-bricks/mid-price.json', import.meta.url), 'utf8')
+  const file = JSON.parse(shipped.replaceAll('custom:mid-price', id).replaceAll('"name": "Mid price"', `"name": "${name}"`))
+  await page.request.post('/api/v1/custom-bricks', { data: { file }, failOnStatusCode: true })
+  const reply = await page.request.post('/api/v1/workflows', { data: { graph: file } })
+  await page.goto(`/w/${(await reply.json()).id}`)
+  const update = page.getByRole('dialog', { name: `Update “${name}”` })
+  const savedVersion = async () => (await savedGraph(page))?.nodes[0]?.version
+
+  await test.step('saving a new version leaves the workflow as it is', async () => {
+    await brick(page, name).dblclick(TITLE)
+    await page.getByRole('button', { name: 'Edit brick' }).click()
+    const editor = page.getByRole('dialog', { name: `Edit “${name}”` })
+    await editor.getByRole('group', { name: /^HTTP fetch,/ }).click(TITLE)
+    await editor.getByRole('textbox', { name: /^URL/ }).fill('https://ticker.example/eth')
+    await editor.getByRole('button', { name: 'Save new version' }).click()
+    await update.getByRole('button', { name: 'Not now' }).click()
+    await page.reload()
+    expect(await savedVersion()).toBe(1)
+  })
+
+  await test.step('the offer shows the change and the new host', async () => {
+    await page.getByRole('button', { name: `Review update of ${name}` }).click()
+    await expect(update.getByRole('region', { name: 'New access' })).toContainText('ticker.example')
+    await update.getByRole('button', { name: /HTTP fetch: 1 setting changed/ }).click()
+    await expect(update).toContainText('https://ticker.example/eth')
+    expect(await findSeriousViolations(page)).toEqual([])
+  })
+
+  await test.step('the update is one undo step', async () => {
+    await update.getByRole('button', { name: 'Update', exact: true }).click()
+    await expect(brick(page, name)).toContainText('ticker.example')
+    await expect.poll(savedVersion).toBe(2)
+    await page.keyboard.press('ControlOrMeta+z')
+    await expect(brick(page, name)).toContainText('market.demo.invalid')
+  })
+  await page.request.delete(`/api/v1/custom-bricks/${id}`, { failOnStatusCode: true })
 })

@@ -47,7 +47,14 @@ export async function savedGraph(page: Page): Promise<SavedGraph | undefined> {
 /** A graph as the API gives it, reduced to the fields that journeys read. */
 export interface SavedGraph {
   name: string
-  nodes: { id: string; brick: string; config: Record<string, unknown>; position: { x: number; y: number }; disabled?: true }[]
+  nodes: {
+    id: string
+    brick: string
+    version: number
+    config: Record<string, unknown>
+    position: { x: number; y: number }
+    disabled?: true
+  }[]
   wires: { from: { node: string; port: string }; to: { node: string; port: string } }[]
   meta: { notes?: { text: string }[]; groups?: { name: string; nodes: string[] }[]; pins?: Record<string, unknown> }
 }
