@@ -76,6 +76,7 @@ export { looksLikeJob } from './graph/looks-like-job'
 export { applyParameters, withParameters } from './graph/parameters/apply-parameters'
 export { detachSetting, freeName, parameterAt, putParameter, removeParameter } from './graph/parameters/edit-parameters'
 export { syncParameters } from './graph/parameters/sync-parameters'
+export { updateParameters } from './graph/parameters/update-parameters'
 export {
   boundValue,
   explainMisfit,

@@ -1,11 +1,10 @@
 import { applyUpgrades, type Graph, upgradeFixOf } from '@/engine/core'
 import { callApi, routes } from '../_client/api'
+import { carryParameters } from '../_editor/edit/carry-parameters'
 
 /** Applies every brick upgrade that the compiler offers for a graph. The server compiles, so that this page loads no bricks. */
 export async function upgradeBricks(graph: Graph): Promise<Graph> {
   const { diagnostics } = await callApi(routes.compile, { body: { graph } })
-  return applyUpgrades(
-    graph,
-    diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? []),
-  )
+  const upgrades = diagnostics.flatMap((diagnostic) => upgradeFixOf(diagnostic) ?? [])
+  return carryParameters(graph, { graph: applyUpgrades(graph, upgrades) }).graph
 }

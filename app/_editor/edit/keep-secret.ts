@@ -7,7 +7,7 @@ import {
   parameterAt,
   parameterSchema,
   removeParameter,
-  withParameters,
+  updateParameters,
 } from '@/engine/core'
 import type { Setting } from '../parameters/bindings'
 import { editBoundText, templateAt } from '../parameters/bound-text'
@@ -57,7 +57,7 @@ export function keepSecret(graph: Graph, fix: KeepSecretFix): Edit | undefined {
     .map((choice) => choice.replaceAll(text.slice(fix.from, fix.to), reference))
     .filter((choice) => parameterSchema.shape.choices.safeParse([choice]).success)
   const parameters = (graph.meta.parameters ?? []).map((one) => (one === parameter ? { ...one, choices, default: next } : one))
-  return { graph: withParameters(graph, parameters), selection }
+  return { graph: updateParameters(graph, parameters), selection }
 }
 
 /** The names of the parameters whose values overlap the key, in a setting that is a text with parameters. */

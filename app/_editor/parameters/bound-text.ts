@@ -1,4 +1,4 @@
-import { boundValue, explainMisfit, type Graph, type Parameter, parameterSchema, withParameters } from '@/engine/core'
+import { boundValue, explainMisfit, type Graph, type Parameter, parameterSchema, updateParameters } from '@/engine/core'
 import { readNumber } from '../inspector/widgets/numbers'
 import { isWithin, type Setting } from './bindings'
 
@@ -76,5 +76,5 @@ export function editBoundText(graph: Graph, setting: Setting, text: string): Gra
   })
   const best = candidates.toSorted((a, b) => a.rank - b.rank).find((one) => render(one.parameters, one.template) === text)
   const isValid = best?.parameters.every((one) => parameterSchema.safeParse(one).success)
-  return best && isValid ? withParameters(graph, best.parameters) : undefined
+  return best && isValid ? updateParameters(graph, best.parameters) : undefined
 }

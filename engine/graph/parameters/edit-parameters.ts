@@ -1,6 +1,6 @@
 import { Fault } from '../../../bricks/kit'
 import { type Binding, type Graph, MAX_PARAMETERS, type Parameter, parameterSchema } from '../graph'
-import { withParameters } from './apply-parameters'
+import { updateParameters } from './update-parameters'
 import { boundValue, isInText, isSameSetting, PLACEHOLDER } from './write-parameters'
 
 type Setting = Pick<Binding, 'node' | 'path'>
@@ -69,7 +69,7 @@ export function putParameter(graph: Graph, parameter: Parameter, replaces?: stri
     .concat(old ? [] : [parameter])
     .filter(({ settings }) => settings.length > 0)
   if (next.length > MAX_PARAMETERS) throw refuse(`A workflow can have at most ${MAX_PARAMETERS} parameters.`, 'Remove one first.')
-  return withParameters(graph, old ? renameParameters(next, new Map([[old.name, parameter.name]])) : next)
+  return updateParameters(graph, old ? renameParameters(next, new Map([[old.name, parameter.name]])) : next, parameter.name)
 }
 
 /**
@@ -87,7 +87,7 @@ export function removeParameter(graph: Graph, name: string): Graph {
     })
     return settings.length > 0 ? [{ ...parameter, settings }] : []
   })
-  return withParameters(graph, next)
+  return updateParameters(graph, next)
 }
 
 /** Detaches a setting from its parameters, and removes those that are left without settings. The setting keeps its value. */
@@ -96,5 +96,5 @@ export function detachSetting(graph: Graph, setting: Setting): Graph {
     const settings = parameter.settings.filter((binding) => !isSameSetting(binding, setting))
     return settings.length > 0 ? [{ ...parameter, settings }] : []
   })
-  return withParameters(graph, next)
+  return updateParameters(graph, next)
 }

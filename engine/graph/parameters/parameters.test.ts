@@ -119,6 +119,23 @@ describe('editing', () => {
     expect([named(cleared, 'min').default, configOf(cleared, 'backup-limits').min]).toEqual([undefined, undefined])
   })
 
+  it('never replaces a setting that differs from its parameter during an edit elsewhere', () => {
+    const form = templateForm('http-json-feed')
+    const parameters = form.meta.parameters.map((one) => (one.name === 'url' ? { ...one, default: 'https://unseen.example/' } : one))
+    const before = { ...form, meta: { ...form.meta, parameters } }
+    for (const after of [
+      syncParameters(
+        before,
+        edit(before, 'limits', (config) => ({ ...config, min: '5' })),
+      ),
+      removeParameter(before, 'max'),
+      detachSetting(before, { node: 'select', path: ['unit'] }),
+      putParameter(before, { ...named(before, 'min'), default: '7' }, 'min'),
+    ])
+      expect(configOf(after, 'fetch').url).toBe(configOf(form, 'fetch').url)
+    expect(configOf(putParameter(before, named(before, 'url'), 'url'), 'fetch').url).toBe('https://unseen.example/')
+  })
+
   it('detaches a text that is edited by hand, and the settings of a removed brick', () => {
     const before = templateForm('btc-usd-feed')
     const after = syncParameters(

@@ -1,6 +1,6 @@
 import type { Binding, Graph, Parameter } from '../graph'
 import type { Json } from '../settings-path'
-import { withParameters } from './apply-parameters'
+import { updateParameters } from './update-parameters'
 import { readBinding, sameJson, targetFieldOf, withSetting } from './write-parameters'
 
 /**
@@ -36,7 +36,7 @@ export function syncParameters(before: Graph, after: Graph): Graph {
       node,
     ),
   )
-  return withParameters({ ...after, nodes }, next)
+  return updateParameters({ ...after, nodes }, next)
 }
 
 const lengthOf = (value: Json | undefined): number | undefined => (Array.isArray(value) ? value.length : undefined)

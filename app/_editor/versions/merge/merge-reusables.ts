@@ -7,6 +7,7 @@ import {
   type GraphNode,
   type Parameter,
   syncParameters,
+  updateParameters,
   withParameters,
 } from '@/engine/core'
 import { definitionKey, same } from '../same'
@@ -39,7 +40,7 @@ export function mergeDefaults(graphs: Trio<Graph>, ledger: Ledger): Trio<Graph> 
       const value = defaults.has(rest.name) ? defaults.get(rest.name) : old
       return same(value, old) ? parameter : { ...rest, ...(value === undefined ? {} : { default: value }) }
     })
-    return same(next, parameters) ? graph : withParameters(graph, next)
+    return same(next, parameters) ? graph : updateParameters(graph, next)
   })
 }
 
