@@ -1,5 +1,4 @@
 'use client'
-import { findBrick } from '@/engine/core'
 import { SimulatedBadge } from '../_ui/badge'
 import { Button } from '../_ui/button'
 import { Skeleton } from '../_ui/skeleton'
@@ -14,11 +13,9 @@ const texts = formTexts.dry
 /** The dry run of a form that compiles: its result, or why it waits, and the choice between live and sample data. */
 export function FormDryRun({ runnable, run }: { runnable: Runnable; run: FormRun }) {
   const { data, hold, unapproved, isRunning, result, problem, start } = run
-  const { plan, permissions } = runnable.compiled
-  const [first] = plan.steps
-  const trigger = first && findBrick(runnable.catalogue, first.brick, first.version)?.trigger
+  const { trigger, compiled } = runnable
   const isSample = data === 'sample'
-  const hasExampleInput = result?.start ? result.start.kind === 'sample' : Boolean(trigger?.delivery)
+  const hasExampleInput = result?.start ? result.start.kind === 'sample' : trigger.hasInput
   const offersSample =
     !isSample && (hold !== undefined || problem !== undefined || (result?.ok === false && result.sourceErrors?.hasSample))
   return (
@@ -40,7 +37,7 @@ export function FormDryRun({ runnable, run }: { runnable: Runnable; run: FormRun
             <SimulatedBadge>{texts.sample}</SimulatedBadge> {texts.sampleNote}
           </p>
         ) : (
-          permissions.hosts.some((host) => host.endsWith('.demo.invalid')) && (
+          compiled.permissions.hosts.some((host) => host.endsWith('.demo.invalid')) && (
             <p>
               <SimulatedBadge>{texts.demo}</SimulatedBadge>
             </p>
@@ -74,7 +71,7 @@ export function FormDryRun({ runnable, run }: { runnable: Runnable; run: FormRun
             {isSample ? texts.useLive : texts.useSample}
           </Button>
         )}
-        {trigger?.watch && !isSample && hold === undefined && (
+        {trigger.watches && !isSample && hold === undefined && (
           <Button size="sm" onClick={() => start(data === 'latest' ? 'live' : 'latest')}>
             {data === 'latest' ? texts.useExample : texts.useLatest}
           </Button>

@@ -1,4 +1,5 @@
 'use client'
+import { useMemo } from 'react'
 import { routes } from '../_client/api'
 import { ProblemState } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
@@ -10,11 +11,13 @@ import { PageHeader } from '../_ui/page-header'
 import { PageSkeleton } from '../_ui/skeleton'
 import { TemplateForm } from './template-form'
 import { formTexts as texts } from './texts'
+import type { InitialCheck } from './use-form-check'
 
 const MarkdownText = lazyComponent(() => import('../_ui/markdown-view').then(({ MarkdownText }) => MarkdownText))
 
 /** A template’s page: what it does and needs, its form, and the notes from its canvas. */
-export function FormPage({ slug }: { slug: string }) {
+export function FormPage({ slug, initialJson }: { slug: string; initialJson?: string }) {
+  const initial = useMemo((): InitialCheck | undefined => (initialJson === undefined ? undefined : JSON.parse(initialJson)), [initialJson])
   const query = useQuery(routes.getTemplate, { params: { slug } })
   if (query.state === 'loading') return <PageSkeleton />
   if (query.state === 'failed')
@@ -41,7 +44,7 @@ export function FormPage({ slug }: { slug: string }) {
           badge={isPublished && <Badge>{texts.published}</Badge>}
         />
         {needs.length > 0 && <p className="text-warn text-xs">{texts.needs(needs)}</p>}
-        <TemplateForm key={slug} source={query.data} />
+        <TemplateForm key={slug} source={query.data} initial={initial} />
         {notes.length > 0 && (
           <section aria-label={texts.notes} className="flex flex-col gap-2 border-line border-t pt-4 text-ink-2 text-xs">
             <h2 className="font-strong text-ink text-sm">{texts.notes}</h2>

@@ -122,7 +122,7 @@ function PublishForm({ graph, onClose, onPublished }: PublishDialogProps & { onP
         ) : (
           <ul>
             {parameters.map((parameter) => (
-              <li key={parameter.name}>
+              <li key={parameter.name} className="grid grid-cols-2 gap-x-3">
                 {parameter.label} <span className="figures text-ink-3">{truncate(formatParameterValue(parameter.default), 60)}</span>
               </li>
             ))}

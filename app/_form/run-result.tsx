@@ -1,6 +1,5 @@
 import { isPrice } from '@/bricks/kit'
-import type { Compiled, DryRunOutcome, Step, TraceView } from '@/engine/core'
-import { brickTitle } from '../_deploy/brick-title'
+import type { DryRunOutcome, Step, TraceView } from '@/engine/core'
 import { agreedValue, marksOf, outcomeSentence } from '../_editor/dry-run/view'
 import { sayJudged, sayValue } from '../_editor/show/values'
 import { WorkerSquares } from '../_marks/worker-squares'
@@ -22,7 +21,7 @@ interface ResultProps {
 export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
   const { ok, reason, quorum, start, sourceErrors } = result
   const { steps } = runnable.compiled.plan
-  const titleOf = (id: string) => brickTitle(runnable.graph, runnable.catalogue, id) ?? id
+  const titleOf = (id: string) => runnable.titles[id] ?? id
   const outputs = steps.flatMap((step) => {
     const trace = result.steps[step.id]
     return (step.kind === 'settle' || step.kind === 'effect') && trace && trace.state !== 'fault' ? [{ step, trace }] : []
@@ -54,7 +53,14 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
       {ok && outputs.length > 0 && (
         <ul aria-label={texts.outputs} className="flex flex-col gap-3">
           {outputs.map(({ step, trace }) => (
-            <Output key={step.id} title={titleOf(step.id)} step={step} trace={trace} compiled={runnable.compiled} />
+            <Output
+              key={step.id}
+              title={titleOf(step.id)}
+              step={step}
+              trace={trace}
+              compiled={runnable.compiled}
+              shownReason={reason?.message}
+            />
           ))}
         </ul>
       )}
@@ -78,9 +84,19 @@ export function RunResult({ runnable, result, hasExampleInput }: ResultProps) {
 const formatWritten = (value: unknown, type: string | undefined): string =>
   typeof value === 'object' && value !== null && !isPrice(value) ? JSON.stringify(value) : sayValue(value, type)
 
-function Output({ title, step, trace, compiled }: { title: string; step: Step; trace: TraceView; compiled: Compiled }) {
+interface OutputProps {
+  title: string
+  step: Step
+  trace: TraceView
+  compiled: Runnable['compiled']
+  /** The run’s reason, which is not repeated. */
+  shownReason: string | undefined
+}
+
+function Output({ title, step, trace, compiled, shownReason }: OutputProps) {
   const isWrite = trace.state === 'ok' && step.kind === 'settle'
   const point = compiled.settlements.find(({ node }) => node === step.id)
+  const target = point?.answer ? undefined : (point?.feed?.description ?? point?.call?.name ?? point?.interface)
   // An answer’s request is not written. It is shown only if there is no response, as for randomness.
   const hidden =
     point?.answer && Object.keys(step.inputs).some((port) => port !== 'run' && port !== 'request') ? ['run', 'request'] : ['run']
@@ -93,7 +109,7 @@ function Output({ title, step, trace, compiled }: { title: string; step: Step; t
     <li>
       <p className="text-ink-3">
         {trace.state !== 'ok' ? texts.skipped : isWrite ? texts.writes : texts.sends} · {title}
-        {point?.feed?.description && ` · ${point.feed.description}`}
+        {target && ` · ${target}`}
       </p>
       {values.map(({ port, text }) => (
         <p key={port} className={values.length === 1 && text.length <= 24 ? 'figures text-xl leading-tight' : 'figures line-clamp-6'}>
@@ -101,7 +117,7 @@ function Output({ title, step, trace, compiled }: { title: string; step: Step; t
           {text}
         </p>
       ))}
-      {trace.reason !== undefined && <p className="whitespace-pre-line text-sm">{trace.reason}</p>}
+      {trace.reason !== undefined && trace.reason !== shownReason && <p className="whitespace-pre-line text-sm">{trace.reason}</p>}
       {trace.items && trace.items.length > 1 && <p className="text-ink-3">{texts.firstOf(trace.items.length)}</p>}
     </li>
   )

@@ -5,26 +5,25 @@ import { routes } from '../_client/api'
 import { ProblemState } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { useMay } from '../_client/use-who'
-import { brickTitle } from '../_deploy/brick-title'
 import { ParameterFields } from '../_parameters/parameter-fields'
 import type { TemplateSummary } from '../_schemas'
 import { Field } from '../_ui/field'
 import { Skeleton } from '../_ui/skeleton'
 import { TextInput } from '../_ui/text-input'
 import { ToneText } from '../_ui/tone-text'
-import { checkForm, checkTargetChains } from './check-form'
+import { checkTargetChains } from './check-target-chains'
 import { fillTemplate, graphOfTemplate, type TemplateSource } from './fill-template'
 import { FormActions } from './form-actions'
 import { FormDryRun } from './form-dry-run'
 import { MAX_NAME } from './form-link'
 import { LinkChanges, LinkRejections } from './link-notices'
 import { formTexts as texts } from './texts'
-import { useBricks } from './use-bricks'
+import { type InitialCheck, useFormCheck } from './use-form-check'
 import { useFormInput } from './use-form-input'
 import { useFormRun } from './use-form-run'
 
 /** A template’s fields, beside the dry run of their current values. */
-export function TemplateForm({ source }: { source: TemplateSummary & TemplateSource }) {
+export function TemplateForm({ source, initial }: { source: TemplateSummary & TemplateSource; initial: InitialCheck | undefined }) {
   const { slug, isPublished } = source
   const template = useMemo(() => graphOfTemplate(source), [source])
   const parameters = useMemo(() => template.meta.parameters ?? [], [template])
@@ -32,22 +31,19 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
   const { values, link } = input
   const filled = useMemo(() => fillTemplate(template, values), [template, values])
   const graph = filled.ok ? filled.graph : undefined
-  const { catalogue, problem, retry } = useBricks(template)
-  const checked = useMemo(
-    () => graph && catalogue && checkForm(graph, template, catalogue, isPublished),
-    [graph, template, catalogue, isPublished],
-  )
+  const { check, fields, problem, retry } = useFormCheck({ template, isPublished, graph, initial })
+  const runnable = graph && check?.runnable && { ...check.runnable, graph, titles: check.titles }
   const chains = useQuery(routes.listChains, {})
   const diagnostics: Diagnostic[] = filled.ok
     ? [
         ...(filled.warnings ?? []),
-        ...(checked?.diagnostics ?? []),
+        ...(check?.diagnostics ?? []),
         ...(chains.state === 'ready' ? checkTargetChains(filled.graph, [...chains.data.chains, ...chains.data.substrateChains]) : []),
       ]
     : filled.diagnostics
   const errors = diagnostics.filter(({ severity }) => severity === 'error')
   const mayEdit = useMay('editor')
-  const run = useFormRun(checked?.runnable, { hasLinkValues: Object.keys(link.values).length > 0, mayRun: mayEdit })
+  const run = useFormRun(runnable, { hasLinkValues: Object.keys(link.values).length > 0, mayRun: mayEdit })
   const [isDismissed, setDismissed] = useState(false)
   const hasRejections = link.rejected.length > 0 && !isDismissed
   const name = input.name ?? (graph ?? template).name
@@ -56,7 +52,7 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
   function whyBlocked(): string | undefined {
     if (!mayEdit) return texts.blocked.viewer
     if (errors.length > 0) return texts.blocked.errors
-    if (!checked?.runnable) return texts.blocked.loading
+    if (!runnable) return texts.blocked.loading
     if (isNameless) return texts.noName
     if (hasRejections) return texts.blocked.rejected
     // The deploy sheet’s stress test would contact the hosts.
@@ -64,8 +60,8 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
   }
 
   return (
-    <div className="grid items-start gap-x-8 gap-y-4 md:grid-cols-2 md:grid-rows-[auto_1fr]">
-      <section aria-label={texts.settings} className="flex min-w-0 flex-col gap-3">
+    <div className="grid items-start gap-x-6 gap-y-4 md:grid-cols-2">
+      <section aria-label={texts.settings} className="flex min-w-0 flex-col gap-3 md:rounded-3 md:border md:border-line md:bg-panel md:p-4">
         {hasRejections && <LinkRejections rejected={link.rejected} onDismiss={() => setDismissed(true)} />}
         <LinkChanges parameters={parameters} linked={link.values} values={values} onReset={input.resetLinkValues} />
         <Field label={texts.name} help={texts.nameHelp} error={isNameless ? texts.noName : undefined}>
@@ -74,7 +70,7 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
         {parameters.length === 0 ? (
           <p className="text-ink-2 text-xs">{texts.noParameters}</p>
         ) : (
-          <ParameterFields graph={template} catalogue={catalogue} values={values} diagnostics={diagnostics} onChange={input.setValue} />
+          <ParameterFields parameters={parameters} fields={fields} values={values} diagnostics={diagnostics} onChange={input.setValue} />
         )}
         {input.query !== '' && diagnostics.some(({ code }) => code === 'plain_key') && (
           <ToneText tone="warn" className="text-xs">
@@ -82,40 +78,43 @@ export function TemplateForm({ source }: { source: TemplateSummary & TemplateSou
           </ToneText>
         )}
       </section>
-      <section
-        aria-label={texts.dry.title}
-        className="wrap-anywhere flex min-w-0 flex-col gap-3 rounded-3 border border-line bg-panel p-4 text-xs md:sticky md:top-16 md:row-span-2"
-      >
-        <h2 className="font-strong text-sm">{texts.dry.title}</h2>
-        {checked?.runnable ? (
-          <FormDryRun runnable={checked.runnable} run={run} />
-        ) : errors.length > 0 ? (
-          <p className="text-ink-2">{texts.dry.waits}</p>
-        ) : problem ? (
-          <ProblemState title={texts.dry.loadFailed} problem={problem} onRetry={retry} />
-        ) : (
-          <Skeleton className="h-8 w-3/4" />
-        )}
-        {diagnostics.length > 0 && (
-          <ul aria-label={errors.length > 0 ? texts.dry.problems : texts.dry.warnings} className="flex flex-col gap-2">
-            {(errors.length > 0 ? errors : diagnostics).map(({ severity, node, inside, path, port, message }) => {
-              const title = catalogue && brickTitle(graph ?? template, catalogue, inside?.node ?? node)
-              return (
-                <li key={`${node} ${inside?.node} ${path} ${port} ${message}`}>
-                  <ToneText tone={severity === 'error' ? 'bad' : 'warn'}>{title ? `${title}: ${message}` : message}</ToneText>
-                </li>
-              )
-            })}
-          </ul>
-        )}
-      </section>
-      <FormActions
-        slug={slug}
-        graph={graph && { ...graph, name: name.trim() || graph.name }}
-        query={input.query}
-        blocked={whyBlocked()}
-        lastDryRun={run.lastDryRun}
-      />
+      <div className="flex min-w-0 flex-col gap-4 md:sticky md:top-16">
+        {/* The minimum height keeps the buttons in place while a run restarts. */}
+        <section
+          aria-label={texts.dry.title}
+          className="wrap-anywhere flex min-h-70 flex-col gap-3 rounded-3 border border-line bg-panel p-4 text-xs"
+        >
+          <h2 className="font-strong text-sm">{texts.dry.title}</h2>
+          {runnable ? (
+            <FormDryRun runnable={runnable} run={run} />
+          ) : errors.length > 0 ? (
+            <p className="text-ink-2">{texts.dry.waits}</p>
+          ) : problem ? (
+            <ProblemState title={texts.dry.loadFailed} problem={problem} onRetry={retry} />
+          ) : (
+            <Skeleton className="h-8 w-3/4" />
+          )}
+          {diagnostics.length > 0 && (
+            <ul aria-label={errors.length > 0 ? texts.dry.problems : texts.dry.warnings} className="flex flex-col gap-2">
+              {(errors.length > 0 ? errors : diagnostics).map(({ severity, node, inside, path, port, message }) => {
+                const title = check?.titles[inside?.node ?? node ?? '']
+                return (
+                  <li key={`${node} ${inside?.node} ${path} ${port} ${message}`}>
+                    <ToneText tone={severity === 'error' ? 'bad' : 'warn'}>{title ? `${title}: ${message}` : message}</ToneText>
+                  </li>
+                )
+              })}
+            </ul>
+          )}
+        </section>
+        <FormActions
+          slug={slug}
+          graph={graph && { ...graph, name: name.trim() || graph.name }}
+          query={input.query}
+          blocked={whyBlocked()}
+          lastDryRun={run.lastDryRun}
+        />
+      </div>
     </div>
   )
 }

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs'
 import * as z from 'zod'
-import { bricksNeeded, catalogueOf, graphSchema, type ParameterValues, parameterSchema } from '@/engine/core'
-import { loadBricks } from '../_editor/catalogue/learn'
-import { checkForm } from './check-form'
+import { graphSchema, type ParameterValues, parameterSchema } from '@/engine/core'
 import { fillTemplate, graphOfTemplate } from './fill-template'
+import { checkForm, loadCatalogue } from './load-checker'
 
 const readJson = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8'))
 
@@ -19,8 +18,8 @@ export async function runnableOf(slug: string, values: ParameterValues = {}, isP
   const template = shippedTemplate(slug)
   const filled = fillTemplate(template, values)
   if (!filled.ok) throw new Error(JSON.stringify(filled.diagnostics))
-  const catalogue = catalogueOf(await loadBricks(new Set(bricksNeeded(filled.graph).map(({ brick }) => brick))))
-  const { runnable, diagnostics } = checkForm(filled.graph, template, catalogue, isPublished)
+  const catalogue = await loadCatalogue(template)
+  const { runnable, titles, diagnostics } = checkForm(filled.graph, template, catalogue, isPublished)
   if (!runnable) throw new Error(JSON.stringify(diagnostics))
-  return runnable
+  return { ...runnable, graph: filled.graph, titles, catalogue }
 }

@@ -1,17 +1,16 @@
 'use client'
-import { useMemo } from 'react'
-import { applyParameters, type Catalogue, type Diagnostic, type Graph, type Json, type ParameterValues, valueAt } from '@/engine/core'
+import { type Diagnostic, type Json, type Parameter, type ParameterValues, valueAt } from '@/engine/core'
 import { Field } from '../_ui/field'
 import { Skeleton } from '../_ui/skeleton'
 import { ParameterField } from './parameter-field'
 import { isAboutParameter, messagesOf } from './parameter-problems'
-import { resolveField } from './resolve-field'
+import type { ResolvedField } from './resolve-field'
 
 interface ParameterFieldsProps {
-  /** Its parameters’ defaults are shown where `values` has none. */
-  graph: Graph
-  /** Undefined while the graph’s bricks are loading. */
-  catalogue: Catalogue | undefined
+  parameters: readonly Parameter[]
+  /** One for each parameter; undefined while the bricks are loading. */
+  fields: readonly ResolvedField[] | undefined
+  /** A parameter’s default is shown where this has no value. */
   values: ParameterValues
   /** From `applyParameters` or `compile`. Those that are about no parameter (see {@link isAboutParameter}) are not shown. */
   diagnostics: readonly Diagnostic[]
@@ -19,20 +18,15 @@ interface ParameterFieldsProps {
   onChange: (name: string, value: Json | undefined) => void
 }
 
-/** One field for each parameter of a graph, with the widget of the setting that it fills. It needs no editor around it. */
-export function ParameterFields({ graph, catalogue, values, diagnostics, onChange }: ParameterFieldsProps) {
-  // A widget may read other settings of its brick, such as the chain of a contract, and these may be parameters too.
-  const filled = useMemo(() => {
-    const result = applyParameters(graph, values)
-    return result.ok ? result.graph : graph
-  }, [graph, values])
+/** One field for each parameter, with the widget of the setting that it fills. It needs no editor around it. */
+export function ParameterFields({ parameters, fields, values, diagnostics, onChange }: ParameterFieldsProps) {
   return (
-    <div className="flex flex-col gap-2" aria-busy={!catalogue}>
-      {graph.meta.parameters?.map((parameter) => (
+    <div className="flex flex-col gap-3" aria-busy={!fields}>
+      {parameters.map((parameter, at) => (
         <div key={parameter.name} data-field={parameter.name} className="min-w-0">
-          {catalogue ? (
+          {fields?.[at] ? (
             <ParameterField
-              resolved={resolveField(filled, catalogue, parameter)}
+              resolved={fields[at]}
               value={valueAt(values, [parameter.name])}
               {...messagesOf(diagnostics.filter((diagnostic) => isAboutParameter(diagnostic, parameter)))}
               onChange={(value) => onChange(parameter.name, value)}

@@ -10,7 +10,7 @@ import {
 import type { StrandState } from '../../_marks/strands'
 import type { WorkerMark, WorkerState } from '../../_marks/workers'
 import { formatSignedPercent } from '../../_ui/format'
-import { sameMeaning } from '../state/compiled'
+import { sameMeaning } from '../state/same-meaning'
 import { editorTexts } from '../texts'
 import { traceOf } from './trace-of'
 

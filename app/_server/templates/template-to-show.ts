@@ -1,0 +1,14 @@
+import { templateParams } from '@/app/_schemas'
+import { authorize } from '../access/authorize'
+import type { Asking } from '../access/roles'
+import { getTemplate } from './templates'
+
+/** Returns a template for its page, or undefined if the caller gets none. The page then shows the API’s reason. */
+export async function templateToShow(slug: string, request: Asking) {
+  try {
+    await authorize('getTemplate', request, undefined)
+    return await getTemplate({ params: templateParams.parse({ slug }), query: undefined, body: undefined }, request)
+  } catch {
+    return undefined
+  }
+}
