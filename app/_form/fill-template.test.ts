@@ -17,3 +17,11 @@ it.each([
 it('drops a summary that describes other values', async () => {
   expect((await runnableOf('eth-usd-demo', { threshold: '5' })).graph.meta.summary).toBe('')
 })
+
+it.each(['large-transfer', 'governance-vote', 'large-dot-transfer', 'liquidation-alert', 'peg-lost', 'polkadot-treasury'])(
+  'the form of %s sets the alert’s destination',
+  async (slug) => {
+    const { compiled } = await runnableOf(slug, { channel: 'slack', url: 'https://hooks.slack.com/services/{secret:HOOK}' })
+    expect(compiled.permissions).toMatchObject({ hosts: ['hooks.slack.com'], secrets: ['HOOK'] })
+  },
+)

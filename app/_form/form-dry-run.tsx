@@ -33,7 +33,7 @@ export function FormDryRun({ runnable, run }: { runnable: Runnable; run: FormRun
       )}
       <div role="status" className="flex flex-col gap-3">
         {isSample ? (
-          <p className="text-ink-2">
+          <p className="flex flex-col items-start gap-1.5 text-ink-2">
             <SimulatedBadge>{texts.sample}</SimulatedBadge> {texts.sampleNote}
           </p>
         ) : (

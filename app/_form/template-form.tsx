@@ -6,6 +6,7 @@ import { ProblemState } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { useMay } from '../_client/use-who'
 import { ParameterFields } from '../_parameters/parameter-fields'
+import { isAboutParameter, withoutKey } from '../_parameters/parameter-problems'
 import type { TemplateSummary } from '../_schemas'
 import { Field } from '../_ui/field'
 import { Skeleton } from '../_ui/skeleton'
@@ -96,11 +97,15 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
           )}
           {diagnostics.length > 0 && (
             <ul aria-label={errors.length > 0 ? texts.dry.problems : texts.dry.warnings} className="flex flex-col gap-2">
-              {(errors.length > 0 ? errors : diagnostics).map(({ severity, node, inside, path, port, message }) => {
-                const title = check?.titles[inside?.node ?? node ?? '']
+              {(errors.length > 0 ? errors : diagnostics).map((diagnostic) => {
+                const { severity, node, inside, path, port, message } = diagnostic
+                const labels = parameters.filter((one) => node !== undefined && isAboutParameter(diagnostic, one)).map(({ label }) => label)
+                const title = labels.join(', ') || check?.titles[inside?.node ?? node ?? '']
                 return (
                   <li key={`${node} ${inside?.node} ${path} ${port} ${message}`}>
-                    <ToneText tone={severity === 'error' ? 'bad' : 'warn'}>{title ? `${title}: ${message}` : message}</ToneText>
+                    <ToneText tone={severity === 'error' ? 'bad' : 'warn'}>
+                      {title ? `${title}: ${labels.length > 0 ? withoutKey(message) : message}` : message}
+                    </ToneText>
                   </li>
                 )
               })}

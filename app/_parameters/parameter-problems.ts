@@ -14,9 +14,12 @@ function isAboutSetting({ code, path, port }: Diagnostic, binding: Binding): boo
   return path !== undefined && (`${path}.`.startsWith(bound) || bound.startsWith(`${path}.`))
 }
 
-/** Returns the first error and the first warning of a field, without the setting’s key, which the field’s label replaces. */
+/** Removes the setting’s key from the start of a message. The field’s label replaces it. */
+export const withoutKey = (message: string): string => message.replace(/^“[\w.]+”: /, '')
+
+/** Returns the first error and the first warning of a field. */
 export function messagesOf(diagnostics: readonly Diagnostic[]): { error: string | undefined; warning: string | undefined } {
   const first = (severity: Diagnostic['severity']) =>
-    diagnostics.find((one) => one.severity === severity)?.message.replace(/^“[\w.]+”: /, '')
+    diagnostics.filter((one) => one.severity === severity).map(({ message }) => withoutKey(message))[0]
   return { error: first('error'), warning: first('warning') }
 }

@@ -27,7 +27,7 @@ test.describe('on a phone', () => {
     await act(thresholdOf(page).fill('0.25'))
     await expect(page).toHaveURL(/\/templates\/eth-usd-demo\?pair=BTC%2FUSD&threshold=0\.25$/)
     await expect(page.getByLabel('Workflow name')).toHaveValue('BTC/USD demo feed')
-    await expect(dryRunOf(page)).toContainText(/Demo data.*The dry run passed.*Would write/)
+    await expect(dryRunOf(page)).toContainText(/Demo data.*The dry run passed.*Would write.*BTC \/ USD/)
 
     await act(button(page, 'Deploy').click())
     const sheet = page.getByRole('dialog')
@@ -40,6 +40,7 @@ test.describe('on a phone', () => {
     expect(actions).toBeLessThanOrEqual(8)
 
     const { graph } = await callApi(page.request, new URL(page.url()).pathname.slice(1))
+    expect(graph.name).toMatch(/^BTC\/USD demo feed/)
     expect(graph.nodes).toMatchObject([{}, { config: { pair: 'BTC/USD' } }, {}, { config: { percent: '0.25' } }, {}])
   })
 })
