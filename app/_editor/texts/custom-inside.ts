@@ -30,6 +30,7 @@ export const customInsideTexts = {
     unchanged: 'Nothing has changed yet.',
     noName: 'Enter a name under Details.',
     noBricks: 'Add at least one brick.',
+    containsItself: 'A custom brick cannot contain itself. Remove or unpack the inner copy.',
     shipped: 'This brick ships with Phat Bricks, so your changes are saved as a copy.',
     behind: (own: number, newest: number) => `You are editing version ${own}, but the library already has version ${newest}.`,
     notSaved: 'The custom brick was not saved',

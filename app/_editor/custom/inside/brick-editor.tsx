@@ -28,6 +28,7 @@ import { EditorOverlays } from './editor-overlays'
 import { InnerEditorProvider, InsideCanvas } from './inside-canvas'
 import { InsideFrame } from './inside-frame'
 import { PortChecklist } from './port-checklist'
+import { refuseSave } from './refuse-save'
 import { useBrickStore } from './use-brick-store'
 
 const texts = customInsideTexts.editor
@@ -84,13 +85,7 @@ export function BrickEditor({ definition, available, nested, onSaved, onClose }:
   const { problem } = save
   const isShipped = entry?.isShipped || problem?.code === 'custom_brick_shipped'
   const nextVersion = problem?.code === 'custom_brick_conflict' && typeof problem.nextVersion === 'number' ? problem.nextVersion : undefined
-  const refusal = !isChanged
-    ? texts.unchanged
-    : graph.nodes.length === 0
-      ? texts.noBricks
-      : shown.name.trim() === ''
-        ? texts.noName
-        : undefined
+  const refusal = isChanged ? refuseSave(graph, shown) : texts.unchanged
 
   /** Escape leaves a field, then clears the selection, and only then closes the dialog. */
   function handleEscape(event: KeyboardEvent) {
