@@ -4,7 +4,7 @@ export type ValueKind = 'bool' | 'text' | 'json' | 'time' | 'bytes' | 'address' 
 /** The kind of a wire. A signal only starts a brick, and carries no value. */
 export type Kind = ValueKind | 'signal'
 
-/** Stands for a kind or port that only `compile` can determine. */
+/** Represents a kind or port that only `compile` can determine. */
 // biome-ignore lint/suspicious/noExplicitAny: it must fit every input, also through an index signature with noUncheckedIndexedAccess
 export type Dynamic = any
 

@@ -7,7 +7,7 @@ import { EMPTY_COMPILED, loadCompiler } from '../state/lazy-compiler'
 import type { EditorState, EditorStore } from '../state/store'
 import { type BrickSketch, isSketched, standIn } from './sketch'
 
-/** Every brick: by its definition where a graph has it, else by a stand-in. Unless the graph is empty, this also loads the compiler. */
+/** Loads the bricks that a graph uses, and returns placeholders for the rest. Unless the graph is empty, this also loads the compiler. */
 export async function bricksAround(graph: Graph, sketches: readonly BrickSketch[]): Promise<Brick[]> {
   const isEmpty = graph.nodes.length + graph.wires.length === 0
   const known = isEmpty ? [] : await withCompiler(loadBricks(new Set(bricksNeeded(graph).map(({ brick }) => brick))))

@@ -1,6 +1,6 @@
 import type { DryRunResult, TraceView } from '@/engine/core'
 
-/** What a brick did: at one worker, or as the set saw it. Steps of the tail are the same for all. */
+/** Returns a brick’s trace at one worker, or the committee’s. Steps of the tail are the same for all workers. */
 export function traceOf(result: DryRunResult, node: string, worker: string | undefined): TraceView | undefined {
   const own = worker === undefined ? undefined : result.observations.find((one) => one.worker === worker)?.traces[node]
   const trace = own ?? result.steps[node]

@@ -8,31 +8,31 @@ import type { DryRunState } from './dry-run'
 import type { History } from './history'
 import type { Overlay, PortEnd } from './overlay'
 
-/** What the canvas lets commands do; undefined while it is not drawn. */
+/** The canvas’s operations for commands. It is undefined until the canvas is mounted. */
 export interface CanvasHandle {
-  /** Shows all of a canvas that has just been drawn, at the zoom that somebody has asked for by then. */
+  /** Fits a newly mounted canvas into view, at any zoom that the user has chosen meanwhile. */
   open: () => void
   fit: (ids?: readonly string[]) => void
-  /** Makes a change that gives the canvas another size, and shows all of it in one short move from where it was on the screen. */
+  /** Applies a change that resizes the canvas, and animates the view to fit it. */
   fitAfter: (change: () => void) => void
   zoomBy: (factor: number) => void
   zoomTo: (zoom: number) => void
-  /** The middle of what is in view, on the canvas. */
+  /** The centre of the viewport, in canvas coordinates. */
   middle: () => Point
   /** Selects a brick and brings it into view. */
   reveal: (id: string) => void
-  /** Selects a brick, brings it into view and puts the keyboard on it, unless the user has pressed something `since`. */
+  /** Selects, reveals and focuses a brick. Focus is not moved if the user has acted after `since`. */
   focus: (id: string, since?: number) => void
-  /** Where everything that can be selected stands. */
+  /** The bounding box of every selectable item. */
   boxes: () => ReadonlyMap<string, Box>
-  /** Puts the keyboard on the selected brick, or on the canvas. */
+  /** Focuses the selected brick, or the canvas. */
   focusCanvas: () => void
   placeOfWire: (key: string) => { at: Point; screen: Point } | undefined
-  /** Where the brick after another would stand. */
+  /** The position for a brick that is added after another. */
   placeOfNext: (id: string) => { at: Point; screen: Point; after: string } | undefined
 }
 
-/** A search in the graph: its text, the bricks that match in reading order, and the one that was gone to. */
+/** A search in the graph: its text, the matching bricks in reading order, and the current match. */
 export interface Find {
   query: string
   ids: ReadonlySet<string>
@@ -47,7 +47,7 @@ export interface EditorState {
   bricks: readonly Brick[]
   /** Always the same map. It is updated in place as definitions load, and holds a synthetic brick for each custom brick of the graph. */
   catalogue: Catalogue
-  /** A preview: it can be looked at, not edited. */
+  /** Whether the graph is a preview that cannot be edited. */
   readOnly: boolean
   history: History
   compiled: Compiled
@@ -57,12 +57,12 @@ export interface EditorState {
   overlay: Overlay | undefined
   panel: PanelTab | undefined
   palette: 'open' | 'rail'
-  /** What the list of bricks is searched for. */
+  /** The palette’s search text. */
   search: string
-  /** Undefined while nobody searches. */
+  /** Undefined while the search bar is closed. */
   find: Find | undefined
   minimap: boolean
-  /** The guide from trigger to write: the optional steps that were left out; undefined while nobody is guided. */
+  /** The optional steps that the user skipped in the guide. Undefined while the guide is closed. */
   guide: ReadonlySet<string> | undefined
   /** The step of the tour that is shown. */
   tour: number | undefined
@@ -70,36 +70,36 @@ export interface EditorState {
   aside: 'brick' | 'faults'
   dry: DryRunState
   canvas: CanvasHandle | undefined
-  /** Said to screen readers after a change on the canvas. */
+  /** The announcement for screen readers after a change on the canvas. */
   announcement: string
-  /** Where the pointer is over the canvas: pasted bricks go there. Changed in place, since it moves all the time and nothing is drawn from it. */
+  /** The pointer’s position, where bricks are pasted. It is mutated in place, because it changes constantly and nothing renders from it. */
   pointer: { at: Point | undefined }
-  /** A wire being drawn: its start, and the ports (`node.port`) it may go to. */
+  /** The wire that is being drawn: its start, and the ports (`node.port`) that accept it. */
   wiring: Wiring | undefined
-  /** Where bricks and notes that are dragged stand for the moment. The graph follows once they are let go, so that nothing but the canvas looks at each step. */
+  /** The current positions of dragged bricks and notes. The graph changes only on drop, so that only the canvas renders during a drag. */
   moving: ReadonlyMap<string, Point> | undefined
-  /** What is dragged over the canvas, a brick of the list or of the graph, and the wire it would be put into. A custom brick from the list comes with its `brick`. */
+  /** The brick that is dragged over the canvas, and the wire that it would be spliced into. A custom brick from the palette has `brick`. */
   carried: { id: string; over: string | undefined; brick?: Brick } | undefined
-  /** The note or group whose words are typed on the canvas. */
+  /** The note or group whose text is being edited on the canvas. */
   editing: string | undefined
-  /** Goes to the next graph; edits with the same `merge` in a row are one step of undo. An edit that took a while to make is given as a function: others may have come before it. */
+  /** Applies an edit. Consecutive edits with the same `merge` are one undo step. An asynchronous edit is a function of the current graph. */
   commit: (edit: Edit | ((now: Graph) => Edit), merge?: string) => void
   /** Commits an edit that adds bricks or notes, and moves them to free space if they would overlap others. */
   add: EditorState['commit']
-  /** Shows bricks and notes elsewhere while they are dragged. */
+  /** Shows bricks and notes at temporary positions during a drag. */
   drag: (places: ReadonlyMap<string, Point>) => void
-  /** Leaves them there, in a merged step. */
+  /** Commits the dragged positions, as a merged undo step. */
   drop: () => void
-  /** Ends a merged step. */
+  /** Ends a merged undo step. */
   seal: () => void
   undo: () => void
   redo: () => void
-  /** Goes on with another history of the same workflow, keeping what is selected. */
+  /** Replaces the history of the same workflow, and keeps the selection. */
   follow: (history: History) => void
   /** The id of a brick inside a custom brick selects the instance. */
   select: (ids: Iterable<string>, wires?: Iterable<string>) => void
   announce: (text: string) => void
-  /** Puts definitions in the places of their stand-ins, and compiles what waited for them. */
+  /** Replaces placeholders with loaded brick definitions, and runs any compilation that waited for them. */
   learn: (definitions: readonly Brick[]) => void
   set: (
     change: Partial<

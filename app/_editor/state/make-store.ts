@@ -48,7 +48,7 @@ export function makeStore(
       if (next.meta.definitions !== state.history.present.meta.definitions) setCustomBricks(catalogue, next)
       set({
         history,
-        // The same sets while nothing was taken from them: much is drawn from a selection.
+        // The sets keep their identity while they are unchanged, because many components render from the selection.
         selection: kept(selection ? new Set(selection) : state.selection, state.selection, () => keysIn(next)),
         wires:
           next.wires === state.history.present.wires ? state.wires : kept(state.wires, state.wires, () => new Set(next.wires.map(wireKey))),
@@ -113,7 +113,7 @@ export function makeStore(
       },
       seal: () => set((state) => ({ history: seal(state.history) })),
       undo: () => {
-        // What is being dragged is the last step.
+        // A drag in progress is the last undo step.
         get().drop()
         show(undo(get().history))
       },
@@ -132,7 +132,7 @@ export function makeStore(
         const were = bricks.some(isSketched)
         for (const [name, brick] of catalogueOf(definitions)) catalogue.set(name, brick)
         set((state) => ({ bricks: state.bricks.map((brick) => findBrick(catalogue, brick.id, brick.version) ?? brick) }))
-        // A mistake may have a remedy now, in a brick that only a stand-in was known of.
+        // A diagnostic may now have a fix that uses a newly loaded brick.
         if (waits || (were && !get().compiled.result.ok)) recompile(get().history.present.nodes.length)
       },
       set: (change) => set(change),
@@ -142,9 +142,9 @@ export function makeStore(
 
 const same = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean => a.size === b.size && [...a].every((item) => b.has(item))
 
-/** What is left of a wished selection among the names there are; the one before, when it comes to the same. */
-function kept(wished: ReadonlySet<string>, before: ReadonlySet<string>, there: () => ReadonlySet<string>): ReadonlySet<string> {
-  const names = wished.size === 0 ? wished : there()
-  const left = new Set([...wished].filter((name) => names.has(name)))
+/** Filters a selection to the names that exist. Returns the previous set if the result is equal to it. */
+function kept(wanted: ReadonlySet<string>, before: ReadonlySet<string>, existing: () => ReadonlySet<string>): ReadonlySet<string> {
+  const names = wanted.size === 0 ? wanted : existing()
+  const left = new Set([...wanted].filter((name) => names.has(name)))
   return same(left, before) ? before : left
 }

@@ -1,6 +1,6 @@
 import type { Graph } from '@/engine/core'
 
-/** Whether two graphs say the same to the compiler: they differ in places and names only. Cheap, since edits share what they do not change. */
+/** Whether two graphs compile alike, because they differ only in positions and names. It is cheap, since edits share unchanged objects. */
 export function sameMeaning(a: Graph, b: Graph): boolean {
   return (
     a.wires === b.wires &&

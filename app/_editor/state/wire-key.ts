@@ -1,4 +1,4 @@
 import type { Wire } from '@/engine/core'
 
-/** A wire’s name on the canvas; an input takes one wire, and a second is told apart by its source. */
+/** A wire’s id on the canvas. It includes the source, because an invalid graph can have two wires at one input. */
 export const wireKey = ({ from, to }: Wire): string => `${to.node}.${to.port}<${from.node}.${from.port}`

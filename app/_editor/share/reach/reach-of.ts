@@ -46,7 +46,7 @@ export interface Reach extends Record<keyof Places | 'secrets', Reached[]> {
 }
 
 /**
- * Computes what a graph reaches from the built-in bricks inside it, so that no name, help or port of the file has a say. The graph need not
+ * Computes what a graph reaches from the built-in bricks inside it, so that no name, help or port of the file affects it. The graph need not
  * compile. In a brick file the brick’s own settings and inputs are open, and in a workflow its parameters.
  */
 export function reachOf(drawn: Graph, catalogue: Catalogue): Reach {
