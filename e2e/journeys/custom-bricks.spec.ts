@@ -112,7 +112,7 @@ test('three bricks are saved as one, used twice with different settings, shared 
     await expect(theirs.getByRole('region', { name: 'Bricks inside' }).getByRole('listitem')).toHaveCount(3)
     expect(await findSeriousViolations(theirs)).toEqual([])
     await theirs.getByRole('button', { name: 'Add to My bricks' }).click()
-    await expect(theirs.getByText('This version is in My bricks.')).toBeVisible()
+    await expect(theirs.getByRole('status').getByText('This version is in My bricks.')).toBeVisible()
   })
 
   await test.step('the workflow’s link gives the same bundle', async () => {
@@ -154,6 +154,8 @@ test('three bricks are saved as one, used twice with different settings, shared 
     expect(Math.abs(dot / 6.42 - 1)).toBeLessThan(0.11)
   })
   await stranger.close()
+  const instance = (await savedGraph(page))?.nodes.find((node) => node.brick.startsWith('custom:'))
+  await page.request.delete(`/api/v1/custom-bricks/${instance?.brick}`, { failOnStatusCode: true })
 })
 
 test('an edited brick becomes a new version, which a workflow takes after reviewing the diff', async ({ page }) => {
