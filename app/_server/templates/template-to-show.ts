@@ -1,4 +1,4 @@
-import { templateParams } from '@/app/_schemas'
+import { templateParams, templateSchema } from '@/app/_schemas'
 import { authorize } from '../access/authorize'
 import type { Asking } from '../access/roles'
 import { getTemplate } from './templates'
@@ -7,7 +7,7 @@ import { getTemplate } from './templates'
 export async function templateToShow(slug: string, request: Asking) {
   try {
     await authorize('getTemplate', request, undefined)
-    return await getTemplate({ params: templateParams.parse({ slug }), query: undefined, body: undefined }, request)
+    return templateSchema.parse(await getTemplate({ params: templateParams.parse({ slug }), query: undefined, body: undefined }, request))
   } catch {
     return undefined
   }
