@@ -1,13 +1,10 @@
 import { expect, it, vi } from 'vitest'
 import { emptyGraph } from '@/engine/core'
+import { offline } from '../../_client/problem'
 import { createEditorStore } from '../state/store'
 import { MemoryKeeper, MemoryShelf } from './memory-keeper.fixture'
+import * as merging from './merge-code'
 import { Saver } from './saver'
-
-const network = vi.hoisted(() => ({ isUp: true }))
-vi.mock('../../_ui/load-code', () => ({
-  loadCode: <T>(load: () => Promise<T>) => (network.isUp ? load() : Promise.reject(new Error('Offline.'))),
-}))
 
 it('keeps an edit and retries if the merge code does not load, and merges once it does', async () => {
   const keeper = new MemoryKeeper()
@@ -18,12 +15,16 @@ it('keeps an edit and retries if the merge code does not load, and merges once i
   await keeper.save('w', 1, { ...first, meta: { ...first.meta, summary: 'Theirs' } }, 'theirs')
   store.getState().commit({ graph: { ...first, name: 'Mine' } })
 
-  network.isUp = false
+  // Test files share their modules, so another file may have loaded the code already.
+  const spies = [
+    vi.spyOn(merging, 'mergeCode').mockReturnValue(undefined),
+    vi.spyOn(merging, 'loadMergeCode').mockImplementation(() => Promise.reject(offline(new Error('Offline.')))),
+  ]
   await saver.check()
   expect(await saver.settled()).toBeUndefined()
   expect(saver.view.getState().save).toMatchObject({ state: 'waiting', code: 'offline' })
 
-  network.isUp = true
+  for (const spy of spies) spy.mockRestore()
   await vi.waitFor(async () => expect(await saver.settled()).toBe(3), 20_000)
   expect(keeper.kept.get('w')?.graph).toMatchObject({ name: 'Mine', meta: { summary: 'Theirs' } })
   saver.close()

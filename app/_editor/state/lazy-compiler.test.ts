@@ -1,25 +1,28 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { bricks } from '@/bricks'
 import { catalogueOf, emptyGraph } from '@/engine/core'
 import { bricksAround, learnGraph } from '../catalogue/learn'
 import { sketchOf } from '../catalogue/sketch'
 import { addNode } from '../edit/nodes'
 import { compileGraph } from './compiled'
-import { EMPTY_COMPILED, loadedCompiler } from './lazy-compiler'
+import * as lazy from './lazy-compiler'
 import { makeStore } from './make-store'
 
 it('has the compiler’s result for an empty graph', () => {
-  expect(EMPTY_COMPILED).toEqual(compileGraph(emptyGraph(), catalogueOf(bricks)))
+  expect(lazy.EMPTY_COMPILED).toEqual(compileGraph(emptyGraph(), catalogueOf(bricks)))
 })
 
 it('opens an empty graph without the compiler, and loads it for the first brick, known or not', async () => {
-  const standIns = await bricksAround(emptyGraph(), bricks.map(sketchOf))
+  // Test files share their modules, so another file may have loaded the compiler already.
+  const load = vi.spyOn(lazy, 'loadCompiler')
+  const compiler = () => (load.mock.settledResults.some(({ type }) => type === 'fulfilled') ? lazy.loadedCompiler() : undefined)
+  const placeholders = await bricksAround(emptyGraph(), bricks.map(sketchOf))
   const stores = ['manual', 'no-such-brick'].map((id) => {
-    const store = makeStore(standIns, emptyGraph())
+    const store = makeStore(placeholders, emptyGraph(), { compiler })
     store.getState().add((graph) => addNode(graph, { id, version: 1 }, { x: 0, y: 0 }))
     return store
   })
-  expect(loadedCompiler()).toBeUndefined()
+  expect(load).not.toHaveBeenCalled()
   await Promise.all(stores.map(learnGraph))
   const [known, unknown] = stores.map((store) => store.getState().compiled)
   expect(known?.result.ok).toBe(true)
