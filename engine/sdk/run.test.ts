@@ -64,7 +64,7 @@ test('only a live run reaches a server, and its recording replays offline', asyn
   expect([(await dryRun(flow, { recording })).agreed, urls]).toEqual([agreed, ['/']])
 })
 
-test('samples, pins and the trigger’s input stand in for the outside world', async () => {
+test('samples, pins and the trigger’s input replace network data', async () => {
   expect((await dryRun(readJson('public/templates/eth-usd-feed.json'), { sample: true })).status).toBe('completed')
   expect((await dryRun(readJson('public/templates/eth-usd-demo.json'))).status).toBe('completed')
   expect((await dryRun(feed(), { pins: { api: { body: { usd: 5 } } } })).agreed).toEqual({ agree: { value: '5' } })

@@ -44,8 +44,8 @@ it('shows a parameter’s default in the widget of the setting inside, and offer
 })
 
 it('names the workflow’s parameter that fills a setting, and lets only an editor change that', () => {
-  const outer = [{ ...wait, name: 'patience', default: 9000, settings: [{ node: 'fetch', path: ['wait'] }] }]
-  expect(render(outer)).toMatch(/Edit parameter.*value="9".*patience.*Detach/)
-  expect(render(outer, true)).toContain('patience')
+  const outer = [{ ...wait, name: 'timeout', default: 9000, settings: [{ node: 'fetch', path: ['wait'] }] }]
+  expect(render(outer)).toMatch(/Edit parameter.*value="9".*timeout.*Detach/)
+  expect(render(outer, true)).toContain('timeout')
   expect(render(outer, true)).not.toMatch(/Edit parameter|Detach/)
 })
