@@ -29,7 +29,8 @@ test('an older version of a brick is addressed as id@version', async () => {
 })
 
 test('every template compiles to a bundle that may be deployed', async () => {
-  const { body } = await ask<{ templates: { slug: string }[] }>(templates)
+  const { status, body } = await ask<{ templates: { slug: string }[] }>(templates)
+  expect(status, JSON.stringify(body).slice(0, 500)).toBe(200)
   expect(body.templates.length).toBeGreaterThan(0)
   for (const { slug } of body.templates) {
     const { graph } = (await ask<{ graph: object }>(template, { params: { slug } })).body
