@@ -1,23 +1,32 @@
-const WINDOW_MS = 500
-const BUSY_WRITES_PER_WINDOW = 10
-const BATCH_DELAY_MS = 80
+/** Waiting pays off once this many runs have a write pending at the same time. */
+const MIN_OVERLAPPING_KEYS = 4
+/** Load comes in bursts, so an overlap counts for this long. */
+const OVERLAP_MEMORY_MS = 200
+const BATCH_DELAY_MS = 20
 
-/**
- * An adaptive batching delay for database writes. Under light load `waitMs` is 0, so a single run is never delayed. When many writes arrive
- * in a short window, it returns a delay so that each transaction collects a larger batch.
- */
-export function createBatchDelay(): { count(): void; waitMs(): number } {
-  const times: number[] = []
+/** Decides how long a write waits for others to share its transaction. */
+export interface BatchDelay {
+  /** Counts a write as pending until `done` settles. Writes with the same key, such as those of one run, count as one. */
+  track(key: string, done: Promise<unknown>): void
+  /** The time to wait before the next transaction, in ms. It is 0 unless several runs overlap, however quickly they follow one another. */
+  waitMs(): number
+}
+
+/** Creates the batching delay of one queue of writes. */
+export function createBatchDelay(nowMs: () => number = () => performance.now()): BatchDelay {
+  const pending = new Map<string, number>()
+  let overlappedMs = Number.NEGATIVE_INFINITY
   return {
-    /** Records the arrival of one write. */
-    count() {
-      times.push(performance.now())
-      if (times.length > BUSY_WRITES_PER_WINDOW) times.shift()
+    track(key, done) {
+      pending.set(key, (pending.get(key) ?? 0) + 1)
+      if (pending.size >= MIN_OVERLAPPING_KEYS) overlappedMs = nowMs()
+      const untrack = () => {
+        const left = (pending.get(key) ?? 1) - 1
+        if (left > 0) pending.set(key, left)
+        else pending.delete(key)
+      }
+      done.then(untrack, untrack)
     },
-    waitMs() {
-      const nowMs = performance.now()
-      const [oldest = 0] = times
-      return times.length === BUSY_WRITES_PER_WINDOW && nowMs - oldest < WINDOW_MS ? BATCH_DELAY_MS : 0
-    },
+    waitMs: () => (nowMs() - overlappedMs < OVERLAP_MEMORY_MS ? BATCH_DELAY_MS : 0),
   }
 }

@@ -14,6 +14,8 @@ export interface GroupOptions<Item, Result> {
   write(items: Item[]): Promise<Result[]>
   /** The sort key within a batch. All processes lock rows in this order, which prevents deadlocks. */
   orderOf(item: Item): string
+  /** The run that an item belongs to. Items wait for a larger batch only while several runs overlap. Defaults to `orderOf`. */
+  runOf?(item: Item): string
   /** The maximum number of concurrent transactions. Defaults to 2. */
   concurrency?: number
 }
@@ -28,12 +30,13 @@ const MAX_BATCH_SIZE = 64
 export function groupCommit<Item, Result>({
   write,
   orderOf,
+  runOf = orderOf,
   concurrency = 2,
 }: GroupOptions<Item, Result>): (item: Item) => Promise<Result> {
   let waiting: PendingItem<Item, Result>[] = []
   let inFlight = 0
   let isFlushScheduled = false
-  const pace = createBatchDelay()
+  const delay = createBatchDelay()
 
   const send = async (batch: PendingItem<Item, Result>[]): Promise<void> => {
     try {
@@ -54,18 +57,19 @@ export function groupCommit<Item, Result>({
     inFlight--
     void flush()
   }
-  return (item) =>
-    new Promise((resolve, reject) => {
-      // An item of a shared transaction may still be rolled back, so it cannot be batched with the items of other callers.
-      if (sharedTransaction()) return void send([{ item, resolve, reject }])
-      waiting.push({ item, resolve, reject })
-      pace.count()
-      if (isFlushScheduled) return
+  return (item) => {
+    // An item of a shared transaction may still be rolled back, so it cannot be batched with the items of other callers.
+    if (sharedTransaction()) return new Promise((resolve, reject) => void send([{ item, resolve, reject }]))
+    const done = new Promise<Result>((resolve, reject) => void waiting.push({ item, resolve, reject }))
+    delay.track(runOf(item), done)
+    if (!isFlushScheduled) {
       isFlushScheduled = true
-      const waitMs = pace.waitMs()
+      const waitMs = delay.waitMs()
       if (waitMs > 0) setTimeout(() => void flush(), waitMs)
       else setImmediate(() => void flush())
-    })
+    }
+    return done
+  }
 }
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)

@@ -41,6 +41,7 @@ export function createJournal(workersUrl: string, connections = 2): Journal {
   const observe = groupCommit<JournalRequest & { deployment: Hex; hash: Hex; said: string }, Observed>({
     write: (requests) => callBatch('observe_all', requests),
     orderOf,
+    runOf: ({ run }) => run,
   })
   const sign = groupCommit<JournalRequest & { setHash: Hex; signed: Parameters<Journal['sign']>[3] }, Signed>({
     async write(requests) {
@@ -56,6 +57,7 @@ export function createJournal(workersUrl: string, connections = 2): Journal {
       })
     },
     orderOf,
+    runOf: ({ run }) => run,
   })
   return {
     async observe(deployment, observation, atMs) {

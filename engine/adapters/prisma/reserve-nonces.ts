@@ -29,23 +29,23 @@ const MAX_BATCH_SIZE = 32
  * because signing is slow and other engines need nonces too. A transaction is always stored before it is broadcast.
  */
 export function createReserve(sql: Sql): (reservation: Reservation) => Promise<TxRecord | null> {
-  const accounts = new Map<string, (waiting: PendingReservation) => void>()
+  const accounts = new Map<string, ReturnType<typeof createAccountQueue>>()
   return (reservation) => {
     const { chain, address } = reservation
     const key = `${chain}/${address}`
     const enqueue = accounts.get(key) ?? createAccountQueue(sql, chain, address)
     accounts.set(key, enqueue)
-    return new Promise((resolve, reject) => enqueue({ reservation, resolve, reject }))
+    return enqueue(reservation)
   }
 }
 
 const orderOf = ({ reservation: { settlement, ref } }: PendingReservation): string => settlement?.run ?? ref
 
-function createAccountQueue(sql: Sql, chain: string, address: Reservation['address']): (one: PendingReservation) => void {
+function createAccountQueue(sql: Sql, chain: string, address: Reservation['address']) {
   let waiting: PendingReservation[] = []
   let isBusy = false
   let next: number | undefined
-  const pace = createBatchDelay()
+  const delay = createBatchDelay()
 
   async function drainQueue() {
     while (waiting.length > 0) {
@@ -106,14 +106,18 @@ function createAccountQueue(sql: Sql, chain: string, address: Reservation['addre
     return row.next
   }
 
-  return (one) => {
-    waiting.push(one)
-    pace.count()
-    if (isBusy) return
-    isBusy = true
-    const waitMs = pace.waitMs()
-    if (waitMs > 0) setTimeout(() => void drainQueue(), waitMs)
-    else setImmediate(() => void drainQueue())
+  return (reservation: Reservation) => {
+    const done = new Promise<TxRecord | null>((resolve, reject) => {
+      waiting.push({ reservation, resolve, reject })
+    })
+    delay.track(reservation.settlement?.run ?? reservation.ref, done)
+    if (!isBusy) {
+      isBusy = true
+      const waitMs = delay.waitMs()
+      if (waitMs > 0) setTimeout(() => void drainQueue(), waitMs)
+      else setImmediate(() => void drainQueue())
+    }
+    return done
   }
 }
 
