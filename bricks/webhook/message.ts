@@ -3,7 +3,7 @@ import { type Delivery, Fault, type Json, secretNames, type Value } from '../kit
 import { base64Bytes, hexBytes } from './bytes'
 import type { WebhookConfig } from './config'
 import { readBody, readPayload } from './payload'
-import { isSignedBy, isTaggedWith, messageName, publicKeyOf } from './signature'
+import { isTaggedWith, messageName, verifierOf } from './signature'
 import { type HeaderPart, idInBody, idInHeaders, type SignedParts, type Signing, signedBytes, textsAt } from './signing'
 import { bodiesOf, signingOf } from './ways'
 import { takeWord } from './word'
@@ -109,8 +109,8 @@ function proofOf(
   const { scheme } = signing
   if (scheme === 'word') return () => false
   if (scheme !== 'hmac') {
-    const key = publicKeyOf(scheme, publicKey)
-    return (signature) => isSignedBy(scheme, key, message, signature)
+    const isValid = verifierOf(scheme, publicKey)
+    return (signature) => isValid(message, signature)
   }
   if (secret === undefined) return () => false
   const key = keyOf(signing, secret)

@@ -6,14 +6,15 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { Fault } from '../kit'
 import { bytesOf, sameBytes } from './bytes'
+import { createEd25519Verifier, type Verify } from './ed25519'
 
-/** How a sender proves itself: a signature that every worker checks, or a shared secret that only the gateway knows. */
+/** How a sender authenticates: a signature that every worker checks, or a shared secret that only the gateway knows. */
 export const SCHEMES = ['ed25519', 'secp256k1', 'p256', 'hmac'] as const
 export type Scheme = (typeof SCHEMES)[number]
 
 type PublicScheme = Exclude<Scheme, 'hmac'>
 
-/** What stands before the key in a SubjectPublicKeyInfo (RFC 5280), as hex: RFC 8410 for Ed25519, RFC 5480 for the others. */
+/** The bytes before the key in a SubjectPublicKeyInfo (RFC 5280), as hex: RFC 8410 for Ed25519, RFC 5480 for the others. */
 const ENVELOPES: Readonly<Record<PublicScheme, string>> = {
   ed25519: '302a300506032b6570032100',
   secp256k1: '3056301006072a8648ce3d020106052b8104000a034200',
@@ -40,20 +41,37 @@ export function publicKeyOf(scheme: PublicScheme, text: string): Uint8Array {
   )
 }
 
-/** The name of a message: the same for each copy of it, whatever its signature. */
+/** A message’s deduplication key, which does not depend on its signature. */
 export const messageName = (message: Uint8Array): string => `0x${bytesToHex(sha256(message))}`
 
-/** Whether a signature (hex or base64; for ECDSA also DER) is the key’s over SHA-256 of the message, or over the message for Ed25519. */
-export function isSignedBy(scheme: PublicScheme, key: Uint8Array, message: Uint8Array, signature: string): boolean {
-  const bytes = bytesOf(signature)
-  if (!bytes) return false
-  try {
-    if (scheme === 'ed25519') return ed25519.verify(bytes, message, key, { zip215: false })
-    // Messages are told apart by what they say, so a second valid signature of one is no second message.
-    return { secp256k1, p256 }[scheme].verify(bytes, message, key, { lowS: false, format: bytes.length === 64 ? 'compact' : 'der' })
-  } catch {
-    return false
+const MAX_CACHED_KEYS = 1_000
+const verifiers = new Map<string, Verify>()
+
+/**
+ * Returns a function that checks a signature (hex or base64; for ECDSA also DER) over SHA-256 of a message, or over the message itself for
+ * Ed25519. Parsed keys are cached, because parsing one costs more than verifying with it.
+ * @throws {Fault} `bad_public_key`.
+ */
+export function verifierOf(scheme: PublicScheme, publicKey: string): (message: Uint8Array, signature: string) => boolean {
+  const cacheKey = `${scheme}/${publicKey}`
+  const verify = verifiers.get(cacheKey) ?? createVerifier(scheme, publicKeyOf(scheme, publicKey))
+  if (verifiers.size >= MAX_CACHED_KEYS && !verifiers.has(cacheKey)) verifiers.clear()
+  verifiers.set(cacheKey, verify)
+  return (message, signature) => {
+    const bytes = bytesOf(signature)
+    try {
+      return bytes !== undefined && verify(bytes, message)
+    } catch {
+      return false
+    }
   }
+}
+
+function createVerifier(scheme: PublicScheme, key: Uint8Array): Verify {
+  if (scheme === 'ed25519') return createEd25519Verifier(key)
+  // Messages are deduplicated by content, so a malleated signature cannot start a second run.
+  return (signature, message) =>
+    ({ secp256k1, p256 })[scheme].verify(signature, message, key, { lowS: false, format: signature.length === 64 ? 'compact' : 'der' })
 }
 
 /** HMAC-SHA256 (RFC 2104) of a message under a key. */
