@@ -5,6 +5,9 @@ const SAMPLE_WINDOW_MS = 500
 const MAX_UTILIZATION = 0.7
 const MAX_RATE_LIMIT_WAIT_MS = 500
 
+/** Whether requests wait so long for `PHAT_HOST_RATE` that the engine starts fewer runs. More engines would not help, as they share it. */
+export const isHostLimited = (waitMs: number): boolean => waitMs > MAX_RATE_LIMIT_WAIT_MS
+
 /**
  * Returns a function that reports which resource, if any, is overloaded in this process.
  * @param activeMs For each kind of thread, returns its cumulative busy time, including time spent waiting for a CPU.
@@ -24,7 +27,7 @@ export function watchOverload(
       isCpuBound = now.active.some((ms, index) => ms - (last.active[index] ?? 0) > MAX_UTILIZATION * (now.atMs - last.atMs))
       last = now
     }
-    if (waitMs() > MAX_RATE_LIMIT_WAIT_MS) return 'turns'
+    if (isHostLimited(waitMs())) return 'turns'
     return isCpuBound ? 'processor' : undefined
   }
 }

@@ -26,7 +26,7 @@ export interface HttpOptions {
   limits?: Partial<HttpLimits>
   /** The rate limit for each host, shared by all workers that use the same `turns`. */
   hostRate?: HostRate
-  /** The rate limiter’s state, from `createRateLimitBuffer`. Threads with the same IP address share one. Defaults to a new buffer. */
+  /** The rate limiter’s state, from `shareHostLimits`. Defaults to a new buffer, which limits only this client. */
   turns?: SharedArrayBuffer
   /** Resolves host names. Defaults to `dns.lookup`. */
   resolve?: Resolve
@@ -92,7 +92,10 @@ export function createHttp({
       }
       return takeTurns(bounded, () => send(bounded))
     },
-    close: () => agent.destroy(),
+    close() {
+      limiter.close()
+      return agent.destroy()
+    },
   }
 }
 

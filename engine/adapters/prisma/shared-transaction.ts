@@ -35,6 +35,10 @@ export function inSharedTransaction<Result>(db: PrismaClient, work: () => Promis
   return db.$transaction(run, { timeout: TIMEOUT_MS })
 }
 
+/** Runs `work` so that it does not join the enclosing `inSharedTransaction`. */
+export const outsideSharedTransaction = <Result>(work: () => Result): Result =>
+  sharedTransaction() ? scopes.run({ tx: undefined }, work) : work()
+
 /** Wraps a client so that it uses the shared transaction while there is one, and its own pool otherwise. */
 export const joiningSharedTransaction = (db: PrismaClient): PrismaClient =>
   new Proxy(db, {

@@ -6,6 +6,9 @@ import { connectOrExplain } from './open-connection'
 import { readFacts, type SnapshotFacts } from './snapshot-facts'
 import { columnList, listRelations, prepareForCopy, type Relation } from './tables'
 
+/** Tables that are backed up without rows. An engine stores its tasks for nodes again, and rate limits are outdated within seconds. */
+const TRANSIENT_TABLES = ['node_task', 'host_limit']
+
 /** The structure of a database: its applied migrations, its tables’ columns and its sequences’ values. */
 export interface Layout {
   migrations: string[]
@@ -42,8 +45,7 @@ export async function openSnapshot(databaseUrl: string, migrationsDir: string): 
       facts: await readFacts(client, tables),
       *tables() {
         for (const { name, sql, columns } of tables) {
-          // Tasks for nodes are transient, and an engine stores them again.
-          const source = name === 'node_task' ? `(select from ${sql} where false)` : `${sql} (${columnList(columns)})`
+          const source = TRANSIENT_TABLES.includes(name) ? `(select from ${sql} where false)` : `${sql} (${columnList(columns)})`
           // A reader that stops halfway has no error listener left when the connection closes, and the error would crash the process.
           const text = client.query(copyTo(`copy ${source} to stdout`)).on('error', () => {})
           yield { name, text }
