@@ -1,6 +1,6 @@
 /** What server code uses of the engine besides `openEngine`. Import it from engine/server.ts. */
 
-export { createHttp, createRateLimitBuffer } from './adapters/http'
+export { createHttp } from './adapters/http'
 export { placeSchema as chainPlaceSchema, type WatchCursor as ChainPlace } from './chain-watch/place'
 export { type ChainLog, type ChainReader, readerOf as chainReaderOf } from './chain-watch/reader'
 export { createLogSearch, type LogSearch } from './chain-watch/search-logs'

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import type { CallerAnswer, Greeting } from '../bricks/kit'
+import type { HttpOptions } from './adapters/http'
 import type { NodeEndpoint } from './adapters/nodes/endpoint'
 import type { Bundle } from './bundle/bundle'
 import type { SignedAct } from './deploy/act'
@@ -46,6 +47,8 @@ export interface Engine
     OperatorCases,
     SampleCases {
   readonly settings: EngineSettings
+  /** The options with which `createHttp` keeps to the rate limits for hosts that all processes of the database share. */
+  readonly hostLimits: Pick<HttpOptions, 'turns' | 'hostRate'>
   /** The target chains, for reading only. Entries are added and removed as the chain settings change. */
   readonly chains: ReadonlyMap<string, Chain>
   /** The Substrate chains, which are never in `chains`. */

@@ -5,7 +5,7 @@ import { bricks } from '../bricks'
 import { Fault } from '../bricks/kit'
 import { systemClock } from './adapters/clock/system-clock'
 import { createEvmChain, withChainReads } from './adapters/evm'
-import { createHttp } from './adapters/http'
+import { createHttp, hostRateOf, shareHostLimits } from './adapters/http'
 import { createNodeEndpoint } from './adapters/nodes/endpoint'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
@@ -87,6 +87,8 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const gate = createMessageGate(runs)
   const followed = followChains(settings, store, vault)
   const nodes = createNodeFetch(settings.allow)
+  const { turns, close: closeHostLimits } = shareHostLimits(store, { hasLeases: false })
+  const hostLimits = { turns, hostRate: hostRateOf(settings.requestsPerHost) }
   const chains = new Map<string, Chain>()
   const substrateChains = new Map<string, SubstrateChain>()
   // These chains are only used for reading, so they get a throwaway relayer key that never pays for anything.
@@ -119,6 +121,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     settings,
     chains,
     substrateChains,
+    hostLimits,
     followChains: followed.follow,
     withChainReads: (http, time) => withChainReads(http, { nodes: followed.now().readable, clock: time, fetch: nodes.fetch }),
     instance,
@@ -131,6 +134,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
       running = undefined
       await (await ending?.catch(() => undefined))?.stop()
       await Promise.all([bell.close(), known.close(), followed.close(), nodeEndpoint.close()])
+      closeHostLimits()
       await store.close()
     },
     gatekeepers: () => store.gatekeepers(),
@@ -172,7 +176,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     deleteSecret: (owner, name) => secrets.deleteSecret(owner, name).finally(known.forgetEverywhere),
     ...retentionCases(cases, settings.retention),
     ...noticeCases(cases, vault),
-    ...modelCases(cases, vault, () => createHttp({ clock, allow: mayReach })),
+    ...modelCases(cases, vault, () => createHttp({ clock, allow: mayReach, ...hostLimits })),
     ...budgetCases(cases),
     ...operators,
     ...sampleCases(store),

@@ -37,6 +37,15 @@ export function isLocal(): boolean {
   }
 }
 
+/** The options with which `createHttp` shares the installation’s rate limits for hosts. Until it is set up, each client has its own. */
+export function hostLimits(): Engine['hostLimits'] {
+  try {
+    return installation().hostLimits
+  } catch {
+    return {}
+  }
+}
+
 /** Lets a dry run read the installation’s chains; none while it is not set up, which a workflow that reads one then says. */
 export function lendChains(http: ReturnType<typeof createHttp>, clock: { nowMs(): number }): ReturnType<typeof createHttp> {
   try {

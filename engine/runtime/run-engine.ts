@@ -16,6 +16,8 @@ import type { RuntimeWorld } from './world'
 export interface RunningEngine {
   /** Stops the engine after its active runs have finished the work in progress. */
   stop(): Promise<void>
+  /** Whether the engine currently starts fewer runs because requests wait for `PHAT_HOST_RATE`, which all engines share. */
+  isHostLimited?(): boolean
   /** The RPC requests that the engine and its workers made in the last minute, by chain and host. */
   nodeFigures?(): Promise<{ chain: string; host: string; asked: number; failed: number; problem: string | null }[]>
 }

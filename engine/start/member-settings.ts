@@ -16,9 +16,9 @@ export interface MemberSettings {
   demoMarket: boolean
   /** The `host:port` addresses that are exempt from the SSRF guard. */
   allow: string[]
-  /** The per-host request rate limit for all threads together. Defaults to the HTTP adapter’s own rate. */
-  hostRate?: HostRate
-  /** The rate limiter’s state, shared between the threads. */
+  /** The per-host request rate limit for all processes together. */
+  hostRate: HostRate
+  /** The rate limiter’s state, shared between the threads. The main thread leases its tokens from the database. */
   turns: SharedArrayBuffer
   faults: FaultPlan
   lagMs?: number

@@ -22,7 +22,7 @@ export function openMembers(settings: MemberSettings, clock: Clock) {
     demoMarket: settings.demoMarket,
     allow: ssrfExemptionFor(settings.allow),
     turns: settings.turns,
-    ...(settings.hostRate ? { hostRate: settings.hostRate } : {}),
+    hostRate: settings.hostRate,
   })
   const { fetch, know, figures } = createNodeFetch(settings.allow)
   const journal = createJournal(settings.workersUrl)

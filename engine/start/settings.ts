@@ -35,8 +35,8 @@ export interface EngineSettings {
   /** The private `host:port` addresses that workers may reach despite the SSRF guard. */
   allow: string[]
   /**
-   * The rate limit per host, in requests per second, shared by all workers of this engine. Bursts may be twice as large. When absent, each
-   * thread has its own limit.
+   * The rate limit per host, in requests per second, shared by all processes of the database. Bursts may be twice as large. Defaults to
+   * 100.
    */
   requestsPerHost?: number
   /** Per-minute limits on runs that are not started by a schedule. Unlimited when absent. */

@@ -2,7 +2,7 @@ import { performance } from 'node:perf_hooks'
 import { setFlagsFromString } from 'node:v8'
 import type { Hex } from 'viem'
 import { createEvmChain, withChainReads } from '../adapters/evm'
-import { createHttp, createRateLimitBuffer, guardedSocket, longestWaitMs } from '../adapters/http'
+import { createHttp, guardedSocket, hostRateOf, longestWaitMs, shareHostLimits } from '../adapters/http'
 import { createMail } from '../adapters/mail'
 import { createNodes } from '../adapters/nodes/create-nodes'
 import { openVault, recoverSigner, signerOf } from '../adapters/vault'
@@ -28,7 +28,7 @@ import { importChainFiles, type KnownChains } from './chains/stored-chains'
 import { checkInstallation, dropMismatchedChains } from './check-installation'
 import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
-import { watchOverload } from './overload'
+import { isHostLimited, watchOverload } from './overload'
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
 
@@ -79,13 +79,13 @@ export async function startEngine(
   syncSubstrateClients(substrateChains, atStart.substrateChains, nodes.fetch)
   const place = { settings, vault, store, clock, log, chains, fetch: nodes.fetch }
   const watcher = await watchRuns(store, metrics)
-  const turns = createRateLimitBuffer()
+  const { turns, close: closeHostLimits } = shareHostLimits(store, { hasLeases: true })
   const workers = startWorkers(memberSettings(settings, atStart, turns), threads, clock)
-  const http = createHttp({ clock, demoMarket, turns, allow: ssrfExemptionFor(allow) })
+  const http = createHttp({ clock, demoMarket, turns, hostRate: hostRateOf(settings.requestsPerHost), allow: ssrfExemptionFor(allow) })
   const readingOf = ({ readable }: KnownChains) => withChainReads(http, { nodes: readable, clock, fetch: nodes.fetch })
   let reading = readingOf(atStart)
   const operatorNodes = createNodes({ store, clock, log, recover: recoverSigner, instance: vault.instance })
-  const close = () => Promise.allSettled([workers.stop(), operatorNodes.stop(), http.close(), watcher.close()])
+  const close = () => Promise.allSettled([workers.stop(), operatorNodes.stop(), http.close(), watcher.close()]).finally(closeHostLimits)
   try {
     // Every thread must be ready before the first run, because a thread starts slowly and members have a deadline. A starting thread only
     // loads code, so the keys, database and chains are checked concurrently.
@@ -147,6 +147,7 @@ export async function startEngine(
     })
     const stalls = startStallMonitor({ store, clock, log, chains: stallSubjectsOf({ followed, nodes }, http, clock) })
     return {
+      isHostLimited: () => isHostLimited(longestWaitMs(turns)),
       nodeFigures: async () => [...nodes.figures(), ...(await workers.askAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
         await Promise.all([engine.stop(), network.stop(), notices.stop(), settingUp.stop(), stalls.stop()])
@@ -166,6 +167,6 @@ function memberSettings(settings: EngineSettings, known: KnownChains, turns: Sha
     ...{ phatDir, workersUrl, chains, substrateChains, homeChain, demoMarket, allow, faults, turns, readable },
     ...(lagMs === undefined ? {} : { lagMs }),
     ...(workerFaults ? { workerFaults: fixedFaults(workerFaults) } : {}),
-    ...(requestsPerHost === undefined ? {} : { hostRate: { perSecond: requestsPerHost, burst: Math.max(1, 2 * requestsPerHost) } }),
+    hostRate: hostRateOf(requestsPerHost),
   }
 }

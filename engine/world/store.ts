@@ -5,6 +5,7 @@ import type { ChainStore } from './chain-store'
 import type { ChainTriggerStore } from './chain-trigger-store'
 import type { DeploymentStore } from './deployment-store'
 import type { HealthStore } from './health-store'
+import type { HostLimitStore } from './host-limit-store'
 import type { MonitorStore } from './monitor-store'
 import type { NetworkStore } from './network-store'
 import type { NoticeStore } from './notice-store'
@@ -58,6 +59,7 @@ export interface Store
     NoticeStore,
     MonitorStore,
     HealthStore,
+    HostLimitStore,
     UsageStore,
     NetworkStore,
     CensusStore,

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { compareDecimals, medianOf, multiply, parseLossless, readDecimal, subtract, writeDecimal } from '@/bricks/kit'
 import { type ExchangeId, exchanges, marketOf, readBy } from '@/bricks/kit/exchanges'
 import { areCoinPricesEnabled, createHttp } from '@/engine/server'
+import { hostLimits } from '../installation'
 
 type Http = ReturnType<typeof createHttp>
 
@@ -83,7 +84,7 @@ async function askOne(http: Http, id: ExchangeId, coin: string) {
 }
 
 const clock = { nowMs: () => Date.now() }
-const prices = createCoinPrices(() => createHttp({ clock }))
+const prices = createCoinPrices(() => createHttp({ clock, ...hostLimits() }))
 
 /** What the coin of a chain costs; null for a local or unknown one, without internet, and where an admin has switched prices off. */
 export async function coinPriceOf(chain: { id: string; local: boolean }, timeoutMs?: number): Promise<string | null> {

@@ -1,6 +1,6 @@
 import { Fault } from '@/bricks/kit'
-import { allowedAddresses, createHttp, createRateLimitBuffer, ssrfExemptionFor } from '@/engine/server'
-import { isLocal, lendChains } from '../installation'
+import { allowedAddresses, createHttp, ssrfExemptionFor } from '@/engine/server'
+import { hostLimits, isLocal, lendChains } from '../installation'
 import type { Job } from '../jobs/protocol'
 import { JOB_TIMEOUT_MS, runJob } from '../jobs/run-job'
 
@@ -11,8 +11,6 @@ const MAX_CONCURRENCY = 4
 /** Far more than any whole workflow needs; a room that one source holds for longer is kept from the others. */
 export const MAX_MS = JOB_TIMEOUT_MS
 let running = 0
-/** All dry runs leave by one address, so that they take turns at a source. */
-const turns = createRateLimitBuffer()
 
 /** What a dry run is lent. */
 export interface Outside {
@@ -69,7 +67,7 @@ function openRoom() {
   if (running >= MAX_CONCURRENCY) throw busy(`${MAX_CONCURRENCY} dry runs are already in progress.`)
   running++
   const clock = { nowMs: () => Date.now() }
-  const http = createHttp({ clock, turns, demoMarket: isLocal(), allow: ssrfExemptionFor(allowedAddresses()) })
+  const http = createHttp({ clock, ...hostLimits(), demoMarket: isLocal(), allow: ssrfExemptionFor(allowedAddresses()) })
   const outside: Outside = { http: lendChains(http, clock), clock }
   return {
     outside,

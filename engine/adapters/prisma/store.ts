@@ -10,6 +10,7 @@ import { hex } from './column-schemas'
 import { createDeploymentStore } from './deployment-store'
 import { openHealthCheck } from './health-check'
 import { createHealthStore } from './health-store'
+import { createHostLimitStore } from './host-limit-store'
 import { createLeaderLocks } from './leader-lock'
 import { listen } from './listen'
 import { openMonitorStore } from './monitor-store'
@@ -51,6 +52,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createNoticeStore(db),
     ...createUsageStore(db),
     ...createHealthStore(db),
+    ...createHostLimitStore(sql),
     ...createNetworkStore(db),
     ...createCensusStore(db),
     ...createWorkerRecordStore(db),

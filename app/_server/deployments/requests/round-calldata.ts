@@ -4,7 +4,7 @@ import type { Beacon } from '@/bricks/kit/drand/beacons'
 import { fetchRound } from '@/bricks/kit/drand/fetch-round'
 import { coordinatorAbi } from '@/bricks/kit/requests/abi'
 import { allowedAddresses, createHttp, createLruCache, ssrfExemptionFor } from '@/engine/server'
-import { isLocal } from '../../installation'
+import { hostLimits, isLocal } from '../../installation'
 import { orOnFault } from './chain-view'
 
 /** Verifying a round blocks the process for tens of milliseconds, so only this many are fetched at a time. The rest follow on later calls. */
@@ -43,7 +43,12 @@ async function loadSignature(beacon: Beacon, round: number, proof: Hex | undefin
 }
 
 async function fetchSignature(beacon: Beacon, round: number): Promise<Hex | null> {
-  const http = createHttp({ clock: { nowMs: () => Date.now() }, demoMarket: isLocal(), allow: ssrfExemptionFor(allowedAddresses()) })
+  const http = createHttp({
+    clock: { nowMs: () => Date.now() },
+    ...hostLimits(),
+    demoMarket: isLocal(),
+    allow: ssrfExemptionFor(allowedAddresses()),
+  })
   fetches++
   try {
     return await fetchRound(beacon, round, { http })
