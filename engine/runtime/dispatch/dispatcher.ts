@@ -1,0 +1,60 @@
+import { quorumOfTerms } from '../../deploy/terms'
+import type { Claims, OpenTaskQueue, RunRecord, TaskQueue } from '../../world'
+import { type RunQueue, startRunQueue } from '../coordinator/run-queue'
+import { loadVersion } from '../runs/load'
+import type { RuntimeWorld } from '../world'
+import { type Leader, startLeader } from './leader'
+import { type DispatcherProblem, describeTemporalProblem, findMismatch } from './problems'
+import { createTaskClaims } from './task-claims'
+
+/** The run queue, together with what supplies it with runs. */
+export interface Dispatcher extends RunQueue {
+  /** Returns why this engine gets no runs, or else how the engines disagree, if they do. */
+  problem(): Promise<DispatcherProblem | undefined>
+}
+
+/** Starts executing due runs: those that a task queue delivers if one is given, and otherwise those that this engine claims itself. */
+export async function startDispatcher(world: RuntimeWorld, openTaskQueue?: OpenTaskQueue): Promise<Dispatcher> {
+  const mismatch = async () => findMismatch(await world.store.dispatchers())
+  if (!openTaskQueue) return { ...startRunQueue(world, await world.store.join()), problem: mismatch }
+
+  const { clock, store, log } = world
+  let queue: TaskQueue | undefined
+  let leader: Leader | undefined
+  let runQueue: RunQueue | undefined
+  let claims: Claims
+  const session = store.openDispatchSession((run) => leader?.onFinished(run))
+  const tasks = createTaskClaims({ clock, session, allow: (count) => queue?.allow(count), wake: () => runQueue?.kick() })
+  try {
+    queue = await openTaskQueue(tasks.receive)
+    // An engine that has joined without a status counts as a built-in one.
+    await session.announce(queue.status())
+    claims = await store.join()
+  } catch (error) {
+    await Promise.allSettled([queue?.close(), session.close()])
+    throw error
+  }
+
+  async function shareOf({ deploymentId, version }: RunRecord) {
+    const { terms } = await loadVersion(world, deploymentId, version)
+    return { stakePha: terms.stakePha, members: quorumOfTerms(terms).n }
+  }
+  leader = startLeader({ clock, claims, session, queue, shareOf, log })
+  runQueue = startRunQueue(world, tasks)
+
+  return {
+    kick: leader.kick,
+    async problem() {
+      const { problem } = queue.status()
+      return problem ? describeTemporalProblem(problem) : mismatch()
+    },
+    async stop() {
+      leader.resign()
+      queue.drain()
+      tasks.drain()
+      await runQueue.stop()
+      await leader.stop()
+      await Promise.all([claims.close().finally(session.close), queue.close()])
+    },
+  }
+}
