@@ -1,8 +1,9 @@
 import { Fault } from '../../bricks/kit'
-import type { Http } from '../world'
+import type { Http, OpenTaskQueue } from '../world'
 import { startChainTriggers } from './chain-triggers/follow-chains'
-import { startRunQueue } from './coordinator/run-queue'
 import { watchDestinations } from './destinations'
+import { startDispatcher } from './dispatch/dispatcher'
+import type { DispatcherProblem } from './dispatch/problems'
 import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
@@ -16,6 +17,8 @@ import type { RuntimeWorld } from './world'
 export interface RunningEngine {
   /** Stops the engine after its active runs have finished the work in progress. */
   stop(): Promise<void>
+  /** Returns why this engine gets no runs, or else how the engines disagree about the dispatcher, if they do. */
+  dispatcherProblem?(): Promise<DispatcherProblem | undefined>
   /** Whether the engine currently starts fewer runs because requests wait for `PHAT_HOST_RATE`, which all engines share. */
   isHostLimited?(): boolean
   /** The RPC requests that the engine and its workers made in the last minute, by chain and host. */
@@ -25,18 +28,27 @@ export interface RunningEngine {
 /** A running engine that can be notified when `world.chains` has changed. */
 export interface FollowingEngine extends RunningEngine {
   followChains(): void
+  dispatcherProblem(): Promise<DispatcherProblem | undefined>
 }
 
 /**
  * Starts the engine’s loops: the run queue, the scheduler, chain triggers, transaction monitors, handovers, pruning, usage and uptime. Any number of
  * processes may run these loops on one database. `http` is used only to evaluate triggers; workers fetch every attested value themselves.
- * @throws {Fault} `chain_replaced` or `chain_unreachable`, before any loop is started.
+ * With `openTaskQueue`, runs reach this engine through that queue instead of the built-in dispatcher.
+ * @throws {Fault} `chain_replaced`, `chain_unreachable` or a fault of `openTaskQueue`, before any loop is started.
  */
-export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http: Http): Promise<FollowingEngine> {
+export async function runEngine(
+  given: Omit<RuntimeWorld, 'kick' | 'sent'>,
+  http: Http,
+  openTaskQueue?: OpenTaskQueue,
+): Promise<FollowingEngine> {
   const world: RuntimeWorld = { ...given, sent: new Map(), kick: (chain) => watchers.kick(chain) }
   const watchers = watchDestinations(world)
   await watchers.open()
-  const runQueue = startRunQueue(world, await world.store.join())
+  const dispatcher = await startDispatcher(world, openTaskQueue).catch(async (error: unknown) => {
+    await watchers.stop()
+    throw error
+  })
   const scheduler = startScheduler({ ...world, http })
   const chainTriggers = startChainTriggers(world, http)
   const pruning = startPruning(world)
@@ -52,7 +64,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
       handovers.kick()
       for (const chain of world.substrateChains.keys()) watchers.kick(chain)
     }),
-    world.store.listen('phat_runs', runQueue.kick),
+    world.store.listen('phat_runs', dispatcher.kick),
     world.store.listen('phat_pushes', (push) => {
       if (push !== '')
         pushTransaction(world, push).catch((error: unknown) => world.log(`Pushing a transaction: ${Fault.from(error).message}`))
@@ -62,6 +74,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
   chainTriggers.kick()
   return {
     followChains: watchers.follow,
+    dispatcherProblem: dispatcher.problem,
     async stop() {
       await Promise.all([
         ...unlisten.map((end) => end()),
@@ -71,7 +84,7 @@ export async function runEngine(given: Omit<RuntimeWorld, 'kick' | 'sent'>, http
         usageCounter.stop(),
         uptimeSampler.stop(),
         handovers.stop(),
-        runQueue.stop(),
+        dispatcher.stop(),
       ])
       await watchers.stop()
     },

@@ -44,6 +44,22 @@ export const installationCodes: CodeGroup = {
       cause: 'The web app is running without the settings that the engine’s setup creates.',
       remedy: 'Run npx phat start, which sets up whatever is missing.',
     },
+    temporal_sdk_missing: {
+      title: 'Temporal’s SDK is not installed',
+      cause:
+        'TEMPORAL_ADDRESS is set, but the optional packages @temporalio/worker and @temporalio/client are missing, too old or damaged.',
+      remedy: 'Install them with the command in the message, or unset TEMPORAL_ADDRESS to use the built-in dispatcher.',
+    },
+    temporal_unreachable: {
+      title: 'Temporal is not responding',
+      cause: 'The server is down or overloaded, or TEMPORAL_ADDRESS or the TLS settings are wrong. The engine’s log has the details.',
+      remedy: 'Start the server or correct the settings. Runs wait in the database, and none is lost.',
+    },
+    dispatcher_mismatch: {
+      title: 'The engines disagree about the dispatcher',
+      cause: 'Some engines use Temporal and others do not, or they use different servers or namespaces. Runs continue meanwhile.',
+      remedy: 'Give every engine the same TEMPORAL_ADDRESS and TEMPORAL_NAMESPACE, and restart those that differ.',
+    },
     not_set_up: {
       title: 'The database is not initialised',
       cause: 'No engine has been started with this database yet.',

@@ -43,7 +43,8 @@ export function loadSdk(from: string = import.meta.filename): Sdk {
   const versions = PACKAGES.map((name) => String(require(`${name}/package.json`).version))
   const [major, minor = 0] = versions[0]?.split('.').map(Number) ?? []
   if (new Set(versions).size > 1) throw fault(`has different versions of ${PACKAGES.join(' and ')}: ${versions.join(' and ')}`)
-  if (major !== 1 || minor < MIN_MINOR_VERSION) throw fault(`has version ${versions[0]}, and 1.${MIN_MINOR_VERSION} or a later 1.x is needed`)
+  if (major !== 1 || minor < MIN_MINOR_VERSION)
+    throw fault(`has version ${versions[0]}, and 1.${MIN_MINOR_VERSION} or a later 1.x is needed`)
   try {
     const activity = createRequire(require.resolve('@temporalio/worker'))('@temporalio/activity')
     return { worker: require('@temporalio/worker'), client: require('@temporalio/client'), activity }

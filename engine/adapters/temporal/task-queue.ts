@@ -183,7 +183,11 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
             startToCloseTimeout: MAX_TASK_MS,
             retry: { initialInterval: 200, maximumInterval: 2_000 },
             // A fairness key has at most 64 bytes, which leaves no room for the prefix 0x.
-            priority: { priorityKey: isUrgent ? URGENT_PRIORITY : NORMAL_PRIORITY, fairnessKey: deployment.slice(2), fairnessWeight: weight },
+            priority: {
+              priorityKey: isUrgent ? URGENT_PRIORITY : NORMAL_PRIORITY,
+              fairnessKey: deployment.slice(2),
+              fairnessWeight: weight,
+            },
           }),
         )
         rejecting = undefined

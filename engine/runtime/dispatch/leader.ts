@@ -88,7 +88,12 @@ export function startLeader({ clock, claims, session, queue, shareOf, log }: Lea
     for (const run of runs) {
       // The engine that gets the run reports why its terms cannot be loaded.
       const share = await shareOf(run).catch((): Share => ({ stakePha: 100, members: 1 }))
-      handovers.set(run.id, { task: ranking.taskOf(run, share, clock.nowMs()), members: share.members, isStarted: false, addAtMs: claimedMs })
+      handovers.set(run.id, {
+        task: ranking.taskOf(run, share, clock.nowMs()),
+        members: share.members,
+        isStarted: false,
+        addAtMs: claimedMs,
+      })
     }
     return runs.length
   }

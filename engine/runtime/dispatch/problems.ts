@@ -10,7 +10,8 @@ export interface DispatcherProblem {
 const TEMPORAL_PROBLEMS: Record<TemporalProblemCode, Omit<DispatcherProblem, 'code'>> = {
   temporal_unreachable: {
     problem: 'Temporal is not responding.',
-    remedy: 'Check that it is running, and that TEMPORAL_ADDRESS and the TLS settings are correct. Runs wait in the database until it is back.',
+    remedy:
+      'Check that it is running, and that TEMPORAL_ADDRESS and the TLS settings are correct. Runs wait in the database until it is back.',
   },
   temporal_denied: {
     problem: 'Temporal denies access.',
