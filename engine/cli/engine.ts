@@ -1,29 +1,35 @@
+import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { Fault } from '../../bricks/kit'
-import { UnusableDatabaseError } from '../adapters/prisma/check-database'
 import { connectOrExplain } from '../adapters/prisma/open-connection'
 import { checkWorkersRole } from '../adapters/prisma/workers-role'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
 import { startEngine } from '../start/start-engine'
 import { restoreMarkerPath } from '../supervisor/data-dir'
 import { recordEngineVariables } from '../supervisor/required-variables'
+import { type Backlog, watchBacklog } from '../telemetry/backlog'
 import { createEngineMetrics } from '../telemetry/engine-metrics'
 import { openEnginePort } from '../telemetry/engine-port'
-import { checkLogSettings, log, logsJson, warn } from '../telemetry/log'
+import { checkLogSettings, log, warn } from '../telemetry/log'
 import type { RunWatcher } from '../world'
 import { type Command, EXIT } from './command'
+import { exitWithError } from './exit-with-error'
+import { followMigrations } from './follow-migrations'
 import { withRunningParts, workersUrlIn } from './local-parts'
 import { stopSignal } from './stop-signal'
 
-const help = `Usage: phat engine
+const help = `Usage: phat engine [--follow-migrations]
 
 Runs the engine: the scheduler, the workers and settlement. Any number of engines can share one database.
 SIGTERM or Ctrl-C drains it: it starts no new runs, finishes those in progress, and exits. A second signal exits immediately.
 On another machine, first run “phat restore” on a file from “phat pack-engine” to install the keys and addresses.
 It finds the database and the chain of a running “phat start” through PHAT_DIR.
+
+Options:
+  --follow-migrations    wait until the database is migrated, and drain and exit when “phat migrate” is about to change it
 
 Environment:
   DATABASE_URL           a migrated Postgres database
@@ -43,32 +49,30 @@ Environment:
   PHAT_NETWORK_BLOCK_MS  the block time of the simulated network (default: 12000)
   PHAT_KEEP_DETAILS      how long run details are stored, such as “30 days” (default: the value in Settings)`
 
-/** `phat engine`: runs until told to stop. */
+/** `phat engine`: runs until it receives a stop signal. */
 export const command: Command = {
   help,
   async run(args) {
-    parseArgs({ args, options: {} })
+    const { values } = parseArgs({ args, options: { 'follow-migrations': { type: 'boolean', default: false } } })
     checkLogSettings()
     try {
       await defaultToRunningParts(process.env)
-      await checkBrought()
-      await runUntilStopped()
+      await checkKeysAndDatabase()
+      await runUntilStopped(values['follow-migrations'])
     } catch (error) {
-      if (!logsJson()) throw error
-      const { code, message, remedy } = Fault.from(error)
-      log('error', `${message} ${remedy}`, { code, stack: code === 'internal' && error instanceof Error ? error.stack : undefined })
-      return EXIT.refused
+      exitWithError(error)
     }
-    // Idle connections of libraries would hold the process for a while.
+    // Idle connections in libraries would delay the exit.
     process.exit(EXIT.ok)
   },
 }
 
-async function runUntilStopped(): Promise<void> {
+async function runUntilStopped(followsMigrations: boolean): Promise<void> {
   let engine: Engine | undefined
   let isDraining = false
-  const metrics = createEngineMetrics()
-  // Before the engine: one that waits for its chain is alive, and must not be restarted for it.
+  let backlog: Backlog | undefined
+  const metrics = createEngineMetrics(async () => backlog?.read())
+  // The port opens first, so that an engine that waits for its chain or a migration passes its liveness probe.
   const port = await openEnginePort(
     {
       state: () => (isDraining ? 'draining' : engine ? 'running' : 'starting'),
@@ -80,10 +84,15 @@ async function runUntilStopped(): Promise<void> {
     process.env.ENGINE_PORT || '0',
   )
   try {
+    const migration = new AbortController()
+    // An engine that is still starting has no runs to finish.
+    if (followsMigrations) await followMigrations(settingsFromEnv().databaseUrl, () => (engine ? migration.abort() : process.exit(EXIT.ok)))
     engine = await startOnceChainAnswers(metrics)
+    const { isHostLimited } = await engine.start()
+    backlog = watchBacklog({ tallies: engine.tallies, isHostLimited: () => isHostLimited?.() ?? false })
     recordEngineVariables(settingsFromEnv().phatDir, process.env)
     log('notice', `The engine runs; its health is at ${port.url}/health`)
-    await stopSignal()
+    await Promise.race([stopSignal(), once(migration.signal, 'abort')])
     isDraining = true
     log(
       'notice',
@@ -104,27 +113,23 @@ async function defaultToRunningParts(env: NodeJS.ProcessEnv): Promise<void> {
   env.WORKERS_DATABASE_URL ||= (await workersUrlIn(path.resolve(env.PHAT_DIR || '.phat'), DATABASE_URL)) ?? DATABASE_URL
 }
 
-/** An engine elsewhere makes no keys of its own, and says plainly what it was not given. */
-async function checkBrought(): Promise<void> {
+/** Checks that the key file exists, because an engine must never generate its own, and that both database roles can connect. */
+async function checkKeysAndDatabase(): Promise<void> {
   const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
   if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoreMarkerPath(phatDir)))
     throw new Fault('vault_missing', `${phatDir} does not contain the engine’s keys and settings.`, {
       remedy: 'Run “npx phat pack-engine FILE” on the web app’s machine, then “npx phat restore FILE” here.',
     })
   const { databaseUrl, workersUrl } = settingsFromEnv()
-  try {
-    await (await connectOrExplain(databaseUrl)).end()
-    if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
-  } catch (cause) {
-    throw cause instanceof UnusableDatabaseError ? new Fault('database_down', cause.problem, { remedy: cause.remedy, cause }) : cause
-  }
+  await (await connectOrExplain(databaseUrl)).end()
+  if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
 }
 
-const askAgainMs = 5_000
+const CHAIN_RETRY_MS = 5_000
 
-/** Starts the engine; while the chain that committees are drawn from does not answer, it waits for that. */
+/** Starts the engine, and retries for as long as the first chain is unreachable. */
 async function startOnceChainAnswers(metrics: RunWatcher): Promise<Engine> {
-  for (let told = ''; ; ) {
+  for (let lastMessage = ''; ; ) {
     const engine = openEngine(settingsFromEnv(), { run: (...given) => startEngine(...given, metrics) })
     try {
       await engine.start()
@@ -133,11 +138,11 @@ async function startOnceChainAnswers(metrics: RunWatcher): Promise<Engine> {
       await engine.close()
       const { code, message, remedy } = Fault.from(error)
       if (code !== 'chain_unreachable') throw error
-      // A blank line shows whoever started this that it is not stuck.
-      if (message === told) console.error('')
+      // A blank line is a heartbeat for the supervisor.
+      if (message === lastMessage) console.error('')
       else warn(`${message} ${remedy} The engine starts as soon as it responds.`)
-      told = message
+      lastMessage = message
     }
-    await sleep(askAgainMs)
+    await sleep(CHAIN_RETRY_MS)
   }
 }

@@ -27,6 +27,8 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   funds: { summary: 'List the balances of the gas accounts, or withdraw from them', load: () => import('./funds') },
   secrets: { summary: 'Rotate the key that encrypts the owners’ secrets', load: () => import('./secrets') },
   engine: { summary: 'Run the engine process (needs a database and a chain)', load: () => import('./engine') },
+  web: { summary: 'Run the web app alone (needs a migrated database)', load: () => import('./web') },
+  migrate: { summary: 'Apply pending database migrations, and exit', load: () => import('./migrate') },
   operators: { summary: 'List, add or remove the operators whose nodes may connect', load: () => import('./operators') },
   node: { summary: 'Run a committee member on your own machine, as an operator', load: () => import('./node') },
   'pack-engine': { summary: 'Export the keys and settings for a remote engine to an encrypted file', load: () => import('./pack-engine') },
@@ -35,7 +37,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
 }
 
 /** Commands that work on an installation, and take the variables that its data folder keeps. */
-const ON_INSTALLATION = ['start', 'setup', 'admin', 'funds', 'secrets', 'operators', 'engine', 'pack-engine', 'backup']
+const ON_INSTALLATION = ['start', 'setup', 'admin', 'funds', 'secrets', 'operators', 'engine', 'web', 'migrate', 'pack-engine', 'backup']
 
 function usage(): string {
   const width = Math.max(...Object.keys(COMMANDS).map((name) => name.length))

@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Client } from 'pg'
-import { checkDatabase } from './check-database'
+import { checkDatabase, UnusableDatabaseError } from './check-database'
 import { connectOrCreate } from './open-connection'
 
 // The advisory lock that Prisma’s schema engine uses, so that the Prisma CLI and this migration runner exclude each other.
@@ -49,19 +49,36 @@ function checkHistory(migrations: readonly Migration[], applied: readonly Applie
   for (const { migration_name: name, checksum, finished_at: finishedAt } of applied) {
     const sql = known.get(name)
     if (finishedAt === null) {
-      throw new Error(
-        `Migration ${name} began on this database and failed. Repair what it left, then run "npm run prisma -- migrate resolve --rolled-back ${name}".`,
+      throw new UnusableDatabaseError(
+        `Migration ${name} began on this database and failed.`,
+        `Repair what it left, then run "npm run prisma -- migrate resolve --rolled-back ${name}".`,
       )
     }
     if (sql === undefined) {
-      throw new Error(`The database has migration ${name}, which this version does not know. Upgrade to the version that wrote the data.`)
+      throw new UnusableDatabaseError(
+        `The database has migration ${name}, which this version does not know.`,
+        'Upgrade to the version that wrote the data.',
+      )
     }
     if (checksum !== sha256(sql) && checksum !== sha256(sql.replaceAll('\n', '\r\n'))) {
-      throw new Error(
-        `Migration ${name} was changed after it was applied. Restore prisma/migrations/${name}, and put the change in a new migration.`,
+      throw new UnusableDatabaseError(
+        `Migration ${name} was changed after it was applied.`,
+        `Restore prisma/migrations/${name}, and put the change in a new migration.`,
       )
     }
   }
+}
+
+/** Returns the migrations that the database lacks, oldest first. @throws if its history does not match `migrations`. */
+export async function findPendingMigrations(client: Client, migrations: readonly Migration[]): Promise<Migration[]> {
+  const history = await client.query(`select where to_regclass('_prisma_migrations') is not null`)
+  if (history.rowCount === 0) return [...migrations]
+  const { rows } = await client.query<Applied>(
+    'select migration_name, checksum, finished_at from _prisma_migrations where rolled_back_at is null',
+  )
+  checkHistory(migrations, rows)
+  const done = new Set(rows.map((row) => row.migration_name))
+  return migrations.filter(({ name }) => !done.has(name))
 }
 
 /** Whether a Postgres error is transient, by its SQLSTATE class: a conflict (40), exhausted resources (53) or a shutdown (57). */
@@ -95,12 +112,18 @@ async function apply(client: Client, { name, sql }: Migration) {
   }
 }
 
+interface MigrateOptions {
+  migrationsDir: string
+  /** Runs before the first migration, and only if one is pending. Locks that it takes on `session` are held until all are applied. */
+  beforeApply?: (session: Client) => Promise<void>
+}
+
 /**
  * Applies all pending migrations. Each runs in its own transaction, so it must not contain a statement that Postgres forbids in one. The
  * history table and the lock are those of Prisma Migrate, so the Prisma CLI can be used on the same database at any time.
  * @returns the names of the migrations that this call applied, oldest first.
  */
-export async function applyMigrations(databaseUrl: string, { migrationsDir }: { migrationsDir: string }): Promise<string[]> {
+export async function applyMigrations(databaseUrl: string, { migrationsDir, beforeApply }: MigrateOptions): Promise<string[]> {
   const migrations = await readMigrations(migrationsDir)
   const client = await connectOrCreate(databaseUrl)
   try {
@@ -109,12 +132,8 @@ export async function applyMigrations(databaseUrl: string, { migrationsDir }: { 
     await client.query('select pg_advisory_lock($1)', [MIGRATION_LOCK])
     await checkDatabase(client, migrations)
     await client.query(HISTORY)
-    const { rows } = await client.query<Applied>(
-      'select migration_name, checksum, finished_at from _prisma_migrations where rolled_back_at is null',
-    )
-    checkHistory(migrations, rows)
-    const done = new Set(rows.map((row) => row.migration_name))
-    const missing = migrations.filter(({ name }) => !done.has(name))
+    const missing = await findPendingMigrations(client, migrations)
+    if (missing.length > 0) await beforeApply?.(client)
     for (const migration of missing) await apply(client, migration)
     return missing.map(({ name }) => name)
   } finally {

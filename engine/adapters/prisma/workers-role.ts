@@ -1,8 +1,18 @@
+import type { Client } from 'pg'
 import { UnusableDatabaseError } from './check-database'
 import { connect } from './connect'
 import { connectOrExplain } from './open-connection'
 
 const INSUFFICIENT_PRIVILEGE = '42501'
+
+const isForbidden = (error: unknown) => error instanceof Error && 'code' in error && error.code === INSUFFICIENT_PRIVILEGE
+
+/** @param role a quoted identifier */
+async function grantWorkersSchema(owner: Client, role: string): Promise<void> {
+  await owner.query(`grant usage on schema workers to ${role}`)
+  await owner.query(`grant select, insert on all tables in schema workers to ${role}`)
+  await owner.query(`grant usage on all sequences in schema workers to ${role}`)
+}
 
 /**
  * Creates the workers’ database role, or updates it if it exists. The role is named after the database. It can only select and insert in
@@ -18,11 +28,9 @@ export async function provideWorkersRole(databaseUrl: string, password: string):
     const secret = client.escapeLiteral(password)
     const { rowCount } = await client.query('select 1 from pg_roles where rolname = $1', [`${database}_workers`])
     await client.query(`${rowCount === 0 ? 'create' : 'alter'} role ${role} login password ${secret}`)
-    await client.query(`grant usage on schema workers to ${role}`)
-    await client.query(`grant select, insert on all tables in schema workers to ${role}`)
-    await client.query(`grant usage on all sequences in schema workers to ${role}`)
+    await grantWorkersSchema(client, role)
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === INSUFFICIENT_PRIVILEGE) return undefined
+    if (isForbidden(error)) return undefined
     throw error
   } finally {
     await client.end()
@@ -69,4 +77,35 @@ export async function checkWorkersRole(workersUrl: string, ownerUrl?: string): P
       `The role ${role} of WORKERS_DATABASE_URL may not read and add to ${inaccessible.join(', ')}.`,
       `As their owner, run:\n  GRANT USAGE ON SCHEMA workers TO ${role};\n  GRANT SELECT, INSERT ON ALL TABLES IN SCHEMA workers TO ${role};`,
     )
+}
+
+/**
+ * Makes the role that `workersUrl` names usable: creates it if it is missing, and grants it the workers’ privileges. The password of an
+ * existing role is never changed.
+ * @throws {UnusableDatabaseError} if the role still cannot be used.
+ */
+export async function prepareWorkersRole(workersUrl: string, ownerUrl: string): Promise<void> {
+  try {
+    return await checkWorkersRole(workersUrl)
+  } catch (error) {
+    if (!URL.canParse(workersUrl) || new URL(workersUrl).username === '') throw error
+  }
+  const { username, password } = new URL(workersUrl)
+  const name = decodeURIComponent(username)
+  const owner = await connect(ownerUrl)
+  const role = owner.escapeIdentifier(name)
+  try {
+    const { rowCount } = await owner.query('select from pg_roles where rolname = $1', [name])
+    if (rowCount === 0) await owner.query(`create role ${role} login password ${owner.escapeLiteral(decodeURIComponent(password))}`)
+    await grantWorkersSchema(owner, role)
+  } catch (error) {
+    if (!isForbidden(error)) throw error
+    throw new UnusableDatabaseError(
+      `The role ${role} of WORKERS_DATABASE_URL does not exist, and the role of DATABASE_URL may not create it.`,
+      `As the server’s administrator, run:\n  CREATE ROLE ${role} LOGIN PASSWORD '…';`,
+    )
+  } finally {
+    await owner.end()
+  }
+  await checkWorkersRole(workersUrl)
 }
