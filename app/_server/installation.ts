@@ -3,6 +3,13 @@ import { type createHttp, type Engine, openEngine, settingsFromEnv } from '@/eng
 
 const kept = globalThis as { phatEngine?: { key: string; engine: Engine } }
 
+let poolSize = 6
+
+/** Limits this process to one connection in each pool. Call it before `installation`, in a process that serves one request at a time. */
+export function limitToOneConnection(): void {
+  poolSize = 1
+}
+
 const keyOf = ({ DATABASE_URL, PHAT_DIR, CHAIN_RPC_URL }: NodeJS.ProcessEnv): string =>
   JSON.stringify([DATABASE_URL, PHAT_DIR, CHAIN_RPC_URL])
 
@@ -12,7 +19,7 @@ export function installation(): Engine {
   if (kept.phatEngine?.key !== key) {
     const settings = readSettings()
     void kept.phatEngine?.engine.close()
-    kept.phatEngine = { key, engine: openEngine(settings, { connections: 6 }) }
+    kept.phatEngine = { key, engine: openEngine(settings, { connections: poolSize }) }
   }
   return kept.phatEngine.engine
 }

@@ -1,6 +1,6 @@
 // The program of a job process, built into dist/job.js. app/_server/jobs/ starts it and sends it work.
 import { performDryRun, performFindPast, performMaskReply, performTryBrick } from '../dry-runs/dry-run-jobs'
-import { installation } from '../installation'
+import { installation, limitToOneConnection } from '../installation'
 import type { Job, JobHttp, JobReply } from '../jobs/protocol'
 import { writeRunReply } from '../runs/run-reply-job'
 import { serveJobs } from './serve-jobs'
@@ -39,4 +39,5 @@ async function perform(job: Job, http: JobHttp): Promise<JobReply> {
   }
 }
 
+limitToOneConnection()
 serveJobs(perform)
