@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as z from 'zod'
 import { Fault } from '../../bricks/kit'
+import { type TemporalSettings, temporalSettingsFromEnv } from '../adapters/temporal/settings'
 import { faultPlanSchema } from '../network/fault-plan'
 import { FAULT_KINDS, type FaultPlan } from '../network/faults'
 import { type FaultParts, faultPartsSchema } from '../network/worker-faults'
@@ -43,6 +44,8 @@ export interface EngineSettings {
   runLimits?: RunLimits
   /** The number of concurrent runs, across all engines, at which further scheduled runs are queued. */
   runsAtOnce?: number
+  /** The Temporal server that dispatches runs. When absent, the built-in dispatcher does. */
+  temporal?: TemporalSettings | undefined
   /** The block time of the simulated network. Defaults to 12 s. */
   networkBlockMs?: number
   faults: FaultPlan
@@ -253,6 +256,7 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
       perOwner: readPositiveInt(env, 'PHAT_OWNER_RUNS', 1_200),
     },
     runsAtOnce: readPositiveInt(env, 'PHAT_RUNS_AT_ONCE', 500, 'runs'),
+    temporal: temporalSettingsFromEnv(env),
     networkBlockMs: readPositiveInt(env, 'PHAT_NETWORK_BLOCK_MS', DEFAULT_NETWORK_BLOCK_MS, 'milliseconds'),
     faults: env.PHAT_FAULTS ? parseFaults(env.PHAT_FAULTS) : {},
     ...(env.PHAT_WORKER_FAULTS ? { workerFaults: parseWorkerFaults(env.PHAT_WORKER_FAULTS) } : {}),

@@ -28,6 +28,7 @@ import { importChainFiles, type KnownChains } from './chains/stored-chains'
 import { checkInstallation, dropMismatchedChains } from './check-installation'
 import { logOnce } from './log-once'
 import type { MemberSettings } from './member-settings'
+import { temporalQueueOf } from './open-temporal'
 import { isHostLimited, watchOverload } from './overload'
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
@@ -113,6 +114,7 @@ export async function startEngine(
         watcher,
       },
       { request: (request) => reading.request(request) },
+      settings.temporal && temporalQueueOf(settings.temporal, vault.instance, log),
     )
     const setChains = async (known: KnownChains) => {
       // Members verify a run’s targets, so they must know a new chain before the coordinator uses it.
@@ -148,6 +150,7 @@ export async function startEngine(
     const stalls = startStallMonitor({ store, clock, log, chains: stallSubjectsOf({ followed, nodes }, http, clock) })
     return {
       isHostLimited: () => isHostLimited(longestWaitMs(turns)),
+      dispatcherProblem: engine.dispatcherProblem,
       nodeFigures: async () => [...nodes.figures(), ...(await workers.askAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
         await Promise.all([engine.stop(), network.stop(), notices.stop(), settingUp.stop(), stalls.stop()])

@@ -4,6 +4,7 @@ import type { CensusStore } from './census-store'
 import type { ChainStore } from './chain-store'
 import type { ChainTriggerStore } from './chain-trigger-store'
 import type { DeploymentStore } from './deployment-store'
+import type { DispatchStore } from './dispatch'
 import type { HealthStore } from './health-store'
 import type { HostLimitStore } from './host-limit-store'
 import type { MonitorStore } from './monitor-store'
@@ -51,6 +52,7 @@ export interface Claims {
 export interface Store
   extends RunStore,
     DeploymentStore,
+    DispatchStore,
     ScheduleStore,
     ChainTriggerStore,
     RelayStore,

@@ -8,6 +8,7 @@ import { ENGINE_LOCK, joinEngines } from './claim-runs'
 import { openDatabase } from './client'
 import { hex } from './column-schemas'
 import { createDeploymentStore } from './deployment-store'
+import { createDispatchStore } from './dispatch-store'
 import { openHealthCheck } from './health-check'
 import { createHealthStore } from './health-store'
 import { createHostLimitStore } from './host-limit-store'
@@ -44,6 +45,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...monitor,
     ...createRunStore(db, sql),
     ...createDeploymentStore(db, sql),
+    ...createDispatchStore(databaseUrl, sql),
     ...createScheduleStore(db),
     ...createChainTriggerStore(db),
     ...createRelayStore(db, sql),
