@@ -2,7 +2,9 @@ import * as z from 'zod'
 import type { Secret } from '../../../prisma/client/client'
 import type { SecretRecord, SecretStore } from '../../world/secret-store'
 import type { Database } from './client'
+import { groupCommit } from './group-commit'
 import { toHex } from './rows'
+import type { Sql } from './sql'
 
 const hostsSchema = z.array(z.string())
 
@@ -20,11 +22,24 @@ const toSecret = ({ owner, name, sealed, keyId, hosts, createdMs, updatedMs, las
 const bytesOf = (base64: string): Uint8Array<ArrayBuffer> => new Uint8Array(Buffer.from(base64, 'base64'))
 
 /** Implements `SecretStore` in Postgres. Secrets are encrypted before they reach this store. */
-export function createSecretStore(db: Database): SecretStore {
+export function createSecretStore(db: Database, sql: Sql): SecretStore {
+  // Every run with secrets reads them, so concurrent reads share one query.
+  const named = groupCommit<{ owner: string; names: readonly string[] }, SecretRecord[]>({
+    async write(requests) {
+      const rows = await sql.ask<Secret>(
+        'secrets',
+        `select owner, name, sealed, key_id as "keyId", hosts, created_ms as "createdMs", updated_ms as "updatedMs", last_used_ms as "lastUsedMs"
+         from secret where owner = any($1) and name = any($2) order by name`,
+        [[...new Set(requests.map(({ owner }) => owner))], [...new Set(requests.flatMap(({ names }) => names))]],
+      )
+      const secrets = rows.map(toSecret)
+      return requests.map(({ owner, names }) => secrets.filter((secret) => secret.owner === owner && names.includes(secret.name)))
+    },
+    orderOf: ({ owner }) => owner,
+  })
   return {
     async secrets(owner, names) {
-      const rows = await db.secret.findMany({ where: { owner, ...(names ? { name: { in: [...names] } } : {}) }, orderBy: { name: 'asc' } })
-      return rows.map(toSecret)
+      return names ? named({ owner, names }) : (await db.secret.findMany({ where: { owner }, orderBy: { name: 'asc' } })).map(toSecret)
     },
     async putSecret({ owner, name, sealed, keyId, hosts }, atMs) {
       const data = { sealed: bytesOf(sealed), keyId, hosts: [...hosts], updatedMs: atMs }

@@ -49,7 +49,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createScheduleStore(db),
     ...createChainTriggerStore(db),
     ...createRelayStore(db, sql),
-    ...createSecretStore(db),
+    ...createSecretStore(db, sql),
     ...createRetentionStore(db),
     ...createNoticeStore(db),
     ...createUsageStore(db),

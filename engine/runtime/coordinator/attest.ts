@@ -10,7 +10,7 @@ import type { RunChange } from '../../world'
 import { monotonicClock } from '../async/monotonic-clock'
 import { digestsOf } from '../member/attest'
 import { endRun, joinSentences } from '../runs/finish'
-import type { PreparedRun } from '../runs/load'
+import type { AttestedRun, PreparedRun } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { statesOf } from '../runs/state'
 import type { RuntimeWorld } from '../world'
@@ -44,7 +44,7 @@ const MAX_WAIT_MS = 5_000
  * it settles the reports or ends the run, and stores the attestations in the same transaction.
  * `isFresh` means that no attestation can be stored yet. Returns the run if it still has settlements or effects to process, else null.
  */
-export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: SharedTask, isFresh: boolean): Promise<PreparedRun | null> {
+export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: SharedTask, isFresh: boolean): Promise<AttestedRun | null> {
   const { run, terms } = loaded
   const { committee } = run.prepared
   const resumedMs = world.clock.nowMs()
@@ -167,9 +167,9 @@ async function conclude(
   world: RuntimeWorld,
   loaded: PreparedRun,
   outcome: TailResult,
-  attested: readonly Attestation[],
+  attested: Attestation[],
   change: Pick<RunChange, 'attestations' | 'events'>,
-): Promise<PreparedRun | null> {
+): Promise<AttestedRun | null> {
   const { run, bundle } = loaded
   const effects = outcome.kind === 'fail' ? {} : effectsOf(dueEffects(bundle, outcome.traces))
   const { reason, code, remedy } = outcome

@@ -2,10 +2,10 @@ import type { RunRecord } from '../../world'
 import { advanceRun } from '../runs/advance'
 import { whyOverspent } from '../runs/budget'
 import { endRun } from '../runs/finish'
-import { isPrepared, type LoadedRun, loadVersion, type PreparedRun } from '../runs/load'
+import { type AttestedRun, isPrepared, type LoadedRun, loadVersion } from '../runs/load'
 import type { RuntimeWorld } from '../world'
 import { attest } from './attest'
-import { ATTESTED_STATUSES, performEffects } from './effect'
+import { ATTESTED_STATUSES, performEffects, performSingleEffect } from './effect'
 import { memberTask, type SharedTask } from './member-task'
 import { observe } from './observe'
 import { prepare } from './prepare'
@@ -17,7 +17,7 @@ import { settle } from './settle'
  */
 export async function driveRun(world: RuntimeWorld, run: RunRecord): Promise<void> {
   const attestedRun = await runUntilAttested(world, { run, ...(await loadVersion(world, run.deploymentId, run.version)) })
-  if (!attestedRun) return
+  if (!attestedRun || (await performSingleEffect(world, attestedRun))) return
   const times = await Promise.all([
     attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null ? settle(world, attestedRun) : null,
     performEffects(world, attestedRun),
@@ -32,7 +32,7 @@ export async function driveRun(world: RuntimeWorld, run: RunRecord): Promise<voi
 }
 
 /** Runs the phases up to and including attestation. Returns null if this process has nothing more to do for the run. */
-async function runUntilAttested(world: RuntimeWorld, loaded: LoadedRun): Promise<PreparedRun | null> {
+async function runUntilAttested(world: RuntimeWorld, loaded: LoadedRun): Promise<AttestedRun | null> {
   const { status } = loaded.run
   const overspent = status === 'due' ? await whyOverspent(world, loaded) : undefined
   if (overspent) {

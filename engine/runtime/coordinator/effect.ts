@@ -1,14 +1,15 @@
 import { type Hex, zeroAddress } from 'viem'
 import { Fault, type FaultData } from '../../../bricks/kit'
+import { dueEffects } from '../../attest/evaluate-tail'
 import { isOperator, type WorkerCard } from '../../committee/committee'
 import { MAX_EFFECT_AGE_MS, MAX_RETRYING_EFFECTS, OVERFLOW_RETRY_WINDOW_MS } from '../../record/effect-limits'
 import type { NewRunEvent } from '../../record/events'
 import type { EffectChange, EffectRecord, EffectResult, RunChange, RunStatus } from '../../world'
 import { advanceRun } from '../runs/advance'
 import { crashAfter } from '../runs/crash-point'
-import { finishIfSettled, joinSentences } from '../runs/finish'
-import type { PreparedRun } from '../runs/load'
-import { agreementOf } from '../runs/outcome'
+import { finishByEffects, finishIfSettled, joinSentences } from '../runs/finish'
+import type { AttestedRun, PreparedRun } from '../runs/load'
+import { agreementOf, outcomeOf } from '../runs/outcome'
 import { findSupersedingRun } from '../runs/superseded-effect'
 import type { RuntimeWorld } from '../world'
 import { isTransient, needsSecondOpinion, nextAttemptMs } from './effect-retry'
@@ -36,14 +37,16 @@ export function memberFor(run: Hex, members: readonly WorkerCard[], tries: numbe
  * Step 7 of a run: performs its pending effects that are due. Returns the time at which the run must be claimed again in Unix ms, or null.
  * The schedule of retries is in the database, so no process waits for one.
  */
-export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): Promise<number | null> {
+export async function performEffects(world: RuntimeWorld, loaded: AttestedRun): Promise<number | null> {
   const { id } = loaded.run
   const rows = await world.store.effects(id)
   if (rows.length === 0) return null
   const nowMs = world.clock.nowMs()
   const isDue = ({ nextMs, updatedMs }: EffectRecord) => nextMs === null || nextMs <= nowMs || updatedMs > nowMs + MAX_CLOCK_SKEW_MS
   const pending = rows.filter(({ status }) => status === 'pending')
-  const times = await Promise.all(pending.map((row) => (isDue(row) ? perform(world, loaded, row) : row.nextMs)))
+  const times = await Promise.all(
+    pending.map(async (row) => (isDue(row) ? saveAttempt(world, id, await attempt(world, loaded, row)) : row.nextMs)),
+  )
   const isOnlyWaiting = loaded.run.retryingSinceMs !== null && pending.length > 0 && !pending.some(isDue)
   if (!isOnlyWaiting) await finishIfSettled(world, id)
   const left = times.filter((time) => time !== null)
@@ -51,29 +54,73 @@ export async function performEffects(world: RuntimeWorld, loaded: PreparedRun): 
 }
 
 /**
- * Has a member perform an effect, and stores the result. Delivery is at least once: after a crash between the two, the same member repeats
- * the effect with the same idempotency key. Returns the time of the next retry, or null if the effect is done or given up.
+ * Fast path for a run that has just been attested, and whose only result is one effect: performs it without reading the run back, and ends
+ * the run in the write that stores the success. Returns false if the run has not ended, and `performEffects` must go on with it.
  */
-async function perform(world: RuntimeWorld, loaded: PreparedRun, row: EffectRecord): Promise<number | null> {
+export async function performSingleEffect(world: RuntimeWorld, loaded: AttestedRun): Promise<boolean> {
+  if (!loaded.attestations) return false
+  const outcome = await outcomeOf(world, loaded)
+  const [step, ...others] = dueEffects(loaded.bundle, outcome.traces)
+  if (outcome.kind !== 'settle' || outcome.reports.length > 0 || step === undefined || others.length > 0) return false
+  const row: AttemptedEffect = {
+    step,
+    tries: 0,
+    worker: null,
+    detail: '',
+    remedy: '',
+    nextMs: null,
+    failingSinceMs: null,
+    recipients: null,
+  }
+  const result = await attempt(world, loaded, row)
+  if (result?.effect.status === 'done') {
+    const { effect, event } = result
+    if (await finishByEffects(world, loaded, outcome, [{ ...row, ...effect }], { effects: [effect], events: [event] })) return true
+  }
+  await saveAttempt(world, loaded.run.id, result)
+  return false
+}
+
+/** What an attempt needs to know of the earlier ones. */
+type AttemptedEffect = Omit<EffectRecord, 'status' | 'updatedMs'>
+
+/** The result of an attempt, as it is stored. */
+interface Attempt {
+  effect: EffectChange
+  event: NewRunEvent
+}
+
+/** Stores the result of an attempt. Returns the time of the next retry, or null if the effect is done or given up. */
+async function saveAttempt(world: RuntimeWorld, run: Hex, result: Attempt | null): Promise<number | null> {
+  if (result) await advanceRun(world, { run, from: ATTESTED_STATUSES, effects: [result.effect], events: [result.event] })
+  return result?.effect.nextMs ?? null
+}
+
+/**
+ * Has a member perform an effect. Delivery is at least once: after a crash before the result is stored, the same member repeats the effect
+ * with the same idempotency key. Returns null if the committee is empty.
+ */
+async function attempt(world: RuntimeWorld, loaded: AttestedRun, row: AttemptedEffect): Promise<Attempt | null> {
   const { id, prepared } = loaded.run
   const { step } = row
   const agreement = await agreementOf(world, id)
   const obstacle = await findObstacle(world, loaded, row, agreement.nowMs)
-  const [attestations, task] = await Promise.all([world.store.attestations(id), memberTask(world, loaded)])
+  const [attestations, task] = await Promise.all([loaded.attestations ?? world.store.attestations(id), memberTask(world, loaded)])
   for (let { tries, recipients } = row; ; ) {
     const worker = memberFor(id, prepared.committee.members, tries)
     if (!worker) return null
     // The installation performs the effects of named operators itself, so no operator is recorded and no second opinion exists.
     const performer = isOperator(worker) ? zeroAddress : worker.address
-    if (obstacle) return giveUp(world, id, { step, tries, recipients, worker: row.worker ?? performer }, obstacle)
+    if (obstacle) return giveUp({ step, tries, recipients, worker: row.worker ?? performer }, obstacle)
     const result = await world.workers
       .perform({ ...task, worker }, { step, agreement, attestations, recipients })
       .catch((error: unknown): EffectResult => ({ ok: false, fault: Fault.from(error).toJSON(), retryAfterMs: 0, recipients: null }))
     if (result.ok) {
       crashAfter('effect.performed')
-      const done: EffectChange = { step, status: 'done', tries, worker: performer, detail: result.line }
-      await saveEffect(world, id, done, { type: 'effect.done', data: { node: step, worker: performer, line: result.line } })
-      return null
+      return {
+        effect: { step, status: 'done', tries, worker: performer, detail: result.line },
+        event: { type: 'effect.done', data: { node: step, worker: performer, line: result.line } },
+      }
     }
     const { fault, retryAfterMs } = result
     tries++
@@ -84,16 +131,14 @@ async function perform(world: RuntimeWorld, loaded: PreparedRun, row: EffectReco
     const failingSinceMs = Math.min(row.failingSinceMs ?? nowMs, nowMs)
     const timing = { nowMs, failingSinceMs, observedMs: agreement.nowMs, initialBackoffMs: world.timeouts.effectMs }
     const nextMs = isTransient(fault) ? nextAttemptMs({ ...timing, tries, retryAfterMs }) : null
-    if (nextMs === null) return giveUp(world, id, failure, fault)
+    if (nextMs === null) return giveUp(failure, fault)
     const { code, message, remedy } = fault
     if (await isBacklogFull(world, loaded, row, { failingSinceMs, nextMs }))
-      return giveUp(world, id, failure, { code, message: joinSentences([message, BACKLOG_FULL]), remedy })
-    const retry: EffectChange = { ...failure, status: 'pending', detail: message, remedy, failingSinceMs, nextMs }
-    await saveEffect(world, id, retry, {
-      type: 'effect.retrying',
-      data: { node: step, worker: performer, code, message, tries, nextMs },
-    })
-    return nextMs
+      return giveUp(failure, { code, message: joinSentences([message, BACKLOG_FULL]), remedy })
+    return {
+      effect: { ...failure, status: 'pending', detail: message, remedy, failingSinceMs, nextMs },
+      event: { type: 'effect.retrying', data: { node: step, worker: performer, code, message, tries, nextMs } },
+    }
   }
 }
 
@@ -101,7 +146,7 @@ async function perform(world: RuntimeWorld, loaded: PreparedRun, row: EffectReco
 async function isBacklogFull(
   { store }: RuntimeWorld,
   { run }: PreparedRun,
-  previous: EffectRecord,
+  previous: AttemptedEffect,
   { failingSinceMs, nextMs }: { failingSinceMs: number; nextMs: number },
 ): Promise<boolean> {
   const windowEndMs = failingSinceMs + OVERFLOW_RETRY_WINDOW_MS
@@ -112,7 +157,12 @@ async function isBacklogFull(
 type Cause = Pick<FaultData, 'code' | 'message' | 'remedy'>
 
 /** Returns why a pending effect must not be attempted any more. The message begins with the error of the last attempt, if there was one. */
-async function findObstacle(world: RuntimeWorld, loaded: PreparedRun, row: EffectRecord, observedMs: number): Promise<Cause | undefined> {
+async function findObstacle(
+  world: RuntimeWorld,
+  loaded: PreparedRun,
+  row: AttemptedEffect,
+  observedMs: number,
+): Promise<Cause | undefined> {
   const remedy = row.remedy || 'Start a new run.'
   const cause = (code: string, text: string): Cause => ({ code, message: joinSentences([row.detail, text]), remedy })
   if (world.clock.nowMs() > observedMs + MAX_EFFECT_AGE_MS) return cause('effect_expired', 'The run is now too old for another attempt.')
@@ -126,17 +176,10 @@ async function findObstacle(world: RuntimeWorld, loaded: PreparedRun, row: Effec
     : cause('effect_superseded', `Retries ended because run ${newer} writes newer data to the same address.`)
 }
 
-async function giveUp(
-  world: RuntimeWorld,
-  run: Hex,
-  failure: Pick<EffectRecord, 'step' | 'tries' | 'recipients'> & { worker: Hex },
-  { code, message, remedy }: Cause,
-): Promise<null> {
+function giveUp(failure: Pick<EffectRecord, 'step' | 'tries' | 'recipients'> & { worker: Hex }, { code, message, remedy }: Cause): Attempt {
   const { step, tries, worker } = failure
-  const change: EffectChange = { ...failure, status: 'failed', detail: message, remedy }
-  await saveEffect(world, run, change, { type: 'effect.failed', data: { node: step, worker, code, message, remedy, tries } })
-  return null
+  return {
+    effect: { ...failure, status: 'failed', detail: message, remedy },
+    event: { type: 'effect.failed', data: { node: step, worker, code, message, remedy, tries } },
+  }
 }
-
-const saveEffect = (world: RuntimeWorld, run: Hex, change: EffectChange, event: NewRunEvent): Promise<boolean> =>
-  advanceRun(world, { run, from: ATTESTED_STATUSES, effects: [change], events: [event] })

@@ -1,14 +1,14 @@
 import { OUTCOME_SLOT } from '../../attest/attestation'
 import { effectsHash } from '../../attest/evaluate-tail'
 import { isOperator } from '../../committee/committee'
-import type { MemberTask, Prepared, StateProof } from '../../world'
+import type { MemberTask, Prepared, SecretRecord, StateProof } from '../../world'
 import { type LoadedVersion, loadVersion, type PreparedRun } from '../runs/load'
 import { loadState, type StatePlace } from '../runs/state'
 import { drawForEpoch, loadSeal } from '../signer-sets/draw'
 import type { RuntimeWorld } from '../world'
 
 /** The part of a `MemberTask` that is the same for all members of a committee. Each request adds the `worker`. */
-export type SharedTask = Omit<MemberTask, 'worker'>
+export type SharedTask = Omit<MemberTask, 'worker' | 'secrets'> & { secrets: SecretRecord[] }
 
 /** Loads everything that the committee’s members need to verify and execute a run. */
 export async function memberTask(world: RuntimeWorld, { run, deployment, version, bundle, terms }: PreparedRun): Promise<SharedTask> {

@@ -23,6 +23,8 @@ import { observationRejectedEvent, validateObservation } from './validate-observ
 const MAX_WAIT_MS = 5_000
 /** The least time that nodes get after a quorum has responded. With the usual grace period, the farthest one would never be heard. */
 const OPERATOR_GRACE_MS = 2_000
+/** A secret’s time of last use is only this precise, which saves a busy deployment one commit per run. */
+const SECRET_USE_PRECISION_MS = 10_000
 
 /**
  * Steps 2 to 4 of a run: requests an observation from every member and computes the agreement. It tries once all have responded, once a
@@ -39,7 +41,8 @@ export async function observe(world: RuntimeWorld, loaded: PreparedRun, task: Sh
   const nowMs = monotonicClock(world.clock)
   const stored = run.status === 'observing' ? await world.store.observations(run.id) : []
   const { secrets } = bundle.content.permissions
-  if (secrets && run.status === 'due') await world.store.markSecretsUsed(deployment.owner, secrets, nowMs())
+  const isUseNew = task.secrets.some(({ lastUsedMs }) => lastUsedMs === null || Math.abs(nowMs() - lastUsedMs) >= SECRET_USE_PRECISION_MS)
+  if (secrets && isUseNew && run.status === 'due') await world.store.markSecretsUsed(deployment.owner, secrets, nowMs())
 
   const basis = basisOf(task)
   const received = new Set(stored.map(({ body }) => body.worker))

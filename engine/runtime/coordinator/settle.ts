@@ -4,7 +4,7 @@ import { destinationOf } from '../destinations'
 import { unrecordedSinceMs } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled } from '../runs/finish'
-import type { PreparedRun } from '../runs/load'
+import type { AttestedRun, PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { loadSlotResults } from '../runs/slot-results'
 import type { RuntimeWorld } from '../world'
@@ -18,15 +18,17 @@ export async function settleAttested(
   world: RuntimeWorld,
   loaded: PreparedRun,
   outcome: Outcome,
-  attestations: readonly Attestation[],
+  attestations: Attestation[],
   change: Partial<RunChange>,
-): Promise<PreparedRun | null> {
+): Promise<AttestedRun | null> {
   const { run } = loaded
   const transition = { ...change, from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   const carryAtOnce = report && destinationOf(report.chain).carryAtOnce
-  if (!carryAtOnce || others.length > 0 || change.effects || unrecordedSinceMs(run, world.gaps) !== null)
-    return (await advanceRun(world, { ...transition, run: run.id })) ? { ...loaded, run: { ...run, status: 'settling' } } : null
+  if (!carryAtOnce || others.length > 0 || change.effects || unrecordedSinceMs(run, world.gaps) !== null) {
+    const isStored = await advanceRun(world, { ...transition, run: run.id })
+    return isStored ? { ...loaded, run: { ...run, status: 'settling' }, attestations } : null
+  }
   await carryAtOnce(world, loaded, report, attestations, transition)
   return null
 }
@@ -35,9 +37,9 @@ export async function settleAttested(
  * Step 6 of a run: hands each unsent report to its chain’s destination. It is idempotent and may be repeated until the reports expire.
  * Returns the time of the next retry in Unix ms, or null if there is nothing to retry.
  */
-export async function settle(world: RuntimeWorld, loaded: PreparedRun): Promise<number | null> {
+export async function settle(world: RuntimeWorld, loaded: AttestedRun): Promise<number | null> {
   const { id } = loaded.run
-  const [outcome, attestations] = await Promise.all([outcomeOf(world, loaded), world.store.attestations(id)])
+  const [outcome, attestations] = await Promise.all([outcomeOf(world, loaded), loaded.attestations ?? world.store.attestations(id)])
   const unsent = (await loadSlotResults(world, id, outcome.reports)).filter(({ state }) => state === 'unsent')
   const carry = (chain: string) => {
     const slots = unsent.filter(({ report }) => report.chain === chain)

@@ -7,7 +7,7 @@ import type { RunEnd } from '../../record/statuses'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../world'
 import type { RuntimeWorld } from '../world'
 import { advanceRun } from './advance'
-import { judgeEffects } from './effects-verdict'
+import { type EffectsVerdict, judgeEffects } from './effects-verdict'
 import { isPrepared, type LoadedRun, loadRun } from './load'
 import { outcomeOf } from './outcome'
 import { loadSlotResults, type SlotResult } from './slot-results'
@@ -94,29 +94,60 @@ export async function finishSingleReport(world: RuntimeWorld, settlement: Settle
 }
 
 /** Ends a run that has no undelivered report, as its effects decide. While one is pending, the run stays `settling` and false is returned. */
-async function finishEffects(world: RuntimeWorld, { run, bundle }: LoadedRun, outcome: TailResult): Promise<boolean> {
-  const effects = dueEffects(bundle, outcome.traces).length > 0 ? await world.store.effects(run.id) : []
-  const answers = bundle.content.plan.steps.filter(({ brick, version }) => findBrick(world.catalogue, brick, version)?.effect?.answer)
-  const verdict = judgeEffects(
+async function finishEffects(world: RuntimeWorld, loaded: LoadedRun, outcome: TailResult): Promise<boolean> {
+  const { run, bundle } = loaded
+  const verdict = verdictOf(world, loaded, outcome, dueEffects(bundle, outcome.traces).length > 0 ? await world.store.effects(run.id) : [])
+  if (verdict.kind === 'sending') return false
+  if (verdict.kind === 'waiting') {
+    const retryingSinceMs = run.retryingSinceMs ?? world.clock.nowMs()
+    const reason = joinSentences(verdict.details)
+    await advanceRun(world, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...statesToStore(run, outcome) })
+    return false
+  }
+  await endByVerdict(world, run, outcome, verdict, { unlessEffectPending: true })
+  return true
+}
+
+/**
+ * Ends a run without reports in the write that stores `change`. `effects` are all of its effects as that change leaves them. Returns false,
+ * without writing, if one is pending or another process has advanced the run.
+ */
+export async function finishByEffects(
+  world: RuntimeWorld,
+  loaded: LoadedRun,
+  outcome: TailResult,
+  effects: JudgedEffects,
+  change: Pick<RunChange, 'effects' | 'events'>,
+): Promise<boolean> {
+  const verdict = verdictOf(world, loaded, outcome, effects)
+  return 'end' in verdict && endByVerdict(world, loaded.run, outcome, verdict, change)
+}
+
+type JudgedEffects = Parameters<typeof judgeEffects>[1]
+
+function verdictOf({ catalogue }: RuntimeWorld, { bundle }: LoadedRun, outcome: TailResult, effects: JudgedEffects): EffectsVerdict {
+  const answers = bundle.content.plan.steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.effect?.answer)
+  return judgeEffects(
     outcome,
     effects,
     answers.map(({ id }) => id),
   )
-  if (verdict.kind === 'sending') return false
+}
+
+/** Once a run has let later runs start, the state is theirs to advance. */
+const statesToStore = (run: RunRecord, outcome: TailResult) => (run.retryingSinceMs === null ? statesOf(outcome, run.prepared) : {})
+
+function endByVerdict(
+  world: RuntimeWorld,
+  run: RunRecord,
+  outcome: TailResult,
+  verdict: Extract<EffectsVerdict, { end: RunEnd }>,
+  change: Partial<RunChange>,
+): Promise<boolean> {
   const reason = joinSentences(verdict.details)
-  // Once a run has let later runs start, the state is theirs to advance.
-  const states = run.retryingSinceMs === null ? statesOf(outcome, run.prepared) : {}
-  if (verdict.kind === 'waiting') {
-    const retryingSinceMs = run.retryingSinceMs ?? world.clock.nowMs()
-    await advanceRun(world, { run: run.id, from: ['settling'], retryingSinceMs, reason, ...states })
-    return false
-  }
   const why = verdict.kind === 'failed' ? { reason, code: verdict.code, remedy: verdict.remedy } : { reason }
-  await endRun(world, run, verdict.end, why, {
-    unlessEffectPending: true,
-    ...(verdict.kind === 'done' || verdict.storesState ? states : {}),
-  })
-  return true
+  const states = verdict.kind === 'done' || verdict.storesState ? statesToStore(run, outcome) : {}
+  return endRun(world, run, verdict.end, why, { ...change, ...states })
 }
 
 function whySettled({ reason }: Outcome, delivered: readonly { settlement: SettlementRecord | undefined; note?: string }[]): EndReason {

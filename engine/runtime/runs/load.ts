@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import type { Attestation } from '../../attest/attestation'
 import type { Bundle } from '../../bundle/bundle'
 import { readBundle } from '../../bundle/make-bundle'
 import type { DeploymentTerms } from '../../deploy/act'
@@ -19,6 +20,9 @@ export type LoadedRun = LoadedVersion & { run: RunRecord }
 
 /** A loaded run whose committee has been drawn. */
 export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepared } }
+
+/** A run that a quorum has attested. It has `attestations` if this process has just stored them, so that they need not be read back. */
+export type AttestedRun = PreparedRun & { attestations?: Attestation[] }
 
 const versions = createLruCachePerWorld<Promise<LoadedVersion>>(1_000)
 

@@ -20,6 +20,7 @@ export async function loadSlotResults(
   run: SettlementRecord['run'],
   reports: readonly SlotReport[],
 ): Promise<SlotResult[]> {
+  if (reports.length === 0) return []
   const settlements = await store.settlements(run)
   const slots = reports.map((report) => {
     const settlement = settlements.find(({ slot }) => slot === report.slot)
