@@ -1,14 +1,18 @@
-// npm run bench: every engine/bench/*.ts and e2e/bench/*.ts, or those named, one after the other. Those of the engine share a Postgres of
-// this run's own; those of e2e start the whole product.
-import { spawnSync } from 'node:child_process'
+// npm run bench: runs the named benchmarks of engine/bench/ and e2e/bench/, or all of them. Those of the engine share a temporary Postgres,
+// and those of e2e start the whole product. PHAT_BENCH_BESIDE names the version to compare with: a commit, a folder or “none”.
+import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { startPostgres } from '../engine/supervisor/postgres/start-postgres'
-import { provideBenchPrograms, provideTestPrograms } from './build/test-programs.mjs'
+import { provideTestPrograms } from './build/test-programs.mjs'
+import { provideVersion } from './provide-version.mjs'
+
+const RELEASE = 'ea396256'
+const COMPARING = ['engine', 'memory', 'start', 'webhook']
 
 const root = path.resolve(import.meta.dirname, '..')
-// A file that exports is a piece that benchmarks share.
+// A file with exports is shared by benchmarks.
 const isBenchmark = (/** @type {string} */ file) =>
   /(?<!\.d)\.ts$/.test(file) && !/^export /m.test(readFileSync(path.join(root, file), 'utf8'))
 const all = ['engine/bench', 'e2e/bench'].flatMap((folder) =>
@@ -25,8 +29,13 @@ if (chosen.length === 0) {
   console.error(`No such benchmark. There are: ${all.map((file) => path.basename(file, '.ts')).join(', ') || 'none'}.`)
   process.exit(2)
 }
-// What is measured is built like what is run.
-if (chosen.includes('engine/bench/engine.ts')) await provideBenchPrograms(root)
+const version = process.env.PHAT_BENCH_BESIDE || RELEASE
+const isCompared = version !== 'none' && chosen.some((file) => COMPARING.includes(path.basename(file, '.ts')))
+const beside = isCompared ? provideVersion(root, version) : ''
+if (isCompared) console.log(`The other version is ${version}.`)
+// Benchmarks run built programs, as users do.
+if (chosen.some((file) => file.startsWith('e2e/')) && !process.env.PHAT_E2E_URL && !process.env.PHAT_E2E_PHAT)
+  execFileSync(process.execPath, ['scripts/build/build.mjs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] })
 if (chosen.includes('engine/bench/engines.ts')) await provideTestPrograms(root)
 const dir = mkdtempSync(path.join(os.tmpdir(), 'phat-bench-'))
 // As users run it: every commit reaches the disk.
@@ -38,7 +47,11 @@ try {
     const { status } = spawnSync(process.execPath, args, {
       cwd: root,
       stdio: 'inherit',
-      env: { ...process.env, ...(server && file.startsWith('engine/') ? { PHAT_TEST_DATABASE_URL: server.url } : {}) },
+      env: {
+        ...process.env,
+        PHAT_BENCH_BESIDE: beside,
+        ...(server && file.startsWith('engine/') ? { PHAT_TEST_DATABASE_URL: server.url } : {}),
+      },
     })
     if (status !== 0) process.exitCode = 1
   }

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { print, quantile } from './print'
@@ -10,8 +10,6 @@ const ONE_BY_ONE = 30
 // Runs that are not counted, then those that are: many, since the first wait for their admission and the last for a block.
 const WARM_UP = 200
 const MANY = 1000
-/** Another version may be slow, and gets fewer: that is no harder for it. */
-const MANY_BESIDE = 200
 /** A shared machine is faster in one minute than in the next. */
 const TURNS = 3
 const IDLE_SECONDS = 60
@@ -25,17 +23,16 @@ interface Player {
   ask<Answer>(what: string): Promise<Answer>
 }
 
-/** Starts one: this version as it is built, another from its sources with its own loader. */
-async function start(root?: string): Promise<Player> {
-  const rounds = path.join(here, 'engine/bench/rounds.ts')
-  const args = root ? ['--import', 'tsx', rounds] : [path.join(here, '.cache/bench/programs/rounds.js')]
-  const env = { ...process.env, ...(root ? { PHAT_BENCH_ROOT: root } : {}) }
-  const child = spawn(process.execPath, args, { cwd: root ?? here, env, stdio: ['pipe', 'pipe', 'inherit'] })
+/** Starts the version in a folder. Each version runs its own `rounds.ts`, built like its programs. */
+async function start(root: string): Promise<Player> {
+  const build = "await (await import('./scripts/build/test-programs.mjs')).provideBenchPrograms(process.cwd())"
+  execFileSync(process.execPath, ['--input-type=module', '-e', build], { cwd: root, stdio: 'inherit' })
+  const child = spawn(process.execPath, ['.cache/bench/programs/rounds.js'], { cwd: root, stdio: ['pipe', 'pipe', 'inherit'] })
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
   const answer = async () => {
     for (;;) {
       const { value, done } = await lines.next()
-      if (done) throw new Error(`The engine of ${root ?? here} ended.`)
+      if (done) throw new Error(`The engine of ${root} ended.`)
       if (value.startsWith('{')) return JSON.parse(value)
     }
   }
@@ -56,7 +53,7 @@ interface Turns {
   idle: Idle
 }
 
-const players = [await start(), ...(beside ? [await start(path.resolve(beside))] : [])]
+const players = [await start(here), ...(beside ? [await start(beside)] : [])]
 const turns = players.map((): Turns => ({ singles: [], rounds: [], idle: { commits: 0, core: 0 } }))
 const inTurns = async (play: (player: Player, own: Turns) => Promise<void>) => {
   for (const [place, player] of players.entries()) await play(player, turns[place] as Turns)
@@ -65,7 +62,7 @@ for (let i = 0; i < ONE_BY_ONE; i++) await inTurns(async ({ ask }, { singles }) 
 await inTurns(async ({ ask }) => void (await ask(`round ${WARM_UP}`)))
 for (let turn = 0; turn < TURNS; turn++)
   await inTurns(async (player, { rounds }) => {
-    rounds.push(await player.ask<Round>(`round ${player === players[0] ? MANY : MANY_BESIDE}`))
+    rounds.push(await player.ask<Round>(`round ${MANY}`))
   })
 // Doing nothing, they are not in each other’s way.
 const idles = await Promise.all(players.map(({ ask }) => ask<Idle>(`idle ${IDLE_SECONDS}`)))
@@ -90,6 +87,12 @@ compare(
   'processor time a run',
   perRun(({ cpuMs }) => cpuMs.engine + cpuMs.postgres + cpuMs.chain),
   'ms',
+)
+compare(
+  '… of the engine and Postgres',
+  perRun(({ cpuMs }) => cpuMs.engine + cpuMs.postgres),
+  'ms',
+  1,
 )
 compare(
   '… of the engine',

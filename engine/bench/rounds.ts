@@ -1,16 +1,12 @@
-/**
- * An installation of one version in a process of its own, which runs rounds as it is told to by lines on its standard input, and prints what each took.
- * PHAT_BENCH_ROOT names the folder of another version, whose code it then runs.
- */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import path from 'node:path'
+// An installation in a process of its own. It runs the rounds that lines on its standard input request, and prints what each took.
+import { readdirSync, readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
-import { pathToFileURL } from 'node:url'
 import { Client } from 'pg'
 import type { Hex } from 'viem'
 import { startAnvil } from '../adapters/evm/anvil'
-import type { Timeouts } from '../runtime/world'
+import * as fixture from '../runtime/testing/installation.fixture'
+import { defaultTimeouts } from '../runtime/world'
 
 const MEMBERS = 4
 const DEPLOYMENTS = 6
@@ -35,24 +31,6 @@ export interface Idle {
   core: number
 }
 
-type Fixture = typeof import('../runtime/testing/installation.fixture')
-
-const root = process.env.PHAT_BENCH_ROOT
-
-/** Imports the first of these files that the other version has. */
-function importFrom(folder: string, ...files: string[]) {
-  const found = files.map((file) => path.join(folder, 'engine/runtime', file)).find((file) => existsSync(file))
-  if (found === undefined) throw new Error(`${folder} is not a clone of Phat Bricks: it has no engine/runtime/${files[0]}.`)
-  return import(pathToFileURL(found).href)
-}
-
-// In version 0.1 the fixture has another path, and the timeouts are called `patience`.
-const fixture: Fixture = root
-  ? await importFrom(root, 'testing/installation.fixture.ts', 'installation.fixture.ts')
-  : await import('../runtime/testing/installation.fixture')
-const world = root ? await importFrom(root, 'world.ts') : await import('../runtime/world')
-const timeouts: Timeouts = { ...(world.defaultTimeouts ?? world.defaultPatience), observeMs: 60_000, attestMs: 60_000 }
-
 /** Processor time that a process has taken, all its threads together, ms. */
 function cpuOf(pid: number): number {
   try {
@@ -69,7 +47,7 @@ const installation = await fixture.openInstallation(
     threads: Number(process.env.THREADS ?? 1),
     // All runs ask one host, which is to be no limit.
     requestsPerHost: 100_000,
-    ...{ timeouts, patience: timeouts },
+    timeouts: { ...defaultTimeouts, observeMs: 60_000, attestMs: 60_000 },
   },
   fixture.FULL_SIZE,
 )
@@ -193,6 +171,5 @@ for await (const line of createInterface({ input: process.stdin })) {
   else break
 }
 await database.end()
-// Another version knows only the chain that it started itself.
-await Promise.all([installation.close(), root && anvil.stop()])
+await installation.close()
 process.exit(0)
