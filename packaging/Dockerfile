@@ -4,10 +4,19 @@ WORKDIR /src
 COPY . .
 RUN npm ci && npm pack --pack-destination /
 
+FROM node:24-slim AS temporal
+WORKDIR /temporal
+COPY packaging/temporal/ ./
+RUN npm ci
+
 FROM node:24-slim
+# Temporal’s SDK verifies TLS against the system’s certificates, which the slim image lacks.
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*
 COPY --from=build /phat-bricks-*.tgz /tmp/
 RUN npm install --global /tmp/phat-bricks-*.tgz && rm /tmp/phat-bricks-*.tgz \
  && install -d -o node -g node /data
+# An engine with TEMPORAL_ADDRESS looks for the SDK here.
+COPY --from=temporal /temporal /usr/local/lib/node_modules/phat-bricks/packaging/temporal
 USER node
 WORKDIR /data
 ENV PHAT_DIR=/data HOST=0.0.0.0 PHAT_LOG_FORMAT=json
