@@ -101,6 +101,7 @@ export const manualPages = [
   { id: 'chains', group: 'operate', title: 'Chains', icon: 'link', text: 'RPC nodes, finality, fees, the relayer and gas budgets.' },
   { id: 'scaling', group: 'operate', title: 'Scaling', icon: 'split', text: 'Several engines, failover, concurrency and rate limits.' },
   { id: 'temporal', group: 'operate', title: 'Temporal', icon: 'split', text: 'Dispatch runs to many engines through Temporal.' },
+  { id: 'kubernetes', group: 'operate', title: 'Kubernetes', icon: 'box', text: 'The Helm chart, autoscaling and upgrades.' },
   { id: 'operations', group: 'operate', title: 'Operations', icon: 'timer', text: 'Health checks, logs, data retention and usage.' },
   { id: 'upgrading', group: 'operate', title: 'Upgrading', icon: 'history', text: 'Upgrade steps, rollback and release notes.' },
   { id: 'backup', group: 'operate', title: 'Backup', icon: 'database', text: 'Back up to one encrypted file, and restore it.' },
