@@ -25,3 +25,12 @@ test('after thousands of others a part is sent anew, and arrives whole', () => {
   for (let i = 0; i < 3_000; i++) expect(send({ one: { i }, text: `${i}${text}` })).toEqual([{ one: { i }, text: `${i}${text}` }])
   expect(send({ early, text })).toEqual([{ early, text }])
 })
+
+test('an argument that returns as a field of another keeps its cached parts', () => {
+  const [pack, unpack] = [createArgumentPacker(), createArgumentUnpacker()]
+  const agreement = { set: [{ price: 1 }], nowMs: 7 }
+  const [first] = unpack(travel(pack([agreement]))) as [typeof agreement]
+  const [effect] = unpack(travel(pack([{ step: 'post', agreement }]))) as [{ agreement: typeof agreement }]
+  expect(effect).toEqual({ step: 'post', agreement })
+  expect(effect.agreement.set).toBe(first.set)
+})

@@ -3,11 +3,11 @@
  * or long string is sent to a thread once and referred to by id afterwards. In the thread, all those calls then share one object.
  */
 
-/** One field of an argument: a plain value, a value to cache under the id `lend`, or a reference to the cached id `lent`. */
-type Part = { value: unknown } | { lend: number; value: unknown } | { lent: number }
-
-/** An argument in transit. An object is packed field by field; an array or a primitive is sent whole. */
-export type Packed = { whole: unknown } | { fields: Record<string, Part> }
+/**
+ * A value in transit: the id of a cached value, a plain value, a value to cache under `id`, or an object that is packed field by field. An
+ * id is a bare number, because it is the most frequent case and structured cloning pays for every object.
+ */
+export type Packed = number | { value: unknown; id?: number } | { fields: Record<string, Packed> }
 
 /** The number of cached values. Sender and receiver both evict the oldest id first, so their caches stay in step. */
 const MAX_CACHED_VALUES = 1_000
@@ -31,33 +31,38 @@ export function createArgumentPacker(): (args: readonly unknown[]) => Packed[] {
     }
     return lastId
   }
-  const packPart = (value: unknown): Part => {
-    if ((typeof value !== 'object' || value === null) && (typeof value !== 'string' || value.length < MIN_CACHED_STRING_LENGTH))
-      return { value }
+  /** Objects that were sent field by field. They are packed that way again as a field of another argument, to reuse their cached parts. */
+  const splitObjects = new WeakSet<object>()
+  const packFields = (object: object): Packed => ({ fields: mapFields(object, packField) })
+  const packField = (value: unknown): Packed => {
+    const isObject = typeof value === 'object' && value !== null
+    if (isObject && splitObjects.has(value)) return packFields(value)
+    if (!isObject && (typeof value !== 'string' || value.length < MIN_CACHED_STRING_LENGTH)) return { value }
     const known = typeof value === 'string' ? texts.get(value) : objects.get(value)
-    return known !== undefined && known > lastId - MAX_CACHED_VALUES ? { lent: known } : { lend: remember(value), value }
+    return known !== undefined && known > lastId - MAX_CACHED_VALUES ? known : { value, id: remember(value) }
   }
   return (args) =>
-    args.map((arg) =>
-      typeof arg === 'object' && arg !== null && !Array.isArray(arg)
-        ? { fields: Object.fromEntries(Object.entries(arg).map(([name, value]) => [name, packPart(value)])) }
-        : { whole: arg },
-    )
+    args.map((arg) => {
+      if (typeof arg !== 'object' || arg === null || Array.isArray(arg)) return { value: arg }
+      splitObjects.add(arg)
+      return packFields(arg)
+    })
 }
 
 /** Creates the receiving side: a function that unpacks a call’s arguments. It must see the calls in the order in which they were packed. */
 export function createArgumentUnpacker(): (args: readonly Packed[]) => unknown[] {
-  const parts = new Map<number, unknown>()
-  const unpackPart = (part: Part): unknown => {
-    if ('lent' in part) return parts.get(part.lent)
-    if ('lend' in part) {
-      parts.set(part.lend, part.value)
-      parts.delete(part.lend - MAX_CACHED_VALUES)
+  const cache = new Map<number, unknown>()
+  const unpack = (packed: Packed): unknown => {
+    if (typeof packed === 'number') return cache.get(packed)
+    if ('fields' in packed) return mapFields(packed.fields, unpack)
+    if (packed.id !== undefined) {
+      cache.set(packed.id, packed.value)
+      cache.delete(packed.id - MAX_CACHED_VALUES)
     }
-    return part.value
+    return packed.value
   }
-  return (args) =>
-    args.map((arg) =>
-      'whole' in arg ? arg.whole : Object.fromEntries(Object.entries(arg.fields).map(([name, part]) => [name, unpackPart(part)])),
-    )
+  return (args) => args.map(unpack)
 }
+
+const mapFields = <From, To>(object: Record<string, From> | object, map: (value: From) => To): Record<string, To> =>
+  Object.fromEntries(Object.entries(object).map(([name, value]) => [name, map(value)]))

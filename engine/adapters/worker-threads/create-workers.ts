@@ -1,4 +1,5 @@
 import type { Workers } from '../../world'
+import { createThreadChooser } from './choose-thread'
 import { Thread, type ThreadOptions } from './thread'
 
 /** Options of the thread pool in which workers run. */
@@ -16,22 +17,20 @@ export interface ThreadedWorkers extends Workers {
   activeMs(): number
 }
 
-/** Runs workers in a pool of threads. Each call goes to the thread with the fewest calls in progress. */
+/** Runs workers in a pool of threads. */
 export function createWorkers(options: WorkerThreadsOptions): ThreadedWorkers {
   const threads = Array.from({ length: options.threads }, () => new Thread(options))
-  const dispatch = <Result>(method: Exclude<keyof Workers, 'stop'>, ...args: unknown[]): Promise<Result> => {
-    const [first, ...rest] = threads
-    if (!first) throw new Error('There must be at least one thread.')
-    const leastLoaded = rest.reduce((best, thread) => (thread.load < best.load ? thread : best), first)
-    return leastLoaded.call(method, args) as Promise<Result>
-  }
+  const chooseThread = createThreadChooser(threads)
+  type Method = Exclude<keyof Workers, 'stop'>
+  const callOn = <Result>(thread: Thread, method: Method, args: unknown[]) => thread.call(method, args) as Promise<Result>
+  const dispatch = <Result>(method: Method, argument: unknown) => callOn<Result>(chooseThread(), method, [argument])
   return {
     addresses: (indexes) => dispatch('addresses', indexes),
     publicKeys: (indexes) => dispatch('publicKeys', indexes),
     signExtrinsic: (task) => dispatch('signExtrinsic', task),
-    observe: (task) => dispatch('observe', task),
-    attest: (task, agreement) => dispatch('attest', task, agreement),
-    perform: (task, effect) => dispatch('perform', task, effect),
+    observe: (task) => callOn(chooseThread(task), 'observe', [task]),
+    attest: (task, agreement) => callOn(chooseThread(task), 'attest', [task, agreement]),
+    perform: (task, effect) => callOn(chooseThread(task), 'perform', [task, effect]),
     signSet: (task) => dispatch('signSet', task),
     signHandover: (task) => dispatch('signHandover', task),
     async tellAll(method, settings) {

@@ -1,7 +1,7 @@
 import type { FaultData } from '../../../bricks/kit'
 import type { Packed } from './argument-cache'
 
-/** A method call that the main thread sends to a worker thread. */
+/** A method call. The main thread sends the calls of one tick to a worker thread as one array. */
 export interface Call {
   id: number
   method: string
@@ -13,5 +13,8 @@ export interface Ping {
   ping: true
 }
 
-/** A message from a worker thread: its ready signal, the response to a ping, or the result or fault of a call. */
-export type ThreadMessage = { ready: true } | { pong: true } | { id: number; result: unknown } | { id: number; fault: FaultData }
+/** The result or the fault of a call. */
+export type Reply = { id: number; result: unknown } | { id: number; fault: FaultData }
+
+/** A message from a worker thread: its ready signal, the response to a ping, or the replies of one tick. */
+export type ThreadMessage = { ready: true } | { pong: true } | Reply[]

@@ -1,26 +1,39 @@
 import { parentPort } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
 import { createArgumentUnpacker } from './argument-cache'
-import type { Call, Ping, ThreadMessage } from './messages'
+import { batchByTick } from './batch-by-tick'
+import type { Call, Ping, Reply, ThreadMessage } from './messages'
 
 /** Runs inside a worker thread and dispatches calls from the main thread to the methods of `served`. Calls run concurrently. */
 export function serveCalls<Served>(served: Omit<Served, 'stop'>): void {
   const port = parentPort
   if (port === null) throw new Error('This module runs in a worker thread.')
-  const respond = (message: ThreadMessage) => port.postMessage(message)
-  const unpack = createArgumentUnpacker()
-  port.on('message', async (received: Call | Ping) => {
-    if ('ping' in received) return respond({ pong: true })
-    const { id, method } = received
-    // Unpack before any `await`: the argument cache depends on the order in which messages arrive.
-    const args = unpack(received.args)
+  const post = (message: ThreadMessage) => port.postMessage(message)
+  const postReply = (reply: Reply) => {
     try {
-      respond({ id, result: await invoke(served, method, args) })
+      post([reply])
     } catch (error) {
-      respond({ id, fault: Fault.from(error).toJSON() })
+      post([{ id: reply.id, fault: Fault.from(error).toJSON() }])
+    }
+  }
+  const reply = batchByTick<Reply>((replies) => {
+    try {
+      post(replies)
+    } catch {
+      // A result that cannot be cloned must fail only its own call.
+      for (const one of replies) postReply(one)
     }
   })
-  respond({ ready: true })
+  const unpack = createArgumentUnpacker()
+  port.on('message', (received: Call[] | Ping) => {
+    if ('ping' in received) return post({ pong: true })
+    for (const { id, method, args } of received)
+      invoke(served, method, unpack(args)).then(
+        (result) => reply({ id, result }),
+        (error: unknown) => reply({ id, fault: Fault.from(error).toJSON() }),
+      )
+  })
+  post({ ready: true })
 }
 
 async function invoke(served: object, method: string, args: unknown[]): Promise<unknown> {

@@ -1,7 +1,8 @@
 import { Worker } from 'node:worker_threads'
 import { Fault } from '../../../bricks/kit'
 import { createArgumentPacker } from './argument-cache'
-import type { Call, Ping, ThreadMessage } from './messages'
+import { batchByTick } from './batch-by-tick'
+import type { Call, Ping, Reply, ThreadMessage } from './messages'
 
 /** Options of one worker thread. */
 export interface ThreadOptions {
@@ -13,6 +14,15 @@ export interface ThreadOptions {
   callTimeoutMs: number
   /** The heartbeat interval. A thread with pending calls is pinged this often, and is terminated if it stays silent for one interval. */
   pulseMs: number
+}
+
+type UnpackedCall = Omit<Call, 'args'> & { args: unknown[] }
+/** Queues a call for the next message to a thread that is ready. */
+type Enqueue = (call: UnpackedCall) => void
+
+interface Started {
+  worker: Worker
+  enqueue: Enqueue
 }
 
 interface PendingCall {
@@ -31,9 +41,7 @@ const workerSilentFault = (cause: string): Fault =>
 export class Thread {
   #options: ThreadOptions
   readonly #waiting = new Map<number, PendingCall>()
-  #worker: Promise<Worker>
-  /** Packs call arguments, remembering which values the current thread has already received. */
-  #pack = createArgumentPacker()
+  #worker: Promise<Started>
   #running: Worker | undefined
   #next = 0
   #stopped = false
@@ -67,7 +75,7 @@ export class Thread {
     await this.call(method, [settings])
   }
 
-  #send(worker: Worker, method: string, args: unknown[]): Promise<unknown> {
+  #send({ worker, enqueue }: Started, method: string, args: unknown[]): Promise<unknown> {
     // A terminated worker drops messages, so the call would only end at its timeout.
     if (this.#stopped) return Promise.reject(workerSilentFault('its thread was stopped'))
     const id = this.#next++
@@ -76,24 +84,23 @@ export class Thread {
         void worker.terminate()
       }, this.#options.callTimeoutMs)
       this.#waiting.set(id, { resolve, reject, timer })
-      worker.postMessage({ id, method, args: this.#pack(args) } satisfies Call)
+      enqueue({ id, method, args })
     })
   }
 
   async stop(): Promise<void> {
     this.#stopped = true
-    await (await this.#worker).terminate()
+    await (await this.#worker).worker.terminate()
   }
 
-  #start(): Promise<Worker> {
+  #start(): Promise<Started> {
     const { entry, settings } = this.#options
-    this.#pack = createArgumentPacker()
     const worker = new Worker(entry, { workerData: { settings }, execArgv: [] })
     this.#running = worker
     return new Promise((resolve, reject) => {
       worker.on('message', (message: ThreadMessage) => {
-        if ('ready' in message) resolve(worker)
-        else if (!('pong' in message)) this.#settle(message)
+        if (Array.isArray(message)) for (const reply of message) this.#settle(reply)
+        else if ('ready' in message) resolve({ worker, enqueue: this.#createQueue(worker) })
       })
       this.#watch(worker)
       worker.once('error', (cause) => {
@@ -111,6 +118,23 @@ export class Thread {
     })
   }
 
+  #createQueue(worker: Worker): Enqueue {
+    let pack = createArgumentPacker()
+    const post = (calls: UnpackedCall[]) => {
+      try {
+        worker.postMessage(calls.map(({ id, method, args }): Call => ({ id, method, args: pack(args) })))
+      } catch (error) {
+        // The thread has received none of these values, and an argument that cannot be cloned must fail only its own call.
+        pack = createArgumentPacker()
+        for (const call of calls) {
+          if (calls.length > 1) post([call])
+          else this.#settle({ id: call.id, fault: Fault.from(error).toJSON() })
+        }
+      }
+    }
+    return batchByTick(post)
+  }
+
   /** Heartbeat watchdog: terminates a thread whose event loop is blocked, so that its calls fail without waiting for their timeout. */
   #watch(worker: Worker) {
     let isAwaitingPong = false
@@ -126,7 +150,7 @@ export class Thread {
     worker.once('exit', () => clearInterval(timer))
   }
 
-  #settle(response: Exclude<ThreadMessage, { ready: true } | { pong: true }>) {
+  #settle(response: Reply) {
     const call = this.#waiting.get(response.id)
     if (!call) return
     this.#waiting.delete(response.id)
