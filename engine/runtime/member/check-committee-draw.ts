@@ -2,9 +2,12 @@ import { canonicalJson } from '../../../bricks/kit'
 import type { DeploymentTerms } from '../../deploy/act'
 import type { DrawnSet, MemberTask } from '../../world'
 import { checkRandomness } from './check-randomness'
+import { createIdentityMemo } from './identity-memo'
 import { refuse } from './refuse'
 import { drawnIndexes } from './verify-terms'
 import type { SimulatedWorld } from './world'
+
+const memoizeDraw = createIdentityMemo<number[]>()
 
 /**
  * Verifies a committee by repeating the draw: its members must be exactly those that the epoch’s randomness selects under these terms, each
@@ -18,7 +21,9 @@ export async function checkCommitteeDraw(
   world: SimulatedWorld,
 ): Promise<void> {
   await checkRandomness({ epoch, randomness, block: BigInt(epochBlock) }, world)
-  const drawn = drawnIndexes(world, terms, id, { epoch, randomness, draw })
+  const drawn = await memoizeDraw([draw, epoch, randomness, terms, id, world], async () =>
+    drawnIndexes(world, terms, id, { epoch, randomness, draw }),
+  )
   const claimed = members.map(({ index }) => index).sort((a, b) => a - b)
   if (canonicalJson(drawn) !== canonicalJson(claimed)) throw refuse('The committee is not the one that was drawn.')
   for (const { index, address } of members) {

@@ -12,6 +12,7 @@ import { checkAwaitedChain, deferIfChainIsDown } from './chain-outage'
 import { checkActs, refuseOlderActs } from './check-acts'
 import { checkSighting } from './check-sighting'
 import { injectedFaultOf } from './fault-injection'
+import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { openSecrets } from './open-secrets'
 import { refuse } from './refuse'
@@ -54,9 +55,12 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
     http: world.cache ? world.cache.of(`${worker.address}/${task.deployment.id}`, http) : http,
     tick: () => world.clock.monotonicMs(),
   })
-  const observed = await withTimeLimit(world.clock, bundle.content.limits.timeMs, observing)
+  const timed = withTimeLimit(world.clock, bundle.content.limits.timeMs, observing).then((observed) => ({
+    observed,
+    tookMs: Math.round((world.clock.monotonicMs() - startedMs) * 10) / 10,
+  }))
+  const { observed, tookMs } = await finishTogether(prepared, world.clock, timed)
   const { body, exchanges, traces } = observed
-  const tookMs = Math.round((world.clock.monotonicMs() - startedMs) * 10) / 10
   await deferIfChainIsDown(key, bundle, observed, world)
   if (fault?.kind === 'lag') await world.clock.sleep(fault.lagMs)
   const reportedBody =

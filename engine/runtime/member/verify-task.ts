@@ -39,6 +39,8 @@ export interface VerifiedTask {
 
 const MAX_CACHED_BUNDLE_LENGTH = 20_000
 const bundles = createLruCache<Bundle>(1_000)
+/** A bundle’s prepared programs are cached per catalogue, so a new catalogue for every run would prepare them again. */
+const memoizeCatalogue = createIdentityMemo<Catalogue>()
 const memoizeVerification = createIdentityMemo<VerifiedTask>()
 
 /** Returns the parts of a task that are the same for all members, as a memoization key. */
@@ -83,7 +85,7 @@ async function verifyShared(task: MemberTask, world: MemberWorld): Promise<Verif
   const bundle = isCached ? bundles.once(`${terms.bundleId}/${task.bundleText}`, read) : read()
   if ('node' in world) await world.node.admit({ deployment, terms, bundle })
   if (run.id !== runIdOf(deployment.id, run.triggerKey)) throw refuse('The run’s id is not that of its trigger.')
-  const catalogue = await world.bricksOf(bundle)
+  const catalogue = await memoizeCatalogue([bundle, world], () => world.bricksOf(bundle))
   const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, world)
   if (run.epoch !== epochOf(run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')
   await checkCommittee(task, terms, world)

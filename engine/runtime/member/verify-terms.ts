@@ -2,7 +2,7 @@ import { canonicalJson } from '../../../bricks/kit'
 import { drawAgain } from '../../committee/epoch-seal'
 import { hashRoster } from '../../committee/roster-tree'
 import { type DeploymentTerms, type OwnerAct, ownerKeySchema, type SignedAct } from '../../deploy/act'
-import { deploymentIdOf } from '../../deploy/deployment-id'
+import { type DeploymentOrigin, deploymentIdOf } from '../../deploy/deployment-id'
 import { generationOf } from '../../deploy/terms'
 import { verifyAct } from '../../deploy/verify-act'
 import { rosterOf } from '../../network/roster'
@@ -10,10 +10,13 @@ import type { MemberTask } from '../../world'
 import { createLruCache } from '../async/lru-cache'
 import { type ClaimedEpoch, checkSeal } from './check-seal'
 import { instanceOf } from './identity'
+import { createIdentityMemo } from './identity-memo'
 import { refuse } from './refuse'
 import type { MemberWorld, SimulatedWorld } from './world'
 
 const acts = createLruCache<ReturnType<typeof verifyAct>>(5_000)
+const memoizeOwnerCheck = createIdentityMemo<void>()
+const deploymentIds = createLruCache<string>(5_000)
 const draws = createLruCache<number[]>(5_000)
 
 /** Verifies a deploy or upgrade act and returns the terms in it. Successful signature checks are cached, because they are slow. */
@@ -27,15 +30,23 @@ export async function verifyTerms(signed: SignedAct, deployment: MemberTask['dep
 }
 
 /** Verifies that an act is about this deployment and is signed by the deployment’s owner. */
-export async function verifyOwner(act: OwnerAct, signed: SignedAct, deployment: MemberTask['deployment'], world: MemberWorld) {
+export const verifyOwner = (act: OwnerAct, signed: SignedAct, deployment: MemberTask['deployment'], world: MemberWorld): Promise<void> =>
+  memoizeOwnerCheck([signed, act, deployment, world], () => checkOwner(act, signed, deployment, world))
+
+async function checkOwner(act: OwnerAct, signed: SignedAct, deployment: MemberTask['deployment'], world: MemberWorld) {
   const { id, owner, nonce, founders } = deployment
   const instance = instanceOf(world)
   await acts.once(`${instance}/${canonicalJson(signed)}`, () => verifyAct(signed, { instance, recover: world.recover }))
   // The deployment id is derived from the owner and the nonce of the deploy act, so no other owner’s act can match it.
-  const first = deploymentIdOf({ instance, owner: ownerKeySchema.parse(owner), nonce, founders })
-  const named = act.action === 'deploy' ? deploymentIdOf(act) : act.deployment
+  const first = idOf({ instance, owner, nonce, founders })
+  const named = act.action === 'deploy' ? idOf(act) : act.deployment
   if (first !== id || named !== id || act.owner !== owner) throw refuse('The action was not signed by the owner of this deployment.')
 }
+
+const idOf = ({ instance, owner, nonce, founders }: Omit<DeploymentOrigin, 'owner'> & { owner: string }): string =>
+  deploymentIds.once(JSON.stringify([instance, owner, nonce, founders]), () =>
+    deploymentIdOf({ instance, owner: ownerKeySchema.parse(owner), nonce, founders }),
+  )
 
 /** Verifies the epoch’s seal, repeats the committee draw and returns the members’ worker indexes in ascending order. */
 export function drawnIndexes(world: SimulatedWorld, terms: DeploymentTerms, deployment: string, claimed: ClaimedEpoch): number[] {
