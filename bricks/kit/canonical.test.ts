@@ -14,6 +14,19 @@ describe('canonicalJson', () => {
       '{"literals":[null,true,false],"numbers":[333333333.3333333,1e+30,4.5,0.002,1e-27],"string":"€$\\u000f\\nA\'B\\"\\\\\\\\\\"/"}',
     )
   })
+  it('writes strings and numbers as JSON.stringify does', () => {
+    const number = fc.double({ noNaN: true, noDefaultInfinity: true }).filter((value) => !Object.is(value, -0))
+    const scalar = fc.oneof(
+      fc.string(),
+      fc.string({ unit: 'binary-ascii' }),
+      fc.string({ unit: fc.constantFrom('a', 'é', '😂', '\u2028') }),
+      number,
+    )
+    fc.assert(
+      fc.property(scalar, (value) => canonicalJson({ '': value, a: [value] }) === JSON.stringify({ '': value, a: [value] })),
+      { numRuns: 500 },
+    )
+  })
   it('sorts keys by UTF-16 code units', () =>
     expect(canonicalJson({ '€': 1, '\r': 2, '1': 3, '😂': 4, ö: 5 })).toBe('{"\\r":2,"1":3,"ö":5,"€":1,"😂":4}'))
   it('is the same for every order of keys', () =>

@@ -1,4 +1,5 @@
-import type { Hex } from 'viem'
+import fc from 'fast-check'
+import { bytesToHex, getAddress, type Hex, hashTypedData } from 'viem'
 import { describe, expect, test } from 'vitest'
 import { cancelRecoveryDigest, recoveryDigest, reportDigest, signerSetDigest } from './report-digest'
 
@@ -21,6 +22,36 @@ describe('digests', () => {
     expect(cancelRecoveryDigest({ ...set, nonce: 1n }, domain)).toMatchInlineSnapshot(
       `"0x808fd7ad48aeae12d100ba1d35c65239466b9c2056457210bd13267ae91c1381"`,
     )
+  })
+
+  test('of reports are those of viem, and fail where viem fails', () => {
+    const hex = (size: number) => fc.uint8Array({ minLength: size, maxLength: size }).map((bytes) => bytesToHex(bytes))
+    const mostly = <Value>(usual: fc.Arbitrary<Value>, ...odd: Value[]) =>
+      fc.oneof({ weight: 30, arbitrary: usual }, { weight: 1, arbitrary: fc.constantFrom(...odd) })
+    const bytes32 = mostly(hex(32), '0x12', id('AB'), `${id('00')}00`)
+    const uint32 = mostly(fc.integer({ min: 0, max: 2 ** 32 - 1 }), -1, 1.5, 2 ** 32, Number.NaN)
+    const uint64 = mostly(fc.bigInt(0n, 2n ** 64n - 1n), -1n, 2n ** 64n)
+    const receiver = mostly(hex(20), getAddress(`0x${'ab'.repeat(20)}`), `0xA${'b'.repeat(39)}`, id('01'))
+    const fields = {
+      ...{ deployment: bytes32, bundle: bytes32, setVersion: uint64, run: bytes32, slot: uint32, receiver },
+      ...{ payloadHash: bytes32, deliveryGas: uint32, setHash: bytes32, observedAt: uint64, validUntil: uint64 },
+    }
+    const typeOf = (field: unknown) =>
+      field === bytes32 ? 'bytes32' : field === uint32 ? 'uint32' : field === uint64 ? 'uint64' : 'address'
+    const types = { Report: Object.entries(fields).map(([name, field]) => ({ name, type: typeOf(field) })) }
+    const viemDomain = { name: 'Phat Bricks', version: '1', chainId: domain.chainId, verifyingContract: domain.anchor }
+    const attempt = (hash: () => Hex) => {
+      try {
+        return hash()
+      } catch {
+        return 'rejected'
+      }
+    }
+    const property = fc.property(fc.record(fields), (message) => {
+      const expected = attempt(() => hashTypedData({ domain: viemDomain, types, primaryType: 'Report', message }))
+      expect(attempt(() => reportDigest(message, domain))).toBe(expected)
+    })
+    fc.assert(property, { numRuns: 300 })
   })
 
   test('differ with every field of the report, the chain and the anchor', () => {

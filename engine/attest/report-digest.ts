@@ -1,4 +1,6 @@
-import { type Address, concat, type Hex, hashDomain, hashStruct, keccak256 } from 'viem'
+import { keccak_256 } from '@noble/hashes/sha3.js'
+import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
+import { type Address, type Hex, hashDomain, hashStruct } from 'viem'
 
 /** Which anchor on which chain a signature is for. */
 export interface AnchorDomain {
@@ -94,7 +96,33 @@ const types = {
 
 /** The EIP-712 digest that committee members sign for one slot. */
 export function reportDigest(report: ReportBody, domain: AnchorDomain): Hex {
-  return digest(domain, hashStruct({ data: { ...report }, types, primaryType: 'Report' }))
+  return digest(domain, hashPlainReport(report) ?? hashStruct({ data: { ...report }, types, primaryType: 'Report' }))
+}
+
+const hashDigits = (digits: string): Hex => `0x${bytesToHex(keccak_256(hexToBytes(digits)))}`
+
+let reportTypeHash: string | undefined
+
+/** The hex digits that a value of each type in a report may have. */
+const DIGITS = { bytes32: /^[0-9a-f]{64}$/, address: /^[0-9a-f]{40}$/, uint32: /^[0-9a-f]{1,8}$/, uint64: /^[0-9a-f]{1,16}$/ }
+
+/**
+ * A faster `hashStruct` for reports, which every run hashes several times. Returns undefined unless each field is lower-case hex or an
+ * integer in range, so that viem checks or rejects everything else.
+ */
+function hashPlainReport(report: ReportBody): Hex | undefined {
+  reportTypeHash ??= bytesToHex(keccak_256(utf8ToBytes(`Report(${types.Report.map(({ type, name }) => `${type} ${name}`).join(',')})`)))
+  let words = reportTypeHash
+  for (const { name, type } of types.Report) {
+    const value = report[name]
+    const isInteger = type === 'uint32' || type === 'uint64'
+    if (isInteger ? typeof value !== 'bigint' && !Number.isInteger(value) : typeof value !== 'string' || !value.startsWith('0x'))
+      return undefined
+    const digits = typeof value === 'string' ? value.slice(2) : value.toString(16)
+    if (!DIGITS[type].test(digits)) return undefined
+    words += digits.padStart(64, '0')
+  }
+  return hashDigits(words)
 }
 
 /** The EIP-712 digest that registrars (version 1) or the outgoing set (later versions) sign. */
@@ -117,9 +145,9 @@ export function cancelRecoveryDigest(recovery: Omit<RecoveryBody, 'validityMs'>,
   return digest(domain, hashStruct({ data: { ...recovery }, types, primaryType: 'CancelRecovery' }))
 }
 
-const digest = (domain: AnchorDomain, struct: Hex): Hex => keccak256(concat(['0x1901', separatorOf(domain), struct]))
+const digest = (domain: AnchorDomain, struct: Hex): Hex => hashDigits(`1901${separatorOf(domain).slice(2)}${struct.slice(2)}`)
 
-/** One for each anchor, and each report needs it. */
+/** The EIP-712 domain separator of each anchor. */
 const separators = new Map<string, Hex>()
 
 function separatorOf({ chainId, anchor }: AnchorDomain): Hex {

@@ -9,7 +9,10 @@ const MAX_VOTE_DEPTH = 256
 
 /** Why the values at one agree brick are too large to be carried in a set; undefined when they are not. */
 export function refuseSize(values: PortValues): Fault | undefined {
-  const bytes = new TextEncoder().encode(canonicalJson(values)).length
+  const text = canonicalJson(values)
+  // A UTF-16 code unit takes at most three bytes in UTF-8.
+  if (3 * text.length <= MAX_VOTE_BYTES) return undefined
+  const bytes = new TextEncoder().encode(text).length
   if (bytes <= MAX_VOTE_BYTES) return undefined
   return new Fault('vote_too_large', `The values to agree on have ${bytes} bytes; at most ${MAX_VOTE_BYTES} are carried.`, {
     remedy: 'Select what is needed with a JSON select, or agree on a Hash of it.',

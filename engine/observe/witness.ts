@@ -1,14 +1,24 @@
 import { keccak_256 } from '@noble/hashes/sha3.js'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { canonicalJson } from '../../bricks/kit'
 import type { Exchange, Observation, ObservationBody } from './observation'
 import { recoverSigner } from './signature'
 
 export type Hex = `0x${string}`
 
+const encoder = new TextEncoder()
+/** Reused for short texts, because allocating a byte array takes about as long as hashing them. */
+const scratch = new Uint8Array(16_384)
+
+function hashText(text: string): Uint8Array {
+  // A UTF-16 code unit takes at most three bytes in UTF-8.
+  if (3 * text.length > scratch.length) return keccak_256(encoder.encode(text))
+  return keccak_256(scratch.subarray(0, encoder.encodeInto(text, scratch).written))
+}
+
 /** keccak256 of a domain tag and the value’s canonical JSON; the tag keeps hashes of different things apart. */
 export function hashOf(tag: string, value: unknown): Hex {
-  return `0x${bytesToHex(keccak_256(utf8ToBytes(`${tag}\n${canonicalJson(value)}`)))}`
+  return `0x${bytesToHex(hashText(`${tag}\n${canonicalJson(value)}`))}`
 }
 
 /** Hash of a trigger’s input. */
@@ -30,7 +40,7 @@ const hashes = new WeakMap<ObservationBody, Hex>()
 
 /** A run’s id: keccak256(deployment ‖ keccak256(trigger key)). */
 export function runIdOf(deployment: Hex, triggerKey: string): Hex {
-  const key = keccak_256(utf8ToBytes(triggerKey))
+  const key = hashText(triggerKey)
   const bytes = new Uint8Array(64)
   bytes.set(Uint8Array.from(deployment.slice(2).match(/../g) ?? [], (pair) => Number.parseInt(pair, 16)))
   bytes.set(key, 32)

@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { hexToBytes, keccak256, stringToHex } from 'viem'
+import fc from 'fast-check'
+import { bytesToHex, hexToBytes, keccak256, stringToHex } from 'viem'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { addressOfKey, recoverSigner as recoverNoble, signDigest } from '../../observe/signature'
 import { openVault, recoverSigner, rotateSecretsKey, signerOf } from '.'
@@ -21,6 +22,19 @@ test('native and browser code make the same signatures and know each other’s',
   expect(signer.sign(digest)).toBe(signDigest(digest, hexToBytes(key)))
   expect(recoverSigner(digest, signer.sign(digest))).toBe(signer.address)
   expect(recoverNoble(digest, signer.sign(digest))).toBe(signer.address)
+})
+
+test('a signature that another process made is recovered, and one of this thread only counts for its own digest', () => {
+  const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 }).map((bytes) => bytesToHex(bytes))
+  const property = fc.property(bytes32, bytes32, (seed, message) => {
+    const privateKey = keccak256(seed)
+    const signer = signerOf(privateKey)
+    const signature = signDigest(message, hexToBytes(privateKey))
+    expect(recoverSigner(message, signature)).toBe(signer.address)
+    expect(signer.sign(message)).toBe(signature)
+    expect(recoverSigner(digest, signature)).toBe(recoverNoble(digest, signature))
+  })
+  fc.assert(property, { numRuns: 20 })
 })
 
 test('a signature that is cut, altered or turned to its high twin belongs to nobody or somebody else', () => {
