@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { type Address, bytesToHex, concatHex, decodeFunctionData, type Hex, size } from 'viem'
+import { type Address, bytesToHex, concatHex, decodeFunctionData, encodeFunctionData, getAddress, type Hex, size } from 'viem'
 import { describe, expect, test } from 'vitest'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
 import { encodeSettle, feedAddress, forwarderAddress, packSignatures, packSigners } from './encode'
@@ -81,4 +81,47 @@ test('addresses of forwarders and feeds are fixed', () => {
   expect(forwarderAddress({ anchor: a, deployment: id('01') })).toMatchInlineSnapshot(`"0x744673C9376205f8e36E2A46EA7feea9F7A3Aa72"`)
   const key = { deployment: id('01'), nodeKey: id('02'), decimals: 8, description: 'ETH / USD' }
   expect(feedAddress({ factory: b, anchor: a, ...key })).toMatchInlineSnapshot(`"0xE4e0eef263D07aEba0B67f7e79870580BE1cF2D6"`)
+})
+
+describe('the calldata of settle', () => {
+  const hex = (minLength: number, maxLength = minLength) =>
+    fc.uint8Array({ minLength, maxLength, size: 'max' }).map((bytes) => bytesToHex(bytes))
+  const [uint32, uint64] = [fc.integer({ min: 0, max: 2 ** 32 - 1 }), fc.bigInt(0n, 2n ** 64n - 1n)]
+  const reports = fc.record({
+    ...{ deployment: hex(32), bundle: hex(32), run: hex(32), payloadHash: hex(32), setHash: hex(32) },
+    ...{ setVersion: uint64, observedAt: uint64, validUntil: uint64, slot: uint32, deliveryGas: uint32 },
+    receiver: fc.oneof(
+      address,
+      address.map((one) => getAddress(one)),
+    ),
+  })
+  const members = fc.uniqueArray(fc.record({ signer: address, signature: hex(65), hasSigned: fc.boolean() }), {
+    minLength: 1,
+    maxLength: 31,
+    size: 'max',
+    selector: ({ signer }) => signer,
+  })
+
+  test('is the same as viem’s', () => {
+    fc.assert(
+      fc.property(reports, hex(0, 200), members, (report, payload, set) => {
+        fc.pre(set.every(({ signer }) => BigInt(signer) !== 0n))
+        const [signers, signatures] = [set.map(({ signer }) => signer), set.filter(({ hasSigned }) => hasSigned)]
+        const packed = packSignatures(signers, signatures)
+        const args = [report, payload, packSigners(signers), packed.bitmap, packed.signatures] as const
+        expect(encodeSettle({ report, payload, signers, signatures })).toBe(
+          encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'settle', args }),
+        )
+      }),
+    )
+  })
+
+  test('is refused if a field does not fit its type', () => {
+    const wrong = [{ slot: 2 ** 32 }, { slot: 0.5 }, { validUntil: 2n ** 64n }, { observedAt: -1n }, { run: a }, { receiver: id('11') }]
+    for (const report of fc.sample(reports, 1)) {
+      const call = { report, payload: '0x', signers: [a], signatures: [] } as const
+      for (const field of wrong) expect(() => encodeSettle({ ...call, report: { ...report, ...field } })).toThrow(RangeError)
+      expect(() => encodeSettle({ ...call, payload: '0x123' })).toThrow(RangeError)
+    }
+  })
 })

@@ -1,6 +1,7 @@
-import { type Address, encodeFunctionData, type Hex } from 'viem'
+import { type Address, encodeFunctionData, getAbiItem, type Hex, toFunctionSelector } from 'viem'
 import type { ReportBody } from '../attest/report-digest'
 import { feedFactoryAbi, oracleAnchorAbi, phatFeedAbi, phatReceiverAbi } from '../contracts/abi.gen'
+import { encodeAddress, encodeBytes, encodeBytes32, encodeUint } from './abi-words'
 import type { FeedKey } from './addresses'
 import { type MemberSignature, packSignatures, packSigners } from './signers'
 
@@ -20,10 +21,26 @@ export interface SettleCall {
   signatures: readonly MemberSignature[]
 }
 
-/** Calldata of `OracleAnchor.settle`; signatures are sorted and the bitmap built here. */
+const SETTLE_SELECTOR = toFunctionSelector(getAbiItem({ abi: oracleAnchorAbi, name: 'settle' }))
+/** The size of the static arguments of `settle`: the report’s 11 fields, the bitmap and three offsets. */
+const SETTLE_HEAD_BYTES = 15 * 32
+
+/**
+ * Encodes a call of `OracleAnchor.settle`, with sorted signatures and their bitmap. Every settlement needs it, so it is encoded directly,
+ * which is several times faster than `encodeFunctionData`.
+ */
 export function encodeSettle({ report, payload, signers, signatures }: SettleCall): Hex {
   const { bitmap, signatures: packed } = packSignatures(signers, signatures)
-  return encodeFunctionData({ abi: oracleAnchorAbi, functionName: 'settle', args: [report, payload, packSigners(signers), bitmap, packed] })
+  const tails = [encodeBytes(payload), encodeBytes(packSigners(signers)), encodeBytes(packed)] as const
+  const signersAt = SETTLE_HEAD_BYTES + tails[0].length / 2
+  const words = [
+    ...[encodeBytes32(report.deployment), encodeBytes32(report.bundle), encodeUint(report.setVersion, 64), encodeBytes32(report.run)],
+    ...[encodeUint(report.slot, 32), encodeAddress(report.receiver), encodeBytes32(report.payloadHash), encodeUint(report.deliveryGas, 32)],
+    ...[encodeBytes32(report.setHash), encodeUint(report.observedAt, 64), encodeUint(report.validUntil, 64)],
+    ...[SETTLE_HEAD_BYTES, signersAt, bitmap, signersAt + tails[1].length / 2].map((value) => encodeUint(value, 32)),
+    ...tails,
+  ]
+  return `${SETTLE_SELECTOR}${words.join('')}`
 }
 
 /** Calldata of `OracleAnchor.redeliver`, for a report whose receiver failed. */

@@ -1,17 +1,7 @@
-import {
-  type Address,
-  type Hex,
-  keccak256,
-  parseSignature,
-  serializeTransaction,
-  type TransactionSerializableEIP1559,
-  type TransactionSerializableLegacy,
-} from 'viem'
+import { type Address, type Hex, keccak256 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import type { Signer } from '../../world/signer'
-
-/** A transaction that is complete except for its signature. */
-export type UnsignedTransaction = (TransactionSerializableLegacy | TransactionSerializableEIP1559) & { chainId: number }
+import { serializeTransaction, type UnsignedTransaction } from './serialize-transaction'
 
 /** An account that signs transactions and pays for their gas. Its key may be local or held by a remote signer. */
 export interface Payer {
@@ -20,6 +10,9 @@ export interface Payer {
   sign(transaction: UnsignedTransaction): Promise<Hex>
 }
 
+/** Hashes a serialized transaction. `Buffer` decodes hex much faster than viem does. */
+export const hashTransaction = (serialized: Hex): Hex => keccak256(Buffer.from(serialized.slice(2), 'hex'))
+
 /** Creates a `Payer` from a local private key. The optional `signDigest` must use the same key; it replaces viem’s slower signing. */
 export function payerOf(key: Hex, signDigest?: Signer['sign']): Payer {
   const account = privateKeyToAccount(key)
@@ -27,7 +20,7 @@ export function payerOf(key: Hex, signDigest?: Signer['sign']): Payer {
     address: account.address,
     async sign(transaction) {
       if (!signDigest) return account.signTransaction(transaction)
-      return serializeTransaction(transaction, parseSignature(signDigest(keccak256(serializeTransaction(transaction)))))
+      return serializeTransaction(transaction, signDigest(hashTransaction(serializeTransaction(transaction))))
     },
   }
 }

@@ -3,8 +3,9 @@ import { createWalletClient, http, keccak256, numberToHex, parseTransaction, rec
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { type Loopback, startLoopback } from '../http/loopback.fixture'
 import { startAnvil } from './anvil'
-import { payerOf, type UnsignedTransaction } from './payer'
+import { payerOf } from './payer'
 import { remotePayer } from './remote-payer'
+import type { UnsignedTransaction } from './serialize-transaction'
 
 const own = payerOf(keccak256('0x01'))
 const other = payerOf(keccak256('0x02'))

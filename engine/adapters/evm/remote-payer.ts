@@ -14,8 +14,9 @@ import * as z from 'zod'
 import { Fault } from '../../../bricks/kit/fault'
 import { describeNetworkError } from '../json-rpc/network-errors'
 import { hostOf } from '../json-rpc/node-urls'
-import type { Payer, UnsignedTransaction } from './payer'
+import type { Payer } from './payer'
 import { readRpcError } from './rpc'
+import type { UnsignedTransaction } from './serialize-transaction'
 
 const bytes = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]+$/)])
 /** The result of `eth_signTransaction`: Web3Signer returns the raw bytes, and Geth returns an object that contains them. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Address, type Hex, hexToBigInt, hexToNumber, keccak256, type PublicClient, type RpcTransactionReceipt } from 'viem'
+import { type Address, type Hex, hexToBigInt, hexToNumber, type PublicClient, type RpcTransactionReceipt } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import { gasLimitFor } from '../../settle/gas'
 import type { Chain, ChainCall, ChainSettings, GasOffer, Receipt, SignedTransaction } from '../../world/chain'
@@ -7,7 +7,7 @@ import { redactApiKeys } from '../json-rpc/node-urls'
 import { chainNumber } from './chain-number'
 import { type FeeMarketAtHead, readMarket } from './fee-market'
 import { offerFees } from './fees'
-import type { Payer } from './payer'
+import { hashTransaction, type Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
 import { readRpcError, toChainFault } from './rpc'
 
@@ -83,7 +83,7 @@ export function createSender(
       settings.fees.kind === 'legacy'
         ? await account.sign({ ...common, type: 'legacy', gasPrice: maxFeePerGas })
         : await account.sign({ ...common, type: 'eip1559', maxFeePerGas, maxPriorityFeePerGas })
-    return { hash: keccak256(raw), raw, nonce, gas, ...fees }
+    return { hash: hashTransaction(raw), raw, nonce, gas, ...fees }
   }
 
   async function broadcast(raw: Hex): Promise<void> {
@@ -94,7 +94,7 @@ export function createSender(
       if (message === undefined) throw toChainFault(settings, error)
       if (/already (known|imported|exists)|known transaction/i.test(message)) return
       // A node that is still indexing rejects this lookup. That error is ignored, so that it cannot hide why the transaction was rejected.
-      if (await isKnown(keccak256(raw)).catch(() => false)) return
+      if (await isKnown(hashTransaction(raw)).catch(() => false)) return
       throw refusedTransaction(settings.name, account.address, redactApiKeys(message, settings.rpcUrls), error)
     }
   }

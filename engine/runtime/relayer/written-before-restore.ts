@@ -12,7 +12,6 @@ import { RESTORE_SKEW_MS } from '../runs/restore-skew'
 import { chainOf, type RuntimeWorld } from '../world'
 import { DeliveryReverts } from './check-delivery'
 import { writesMovableFeed } from './movable-feed'
-import { lowerAddress } from './relay'
 
 /** The search starts with this block range, and divides it by `RANGE_DIVISOR` whenever a node rejects it. */
 const FIRST_RANGE = 10_000n
@@ -50,7 +49,7 @@ export async function findWriteBeforeRestore(world: RuntimeWorld, { run }: Prepa
       const logs = await chain.logs({ address: report.anchor, topics, from, to })
       const written = logs.find((log) => {
         const event = readDeliveryEvent(log)
-        return event?.delivered && lowerAddress(event.receiver) === report.receiver
+        return event?.delivered && event.receiver === report.receiver
       })
       if (written) return written.hash
       from = to + 1n
