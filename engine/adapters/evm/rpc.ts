@@ -1,11 +1,12 @@
-import { BaseError, createPublicClient, fallback, type Hex, http, type PublicClient, RpcRequestError } from 'viem'
+import { BaseError, createPublicClient, custom, fallback, type Hex, http, type PublicClient, RpcRequestError, type Transport } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { ChainSettings } from '../../world/chain'
 import { describeNetworkError } from '../json-rpc/network-errors'
 import { isRateLimitError } from '../json-rpc/node-limits'
 import { hostOf, redactApiKeys } from '../json-rpc/node-urls'
+import { createBatchRequest, type PostJson, postWithFetch } from './batch-transport'
 import { chainNumber } from './chain-number'
-import { fetchVerifyingChainId } from './verify-chain-id'
+import { verifyingChainId } from './verify-chain-id'
 
 /** The chain settings that are needed to connect to its nodes. */
 export type RpcSettings = Pick<ChainSettings, 'id' | 'name' | 'rpcUrls'>
@@ -24,26 +25,40 @@ export interface RpcOptions {
   fetch?: typeof fetch
   /** The timeout for one node, after which the next node is tried. */
   timeoutMs?: number
-  /** Sends requests made in the same tick as one JSON-RPC batch. Not every node supports batches. */
+  /** Sends requests made close together as one JSON-RPC batch. Not every node supports batches. */
   batch?: boolean
+  /** Replaces `fetch` for batches. */
+  post?: PostJson
 }
 
 /**
  * Creates a viem client with failover: it tries the RPC URLs in order, and moves on when a node fails or serves the wrong chain. Responses
  * are not cached.
  */
-export function createRpc(settings: RpcSettings, { fetch, timeoutMs = 8_000, batch = false }: RpcOptions = {}): PublicClient {
+export function createRpc(settings: RpcSettings, options: RpcOptions = {}): PublicClient {
+  const { fetch = globalThis.fetch, timeoutMs = 8_000, batch = false, post = postWithFetch(fetch) } = options
   const chain = { name: settings.name, number: chainNumber(settings) }
+  function transportTo(url: string): Transport {
+    const verified = verifyingChainId(chain, url, fetch)
+    const fetchFn: typeof fetch = (input, init) =>
+      verified(
+        () => fetch(input, init),
+        () => init?.signal,
+      )
+    const postBatch = (body: string) =>
+      verified(
+        () => post(url, body, timeoutMs),
+        () => AbortSignal.timeout(timeoutMs),
+      )
+    const transport = batch
+      ? custom({ request: createBatchRequest(url, postBatch) }, { retryCount: 0 })({})
+      : http(url, { timeout: timeoutMs, retryCount: 0, fetchFn })({})
+    // `fallback` would otherwise build the transport again for every request.
+    return () => transport
+  }
   return createPublicClient({
     transport: fallback(
-      settings.rpcUrls.map((url) =>
-        http(url, {
-          timeout: timeoutMs,
-          retryCount: 0,
-          batch: batch && { batchSize: 100, wait: 0 },
-          fetchFn: fetchVerifyingChainId(chain, url, fetch),
-        }),
-      ),
+      settings.rpcUrls.map(transportTo),
       // Only a revert skips failover, since every node would return it. Providers use arbitrary error codes for their own limits.
       { retryCount: 1, retryDelay: 100, shouldThrow: (error) => /execution reverted/i.test(readRpcError(error)?.message ?? '') },
     ),

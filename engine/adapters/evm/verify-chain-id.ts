@@ -29,21 +29,24 @@ function parse(text: string): { result?: unknown; error?: { message?: unknown } 
   }
 }
 
+/** Runs `send`, a request to one node. `getSignal` limits the time for verifying the node first. */
+type VerifiedSend = <Reply>(send: () => Promise<Reply>, getSignal: () => RequestOptions['signal']) => Promise<Reply>
+
 /**
- * Wraps `fetch` for one node so that its chain id is verified before the first request. Otherwise data from the wrong chain could be stored
+ * Wraps the requests to one node so that its chain id is verified before the first one. Otherwise data from the wrong chain could be stored
  * and signed as this chain’s. The check is repeated after a network error, because a different node may have started at that URL.
  * @throws {Fault} `chain_id_mismatch`.
  */
-export function fetchVerifyingChainId(chain: { name: string; number: number }, url: string, fetch = globalThis.fetch): typeof fetch {
+export function verifyingChainId(chain: { name: string; number: number }, url: string, fetch: typeof globalThis.fetch): VerifiedSend {
   let isVerified = false
-  return async (input, init) => {
+  return async (send, getSignal) => {
     if (!isVerified) {
-      const found = await chainIdAt(url, { fetch, signal: init?.signal })
+      const found = await chainIdAt(url, { fetch, signal: getSignal() })
       if (found !== chain.number) throw chainIdMismatchFault(chain.name, url, found, chain.number)
       isVerified = true
     }
     try {
-      return await fetch(input, init)
+      return await send()
     } catch (error) {
       isVerified = false
       throw error

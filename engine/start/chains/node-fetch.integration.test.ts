@@ -13,6 +13,17 @@ beforeAll(async () => {
 })
 afterAll(() => quiet.stop())
 
+test('batches to a node on this machine are counted, and a URL that was entered in the app is still guarded', async () => {
+  const settings = firstChain(quiet.url, { chainId: 31_337, anchor: '0x', feedFactory: '0x', local: true })
+  const nodes = createNodeFetch([])
+  nodes.know([settings])
+  const chain = createEvmChain({ settings, relayerKey: generatePrivateKey(), fetch: nodes.fetch, batch: true, post: nodes.post })
+  expect(await Promise.all([chain.block(0n), chain.block(5n)])).toMatchObject([{ number: 0n }, null])
+  expect(nodes.figures()).toMatchObject([{ asked: 2, failed: 0, problem: null }])
+  nodes.know([{ ...settings, typedUrls: [quiet.url] }])
+  await expect(chain.head()).rejects.toMatchObject({ code: 'http_refused_address' })
+})
+
 test.each([
   [404, 'Not found'],
   [200, '<html>Parked</html>'],

@@ -1,5 +1,7 @@
 import * as z from 'zod'
 import { type ChainFamily, familyOf } from '../../../bricks/kit/chain-id'
+import { type PostJson, postWithFetch } from '../../adapters/evm/batch-transport'
+import { isLoopbackUrl, postLoopback } from '../../adapters/evm/post-loopback'
 import { guardedFetch } from '../../adapters/http'
 import { isClientRejectedStatus, isPrunedResponse, isRateLimitError } from '../../adapters/json-rpc/node-limits'
 import { ssrfExemptionFor } from '../allowed-addresses'
@@ -23,6 +25,8 @@ export interface NodeFetch {
   fetch: typeof fetch
   /** Like `fetch`, but also calls a node that is being skipped after a failure. Used to show a node’s current status. */
   fetchAnyway: typeof fetch
+  /** Posts a batch of EVM requests. It is much cheaper than `fetch` if the chain’s only node is on this machine. */
+  post: PostJson
   /** Registers which RPC URLs belong to which chain, and which of them were entered in the app (`typedUrls`). */
   know(chains: readonly ReadableChain[]): void
   figures(): NodeStats[]
@@ -86,6 +90,11 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
     return reply
   }
 
+  function fail(node: Node, problem: string, forMs = COOLDOWN_MS.short) {
+    recordNow(node.failed)
+    Object.assign(node, { problem, cooldownUntilMs: nowMs() + forMs })
+  }
+
   const createFetch =
     (maySkip: boolean): typeof fetch =>
     async (input, init) => {
@@ -99,10 +108,6 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
         throw new Error(`${node.host} is behind the other nodes, so another node is used.`)
       }
       recordNow(node.asked)
-      const fail = (problem: string, forMs = COOLDOWN_MS.short) => {
-        recordNow(node.failed)
-        Object.assign(node, { problem, cooldownUntilMs: nowMs() + forMs })
-      }
       try {
         const reply = await sendThrottled(node, () => (node.isTyped ? guarded : fetch)(url, { ...init, headers }))
         if (reply.status === 429) node.line.untilMs = nowMs() + SERIALIZE_FOR_MS
@@ -110,18 +115,38 @@ export function createNodeFetch(allow: readonly string[], nowMs: () => number = 
         const mayBePruned = !reply.ok || othersOf(node).some(isCoolingDown)
         const isPruned = mayBePruned && (await isPrunedResponse(reply))
         if (isPruned) recallOthers(node)
-        if (!isPruned && (isClientRejectedStatus(reply.status) || reply.status >= 500)) fail(`HTTP status ${reply.status}`)
-        else if (diagnosis) fail(diagnosis)
+        if (!isPruned && (isClientRejectedStatus(reply.status) || reply.status >= 500)) fail(node, `HTTP status ${reply.status}`)
+        else if (diagnosis) fail(node, diagnosis)
         else Object.assign(node, { problem: null, cooldownUntilMs: 0 })
         return reply
       } catch (error) {
-        if (init?.signal?.aborted) fail('timed out', COOLDOWN_MS.long)
-        else fail('no response')
+        if (init?.signal?.aborted) fail(node, 'timed out', COOLDOWN_MS.long)
+        else fail(node, 'no response')
         throw error
       }
     }
 
+  const postWithFailover = postWithFetch(createFetch(true))
+  const post: PostJson = async (url, body, timeoutMs) => {
+    const node = isLoopbackUrl(url) ? nodes.get(keyOf('evm', url)) : undefined
+    // A URL that was entered in the app needs the SSRF guard, and one of several nodes needs the circuit breaker.
+    if (!node?.isOnlyNode || node.isTyped || nowMs() < node.line.untilMs) return postWithFailover(url, body, timeoutMs)
+    recordNow(node.asked)
+    try {
+      const reply = await postLoopback(url, body, timeoutMs)
+      if (reply.status === 429) node.line.untilMs = nowMs() + SERIALIZE_FOR_MS
+      if (isClientRejectedStatus(reply.status) || reply.status >= 500) fail(node, `HTTP status ${reply.status}`)
+      else Object.assign(node, { problem: null, cooldownUntilMs: 0 })
+      return reply
+    } catch (error) {
+      if (error instanceof Error && error.name === 'TimeoutError') fail(node, 'timed out', COOLDOWN_MS.long)
+      else fail(node, 'no response')
+      throw error
+    }
+  }
+
   return {
+    post,
     know(chains) {
       const before = nodes
       nodes = new Map(
