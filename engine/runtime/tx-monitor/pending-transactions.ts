@@ -7,8 +7,9 @@ import { isWorthRaising, markBroadcast, raiseFee, type StuckTransaction } from '
 import { lowerAddress, recordBroadcast, send } from '../relayer/relay'
 import { advanceRun } from '../runs/advance'
 import type { RuntimeWorld } from '../world'
-import { clearDelayReason, setDelayReason } from './chain-incidents'
-import { type MinedDelivery, readDelivery, readFailedRedelivery } from './read-delivery'
+import { setDelayReason } from './chain-incidents'
+import { recordReceipt } from './record-receipt'
+import { findFinalBlocks } from './watch-finality'
 
 /** The interval at which a pending transaction is rebroadcast, in ms. A node may have dropped it from its mempool. */
 const rebroadcastIntervalMs = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
@@ -52,28 +53,39 @@ export async function watchNonces(
     ),
   ])
   const awaitedBlocks = countBlocksNextInLine(chain, mined, head)
-  const checkNonce = async (record: NonceRecord): Promise<boolean> => {
-    const sent = transactions.filter(({ nonce }) => nonce === record.nonce)
-    const settlement = settlements.find(({ account, nonce }) => account === address && nonce === record.nonce) ?? null
-    const minedReceipt = record.nonce < mined ? await findReceipt(chain, sent) : null
-    if (minedReceipt) {
+  const settlementOf = new Map(settlements.filter(({ account }) => account === address).map((one) => [one.nonce, one]))
+  const sentOf = new Map(open.map(({ nonce }): [number, TxRecord[]] => [nonce, []]))
+  for (const tx of transactions) sentOf.get(tx.nonce)?.push(tx)
+  const lookups = open.map(async ({ nonce }) => (nonce < mined ? findReceipt(chain, sentOf.get(nonce) ?? []) : null))
+  const finalBlocks = Promise.allSettled(lookups).then((results) => {
+    const receipts = results.flatMap((result) => (result.status === 'fulfilled' && result.value ? [result.value] : []))
+    return findFinalBlocks(chain, head, settlementOf.size > 0 ? receipts : [])
+  })
+  const checkNonce = async (record: NonceRecord, receipt: Receipt | null | undefined): Promise<boolean> => {
+    const settlement = settlementOf.get(record.nonce) ?? null
+    if (receipt) {
       missingSince.delete(keyOf(record))
-      await recordReceipt(world, chain, record, settlement, minedReceipt)
+      await recordReceipt(world, chain, record, settlement, { ...receipt, isFinal: (await finalBlocks).has(receipt.blockHash) })
     } else if (record.nonce < mined) await handleMissingReceipt(world, chain, record, settlement)
-    else await retryPending(world, chain, record, settlement, sent, { head, awaitedBlocks: record.nonce === mined ? awaitedBlocks : 0n })
-    return minedReceipt === null
+    else {
+      const position = { head, awaitedBlocks: record.nonce === mined ? awaitedBlocks : 0n }
+      await retryPending(world, chain, record, settlement, sentOf.get(record.nonce) ?? [], position)
+    }
+    return !receipt
   }
   const stillPending = await Promise.all(
-    open.map((record) =>
-      // An error with one nonce must not block the others.
-      checkNonce(record).catch(async (error: unknown) => {
+    open.map(async (record, index) => {
+      try {
+        return await checkNonce(record, await lookups[index])
+      } catch (error) {
+        // An error with one nonce must not block the others.
         const fault = Fault.from(error)
         world.log(`Nonce ${record.nonce} on ${id}: ${fault.message}`, { chain: id })
-        const settlement = settlements.find(({ account, nonce }) => account === address && nonce === record.nonce)
+        const settlement = settlementOf.get(record.nonce)
         if (settlement) await setDelayReason(world, settlement.run, fault)
         return true
-      }),
-    ),
+      }
+    }),
   )
   return stillPending.filter(Boolean).length
 }
@@ -97,93 +109,6 @@ async function findReceipt(chain: Chain, sent: readonly TxRecord[]): Promise<Rec
     if (receipt) return receipt
   }
   return null
-}
-
-async function recordReceipt(
-  world: RuntimeWorld,
-  chain: Chain,
-  record: NonceRecord,
-  settlement: SettlementRecord | null,
-  receipt: Receipt,
-) {
-  const delivery = settlement && (await readDelivery(world, chain, settlement, receipt))
-  if (settlement && (await recordSettlementReceipt(world, chain, settlement, receipt, delivery))) return
-  const { hash: txHash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
-  // The fee of a successful settlement is stored with the settlement. All other fees, including that of a transfer that replaced a
-  // settlement, are stored with the nonce.
-  const isCounted = record.purpose === 'settlement' && (settlement ? delivery !== null : receipt.status === 'success')
-  const feeWei = isCounted ? null : gasUsed * effectiveGasPriceWei
-  await world.store.markNonce({ ...record, status: statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
-}
-
-const statusOf = ({ status }: Receipt) => (status === 'success' ? 'mined' : 'reverted')
-
-/** Stores the outcome of a settlement’s mined transaction. Returns true if the same write also marked the nonce as mined. */
-async function recordSettlementReceipt(
-  world: RuntimeWorld,
-  chain: Chain,
-  settlement: SettlementRecord,
-  receipt: Receipt,
-  delivery: MinedDelivery | null,
-): Promise<boolean> {
-  const { run, slot, status } = settlement
-  if (delivery === null) {
-    // The transaction did not settle the report: it reverted, or it is the self-transfer that replaced an expired report.
-    const expired = world.clock.nowMs() > settlement.validUntilMs
-    const failure = await readFailedRedelivery(world, chain, settlement, receipt)
-    await advanceRun(world, {
-      run,
-      from: ['settling'],
-      settlement: { slot, from: ['signed', 'broadcast'], status: expired ? 'abandoned' : 'reverted' },
-      events: failure ? [{ type: 'settlement.failed', data: failure }] : [],
-      wakeMs: world.clock.nowMs() + 1_000,
-    })
-    return false
-  }
-  const { hash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
-  const { failure, answeredBy, ...result } = delivery
-  const answered = answeredBy && {
-    slot,
-    chain: settlement.chain,
-    receiver: settlement.receiver,
-    hash: answeredBy,
-    isAnswered: true as const,
-  }
-  return advanceRun(world, {
-    run,
-    from: ['settling'],
-    ...clearDelayReason(world, run),
-    settlement: {
-      slot,
-      from: ['signed', 'broadcast'],
-      status: 'included',
-      txHash: hash,
-      blockNumber: String(blockNumber),
-      blockHash,
-      gasUsed: String(gasUsed),
-      gasPriceWei: String(effectiveGasPriceWei),
-      ...result,
-      nonceStatus: statusOf(receipt),
-    },
-    events: [
-      // The settlement was mined before it was marked `broadcast`, so that event is added now.
-      ...(status === 'signed' ? [{ type: 'settlement.broadcast', data: { slot, hash } } as const] : []),
-      {
-        type: 'settlement.included',
-        data: {
-          slot,
-          hash,
-          block: Number(blockNumber),
-          blockHash,
-          gasUsed: Number(gasUsed),
-          gasPriceWei: String(effectiveGasPriceWei),
-          ...result,
-        },
-      },
-      ...(failure ? [{ type: 'settlement.failed', data: failure } as const] : []),
-      ...(answered ? [{ type: 'settlement.skipped', data: answered } as const] : []),
-    ],
-  })
 }
 
 const keyOf = ({ chain, address, nonce }: NonceRecord): string => `${chain}/${address}/${nonce}`

@@ -1,5 +1,6 @@
+import type { Hex } from 'viem'
 import type { Fault } from '../../../bricks/kit'
-import type { BlockRef, Chain, RunChange, SettlementRecord } from '../../world'
+import type { BlockRef, Chain, Receipt, RunChange, SettlementRecord } from '../../world'
 import { advanceRun } from '../runs/advance'
 import { finishIfSettled, finishSingleReport } from '../runs/finish'
 import type { RuntimeWorld } from '../world'
@@ -53,6 +54,25 @@ export async function watchFinality(
   const overdue = finalityOverdueFault(chain.settings, world.clock.nowMs() - final.timeMs)
   if (!chain.settings.local) nextFinalityCheck.set(chain, { atMs: world.clock.monotonicMs() + finalInMs, number: oldest, overdue })
   return { settling, finalInMs, overdue }
+}
+
+/**
+ * Returns the hashes of the receipts’ blocks that are final already, as they often are under load. No request is made unless `head`, which
+ * was read before the receipts, has confirmed one of them. A block that cannot be checked here is left to `watchFinality`.
+ */
+export async function findFinalBlocks(
+  chain: Pick<Chain, 'settings' | 'final' | 'block'>,
+  head: BlockRef,
+  receipts: readonly Pick<Receipt, 'blockNumber'>[],
+): Promise<ReadonlySet<Hex>> {
+  const { tag, confirmations } = chain.settings.finality
+  const numbers = new Set(receipts.map(({ blockNumber }) => blockNumber).filter((number) => number + BigInt(confirmations) <= head.number))
+  // The head is read again, because a reorg since `head` may have left a receipt’s block with fewer confirmations.
+  const final = tag === 'latest' && numbers.size > 0 ? await chain.final().catch(() => null) : null
+  if (!final) return new Set()
+  const blocks = [...numbers].filter((number) => number < final.number).map((number) => chain.block(number).catch(() => null))
+  const canonical = [...(await Promise.all(blocks)), ...(numbers.has(final.number) ? [final] : [])]
+  return new Set(canonical.flatMap((block) => (block ? [block.hash] : [])))
 }
 
 /**

@@ -1,0 +1,60 @@
+import { zeroHash } from 'viem'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import type { Chain, RunChange, Store } from '../../world'
+import { driveRun } from '../coordinator/drive'
+import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
+import { deployMinutely, minuteOf, prepareRun, settleRun } from '../member/drive.fixture'
+import { lowerAddress } from '../relayer/relay'
+import { minerOf } from '../testing/installation.fixture'
+import { chainOf } from '../world'
+import { watchNonces } from './pending-transactions'
+
+let coordinator: TestCoordinator
+beforeAll(async () => {
+  coordinator = await openCoordinator()
+})
+afterAll(() => coordinator.close())
+
+/** Sends a settlement and confirms its block while no monitor runs, then checks the nonces once. Returns the run and the writes to it. */
+async function checkAfterConfirmation(alter: (chain: Chain) => Chain) {
+  const { world } = coordinator
+  const chain = chainOf(world, world.homeChain)
+  const deployment = await deployMinutely(coordinator, 4)
+  // The first run creates the feed and registers the committee, which needs a monitor.
+  await settleRun(coordinator, await prepareRun(coordinator, deployment, minuteOf(coordinator) - 60_000))
+  const run = await prepareRun(coordinator, deployment)
+  const stored = await world.store.run(run)
+  if (stored) await driveRun(world, stored)
+  const settlements = await world.store.settlements(run)
+  await vi.waitFor(async () => expect(await chain.receipt(settlements[0]?.txHash ?? '0x')).not.toBeNull(), { timeout: 20_000 })
+  await minerOf(chain.settings.rpcUrls[0] ?? '').mine({ blocks: 1, interval: 0 })
+
+  const writes: RunChange[] = []
+  const store: Store = { ...world.store, advance: (change) => world.store.advance(change).finally(() => writes.push(change)) }
+  const openNonces = () => store.openNonces(world.homeChain, lowerAddress(chain.relayer))
+  await watchNonces({ ...world, store }, alter(chain), await chain.head(), { nonces: await openNonces(), settlements })
+  expect(await openNonces()).toEqual([])
+  return { run, writes }
+}
+
+test('a settlement whose block is already final ends its run in one write', async () => {
+  const { store } = coordinator.world
+  const { run, writes } = await checkAfterConfirmation((chain) => chain)
+  expect(writes).toHaveLength(1)
+  expect(await store.run(run)).toMatchObject({ status: 'settled' })
+  expect(await store.settlements(run)).toMatchObject([{ status: 'final', delivered: true, gasUsed: expect.any(BigInt) }])
+  expect((await store.events(run, 0)).slice(-5).map(({ type }) => type)).toEqual([
+    ...['settlement.signed', 'settlement.broadcast', 'settlement.included', 'settlement.final'],
+    'run.ended',
+  ])
+})
+
+test('a receipt from a node on a fork is not taken as final', async () => {
+  const { store } = coordinator.world
+  const { run } = await checkAfterConfirmation((chain) => ({
+    ...chain,
+    receipt: (hash) => chain.receipt(hash).then((receipt) => receipt && { ...receipt, blockHash: zeroHash }),
+  }))
+  expect(await store.run(run)).toMatchObject({ status: 'settling' })
+  expect(await store.settlements(run)).toMatchObject([{ status: 'included' }])
+})

@@ -1,0 +1,95 @@
+import type { NewRunEvent } from '../../record/events'
+import type { Chain, NonceRecord, Receipt, SettlementRecord } from '../../world'
+import { advanceRun } from '../runs/advance'
+import { finishSingleReport } from '../runs/finish'
+import type { RuntimeWorld } from '../world'
+import { clearDelayReason } from './chain-incidents'
+import { type MinedDelivery, readDelivery, readFailedRedelivery } from './read-delivery'
+
+/** A receipt, and whether its block is known to be final. */
+type CheckedReceipt = Receipt & { isFinal: boolean }
+
+/** Stores the outcome of a nonce’s mined transaction. */
+export async function recordReceipt(
+  world: RuntimeWorld,
+  chain: Chain,
+  record: NonceRecord,
+  settlement: SettlementRecord | null,
+  receipt: CheckedReceipt,
+) {
+  const delivery = settlement && (await readDelivery(world, chain, settlement, receipt))
+  if (settlement && (await recordSettlementReceipt(world, chain, settlement, receipt, delivery))) return
+  const { hash: txHash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
+  // The fee of a successful settlement is stored with the settlement. All other fees, including that of a transfer that replaced a
+  // settlement, are stored with the nonce.
+  const isCounted = record.purpose === 'settlement' && (settlement ? delivery !== null : receipt.status === 'success')
+  const feeWei = isCounted ? null : gasUsed * effectiveGasPriceWei
+  await world.store.markNonce({ ...record, status: statusOf(receipt), txHash, blockNumber, blockHash, feeWei })
+}
+
+const statusOf = ({ status }: Receipt) => (status === 'success' ? 'mined' : 'reverted')
+
+/** Stores the outcome of a settlement’s mined transaction. Returns true if the same write also marked the nonce as mined. */
+async function recordSettlementReceipt(
+  world: RuntimeWorld,
+  chain: Chain,
+  settlement: SettlementRecord,
+  receipt: CheckedReceipt,
+  delivery: MinedDelivery | null,
+): Promise<boolean> {
+  const { run, slot, status } = settlement
+  if (delivery === null) {
+    // The transaction did not settle the report: it reverted, or it is the self-transfer that replaced an expired report.
+    const expired = world.clock.nowMs() > settlement.validUntilMs
+    const failure = await readFailedRedelivery(world, chain, settlement, receipt)
+    await advanceRun(world, {
+      run,
+      from: ['settling'],
+      settlement: { slot, from: ['signed', 'broadcast'], status: expired ? 'abandoned' : 'reverted' },
+      events: failure ? [{ type: 'settlement.failed', data: failure }] : [],
+      wakeMs: world.clock.nowMs() + 1_000,
+    })
+    return false
+  }
+  const { hash, blockNumber, blockHash, gasUsed, effectiveGasPriceWei } = receipt
+  const { failure, answeredBy, ...result } = delivery
+  const answered = answeredBy && {
+    slot,
+    chain: settlement.chain,
+    receiver: settlement.receiver,
+    hash: answeredBy,
+    isAnswered: true as const,
+  }
+  const mined = {
+    slot,
+    from: ['signed', 'broadcast'],
+    txHash: hash,
+    blockNumber: String(blockNumber),
+    blockHash,
+    gasUsed: String(gasUsed),
+    gasPriceWei: String(effectiveGasPriceWei),
+    ...result,
+    nonceStatus: statusOf(receipt),
+  } as const
+  const block = Number(blockNumber)
+  const events: NewRunEvent[] = [
+    // The settlement was mined before it was marked `broadcast`, so that event is added now.
+    ...(status === 'signed' ? [{ type: 'settlement.broadcast', data: { slot, hash } } as const] : []),
+    {
+      type: 'settlement.included',
+      data: { slot, hash, block, blockHash, gasUsed: Number(gasUsed), gasPriceWei: mined.gasPriceWei, ...result },
+    },
+    ...(failure ? [{ type: 'settlement.failed', data: failure } as const] : []),
+    ...(answered ? [{ type: 'settlement.skipped', data: answered } as const] : []),
+  ]
+  const cleared = clearDelayReason(world, run)
+  // If the block is final already, one write stores the inclusion, the finality and the end of the run.
+  const isEnded =
+    receipt.isFinal &&
+    (await finishSingleReport(
+      world,
+      { ...settlement, superseded: false, ...result },
+      { settlement: { ...mined, status: 'final' }, events: [...events, { type: 'settlement.final', data: { slot, hash, block } }] },
+    ))
+  return isEnded || advanceRun(world, { run, from: ['settling'], ...cleared, settlement: { ...mined, status: 'included' }, events })
+}
