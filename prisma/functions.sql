@@ -524,23 +524,31 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Defined in 20261226041454_recount_writes
+-- Defined in 20261226041454_recount_writes, 20261227070000_lighter_settlements
 CREATE OR REPLACE FUNCTION public.recount_write()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  was_mined BOOLEAN := OLD."gas_used" IS NOT NULL AND OLD."status" IN ('included', 'final');
-  is_mined BOOLEAN := NEW."gas_used" IS NOT NULL AND NEW."status" IN ('included', 'final');
-  -- A redelivery clears the gas of the first transaction from the row, but that gas was spent.
-  old_gas BIGINT := CASE WHEN was_mined AND NEW."gas_used" IS NOT NULL THEN OLD."gas_used" ELSE 0 END;
-  new_gas BIGINT := CASE WHEN is_mined THEN NEW."gas_used" ELSE 0 END;
+  was_mined BOOLEAN;
+  is_mined BOOLEAN;
+  old_gas BIGINT;
+  new_gas BIGINT;
 BEGIN
+  -- Almost every settlement changes only before its run is added to the totals.
+  IF NOT EXISTS (SELECT 1 FROM "agreement" WHERE "run_id" = NEW."run_id" AND "judged") THEN
+    RETURN NULL;
+  END IF;
+  was_mined := OLD."gas_used" IS NOT NULL AND OLD."status" IN ('included', 'final');
+  is_mined := NEW."gas_used" IS NOT NULL AND NEW."status" IN ('included', 'final');
+  -- A redelivery clears the gas of the first transaction from the row, but that gas was spent.
+  old_gas := CASE WHEN was_mined AND NEW."gas_used" IS NOT NULL THEN OLD."gas_used" ELSE 0 END;
+  new_gas := CASE WHEN is_mined THEN NEW."gas_used" ELSE 0 END;
   INSERT INTO "write_tally" AS tally ("deployment_id", "chain", "values", "gas", "wei")
     SELECT r."deployment_id", NEW."chain",
       (is_mined AND NEW."delivered" IS NOT FALSE)::int - (was_mined AND OLD."delivered" IS NOT FALSE)::int, new_gas - old_gas,
       new_gas * COALESCE(NEW."gas_price_wei", '0')::numeric - old_gas * COALESCE(OLD."gas_price_wei", '0')::numeric
-    FROM "agreement" a JOIN "run" r ON r."id" = a."run_id" WHERE a."run_id" = NEW."run_id" AND a."judged"
+    FROM "run" r WHERE r."id" = NEW."run_id"
     ON CONFLICT ("deployment_id", "chain") DO UPDATE SET
       "values" = tally."values" + EXCLUDED."values", "gas" = tally."gas" + EXCLUDED."gas", "wei" = tally."wei" + EXCLUDED."wei";
   RETURN NULL;
@@ -616,7 +624,7 @@ BEGIN
   RETURN NEXT;
 END $function$;
 
--- Defined in 20261220170000_driven_runs, 20261226031048_failed_deliveries
+-- Defined in 20261220170000_driven_runs, 20261226031048_failed_deliveries, 20261227070000_lighter_settlements
 CREATE OR REPLACE FUNCTION public.reserve_nonces(chain_id text, account_address text, first integer, calls jsonb)
  RETURNS jsonb
  LANGUAGE plpgsql
@@ -646,21 +654,22 @@ BEGIN
         call->>'maxFeePerGasWei', call->>'maxPriorityFeePerGasWei', at_ms);
     IF call ? 'settlement' THEN
       s := call->'settlement';
-      -- The run's row first, as everywhere.
+      -- Lock the run before its settlement, as every other function does.
       IF NOT advance_run(call->'change') THEN
         RAISE EXCEPTION 'taken' USING ERRCODE = 'PH001';
       END IF;
-      UPDATE "settlement" SET "chain" = chain_id, "account" = account_address, "nonce" = first + place, "data" = call->>'data',
-          "status" = 'signed', "tx_hash" = call->>'hash', "block_number" = NULL, "block_hash" = NULL, "updated_ms" = at_ms,
-          "gas_used" = CASE WHEN "status" = 'final' THEN NULL ELSE "gas_used" END,
-          "gas_price_wei" = CASE WHEN "status" = 'final' THEN NULL ELSE "gas_price_wei" END
-        WHERE "run_id" = s->>'run' AND "slot" = (s->>'slot')::int AND ("status" = 'reverted' OR ("status" = 'final' AND NOT "delivered"));
+      -- A slot is only signed again after its transaction reverted or its delivery failed. The calldata is stored with the nonce.
+      INSERT INTO "settlement" ("run_id", "slot", "chain", "account", "nonce", "anchor", "receiver", "payload", "report", "data",
+          "status", "tx_hash", "valid_until_ms", "created_ms", "updated_ms")
+        VALUES (s->>'run', (s->>'slot')::int, chain_id, account_address, first + place, s->>'anchor', s->>'receiver', s->>'payload', s->'report',
+          '0x', 'signed', call->>'hash', (s->>'validUntilMs')::bigint, at_ms, at_ms)
+        ON CONFLICT DO NOTHING;
       IF NOT FOUND THEN
-        INSERT INTO "settlement" ("run_id", "slot", "chain", "account", "nonce", "anchor", "receiver", "payload", "report", "data", "status",
-            "tx_hash", "valid_until_ms", "created_ms", "updated_ms")
-          VALUES (s->>'run', (s->>'slot')::int, chain_id, account_address, first + place, s->>'anchor', s->>'receiver', s->>'payload', s->'report',
-            call->>'data', 'signed', call->>'hash', (s->>'validUntilMs')::bigint, at_ms, at_ms)
-          ON CONFLICT DO NOTHING;
+        UPDATE "settlement" SET "chain" = chain_id, "account" = account_address, "nonce" = first + place,
+            "status" = 'signed', "tx_hash" = call->>'hash', "block_number" = NULL, "block_hash" = NULL, "updated_ms" = at_ms,
+            "gas_used" = CASE WHEN "status" = 'final' THEN NULL ELSE "gas_used" END,
+            "gas_price_wei" = CASE WHEN "status" = 'final' THEN NULL ELSE "gas_price_wei" END
+          WHERE "run_id" = s->>'run' AND "slot" = (s->>'slot')::int AND ("status" = 'reverted' OR ("status" = 'final' AND NOT "delivered"));
         IF NOT FOUND THEN
           RAISE EXCEPTION 'taken' USING ERRCODE = 'PH001';
         END IF;
@@ -669,14 +678,14 @@ BEGIN
     place := place + 1;
   END LOOP;
   UPDATE "account" SET "next_nonce" = first + place WHERE "chain" = chain_id AND "address" = account_address;
-  -- Who watches the chain looks at once instead of at its next round.
+  -- Wake the chain's transaction monitor.
   PERFORM pg_notify('phat_chains', chain_id);
   RETURN jsonb_build_object('next', first + place, 'done', TRUE);
 EXCEPTION WHEN SQLSTATE 'PH001' THEN
   RETURN jsonb_build_object('taken', place);
 END $function$;
 
--- Defined in 20261225070200_usage
+-- Defined in 20261225070200_usage, 20261227070000_lighter_settlements
 CREATE OR REPLACE FUNCTION public.run_bytes(run_key text)
  RETURNS bigint
  LANGUAGE plpgsql
@@ -692,8 +701,11 @@ BEGIN
     UNION ALL SELECT 520 + pg_column_size("body") + pg_column_size("exchanges") + pg_column_size("trace") FROM "observation" WHERE "run_id" = run_key
     UNION ALL SELECT 300 + pg_column_size("agreement") FROM "agreement" WHERE "run_id" = run_key
     UNION ALL SELECT 530 FROM "attestation" WHERE "run_id" = run_key
-    -- Its nonce and its transaction hold the calldata too.
-    UNION ALL SELECT 2000 + pg_column_size("report") + 3 * pg_column_size("data") FROM "settlement" WHERE "run_id" = run_key) AS sizes);
+    -- The nonce and its transaction hold the calldata, and an older settlement has a third copy.
+    UNION ALL SELECT 2000 + pg_column_size(s."report") + 3 * pg_column_size(s."data") + COALESCE((
+        SELECT 2 * pg_column_size(n."data") FROM "nonce" n
+        WHERE s."data" = '0x' AND (n."chain", n."address", n."nonce") = (s."chain", s."account", s."nonce")), 0)
+      FROM "settlement" s WHERE s."run_id" = run_key) AS sizes);
 END $function$;
 
 -- Defined in 20261225110000_chain_triggers
