@@ -5,7 +5,7 @@ import { driveRun } from '../coordinator/drive'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, minuteOf, prepareRun, settleRun } from '../member/drive.fixture'
 import { lowerAddress } from '../relayer/relay'
-import { minerOf } from '../testing/installation.fixture'
+import { minerOf } from '../testing/saved-chain.fixture'
 import { chainOf } from '../world'
 import { watchNonces } from './pending-transactions'
 
