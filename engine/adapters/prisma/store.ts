@@ -13,7 +13,7 @@ import { openHealthCheck } from './health-check'
 import { createHealthStore } from './health-store'
 import { createHostLimitStore } from './host-limit-store'
 import { createLeaderLocks } from './leader-lock'
-import { listen } from './listen'
+import { createListener } from './listen'
 import { openMonitorStore } from './monitor-store'
 import { createNetworkStore } from './network-store'
 import { createNoticeStore } from './notice-store'
@@ -89,7 +89,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
       return Number(row?.n ?? 0n)
     },
     tryLead: leaderLocks.tryLead,
-    listen: (channel, onId) => listen(databaseUrl, channel, onId),
+    listen: createListener(databaseUrl),
     join: () => joinEngines(databaseUrl),
     async notify(channel, id) {
       await db.$queryRaw`select pg_notify(${channel}, ${id})::text`
