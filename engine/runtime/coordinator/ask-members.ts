@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events'
 import { Fault } from '../../../bricks/kit'
 import type { WorkerFailure } from '../../agree/common-cause'
 import type { WorkerCard } from '../../committee/committee'
@@ -47,8 +46,9 @@ export function askMembers<Answer>(
   const answers: MemberResponse<Answer>[] = []
   const refusals: MemberRefusal[] = []
   const transientErrors = new Map<WorkerCard, MemberRefusal>()
-  const stopping = new AbortController()
-  setMaxListeners(members.length, stopping.signal)
+  /** Each retry has its own signal, so that a request without failures needs none. */
+  const backoffs = new Set<AbortController>()
+  let isStopped = false
   let working = members.length
   let again = 0
   const pause = createPause(clock)
@@ -72,10 +72,13 @@ export function askMembers<Answer>(
       working--
       again++
       pause.end()
-      await clock.sleep(delayMs, { signal: stopping.signal })
+      const backoff = new AbortController()
+      backoffs.add(backoff)
+      if (!isStopped) await clock.sleep(delayMs, { signal: backoff.signal })
+      backoffs.delete(backoff)
       again--
       working++
-      if (stopping.signal.aborted) return
+      if (isStopped) return
     }
   }
   for (const worker of members)
@@ -97,7 +100,10 @@ export function askMembers<Answer>(
       return [...transientErrors.values()]
     },
     changed: pause.take,
-    stop: () => stopping.abort(),
+    stop() {
+      isStopped = true
+      for (const backoff of backoffs) backoff.abort()
+    },
   }
 }
 

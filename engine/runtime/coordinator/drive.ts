@@ -54,7 +54,8 @@ async function runUntilAttested(world: RuntimeWorld, loaded: LoadedRun): Promise
   }
   if (status === 'due') world.watcher?.took('wait', world.clock.nowMs() - loaded.run.createdMs)
   const agreed = status === 'attesting' ? prepared : await timed(world, 'observe', () => observe(world, prepared, task))
-  return agreed && timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting'))
+  const attested = agreed && (await timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting')))
+  return attested && { ...attested, task }
 }
 
 async function timed<Result>({ watcher, clock }: RuntimeWorld, phase: 'observe' | 'attest', work: () => Promise<Result>): Promise<Result> {

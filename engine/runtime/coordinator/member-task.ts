@@ -2,7 +2,7 @@ import { OUTCOME_SLOT } from '../../attest/attestation'
 import { effectsHash } from '../../attest/evaluate-tail'
 import { isOperator } from '../../committee/committee'
 import type { MemberTask, Prepared, SecretRecord, StateProof } from '../../world'
-import { type LoadedVersion, loadVersion, type PreparedRun } from '../runs/load'
+import { type AttestedRun, type LoadedVersion, loadVersion } from '../runs/load'
 import { loadState, type StatePlace } from '../runs/state'
 import { drawForEpoch, loadSeal } from '../signer-sets/draw'
 import type { RuntimeWorld } from '../world'
@@ -11,18 +11,19 @@ import type { RuntimeWorld } from '../world'
 export type SharedTask = Omit<MemberTask, 'worker' | 'secrets'> & { secrets: SecretRecord[] }
 
 /** Loads everything that the committee’s members need to verify and execute a run. */
-export async function memberTask(world: RuntimeWorld, { run, deployment, version, bundle, terms }: PreparedRun): Promise<SharedTask> {
+export async function memberTask(world: RuntimeWorld, loaded: AttestedRun): Promise<SharedTask> {
+  const { run, deployment, version, bundle, terms, task: earlier } = loaded
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
   const [draw, newestAct, state, secrets, faults] = await Promise.all([
-    drawOf(world, { deployment, terms }, epoch, prepared),
+    earlier ? earlier.draw : drawOf(world, { deployment, terms }, epoch, prepared),
     world.store.newestAct(deployment.id),
-    stateProof(world, deployment.id, prepared),
+    earlier?.state ?? stateProof(world, deployment.id, prepared),
     names ? world.store.secrets(deployment.owner, names) : [],
     world.store.workerFaults(),
   ])
   return {
-    run: { id, triggerKey, input, dueMs, epoch, act },
+    run: earlier?.run ?? { id, triggerKey, input, dueMs, epoch, act },
     deployment,
     signedAct: version.signedAct,
     newestAct: newestAct ?? version.signedAct,

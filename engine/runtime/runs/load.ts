@@ -21,8 +21,12 @@ export type LoadedRun = LoadedVersion & { run: RunRecord }
 /** A loaded run whose committee has been drawn. */
 export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepared } }
 
-/** A run that a quorum has attested. It has `attestations` if this process has just stored them, so that they need not be read back. */
-export type AttestedRun = PreparedRun & { attestations?: Attestation[] }
+/** A run that a quorum has attested. The optional fields are set if that has just happened in this process, and need not be read back. */
+export interface AttestedRun extends PreparedRun {
+  attestations?: Attestation[]
+  /** The parts of the members’ task that never change. Members do not verify the same objects a second time. */
+  task?: Pick<MemberTask, 'run' | 'draw' | 'state'>
+}
 
 const versions = createLruCachePerWorld<Promise<LoadedVersion>>(1_000)
 
