@@ -3,6 +3,8 @@ import { workerData } from 'node:worker_threads'
 import { systemClock } from '../adapters/clock/system-clock'
 import { serveCalls } from '../adapters/worker-threads'
 import type { Workers } from '../world'
+import { releaseMemoryWhenIdle } from './idle-memory'
 import { openMembers } from './open-members'
 
 serveCalls<Workers>(openMembers(workerData.settings, systemClock).methods)
+releaseMemoryWhenIdle()
