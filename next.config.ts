@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import type { NextConfig } from 'next'
 import { BASE_PATH_PLACEHOLDER } from './scripts/build/base-path/placeholder.mjs'
@@ -35,6 +36,12 @@ const config: NextConfig = {
     // What a build writes for the next one, and for debuggers, takes a third of its time.
     turbopackFileSystemCacheForBuild: false,
     turbopackSourceMaps: isDev,
+    // Turbopack emits many identical server chunks, and would minify each. scripts/build/minify-server.mjs minifies each one once.
+    turbopackMinify: { server: false },
+    // By default one core stays unused while pages are prerendered, which on a machine with two is half of it.
+    ...(availableParallelism() === 2 ? { cpus: 2 } : {}),
+    // A route is loaded by its first request. Loading all of them at startup would hold their code in memory for good.
+    preloadEntriesOnStart: false,
     // While developing, a page opens with what it shows; the rest is compiled when it is asked for.
     turbopackLazyDynamicImports: true,
     turbopackLazyDynamicImportsSSR: true,

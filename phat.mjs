@@ -17,7 +17,9 @@ const builder = new URL('scripts/build/programs.mjs', root)
 let programs = new URL('dist/', root)
 if (existsSync(builder)) {
   const { providePrograms } = await import(builder.href)
-  const folder = await providePrograms(fileURLToPath(root)).catch((/** @type {Error} */ error) => refuse(error.message))
+  const folder = await providePrograms(fileURLToPath(root), { stopEsbuild: true }).catch((/** @type {Error} */ error) =>
+    refuse(error.message),
+  )
   programs = pathToFileURL(`${folder}/`)
   if (process.argv[2] === 'start' && programs.href !== new URL('dist/', root).href)
     refuse(

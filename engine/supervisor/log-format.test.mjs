@@ -21,7 +21,7 @@ test('a part’s log is JSON throughout, and its last words are sentences that n
 
 function printed(env) {
   const lines = []
-  const output = createOutput(env, (text) => lines.push(text))
+  const output = createOutput(env, { write: (text) => lines.push(text) })
   for (const one of LINES.slice(0, 2)) output.echo('engine', one)
   output.announce('Open it')
   return lines

@@ -1,3 +1,4 @@
+import { withStatusLine } from '../../scripts/build/progress.mjs'
 import type { Env } from './options'
 
 /** One line of a structured log. */
@@ -38,7 +39,8 @@ export function toPlainText(line: string, includeVerbose = false): string | unde
 const LABEL_WIDTH = 11
 
 /** The supervisor's console output: labelled text, or JSON lines with `PHAT_LOG_FORMAT=json`. `part` is a service or a startup step. */
-export function createOutput(env: Env, write = (text: string): void => void process.stdout.write(text)) {
+export function createOutput(env: Env, stream: Parameters<typeof withStatusLine>[0] = process.stdout) {
+  const { write, setStatus } = withStatusLine(stream, env)
   const isJson = env.PHAT_LOG_FORMAT === 'json'
   const writeJson = (part: string, entry: LogEntry) => write(`${escapeControls(JSON.stringify({ ...entry, part }))}\n`)
   const log = (part: string, text: string) =>
@@ -51,6 +53,9 @@ export function createOutput(env: Env, write = (text: string): void => void proc
       if (isJson) writeJson(part, parseEntry(line) ?? createEntry(line, 'notice'))
       else for (const text of toPlainText(line, Boolean(env.PHAT_LOG_LEVEL))?.split('\n') ?? []) log(part, `| ${text}`)
     },
+    /** A function that shows a part’s progress in a line that is redrawn. Undefined unless the output is text on a terminal. */
+    statusOf: (part: string) =>
+      setStatus && !isJson ? (text: string | undefined) => setStatus(text && `${part.padEnd(LABEL_WIDTH)}${text}`) : undefined,
     /** Prints a message about the installation as a whole. */
     announce: (text: string) => (isJson ? log('supervisor', text) : write(`\n${text}\n\n`)),
     /** Prints the error that makes the supervisor exit. */

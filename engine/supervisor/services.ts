@@ -2,16 +2,18 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { assembleWeb } from '../../scripts/build/assemble-web.mjs'
+import { startBuildProgress } from '../../scripts/build/progress.mjs'
 import { provideDatabase } from '../start/provide-database'
 import { applyBasePath } from './base-path'
 import { isChainReachable } from './chain/rpc'
 import { startChain } from './chain/start-chain'
 import { type Child, startChild, waitForExit, waitUntilReady } from './child'
 import { savePort } from './data-dir'
+import { httpRequest } from './http-request'
 import type { Env, StartOptions } from './options'
 import { startPostgres } from './postgres/start-postgres'
 import type { RunningService } from './restart'
+import type { WatchdogOptions } from './watchdog'
 
 export interface ServiceContext {
   options: StartOptions
@@ -111,8 +113,8 @@ export async function checkChain(url: string, home: string): Promise<string> {
 /** Watchdog options that log the progress of a slow child under its name. */
 const logProgress = ({ log }: ServiceContext, { name }: Child) => ({ log: (message: string) => log(name, message) })
 
-async function runToCompletion(context: ServiceContext, child: Child, remedy: string): Promise<void> {
-  const reason = await waitForExit(child, logProgress(context, child))
+async function runToCompletion(child: Child, remedy: string, watchdog?: WatchdogOptions): Promise<void> {
+  const reason = await waitForExit(child, watchdog)
   if (reason !== 'exit code 0') throw new Error(`${child.name} failed (${reason}). ${remedy} Its log: ${child.logFile}`)
 }
 
@@ -127,7 +129,7 @@ export async function setUp(context: ServiceContext): Promise<string | undefined
   // An external engine may have its own keys, so setup must not claim the database: the first engine to connect does.
   const env = { ...process.env, ...context.env, ...(context.options.engine ? {} : { DATABASE_URL: '' }) }
   const child = startNode({ ...context, echo }, 'setup', ['phat.mjs', 'setup', '--first'], env, 'phat.mjs')
-  await runToCompletion(context, child, 'See its output above.')
+  await runToCompletion(child, 'See its output above.', logProgress(context, child))
   return anchor === undefined ? undefined : `anchor ${anchor}`
 }
 
@@ -139,12 +141,12 @@ export async function assignEngineAddress({ env, portFor }: ServiceContext): Pro
   env.ENGINE_URL = `http://${connectableHost(host || '127.0.0.1')}:${env.ENGINE_PORT}`
 }
 
-const probe = (url: string) => fetch(url, { signal: AbortSignal.timeout(10_000) })
+const probe = (url: string) => httpRequest(url, { timeoutMs: 10_000 })
 
 export async function startEngine(context: ServiceContext): Promise<RunningService> {
   const { env } = context
   const child = startNode(context, 'engine', ['phat.mjs', 'engine'], { ...process.env, NODE_ENV: 'production', ...env }, 'phat.mjs')
-  await waitUntilReady(child, async () => (await probe(`${env.ENGINE_URL}/health`)).ok, logProgress(context, child))
+  await waitUntilReady(child, async () => (await probe(`${env.ENGINE_URL}/health`)).status === 200, logProgress(context, child))
   return { ...child, detail: `port ${env.ENGINE_PORT}` }
 }
 
@@ -152,11 +154,16 @@ const NEXT = 'node_modules/next/dist/bin/next'
 /** This script exists only in a clone. An installed package reads no `.env` files. */
 const LOAD_ENV_FILES = './scripts/load-env-files.mjs'
 
-export async function buildWeb(context: ServiceContext): Promise<void> {
-  const env: NodeJS.ProcessEnv = { ...process.env, NODE_ENV: 'production', NEXT_TELEMETRY_DISABLED: '1' }
-  const child = startNode({ ...context, echo: () => {} }, 'build', [NEXT, 'build'], env, 'next')
-  await runToCompletion(context, child, 'The sources do not build.')
-  assembleWeb(context.options.root)
+/** Builds the web app of a clone. Its output goes to the log file, and its progress to `output`. */
+export async function buildWeb(context: ServiceContext, output: Parameters<typeof startBuildProgress>[0]): Promise<void> {
+  const progress = startBuildProgress(output)
+  const echo = (_: string, line: string) => progress.onLine(line)
+  try {
+    const child = startNode({ ...context, echo }, 'build', ['scripts/build/build-web.mjs'], process.env, 'build-web.mjs')
+    await runToCompletion(child, 'The sources do not build.')
+  } finally {
+    progress.stop()
+  }
 }
 
 export async function startWeb(context: ServiceContext, port: number): Promise<RunningService> {

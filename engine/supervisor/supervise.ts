@@ -3,6 +3,7 @@ import path from 'node:path'
 import { buildIfChanged } from '../../scripts/build/web.mjs'
 import { hasMembers, readDatabaseOccupancy } from '../adapters/prisma/database-occupancy'
 import { checkDatabaseHealth } from '../adapters/prisma/health-check'
+import { releaseMemoryWhenIdle } from '../start/idle-memory'
 import { isChainReachable } from './chain/rpc'
 import { createPortAllocator, lockDataDir, openProcessRegistry, prepareDataDir, restoreMarkerPath } from './data-dir'
 import { findDiskProblem } from './disk-space'
@@ -43,7 +44,7 @@ async function chooseWebPort(requested: number, host: string): Promise<number> {
  */
 export async function supervise(argv: string[], env: Env, root: string): Promise<void> {
   const startedAtMs = performance.now()
-  const { log, echo, announce, fail } = createOutput(env)
+  const { log, echo, announce, fail, statusOf } = createOutput(env)
   const options = readOptions(argv, env, root)
   // An installed package is prebuilt and has no sources.
   const isClone = existsSync(path.join(root, 'next.config.ts'))
@@ -179,9 +180,8 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
     const build = (async () => {
       if (options.dev || !isClone) return
       const say = (message: string) => context.log('build', message)
-      await step('build', async () =>
-        (await buildIfChanged(root, () => services.buildWeb(context), { say })) ? undefined : 'nothing changed',
-      )
+      const buildWeb = () => services.buildWeb(context, { log: (text) => log('build', text), setStatus: statusOf('build') })
+      await step('build', async () => ((await buildIfChanged(root, buildWeb, { say })) ? undefined : 'nothing changed'))
     })()
     const engine = (async () => {
       await Promise.all([database, chain])
@@ -201,6 +201,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
     const missing = options.engine ? undefined : await watchExternalEngines(context, occupants)
     if (stopping) return
 
+    releaseMemoryWhenIdle()
     lock.announce(address)
     announce(`Open ${address}   (${missing ?? `everything ready in ${elapsed(startedAtMs)}`}; Ctrl-C stops it)`)
   }

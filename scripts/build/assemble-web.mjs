@@ -1,8 +1,9 @@
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import path from 'node:path'
+import { buildSync } from 'esbuild'
 import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
 import { removePlaceholder } from './base-path/remove-placeholder.mjs'
+import { minifyServerChunks } from './minify-server.mjs'
 
 // Next.js includes these for optimizing images and fonts on the server, which the app never does.
 const UNUSED = /[\\/]node_modules[\\/](sharp|@img|detect-libc|semver)([\\/]|$)|capsize-font-metrics\.json$/
@@ -13,7 +14,7 @@ const HTTP_PATCH = 'patch-http-server.mjs'
  * Assembles the output of `next build` into `dist/web`, a folder that runs without the clone's sources and packages.
  * @param {string} root the clone
  */
-export function assembleWeb(root) {
+export async function assembleWeb(root) {
   const to = path.join(root, 'dist/web')
   const staging = `${to}.new`
   const standalone = path.join(root, '.next/standalone')
@@ -37,6 +38,7 @@ export function assembleWeb(root) {
     const text = readFileSync(path.join(staging, file), 'utf8')
     writeFileSync(path.join(staging, file), text.replaceAll(JSON.stringify(root).slice(1, -1), '.'))
   }
+  await minifyServerChunks(path.join(staging, '.next/server/chunks'))
   addHttpPatch(root, staging)
   // This step must be last, because it records byte offsets in the files.
   removePlaceholder(staging)
@@ -46,9 +48,6 @@ export function assembleWeb(root) {
 
 /** Bundles http-server/patch.ts into the web app and calls it at the top of server.js. @param {string} root @param {string} web */
 function addHttpPatch(root, web) {
-  // This module is bundled into the supervisor, which must also run without esbuild, so esbuild is loaded from the clone on demand.
-  /** @type {typeof import('esbuild')} */
-  const { buildSync, stop } = createRequire(path.join(root, 'package.json'))('esbuild')
   buildSync({
     absWorkingDir: root,
     entryPoints: ['scripts/build/http-server/patch.ts'],
@@ -58,8 +57,6 @@ function addHttpPatch(root, web) {
     platform: 'node',
     target: 'node20.19',
   })
-  // esbuild's helper process would otherwise live as long as the supervisor.
-  void stop()
   const server = path.join(web, 'server.js')
   const prelude = `import { loadScriptHashes, patchHttpServer } from './${HTTP_PATCH}'
 patchHttpServer('${BASE_PATH_PLACEHOLDER}', loadScriptHashes(import.meta.dirname));`

@@ -1,21 +1,27 @@
 // npm run build: everything that runs, into dist/, as a package has it. npm start and npx phat build by themselves what they need.
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { assembleWeb } from './assemble-web.mjs'
+import { createInterface } from 'node:readline'
 import { readNotices, writeNotices } from './notices.mjs'
 import { keepOnlyPrograms, providePrograms } from './programs.mjs'
+import { startBuildProgress, withStatusLine } from './progress.mjs'
 import { buildSdk } from './sdk.mjs'
 import { buildIfChanged, isWebBuilt } from './web.mjs'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
 async function buildWeb() {
-  const args = ['node_modules/next/dist/bin/next', 'build']
-  const env = { ...process.env, NODE_ENV: /** @type {const} */ ('production'), NEXT_TELEMETRY_DISABLED: '1' }
-  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit', env })
+  const { write, setStatus } = withStatusLine(process.stdout, process.env)
+  const progress = startBuildProgress({ log: (text) => write(`${text}\n`), setStatus })
+  const child = spawn(process.execPath, ['scripts/build/build-web.mjs'], { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] })
+  createInterface({ input: child.stdout }).on('line', (line) => {
+    progress.onLine(line)
+    write(`${line}\n`)
+  })
+  const [status] = await once(child, 'close').finally(progress.stop)
   if (status !== 0) throw new Error('The web app failed to build. See the output above.')
-  assembleWeb(root)
 }
 
 await providePrograms(root)

@@ -67,8 +67,17 @@ const slimUndici = {
   },
 }
 
+/**
+ * Leaves out zod’s messages in fifty other languages, as next.config.ts does. Every thread would hold them in memory.
+ * @type {import('esbuild').Plugin}
+ */
+const englishZod = {
+  name: 'english-zod',
+  setup: ({ onLoad }) => onLoad({ filter: /[\\/]zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({ contents: 'export {}' })),
+}
+
 // Each command loads its own part of these, not all that any other command takes.
-const BARRELS = /[\\/](engine[\\/]adapters|viem[\\/]_esm)[\\/].*index\.[jt]s$/
+const BARRELS = /[\\/]((engine[\\/]adapters|viem[\\/]_esm)[\\/].*index|engine[\\/]server-exports)\.[jt]s$/
 
 /** @typedef {{ sources: Record<string, string>, files: string[] }} Built what it was made of, as it was then, and its files */
 
@@ -155,10 +164,11 @@ const isForbidden = (error) => error instanceof Error && 'code' in error && ['EA
 
 /**
  * Builds programs from TypeScript to JavaScript that Node runs, unless those there are of these sources.
- * @param {string} root @param {{ programs?: Record<string, string>, into?: string }} [what] the file that each starts with, by its name
+ * @param {string} root @param {{ programs?: Record<string, string>, into?: string, stopEsbuild?: boolean }} [what] `programs` maps
+ * names to entry points. Set `stopEsbuild` only if nothing else in this process uses esbuild.
  * @returns {Promise<string>} the folder they are in: `into`, or one of this user’s where they may not write to that
  */
-export async function providePrograms(root, { programs = PROGRAMS, into = 'dist' } = {}) {
+export async function providePrograms(root, { programs = PROGRAMS, into = 'dist', stopEsbuild = false } = {}) {
   providePrismaClient(root)
   const dist = path.resolve(root, into)
   const before = readBuilt(dist)
@@ -179,9 +189,9 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     } catch (cause) {
       throw new Error(`Cannot write to ${dist}, nor to ${own}. Let the owner of the clone build once: npx phat --version`, { cause })
     }
-    return providePrograms(root, { programs, into: own })
+    return providePrograms(root, { programs, into: own, stopEsbuild })
   }
-  const { build } = await loadEsbuild(root)
+  const { build, stop } = await loadEsbuild(root)
   const began = Date.now()
   const { metafile, outputFiles } = await build({
     absWorkingDir: root,
@@ -196,11 +206,13 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     minifyWhitespace: true,
     legalComments: 'none',
     banner: { js: BANNER },
-    plugins: [slimUndici, fastKeccak, bypassBarrels(BARRELS)],
+    plugins: [slimUndici, englishZod, fastKeccak, bypassBarrels(BARRELS)],
     logLevel: 'warning',
     metafile: true,
     write: false,
   })
+  // esbuild’s helper process would otherwise keep its memory for as long as `phat start` runs.
+  if (stopEsbuild) await stop()
   const files = outputFiles.map((file) => path.relative(dist, file.path))
   const sources = [...Object.keys(metafile.inputs).filter((file) => !/^(node_modules\/|barrel:)/.test(file)), ...BUILT_BY]
   copyNative(root, dist)

@@ -1,3 +1,4 @@
+import { httpRequest } from '../http-request'
 import type { Anvil, LaunchAnvil } from './anvil'
 import { replay } from './journal'
 import type { ReplayPlan } from './storage'
@@ -62,9 +63,7 @@ export function createArchive({ planReplay, launch, stop }: ArchiveOptions) {
         try {
           const target = await nodeAt(Number(number))
           if (target === undefined) return undefined
-          const headers = { 'content-type': 'application/json' }
-          const reply = await fetch(target.url, { method: 'POST', headers, body: request.toString(), signal: AbortSignal.timeout(30_000) })
-          return Buffer.from(await reply.arrayBuffer())
+          return (await httpRequest(target.url, { json: request.toString(), timeoutMs: 30_000 })).body
         } catch {
           await close()
           return undefined

@@ -1,3 +1,5 @@
+import { httpRequest } from '../http-request'
+
 /** The result types of the JSON-RPC methods that the supervisor calls, reduced to the fields that it reads. */
 interface RpcResults {
   anvil_dumpState: string
@@ -19,10 +21,8 @@ export type RpcMethod = keyof RpcResults
 
 /** Sends one JSON-RPC request. */
 export async function rpc<M extends RpcMethod>(url: string, method: M, params: unknown[] = [], timeoutMs = 30_000): Promise<RpcResults[M]> {
-  const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-  const headers = { 'content-type': 'application/json' }
-  const response = await fetch(url, { method: 'POST', headers, body, signal: AbortSignal.timeout(timeoutMs) })
-  const { result, error }: { result: RpcResults[M]; error?: { message: string } } = await response.json()
+  const { body } = await httpRequest(url, { json: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }), timeoutMs })
+  const { result, error }: { result: RpcResults[M]; error?: { message: string } } = JSON.parse(body.toString())
   if (error) throw new Error(`${method}: ${error.message}`)
   return result
 }
