@@ -141,11 +141,18 @@ export async function assignEngineAddress({ env, portFor }: ServiceContext): Pro
   env.ENGINE_URL = `http://${connectableHost(host || '127.0.0.1')}:${env.ENGINE_PORT}`
 }
 
+/**
+ * By default, glibc raises both thresholds whenever a large block is freed, up to 64 MB, and then keeps that much free memory for each
+ * thread. Other C libraries ignore these variables.
+ */
+const MALLOC_DEFAULTS = { MALLOC_MMAP_THRESHOLD_: '1048576', MALLOC_TRIM_THRESHOLD_: '2097152' }
+
 const probe = (url: string) => httpRequest(url, { timeoutMs: 10_000 })
 
 export async function startEngine(context: ServiceContext): Promise<RunningService> {
   const { env } = context
-  const child = startNode(context, 'engine', ['phat.mjs', 'engine'], { ...process.env, NODE_ENV: 'production', ...env }, 'phat.mjs')
+  const childEnv: NodeJS.ProcessEnv = { ...MALLOC_DEFAULTS, ...process.env, NODE_ENV: 'production', ...env }
+  const child = startNode(context, 'engine', ['phat.mjs', 'engine'], childEnv, 'phat.mjs')
   await waitUntilReady(child, async () => (await probe(`${env.ENGINE_URL}/health`)).status === 200, logProgress(context, child))
   return { ...child, detail: `port ${env.ENGINE_PORT}` }
 }
@@ -176,6 +183,7 @@ export async function startWeb(context: ServiceContext, port: number): Promise<R
     ...inherited
   }: Env = { ...process.env, ...context.env }
   const env: NodeJS.ProcessEnv = {
+    ...MALLOC_DEFAULTS,
     ...inherited,
     // Proxies and clients keep idle connections for about a minute. If the server closed one first, a request sent at that moment would fail.
     KEEP_ALIVE_TIMEOUT: inherited.KEEP_ALIVE_TIMEOUT ?? '75000',

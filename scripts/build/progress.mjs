@@ -15,7 +15,7 @@ const LOG_INTERVAL_MS = 30_000
 
 /**
  * Reports the step and the elapsed time of a web build. A terminal shows them in a status line. Any other output gets a line at each step,
- * and every 30 seconds within one.
+ * and one every 30 seconds.
  * @param {{ log: (text: string) => void, setStatus?: ((text: string | undefined) => void) | undefined }} output
  */
 export function startBuildProgress({ log, setStatus }) {
@@ -36,7 +36,6 @@ export function startBuildProgress({ log, setStatus }) {
       const next = LATER_STEPS[index]
       if (next === undefined || index + 2 <= step.number) return
       step = { number: index + 2, name: next.name }
-      timer.refresh()
       report()
     },
     stop() {

@@ -1,0 +1,31 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import os from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
+import { minifyServerChunks } from './minify-server.mjs'
+
+/** Minifies chunks that each export one expression, and returns their folder. */
+async function minify(expressions) {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-chunks-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  mkdirSync(path.join(folder, 'ssr'))
+  for (const [name, expression] of Object.entries(expressions))
+    writeFileSync(path.join(folder, name), `module.exports = [\n${expression}\n];\n\n//# sourceMappingURL=${name}.map`)
+  await minifyServerChunks(folder)
+  return folder
+}
+
+test('identical chunks of one folder are loaded once', async () => {
+  const folder = await minify({ 'a.js': '"’"', '[b].js': '"’"', 'c.js': '"c"', 'ssr/a.js': '"’"' })
+  const load = createRequire(path.join(folder, 'runtime.js'))
+  expect(['./a.js', './c.js', './ssr/a.js'].map(load)).toEqual([['’'], ['c'], ['’']])
+  expect(load('./[b].js')).toBe(load('./a.js'))
+  expect(load('./ssr/a.js')).not.toBe(load('./a.js'))
+})
+
+test('expressions with the base path are not folded, so it can still be replaced', async () => {
+  const folder = await minify({ 'a.js': `"${BASE_PATH_PLACEHOLDER}".length` })
+  expect(readFileSync(path.join(folder, 'a.js'), 'utf8')).toBe(`module.exports=["${BASE_PATH_PLACEHOLDER}".length];\n`)
+})
