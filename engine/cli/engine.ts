@@ -7,6 +7,7 @@ import { Fault } from '../../bricks/kit'
 import { connectOrExplain } from '../adapters/prisma/open-connection'
 import { checkWorkersRole } from '../adapters/prisma/workers-role'
 import { type Engine, openEngine, settingsFromEnv } from '../server'
+import { releaseMemoryWhenIdle } from '../start/idle-memory'
 import { startEngine } from '../start/start-engine'
 import { restoreMarkerPath } from '../supervisor/data-dir'
 import { recordEngineVariables } from '../supervisor/required-variables'
@@ -92,6 +93,7 @@ async function runUntilStopped(followsMigrations: boolean): Promise<void> {
     backlog = watchBacklog({ tallies: engine.tallies, isHostLimited: () => isHostLimited?.() ?? false })
     recordEngineVariables(settingsFromEnv().phatDir, process.env)
     log('notice', `The engine runs; its health is at ${port.url}/health`)
+    releaseMemoryWhenIdle()
     await Promise.race([stopSignal(), once(migration.signal, 'abort')])
     isDraining = true
     log(
