@@ -4,7 +4,7 @@ const SAFE = new Set(['GET', 'HEAD', 'OPTIONS'])
 const PASS_HOST = 'must pass the Host header as the browser sent it, with its port. In nginx: proxy_set_header Host $http_host;'
 
 /** Refuses what the page of another site sends, and tells a proxy’s mistake from that. @throws {Refusal} `origin_refused`. */
-export function checkOrigin(headers: Headers, host: string, method: string, path: string): void {
+export function checkOrigin(headers: Pick<Headers, 'get'>, host: string, method: string, path: string): void {
   const origin = headers.get('origin')
   const site = headers.get('sec-fetch-site')
   const foreignOrigin = origin !== null && !isAt(origin, host)

@@ -96,6 +96,7 @@ export const statuses: Readonly<Record<string, number>> = {
   message_type: 415,
   too_many_messages: 429,
   too_many_runs: 429,
+  backlog_full: 429,
   no_evidence: 409,
   details_cleared: 410,
   setting_fixed: 409,
@@ -190,15 +191,28 @@ export function problemOf(error: unknown): Problem {
   }
 }
 
-/** A problem document as a response. */
-export function problemResponse(error: unknown): Response {
+/** A response as plain values, which Node’s HTTP server can write without the cost of a `Response` and its stream. */
+export interface PlainReply {
+  status: number
+  headers: Readonly<Record<string, string>>
+  body: string
+}
+
+export const toResponse = ({ status, headers, body }: PlainReply): Response => new Response(body || null, { status, headers })
+
+/** A problem document as a reply. */
+export function problemReply(error: unknown): PlainReply {
   const problem = problemOf(error)
   noteOfRequest({ code: problem.code })
-  return new Response(JSON.stringify(problem), {
+  return {
     status: problem.status,
     headers: { 'content-type': PROBLEM_TYPE, 'cache-control': 'no-store', ...retryAfter(error, problem) },
-  })
+    body: JSON.stringify(problem),
+  }
 }
+
+/** A problem document as a response. */
+export const problemResponse = (error: unknown): Response => toResponse(problemReply(error))
 
 function retryAfter(error: unknown, { status }: Problem): Record<string, string> {
   const afterMs = error instanceof Fault ? error.retryAfterMs : undefined

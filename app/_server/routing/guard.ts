@@ -6,7 +6,7 @@ export interface GuardedRequest {
   method: string
   /** Path, without query. */
   path: string
-  headers: Headers
+  headers: Pick<Headers, 'get'>
 }
 
 const LOOPBACK = new Set(['localhost', '127.0.0.1', '[::1]'])

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { atBase } from '@/app/_ui/base-path'
-import { problemResponse } from '../http/problem'
+import { problemReply } from '../http/problem'
 import { type MessageRequest, receiveMessage } from './messages'
 
 /**
@@ -12,16 +12,17 @@ export function registerWebhookFastPath(): void {
 }
 
 async function handleWebhook(request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const { status, headers, body } = await receiveMessage(toMessageRequest(request)).catch(problemResponse)
-  response.writeHead(status, Object.fromEntries(headers))
-  response.end(body === null ? undefined : Buffer.from(await new Response(body).arrayBuffer()))
+  const { status, headers, body } = await receiveMessage(toMessageRequest(request)).catch(problemReply)
+  response.statusCode = status
+  for (const [name, value] of Object.entries(headers)) response.setHeader(name, value)
+  response.end(body)
   // The unread rest of the body must be drained, or the next request on this keep-alive connection is never parsed.
   request.resume()
 }
 
 function toMessageRequest(request: IncomingMessage): MessageRequest {
-  const headers = new Headers()
-  for (const [name, value] of Object.entries(request.headers)) if (value !== undefined) headers.set(name, String(value))
+  const headers: Record<string, string> = {}
+  for (const [name, value] of Object.entries(request.headers)) if (value !== undefined) headers[name] = String(value)
   return {
     method: request.method ?? 'POST',
     url: new URL(request.url?.slice(atBase('').length) ?? '/', 'http://this'),

@@ -7,7 +7,7 @@ import { requireOwnerOfRuns } from '../access/owner-session'
 import { database } from '../database'
 import { deliveryOf, findDeployment } from '../deployments/deployments'
 import { joinChunks } from '../http/body'
-import { Refusal } from '../http/problem'
+import { type PlainReply, Refusal } from '../http/problem'
 import { noteOfRequest } from '../http/request-facts'
 import { installation } from '../installation'
 import { guard } from '../routing/guard'
@@ -15,46 +15,45 @@ import { parse } from '../routing/handle'
 import { awaitAnswer } from './answer'
 import { flushArrivals, noteArrival } from './message-log'
 
-/** A request that brings a message. */
+/** A webhook request. Header names are lower case. */
 export interface MessageRequest {
   method: string
   url: URL
-  headers: Headers
-  /** Its body, of which nothing is read before this is called. */
+  headers: Readonly<Record<string, string>>
+  /** Returns the body. Nothing is read before this is called. */
   chunks(): AsyncIterable<Uint8Array>
 }
 
+const NO_STORE = { 'cache-control': 'no-store' }
+
 /**
- * Takes a message for a deployment as it was sent, byte for byte: a signature is over its bytes, not over what they mean. It comes past the proxy, so
- * the guard stands here.
+ * Receives a webhook request. The body is passed on byte for byte, because its signature covers the bytes. These requests bypass proxy.ts,
+ * so the guard is applied here.
  */
-export async function receiveMessage({ method, url: { pathname, searchParams }, headers, chunks }: MessageRequest): Promise<Response> {
-  guard({ method, path: pathname, headers }, process.env.PHAT_ACCESS_TOKEN || undefined)
-  const { id } = parse(deploymentParams, { id: pathname.split('/').at(-2) }, 'address')
+export async function receiveMessage({ method, url, headers, chunks }: MessageRequest): Promise<PlainReply> {
+  guard({ method, path: url.pathname, headers: { get: (name) => headers[name] ?? null } }, process.env.PHAT_ACCESS_TOKEN || undefined)
+  const { id } = parse(deploymentParams, { id: url.pathname.split('/').at(-2) }, 'address')
   const outcome = await takeMessage(id, {
-    headers: Object.fromEntries(headers),
-    query: Object.fromEntries(searchParams),
+    headers,
+    query: Object.fromEntries(url.searchParams),
     body: async (maxBytes) => textOf(await joinChunks(chunks(), maxBytes, () => messageTooLarge(maxBytes))),
   })
-  const stored = { 'cache-control': 'no-store' }
-  if (!('run' in outcome)) {
-    const { status, headers, body } = outcome
-    return new Response(body === '' ? null : body, { status, headers: { ...stored, ...headers } })
-  }
+  if (!('run' in outcome)) return { status: outcome.status, headers: { ...NO_STORE, ...outcome.headers }, body: outcome.body }
   const { run, repeated, receipt } = outcome
   const answer = receipt.answerMs && (await awaitAnswer(run, receipt.answerMs))
   if (answer) {
-    const own = { ...stored, 'content-type': answer.contentType, 'x-content-type-options': 'nosniff', 'x-phat-run': run }
-    return new Response(answer.body || null, { status: answer.status, headers: own })
+    const own = { ...NO_STORE, 'content-type': answer.contentType, 'x-content-type-options': 'nosniff', 'x-phat-run': run }
+    return { status: answer.status, headers: own, body: answer.body }
   }
   const status = repeated ? 200 : receipt.status
-  return receipt.empty ? new Response(null, { status, headers: stored }) : Response.json(replyOf(id, outcome), { status, headers: stored })
+  if (receipt.empty) return { status, headers: NO_STORE, body: '' }
+  return { status, headers: { ...NO_STORE, 'content-type': 'application/json' }, body: JSON.stringify(replyOf(id, outcome)) }
 }
 
 const replyOf = (id: string, { run, repeated, skipped }: Delivered): RouteReply<typeof routes.sendMessage> =>
   routes.sendMessage.reply.parse({ id, runId: run, repeated, skipped })
 
-/** Refusals that are about no deployment’s messages. */
+/** Refusals that belong in no deployment’s log. */
 const ELSEWHERE = new Set(['deployment_unknown', 'no_hook', 'internal', 'database_down'])
 
 /** The entry point for every webhook message. Each outcome is logged for the deployment’s owner. @throws {Fault} */
@@ -121,9 +120,11 @@ export async function sendTestMessage(
   throw new Error('The sample was treated as a handshake.')
 }
 
+const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+
 function textOf(bytes: Uint8Array): string {
   try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+    return utf8.decode(bytes)
   } catch {
     throw new Refusal('not_json', 'The message is not UTF-8 text.', 'Send JSON in UTF-8.')
   }

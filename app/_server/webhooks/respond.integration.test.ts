@@ -9,6 +9,7 @@ import { startEngineInProcess } from '@/engine/runtime/testing/in-process-worker
 import { deployGraph, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { openTestEngine } from '@/engine/runtime/testing/test-engine.fixture'
 import { senderKey, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
+import { toResponse } from '../http/problem'
 import { acquireSlot } from '../jobs/lanes'
 import { serveInstallation } from '../testing/installed.fixture'
 import { receiveMessage } from './messages'
@@ -39,11 +40,11 @@ test('a caller gets the agreed document, which is also sent on, once; without an
     receiveMessage({
       method: 'POST',
       url: new URL(`http://127.0.0.1/api/v1/deployments/${id}/hook`),
-      headers: new Headers({ ...message.headers, host: '127.0.0.1' }),
+      headers: { ...message.headers, host: '127.0.0.1' },
       async *chunks() {
         yield Buffer.from(message.body)
       },
-    })
+    }).then(toResponse)
 
   const message = signedMessage('{"n":1}')
   for (const reply of [await send(message), await send(message)])

@@ -1,12 +1,17 @@
 import { chunksOf } from '@/app/_server/http/body'
-import { problemResponse } from '@/app/_server/http/problem'
+import { problemResponse, toResponse } from '@/app/_server/http/problem'
 import { registerWebhookFastPath } from '@/app/_server/webhooks/fast-path'
 import { receiveMessage } from '@/app/_server/webhooks/messages'
 
 registerWebhookFastPath()
 
-/** Takes the first message, and all while developing. */
+/** Receives a process’s first webhook request, which registers the fast path. In development it receives all of them. */
 export const POST = (request: Request): Promise<Response> =>
-  receiveMessage({ method: request.method, url: new URL(request.url), headers: request.headers, chunks: () => chunksOf(request) }).catch(
-    problemResponse,
-  )
+  receiveMessage({
+    method: request.method,
+    url: new URL(request.url),
+    headers: Object.fromEntries(request.headers),
+    chunks: () => chunksOf(request),
+  })
+    .then(toResponse)
+    .catch(problemResponse)
