@@ -186,6 +186,21 @@ AS $function$
   FROM "deployment_version" WHERE "deployment_id" = deployment ORDER BY "n" DESC LIMIT 1
 $function$;
 
+-- Defined in 20261227020000_admission
+CREATE OR REPLACE FUNCTION public.count_backlog(up_to bigint, deployment text DEFAULT NULL::text)
+ RETURNS integer
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+BEGIN
+  IF deployment IS NULL THEN
+    RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "status" = 'due' ORDER BY "created_ms" LIMIT up_to) AS waiting);
+  END IF;
+  RETURN (SELECT count(*) FROM (SELECT FROM "run" WHERE "deployment_id" = deployment AND "status" = 'due' LIMIT up_to) AS waiting);
+END $function$;
+
 -- Defined in 20261221060000_gas_budgets
 CREATE OR REPLACE FUNCTION public.count_day(chain_id text, at_ms bigint, deployment text, more numeric)
  RETURNS void
@@ -432,6 +447,36 @@ BEGIN
     END IF;
     RETURN NEXT change->>'deployment';
   END LOOP;
+END $function$;
+
+-- Defined in 20261227020000_admission
+CREATE OR REPLACE FUNCTION public.log_messages(entries jsonb, max_kept integer)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  -- Processes take turns, so that they cannot deadlock on each other's rows. No request waits for this.
+  PERFORM pg_advisory_xact_lock(hashtextextended('log_messages', 0));
+  WITH arrived AS (
+    SELECT * FROM jsonb_to_recordset(entries) AS entry("deployment" TEXT, "key" TEXT, "outcome" TEXT, "code" TEXT, "reason" TEXT,
+      "remedy" TEXT, "run" TEXT, "times" INT, "isTest" BOOLEAN, "atMs" BIGINT)
+  ), counted AS (
+    INSERT INTO "reason_day" AS kept ("day", "deployment_id", "kind", "code", "times", "last_ms", "words")
+      SELECT "atMs" / 86400000, "deployment", 'message', "code", sum("times"), max("atMs"),
+        (array_agg(jsonb_build_object('reason', "reason", 'remedy', "remedy") ORDER BY "atMs" DESC))[1]
+      FROM arrived WHERE "outcome" = 'refused' GROUP BY 1, 2, 4 ORDER BY 1, 2, 4
+      ON CONFLICT ("day", "deployment_id", "kind", "code") DO UPDATE SET "times" = kept."times" + EXCLUDED."times",
+        "last_ms" = GREATEST(kept."last_ms", EXCLUDED."last_ms"), "words" = EXCLUDED."words"
+  )
+  INSERT INTO "received_message" AS kept ("deployment_id", "key", "outcome", "code", "reason", "remedy", "run_id", "times", "is_test", "at_ms")
+    SELECT "deployment", "key", "outcome", "code", "reason", "remedy", "run", "times", "isTest", "atMs" FROM arrived
+    ON CONFLICT ("deployment_id", "key") DO UPDATE SET "times" = kept."times" + EXCLUDED."times", "at_ms" = GREATEST(kept."at_ms", EXCLUDED."at_ms"),
+      "reason" = EXCLUDED."reason", "remedy" = EXCLUDED."remedy", "is_test" = EXCLUDED."is_test";
+  DELETE FROM "received_message" WHERE ("deployment_id", "key") IN (
+    SELECT "deployment_id", "key" FROM (
+      SELECT "deployment_id", "key", row_number() OVER (PARTITION BY "deployment_id", "outcome" = 'refused' ORDER BY "at_ms" DESC, "key") AS place
+      FROM "received_message" WHERE "deployment_id" = ANY(ARRAY(SELECT DISTINCT e->>'deployment' FROM jsonb_array_elements(entries) AS e))
+    ) AS ranked WHERE place > max_kept);
 END $function$;
 
 -- Defined in 20261220170000_driven_runs, 20261221060000_gas_budgets
@@ -735,67 +780,126 @@ AS $function$
   SELECT LEAST(GREATEST(stake_pha::numeric * 100, 1), 4294967295)::double precision
 $function$;
 
--- Defined in 20261220181000_start_runs
-CREATE OR REPLACE FUNCTION public.start_run(run jsonb, otherwise jsonb)
+-- Defined in 20261220181000_start_runs, 20261227020000_admission
+CREATE OR REPLACE FUNCTION public.start_run(start jsonb, backlog integer)
  RETURNS text
  LANGUAGE plpgsql
 AS $function$
 DECLARE
+  new_run JSONB := start->'run';
+  limits JSONB := start->'limits';
+  target TEXT := new_run->>'deployment';
+  this_minute INT := (new_run->>'atMs')::bigint / 60000;
+  max_backlog BIGINT := limits->>'maxBacklog';
+  reserve BIGINT;
+  own_subject TEXT := 'deployment:' || target;
+  owner_subject TEXT;
+  own_runs INT;
+  owner_runs INT;
   outcome TEXT;
 BEGIN
-  PERFORM 1 FROM "deployment" WHERE "id" = run->>'deployment' AND "status" = 'running' AND "version" = (run->>'version')::int FOR UPDATE;
+  SELECT 'owner:' || "owner_key" INTO owner_subject FROM "deployment"
+    WHERE "id" = target AND "status" = 'running' AND "version" = (new_run->>'version')::int FOR UPDATE;
   IF NOT FOUND THEN
     RETURN 'stale';
   END IF;
-  -- A repeat is one whether or not another run is under way.
-  IF EXISTS (SELECT 1 FROM "run" AS r WHERE r."deployment_id" = run->>'deployment' AND r."trigger_key" = run->>'triggerKey') THEN
+  -- A duplicate gets its run whatever the limits, and whether or not another run is active.
+  IF EXISTS (SELECT FROM "run" WHERE "deployment_id" = target AND "trigger_key" = new_run->>'triggerKey') THEN
     RETURN 'exists';
   END IF;
-  outcome := create_run(run);
-  IF outcome = 'busy' AND otherwise IS NOT NULL THEN
-    PERFORM create_run(otherwise);
-    RETURN 'skipped';
+  IF limits IS NOT NULL THEN
+    -- This lock protects the owner's count, and the deployment's row lock protects the deployment's.
+    PERFORM pg_advisory_xact_lock(hashtextextended(owner_subject, 0));
+    SELECT (SELECT "runs" FROM "run_count" WHERE "subject" = own_subject AND "minute" = this_minute),
+      (SELECT "runs" FROM "run_count" WHERE "subject" = owner_subject AND "minute" = this_minute) INTO own_runs, owner_runs;
+    IF own_runs >= (limits->>'perTrigger')::bigint THEN
+      RETURN 'trigger_limit';
+    ELSIF own_runs >= (limits->>'perDeployment')::bigint THEN
+      RETURN 'deployment_limit';
+    ELSIF owner_runs >= (limits->>'perOwner')::bigint THEN
+      RETURN 'owner_limit';
+    END IF;
+    -- While the backlog is full, each deployment may still have 1% of the limit waiting, so that a flood does not lock out the others.
+    IF backlog >= max_backlog THEN
+      reserve := (max_backlog + 99) / 100;
+      IF backlog >= 2 * max_backlog OR count_backlog(reserve, target) >= reserve THEN
+        RETURN 'backlog_limit';
+      END IF;
+    END IF;
+  END IF;
+  outcome := create_run(new_run);
+  IF outcome = 'busy' AND start ? 'otherwise' THEN
+    PERFORM create_run(start->'otherwise');
+    outcome := 'skipped';
+  END IF;
+  IF limits IS NOT NULL AND outcome IN ('created', 'skipped') THEN
+    INSERT INTO "run_count" AS counted ("subject", "minute", "runs") VALUES (own_subject, this_minute, 1), (owner_subject, this_minute, 1)
+      ON CONFLICT ("subject", "minute") DO UPDATE SET "runs" = counted."runs" + 1;
+    IF own_runs IS NULL THEN
+      DELETE FROM "run_count" WHERE "subject" IN (own_subject, owner_subject) AND "minute" < this_minute - 5;
+    END IF;
   END IF;
   RETURN outcome;
 END $function$;
 
--- Defined in 20261220181002_start_many
-CREATE OR REPLACE FUNCTION public.start_runs(starts jsonb)
- RETURNS text[]
+-- Defined in 20261220181002_start_many, 20261227020000_admission
+CREATE OR REPLACE FUNCTION public.start_runs(starts jsonb, cached_backlog integer, OUT outcomes text[], OUT counted_backlog integer)
+ RETURNS record
  LANGUAGE plpgsql
 AS $function$
 DECLARE
   start JSONB;
-  pressed JSONB;
+  signed JSONB;
   place INT;
   fresh INT[] := '{}';
+  max_backlog BIGINT;
+  backlog INT;
+  owners TEXT[];
   outcome TEXT;
-  outcomes TEXT[] := '{}';
 BEGIN
-  FOR start, place IN SELECT s, n FROM jsonb_array_elements(starts) WITH ORDINALITY AS given(s, n) WHERE s ? 'message'
-      ORDER BY s->'run'->'act'->'act'->>'owner', (s->'run'->'act'->'act'->>'nonce')::int, n LOOP
-    pressed := start->'run'->'act'->'act';
-    INSERT INTO "owner_act" ("owner_key", "nonce", "action", "act", "message", "signature", "created_ms")
-      VALUES (pressed->>'owner', (pressed->>'nonce')::int, pressed->>'action', pressed, start->>'message', start->'run'->'act'->>'signature',
-        (start->'run'->>'atMs')::bigint)
-      ON CONFLICT DO NOTHING;
-    IF FOUND THEN
-      fresh := fresh || place;
+  outcomes := '{}';
+  IF cached_backlog IS NULL THEN
+    SELECT max((s->'limits'->>'maxBacklog')::bigint) INTO max_backlog FROM jsonb_array_elements(starts) AS s;
+    IF max_backlog IS NOT NULL THEN
+      counted_backlog := count_backlog(2 * max_backlog);
     END IF;
-  END LOOP;
-  FOR start, place IN SELECT s, n FROM jsonb_array_elements(starts) WITH ORDINALITY AS given(s, n) ORDER BY n LOOP
+  END IF;
+  backlog := COALESCE(cached_backlog, counted_backlog);
+  IF starts @? '$[*].message' THEN
+    FOR start, place IN SELECT s, n FROM jsonb_array_elements(starts) WITH ORDINALITY AS given(s, n) WHERE s ? 'message'
+        ORDER BY s->'run'->'act'->'act'->>'owner', (s->'run'->'act'->'act'->>'nonce')::int, n LOOP
+      signed := start->'run'->'act'->'act';
+      INSERT INTO "owner_act" ("owner_key", "nonce", "action", "act", "message", "signature", "created_ms")
+        VALUES (signed->>'owner', (signed->>'nonce')::int, signed->>'action', signed, start->>'message', start->'run'->'act'->>'signature',
+          (start->'run'->>'atMs')::bigint)
+        ON CONFLICT DO NOTHING;
+      IF FOUND THEN
+        fresh := fresh || place;
+      END IF;
+    END LOOP;
+  END IF;
+  -- A single start takes its locks in the right order by itself.
+  IF jsonb_array_length(starts) > 1 THEN
+    owners := ARRAY(SELECT "owner_key" FROM "deployment"
+      WHERE "id" = ANY(ARRAY(SELECT s->'run'->>'deployment' FROM jsonb_array_elements(starts) AS s)) ORDER BY "id" COLLATE "C" FOR UPDATE);
+    PERFORM pg_advisory_xact_lock(lock_key)
+      FROM (SELECT DISTINCT hashtextextended('owner:' || one, 0) AS lock_key FROM unnest(owners) AS one ORDER BY 1) AS sorted;
+  END IF;
+  FOR place IN 1..jsonb_array_length(starts) LOOP
+    start := starts->(place - 1);
     IF start ? 'message' AND place <> ALL(fresh) THEN
       outcomes := outcomes || 'replayed'::text;
       CONTINUE;
     END IF;
-    outcome := start_run(start->'run', start->'otherwise');
-    IF start ? 'message' AND outcome <> 'created' THEN
-      pressed := start->'run'->'act'->'act';
-      DELETE FROM "owner_act" WHERE "owner_key" = pressed->>'owner' AND "nonce" = (pressed->>'nonce')::int;
+    outcome := start_run(start, backlog);
+    IF outcome = 'created' THEN
+      backlog := backlog + 1;
+    ELSIF start ? 'message' THEN
+      signed := start->'run'->'act'->'act';
+      DELETE FROM "owner_act" WHERE "owner_key" = signed->>'owner' AND "nonce" = (signed->>'nonce')::int;
     END IF;
     outcomes := outcomes || outcome;
   END LOOP;
-  RETURN outcomes;
 END $function$;
 
 -- Defined in 20261225110000_chain_triggers

@@ -10,6 +10,8 @@ export const healthRemedies: Readonly<Record<string, string>> = {
   trigger_missing: 'An admin can install a release that has the brick, or the owner can deploy a version with another trigger.',
   feed_not_moved: 'Only the feed’s controller can move it to this deployment. See “Use this feed” below.',
   runs_failing: 'Open a failed run to see the error.',
+  backlog_full: 'Senders must send them again. An admin can add engines, or raise PHAT_MAX_BACKLOG.',
+  messages_throttled: 'Senders must send them again. The list of messages shows which limit to raise.',
   run_stuck: 'Open the oldest unfinished run to see what it is waiting for.',
   run_overdue: 'The engine is overloaded or hangs. An admin should check its log.',
   trigger_behind: 'Check the source or RPC node that the trigger reads, and the engine’s log.',

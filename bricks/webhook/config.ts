@@ -67,7 +67,7 @@ export const firstConfig = z.object({
   signatureHeader: headerSetting().default('x-signature').meta({ title: 'Signature header', widget: 'text', advanced: true }),
   timestampHeader: headerSetting().default('x-timestamp').meta({ title: 'Timestamp header', widget: 'text', advanced: true }),
   maxBytes: z.int().min(1).max(262_144).default(65_536).meta({ title: 'Max body size', widget: 'number', unit: 'bytes', advanced: true }),
-  perMinute: z.int().min(1).max(600).default(60).meta({ title: 'Rate limit', widget: 'number', unit: 'per minute', advanced: true }),
+  perMinute: z.int().min(1).max(60_000).default(60).meta({ title: 'Rate limit', widget: 'number', unit: 'per minute', advanced: true }),
 })
 
 const mark = () =>

@@ -43,6 +43,8 @@ export interface ActivityFacts {
   triggerErrorSinceMs: number | null
   /** The code of that failure. */
   triggerErrorCode?: string | null
+  /** The newest webhook message that was rejected for a rate limit or a full backlog. */
+  lastThrottled?: { code: string; atMs: number } | null
 }
 
 /** Everything that decides a deployment’s health. */

@@ -1,6 +1,7 @@
 import type { ChainFamily } from '../../bricks/kit/chain-id'
 import type { HealthState } from '../record/statuses'
 import type { ChainFacts, HealthFacts } from './facts'
+import { THROTTLED_FOR_MS } from './throttling'
 import { describeTriggerProblem } from './trigger-problem'
 
 /** Why a deployment is failing or late. */
@@ -13,6 +14,8 @@ export type HealthCause =
   | 'trigger_missing'
   | 'trigger_failing'
   | 'runs_failing'
+  | 'backlog_full'
+  | 'messages_throttled'
   | 'run_stuck'
   | 'run_overdue'
   | 'trigger_behind'
@@ -56,7 +59,7 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   const base = { lastWriteMs: facts.lastWrite?.atMs ?? null, heartbeatMs }
   if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, staleSinceMs: null }
   const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
-  const failure = findFailure(facts, nowMs)
+  const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs)
   const problem = failure ?? findDelay(facts, staleSinceMs, graceMs, nowMs)
   return { ...base, state: failure ? 'failing' : problem ? 'late' : 'healthy', problem, staleSinceMs }
 }
@@ -106,6 +109,13 @@ function findFailure(facts: HealthFacts, nowMs: number): Finding | null {
   const isRetriedSoon = runs === 1 && trigger === 'schedule' && (nextDue(sinceMs) ?? Number.POSITIVE_INFINITY) - sinceMs <= MAX_WAIT_MS
   if (isRetriedSoon && nowMs - sinceMs <= MAX_WAIT_MS + GRACE_MS) return null
   return { cause: 'runs_failing', message: runs === 1 ? 'The last run failed.' : `The last ${runs} runs failed.`, sinceMs }
+}
+
+function findThrottling({ lastThrottled }: HealthFacts, nowMs: number): Finding | null {
+  if (!lastThrottled || Math.abs(nowMs - lastThrottled.atMs) > THROTTLED_FOR_MS) return null
+  return lastThrottled.code === 'backlog_full'
+    ? { cause: 'backlog_full', message: 'Webhook messages are being rejected, because too many runs are waiting.', sinceMs: null }
+    : { cause: 'messages_throttled', message: 'Webhook messages are being rejected, because they exceed a rate limit.', sinceMs: null }
 }
 
 const STUCK_MESSAGES = {

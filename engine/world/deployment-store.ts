@@ -112,6 +112,22 @@ export type StartOutcome = 'created' | 'exists' | 'skipped' | 'stale'
  */
 export type ManualRunOutcome = 'created' | 'replayed' | 'busy' | 'stale'
 
+/** The limits that starting a run must keep, across all processes. A minute is that of the run’s `atMs`. */
+export interface StartLimits {
+  /** The webhook trigger’s own limit of runs per minute. */
+  perTrigger: number
+  perDeployment: number
+  perOwner: number
+  /**
+   * The number of waiting runs in the installation at which new ones are refused. A deployment that has less than 1% of it waiting is only
+   * refused at twice this number. Unlimited when absent.
+   */
+  maxBacklog?: number
+}
+
+/** The limit that kept a run from being stored. */
+export type LimitReached = 'trigger_limit' | 'deployment_limit' | 'owner_limit' | 'backlog_limit'
+
 /** Stores deployments, owners, epochs and signer sets. */
 export interface DeploymentStore {
   /** Returns an owner’s account. An unknown owner gets the values that a new account would have. */
@@ -130,12 +146,12 @@ export interface DeploymentStore {
    */
   applyStop(change: StopChange): Promise<number | 'stale'>
   /** Starts a manual run at most once per act. `message` is the text that the owner signed. Only `created` consumes the act’s nonce. */
-  pressRun(run: NewRun & { act: SignedAct }, message: string): Promise<ManualRunOutcome>
+  pressRun(run: NewRun & { act: SignedAct }, message: string, limits?: StartLimits): Promise<ManualRunOutcome | LimitReached>
   /**
    * Starts a run if the deployment is still running the run’s version. If the run is exclusive and another has not ended, the `skipped` run
-   * is stored instead.
+   * is stored instead. With `limits`, a stored run is counted against them; a duplicate is neither counted nor refused.
    */
-  startRun(run: NewRun, skipped: NewRun): Promise<StartOutcome>
+  startRun(run: NewRun, skipped: NewRun, limits?: StartLimits): Promise<StartOutcome | LimitReached>
   deployment(id: Hex): Promise<DeploymentRecord | null>
   deployments(filter?: { owner?: Hex; ids?: readonly Hex[] }): Promise<DeploymentRecord[]>
   versions(id: Hex): Promise<VersionRecord[]>

@@ -183,6 +183,17 @@ export const ownerCodes: CodeGroup = {
         'Webhooks and signed actions can start only a limited number of runs a minute for each deployment and each owner, so that nobody can monopolise the installation. Scheduled runs are not counted.',
       remedy: 'Try again in the next minute. An admin can raise PHAT_DEPLOYMENT_RUNS or PHAT_OWNER_RUNS.',
     },
+    backlog_full: {
+      title: 'Too many runs are waiting',
+      cause:
+        'The runs that wait for an engine have reached PHAT_MAX_BACKLOG, because requests arrive faster than the engines run them or no engine is running. The message or action was not stored.',
+      remedy: 'Send it again after the time in Retry-After. An admin can start or add engines, or raise PHAT_MAX_BACKLOG.',
+    },
+    webhook_limit_capped: {
+      title: 'The installation’s rate limit is lower than the webhook’s',
+      cause: 'The trigger’s “Rate limit” is above PHAT_DEPLOYMENT_RUNS or PHAT_OWNER_RUNS, and the lowest of the three applies.',
+      remedy: 'Ask an admin to raise those variables, or lower the trigger’s limit.',
+    },
     feed_left: {
       title: 'The feed’s address will change',
       cause:

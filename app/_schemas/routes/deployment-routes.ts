@@ -132,6 +132,7 @@ export const deploymentRoutes = {
       'operator_stopped',
       'run_under_way',
       'too_many_runs',
+      'backlog_full',
       'run_needs_message',
       'run_needs_chain',
       'run_needs_schedule',
@@ -149,7 +150,7 @@ export const deploymentRoutes = {
     problems: [
       ...['deployment_unknown', 'no_hook', 'not_running', 'not_json', 'message_type', 'message_too_large', 'too_many_messages'],
       ...['webhook_unsigned', 'webhook_signature', 'webhook_expired', 'webhook_time', 'webhook_payload', 'webhook_secret'],
-      ...['secret_missing', 'too_many_runs'],
+      ...['secret_missing', 'too_many_runs', 'backlog_full'],
     ],
   }),
   listMessages: defineRoute({

@@ -57,6 +57,25 @@ export const resourceWarnings = (hosts: readonly HostLoad[], costs: readonly Cha
   ),
 ]
 
+/** Warns if the installation allows fewer runs per minute than a webhook trigger’s own limit. */
+export function webhookLimitWarnings(
+  perMinute: number | undefined,
+  limits: { perDeployment: number; perOwner: number } | undefined,
+): Warning[] {
+  if (perMinute === undefined || !limits) return []
+  const tooLow = Object.entries({ PHAT_DEPLOYMENT_RUNS: limits.perDeployment, PHAT_OWNER_RUNS: limits.perOwner }).filter(
+    ([, limit]) => limit < perMinute,
+  )
+  if (tooLow.length === 0) return []
+  return [
+    {
+      code: 'webhook_limit_capped',
+      message: `The webhook allows ${perMinute} messages per minute, but this installation accepts only ${Math.min(limits.perDeployment, limits.perOwner)}. Further messages get 429.`,
+      remedy: `Ask an admin to raise ${tooLow.map(([variable]) => variable).join(' and ')}, or lower the trigger’s rate limit.`,
+    },
+  ]
+}
+
 /** Warns about a committee of named operators. `isChangeover`: simulated workers run the current version. */
 export function operatorWarnings(operators: Quote['operators'], isChangeover: boolean): Warning[] {
   const named = operators.filter(({ isNamed }) => isNamed)

@@ -22,7 +22,7 @@ import { catalogue } from '../catalogue'
 import { gasRatios, listChains } from '../chains/chains'
 import { listSubstrateChains } from '../chains/substrate-status'
 import { database } from '../database'
-import { findDeployment, newestOf } from '../deployments/deployments'
+import { deliveryOf, findDeployment, newestOf } from '../deployments/deployments'
 import { evmPartOf } from '../deployments/evm-part'
 import { policyViewOf } from '../deployments/policy-view'
 import { viewTargets } from '../deployments/target-views'
@@ -36,7 +36,7 @@ import { costsOf } from './costs'
 import { loadOf, scheduleOf } from './estimate'
 import { quoteOperators } from './quote-operators'
 import { compareSubstrateFeeds, hasSubstrateTarget, quoteSubstrate } from './quote-substrate'
-import { feedWarnings, operatorWarnings, resourceWarnings } from './quote-warnings'
+import { feedWarnings, operatorWarnings, resourceWarnings, webhookLimitWarnings } from './quote-warnings'
 import { quoteWatch } from './quote-watch'
 import { viewReach } from './reach'
 
@@ -92,6 +92,7 @@ export async function quote(
   const schedule = { ...scheduleOf(content, catalogue, Date.now()), ...(woken && { runsPerDay: woken.runsPerDay }) }
   const hosts = loadOf(content, catalogue, policy.n, schedule.runsPerDay)
   const { runsPerDay } = schedule
+  const webhook = deliveryOf(content)
   const mostRunsPerDay = woken?.watch.mostRunsPerDay
   const answered = content.settlements.find(({ answer }) => answer)
   const answerTarget = views.find(({ node }) => node === answered?.node)
@@ -176,6 +177,7 @@ export async function quote(
       ...substrateCosts.flatMap(({ warnings }) => warnings),
       ...feedWarnings(feeds, views, generation),
       ...resourceWarnings(hosts, costs),
+      ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
       ...(named ? operatorWarnings(operators, before !== null && !operatorsOf(before.act.terms)) : []),
     ],
   }

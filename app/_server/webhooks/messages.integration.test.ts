@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { Problem } from '@/app/_schemas'
+import type { Deployment, Problem } from '@/app/_schemas'
 import { POST as send } from '@/app/api/v1/deployments/[id]/hook/route'
 import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
 import { deployGraph, feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { foreignMessage, messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
+import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+import { flushArrivals } from './message-log'
 
 let installation: Installation
 let id: `0x${string}`
@@ -79,6 +81,9 @@ test('what comes beyond the limit is told how many seconds to wait', async () =>
     retryAfter: expect.stringMatching(/^([1-9]|[1-5]\d|60)$/),
     body: { code: 'too_many_messages', retry: true },
   })
+  await flushArrivals(database())
+  const { body } = await ask<Deployment>(getDeployment, { params: { id: limited } })
+  expect(body.health).toMatchObject({ state: 'failing', problem: { cause: 'messages_throttled' } })
 })
 
 test('a deployment that another process has paused takes no further message, and is heard of when it is resumed', async () => {

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { THROTTLING_CODES } from '../../health/throttling'
 import { deploymentStatusSchema } from '../../record/statuses'
 import type { HealthStore } from '../../world/health-store'
 import { type Database, Prisma } from './client'
@@ -26,6 +27,7 @@ const activitySchema = z.array(
     checkedMs: time.nullable(),
     triggerErrorSinceMs: time.nullable(),
     triggerErrorCode: z.string().nullable(),
+    lastThrottled: z.object({ code: z.string(), atMs: time }).nullable(),
   }),
 )
 
@@ -62,6 +64,8 @@ export function createHealthStore(db: Database): HealthStore {
             coalesce(w.gas, '{}') as "lastGas",
             (select jsonb_build_object('runs', runs, 'sinceMs', since_ms) from failing where deployment_id = d.id) as failures,
             (select coalesce(jsonb_agg(oldest), '[]') from (${OPEN_RUNS}) oldest) as "openRuns",
+            (select jsonb_build_object('code', code, 'atMs', at_ms) from received_message
+              where deployment_id = d.id and code = any(${THROTTLING_CODES}) order by at_ms desc limit 1) as "lastThrottled",
             least(t.next_ms, t.waits_ms) as "nextDueMs",
             greatest(t.wake_ms, (c.place->>'lookedMs')::bigint) as "checkedMs",
             (c.problem->>'sinceMs')::bigint as "triggerErrorSinceMs", c.problem->>'code' as "triggerErrorCode"

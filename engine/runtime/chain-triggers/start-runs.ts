@@ -40,6 +40,7 @@ export function createRunStarter(
   proofs?: ProofFetcher,
 ): () => Promise<SightingQueueStatus> {
   const { store, clock } = world
+  // Only the chain’s leader starts runs, so its own counts hold for all engines. A new leader starts the current minute’s count at zero.
   const counts = createMinuteCounts()
   const backoffs = createLruCache<{ restMs: number; atMs: number }>(10_000)
 

@@ -17,7 +17,7 @@ export interface ActResult {
 /**
  * Executes an owner’s signed act: pauses, resumes or closes a deployment, or starts a manual run.
  * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_replayed`, `not_running`, `run_under_way`, `run_needs_message`,
- * `too_many_runs`, `deployment_unknown`, `operator_stopped`.
+ * `too_many_runs`, `backlog_full`, `deployment_unknown`, `operator_stopped`.
  */
 export async function act(world: ActWorld, signed: SignedAct): Promise<ActResult> {
   // Check the rate limit first, because verifying the signature is more expensive.

@@ -1,6 +1,5 @@
 import type { Hex } from 'viem'
 import { type Delivery, Fault, type Greeting, type Receipt } from '../../../bricks/kit'
-import { runIdOf } from '../../observe/witness'
 import { type DeliveryGate, deliveryKey } from '../../schedule/due'
 import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
 import type { KnownDeployment, KnownDeployments } from './deployment-cache'
@@ -32,8 +31,8 @@ export type GatewayWorld = Pick<CaseWorld, 'store' | 'clock'> & { gate: MessageG
  * Handles a webhook request for a deployment and starts one run per distinct message. The run is stored before this returns. A provider’s
  * handshake gets a `Greeting` and no run. Requests over the rate limit are refused without a database query. Workers repeat the gateway’s
  * checks as far as they can.
- * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `message_type`,
- * `message_too_large`, `secret_missing`, and the trigger’s own faults.
+ * @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`, `too_many_messages`, `too_many_runs`, `backlog_full`,
+ * `message_type`, `message_too_large`, `secret_missing`, and the trigger’s own faults.
  */
 export async function deliverWebhook(world: GatewayWorld, id: Hex, incoming: IncomingWebhook): Promise<Delivered | Greeting> {
   const { store, clock, gate, runs, known } = world
@@ -48,14 +47,15 @@ export async function deliverWebhook(world: GatewayWorld, id: Hex, incoming: Inc
   if (greeting) return greeting
   const input = delivery.admit(message, atMs, secretValue)
   const triggerKey = deliveryKey(brick, delivery.verify(input, atMs))
-  const run = runIdOf(id, triggerKey)
 
   const limitFault = runs.refusal(sender, atMs)
   const start = { deployment: id, version: deployment.version, triggerKey, input, dueMs: atMs, atMs }
-  // At the run limit, still look for an existing run, so that a duplicate gets its run id instead of a refusal.
+  const due = newRun({ ...start, exclusive })
+  const { run } = due
+  // At a limit, still look for an existing run, so that a duplicate gets its run id instead of a refusal.
   const outcome = limitFault
     ? 'exists'
-    : await runs.count(sender, atMs, () => store.startRun(newRun({ ...start, exclusive }), skippedRun(start, previousRunActive)))
+    : await runs.count(sender, atMs, (limits) => store.startRun(due, exclusive ? skippedRun(start, previousRunActive) : due, limits))
   if (outcome === 'stale') {
     known.forget(id)
     return deliverWebhook(world, id, message)
@@ -96,7 +96,7 @@ function checkType({ headers }: IncomingWebhook, { contentTypes }: DeliveryGate)
 
 async function readBody({ body, ...rest }: IncomingWebhook, { maxBytes }: DeliveryGate): Promise<Delivery> {
   const text = typeof body === 'string' ? body : await body(maxBytes)
-  if (new TextEncoder().encode(text).length > maxBytes) throw messageTooLarge(maxBytes)
+  if (Buffer.byteLength(text) > maxBytes) throw messageTooLarge(maxBytes)
   return { ...rest, body: text }
 }
 

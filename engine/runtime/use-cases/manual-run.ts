@@ -12,7 +12,7 @@ import type { KnownDeployment } from './deployment-cache'
 /**
  * Starts a manual run from an owner’s signed `run` act. The act and the run are stored in one SQL statement.
  * @throws {Fault} `deployment_unknown`, `act_foreign`, `act_unfit`, `not_running`, `run_needs_message`, `run_needs_chain`,
- * `run_needs_schedule`, `act_replayed`, `run_under_way`, `too_many_runs`, `operator_stopped`.
+ * `run_needs_schedule`, `act_replayed`, `run_under_way`, `too_many_runs`, `backlog_full`, `operator_stopped`.
  */
 export async function startManualRun(world: ActWorld, signed: SignedAct, wanted: DeploymentAct): Promise<{ deployment: Hex; run: Hex }> {
   const found = await find(world, wanted.deployment)
@@ -49,7 +49,7 @@ export async function startManualRun(world: ActWorld, signed: SignedAct, wanted:
   const start = { deployment: id, version, triggerKey, input: trigger.input(atMs), dueMs: atMs, atMs }
   const run = { ...newRun({ ...start, exclusive: found.exclusive }), act: signed }
   checkRunLimit(world, wanted, atMs)
-  const outcome = await world.runs.count(wanted, atMs, () => world.store.pressRun(run, actMessage(wanted)))
+  const outcome = await world.runs.count(wanted, atMs, (limits) => world.store.pressRun(run, actMessage(wanted), limits))
   if (outcome === 'created') return { deployment: id, run: run.run }
   if (outcome === 'replayed') throw actReplayedFault(signed.act)
   if (outcome === 'busy') {
@@ -62,7 +62,7 @@ export async function startManualRun(world: ActWorld, signed: SignedAct, wanted:
   return startManualRun(world, signed, wanted)
 }
 
-/** Checks the per-minute run limits of the deployment and its owner. @throws {Fault} `too_many_runs`. */
+/** Refuses a run without a query if a limit is known to be reached. @throws {Fault} `too_many_runs`, `backlog_full`. */
 export function checkRunLimit({ runs }: Pick<ActWorld, 'runs'>, { deployment, owner }: DeploymentAct, atMs: number): void {
   const limitFault = runs.refusal({ deployment, owner }, atMs)
   if (limitFault) throw limitFault

@@ -1,13 +1,11 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { ManualRunOutcome, StartOutcome } from '../../world'
+import type { LimitReached, ManualRunOutcome, StartLimits, StartOutcome } from '../../world'
+import { createLruCache } from '../async/lru-cache'
 import { createMinuteCounts, restOfMinuteMs } from './minute-counts'
 
-/** How many runs per minute webhooks and owners’ acts may start. Scheduled runs are not counted. */
-export interface RunLimits {
-  perDeployment: number
-  perOwner: number
-}
+/** The installation’s limits on the runs that webhooks and owners’ acts start. Schedules and chain triggers are not subject to them. */
+export type RunLimits = Omit<StartLimits, 'perTrigger'>
 
 /** The deployment and the owner against whose limits a run is counted. */
 export interface RunRequester {
@@ -17,65 +15,106 @@ export interface RunRequester {
   messagesPerMinute?: number
 }
 
-type Outcome = StartOutcome | ManualRunOutcome
-
-/** A per-process rate limiter for starting runs, so that one deployment or owner cannot monopolize the installation. */
+/**
+ * Applies the limits on starting runs, so that one deployment or owner cannot monopolise the installation. The store enforces them across
+ * all processes. This gate counts the runs of its own process and remembers the store’s refusals, so that a flood costs no queries.
+ */
 export interface RunGate {
-  /** Returns the fault if a limit has been reached for the current minute, else undefined. */
-  refusal(starter: RunRequester, atMs: number): Fault | undefined
-  /** Counts a run before calling `start`, and reverts the count if no run was stored. */
-  count<Started extends Outcome>(starter: RunRequester, atMs: number, start: () => Promise<Started>): Promise<Started>
+  limits: RunLimits
+  /** Returns the fault if a limit is known to be reached, else undefined. */
+  refusal(requester: RunRequester, atMs: number): Fault | undefined
+  /** Calls `start` with the limits to enforce, and counts the run if one was stored. @throws {Fault} if `start` reports a limit. */
+  count<Started extends StartOutcome | ManualRunOutcome>(
+    requester: RunRequester,
+    atMs: number,
+    start: (limits: StartLimits) => Promise<Started | LimitReached>,
+  ): Promise<Started>
 }
 
-interface Limit {
+interface RateLimit {
+  name: LimitReached
   key: string
-  most: number
-  refuse(most: number, retryAfterMs: number): Fault
+  max: number
+  refuse(max: number, retryAfterMs: number): Fault
 }
 
-/** Creates the rate limiter. Without `RunLimits`, only the triggers’ own limits apply. */
-export function createRunGate({ perDeployment, perOwner }: RunLimits = { perDeployment: Infinity, perOwner: Infinity }): RunGate {
+/** How long a deployment’s requests are refused without a query after the store found the backlog full. */
+const BACKLOG_PAUSE_MS = 1_000
+const BACKLOG_RETRY_AFTER_MS = 10_000
+
+/** Creates the gate. Without `limits`, only the triggers’ own limits apply. */
+export function createRunGate(limits: RunLimits = { perDeployment: Infinity, perOwner: Infinity }): RunGate {
   const counts = createMinuteCounts()
-  const limitsOf = ({ deployment, owner, messagesPerMinute = Infinity }: RunRequester): Limit[] => [
-    { key: `message/${deployment}`, most: messagesPerMinute, refuse: tooManyMessages },
-    { key: `deployment/${deployment}`, most: perDeployment, refuse: tooManyRuns('deployment', 'PHAT_DEPLOYMENT_RUNS') },
-    { key: `owner/${owner}`, most: perOwner, refuse: tooManyRuns('owner', 'PHAT_OWNER_RUNS') },
+  const reached = createMinuteCounts()
+  const backlogFullMs = createLruCache<number>(10_000)
+  const rateLimitsOf = ({ deployment, owner, messagesPerMinute = Infinity }: RunRequester): RateLimit[] => [
+    { name: 'trigger_limit', key: `message/${deployment}`, max: messagesPerMinute, refuse: tooManyMessages },
+    { name: 'deployment_limit', key: `deployment/${deployment}`, max: limits.perDeployment, refuse: deploymentLimitFault },
+    { name: 'owner_limit', key: `owner/${owner}`, max: limits.perOwner, refuse: ownerLimitFault },
   ]
+  // The key includes the limit, so that a new version with a higher limit is not refused for the rest of the minute.
+  const reachedKey = ({ key, max }: RateLimit) => `${key}/${max}`
+
+  function rememberRefusal(name: LimitReached, requester: RunRequester, atMs: number): Fault {
+    const limit = rateLimitsOf(requester).find((one) => one.name === name)
+    if (!limit) {
+      backlogFullMs.set(requester.deployment, atMs)
+      return backlogFullFault()
+    }
+    reached.add(reachedKey(limit), atMs)
+    return limit.refuse(limit.max, restOfMinuteMs(atMs))
+  }
+
   return {
-    refusal(starter, atMs) {
-      const reached = limitsOf(starter).find(({ key, most }) => counts.of(key, atMs) >= most)
-      return reached?.refuse(reached.most, restOfMinuteMs(atMs))
+    limits,
+    refusal(requester, atMs) {
+      const limit = rateLimitsOf(requester).find((one) => counts.of(one.key, atMs) >= one.max || reached.of(reachedKey(one), atMs) > 0)
+      if (limit) return limit.refuse(limit.max, restOfMinuteMs(atMs))
+      const fullMs = backlogFullMs.get(requester.deployment)
+      return fullMs !== undefined && Math.abs(atMs - fullMs) < BACKLOG_PAUSE_MS ? backlogFullFault() : undefined
     },
-    async count(starter, atMs, start) {
-      const limits = limitsOf(starter)
-      for (const { key } of limits) counts.add(key, atMs)
-      let outcome: Outcome | undefined
+    async count(requester, atMs, start) {
+      const rateLimits = rateLimitsOf(requester)
+      for (const { key } of rateLimits) counts.add(key, atMs)
+      let isStored = false
       try {
-        const started = await start()
-        outcome = started
-        return started
+        const outcome = await start({ ...limits, perTrigger: requester.messagesPerMinute ?? Infinity })
+        if (isLimit(outcome)) throw rememberRefusal(outcome, requester, atMs)
+        isStored = outcome === 'created' || outcome === 'skipped'
+        return outcome
       } finally {
-        if (outcome !== 'created' && outcome !== 'skipped') for (const { key } of limits) counts.undo(key, atMs)
+        if (!isStored) for (const { key } of rateLimits) counts.undo(key, atMs)
       }
     },
   }
 }
 
+const isLimit = (outcome: string): outcome is LimitReached => outcome.endsWith('_limit')
+
 /** Builds the fault for a webhook request that exceeds its trigger’s rate limit. */
-export const tooManyMessages = (most: number, retryAfterMs: number): Fault =>
-  new Fault('too_many_messages', `The deployment’s rate limit of ${most} messages per minute is reached.`, {
+export const tooManyMessages = (max: number, retryAfterMs: number): Fault =>
+  new Fault('too_many_messages', `The deployment’s rate limit of ${max} messages per minute is reached.`, {
     remedy: 'Send it again in the next minute, or raise the trigger’s limit and deploy again.',
     retry: true,
     retryAfterMs,
   })
 
-const tooManyRuns = (of: 'deployment' | 'owner', variable: string) => (most: number, retryAfterMs: number) =>
+const tooManyRuns = (of: 'deployment' | 'owner', variable: string) => (max: number, retryAfterMs: number) =>
   new Fault(
     'too_many_runs',
-    `Webhooks and signed actions have started ${most} runs of this ${of} in this minute, which is the rate limit.`,
+    `Webhooks and signed actions have started ${max} runs of this ${of} in this minute, which is the rate limit.`,
     {
       remedy: `Try again in the next minute. An admin can raise ${variable}.`,
       retry: true,
       retryAfterMs,
     },
   )
+const deploymentLimitFault = tooManyRuns('deployment', 'PHAT_DEPLOYMENT_RUNS')
+const ownerLimitFault = tooManyRuns('owner', 'PHAT_OWNER_RUNS')
+
+const backlogFullFault = (): Fault =>
+  new Fault('backlog_full', 'Too many runs are waiting for an engine, so no run was started.', {
+    remedy: 'Try again later. An admin can check that an engine is running, add engines, or raise PHAT_MAX_BACKLOG.',
+    retry: true,
+    retryAfterMs: BACKLOG_RETRY_AFTER_MS,
+  })

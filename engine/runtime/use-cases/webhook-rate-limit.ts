@@ -11,13 +11,23 @@ const REQUESTS_PER_RUN = 10
 /** The minimum number of requests per minute that are still examined at the run limit, because a duplicate should get its run id. */
 const MIN_REQUESTS_AT_LIMIT = 10
 
-/** A per-process rate limiter for the webhook requests that are examined at all, valid or not. */
+/**
+ * Above this limit of a trigger, the requests to examine are also capped by the installation’s limit for a deployment. An owner therefore
+ * cannot make the process verify more signatures than an admin has allowed for.
+ */
+const MAX_UNCAPPED_LIMIT = 600
+
+/**
+ * A rate limiter for the webhook requests that are examined at all, valid or not. It is per process on purpose: it protects this process’s
+ * CPU, and sharing it would cost a query for each invalid request.
+ */
 export interface MessageGate {
-  /** Counts a request, before its body is read. @throws {Fault} `too_many_messages`, `too_many_runs`. */
+  /** Counts a request, before its body is read. @throws {Fault} `too_many_messages`, `too_many_runs`, `backlog_full`. */
   look(sender: RunRequester & { messagesPerMinute: number }, atMs: number): void
 }
 
-export function createMessageGate(runs: Pick<RunGate, 'refusal'>): MessageGate {
+export function createMessageGate(runs: Pick<RunGate, 'refusal' | 'limits'>): MessageGate {
+  const cap = Math.max(MAX_UNCAPPED_LIMIT, runs.limits.perDeployment)
   const counts = createMinuteCounts()
   const take = (kind: 'look' | 'late', deployment: Hex, limit: number, atMs: number) => {
     const key = `${kind}/${deployment}`
@@ -27,7 +37,8 @@ export function createMessageGate(runs: Pick<RunGate, 'refusal'>): MessageGate {
   }
   return {
     look(sender, atMs) {
-      const { deployment, messagesPerMinute: limit } = sender
+      const { deployment, messagesPerMinute } = sender
+      const limit = Math.min(messagesPerMinute, cap)
       const limitFault = runs.refusal(sender, atMs)
       if (limitFault && !take('late', deployment, Math.max(limit, MIN_REQUESTS_AT_LIMIT), atMs)) throw limitFault
       if (!limitFault && !take('look', deployment, limit * REQUESTS_PER_RUN, atMs)) throw tooManyMessages(limit, restOfMinuteMs(atMs))

@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest'
+import { webhookLimitWarnings } from './quote-warnings'
+
+test('a quote warns of the installation’s limits that are lower than the webhook’s, and names them', () => {
+  const limits = { perDeployment: 600, perOwner: 1_200 }
+  expect([webhookLimitWarnings(600, limits), webhookLimitWarnings(undefined, limits)]).toEqual([[], []])
+  expect(webhookLimitWarnings(601, limits)).toMatchObject([
+    {
+      code: 'webhook_limit_capped',
+      message: expect.stringContaining('only 600'),
+      remedy: expect.stringContaining('PHAT_DEPLOYMENT_RUNS, or'),
+    },
+  ])
+  expect(webhookLimitWarnings(6_000, limits)[0]?.remedy).toContain('PHAT_DEPLOYMENT_RUNS and PHAT_OWNER_RUNS')
+})
