@@ -40,6 +40,7 @@ test.each([
   ['PHAT_KEEP_DETAILS', '0 runs'],
   ['PHAT_DEPLOYMENT_RUNS', '0'],
   ['PHAT_OWNER_RUNS', '1.5'],
+  ['PHAT_MAX_BACKLOG', '0'],
   ['PHAT_FAULTS', '{lie:1}'],
   ['PHAT_FAULTS', '{"lies":1}'],
   ['PHAT_WORKER_FAULTS', '{"lie":-1}'],

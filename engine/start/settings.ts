@@ -40,7 +40,7 @@ export interface EngineSettings {
    * 100.
    */
   requestsPerHost?: number
-  /** Per-minute limits on runs that are not started by a schedule. Unlimited when absent. */
+  /** The limits on runs that webhooks and signed actions start. Unlimited when absent. */
   runLimits?: RunLimits
   /** The number of concurrent runs, across all engines, at which further scheduled runs are queued. */
   runsAtOnce?: number
@@ -254,6 +254,7 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
     runLimits: {
       perDeployment: readPositiveInt(env, 'PHAT_DEPLOYMENT_RUNS', 600),
       perOwner: readPositiveInt(env, 'PHAT_OWNER_RUNS', 1_200),
+      maxBacklog: readPositiveInt(env, 'PHAT_MAX_BACKLOG', 10_000, 'runs'),
     },
     runsAtOnce: readPositiveInt(env, 'PHAT_RUNS_AT_ONCE', 500, 'runs'),
     temporal: temporalSettingsFromEnv(env),

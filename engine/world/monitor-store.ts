@@ -14,6 +14,8 @@ export interface Tallies {
   deployments: { status: string; count: number }[]
   /** The number of running deployments whose latest runs all failed. */
   failing: number
+  /** The number of deployments that recently rejected a webhook message for a rate limit or a full backlog, by error code. */
+  throttled: { code: string; count: number }[]
   /** Cumulative spending by chain. These counters never decrease. */
   spent: { chain: string; settlements: number; gas: number; wei: number }[]
   unfinished: { chain: string; status: string; count: number; oldestMs: number }[]

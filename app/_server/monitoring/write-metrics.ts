@@ -65,7 +65,7 @@ function ofParts({ health, relayers = [], room }: Seen): Metric[] {
   ]
 }
 
-function ofRuns({ ends, underWay, oldestWaitMs, overdue, deployments, failing }: Said<'tallies'>, nowMs: number): Metric[] {
+function ofRuns({ ends, underWay, oldestWaitMs, overdue, deployments, failing, throttled }: Said<'tallies'>, nowMs: number): Metric[] {
   const phases = runStatusSchema.exclude(runEndSchema.options).options
   const coded = ends.filter(({ code }) => code !== '').map(({ status, code, count }): Sample => [{ end: status, code }, count])
   return [
@@ -77,6 +77,11 @@ function ofRuns({ ends, underWay, oldestWaitMs, overdue, deployments, failing }:
     ['phat_schedule_late_seconds', 'How long the oldest overdue schedule has waited.', secondsSince(overdue.oldestMs, nowMs)],
     ['phat_deployments', 'Deployments.', byStatus('status', deploymentStatusSchema.options, deployments)],
     ['phat_deployments_failing', 'Running deployments whose last five runs failed.', failing],
+    [
+      'phat_deployments_throttled',
+      'Deployments that rejected a webhook message with 429 in the last two minutes.',
+      throttled.map(({ code, count }): Sample => [{ code }, count]),
+    ],
   ]
 }
 

@@ -1,4 +1,5 @@
 import { Pool } from 'pg'
+import { THROTTLED_FOR_MS, THROTTLING_CODES } from '../../health/throttling'
 import type { MonitorStore, RunMark, Tallies } from '../../world/monitor-store'
 
 const TIMEOUT_MS = 3_000
@@ -14,6 +15,8 @@ const TALLIES = `select
     from trigger_cursor c join deployment d on d.id = c.deployment_id where d.status = 'running' and c.next_ms <= $1) as overdue,
   ${jsonArray('select status, count(*) from deployment group by 1')} as deployments,
   (select count(*)::int from failing f join deployment d on d.id = f.deployment_id where d.status = 'running' and f.runs >= $2) as failing,
+  ${jsonArray(`select code, (select count(distinct deployment_id) from received_message m where m.code = wanted.code and at_ms > $3) as count
+    from unnest($4::text[]) as wanted(code)`)} as throttled,
   ${jsonArray('select chain, settlements_ever as settlements, gas_ever as gas, wei_ever as wei from spending')} as spent,
   ${jsonArray(`select chain, status, count(*), min(created_ms) as "oldestMs" from settlement
     where status in ('signed', 'broadcast', 'included') group by 1, 2`)} as unfinished`
@@ -39,7 +42,7 @@ export function openMonitorStore(databaseUrl: string): MonitorStore & { close():
         () => false,
       ),
     async tallies(nowMs, minFailingRuns) {
-      const [row] = (await pool.query<Tallies>(TALLIES, [nowMs, minFailingRuns])).rows
+      const [row] = (await pool.query<Tallies>(TALLIES, [nowMs, minFailingRuns, nowMs - THROTTLED_FOR_MS, THROTTLING_CODES])).rows
       if (!row) throw new Error('The database gave no tallies.')
       return row
     },
