@@ -4,6 +4,6 @@ export async function register(): Promise<void> {
     const { watchRequests } = await import('./app/_server/monitoring/watch-requests')
     await watchRequests()
     const { releaseMemoryWhenIdle } = await import('./engine/start/idle-memory')
-    if (process.env.NODE_ENV === 'production') releaseMemoryWhenIdle()
+    if (process.env.NODE_ENV === 'production') releaseMemoryWhenIdle('waiting')
   }
 }

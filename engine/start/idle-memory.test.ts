@@ -6,7 +6,7 @@ afterEach(() => void vi.useRealTimers())
 
 function watchHeap() {
   const state = { sizeBytes: 50e6, activeMs: 0, collections: 0 }
-  releaseMemoryWhenIdle({
+  releaseMemoryWhenIdle('waiting', {
     sizeBytes: () => state.sizeBytes,
     activeMs: () => state.activeMs,
     async collect() {
@@ -20,7 +20,7 @@ function watchHeap() {
 test('a thread is collected only once it is idle', async () => {
   const state = watchHeap()
   for (let second = 0; second < 120; second++) {
-    state.activeMs += 50
+    state.activeMs += 20
     await vi.advanceTimersByTimeAsync(1_000)
   }
   expect(state.collections).toBe(0)
@@ -46,7 +46,7 @@ test('a heap that keeps growing is collected at most every 45 seconds', async ()
 
 test('a real collection frees garbage', async () => {
   const garbage = new WeakRef({})
-  releaseMemoryWhenIdle()
+  releaseMemoryWhenIdle('waiting')
   vi.advanceTimersByTime(15_000)
   vi.useRealTimers()
   // Reading a WeakRef keeps its target alive until the end of the current task, so the reads are spaced out.

@@ -3,8 +3,8 @@ import { setImmediate } from 'node:timers/promises'
 import { getHeapStatistics } from 'node:v8'
 
 const CHECK_INTERVAL_MS = 15_000
-/** A thread is idle if its event loop was busy for less than this share of a whole interval. */
-const MAX_IDLE_UTILIZATION = 0.02
+/** A thread is idle if its event loop was busy for less than this share of a whole interval. One that polls is never at zero. */
+const MAX_IDLE_UTILIZATION = { polling: 0.04, waiting: 0.01 }
 /** A collection pauses the thread, so it must be worth it: the heap has grown by this much, and the last one is not recent. */
 const MIN_GROWTH_BYTES = 4_000_000
 const MIN_CHECKS_BETWEEN_COLLECTIONS = 3
@@ -37,13 +37,14 @@ const v8Heap: Heap = {
  * Returns the calling thread’s unused heap to the operating system whenever the thread becomes idle. V8 shrinks a heap only during a
  * garbage collection, and an idle thread allocates too little to cause one, so it would keep up to 32 MB of young generation and all its
  * garbage. A smaller heap limit would do the same, but would cost throughput under load.
+ * @param idleWork `waiting` for a thread that works only on request
  */
-export function releaseMemoryWhenIdle(heap: Heap = v8Heap): void {
+export function releaseMemoryWhenIdle(idleWork: 'polling' | 'waiting' = 'polling', heap: Heap = v8Heap): void {
   let activeMs = heap.activeMs()
   let collectedBytes = 0
   let checks = MIN_CHECKS_BETWEEN_COLLECTIONS
   setInterval(async () => {
-    const isIdle = heap.activeMs() - activeMs < MAX_IDLE_UTILIZATION * CHECK_INTERVAL_MS
+    const isIdle = heap.activeMs() - activeMs < MAX_IDLE_UTILIZATION[idleWork] * CHECK_INTERVAL_MS
     activeMs = heap.activeMs()
     if (++checks < MIN_CHECKS_BETWEEN_COLLECTIONS || !isIdle || heap.sizeBytes() - collectedBytes < MIN_GROWTH_BYTES) return
     checks = 0

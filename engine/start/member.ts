@@ -7,4 +7,4 @@ import { releaseMemoryWhenIdle } from './idle-memory'
 import { openMembers } from './open-members'
 
 serveCalls<Workers>(openMembers(workerData.settings, systemClock).methods)
-releaseMemoryWhenIdle()
+releaseMemoryWhenIdle('waiting')
