@@ -1003,48 +1003,74 @@ BEGIN
   END LOOP;
 END $function$;
 
--- Defined in 20261220170000_driven_runs
+-- Defined in 20261220170000_driven_runs, 20261227060000_journal_plans
 CREATE OR REPLACE FUNCTION workers.observe_all(asked jsonb)
  RETURNS jsonb
  LANGUAGE plpgsql
+ SET plan_cache_mode TO 'force_generic_plan'
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
 AS $function$
+DECLARE
+  inserted INTEGER;
 BEGIN
   INSERT INTO workers.observation (run, worker, hash, said, created_ms)
     SELECT one->>'run', one->>'worker', one->>'hash', one->>'said', (one->>'atMs')::bigint FROM jsonb_array_elements(asked) AS one
     ON CONFLICT DO NOTHING;
+  GET DIAGNOSTICS inserted = ROW_COUNT;
   RETURN (
-    -- What was kept just now need not travel back.
     SELECT jsonb_agg(jsonb_build_object(
-      'standing', CASE WHEN kept.hash <> one->>'hash' THEN jsonb_build_object('hash', kept.hash, 'said', kept.said) END,
+      -- Null if the stored observation is the given one. A row that has just been deleted counts as pruned.
+      'standing', CASE WHEN inserted < jsonb_array_length(asked) THEN COALESCE((
+        SELECT CASE WHEN stored.hash = one->>'hash' THEN 'null' ELSE jsonb_build_object('hash', stored.hash, 'said', stored.said) END
+        FROM workers.observation stored WHERE stored.run = one->>'run' AND stored.worker = one->>'worker'
+      ), '{"said": null}') END,
       'act', (SELECT max(nonce) FROM workers.act_seen s WHERE s.deployment = one->>'deployment' AND s.worker = one->>'worker' AND s.kind = 'act'),
       'terms', (SELECT max(nonce) FROM workers.act_seen s WHERE s.deployment = one->>'deployment' AND s.worker = one->>'worker' AND s.kind = 'terms')
     ) ORDER BY n)
     FROM jsonb_array_elements(asked) WITH ORDINALITY AS given(one, n)
-    JOIN workers.observation kept ON kept.run = one->>'run' AND kept.worker = one->>'worker'
   );
 END $function$;
 
--- Defined in 20261220170000_driven_runs
+-- Defined in 20261220170000_driven_runs, 20261227060000_journal_plans
 CREATE OR REPLACE FUNCTION workers.sign_all(asked jsonb)
  RETURNS jsonb
  LANGUAGE plpgsql
+ SET plan_cache_mode TO 'force_generic_plan'
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
 AS $function$
+DECLARE
+  inserted INTEGER;
+  is_new BOOLEAN;
 BEGIN
   INSERT INTO workers.worker_bind (run, worker, set_hash, created_ms)
     SELECT one->>'run', one->>'worker', one->>'setHash', (one->>'atMs')::bigint FROM jsonb_array_elements(asked) AS one
     ON CONFLICT DO NOTHING;
+  GET DIAGNOSTICS inserted = ROW_COUNT;
+  -- Whether every request has just bound its worker to its own set.
+  is_new := inserted = jsonb_array_length(asked);
   INSERT INTO workers.attestation (run, worker, slot, digest, signature, created_ms)
     SELECT one->>'run', one->>'worker', (s->>'slot')::int, s->>'digest', s->>'signature', (one->>'atMs')::bigint
-    FROM jsonb_array_elements(asked) AS one
-    JOIN workers.worker_bind bound ON bound.run = one->>'run' AND bound.worker = one->>'worker' AND bound.set_hash = one->>'setHash'
-    CROSS JOIN jsonb_array_elements(one->'signed') AS s
+    FROM jsonb_array_elements(asked) AS one CROSS JOIN jsonb_array_elements(one->'signed') AS s
+    WHERE is_new OR one->>'setHash' = (SELECT set_hash FROM workers.worker_bind WHERE run = one->>'run' AND worker = one->>'worker')
     ON CONFLICT DO NOTHING;
+  GET DIAGNOSTICS inserted = ROW_COUNT;
+  IF is_new AND inserted = jsonb_array_length(jsonb_path_query_array(asked, '$[*].signed[*]')) THEN
+    RETURN (
+      SELECT jsonb_agg(jsonb_build_object('bound', one->'setHash', 'standing', (
+        SELECT COALESCE(jsonb_agg(s ORDER BY (s->>'slot')::int), '[]') FROM jsonb_array_elements(one->'signed') AS s)) ORDER BY n)
+      FROM jsonb_array_elements(asked) WITH ORDINALITY AS given(one, n)
+    );
+  END IF;
   RETURN (
-    SELECT jsonb_agg(jsonb_build_object('bound', bound.set_hash, 'standing', (
-      SELECT COALESCE(jsonb_agg(jsonb_build_object('slot', slot, 'digest', digest, 'signature', signature) ORDER BY slot), '[]')
-      FROM workers.attestation kept WHERE kept.run = one->>'run' AND kept.worker = one->>'worker')) ORDER BY n)
+    SELECT jsonb_agg(jsonb_build_object(
+      'bound', (SELECT set_hash FROM workers.worker_bind WHERE run = one->>'run' AND worker = one->>'worker'),
+      'standing', (
+        SELECT COALESCE(jsonb_agg(jsonb_build_object('slot', slot, 'digest', digest, 'signature', signature) ORDER BY slot), '[]')
+        FROM workers.attestation WHERE run = one->>'run' AND worker = one->>'worker')
+    ) ORDER BY n)
     FROM jsonb_array_elements(asked) WITH ORDINALITY AS given(one, n)
-    JOIN workers.worker_bind bound ON bound.run = one->>'run' AND bound.worker = one->>'worker'
   );
 END $function$;
 
