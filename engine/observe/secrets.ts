@@ -24,12 +24,12 @@ const inPath: Spelling = (value) => encodeURIComponent(value).replace(/%(?:2F|3A
 const inJson: Spelling = (value) => JSON.stringify(value).slice(1, -1)
 
 /** Puts values in for placeholders of one destination. @throws {Fault} `secret_missing`, `secret_host`. */
-function fillFor(host: string, secrets: readonly OpenSecret[]): (text: string, spell?: Spelling) => string {
-  const byName = new Map(secrets.map((secret) => [secret.name, secret]))
+function fillFor(getHost: () => string, secrets: readonly OpenSecret[]): (text: string, spell?: Spelling) => string {
   return (text, spell = asIs) =>
     replaceSecrets(text, (name) => {
-      const secret = byName.get(name)
+      const secret = secrets.findLast((one) => one.name === name)
       if (!secret) throw secretMissing(name)
+      const host = getHost()
       if (!secret.hosts.includes(host)) throw secretHost(name, host)
       return spell(secret.value)
     })
@@ -69,7 +69,7 @@ export function mailWithSecrets(mail: Host['mail'], secrets: readonly OpenSecret
   const mask = maskWith(secrets)
   return {
     async send(message) {
-      const fill = fillFor(message.server, secrets)
+      const fill = fillFor(() => message.server, secrets)
       const filled = { ...message, user: fill(message.user), password: fill(message.password) }
       try {
         const { accepted, rejected } = await mail.send(filled)
@@ -93,7 +93,7 @@ function fillRequest({ sign, ...request }: HttpRequest, secrets: readonly OpenSe
     throw new Fault('secret_host', 'A secret cannot be part of a host name: it decides where the request goes.', {
       remedy: 'Write the host out, and put the secret into the path, a header or the body.',
     })
-  const fill = fillFor(URL.canParse(request.url) ? hostOf(request.url) : '', secrets)
+  const fill = fillFor(() => (URL.canParse(request.url) ? hostOf(request.url) : ''), secrets)
   const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, fill(value)]))
   const type = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? ''
   const spell = /json/i.test(type) ? inJson : /x-www-form-urlencoded/i.test(type) ? inQuery : asIs

@@ -1,4 +1,5 @@
 import { Fault } from '../../../bricks/kit'
+import type { Bundle } from '../../bundle/bundle'
 import { distortAll, shiftOf } from '../../network/faults'
 import { observationBodySchema } from '../../observe/observation'
 import { observe } from '../../observe/observe'
@@ -6,7 +7,7 @@ import { withQueueBudget } from '../../observe/queue-budget'
 import { withSecrets } from '../../observe/secrets'
 import { isStorable } from '../../observe/storable'
 import { observationHash, signObservation } from '../../observe/witness'
-import type { MemberObservation, MemberTask } from '../../world'
+import type { Http, MemberObservation, MemberTask } from '../../world'
 import { crashAfter } from '../runs/crash-point'
 import { checkAwaitedChain, deferIfChainIsDown } from './chain-outage'
 import { checkActs, refuseOlderActs } from './check-acts'
@@ -14,6 +15,7 @@ import { checkSighting } from './check-sighting'
 import { injectedFaultOf } from './fault-injection'
 import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
+import { createIdentityMemo } from './identity-memo'
 import { openSecrets } from './open-secrets'
 import { refuse } from './refuse'
 import { readSettled } from './settled-reads'
@@ -40,8 +42,7 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
   const key = `${run.id}/${worker.address}`
   await checkAwaitedChain(key, world)
   const startedMs = world.clock.monotonicMs()
-  const limited = 'node' in world ? world.node.limitRequests(world.http, task.deployment.owner) : world.http
-  const outside = withSecrets(limited, openSecrets(task, bundle, world), () => world.clock.nowMs())
+  const outside = await httpWithSecrets(task, bundle, world)
   const http = withQueueBudget(outside, bundle.content.limits.timeMs, () => world.clock.monotonicMs())
   const observing = observe({
     bundle,
@@ -75,6 +76,16 @@ export async function observeAsMember(task: MemberTask, world: MemberWorld): Pro
   refuseOlderActs(task, seen)
   if (said) return { ...said, clockMs: world.clock.nowMs() }
   throw refuse('This worker observed the run long ago, and does not observe a run twice.')
+}
+
+const memoizeHttp = createIdentityMemo<Http>()
+
+/** Returns the HTTP client that fills in and masks the owner’s secrets. It has no state, so simulated members of one run share it. */
+function httpWithSecrets(task: MemberTask, bundle: Bundle, world: MemberWorld): Promise<Http> {
+  const { prepared, secrets, deployment } = task
+  const wrap = async (http: Http) => withSecrets(http, openSecrets(task, bundle, world), () => world.clock.nowMs())
+  if ('node' in world) return wrap(world.node.limitRequests(world.http, deployment.owner))
+  return memoizeHttp([prepared, secrets, deployment, bundle, world], () => wrap(world.http))
 }
 
 /** Builds the fault that simulates a member that does not respond. */

@@ -4,7 +4,7 @@ import type { MemberTask } from '../../world'
 import type { MemberWorld } from './world'
 
 /**
- * Decrypts the secrets that the bundle names, for this task only. Decryption uses the verified deployment’s owner, not the owner given in
+ * Decrypts the secrets that the bundle names, for this run only. Decryption uses the verified deployment’s owner, not the owner given in
  * the secret’s row, so one owner’s secret cannot be used in another’s deployment. A node uses its operator’s secrets instead.
  * @throws {Fault} `secret_sealed`.
  */

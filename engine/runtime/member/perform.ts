@@ -74,7 +74,7 @@ function hostFor(
   const signed = new Set(bundle.content.permissions.hosts)
   const permissions = { hosts: hosts.filter((host) => signed.has(host)), chainsRead: [], gatewayTrust: false }
   const limits = { requests: 0, bytes: 0, timeMs: 0, ...brick.limits?.(config) }
-  const secrets = openSecrets(task, bundle, world).filter((secret) => names.includes(secret.name))
+  const secrets = openSecrets({ ...task, secrets: task.secrets.filter(({ name }) => names.includes(name)) }, bundle, world)
   const capabilities: Partial<Host> = {
     http: permitOnly(
       withSecrets(world.http, secrets, () => world.clock.nowMs()),
