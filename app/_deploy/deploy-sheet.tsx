@@ -37,6 +37,7 @@ import { type Purpose, usePurpose } from './use-purpose'
 import { useWarnings } from './use-warnings'
 import { WarningsSection } from './warnings-section'
 import { WatchSection } from './watch-section'
+import { WebhookLimitSection } from './webhook-limit-section'
 import { listWorkflowChanges } from './workflow-changes'
 
 const catalogue = catalogueOf(bricks)
@@ -176,6 +177,7 @@ function Filled({
           <StressLine graph={graph} onOpen={onOpenStressTest} />
           <WarningsSection graph={graph} warnings={warnings} />
           {quote && <WatchSection quote={quote} />}
+          {quote && <WebhookLimitSection warnings={quote.warnings} />}
           {quote && <PermissionsSection quote={quote} chains={chains} hasOperators={form.runBy !== 'workers'} />}
           {settlements.length > 0 && (
             <TargetsSection

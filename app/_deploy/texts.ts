@@ -27,6 +27,7 @@ export const deployTexts = {
   warnings: (n: number) => count(n, 'warning'),
   warningsTitle: 'Warnings',
   warningsHint: 'They do not block the deployment',
+  webhookLimit: 'Webhook rate limit',
   wholeWorkflow: 'Workflow',
   purpose: 'Deploy as',
   newVersion: (name: string) => `New version of ${name}`,
