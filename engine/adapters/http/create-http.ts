@@ -5,6 +5,7 @@ import { answerDemo, DEFAULT_DEMO_SEED, DEMO_HOST, isDemoUrl } from '../../netwo
 import type { WallClock } from '../../world/clock'
 import type { Http, HttpReply, HttpRequest } from '../../world/http'
 import { exchange } from './exchange'
+import { parseUrl } from './parse-url'
 import { createHostRateLimiter, createRateLimitBuffer, DEFAULT_HOST_RATE, type HostRate } from './rate-limit'
 import { type Exemption, guardedConnector, type Resolve } from './ssrf-guard'
 import { createTurnTaker } from './take-turns'
@@ -73,7 +74,7 @@ export function createHttp({
 
   async function send(request: HttpRequest): Promise<HttpReply> {
     const { timeoutMs } = request
-    const host = URL.canParse(request.url) ? new URL(request.url).host : undefined
+    const host = parseUrl(request.url)?.host
     if (host !== undefined) await limiter.spread(host, RATE_LIMIT_GRACE_MS)
     const waitedMs = host === undefined ? 0 : await limiter.pass(host, Math.max(timeoutMs, RATE_LIMIT_GRACE_MS))
     const leftMs = timeoutMs - Math.max(0, waitedMs - RATE_LIMIT_GRACE_MS)

@@ -1,10 +1,12 @@
-import { type Dispatcher, errors, request as send } from 'undici'
+import { type Dispatcher, errors } from 'undici'
 import { Fault } from '../../../bricks/kit'
 import { REDIRECT_STATUSES, redirectTarget, unfollowedRedirect } from '../../../bricks/kit/redirect'
 import { timedOut } from '../../observe/timed-out'
 import type { WallClock } from '../../world/clock'
 import type { HttpReply, HttpRequest } from '../../world/http'
+import { parseUrl } from './parse-url'
 import { readableCodings, readBody } from './read-body'
+import { type SentRequest, sendRequest } from './send-request'
 
 interface ExchangeOptions {
   agent: Dispatcher
@@ -12,68 +14,77 @@ interface ExchangeOptions {
   maxRedirects: number
 }
 
-/** The abort reason for finished requests. One instance is shared, because creating an `Error` captures a stack trace. */
-const FINISHED = new Error('The exchange is over.')
+/** The body of a redirect is read up to this size, so that its connection can be used again. */
+const MAX_REDIRECT_BYTES = 65_536
+
+/** The state that an exchange shares with its deadline. */
+interface Progress {
+  sent?: SentRequest
+  isTimedOut: boolean
+}
 
 /** Performs one HTTP request and follows its redirects, all under one deadline. A complete response is returned whatever its status. */
 export async function exchange(request: HttpRequest, options: ExchangeOptions): Promise<HttpReply> {
-  const abort = new AbortController()
-  // The deadline is also a promise, because undici ignores the abort signal while it is connecting or waiting for a connection.
-  let timer: NodeJS.Timeout | undefined
-  const deadline = new Promise<never>((_, reject) => {
-    const expire = () => {
-      abort.abort()
-      reject(abort.signal.reason)
-    }
-    // After a stall, timers fire before sockets are read. `setImmediate` lets a response that has already arrived be read first, so that a
-    // source is not blamed for this thread’s delay.
-    timer = setTimeout(() => setImmediate(expire), request.timeoutMs)
-  })
+  const progress: Progress = { isTimedOut: false }
+  const expire = () => {
+    progress.isTimedOut = true
+    progress.sent?.abort()
+  }
+  // After a stall, timers fire before sockets are read. `setImmediate` lets a response that has already arrived be read first, so that a
+  // source is not blamed for this thread’s delay.
+  const timer = setTimeout(() => setImmediate(expire), request.timeoutMs)
   try {
-    return await Promise.race([followRedirects(request, options, abort.signal), deadline])
+    return await followRedirects(request, options, progress)
   } catch (error) {
-    throw toFault(error, request, abort.signal.aborted)
+    throw toFault(error, request, progress.isTimedOut)
   } finally {
     clearTimeout(timer)
     // Aborting releases the socket of a response whose body was not read to the end.
-    abort.abort(FINISHED)
+    progress.sent?.abort()
   }
 }
 
 async function followRedirects(
   request: HttpRequest,
   { agent, clock, maxRedirects }: ExchangeOptions,
-  signal: AbortSignal,
+  progress: Progress,
 ): Promise<HttpReply> {
   let url = checkUrl(request.url)
   let { method, body } = request
-  const codings = readableCodings(request.headers['accept-encoding'] ?? 'gzip')
+  const accepted = request.headers['accept-encoding']
+  const codings = accepted === undefined ? 'gzip' : readableCodings(accepted)
   for (let hops = 0; ; hops++) {
-    const response = await send(url, {
-      dispatcher: agent,
+    const sent = sendRequest(agent, {
+      origin: url.origin,
+      path: url.pathname + url.search,
       method,
       headers: { 'user-agent': 'phat-bricks', ...request.headers, 'accept-encoding': codings },
       body: body ?? null,
-      signal,
     })
-    const headers = flatten(response.headers)
+    progress.sent = sent
+    const { status, headers } = await sent.head()
     const next = request.statusOnly
-      ? request.repeatOnRedirect && repeatTarget(response.statusCode, headers.location, url)
-      : redirectOf(response.statusCode, headers.location, url)
+      ? request.repeatOnRedirect && repeatTarget(status, headers.location, url)
+      : redirectOf(status, headers.location, url)
     if (!next) {
-      const { text, bytes } = await readBody(response.body, headers, request, method === 'HEAD').catch((error) => {
+      const { text, bytes } = await readBody(sent.body, headers, request, method === 'HEAD').catch((error) => {
+        if (progress.isTimedOut) throw error
         if (request.statusOnly) return { text: '', bytes: Buffer.alloc(0) }
-        throw error instanceof Fault || signal.aborted || isMalformed(error) ? error : truncated(url.host, error)
+        throw error instanceof Fault || isMalformed(error) ? error : truncated(url.host, error)
       })
       const original =
         request.bytesOnly || (request.keepBytes && !bytes.equals(Buffer.from(text))) ? { bytes: bytes.toString('base64') } : {}
-      return { status: response.statusCode, headers, body: text, ...original, receivedAtMs: clock.nowMs() }
+      return { status, headers, body: text, ...original, receivedAtMs: clock.nowMs() }
     }
     if (hops >= maxRedirects) throw redirectFault(`${url.host} redirects more than ${maxRedirects} times.`)
-    await response.body.dump({ limit: 65_536, signal })
-    if (response.statusCode <= 303 && method !== 'GET' && method !== 'HEAD') {
+    if (!(Number(headers['content-length']) > MAX_REDIRECT_BYTES))
+      await sent.body(MAX_REDIRECT_BYTES).catch((error) => {
+        if (progress.isTimedOut) throw error
+      })
+    sent.abort()
+    if (status <= 303 && method !== 'GET' && method !== 'HEAD') {
       // If the endpoint has moved, a GET without the body would be a different request, and its reply would pass for the reply to this one.
-      if (hasMoved(response.statusCode, url, next)) throw unfollowedRedirect(url.host, method, response.statusCode, next)
+      if (hasMoved(status, url, next)) throw unfollowedRedirect(url.host, method, status, next)
       method = 'GET'
       body = undefined
     }
@@ -82,11 +93,11 @@ async function followRedirects(
 }
 
 function checkUrl(text: string): URL {
-  if (!URL.canParse(text))
+  const url = parseUrl(text)
+  if (!url)
     throw new Fault('http_scheme', `“${text.slice(0, 100)}” is not a URL.`, {
       remedy: 'Use a full URL such as https://api.example.com.',
     })
-  const url = new URL(text)
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
     throw new Fault('http_scheme', `${url.protocol} is not allowed.`, { remedy: 'Use https.' })
   if (url.username !== '' || url.password !== '')
@@ -138,16 +149,9 @@ const truncated = (host: string, cause: unknown): Fault =>
 
 const redirectFault = (message: string): Fault => new Fault('http_redirect', message, { remedy: 'Use the redirect’s target URL directly.' })
 
-function flatten(headers: Readonly<Record<string, string | string[] | undefined>>): Record<string, string> {
-  const flat: Record<string, string> = {}
-  for (const [name, value] of Object.entries(headers))
-    if (value !== undefined) flat[name.toLowerCase()] = Array.isArray(value) ? value.join(', ') : value
-  return flat
-}
-
 function toFault(error: unknown, { url, timeoutMs }: HttpRequest, isTimedOut: boolean): Fault {
   for (let cause: unknown = error; cause instanceof Error; cause = cause.cause) if (cause instanceof Fault) return cause
-  const host = URL.canParse(url) ? new URL(url).host : url
+  const host = parseUrl(url)?.host ?? url
   if (isTimedOut) return timedOut(host, timeoutMs, error)
   if (error instanceof errors.HeadersOverflowError)
     return new Fault('http_too_large', `${host} sent more than 16 KB of headers.`, { remedy: 'Use another source.', cause: error })

@@ -1,28 +1,32 @@
 import { hashText } from '../../network/market/random'
 
-const FIELDS = [
-  'quota',
-  'roundStartMs',
-  'sent',
-  'refused',
-  'emptyRounds',
-  'cleanRounds',
-  'strikes',
-  'nextMs',
-  'limitedMs',
-  'admittedMs',
-  'refusingSinceMs',
-  'pausedUntilMs',
-  'pauseMs',
-  'pauseStatus',
-] as const
+/** Reads a record from consecutive cells. It is one object literal, because every request reads several records and a loop is far slower. */
+const recordAt = (cells: ArrayLike<number>, start: number) => ({
+  quota: cells[start] ?? 0,
+  roundStartMs: cells[start + 1] ?? 0,
+  sent: cells[start + 2] ?? 0,
+  refused: cells[start + 3] ?? 0,
+  emptyRounds: cells[start + 4] ?? 0,
+  cleanRounds: cells[start + 5] ?? 0,
+  strikes: cells[start + 6] ?? 0,
+  nextMs: cells[start + 7] ?? 0,
+  limitedMs: cells[start + 8] ?? 0,
+  admittedMs: cells[start + 9] ?? 0,
+  refusingSinceMs: cells[start + 10] ?? 0,
+  pausedUntilMs: cells[start + 11] ?? 0,
+  pauseMs: cells[start + 12] ?? 0,
+  pauseStatus: cells[start + 13] ?? 0,
+})
 
 /** What is known about one key’s rate limit. Every field of a new record is 0. `learned-limit.ts` explains the fields. */
-export type LimitRecord = Record<(typeof FIELDS)[number], number>
+export type LimitRecord = ReturnType<typeof recordAt>
+
+/** Returns the record of a key about which nothing is known. */
+export const emptyRecord = (): LimitRecord => recordAt([], 0)
 
 const SLOTS = 8_192
-/** A slot holds the hash of its key, and then the fields. */
-const SLOT_LENGTH = 1 + FIELDS.length
+/** A slot holds the hash of its key, and then the fields in the record’s order. */
+const SLOT_LENGTH = 1 + Object.keys(emptyRecord()).length
 const LOCK_BYTES = 8
 /** A thread that was terminated may have left the lock held. The records are only hints, so the others proceed after this long. */
 const LOCK_TIMEOUT_MS = 20
@@ -43,14 +47,18 @@ export function openLimitTable(memory: SharedArrayBuffer): LimitTable {
   const lock = new Int32Array(memory, offset, 1)
   const cells = new Float64Array(memory, offset + LOCK_BYTES)
 
-  function withSlot<Result>(key: string, use: (record: LimitRecord, save: () => void) => Result): Result {
+  function withSlot<Result>(key: string, isWrite: boolean, use: (record: LimitRecord) => Result): Result {
     const hash = hashText(key)
     const start = (hash % SLOTS) * SLOT_LENGTH
     while (Atomics.compareExchange(lock, 0, 0, 1) !== 0) if (Atomics.wait(lock, 0, 1, LOCK_TIMEOUT_MS) === 'timed-out') break
     try {
-      const record = emptyRecord()
-      if (cells[start] === hash) for (const [index, field] of FIELDS.entries()) record[field] = cells[start + 1 + index] ?? 0
-      return use(record, () => cells.set([hash, ...FIELDS.map((field) => record[field])], start))
+      const record = cells[start] === hash ? recordAt(cells, start + 1) : emptyRecord()
+      const result = use(record)
+      if (isWrite) {
+        cells[start] = hash
+        cells.set(Object.values(record), start + 1)
+      }
+      return result
     } finally {
       Atomics.store(lock, 0, 0)
       Atomics.notify(lock, 0)
@@ -58,18 +66,7 @@ export function openLimitTable(memory: SharedArrayBuffer): LimitTable {
   }
 
   return {
-    read: (key) => withSlot(key, (record) => record),
-    update: (key, change) =>
-      withSlot(key, (record, save) => {
-        const result = change(record)
-        save()
-        return result
-      }),
+    read: (key) => withSlot(key, false, (record) => record),
+    update: (key, change) => withSlot(key, true, change),
   }
 }
-
-/** Returns the record of a key about which nothing is known. */
-export const emptyRecord = (): LimitRecord => ({
-  ...{ quota: 0, roundStartMs: 0, sent: 0, refused: 0, emptyRounds: 0, cleanRounds: 0, strikes: 0, nextMs: 0 },
-  ...{ limitedMs: 0, admittedMs: 0, refusingSinceMs: 0, pausedUntilMs: 0, pauseMs: 0, pauseStatus: 0 },
-})

@@ -1,5 +1,6 @@
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib'
 import { Fault, type HttpRequest } from '../../../bricks/kit'
+import type { SentRequest } from './send-request'
 
 /**
  * Reads a response body, as text and as its decompressed bytes. `maxBytes` applies both before and after decompression. Set `isBodiless`
@@ -7,20 +8,15 @@ import { Fault, type HttpRequest } from '../../../bricks/kit'
  * @throws {Fault} `http_too_large`, `http_encoding`.
  */
 export async function readBody(
-  stream: AsyncIterable<Uint8Array>,
+  receive: SentRequest['body'],
   headers: Readonly<Record<string, string>>,
   { maxBytes, bytesOnly }: Pick<HttpRequest, 'maxBytes' | 'bytesOnly'>,
   isBodiless = false,
 ): Promise<{ text: string; bytes: Buffer }> {
   if (!isBodiless && Number(headers['content-length'] ?? 0) > maxBytes) throw tooLarge(maxBytes)
-  const chunks: Uint8Array[] = []
-  let size = 0
-  for await (const chunk of stream) {
-    size += chunk.length
-    if (size > maxBytes) throw tooLarge(maxBytes)
-    chunks.push(chunk)
-  }
-  const bytes = inflate(Buffer.concat(chunks, size), headers['content-encoding'] ?? '', maxBytes)
+  const received = await receive(maxBytes)
+  if (!received) throw tooLarge(maxBytes)
+  const bytes = inflate(received, headers['content-encoding'] ?? '', maxBytes)
   return { text: bytesOnly ? '' : decode(bytes, headers['content-type'] ?? ''), bytes }
 }
 
@@ -50,7 +46,7 @@ export function readableCodings(header: string): string {
 
 function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
   // A HEAD response has a Content-Encoding header but no body.
-  if (bytes.length === 0) return bytes
+  if (bytes.length === 0 || header === '') return bytes
   const limit = { maxOutputLength: maxBytes }
   const encoding = codingOf(header)
   try {
@@ -74,11 +70,13 @@ function inflate(bytes: Buffer, header: string, maxBytes: number): Buffer {
   throw badEncoding(`The response is encoded as “${encoding}”, which is not supported.`)
 }
 
+const UTF_8 = new TextDecoder('utf-8', { fatal: true })
+
 /** Decodes text in the charset of its byte-order mark, else that of the Content-Type header, else UTF-8. The mark is removed. */
 function decode(bytes: Buffer, contentType: string): string {
   const charset = charsetFromBom(bytes) ?? /;\s*charset\s*=\s*["']?([^"';\s]+)/i.exec(contentType)?.[1] ?? 'utf-8'
   try {
-    return new TextDecoder(charset, { fatal: true }).decode(bytes)
+    return (charset === 'utf-8' ? UTF_8 : new TextDecoder(charset, { fatal: true })).decode(bytes)
   } catch (cause) {
     throw badEncoding(`The response is not valid ${charset} text.`, false, cause)
   }

@@ -4,6 +4,7 @@ import type { TakeTurns } from '../../world/http'
 import { countRefusal, countRequest, delayTurns, isClosed, isLimited, noteOutcome, notePause } from './learned-limit'
 import { type LimitSigns, readLimitSigns } from './limit-headers'
 import { type LimitRecord, openLimitTable } from './limit-table'
+import { parseUrl } from './parse-url'
 import { createRateLimitBuffer, type RateLimitOptions, sharedNowUs } from './rate-limit'
 import { createTurnQueue } from './turn-queue'
 
@@ -69,8 +70,9 @@ export function createTurnTaker({
   }
 
   return async (request, send) => {
-    if (request.maxQueueMs === undefined || !URL.canParse(request.url)) return send()
-    const url = new URL(request.url)
+    if (request.maxQueueMs === undefined) return send()
+    const url = parseUrl(request.url)
+    if (!url) return send()
     const name = url.host || url.pathname
     const keys = keysOf(name, url, request)
     const sinceMs = nowMs()
@@ -89,7 +91,7 @@ export function createTurnTaker({
 }
 
 function keysOf(name: string, url: URL, { method, headers, body = '' }: HttpRequest): LimitKeys {
-  const credentials = [...Object.entries(headers), ...url.searchParams].filter(([field]) => CREDENTIAL.test(field))
+  const credentials = [...Object.entries(headers), ...(url.search ? url.searchParams : [])].filter(([field]) => CREDENTIAL.test(field))
   const host = `${name} ${credentials.join()}`
   return { host, endpoint: `${host} /${url.pathname.split('/')[1] ?? ''}`, request: `${host} ${method} ${url.href} ${body}` }
 }
