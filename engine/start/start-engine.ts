@@ -70,7 +70,7 @@ export async function startEngine(
   const log = logOnce(warn)
   const relayerOn = openRelayers(vault)
   const open = (chain: Chain['settings']) =>
-    createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch })
+    createEvmChain({ settings: chain, payer: relayerOn(chain.id), batch: chain.local, fetch: nodes.fetch, post: nodes.post })
   await importChainFiles(settings, store, vault.secrets, clock.nowMs())
   await followed.follow()
   const chains = new Map<string, Chain>()

@@ -49,7 +49,6 @@ export interface SettlementRecord {
   receiver: Hex
   payload: Hex
   report: ReportBody
-  data: Hex
   status: SettlementStatus
   txHash: Hex | null
   blockNumber: bigint | null

@@ -139,9 +139,9 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
       return row ?? { unmined: false, unsent: false }
     },
     async openSettlements(chain) {
-      const rows = await sql.ask<Settlement>(
+      const rows = await sql.ask<Omit<Settlement, 'data'>>(
         'open_settlements',
-        `select run_id as "runId", slot, chain, account, nonce, anchor, receiver, payload, report, data, status, tx_hash as "txHash",
+        `select run_id as "runId", slot, chain, account, nonce, anchor, receiver, payload, report, status, tx_hash as "txHash",
            block_number as "blockNumber", block_hash as "blockHash", gas_used as "gasUsed", gas_price_wei as "gasPriceWei", delivered,
            superseded, valid_until_ms as "validUntilMs"
          from settlement where chain = $1 and status in ('signed', 'broadcast', 'included') order by nonce`,

@@ -75,7 +75,7 @@ export function toVersion(row: DeploymentVersion & { bundle: { text: string } })
 }
 
 /** Converts a row of `settlement` to a `SettlementRecord`. */
-export function toSettlement(row: Settlement): SettlementRecord {
+export function toSettlement(row: Omit<Settlement, 'data'>): SettlementRecord {
   return {
     run: toHex(row.runId),
     slot: row.slot,
@@ -86,7 +86,6 @@ export function toSettlement(row: Settlement): SettlementRecord {
     receiver: toHex(row.receiver),
     payload: toHex(row.payload),
     report: reportFromJson(row.report),
-    data: toHex(row.data),
     status: settlementStatusSchema.parse(row.status),
     txHash: toHexOrNull(row.txHash),
     blockNumber: row.blockNumber,

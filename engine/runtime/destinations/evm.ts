@@ -13,7 +13,7 @@ import { writesMovableFeed } from '../relayer/movable-feed'
 import { relay, send } from '../relayer/relay'
 import { findWriteBeforeRestore } from '../relayer/written-before-restore'
 import { advanceRun } from '../runs/advance'
-import { endRun, joinSentences, whyReverted } from '../runs/finish'
+import { endRun, joinSentences, rememberSentRun, whyReverted } from '../runs/finish'
 import type { PreparedRun } from '../runs/load'
 import { anchorOf } from '../runs/targets'
 import { ensureTargetReady } from '../signer-sets/ensure-target'
@@ -172,6 +172,7 @@ async function submitReport(
     ...(change ? { change } : {}),
   })
   if (tx === null) return false
+  if (change) rememberSentRun(world, loaded)
   // A failed broadcast is only logged, because the transaction monitor rebroadcasts every stored transaction.
   await send(world, chain, tx).catch((error: unknown) =>
     world.log(`Sending ${tx.hash}: ${Fault.from(error).message}`, { run: run.id, deployment: run.deploymentId, chain: chainId }),

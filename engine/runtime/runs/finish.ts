@@ -5,10 +5,11 @@ import { findBrick } from '../../compile/resolve'
 import type { FailedDelivery } from '../../record/failed-deliveries'
 import type { RunEnd } from '../../record/statuses'
 import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../world'
+import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
 import { advanceRun } from './advance'
 import { type EffectsVerdict, judgeEffects } from './effects-verdict'
-import { isPrepared, type LoadedRun, loadRun } from './load'
+import { isPrepared, type LoadedRun, loadRun, type PreparedRun } from './load'
 import { outcomeOf } from './outcome'
 import { loadSlotResults, type SlotResult } from './slot-results'
 import { statesOf, tracksWritesOnly } from './state'
@@ -77,13 +78,23 @@ export async function finishIfSettled(world: RuntimeWorld, id: Hex): Promise<boo
   return true
 }
 
+const sentRuns = createLruCachePerWorld<PreparedRun>(1_000)
+
+/**
+ * Keeps a run whose only report this process has just stored, so that `finishSingleReport` need not read it back. That function only uses
+ * fields that no longer change, and its write checks the run’s status.
+ */
+export const rememberSentRun = (world: RuntimeWorld, loaded: PreparedRun): void =>
+  sentRuns(world).set(loaded.run.id, { ...loaded, run: { ...loaded.run, status: 'settling' } })
+
 /**
  * Fast path for a run whose only report is delivered and final: ends the run and stores `change` in one write. Returns false if the run does not
  * qualify for the fast path.
  */
 export async function finishSingleReport(world: RuntimeWorld, settlement: SettlementRecord, change: Partial<RunChange>): Promise<boolean> {
   if (settlement.delivered === false) return false
-  const loaded = await loadRun(world, settlement.run, ['settling'])
+  const loaded = sentRuns(world).get(settlement.run) ?? (await loadRun(world, settlement.run, ['settling']))
+  sentRuns(world).delete(settlement.run)
   if (!loaded || !isPrepared(loaded)) return false
   const outcome = await outcomeOf(world, loaded)
   if (outcome.reports.length !== 1 || outcome.code !== undefined || dueEffects(loaded.bundle, outcome.traces).length > 0) return false
