@@ -15,6 +15,7 @@ import { type Backlog, watchBacklog } from '../telemetry/backlog'
 import { createEngineMetrics } from '../telemetry/engine-metrics'
 import { openEnginePort } from '../telemetry/engine-port'
 import { checkLogSettings, log, warn } from '../telemetry/log'
+import { watchReadiness } from '../telemetry/readiness'
 import type { RunWatcher } from '../world'
 import { type Command, EXIT } from './command'
 import { exitWithError } from './exit-with-error'
@@ -70,14 +71,19 @@ export const command: Command = {
 
 async function runUntilStopped(followsMigrations: boolean): Promise<void> {
   let engine: Engine | undefined
+  let running: Awaited<ReturnType<Engine['start']>> | undefined
   let isDraining = false
   let backlog: Backlog | undefined
-  const metrics = createEngineMetrics(async () => backlog?.read())
+  const readiness = watchReadiness({
+    databaseAnswers: async () => engine?.databaseAnswers() ?? false,
+    dispatcherProblem: async () => running?.dispatcherProblem?.(),
+  })
+  const metrics = createEngineMetrics({ readiness, backlog: async () => backlog?.read() })
   // The port opens first, so that an engine that waits for its chain or a migration passes its liveness probe.
   const port = await openEnginePort(
     {
       state: () => (isDraining ? 'draining' : engine ? 'running' : 'starting'),
-      databaseAnswers: async () => engine?.databaseAnswers() ?? false,
+      readiness,
       health: async () => ({ ...(await engine?.health()), nodes: await engine?.nodeFigures() }),
       metrics,
     },
@@ -85,12 +91,14 @@ async function runUntilStopped(followsMigrations: boolean): Promise<void> {
     process.env.ENGINE_PORT || '0',
   )
   try {
+    const { databaseUrl, workersUrl } = settingsFromEnv()
     const migration = new AbortController()
     // An engine that is still starting has no runs to finish.
-    if (followsMigrations) await followMigrations(settingsFromEnv().databaseUrl, () => (engine ? migration.abort() : process.exit(EXIT.ok)))
+    if (followsMigrations) await followMigrations(databaseUrl, () => (engine ? migration.abort() : process.exit(EXIT.ok)))
+    if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
     engine = await startOnceChainAnswers(metrics)
-    const { isHostLimited } = await engine.start()
-    backlog = watchBacklog({ tallies: engine.tallies, isHostLimited: () => isHostLimited?.() ?? false })
+    running = await engine.start()
+    backlog = watchBacklog({ tallies: engine.tallies, isHostLimited: () => running?.isHostLimited?.() ?? false })
     recordEngineVariables(settingsFromEnv().phatDir, process.env)
     log('notice', `The engine runs; its health is at ${port.url}/health`)
     releaseMemoryWhenIdle()
@@ -115,16 +123,14 @@ async function defaultToRunningParts(env: NodeJS.ProcessEnv): Promise<void> {
   env.WORKERS_DATABASE_URL ||= (await workersUrlIn(path.resolve(env.PHAT_DIR || '.phat'), DATABASE_URL)) ?? DATABASE_URL
 }
 
-/** Checks that the key file exists, because an engine must never generate its own, and that both database roles can connect. */
+/** Checks that the key file exists, because an engine must never generate its own, and that the database accepts connections. */
 async function checkKeysAndDatabase(): Promise<void> {
   const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
   if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoreMarkerPath(phatDir)))
     throw new Fault('vault_missing', `${phatDir} does not contain the engine’s keys and settings.`, {
       remedy: 'Run “npx phat pack-engine FILE” on the web app’s machine, then “npx phat restore FILE” here.',
     })
-  const { databaseUrl, workersUrl } = settingsFromEnv()
-  await (await connectOrExplain(databaseUrl)).end()
-  if (workersUrl !== databaseUrl) await checkWorkersRole(workersUrl, databaseUrl)
+  await (await connectOrExplain(settingsFromEnv().databaseUrl)).end()
 }
 
 const CHAIN_RETRY_MS = 5_000

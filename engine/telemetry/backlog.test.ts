@@ -37,7 +37,10 @@ test('runs that wait for a host’s limit are no backlog, even if the limit was 
 
 test('the metric is omitted while the database is down', async () => {
   const tallies = vi.fn(waitingFor(60_000))
-  const metrics = createEngineMetrics(watchBacklog({ tallies, isHostLimited: () => false }).read)
+  const metrics = createEngineMetrics({
+    readiness: async () => ({ isReady: true }),
+    backlog: watchBacklog({ tallies, isHostLimited: () => false }).read,
+  })
   expect(await metrics.read()).toMatch(/^phat_engine_backlog 320$/m)
   tallies.mockRejectedValueOnce(new Error('timeout'))
   expect(await metrics.read()).not.toMatch(/^phat_engine_backlog /m)

@@ -1,6 +1,7 @@
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import { runEndSchema } from '../record/statuses'
 import type { RunWatcher } from '../world'
+import type { Readiness } from './readiness'
 
 /** The metrics of one engine. */
 export interface EngineMetrics extends RunWatcher {
@@ -10,13 +11,21 @@ export interface EngineMetrics extends RunWatcher {
 
 const buckets = [0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 1_800]
 
-/**
- * Creates the metrics of the runs that this process drives, and of the process itself.
- * @param readBacklog returns the value of `phat_engine_backlog`, or undefined while it is unknown
- */
-export function createEngineMetrics(readBacklog: () => Promise<number | undefined> = async () => undefined): EngineMetrics {
+interface GaugeSources {
+  readiness(): Promise<Readiness>
+  /** Returns undefined while the backlog is unknown. */
+  backlog(): Promise<number | undefined>
+}
+
+/** Creates the metrics of the runs that this process drives, and of the process itself. */
+export function createEngineMetrics(sources: GaugeSources): EngineMetrics {
   const registry = new Registry()
-  const backlog = new Gauge({ name: 'phat_engine_backlog', help: 'Waiting runs that more engines could start.', registers: [registry] })
+  const gauge = (name: string, help: string) => {
+    const metric = new Gauge({ name, help, registers: [registry] })
+    return (value: number | undefined) => (value === undefined ? metric.remove() : metric.set(value))
+  }
+  const setBacklog = gauge('phat_engine_backlog', 'Waiting runs that more engines could start.')
+  const setDispatcherUp = gauge('phat_engine_dispatcher_up', 'Whether this engine’s dispatcher works, and all engines use the same one.')
   const histogram = (name: string, help: string, label: string, values: readonly string[]) => {
     const made = new Histogram({ name, help, labelNames: [label], buckets, registers: [registry] })
     for (const value of values) made.zero({ [label]: value })
@@ -34,10 +43,10 @@ export function createEngineMetrics(readBacklog: () => Promise<number | undefine
     async read() {
       if (!isScraped) watchProcess(registry)
       isScraped = true
-      // An unknown backlog is omitted, because 0 would make an autoscaler remove engines.
-      const waiting = await readBacklog()
-      if (waiting === undefined) backlog.remove()
-      else backlog.set(waiting)
+      const { isReady, dispatcher } = await sources.readiness()
+      setDispatcherUp(dispatcher === undefined ? undefined : Number(dispatcher === null))
+      // During an outage the backlog is omitted, so that an autoscaler neither adds engines that would get no runs, nor removes any.
+      setBacklog(isReady ? await sources.backlog() : undefined)
       return registry.metrics()
     },
   }

@@ -1,13 +1,15 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { createEngineMetrics } from './engine-metrics'
 import { openEnginePort, type Watched } from './engine-port'
+import { watchReadiness } from './readiness'
 
-const engineThat = (state: ReturnType<Watched['state']>, hasDatabase: boolean): Watched => ({
-  state: () => state,
-  databaseAnswers: async () => hasDatabase,
-  health: async () => ({}),
-  metrics: createEngineMetrics(),
-})
+function engineThat(state: ReturnType<Watched['state']>, hasDatabase: boolean, code?: string): Watched {
+  const readiness = watchReadiness({
+    databaseAnswers: async () => hasDatabase,
+    dispatcherProblem: async () => (code ? { code, problem: 'The problem.', remedy: 'The remedy.' } : undefined),
+  })
+  return { state: () => state, readiness, health: async () => ({}), metrics: createEngineMetrics({ readiness, backlog: async () => 7 }) }
+}
 
 test.each([
   ['starting', true, [200, 503, 503]],
@@ -18,6 +20,19 @@ test.each([
   const { url, close } = await openEnginePort(engineThat(state, hasDatabase), '127.0.0.1', '0')
   onTestFinished(close)
   expect(await Promise.all(['/healthz', '/readyz?x', '/health'].map(async (path) => (await fetch(url + path)).status))).toEqual(statuses)
+})
+
+test.each([
+  [undefined, 200, 'ready\n', ['backlog 7', 'dispatcher_up 1']],
+  ['dispatcher_mismatch', 200, 'ready\nThe problem. The remedy.\n', ['backlog 7', 'dispatcher_up 0']],
+  ['temporal_unreachable', 503, 'not ready\nThe problem. The remedy.\n', ['dispatcher_up 0']],
+])('with the dispatcher problem %s, an engine is alive and /readyz responds with %i', async (code, status, body, gauges) => {
+  const { url, close } = await openEnginePort(engineThat('running', true, code), '127.0.0.1', '0')
+  onTestFinished(close)
+  const ready = await fetch(`${url}/readyz`)
+  expect([ready.status, await ready.text()]).toEqual([status, body])
+  expect((await fetch(`${url}/healthz`)).status).toBe(200)
+  expect((await (await fetch(`${url}/metrics`)).text()).match(/(?<=^phat_engine_)\w+ \d+$/gm)).toEqual(gauges)
 })
 
 test('a port that is taken, or is none, is named with its variable', async () => {

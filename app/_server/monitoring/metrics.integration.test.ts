@@ -48,7 +48,8 @@ test('metrics follow runs from the queue to their ends, name none, and are those
   expect(all).not.toMatch(/0x|A feed/)
   const namesIn = (text: string) => new Set(text.match(/\bphat_\w+/g)?.map((name) => name.replace(/_(bucket|sum|count)$/, '')))
   const manual = readFileSync(new URL('../../../docs/monitoring.md', import.meta.url), 'utf8')
-  expect(namesIn(manual)).toEqual(namesIn(`${all}\n${await createEngineMetrics().read()}`))
+  const engineMetrics = createEngineMetrics({ readiness: async () => ({ isReady: true, dispatcher: null }), backlog: async () => 0 })
+  expect(namesIn(manual)).toEqual(namesIn(`${all}\n${await engineMetrics.read()}`))
 }, 180_000)
 
 test('without its database it is not ready, says no more than that, and leaves counters out', async () => {
