@@ -9,6 +9,7 @@ WORKDIR /temporal
 COPY packaging/temporal/ ./
 RUN npm ci
 
+# Temporal’s SDK has a native module that needs glibc, so the base cannot be Alpine.
 FROM node:24-slim
 # Temporal’s SDK verifies TLS against the system’s certificates, which the slim image lacks.
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*

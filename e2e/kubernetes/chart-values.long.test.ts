@@ -36,6 +36,24 @@ test('without surge, one engine and one web pod fit Postgres’s default of 100 
   expect(() => render('database.maxConnections=100,engine.maxSurge=0,web.maxSurge=0')).not.toThrow()
 })
 
+test.each([
+  ['engine.replicas=1', 2 * 29 + 2 * 56 + 2],
+  ['engine.threads=4,database.chains=2', 2 * 35 + 2 * 56 + 2],
+  ['temporal.address=temporal:7233', 2 * 30 + 2 * 56 + 2],
+  ['autoscaling.enabled=true,database.maxConnections=300', 5 * 29 + 2 * 56 + 2],
+])('with %s, the migration job checks for %i connections', (values, connections) => {
+  expect(render(values)).toContain(`--connections, "${connections}"`)
+})
+
+test('only the readiness probes depend on Postgres and Temporal', () => {
+  const probes = [...render('basePath=/phat').matchAll(/(\w+)Probe:\s+httpGet: \{ path: (\S+),/g)].map(
+    ([, kind, route]) => `${kind} ${route}`,
+  )
+  expect(probes).toEqual(
+    ['', '/phat'].flatMap((base) => [`startup ${base}/healthz`, `liveness ${base}/healthz`, `readiness ${base}/readyz`]),
+  )
+})
+
 test('Temporal is configured only if it has an address', () => {
   expect(render('temporal.namespace=oracles')).not.toContain('TEMPORAL')
   expect(render('temporal.address=temporal:7233')).toContain('{"name":"TEMPORAL_ADDRESS","value":"temporal:7233"}')

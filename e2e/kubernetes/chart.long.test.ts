@@ -33,6 +33,8 @@ end $$; create table next_version ()`
 
 const execute = promisify(execFile)
 const cleanups: (() => unknown)[] = []
+/** The most database connections that each pod has had, by its name. */
+const peakConnections = new Map<string, number>()
 let cluster: Cluster
 let kubelet: Kubelet
 let database: Client
@@ -53,7 +55,6 @@ const rolledOut = async () => {
   for (const name of ['phat-engine', 'phat-web']) await cluster.run('kubectl', 'rollout', 'status', `deployment/${name}`, '--timeout=5m')
 }
 const podsOf = (component: string) => kubelet.pods.filter((pod) => pod.component === component)
-const replicas = async () => Number(await cluster.run('kubectl', 'get', 'deployment/phat-engine', '--output=jsonpath={.spec.replicas}'))
 const count = async (rows: string) => Number((await database.query(`select count(*) from ${rows}`)).rows[0].count)
 
 async function deployFeed(committeeSize: number) {
@@ -63,6 +64,22 @@ async function deployFeed(committeeSize: number) {
   })
   cleanups.push(() => api.dispose())
   return { api, ...(await deployThroughApi(api, feedGraph(origin), committeeSize)) }
+}
+
+/** Stops the engines, and queues runs of a new deployment. */
+async function queueRuns(runs: number) {
+  await helm('upgrade', 'engine.replicas=0')
+  await expect.poll(() => podsOf('engine').filter(({ isDeleted }) => !isDeleted), SLOW).toEqual([])
+  const deployment = await deployFeed(1)
+  for (let run = 0; run < runs; run++) await deployment.act('run')
+  return deployment
+}
+
+async function sampleConnections() {
+  const { rows } = await database.query<{ pod: string; connections: number }>(
+    'select application_name as pod, count(*)::int as connections from pg_stat_activity group by 1',
+  )
+  for (const { pod, connections } of rows) peakConnections.set(pod, Math.max(connections, peakConnections.get(pod) ?? 0))
 }
 
 async function settleRun() {
@@ -87,6 +104,8 @@ beforeAll(async () => {
   database = await connect(postgres.url)
   cleanups.push(() => database.end())
   await database.query(`create role chart login createrole password 'owner'; alter database phat owner to chart`)
+  const sampler = setInterval(sampleConnections, 250)
+  cleanups.push(() => clearInterval(sampler))
   const urlOf = (user: string) => `postgresql://${user}@127.0.0.1:${postgres.port}/phat`
   const anvil = await startAnvil({ blockTimeSeconds: 1, mixedMining: true })
   cleanups.push(anvil.stop)
@@ -138,7 +157,7 @@ test('the chart installs under the restricted profile, and its pods settle a run
   const notes = await helm(
     'install',
     'image.repository=phat-bricks,image.tag=v1,database.maxConnections=300',
-    `env.PHAT_ALLOW_HOSTS=${new URL(origin).host},env.PHAT_COIN_PRICES=off,env.PHAT_HOST_RATE=10000`,
+    `env.PHAT_ALLOW_HOSTS=${new URL(origin).host},env.PHAT_COIN_PRICES=off,env.PHAT_HOST_RATE=3`,
   )
   expect(notes).toContain('port-forward service/phat-web')
   expect(notes).not.toContain('PodSecurity')
@@ -152,56 +171,46 @@ test('the chart installs under the restricted profile, and its pods settle a run
   expect(await count(`pg_stat_activity where usename = 'phat_workers'`)).toBeGreaterThan(0)
 })
 
+test('runs that wait for a host’s limit are no backlog for the autoscaler', async () => {
+  const { act } = await queueRuns(200)
+  await helm('upgrade', 'engine.replicas=1')
+  const waiting = () => count(`run where status = 'due' and wake_ms < ${Date.now() - 5_000}`)
+  const read = async () => ({ backlog: await readBacklog(kubelet, 'phat'), manyWait: (await waiting()) > 20 })
+  await expect.poll(read, SLOW).toEqual({ backlog: 0, manyWait: true })
+  await act('close')
+})
+
 test('the autoscaler follows the engines’ backlog from 1 to 4 and back', async () => {
-  await helm('upgrade', 'engine.replicas=0')
-  await expect.poll(() => podsOf('engine')[0]?.exits, SLOW).toEqual([0])
   // One engine claims at most 400 runs, so the rest wait for as long as the source does not respond.
-  const { act } = await deployFeed(1)
-  for (let run = 0; run < 500; run++) await act('run')
+  await queueRuns(500)
   const gate = new AbortController()
   sourceGate = once(gate.signal, 'abort')
 
-  const notes = await helm(
+  await helm(
     'upgrade',
-    'autoscaling.enabled=true,autoscaling.backlogPerEngine=10,autoscaling.scaleUpSeconds=0,autoscaling.scaleDownSeconds=60',
+    'env.PHAT_HOST_RATE=10000',
+    'autoscaling.enabled=true,autoscaling.backlogPerEngine=10,autoscaling.scaleUpSeconds=0,autoscaling.scaleDownSeconds=30',
   )
   await expect.poll(() => kubelet.ready('engine'), SLOW).toHaveLength(4)
   gate.abort()
-  let peak = 0
-  const activeRuns = async () => {
-    peak = Math.max(peak, await count(`pg_stat_activity where usename in ('chart', 'phat_workers')`))
-    return count('run where ended_ms is null')
-  }
-  await expect.poll(activeRuns, SLOW).toBe(0)
-  expect(peak).toBeLessThan(Number(/at most (\d+) database connections/.exec(notes)?.[1]))
-  console.log(`Four engines and the web app had at most ${peak} connections.`)
+  await expect.poll(() => count('run where ended_ms is null'), SLOW).toBe(0)
 
   await expect.poll(() => podsOf('engine').filter(({ isDeleted }) => !isDeleted), SLOW).toHaveLength(1)
   const events = await cluster.run('kubectl', 'get', 'events', '--field-selector=reason=SuccessfulRescale')
   expect(events).toMatch(/New size: 4[\s\S]*New size: 1/)
-  expect(podsOf('engine').flatMap(({ exits }) => exits)).toEqual([0, 0, 0, 0])
+  expect(podsOf('engine').flatMap(({ exits }) => exits)).toEqual([0, 0, 0, 0, 0])
 })
 
 test('an upgrade of settings always leaves an engine and a web pod ready', async () => {
   const readyCounts = new Set<number>()
   const sampler = setInterval(() => readyCounts.add(kubelet.ready('engine').length).add(kubelet.ready('web').length), 50)
   cleanups.push(() => clearInterval(sampler))
-  await helm('upgrade', 'env.PHAT_HOST_RATE=1,autoscaling.scaleDownSeconds=0')
+  await helm('upgrade', 'env.PHAT_HOST_RATE=50')
   await rolledOut()
   await expect.poll(() => kubelet.pods.filter(({ isDeleted }) => !isDeleted), SLOW).toHaveLength(2)
   clearInterval(sampler)
-  expect(kubelet.ready('engine').map(({ env }) => env.PHAT_HOST_RATE)).toEqual(['1'])
+  expect(kubelet.ready('engine').map(({ env }) => env.PHAT_HOST_RATE)).toEqual(['50'])
   expect(readyCounts).not.toContain(0)
-})
-
-test('runs that wait for a host’s limit add no engine', async () => {
-  const { act } = await deployFeed(4)
-  for (let run = 0; run < 100; run++) await act('run')
-  const waiting = () => count(`run where status = 'due' and wake_ms < ${Date.now() - 15_000}`)
-  await expect.poll(waiting, SLOW).toBeGreaterThan(20)
-  expect(await readBacklog(kubelet, 'phat')).toBe(0)
-  expect(await replicas()).toBe(1)
-  await act('close')
 })
 
 test('an upgrade that the real server has too few connections for fails, and changes nothing', async () => {
@@ -235,4 +244,15 @@ test('the web app moves under a base path, behind an Ingress', async () => {
   expect((await fetch(`${web?.url}/phat/login`)).status).toBe(200)
   expect((await fetch(`${web?.url}/phat/api/v1/deployments`)).status).toBe(401)
   expect(kubelet.ready('engine').at(-1)?.env.PHAT_PUBLIC_URL).toBe('https://oracle.example.com/phat')
+})
+
+test('no pod had more database connections than the chart counts for it', async () => {
+  const notes = await cluster.run('helm', 'get', 'notes', 'phat')
+  for (const component of ['engine', 'web']) {
+    const peak = Math.max(...podsOf(component).map(({ pod }) => peakConnections.get(pod.metadata.name) ?? 0))
+    const counted = Number(new RegExp(`(\\d+) for each ${component}`).exec(notes)?.[1])
+    console.log(`One ${component} pod had at most ${peak} of ${counted} connections.`)
+    expect(peak).toBeGreaterThan(0)
+    expect(peak).toBeLessThanOrEqual(counted)
+  }
 })

@@ -43,7 +43,7 @@ export type Pod = z.output<typeof podSchema>
 
 /** A pod’s file system and address, which outlive restarts of its process. */
 export interface Sandbox {
-  /** The folder that stands for `/`. */
+  /** The pod’s `/`. */
   root: string
   url: string
   env: NodeJS.ProcessEnv
@@ -76,7 +76,6 @@ export async function createSandbox(cluster: Cluster, { metadata, spec }: Pod, r
 
   const port = await freePort()
   const local = new Map([
-    ['0.0.0.0', '127.0.0.1'],
     ['/data', path.join(root, 'data')],
     [String(container.ports?.[0].containerPort), String(port)],
   ])
@@ -87,6 +86,8 @@ export async function createSandbox(cluster: Cluster, { metadata, spec }: Pod, r
     if (text !== undefined) env[name] = text
     else if (!reference?.optional) throw new Error(`The Secret has no key ${name}.`)
   }
+  // Pods share this machine’s network, so they listen on loopback. PGAPPNAME attributes their database connections to them.
+  Object.assign(env, { HOST: '127.0.0.1', ENGINE_HOST: '127.0.0.1', PGAPPNAME: metadata.name })
 
   let output = ''
   return {

@@ -1,24 +1,25 @@
 {{/*
 The most database connections that one engine opens:
   17  pools: Prisma 10, prepared statements 4, monitoring 2, health check 1
-   6  LISTEN sessions
+   1  LISTEN session
    5  lock sessions: claims, schema, network, alerts, a pushed transaction
    2  for each worker thread: its journal
    2  for each chain: the leader locks of its transaction monitor and its triggers
+   1  on Temporal: the dispatcher’s session
 */}}
 {{- define "phat.engineConnections" -}}
-{{ add 28 (mul 2 .Values.engine.threads) (mul 2 .Values.database.chains) }}
+{{ add 23 (mul 2 .Values.engine.threads) (mul 2 .Values.database.chains) (empty .Values.temporal.address | ternary 0 1) }}
 {{- end }}
 
 {{/*
 The most that one web pod opens:
   21  pools: the API 8, use cases 6, prepared statements 4, monitoring 2, health check 1
-   4  LISTEN sessions
+   1  LISTEN session
    2  lock sessions: schema, sample contracts
   32  eight job processes with 4 each
 */}}
 {{- define "phat.webConnections" -}}
-59
+56
 {{- end }}
 
 {{/* The most that the release opens, during a rollout at its largest size. Fails if that exceeds database.maxConnections. */}}

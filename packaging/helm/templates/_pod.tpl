@@ -65,7 +65,10 @@ resources: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* Takes the path prefix. Timeouts are long, because a busy process responds late and a restart would only add load. */}}
+{{/*
+Takes the path prefix. Only readiness uses /readyz, which fails while Postgres or Temporal is down: a restart would not help then.
+Timeouts are long, because a busy process responds late and a restart would only add load.
+*/}}
 {{- define "phat.probes" -}}
 startupProbe:
   httpGet: { path: {{ . }}/healthz, port: http }
