@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import * as z from 'zod'
 import { startLoopback } from '../http/loopback.fixture'
-import { createBatchRequest, type NodeReply, postWithFetch } from './batch-transport'
+import { createBatchRequest, MAX_RESPONSE_BYTES, type NodeReply, postWithFetch } from './batch-transport'
 import { postLoopback } from './post-loopback'
 import { createRpc, readRpcError, toChainFault } from './rpc'
 
@@ -86,6 +86,12 @@ describe.each([
   test('time out in the middle of a response', async () => {
     const { failure } = await connect((_, response) => response.write('['), 300)
     expect(await failure()).toMatchObject({ code: 'chain_unreachable', message: expect.stringContaining('timed out') })
+  })
+
+  test('stop reading a response at the size limit', async () => {
+    const node = await startLoopback((_, response) => void response.write(Buffer.alloc(MAX_RESPONSE_BYTES + 1, ' ')))
+    onTestFinished(node.close)
+    await expect(post(node.origin, '[]', 30_000)).rejects.toThrow(`more than ${MAX_RESPONSE_BYTES} bytes`)
   })
 
   test('verify the chain id again after a lost connection', async () => {

@@ -21,6 +21,12 @@ interface RpcResponse {
   error?: { code: number; message: string; data?: unknown }
 }
 
+/** The limit on a response’s size. No legitimate response of a chain’s RPC node needs more. */
+export const MAX_RESPONSE_BYTES = 16_777_216
+
+/** The error for a response that exceeds `MAX_RESPONSE_BYTES`. */
+export const responseTooLarge = (): RangeError => new RangeError(`The response has more than ${MAX_RESPONSE_BYTES} bytes.`)
+
 const MAX_BATCH_SIZE = 100
 /** How long calls wait for a batch in flight, so that one slow call does not hold up the others. */
 const MAX_WAIT_MS = 25
@@ -97,5 +103,12 @@ export const postWithFetch =
   async (url, body, timeoutMs) => {
     const headers = { 'content-type': 'application/json' }
     const response = await fetch(url, { method: 'POST', headers, body, signal: AbortSignal.timeout(timeoutMs) })
-    return { status: response.status, text: await response.text() }
+    const chunks: Uint8Array[] = []
+    let bytes = 0
+    for await (const chunk of response.body ?? []) {
+      bytes += chunk.length
+      if (bytes > MAX_RESPONSE_BYTES) throw responseTooLarge()
+      chunks.push(chunk)
+    }
+    return { status: response.status, text: Buffer.concat(chunks).toString() }
   }

@@ -1,8 +1,6 @@
 import { Agent, request } from 'node:http'
-import type { PostJson } from './batch-transport'
+import { MAX_RESPONSE_BYTES, type PostJson, responseTooLarge } from './batch-transport'
 
-/** The limit on a response’s size. No legitimate response of a chain’s RPC node needs more. */
-const MAX_BYTES = 16_777_216
 const IDLE_TIMEOUT_MS = 4_000
 
 const agent = new Agent({ keepAlive: true, timeout: IDLE_TIMEOUT_MS })
@@ -23,7 +21,7 @@ export const postLoopback: PostJson = (url, body, timeoutMs) =>
       let bytes = 0
       response.on('data', (chunk: Buffer) => {
         bytes += chunk.length
-        if (bytes > MAX_BYTES) fail(new RangeError(`The response has more than ${MAX_BYTES} bytes.`))
+        if (bytes > MAX_RESPONSE_BYTES) fail(responseTooLarge())
         else chunks.push(chunk)
       })
       response.on('error', fail)
