@@ -1,10 +1,12 @@
-import type { Workers } from '../../world'
+import type { MemberTask, Workers } from '../../world'
 import { createThreadChooser } from './choose-thread'
 import { Thread, type ThreadOptions } from './thread'
 
 /** Options of the thread pool in which workers run. */
 export interface WorkerThreadsOptions extends ThreadOptions {
   threads: number
+  /** Whether observing a task may compute for long. Its members are then spread over the threads, because each has a time limit. */
+  isCpuBound?(task: MemberTask): boolean
 }
 
 /** `Workers` backed by a thread pool, with methods that address every thread. */
@@ -28,7 +30,7 @@ export function createWorkers(options: WorkerThreadsOptions): ThreadedWorkers {
     addresses: (indexes) => dispatch('addresses', indexes),
     publicKeys: (indexes) => dispatch('publicKeys', indexes),
     signExtrinsic: (task) => dispatch('signExtrinsic', task),
-    observe: (task) => callOn(chooseThread(task), 'observe', [task]),
+    observe: (task) => callOn(options.isCpuBound?.(task) ? chooseThread() : chooseThread(task), 'observe', [task]),
     attest: (task, agreement) => callOn(chooseThread(task), 'attest', [task, agreement]),
     perform: (task, effect) => callOn(chooseThread(task), 'perform', [task, effect]),
     signSet: (task) => dispatch('signSet', task),
