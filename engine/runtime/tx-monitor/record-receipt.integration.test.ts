@@ -1,6 +1,6 @@
 import { zeroHash } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Chain, RunChange, Store } from '../../world'
+import type { Chain } from '../../world'
 import { driveRun } from '../coordinator/drive'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { deployMinutely, minuteOf, prepareRun, settleRun } from '../member/drive.fixture'
@@ -15,8 +15,11 @@ beforeAll(async () => {
 })
 afterAll(() => coordinator.close())
 
-/** Sends a settlement and confirms its block while no monitor runs, then checks the nonces once. Returns the run and the writes to it. */
-async function checkAfterConfirmation(alter: (chain: Chain) => Chain) {
+/**
+ * Sends a settlement and confirms its block while no monitor runs, then checks the nonces once in the `monitor` world. Returns the run, and
+ * how often that check read and wrote it.
+ */
+async function checkAfterConfirmation(alter: (chain: Chain) => Chain, monitor = coordinator.world) {
   const { world } = coordinator
   const chain = chainOf(world, world.homeChain)
   const deployment = await deployMinutely(coordinator, 4)
@@ -29,18 +32,23 @@ async function checkAfterConfirmation(alter: (chain: Chain) => Chain) {
   await vi.waitFor(async () => expect(await chain.receipt(settlements[0]?.txHash ?? '0x')).not.toBeNull(), { timeout: 20_000 })
   await minerOf(chain.settings.rpcUrls[0] ?? '').mine({ blocks: 1, interval: 0 })
 
-  const writes: RunChange[] = []
-  const store: Store = { ...world.store, advance: (change) => world.store.advance(change).finally(() => writes.push(change)) }
-  const openNonces = () => store.openNonces(world.homeChain, lowerAddress(chain.relayer))
-  await watchNonces({ ...world, store }, alter(chain), await chain.head(), { nonces: await openNonces(), settlements })
+  const [read, write] = [vi.spyOn(world.store, 'run'), vi.spyOn(world.store, 'advance')]
+  const openNonces = () => world.store.openNonces(world.homeChain, lowerAddress(chain.relayer))
+  await watchNonces(monitor, alter(chain), await chain.head(), { nonces: await openNonces(), settlements })
+  const calls = { reads: read.mock.calls.length, writes: write.mock.calls.length }
+  for (const spy of [read, write]) spy.mockRestore()
   expect(await openNonces()).toEqual([])
-  return { run, writes }
+  return { run, calls }
 }
 
-test('a settlement whose block is already final ends its run in one write', async () => {
-  const { store } = coordinator.world
-  const { run, writes } = await checkAfterConfirmation((chain) => chain)
-  expect(writes).toHaveLength(1)
+test.each([
+  { engine: 'the engine that sent it', isSender: true, reads: 0 },
+  { engine: 'another engine', isSender: false, reads: 1 },
+])('a settlement whose block is already final ends its run in one write, in $engine', async ({ isSender, reads }) => {
+  const { world } = coordinator
+  const { store } = world
+  const { run, calls } = await checkAfterConfirmation((chain) => chain, isSender ? world : { ...world })
+  expect(calls).toEqual({ reads, writes: 1 })
   expect(await store.run(run)).toMatchObject({ status: 'settled' })
   expect(await store.settlements(run)).toMatchObject([{ status: 'final', delivered: true, gasUsed: expect.any(BigInt) }])
   expect((await store.events(run, 0)).slice(-5).map(({ type }) => type)).toEqual([
