@@ -7,6 +7,7 @@ import { createMail } from '../adapters/mail'
 import { createNodes } from '../adapters/nodes/create-nodes'
 import { openVault, recoverSigner, signerOf } from '../adapters/vault'
 import { createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../adapters/worker-threads'
+import type { Catalogue } from '../compile/catalogue'
 import { judgeEvidence } from '../network/offences/judge-evidence'
 import { signedNetworkStore } from '../runtime/network/signed-store'
 import { startSimulationLoop } from '../runtime/network/simulation-loop'
@@ -32,21 +33,29 @@ import { temporalQueueOf } from './open-temporal'
 import { isHostLimited, watchOverload } from './overload'
 import { openRelayers } from './relayers'
 import type { EngineSettings } from './settings'
+import { createScriptCheck } from './uses-scripts'
 
 // Thread programs are built next to this file. Tests run the TypeScript sources, and use the programs in dist/.
 const program = (name: string) => new URL(import.meta.url.endsWith('.ts') ? `../../dist/${name}.js` : `./${name}.js`, import.meta.url)
 
 /** Starts the parts of an engine that run in threads of their own. Tests replace it to run them without threads. */
 export interface ThreadFactory {
-  startWorkers(settings: MemberSettings, threads: number, clock: Clock): ThreadedWorkers
+  startWorkers(settings: MemberSettings, threads: number, clock: Clock, catalogue: Catalogue): ThreadedWorkers
   startNetworkPlayer(): NetworkPlayer
 }
 
 const workerThreads: ThreadFactory = {
   // The heartbeat (`pulseMs`) detects a thread that hangs. The call timeout is generous because it terminates the whole thread, and one
   // slow call on a busy machine must not fail all the others.
-  startWorkers: (settings, threads) =>
-    createWorkers({ entry: program('member'), settings, threads, callTimeoutMs: 300_000, pulseMs: 20_000 }),
+  startWorkers: (settings, threads, _clock, catalogue) =>
+    createWorkers({
+      entry: program('member'),
+      settings,
+      threads,
+      callTimeoutMs: 300_000,
+      pulseMs: 20_000,
+      isCpuBound: createScriptCheck(catalogue),
+    }),
   startNetworkPlayer: () => createNetworkPlayer(program('network')),
 }
 
@@ -81,7 +90,7 @@ export async function startEngine(
   const place = { settings, vault, store, clock, log, chains, fetch: nodes.fetch }
   const watcher = await watchRuns(store, metrics)
   const { turns, close: closeHostLimits } = shareHostLimits(store, { hasLeases: true })
-  const workers = startWorkers(memberSettings(settings, atStart, turns), threads, clock)
+  const workers = startWorkers(memberSettings(settings, atStart, turns), threads, clock, catalogue)
   const http = createHttp({ clock, demoMarket, turns, hostRate: hostRateOf(settings.requestsPerHost), allow: ssrfExemptionFor(allow) })
   const readingOf = ({ readable }: KnownChains) => withChainReads(http, { nodes: readable, clock, fetch: nodes.fetch })
   let reading = readingOf(atStart)
