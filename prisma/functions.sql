@@ -306,6 +306,33 @@ BEGIN
   RETURN NULL;
 END $function$;
 
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.count_scheduled_runs()
+ RETURNS bigint
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET enable_sort TO 'off'
+ SET jit TO 'off'
+AS $function$
+DECLARE
+  few CONSTANT INT := 1000;
+  active BIGINT;
+  scheduled BIGINT;
+BEGIN
+  SELECT count(*), count(*) FILTER (WHERE r."status" IN ('due', 'observing', 'attesting')
+      AND (SELECT "next_ms" FROM "trigger_cursor" c WHERE c."deployment_id" = r."deployment_id") IS NOT NULL)
+    INTO active, scheduled
+    FROM (SELECT "deployment_id", "status" FROM "run" WHERE "ended_ms" IS NULL ORDER BY "deployment_id" LIMIT few) AS r;
+  IF active < few THEN
+    RETURN scheduled;
+  END IF;
+  RETURN (SELECT count(*) FROM "trigger_cursor" c
+    CROSS JOIN LATERAL (SELECT "status" FROM "run" WHERE "deployment_id" = c."deployment_id" AND "ended_ms" IS NULL OFFSET 0) AS r
+    WHERE c."next_ms" IS NOT NULL AND r."status" IN ('due', 'observing', 'attesting'));
+END $function$;
+
 -- Defined in 20261218011500_lists_over_history, 20261221060000_gas_budgets, 20261225061600_spending_counters
 CREATE OR REPLACE FUNCTION public.count_spending()
  RETURNS trigger
@@ -422,6 +449,50 @@ BEGIN
   RETURN 'created';
 END $function$;
 
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.dequeue_deployment(target text, now_ms bigint, absurd_ms bigint, recheck_ms bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  next_ms BIGINT := now_ms;
+BEGIN
+  -- With this lock, no run is being inserted that the next statement would miss.
+  PERFORM FROM "deployment" WHERE "id" = target FOR UPDATE SKIP LOCKED;
+  IF FOUND THEN
+    SELECT "wake_ms" INTO next_ms FROM "run"
+      WHERE CASE WHEN "status" = 'due' THEN hashtextextended("deployment_id", 0) ELSE 0 END = hashtextextended(target, 0)
+        AND "wake_ms" IS NOT NULL
+      ORDER BY "wake_ms", "number" LIMIT 1;
+  END IF;
+  IF next_ms IS NULL THEN
+    DELETE FROM "queued_deployment" WHERE "deployment_id" = target;
+  ELSE
+    UPDATE "queued_deployment" SET "tag" = NULL, "since_ms" = CASE WHEN next_ms > now_ms AND next_ms <= absurd_ms THEN next_ms ELSE recheck_ms END
+      WHERE "deployment_id" = target;
+  END IF;
+END $function$;
+
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.has_active_run(deployment text)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "ended_ms" IS NULL AND "retrying_since_ms" IS NULL);
+END $function$;
+
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.is_unclaimed(run_id text)
+ RETURNS boolean
+ LANGUAGE sql
+AS $function$
+  SELECT CASE WHEN pg_try_advisory_lock_shared(hashtextextended(run_id, 1)) THEN pg_advisory_unlock_shared(hashtextextended(run_id, 1)) ELSE FALSE END
+$function$;
+
 -- Defined in 20261225110000_chain_triggers, 20261226170000_requests
 CREATE OR REPLACE FUNCTION public.keep_sighted(changes jsonb)
  RETURNS SETOF text
@@ -519,6 +590,23 @@ BEGIN
       WHERE "deployment_id" = move->>'deployment';
     RETURN NEXT move->>'deployment';
   END LOOP;
+END $function$;
+
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.queue_deployment()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+DECLARE
+  queued "queued_deployment"%ROWTYPE;
+BEGIN
+  SELECT * INTO queued FROM "queued_deployment" WHERE "deployment_id" = NEW."deployment_id";
+  IF NOT FOUND OR (queued."tag" IS NULL AND queued."since_ms" > NEW."wake_ms") THEN
+    INSERT INTO "queued_deployment" AS kept ("deployment_id", "since_ms") VALUES (NEW."deployment_id", NEW."wake_ms")
+      ON CONFLICT ("deployment_id") DO UPDATE SET "since_ms" = LEAST(kept."since_ms", EXCLUDED."since_ms");
+  END IF;
+  RETURN NULL;
 END $function$;
 
 -- Defined in 20261226031048_failed_deliveries
@@ -912,95 +1000,261 @@ BEGIN
   RETURN FOUND AND EXISTS (SELECT 1 FROM "chain_cursor" WHERE "deployment_id" = seen->>'deployment' AND "since_ms" = (seen->>'sinceMs')::bigint);
 END $function$;
 
--- Defined in 20261221005500_fair_queue, 20261221020300_longest_waiting_first, 20261225045000_first_runs_by_size
-CREATE OR REPLACE FUNCTION public.take_runs(most integer, now_ms bigint, held text[], done jsonb)
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.take_fair_runs(most integer, now_ms bigint, absurd_ms bigint, held text[])
  RETURNS SETOF run
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  -- As PATIENCE_MS in engine/schedule/admit.ts.
-  patience_ms CONSTANT BIGINT := 120000;
-  candidate RECORD;
+  -- As MAX_WAIT_MS in engine/schedule/admit.ts.
+  starved_ms CONSTANT BIGINT := now_ms - 120000;
+  -- A claimed run stays `due` if its engine dies or postpones it, so its deployment is checked again at this time.
+  recheck_ms CONSTANT BIGINT := now_ms + 1000;
+  -- Limits the outdated rows that one call corrects.
+  max_visits CONSTANT INT := most + 256;
+  virtual_time DOUBLE PRECISION;
+  phase TEXT := 'starved';
+  deployments REFCURSOR;
+  queued "queued_deployment"%ROWTYPE;
+  last_tag DOUBLE PRECISION := 0;
+  last_since_ms BIGINT := -1;
+  turn RECORD;
+  runs REFCURSOR;
+  head RECORD;
+  -- The wake-up and number of the next run of each deployment served so far, so that no index entry is read twice.
+  positions JSONB := '{}';
   claimed "run"%ROWTYPE;
-  found_so_far INT := 0;
-  -- Nothing is ever put off for ten minutes: such a time was written by a clock that was ahead.
+  waits_since_ms BIGINT;
+  usual_ms DOUBLE PRECISION;
+  start_tag DOUBLE PRECISION;
+  finish_tag DOUBLE PRECISION;
+BEGIN
+  virtual_time := COALESCE((SELECT "start" FROM "fair_turn" WHERE "finish" > 0 ORDER BY "start" DESC LIMIT 1), 0);
+  FOR queued IN SELECT * FROM "queued_deployment" WHERE "since_ms" > absurd_ms ORDER BY "since_ms" LIMIT max_visits FOR UPDATE SKIP LOCKED LOOP
+    UPDATE "queued_deployment" SET "since_ms" = now_ms WHERE "deployment_id" = queued."deployment_id";
+  END LOOP;
+
+  OPEN deployments FOR SELECT * FROM "queued_deployment" WHERE "since_ms" < starved_ms ORDER BY "since_ms" FOR UPDATE SKIP LOCKED;
+  FOR visit IN 1..max_visits LOOP
+    IF phase = 'tagged' THEN
+      SELECT * INTO queued FROM "queued_deployment" WHERE ("tag", "since_ms") >= (last_tag, last_since_ms)
+        ORDER BY "tag", "since_ms" LIMIT 1 FOR UPDATE SKIP LOCKED;
+      EXIT WHEN NOT FOUND;
+      last_tag := queued."tag";
+      last_since_ms := queued."since_ms";
+    ELSE
+      FETCH deployments INTO queued;
+      IF NOT FOUND THEN
+        phase := CASE phase WHEN 'starved' THEN 'arrived' ELSE 'tagged' END;
+        IF phase = 'arrived' THEN
+          CLOSE deployments;
+          OPEN deployments FOR SELECT * FROM "queued_deployment" WHERE "tag" IS NULL AND "since_ms" <= now_ms
+            ORDER BY "tag", "since_ms" FOR UPDATE SKIP LOCKED;
+        END IF;
+        CONTINUE;
+      END IF;
+    END IF;
+
+    SELECT "finish", "worker_ms", "begun_ms" INTO turn FROM "fair_turn" WHERE "deployment_id" = queued."deployment_id";
+    IF phase = 'arrived' AND turn."finish" > virtual_time THEN
+      UPDATE "queued_deployment" SET "tag" = turn."finish" WHERE "deployment_id" = queued."deployment_id";
+      CONTINUE;
+    END IF;
+
+    OPEN runs FOR
+      (SELECT "id", "wake_ms", "number" FROM "run"
+        WHERE CASE WHEN "status" = 'due' THEN hashtextextended("deployment_id", 0) ELSE 0 END = hashtextextended(queued."deployment_id", 0)
+          AND "wake_ms" <= now_ms AND "id" <> ALL(held) AND ("wake_ms", "number") >=
+            (COALESCE((positions->queued."deployment_id"->>0)::bigint, -1), COALESCE((positions->queued."deployment_id"->>1)::int, 0))
+        ORDER BY "wake_ms", "number")
+      UNION ALL
+      (SELECT "id", "wake_ms", "number" FROM "run"
+        WHERE CASE WHEN "status" = 'due' THEN hashtextextended("deployment_id", 0) ELSE 0 END = hashtextextended(queued."deployment_id", 0)
+          AND "wake_ms" > absurd_ms AND "id" <> ALL(held)
+        ORDER BY "wake_ms", "number");
+    FETCH runs INTO head;
+    waits_since_ms := GREATEST(CASE WHEN head."wake_ms" <= now_ms THEN head."wake_ms" END,
+      CASE WHEN turn."begun_ms" <= absurd_ms THEN LEAST(turn."begun_ms", now_ms) END);
+    IF phase = 'starved' AND head."id" IS NOT NULL AND waits_since_ms >= starved_ms THEN
+      CLOSE runs;
+      UPDATE "queued_deployment" SET "since_ms" = waits_since_ms WHERE "deployment_id" = queued."deployment_id";
+      CONTINUE;
+    END IF;
+    claimed := NULL;
+    WHILE head."id" IS NOT NULL AND claimed."id" IS NULL LOOP
+      claimed := try_claim_run(head."id", now_ms, absurd_ms);
+      FETCH runs INTO head;
+    END LOOP;
+    CLOSE runs;
+    IF claimed."id" IS NULL THEN
+      PERFORM dequeue_deployment(queued."deployment_id", now_ms, absurd_ms, recheck_ms);
+      CONTINUE;
+    END IF;
+
+    -- Until a deployment's runs are measured, each member counts with the usual time. Ids are hashes, so the first ones are a random sample.
+    IF turn."worker_ms" IS NULL THEN
+      IF usual_ms IS NULL THEN
+        SELECT COALESCE(avg("worker_ms" / committee_size("deployment_id")), 1000) INTO usual_ms
+          FROM (SELECT "deployment_id", "worker_ms" FROM "fair_turn" ORDER BY "deployment_id" LIMIT 32) AS sample WHERE "worker_ms" IS NOT NULL;
+      END IF;
+      turn."worker_ms" := usual_ms * committee_size(queued."deployment_id");
+    END IF;
+    -- A starved deployment is tagged like a new one, so that the others go on sharing as before.
+    start_tag := CASE WHEN phase = 'starved' THEN virtual_time ELSE GREATEST(virtual_time, turn."finish") END;
+    INSERT INTO "fair_turn" ("deployment_id", "start", "finish", "begun_ms")
+      SELECT "id", start_tag, start_tag + turn."worker_ms" / stake_weight("stake_pha"), now_ms FROM "deployment" WHERE "id" = queued."deployment_id"
+      ON CONFLICT ("deployment_id") DO UPDATE SET "start" = EXCLUDED."start", "finish" = EXCLUDED."finish", "begun_ms" = EXCLUDED."begun_ms"
+      RETURNING "finish" INTO finish_tag;
+    UPDATE "queued_deployment" SET "tag" = CASE WHEN head."id" IS NOT NULL THEN finish_tag END,
+        "since_ms" = CASE WHEN head."id" IS NOT NULL THEN now_ms ELSE recheck_ms END
+      WHERE "deployment_id" = queued."deployment_id";
+    RETURN NEXT claimed;
+    most := most - 1;
+    EXIT WHEN most = 0;
+    held := held || claimed."id";
+    positions := positions || jsonb_build_object(queued."deployment_id", jsonb_build_array(head."wake_ms", head."number"));
+  END LOOP;
+  CLOSE deployments;
+END $function$;
+
+-- Defined in 20261221005500_fair_queue, 20261221020300_longest_waiting_first, 20261225045000_first_runs_by_size, 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.take_runs(most integer, now_ms bigint, held text[], done jsonb)
+ RETURNS SETOF run
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET enable_sort TO 'off'
+ SET enable_incremental_sort TO 'off'
+ SET jit TO 'off'
+ SET plan_cache_mode TO 'force_generic_plan'
+AS $function$
+DECLARE
+  -- No run is ever postponed by ten minutes, so a later wake-up was written by a clock that was ahead, and counts as ready.
   absurd_ms BIGINT;
-  waiting INT;
-  -- Runs that other sessions hold.
-  taken BIGINT[] := '{}';
+  ready TEXT[];
+  run_id TEXT;
+  tagged_id TEXT;
+  claimed "run"%ROWTYPE;
+  -- Whether work is waiting for workers. A schedule that waits for capacity counts too.
   is_full BOOLEAN;
-  virtual_time DOUBLE PRECISION := 0;
+  has_tags BOOLEAN;
 BEGIN
   now_ms := GREATEST(now_ms, clock_ms());
   absurd_ms := now_ms + 600000;
-  PERFORM pg_advisory_unlock(hashtextextended(one->>'run', 1)) FROM jsonb_array_elements(done) AS one;
+  most := GREATEST(most, 0);
+  IF done <> '[]' THEN
+    PERFORM pg_advisory_unlock(hashtextextended(one->>'run', 1)) FROM jsonb_array_elements(done) AS one;
+  END IF;
 
-  SELECT count(*) INTO waiting FROM (
-    SELECT 1 FROM "run" WHERE ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms) AND "id" <> ALL(held) LIMIT GREATEST(most, 0) + 1) AS first;
-  -- A schedule that waits for room waits for workers, too.
-  is_full := EXISTS (SELECT 1 FROM "trigger_cursor" WHERE "next_ms" <= now_ms AND "waits_ms" IS NOT NULL);
-  IF is_full OR waiting > GREATEST(most, 0) OR EXISTS (SELECT 1 FROM "fair_turn" WHERE "finish" > 0) THEN
-    -- One engine after the other.
-    PERFORM pg_advisory_xact_lock(5108115);
-    taken := ARRAY(SELECT (classid::bigint << 32) | objid::bigint FROM pg_locks
-      WHERE locktype = 'advisory' AND objsubid = 1 AND database = (SELECT oid FROM pg_database WHERE datname = current_database()));
-    is_full := is_full OR GREATEST(most, 0) < (SELECT count(*) FROM "run"
-      WHERE ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms) AND "id" <> ALL(held) AND hashtextextended("id", 1) <> ALL(taken));
+  -- The scan goes backwards, because a backlog leaves its dead index entries at the front. Runs of the same millisecond are
+  -- returned in the order of their transactions.
+  SELECT array_agg("id" ORDER BY "wake_ms", "age" DESC, "number"),
+      (SELECT TRUE FROM "trigger_cursor" WHERE "next_ms" <= now_ms AND "waits_ms" IS NOT NULL ORDER BY "next_ms", "waits_ms" LIMIT 1) IS NOT NULL,
+      (SELECT TRUE FROM "fair_turn" WHERE "finish" > 0 ORDER BY "start" DESC LIMIT 1) IS NOT NULL
+    INTO ready, is_full, has_tags
+    FROM (
+      (SELECT "id", "wake_ms", age(xmin), "number" FROM "run" WHERE "wake_ms" <= now_ms AND "id" <> ALL(held) ORDER BY "wake_ms" DESC)
+      UNION ALL
+      (SELECT "id", "wake_ms", age(xmin), "number" FROM "run" WHERE "wake_ms" > absurd_ms AND "id" <> ALL(held) ORDER BY "wake_ms" DESC)
+      LIMIT most + 1) AS newest;
+
+  IF is_full OR cardinality(ready) > most THEN
+    FOR run_id IN
+      (SELECT "id" FROM "run" WHERE CASE WHEN "status" = 'due' THEN hashtextextended("deployment_id", 0) ELSE 0 END = 0
+        AND "wake_ms" <= now_ms AND "id" <> ALL(held) ORDER BY "wake_ms", "number")
+      UNION ALL
+      (SELECT "id" FROM "run" WHERE CASE WHEN "status" = 'due' THEN hashtextextended("deployment_id", 0) ELSE 0 END = 0
+        AND "wake_ms" > absurd_ms AND "id" <> ALL(held) ORDER BY "wake_ms", "number")
+    LOOP
+      IF most = 0 THEN
+        is_full := is_full OR is_unclaimed(run_id);
+        EXIT WHEN is_full;
+      ELSE
+        claimed := try_claim_run(run_id, now_ms, absurd_ms);
+        CONTINUE WHEN claimed."id" IS NULL;
+        RETURN NEXT claimed;
+        most := most - 1;
+        held := held || run_id;
+      END IF;
+    END LOOP;
+    ready := NULL;
+    IF NOT is_full THEN
+      -- OFFSET 0 keeps the lock test out of the index scans.
+      SELECT array_agg("id" ORDER BY "wake_ms", "age" DESC, "number") INTO ready FROM (
+        SELECT * FROM (
+          (SELECT "id", "wake_ms", age(xmin), "number", "status" FROM "run" WHERE "wake_ms" <= now_ms ORDER BY "wake_ms" DESC)
+          UNION ALL
+          (SELECT "id", "wake_ms", age(xmin), "number", "status" FROM "run" WHERE "wake_ms" > absurd_ms ORDER BY "wake_ms" DESC)
+          OFFSET 0) AS newest
+        WHERE CASE WHEN "status" = 'due' AND "id" <> ALL(held) THEN is_unclaimed("id") END LIMIT most + 1) AS unclaimed;
+      is_full := COALESCE(cardinality(ready), 0) > most;
+    END IF;
+  END IF;
+
+  IF (is_full AND (most > 0 OR done <> '[]')) OR (has_tags AND NOT is_full) THEN
+    -- Only the fair queue's own state is written. Losing the last of it in a crash is harmless, so the lock need not be held for a disk flush.
+    PERFORM set_config('synchronous_commit', 'off', TRUE), pg_advisory_xact_lock(5108115);
   END IF;
 
   IF is_full THEN
-    INSERT INTO "fair_turn" AS turn ("deployment_id", "worker_ms")
-      SELECT one->>'deployment', avg((one->>'workerMs')::double precision) FROM jsonb_array_elements(done) AS one
-      WHERE one ? 'workerMs' GROUP BY 1
-      ON CONFLICT ("deployment_id") DO UPDATE
-        SET "worker_ms" = (4 * COALESCE(turn."worker_ms", EXCLUDED."worker_ms") + EXCLUDED."worker_ms") / 5;
-    SELECT COALESCE(max("start"), 0) INTO virtual_time FROM "fair_turn";
-  ELSE
-    -- Nothing waits any more, so nobody is behind or ahead.
+    IF done <> '[]' THEN
+      INSERT INTO "fair_turn" AS turn ("deployment_id", "worker_ms")
+        SELECT one->>'deployment', avg((one->>'workerMs')::double precision) FROM jsonb_array_elements(done) AS one
+        WHERE one ? 'workerMs' GROUP BY 1
+        ON CONFLICT ("deployment_id") DO UPDATE
+          SET "worker_ms" = (4 * COALESCE(turn."worker_ms", EXCLUDED."worker_ms") + EXCLUDED."worker_ms") / 5;
+    END IF;
+    IF most > 0 THEN
+      FOR claimed IN SELECT * FROM take_fair_runs(most, now_ms, absurd_ms, held) LOOP
+        RETURN NEXT claimed;
+        most := most - 1;
+        held := held || claimed."id";
+      END LOOP;
+    END IF;
+    IF most = 0 THEN
+      RETURN;
+    END IF;
+    -- Capacity that the fair queue has left, for example while it corrects outdated rows, goes to the oldest runs.
+    ready := ARRAY(SELECT "id" FROM (
+        (SELECT "id" FROM "run" WHERE "wake_ms" <= now_ms ORDER BY "wake_ms")
+        UNION ALL
+        (SELECT "id" FROM "run" WHERE "wake_ms" > absurd_ms ORDER BY "wake_ms")
+        OFFSET 0) AS oldest
+      WHERE CASE WHEN "id" <> ALL(held) THEN is_unclaimed("id") END LIMIT most);
+  ELSIF has_tags THEN
+    -- Nothing waits any more, so no deployment is ahead or behind.
     UPDATE "fair_turn" SET "start" = 0, "finish" = 0 WHERE "finish" > 0;
-  END IF;
-  IF most <= 0 THEN
-    RETURN;
+    FOR tagged_id IN SELECT "deployment_id" FROM "queued_deployment" WHERE "tag" >= 0 ORDER BY "tag", "since_ms" FOR UPDATE SKIP LOCKED LOOP
+      UPDATE "queued_deployment" SET "tag" = NULL WHERE "deployment_id" = tagged_id;
+    END LOOP;
   END IF;
 
-  FOR candidate IN
-    WITH ready AS (
-      SELECT "id", "deployment_id", "wake_ms", "status" = 'due' AS "is_new",
-        row_number() OVER (PARTITION BY "deployment_id", "status" = 'due' ORDER BY "wake_ms", "created_ms", "number") - 1 AS "before"
-      FROM "run" WHERE ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms) AND "id" <> ALL(held) AND hashtextextended("id", 1) <> ALL(taken)
-    ), tagged AS (
-      SELECT ready.*, GREATEST(virtual_time, COALESCE(turn."finish", 0)) AS "from",
-        CASE WHEN is_full THEN COALESCE(turn."worker_ms", committee_size(d."id") * (
-          SELECT COALESCE(avg("worker_ms" / committee_size("deployment_id")), 1000) FROM "fair_turn" WHERE "worker_ms" IS NOT NULL
-        )) END / stake_weight(d."stake_pha") AS "step",
-        CASE WHEN is_full AND "is_new" AND "before" = 0
-          THEN GREATEST("wake_ms", CASE WHEN turn."begun_ms" <= absurd_ms THEN turn."begun_ms" END) END AS "since_ms"
-      FROM ready JOIN "deployment" d ON d."id" = ready."deployment_id" LEFT JOIN "fair_turn" turn ON turn."deployment_id" = ready."deployment_id"
-    )
-    -- What begins for its age is tagged as if its deployment came new, so that the others go on sharing as before.
-    SELECT "id", "deployment_id", "is_new", "step",
-        CASE WHEN "since_ms" < now_ms - patience_ms THEN virtual_time ELSE "from" + "before" * "step" END AS "start"
-      FROM tagged
-      ORDER BY is_full AND "is_new", CASE WHEN "since_ms" < now_ms - patience_ms THEN "since_ms" END,
-        CASE WHEN is_full AND "is_new" THEN "from" + "before" * "step" END, "wake_ms"
-  LOOP
-    CONTINUE WHEN NOT pg_try_advisory_lock(hashtextextended(candidate."id", 1));
-    -- Read anew: who held it may have changed it just before.
-    SELECT * INTO claimed FROM "run" WHERE "id" = candidate."id" AND ("wake_ms" <= now_ms OR "wake_ms" > absurd_ms);
-    IF NOT FOUND THEN
-      PERFORM pg_advisory_unlock(hashtextextended(candidate."id", 1));
-      CONTINUE;
+  FOREACH run_id IN ARRAY COALESCE(ready, '{}') LOOP
+    claimed := try_claim_run(run_id, now_ms, absurd_ms);
+    IF claimed."id" IS NOT NULL THEN
+      RETURN NEXT claimed;
     END IF;
-    IF is_full AND candidate."is_new" THEN
-      INSERT INTO "fair_turn" ("deployment_id", "start", "finish", "begun_ms")
-        VALUES (candidate."deployment_id", candidate."start", candidate."start" + candidate."step", now_ms)
-        ON CONFLICT ("deployment_id") DO UPDATE
-          SET "start" = EXCLUDED."start", "finish" = EXCLUDED."finish", "begun_ms" = EXCLUDED."begun_ms";
-    END IF;
-    RETURN NEXT claimed;
-    found_so_far := found_so_far + 1;
-    EXIT WHEN found_so_far >= most;
   END LOOP;
+END $function$;
+
+-- Defined in 20261227010000_indexed_claims
+CREATE OR REPLACE FUNCTION public.try_claim_run(run_id text, now_ms bigint, absurd_ms bigint)
+ RETURNS run
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  claimed "run"%ROWTYPE;
+BEGIN
+  IF NOT pg_try_advisory_lock(hashtextextended(run_id, 1)) THEN
+    RETURN NULL;
+  END IF;
+  -- Read after locking, because the previous holder may just have changed the run.
+  SELECT * INTO claimed FROM "run" WHERE "id" = run_id;
+  IF claimed."wake_ms" <= now_ms OR claimed."wake_ms" > absurd_ms THEN
+    RETURN claimed;
+  END IF;
+  PERFORM pg_advisory_unlock(hashtextextended(run_id, 1));
+  RETURN NULL;
 END $function$;
 
 -- Defined in 20261220170000_driven_runs, 20261227060000_journal_plans
@@ -1082,6 +1336,9 @@ CREATE TRIGGER event_failing AFTER INSERT ON public.event FOR EACH ROW WHEN ((ne
 
 -- Defined in 20261221060000_gas_budgets
 CREATE TRIGGER nonce_fee_update AFTER UPDATE ON public.nonce FOR EACH ROW WHEN ((old.fee_wei IS DISTINCT FROM new.fee_wei)) EXECUTE FUNCTION count_fee();
+
+-- Defined in 20261227010000_indexed_claims
+CREATE TRIGGER run_queue_deployment AFTER INSERT ON public.run FOR EACH ROW WHEN (((new.status = 'due'::text) AND (new.wake_ms IS NOT NULL))) EXECUTE FUNCTION queue_deployment();
 
 -- Defined in 20261226031048_failed_deliveries
 CREATE TRIGGER run_recount AFTER UPDATE ON public.run FOR EACH ROW WHEN ((((old.ended_ms IS NULL) <> (new.ended_ms IS NULL)) AND (('settling'::text = old.status) OR ('settling'::text = new.status)))) EXECUTE FUNCTION recount_run();

@@ -26,8 +26,8 @@ const movedSchema = z.array(z.object({ deployment: hex }))
 const cursors = (where: Prisma.Sql, limit: number) => Prisma.sql`
   (select coalesce(jsonb_agg(found), '[]') from (
     select d.id as deployment, d.version, v.bundle_cid as "bundleId", d.stake_pha as "stakePha",
-      greatest((select coalesce(max(start), 0) from fair_turn), (select finish from fair_turn f where f.deployment_id = d.id)) as "startTag",
-      exists (select 1 from run r where r.deployment_id = d.id and r.ended_ms is null and r.retrying_since_ms is null) as "isBusy",
+      greatest(0, (select max(start) from fair_turn where finish > 0), (select finish from fair_turn f where f.deployment_id = d.id)) as "startTag",
+      has_active_run(d.id) as "isBusy",
       c.last_ms as "lastMs", c.next_ms as "nextMs", c.waits_ms as "waitsMs", c.wake_state as "wakeState"
     from trigger_cursor c join deployment d on d.id = c.deployment_id
       join deployment_version v on v.deployment_id = d.id and v.n = d.version
@@ -35,12 +35,11 @@ const cursors = (where: Prisma.Sql, limit: number) => Prisma.sql`
   ) as found) as cursors`
 
 /**
- * A subquery that counts the scheduled runs that need workers, for the concurrency limit. Settling runs are excluded because they wait for
+ * Counts the scheduled runs that need workers, for the concurrency limit. Settling runs are excluded because they wait for
  * their chain, which may be down for hours. Runs started by messages are excluded because the limit does not apply to them, and a flood of
  * them must not starve schedules.
  */
-const activeRunCount = Prisma.sql`(select count(*) from run r join trigger_cursor c on c.deployment_id = r.deployment_id
-  where r.ended_ms is null and r.status in ('due', 'observing', 'attesting') and c.next_ms is not null)`
+const activeRunCount = Prisma.sql`count_scheduled_runs()`
 
 /** Implements `ScheduleStore` in Postgres. */
 export function createScheduleStore(db: Database): ScheduleStore {
