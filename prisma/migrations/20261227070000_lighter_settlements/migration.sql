@@ -1,5 +1,5 @@
 -- A settlement no longer stores a third copy of its calldata, which had to be compressed and moved to the TOAST table.
-CREATE OR REPLACE FUNCTION public.reserve_nonces(chain_id text, account_address text, first integer, calls jsonb)
+CREATE OR REPLACE FUNCTION reserve_nonces(chain_id text, account_address text, first integer, calls jsonb)
  RETURNS jsonb
  LANGUAGE plpgsql
 AS $function$
@@ -59,7 +59,7 @@ EXCEPTION WHEN SQLSTATE 'PH001' THEN
   RETURN jsonb_build_object('taken', place);
 END $function$;
 
-CREATE OR REPLACE FUNCTION public.run_bytes(run_key text)
+CREATE OR REPLACE FUNCTION run_bytes(run_key text)
  RETURNS bigint
  LANGUAGE plpgsql
  STABLE
@@ -81,7 +81,7 @@ BEGIN
       FROM "settlement" s WHERE s."run_id" = run_key) AS sizes);
 END $function$;
 
-CREATE OR REPLACE FUNCTION public.recount_write()
+CREATE OR REPLACE FUNCTION recount_write()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
