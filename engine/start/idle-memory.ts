@@ -48,7 +48,8 @@ export function releaseMemoryWhenIdle(idleWork: 'polling' | 'waiting' = 'polling
     activeMs = heap.activeMs()
     if (++checks < MIN_CHECKS_BETWEEN_COLLECTIONS || !isIdle || heap.sizeBytes() - collectedBytes < MIN_GROWTH_BYTES) return
     checks = 0
-    await heap.collect()
+    // Node can forbid the inspector. The thread then keeps its memory, which is no reason to crash.
+    await heap.collect().catch(() => {})
     collectedBytes = heap.sizeBytes()
   }, CHECK_INTERVAL_MS).unref()
 }

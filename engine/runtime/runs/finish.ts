@@ -120,8 +120,8 @@ async function finishEffects(world: RuntimeWorld, loaded: LoadedRun, outcome: Ta
 }
 
 /**
- * Ends a run without reports in the write that stores `change`. `effects` are all of its effects as that change leaves them. Returns false,
- * without writing, if one is pending or another process has advanced the run.
+ * Ends a run without reports in the write that stores `change`. `effects` are all of its effects as that change leaves them. Returns false
+ * if one is pending, or if another process has advanced the run or stored the effect’s result.
  */
 export async function finishByEffects(
   world: RuntimeWorld,
