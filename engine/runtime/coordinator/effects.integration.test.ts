@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import * as z from 'zod'
 import { bricks } from '../../../bricks'
 import { type Loopback, startLoopback } from '../../adapters/http/loopback.fixture'
+import { connect } from '../../adapters/prisma/connect'
 import { createStore } from '../../adapters/prisma/store'
 import { catalogueOf } from '../../compile/resolve'
 import { verifyEvidence } from '../../dry-run/verify-evidence'
@@ -147,6 +148,11 @@ test('a workflow that only tells is deployed without a target, ends as settled, 
   expect(ended).toMatchObject({ status: 'settled', reason: `Sent to ${hook.host}.` })
   expect(settlements).toEqual([])
   expect(foldRun(events).status).toMatchObject({ kind: 'ended', end: 'settled', settlements: [] })
+  // The result of its only effect and its end are stored in one transaction.
+  const db = await connect(installation.settings.databaseUrl)
+  const { rows } = await db.query("select xmin::text from event where run_id = $1 and type in ('effect.done', 'run.ended')", [run])
+  await db.end()
+  expect(rows).toEqual([rows[0], rows[0]])
   const evidence = await engine.getEvidence(run)
   expect((await verifyEvidence(JSON.parse(JSON.stringify(evidence)), catalogueOf(bricks))).checks.filter(({ ok }) => !ok)).toEqual([])
 })
