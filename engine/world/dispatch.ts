@@ -6,7 +6,7 @@ export type TemporalProblemCode = 'temporal_unreachable' | 'temporal_denied' | '
 
 /** What an engine knows about its task queue. */
 export interface TaskQueueStatus {
-  /** The id of the queue’s namespace, which is the same whatever address an engine uses. Null while the server cannot be used. */
+  /** The id of the queue’s namespace, which is the same whatever address an engine uses. Null while there is a problem. */
   id: string | null
   problem: TemporalProblemCode | null
 }
@@ -43,13 +43,25 @@ export interface FinishedRun {
   workerMs?: number | undefined
 }
 
-/** The database session of an engine that gets its runs from a task queue. Its locks and its status end when the process dies. */
+/** The worker time that a run has used, which the fair queue charges to its deployment. */
+export interface Charge {
+  run: Hex
+  deployment: Hex
+  workerMs: number
+}
+
+/**
+ * The database session of an engine that gets its runs from a task queue. It counts as a running engine, and its locks and its status end
+ * when the process dies.
+ */
 export interface DispatchSession {
   /** Publishes this engine’s status for `dispatchers`, and keeps the session alive. It must be called every few seconds. */
   announce(status: TaskQueueStatus): Promise<void>
   /** Tries to become or stay the leader of a task queue, and returns whether this engine is. Null resigns. */
   lead(queue: string | null): Promise<boolean>
-  /** Locks those of the runs that no other engine is working on. Of the locked ones, `due` have work to do and `idle` have none. */
+  /** Returns up to `limit` due runs in the order of `Claims.take`, but leaves them unlocked. It omits `skip` and all locked runs. */
+  pick(limit: number, nowMs: number, skip: readonly Hex[], charges: readonly Charge[]): Promise<RunRecord[]>
+  /** Locks those of the runs that no other engine, on any dispatcher, is working on. Of the locked ones, `due` have work to do and `idle` have none. */
   lock(runs: readonly Hex[], nowMs: number): Promise<{ due: RunRecord[]; idle: Hex[] }>
   /** Unlocks runs, and tells the leader. */
   unlock(runs: readonly FinishedRun[]): Promise<void>

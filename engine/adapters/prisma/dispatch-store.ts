@@ -25,26 +25,25 @@ function statusOf(name: string): TaskQueueStatus {
   return { id: id === '-' ? null : id, problem: problemSchema.safeParse(problem).data ?? null }
 }
 
-const ADVISORY_LOCKS = `select (classid::bigint << 32) | objid::bigint as key from pg_locks where locktype = 'advisory' and granted
-  and objsubid = 1 and database = (select oid from pg_database where datname = current_database())`
+const ADVISORY_LOCKS = `select (classid::bigint << 32) | objid::bigint as key, pid from pg_locks where locktype = 'advisory'
+  and granted and objsubid = 1 and database = (select oid from pg_database where datname = current_database())`
 
-// The seed 2 keeps these locks apart from the claims of `take_runs`, which the leader holds on the same runs.
-const RUN_LOCK = 'hashtextextended(id, 2)'
+/** The lock that `take_runs` claims a run with, so that engines on different dispatchers never work on the same run. */
+const RUN_LOCK = 'hashtextextended(id, 1)'
 
 /** Implements `DispatchStore` in Postgres. */
 export function createDispatchStore(databaseUrl: string, sql: Sql): DispatchStore {
   return {
     openDispatchSession: (onFinished) => openDispatchSession(databaseUrl, onFinished),
     async dispatchers() {
-      const [row] = await sql.ask<{ engines: number; names: string[] }>(
+      const engines = await sql.ask<{ name: string | null }>(
         'dispatchers',
-        `select (select count(*)::int from (${ADVISORY_LOCKS}) as locks where key = ${ENGINE_LOCK}) as engines,
-          array(select application_name from pg_stat_activity
-            where datname = current_database() and starts_with(application_name, '${NAME_PREFIX} ')) as names`,
+        `select application_name as name from (${ADVISORY_LOCKS}) as locks left join pg_stat_activity using (pid)
+          where key = ${ENGINE_LOCK}`,
         [],
       )
-      const temporal = row?.names.map(statusOf) ?? []
-      return { builtIn: Math.max((row?.engines ?? 0) - temporal.length, 0), temporal }
+      const temporal = engines.flatMap(({ name }) => (name?.startsWith(`${NAME_PREFIX} `) ? statusOf(name) : []))
+      return { builtIn: engines.length - temporal.length, temporal }
     },
   }
 }
@@ -52,8 +51,9 @@ export function createDispatchStore(databaseUrl: string, sql: Sql): DispatchStor
 /** A connection, and the state that ends with it. */
 interface Connection {
   client: Client
-  name?: string
+  name: string
   leads?: string | undefined
+  lockedRuns: Set<Hex>
   queriedMs: number
 }
 
@@ -61,6 +61,7 @@ function openDispatchSession(databaseUrl: string, onFinished: (run: FinishedRun)
   let current: Connection | undefined
   let previous: Promise<unknown> = Promise.resolve()
   let isClosed = false
+  let name = nameOf({ id: null, problem: null })
 
   async function open(): Promise<Connection> {
     if (isClosed) throw new Error('The dispatcher’s database session is closed.')
@@ -73,7 +74,13 @@ function openDispatchSession(databaseUrl: string, onFinished: (run: FinishedRun)
     client.once('end', () => {
       if (current?.client === client) current = undefined
     })
-    return { client, queriedMs: performance.now() }
+    try {
+      await client.query(`select set_config('application_name', $1, false), pg_advisory_lock_shared(${ENGINE_LOCK})`, [name])
+    } catch (error) {
+      await client.end().catch(() => {})
+      throw error
+    }
+    return { client, name, lockedRuns: new Set(), queriedMs: performance.now() }
   }
 
   /** Runs one piece of work at a time. After an error it is unknown which locks are held, so the connection is replaced. */
@@ -93,19 +100,20 @@ function openDispatchSession(databaseUrl: string, onFinished: (run: FinishedRun)
     return result
   }
 
-  async function query<Row extends object>(connection: Connection, name: string, text: string, ...values: unknown[]): Promise<Row[]> {
+  async function query<Row extends object>(connection: Connection, key: string, text: string, ...values: unknown[]): Promise<Row[]> {
     connection.queriedMs = performance.now()
-    return (await connection.client.query<Row>({ name, text, values, types: bigints })).rows
+    return (await connection.client.query<Row>({ name: key, text, values, types: bigints })).rows
   }
 
   return {
-    announce: (status) =>
-      inTurn(async (connection) => {
-        const name = nameOf(status)
+    announce(status) {
+      name = nameOf(status)
+      return inTurn(async (connection) => {
         if (name === connection.name && performance.now() - connection.queriedMs < KEEP_ALIVE_MS) return
-        await query(connection, 'announce', `select set_config('application_name', $1, false)`, name)
         connection.name = name
-      }),
+        await query(connection, 'announce', `select set_config('application_name', $1, false)`, name)
+      })
+    },
     lead: (queue) =>
       inTurn(async (connection) => {
         const lock = queue === null ? undefined : `dispatch ${queue}`
@@ -121,10 +129,20 @@ function openDispatchSession(databaseUrl: string, onFinished: (run: FinishedRun)
         connection.leads = lock
         return true
       }),
+    pick: (limit, nowMs, skip, charges) =>
+      inTurn(async (connection) => {
+        const text = `select ${RUN_COLUMNS} from take_runs($1, $2, $3, $4::jsonb) where pg_advisory_unlock(${RUN_LOCK})`
+        // A session can take its own lock again, so `take_runs` would not notice the runs that this engine is working on.
+        const held = [...new Set([...skip, ...connection.lockedRuns])]
+        // Without the run’s id, `take_runs` only records the time and unlocks nothing.
+        const done = JSON.stringify(charges.map(({ deployment, workerMs }) => ({ deployment, workerMs })))
+        return (await query<Run>(connection, 'pick_runs', text, limit, nowMs, held, done)).map(toRun)
+      }),
     lock: (runs, nowMs) =>
       inTurn(async (connection) => {
         const lock = `select id from unnest($1::text[]) as id where pg_try_advisory_lock(${RUN_LOCK})`
         const locked = (await query<{ id: Hex }>(connection, 'lock_runs', lock, runs)).map(({ id }) => id)
+        for (const run of locked) connection.lockedRuns.add(run)
         // A second statement, so that it sees the last write of the engine that held the lock before. As in `take_runs`, a time more than
         // ten minutes ahead was written by a wrong clock, and counts as due.
         const read = `select ${RUN_COLUMNS} from run where id = any($1::text[])
@@ -138,10 +156,11 @@ function openDispatchSession(databaseUrl: string, onFinished: (run: FinishedRun)
           from unnest($1::text[], $2::float8[]) as finished(id, worker_ms)`
         const [ids, times] = [runs.map(({ run }) => run), runs.map(({ workerMs }) => workerMs ?? null)]
         await query(connection, 'unlock_runs', text, ids, times)
+        for (const run of ids) connection.lockedRuns.delete(run)
       }),
     locked: (runs) =>
       inTurn(async (connection) => {
-        const text = `select id from unnest($1::text[]) as id where ${RUN_LOCK} in (${ADVISORY_LOCKS})`
+        const text = `select id from unnest($1::text[]) as id where ${RUN_LOCK} in (select key from (${ADVISORY_LOCKS}) as locks)`
         return new Set((await query<{ id: Hex }>(connection, 'locked_runs', text, runs)).map(({ id }) => id))
       }),
     async close() {

@@ -1,5 +1,5 @@
 import { quorumOfTerms } from '../../deploy/terms'
-import type { Claims, OpenTaskQueue, RunRecord, TaskQueue } from '../../world'
+import type { OpenTaskQueue, RunRecord, TaskQueue } from '../../world'
 import { type RunQueue, startRunQueue } from '../coordinator/run-queue'
 import { loadVersion } from '../runs/load'
 import type { RuntimeWorld } from '../world'
@@ -22,14 +22,11 @@ export async function startDispatcher(world: RuntimeWorld, openTaskQueue?: OpenT
   let queue: TaskQueue | undefined
   let leader: Leader | undefined
   let runQueue: RunQueue | undefined
-  let claims: Claims
   const session = store.openDispatchSession((run) => leader?.onFinished(run))
   const tasks = createTaskClaims({ clock, session, allow: (count) => queue?.allow(count), wake: () => runQueue?.kick() })
   try {
     queue = await openTaskQueue(tasks.receive)
-    // An engine that has joined without a status counts as a built-in one.
     await session.announce(queue.status())
-    claims = await store.join()
   } catch (error) {
     await Promise.allSettled([queue?.close(), session.close()])
     throw error
@@ -39,7 +36,7 @@ export async function startDispatcher(world: RuntimeWorld, openTaskQueue?: OpenT
     const { terms } = await loadVersion(world, deploymentId, version)
     return { stakePha: terms.stakePha, members: quorumOfTerms(terms).n }
   }
-  leader = startLeader({ clock, claims, session, queue, shareOf, log })
+  leader = startLeader({ clock, session, queue, shareOf, log })
   runQueue = startRunQueue(world, tasks)
 
   return {
@@ -54,7 +51,7 @@ export async function startDispatcher(world: RuntimeWorld, openTaskQueue?: OpenT
       tasks.drain()
       await runQueue.stop()
       await leader.stop()
-      await Promise.all([claims.close().finally(session.close), queue.close()])
+      await Promise.all([session.close(), queue.close()])
     },
   }
 }

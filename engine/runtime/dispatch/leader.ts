@@ -1,8 +1,9 @@
-// One engine at a time is the leader of a task queue. It claims due runs with the built-in `Claims` and adds a task for each. So the
-// database still decides which runs are due, keeps the fair queue’s tags that schedules read, and holds the backlog.
+// One engine at a time is the leader of a task queue. It picks due runs as the built-in dispatcher does, and adds a task for each. So the
+// database still decides which runs are due, keeps the fair queue’s tags that schedules read, and holds the backlog. The leader locks no
+// run: only the engine that works on one does, so a change of leader does not disturb runs in progress.
 
 import type { Hex } from 'viem'
-import type { Claims, Clock, DispatchSession, FinishedRun, RunRecord, RunTask, TaskQueue } from '../../world'
+import type { Charge, Clock, DispatchSession, FinishedRun, RunRecord, RunTask, TaskQueue } from '../../world'
 import { startPollLoop } from '../async/poll-loop'
 import { createTaskRanking, type Share } from './task-ranking'
 
@@ -18,10 +19,8 @@ const BATCHING_THRESHOLD = 4
 /** A task that no engine has started after this long is added again, in case the task queue has lost it. */
 const ADD_AGAIN_AFTER_MS = 10_000
 const RETRY_ADD_AFTER_MS = 1_000
-/** How often an engine that does not lead uses its claims’ session, which Postgres would otherwise close. */
-const KEEP_ALIVE_MS = 3_000
 
-/** A run that this engine has claimed for the task queue. */
+/** A run that this engine has picked for the task queue. */
 interface Handover {
   task: RunTask
   members: number
@@ -33,7 +32,6 @@ interface Handover {
 
 export interface LeaderOptions {
   clock: Clock
-  claims: Claims
   session: DispatchSession
   queue: Pick<TaskQueue, 'status' | 'add'>
   shareOf(run: RunRecord): Promise<Share>
@@ -50,41 +48,31 @@ export interface Leader {
   stop(): Promise<void>
 }
 
-export function startLeader({ clock, claims, session, queue, shareOf, log }: LeaderOptions): Leader {
+export function startLeader({ clock, session, queue, shareOf, log }: LeaderOptions): Leader {
   const handovers = new Map<Hex, Handover>()
   const ranking = createTaskRanking()
   let isLeading = false
   let hasResigned = false
-  let hasReleases = false
-  let [polledMs, checkedMs, claimedMs] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY]
+  let charges: Charge[] = []
+  let polledMs = Number.NEGATIVE_INFINITY
+  let checkedMs = Number.NEGATIVE_INFINITY
 
   const queued = () => [...handovers.values()].filter(({ isStarted }) => !isStarted)
 
-  /** Gives up a run’s claim. If the run still has work to do, or gets some later, it is claimed again like any other. */
-  function release({ run, workerMs }: FinishedRun) {
-    const handover = handovers.get(run)
-    if (!handover) return
-    const { deployment } = handover.task
-    handovers.delete(run)
-    hasReleases = true
-    claims.leave(run, workerMs === undefined ? undefined : { deployment, workerMs })
-    if (workerMs !== undefined) ranking.record(deployment, workerMs, handover.members, clock.nowMs())
-  }
-
-  /** Notes which runs engines have started, and releases those whose engine has died. A former leader keeps only the runs in progress. */
+  /** Notes which runs engines have started. A run whose engine has died is forgotten, so that it is picked again. */
   async function checkProgress() {
     checkedMs = clock.monotonicMs()
     const locked = await session.locked([...handovers.keys()])
     for (const [run, handover] of handovers) {
       if (locked.has(run)) handover.isStarted = true
-      else if (handover.isStarted || !isLeading) release({ run })
+      else if (handover.isStarted) handovers.delete(run)
     }
   }
 
-  async function claim(limit: number): Promise<number> {
-    hasReleases = false
-    claimedMs = clock.monotonicMs()
-    const runs = await claims.take(limit, clock.nowMs())
+  async function pick(limit: number): Promise<number> {
+    const charged = charges
+    charges = []
+    const runs = await session.pick(limit, clock.nowMs(), [...handovers.keys()], charged)
     for (const run of runs) {
       // The engine that gets the run reports why its terms cannot be loaded.
       const share = await shareOf(run).catch((): Share => ({ stakePha: 100, members: 1 }))
@@ -92,7 +80,7 @@ export function startLeader({ clock, claims, session, queue, shareOf, log }: Lea
         task: ranking.taskOf(run, share, clock.nowMs()),
         members: share.members,
         isStarted: false,
-        addAtMs: claimedMs,
+        addAtMs: clock.monotonicMs(),
       })
     }
     return runs.length
@@ -114,25 +102,35 @@ export function startLeader({ clock, claims, session, queue, shareOf, log }: Lea
     const status = queue.status()
     await session.announce(status)
     isLeading = await session.lead(hasResigned ? null : status.id)
+    if (!isLeading) {
+      handovers.clear()
+      return POLL_INTERVAL_MS
+    }
     const isCheckDue = polledMs - checkedMs >= POLL_INTERVAL_MS || queued().length > MAX_QUEUED - BATCH_SIZE
     if (handovers.size > 0 && isCheckDue) await checkProgress()
 
-    const limit = isLeading ? Math.min(MAX_QUEUED - queued().length, BATCH_SIZE) : 0
-    const claimed = limit > 0 || hasReleases || polledMs - claimedMs >= KEEP_ALIVE_MS ? await claim(limit) : 0
-    if (!isLeading) return POLL_INTERVAL_MS
+    const limit = Math.min(MAX_QUEUED - queued().length, BATCH_SIZE)
+    const picked = limit > 0 ? await pick(limit) : 0
     const toAdd = queued().filter(({ addAtMs }) => addAtMs <= clock.monotonicMs())
     await Promise.all(toAdd.slice(0, BATCH_SIZE).map(add))
-    if (claimed === BATCH_SIZE || toAdd.length > BATCH_SIZE) return 0
-    return claimed === limit ? FULL_POLL_INTERVAL_MS : POLL_INTERVAL_MS
+    if (picked === BATCH_SIZE || toAdd.length > BATCH_SIZE) return 0
+    return picked === limit ? FULL_POLL_INTERVAL_MS : POLL_INTERVAL_MS
   })
 
   return {
     kick() {
       if (isLeading) loop.kick()
     },
-    onFinished(finished) {
-      if (!handovers.has(finished.run)) return
-      release(finished)
+    onFinished({ run, workerMs }) {
+      const handover = handovers.get(run)
+      if (!handover) return
+      // If the run still has work to do, or gets some later, it is picked again like any other.
+      handovers.delete(run)
+      if (workerMs !== undefined) {
+        const { deployment } = handover.task
+        charges.push({ run, deployment, workerMs })
+        ranking.record(deployment, workerMs, handover.members, clock.nowMs())
+      }
       loop.kick()
     },
     resign() {
