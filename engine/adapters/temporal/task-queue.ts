@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Hex, isHash } from 'viem'
-import type { TaskQueue, TemporalProblemCode } from '../../world/dispatch'
+import type { RunTask, TaskQueue, TemporalProblemCode } from '../../world/dispatch'
 import { classifyError } from './classify-error'
 import { connectionOptionsOf } from './connection-options'
 import { loadSdk } from './load-sdk'
-import { createPollGate } from './poll-gate'
+import { createPollGate, type PollGate } from './poll-gate'
 import type { Client, Connection, FixedSlots, Sdk, Worker } from './sdk'
 import type { TemporalSettings } from './settings'
 
@@ -16,8 +16,10 @@ const HEARTBEAT_TIMEOUT_MS = 5_000
 const MAX_TASK_MS = 3_600_000
 const CALL_TIMEOUT_MS = 5_000
 const PROBE_INTERVAL_MS = 2_000
-/** Temporal counts as unusable once it has rejected every new task for this long, even if it answers the probe. */
+/** Temporal counts as unusable once it has rejected every new task for this long, even if it describes the namespace. */
 const MAX_REJECTING_MS = 5_000
+/** A task that no engine acts on. It tests whether a server that has rejected tasks accepts them again. */
+const TEST_TASK: RunTask = { id: 'test', run: '0x', deployment: '0x00', weight: 1, isUrgent: false }
 const MAX_OPEN_POLLS = 4
 /** Temporal’s priorities range from 1, the highest, to 5. */
 const [URGENT_PRIORITY, NORMAL_PRIORITY] = [2, 3]
@@ -70,14 +72,14 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
   const { namespace } = settings
   const options = connectionOptionsOf(settings)
   const sdk = installSdk()
-  const gate = createPollGate()
+  let room = 0
   const draining = new AbortController()
   let connecting: Promise<Connection> | undefined
   let connected: { connection: Connection; client: Client } | undefined
-  let running: { worker: Worker; ended: Promise<void> } | undefined
+  let running: { worker: Worker; gate: PollGate; ended: Promise<void> } | undefined
   let namespaceId: string | null = null
   let problem: Problem | undefined
-  let rejecting: { problem: Problem; sinceMs: number; lastMs: number } | undefined
+  let rejectingSinceMs: number | undefined
   // During an outage the SDK logs every retry, which adds nothing to the problem that was reported.
   logSdkError = (message) => void (problem || log(`Temporal’s SDK: ${message}`))
 
@@ -92,6 +94,8 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
   }
 
   async function startWorker(connection: Connection) {
+    // A worker that has failed may not have released its slots, so each has its own gate.
+    const gate = createPollGate()
     const worker = await sdk.worker.Worker.create({
       connection,
       namespace,
@@ -114,12 +118,37 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
       .finally(() => {
         running = undefined
       })
-    running = { worker, ended }
+    running = { worker, gate, ended }
+    gate.allow(room)
     if (draining.signal.aborted) stopPolling()
   }
 
   function stopPolling() {
     if (running?.worker.getState() === 'RUNNING') running.worker.shutdown()
+  }
+
+  async function add({ id, run, deployment, weight, isUrgent }: RunTask) {
+    if (!connected) throw new Error('Temporal is not connected.')
+    const { connection, client } = connected
+    try {
+      await call(connection, () =>
+        client.activity.start(ACTIVITY, {
+          id,
+          taskQueue: name,
+          args: [run],
+          idConflictPolicy: 'USE_EXISTING',
+          heartbeatTimeout: HEARTBEAT_TIMEOUT_MS,
+          startToCloseTimeout: MAX_TASK_MS,
+          retry: { initialInterval: 200, maximumInterval: 2_000 },
+          // A fairness key has at most 64 bytes, which leaves no room for the prefix 0x.
+          priority: { priorityKey: isUrgent ? URGENT_PRIORITY : NORMAL_PRIORITY, fairnessKey: deployment.slice(2), fairnessWeight: weight },
+        }),
+      )
+      rejectingSinceMs = undefined
+    } catch (error) {
+      rejectingSinceMs ??= performance.now()
+      throw error
+    }
   }
 
   /** Connects and starts the worker if necessary, and checks the namespace. Once connected, the SDK reconnects by itself. */
@@ -133,6 +162,7 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
     const { namespaceInfo } = await call(connection, () => connection.workflowService.describeNamespace({ namespace }))
     if (!namespaceInfo?.capabilities?.standaloneActivities)
       throw Object.assign(new Error('The namespace does not offer standalone activities'), { code: 12 })
+    if (performance.now() - (rejectingSinceMs ?? Number.POSITIVE_INFINITY) >= MAX_REJECTING_MS) await add(TEST_TASK)
     if (!running && !draining.signal.aborted) await startWorker(connection)
     return namespaceInfo.id || namespace
   }
@@ -141,8 +171,7 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
     const previous = problem
     try {
       namespaceId = await probe()
-      if (rejecting && performance.now() - rejecting.lastMs > 2 * MAX_REJECTING_MS) rejecting = undefined
-      problem = rejecting && rejecting.lastMs - rejecting.sinceMs >= MAX_REJECTING_MS ? rejecting.problem : undefined
+      problem = undefined
     } catch (error) {
       namespaceId = null
       problem = classifyError(error)
@@ -169,35 +198,11 @@ export async function openTemporalQueue({ settings, name, onTask, onProblem, log
 
   return {
     status: () => ({ id: namespaceId, problem: problem?.code ?? null }),
-    async add({ id, run, deployment, weight, isUrgent }) {
-      if (!connected) throw new Error('Temporal is not connected.')
-      const { connection, client } = connected
-      try {
-        await call(connection, () =>
-          client.activity.start(ACTIVITY, {
-            id,
-            taskQueue: name,
-            args: [run],
-            idConflictPolicy: 'USE_EXISTING',
-            heartbeatTimeout: HEARTBEAT_TIMEOUT_MS,
-            startToCloseTimeout: MAX_TASK_MS,
-            retry: { initialInterval: 200, maximumInterval: 2_000 },
-            // A fairness key has at most 64 bytes, which leaves no room for the prefix 0x.
-            priority: {
-              priorityKey: isUrgent ? URGENT_PRIORITY : NORMAL_PRIORITY,
-              fairnessKey: deployment.slice(2),
-              fairnessWeight: weight,
-            },
-          }),
-        )
-        rejecting = undefined
-      } catch (error) {
-        const nowMs = performance.now()
-        rejecting = { problem: classifyError(error), sinceMs: rejecting?.sinceMs ?? nowMs, lastMs: nowMs }
-        throw error
-      }
+    add,
+    allow(count) {
+      room = count
+      running?.gate.allow(count)
     },
-    allow: gate.allow,
     drain,
     async close() {
       drain()
