@@ -14,9 +14,9 @@ function findPinnedPackage(folder: string): string | undefined {
   return path.dirname(folder) === folder ? undefined : findPinnedPackage(path.dirname(folder))
 }
 
-function resolves(require: NodeJS.Require, name: string): boolean {
+function resolves(load: NodeJS.Require, name: string): boolean {
   try {
-    require.resolve(name)
+    load.resolve(name)
     return true
   } catch {
     return false
@@ -36,18 +36,19 @@ export function loadSdk(from: string = import.meta.filename): Sdk {
   const fault = (problem: string, cause?: unknown) =>
     new Fault('temporal_sdk_missing', `TEMPORAL_ADDRESS is set, but Temporal’s SDK ${problem}.`, { remedy, cause })
 
-  const require = [...(pinned ? [pinned] : []), from]
+  // Not named `require`, which bundlers and import checks would take for a dependency.
+  const load = [...(pinned ? [pinned] : []), from]
     .map((file) => createRequire(file))
     .find((candidate) => PACKAGES.every((name) => resolves(candidate, name)))
-  if (!require) throw fault('is not installed')
-  const versions = PACKAGES.map((name) => String(require(`${name}/package.json`).version))
+  if (!load) throw fault('is not installed')
+  const versions = PACKAGES.map((name) => String(load(`${name}/package.json`).version))
   const [major, minor = 0] = versions[0]?.split('.').map(Number) ?? []
   if (new Set(versions).size > 1) throw fault(`has different versions of ${PACKAGES.join(' and ')}: ${versions.join(' and ')}`)
   if (major !== 1 || minor < MIN_MINOR_VERSION)
     throw fault(`has version ${versions[0]}, and 1.${MIN_MINOR_VERSION} or a later 1.x is needed`)
   try {
-    const activity = createRequire(require.resolve('@temporalio/worker'))('@temporalio/activity')
-    return { worker: require('@temporalio/worker'), client: require('@temporalio/client'), activity }
+    const activity = createRequire(load.resolve('@temporalio/worker'))('@temporalio/activity')
+    return { worker: load('@temporalio/worker'), client: load('@temporalio/client'), activity }
   } catch (cause) {
     throw fault(`cannot be loaded: ${Fault.from(cause).message.split('\n')[0]}`, cause)
   }
