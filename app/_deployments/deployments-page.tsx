@@ -5,6 +5,7 @@ import { routes } from '../_client/api'
 import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { GhostBricks } from '../_marks/ghost-bricks'
+import { DispatcherBanner } from '../_operator/dispatcher-banner'
 import type { DeploymentSummary } from '../_schemas'
 import { Button } from '../_ui/button'
 import { ButtonLink } from '../_ui/button-link'
@@ -46,6 +47,7 @@ export function DeploymentsPage() {
   return (
     <PageBody>
       <PageHeader title={texts.title} text={texts.lead} />
+      <DispatcherBanner />
       {!isEmpty && <ListToolbar filter={filter} onChange={change} counts={counts} chains={chains} />}
       <Queried
         query={query}

@@ -7,6 +7,7 @@ import { PageHeader } from '../_ui/page-header'
 import { Segmented } from '../_ui/segmented'
 import { Select } from '../_ui/select'
 import { TextInput } from '../_ui/text-input'
+import { DispatcherBanner } from './dispatcher-banner'
 import { ReasonsCard } from './reasons-card'
 import { operatorTexts as texts } from './texts'
 import { UsageCard } from './usage-card'
@@ -31,6 +32,7 @@ export function OperatorPage() {
   return (
     <PageBody>
       <PageHeader title={texts.title} text={texts.lead} />
+      <DispatcherBanner />
       <div className="flex flex-wrap items-center gap-2">
         <TextInput
           type="search"

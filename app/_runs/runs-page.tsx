@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { MoreButton } from '../_client/more-button'
 import { Queried } from '../_client/queried'
 import { GhostBricks } from '../_marks/ghost-bricks'
+import { DispatcherBanner } from '../_operator/dispatcher-banner'
 import type { RunStatus } from '../_schemas'
 import { Button } from '../_ui/button'
 import { ButtonLink } from '../_ui/button-link'
@@ -40,6 +41,7 @@ export function RunsPage() {
           </div>
         }
       />
+      <DispatcherBanner />
       <Queried
         query={query}
         failed={texts.failed}

@@ -110,6 +110,8 @@ export const healthSchema = z.object({
   nowMs: timeMs,
   database: part,
   engine: part.extend({ lastSeenMs: timeMs.nullable() }),
+  /** Absent unless an engine uses Temporal. `down` if an engine cannot use it, or if the engines disagree about the dispatcher. */
+  dispatcher: part.optional(),
   chains: z.array(part.extend({ id: evmChainId, name: z.string() })),
   /** Absent if no Substrate chain is writable or stalled. */
   substrateChains: z.array(part.extend({ id: substrateChainId, name: z.string() })).optional(),

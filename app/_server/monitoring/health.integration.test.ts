@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Health } from '@/app/_schemas'
 import { GET as getHealth } from '@/app/api/v1/health/route'
 import { connect } from '@/engine/adapters/prisma/connect'
+import { createStore } from '@/engine/adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '@/engine/adapters/prisma/test-database'
 import { closeInstallation } from '../installation'
 import { ask } from '../test-api'
@@ -91,6 +92,24 @@ test('a database that has no room to write says so, and works again once it has'
   await admin.query('drop event trigger full_disk')
   await admin.end()
   await expect.poll(async () => (await healthSoon()).database.state).toBe('up')
+})
+
+test('the dispatcher is reported while an engine uses Temporal', async () => {
+  expect((await healthSoon()).dispatcher).toBeUndefined()
+  const store = createStore(database.url)
+  const session = store.openDispatchSession(() => {})
+  try {
+    await session.announce({ id: null, problem: 'temporal_no_namespace' })
+    expect((await healthSoon()).dispatcher).toEqual({
+      state: 'down',
+      problem: 'Temporal does not have the namespace.',
+      remedy: expect.stringContaining('TEMPORAL_NAMESPACE'),
+    })
+    await session.announce({ id: 'namespace', problem: null })
+    expect((await healthSoon()).dispatcher).toEqual({ state: 'up', problem: null, remedy: null })
+  } finally {
+    await Promise.all([session.close(), store.close()])
+  }
 })
 
 test('a database that may only be read says so', async () => {

@@ -11,23 +11,24 @@ type Part = Health['database']
 const UP: Part = { state: 'up', problem: null, remedy: null }
 const down = (problem: string, remedy: string): Part => ({ state: 'down', problem, remedy })
 
-/** Says which parts work. It answers in every case, within seconds: that is what it is for. */
+/** Reports the status of each component. It never fails, and responds within seconds even if a component hangs. */
 export async function getHealth(): Promise<Health> {
   const base = { version: packageJson.version, nowMs: Date.now(), local: isLocal() }
   try {
     const [seen, room] = await Promise.all([installation().health(), roomIn(installation().settings.phatDir)])
-    const { databaseProblem: trouble, instance } = seen
-    const database = trouble
-      ? down(trouble.problem, trouble.remedy)
+    const { databaseProblem, instance } = seen
+    const database = databaseProblem
+      ? down(databaseProblem.problem, databaseProblem.remedy)
       : seen.database
         ? UP
         : down('The database is not responding.', 'Check the log of phat start, or the server that DATABASE_URL names.')
     const engine = engineOf(seen)
+    const dispatcher = seen.dispatcher && dispatcherOf(seen.dispatcher.problem)
     const disk = diskOf(room)
     const allChains = chainsOf(seen)
     const chains = allChains.filter(({ id }) => familyOf(id) === 'evm')
     const substrateChains = allChains.filter(({ id }) => familyOf(id) === 'substrate')
-    const parts = [database, engine, disk, ...allChains]
+    const parts = [database, engine, dispatcher ?? UP, disk, ...allChains]
     const state = !seen.database ? 'down' : parts.every((part) => part.state === 'up') ? 'up' : 'degraded'
     return {
       ...base,
@@ -35,6 +36,7 @@ export async function getHealth(): Promise<Health> {
       instance,
       database,
       engine: { ...engine, lastSeenMs: null },
+      ...(dispatcher ? { dispatcher } : {}),
       chains,
       ...(substrateChains.length > 0 ? { substrateChains } : {}),
       disk,
@@ -67,6 +69,8 @@ function engineOf({ database, engines }: { database: boolean; engines: number })
         'Fix the database first. Runs that are due in the meantime start when it is back.',
       )
 }
+
+const dispatcherOf = (found: { problem: string; remedy: string } | null): Part => (found ? down(found.problem, found.remedy) : UP)
 
 const diskOf = ({ freeBytes, problem }: DiskRoom): Health['disk'] => ({
   ...(problem === null

@@ -46,7 +46,12 @@ const byStatus = (label: string, statuses: readonly string[], rows: readonly { s
   statuses.map((status) => [{ ...more, [label]: status }, rows.reduce((sum, row) => sum + (row.status === status ? row.count : 0), 0)])
 
 function ofParts({ health, relayers = [], room }: Seen): Metric[] {
-  const up = { database: health?.database && !health.databaseProblem, engine: health?.engines, disk: !room?.problem }
+  const up = {
+    database: health?.database && !health.databaseProblem,
+    engine: health?.engines,
+    disk: !room?.problem,
+    ...(health?.dispatcher ? { dispatcher: !health.dispatcher.problem } : {}),
+  }
   const balances = relayers.flatMap(({ chain, balanceWei }): Sample[] =>
     balanceWei === null ? [] : [[{ chain }, Number(balanceWei) / WEI_PER_COIN]],
   )

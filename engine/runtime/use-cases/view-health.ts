@@ -1,5 +1,6 @@
 import { Fault } from '../../../bricks/kit'
 import type { DatabaseProblem } from '../../world'
+import { type DispatcherProblem, findDispatcherProblem } from '../dispatch/problems'
 import { describeStall } from '../notices/describe-stall'
 import type { CaseWorld } from './world'
 
@@ -10,6 +11,8 @@ export interface HealthView {
   databaseProblem?: DatabaseProblem
   /** The number of live engine processes. It is read from the database, so it is 0 while the database is unreachable. */
   engines: number
+  /** Absent unless an engine uses Temporal. */
+  dispatcher?: { problem: DispatcherProblem | null }
   /** The installation’s id, or null before the engine’s first start. */
   instance: string | null
   /** The chains of both families that workflows can write to. */
@@ -27,9 +30,10 @@ export async function viewHealth({
   substrateChains,
 }: Pick<CaseWorld, 'store' | 'chains' | 'substrateChains'>): Promise<HealthView> {
   const writable = [...chains.values(), ...[...substrateChains.values()].filter(({ settings }) => settings.isWritable)]
-  const [databaseProblem, engines, instance, stalls, heads] = await Promise.all([
+  const [databaseProblem, engines, dispatchers, instance, stalls, heads] = await Promise.all([
     store.trouble(),
     withTimeout('The database', store.engines()).catch(() => null),
+    withTimeout('The database', store.dispatchers()).catch(() => null),
     withTimeout('The database', store.instance()).catch(() => null),
     withTimeout('The database', store.chainStalls()).catch(() => []),
     Promise.all(
@@ -47,6 +51,7 @@ export async function viewHealth({
     database: engines !== null && databaseProblem?.answers !== false,
     ...(databaseProblem === undefined ? {} : { databaseProblem: databaseProblem }),
     engines: engines ?? 0,
+    ...(dispatchers?.temporal.length ? { dispatcher: { problem: findDispatcherProblem(dispatchers) ?? null } } : {}),
     instance: instance?.id ?? null,
     chains: heads,
     stalls: stalls.map((stall) => ({ id: stall.chain, name: stall.name, ...describeStall(stall) })),
