@@ -4,6 +4,7 @@ import { decodeEventLog } from 'viem'
 import { afterEach, expect, test, vi } from 'vitest'
 import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
+import { DISPATCHERS, settingsFor } from './testing/dispatchers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
 import { type EngineChild, spawnEngine } from './testing/spawn-engine.fixture'
 import { defaultTimeouts } from './world'
@@ -66,46 +67,50 @@ const moments = [
   'settlement.final',
 ]
 
-test('runs whose engine is killed −9 after each of their steps in turn settle exactly once, without a nonce gap', {
-  timeout: 600_000,
-}, async () => {
-  installation = await openInstallation()
-  const { engine, settings, source, owner } = installation
-  // Its due times are a year apart; the cursor is set to the last one.
-  const graph = feedGraph(source.origin, {
-    brick: 'cron',
-    config: { expression: `0 0 ${yesterday.getUTCDate()} ${yesterday.getUTCMonth() + 1} *`, timeZone: 'UTC' },
-  })
-  // A busy machine takes minutes for so many starts, and the reports must outlast them.
-  const terms = { validityMs: 3_600_000 }
-  const before = await start(settings)
-  const scheduled = await deployGraph(installation, graph, 4, terms)
-  const deployment = await deployGraph(installation, feedGraph(source.origin), 4, terms)
-  before.kill('SIGKILL')
-  expect(await before.ended).toBe('SIGKILL')
-  const dueMs = await setDue(settings.databaseUrl, scheduled)
+test.each(DISPATCHERS)(
+  'runs whose engine is killed −9 after each of their steps in turn settle exactly once, without a nonce gap (%s)',
+  {
+    timeout: 600_000,
+  },
+  async (dispatcher) => {
+    installation = await openInstallation(await settingsFor(dispatcher))
+    const { engine, settings, source, owner } = installation
+    // Its due times are a year apart; the cursor is set to the last one.
+    const graph = feedGraph(source.origin, {
+      brick: 'cron',
+      config: { expression: `0 0 ${yesterday.getUTCDate()} ${yesterday.getUTCMonth() + 1} *`, timeZone: 'UTC' },
+    })
+    // A busy machine takes minutes for so many starts, and the reports must outlast them.
+    const terms = { validityMs: 3_600_000 }
+    const before = await start(settings)
+    const scheduled = await deployGraph(installation, graph, 4, terms)
+    const deployment = await deployGraph(installation, feedGraph(source.origin), 4, terms)
+    before.kill('SIGKILL')
+    expect(await before.ended).toBe('SIGKILL')
+    const dueMs = await setDue(settings.databaseUrl, scheduled)
 
-  expect(await (await start(settings, 'run.due')).ended).toBe('SIGKILL')
-  const [first] = await engine.listRuns({ deployment: scheduled, limit: 1 })
-  expect(first).toMatchObject({ status: 'due', dueMs, triggerKey: `cron:${dueMs}` })
-  const runs = [first?.id ?? '0x']
-  for (const moment of moments) {
-    runs.push(await pressRun(installation, deployment), await pressRun(installation, deployment))
-    expect({ moment, how: await endOf(await start(settings, moment)) }).toEqual({ moment, how: 'SIGKILL' })
-  }
-  await start(settings)
-  for (const run of runs) {
-    const { run: ended, settlements, events } = await untilEnded(engine, run)
-    expect(ended.status, ended.reason).toBe('settled')
-    expect(settlements).toHaveLength(1)
-    expect(events.map(({ seq }) => seq)).toEqual(events.map((_, index) => index + 1))
-    for (const type of ['committee.ready', 'agreement.reached', 'settlement.signed', 'run.ended'])
-      expect(events.filter((event) => event.type === type)).toHaveLength(1)
-  }
-  expect(await settledOnChain(installation)).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
-  await expectNoGap(installation)
-  expect(owner.nextNonce()).toBe(2 + 2 * moments.length)
-})
+    expect(await (await start(settings, 'run.due')).ended).toBe('SIGKILL')
+    const [first] = await engine.listRuns({ deployment: scheduled, limit: 1 })
+    expect(first).toMatchObject({ status: 'due', dueMs, triggerKey: `cron:${dueMs}` })
+    const runs = [first?.id ?? '0x']
+    for (const moment of moments) {
+      runs.push(await pressRun(installation, deployment), await pressRun(installation, deployment))
+      expect({ moment, how: await endOf(await start(settings, moment)) }).toEqual({ moment, how: 'SIGKILL' })
+    }
+    await start(settings)
+    for (const run of runs) {
+      const { run: ended, settlements, events } = await untilEnded(engine, run)
+      expect(ended.status, ended.reason).toBe('settled')
+      expect(settlements).toHaveLength(1)
+      expect(events.map(({ seq }) => seq)).toEqual(events.map((_, index) => index + 1))
+      for (const type of ['committee.ready', 'agreement.reached', 'settlement.signed', 'run.ended'])
+        expect(events.filter((event) => event.type === type)).toHaveLength(1)
+    }
+    expect(await settledOnChain(installation)).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
+    await expectNoGap(installation)
+    expect(owner.nextNonce()).toBe(2 + 2 * moments.length)
+  },
+)
 
 /** How a child ended, or that it lives on when its moment never came. */
 const endOf = ({ ended }: EngineChild) => Promise.race([ended, new Promise<string>((resolve) => setTimeout(resolve, 60_000, 'lives on'))])
@@ -123,73 +128,86 @@ async function setDue(databaseUrl: string, deployment: string): Promise<number> 
   return dueMs
 }
 
-test('three engines share runs, one dies in the middle, the chain loses its last seconds: each slot still settles once', {
-  timeout: 600_000,
-}, async () => {
-  installation = await openInstallation({ timeouts: { ...defaultTimeouts, observeMs: 15_000 } }, { saveChainEveryS: 1 })
-  const { engine, settings, source, anvil } = installation
-  const [doomed] = await Promise.all([start(settings), start(settings), start(settings)])
-  const deployment = await deployGraph(installation, feedGraph(source.origin), 4)
-  const runs: `0x${string}`[] = []
-  for (let i = 0; i < 12; i++) {
-    runs.push(await pressRun(installation, deployment))
-    if (i === 5) doomed?.kill('SIGKILL')
-  }
-  const port = anvil.port
-  const { stateFile } = installation
-  await new Promise((resolve) => setTimeout(resolve, 1_500))
-  // Anvil writes its state in place, so a kill may leave half of it.
-  const saved = await vi.waitFor(() => {
-    const text = readFileSync(stateFile, 'utf8')
-    JSON.parse(text)
-    return text
-  }, 30_000)
-  process.kill(anvil.pid, 'SIGKILL')
-  await anvil.exited
-  writeFileSync(stateFile, saved)
-  installation.anvil = await startAnvil({ port, stateFile, blockTimeSeconds: 1, mixedMining: true })
-  for (const run of runs) {
-    const { run: ended } = await untilEnded(engine, run, 90_000)
-    expect(ended.status, ended.reason).toBe('settled')
-  }
-  await expect.poll(() => settledOnChain(current()), { timeout: 20_000 }).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
-  await expectNoGap(current())
-})
+test.each(DISPATCHERS)(
+  'three engines share runs, one dies in the middle, the chain loses its last seconds: each slot still settles once (%s)',
+  {
+    timeout: 600_000,
+  },
+  async (dispatcher) => {
+    installation = await openInstallation(
+      { ...(await settingsFor(dispatcher)), timeouts: { ...defaultTimeouts, observeMs: 15_000 } },
+      { saveChainEveryS: 1 },
+    )
+    const { engine, settings, source, anvil } = installation
+    const [doomed] = await Promise.all([start(settings), start(settings), start(settings)])
+    const deployment = await deployGraph(installation, feedGraph(source.origin), 4)
+    const runs: `0x${string}`[] = []
+    for (let i = 0; i < 12; i++) {
+      runs.push(await pressRun(installation, deployment))
+      if (i === 5) doomed?.kill('SIGKILL')
+    }
+    const port = anvil.port
+    const { stateFile } = installation
+    await new Promise((resolve) => setTimeout(resolve, 1_500))
+    // Anvil writes its state in place, so a kill may leave half of it.
+    const saved = await vi.waitFor(() => {
+      const text = readFileSync(stateFile, 'utf8')
+      JSON.parse(text)
+      return text
+    }, 30_000)
+    process.kill(anvil.pid, 'SIGKILL')
+    await anvil.exited
+    writeFileSync(stateFile, saved)
+    installation.anvil = await startAnvil({ port, stateFile, blockTimeSeconds: 1, mixedMining: true })
+    for (const run of runs) {
+      const { run: ended } = await untilEnded(engine, run, 90_000)
+      expect(ended.status, ended.reason).toBe('settled')
+    }
+    await expect.poll(() => settledOnChain(current()), { timeout: 20_000 }).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
+    await expectNoGap(current())
+  },
+)
 
-test('an engine that stands still in the middle of runs and comes back settles none twice, and has no worker sign again', {
-  timeout: 300_000,
-}, async () => {
-  installation = await openInstallation()
-  const { engine, settings, source } = installation
-  const away = await start(settings)
-  const deployment = await deployGraph(installation, feedGraph(source.origin), 4, { validityMs: 3_600_000 })
-  const runs = [await pressRun(installation, deployment)]
-  await untilEnded(engine, runs[0] ?? '0x')
-  // One after the other, so that each is in another phase.
-  for (let i = 0; i < 12; i++) runs.push(await pressRun(installation, deployment))
-  await vi.waitUntil(() => source.asked.length > 4 * 8, { interval: 1, timeout: 60_000 })
-  away.kill('SIGSTOP')
-  installation.setPrice('1999.5')
+test.each(DISPATCHERS)(
+  'an engine that stands still in the middle of runs and comes back settles none twice, and has no worker sign again (%s)',
+  {
+    timeout: 300_000,
+  },
+  async (dispatcher) => {
+    installation = await openInstallation(await settingsFor(dispatcher))
+    const { engine, settings, source } = installation
+    const away = await start(settings)
+    const deployment = await deployGraph(installation, feedGraph(source.origin), 4, { validityMs: 3_600_000 })
+    const runs = [await pressRun(installation, deployment)]
+    await untilEnded(engine, runs[0] ?? '0x')
+    // One after the other, so that each is in another phase.
+    for (let i = 0; i < 12; i++) runs.push(await pressRun(installation, deployment))
+    await vi.waitUntil(() => source.asked.length > 4 * 8, { interval: 1, timeout: 60_000 })
+    away.kill('SIGSTOP')
+    installation.setPrice('1999.5')
 
-  const other = await start(settings)
-  const ends = () => Promise.all(runs.map((run) => untilEnded(engine, run, 120_000)))
-  const before = await ends()
-  other.kill('SIGKILL')
-  away.kill('SIGCONT')
-  const last = await pressRun(installation, deployment)
-  expect((await untilEnded(engine, last, 120_000)).run.status).toBe('settled')
-  away.kill('SIGTERM')
-  await away.ended
+    const other = await start(settings)
+    const ends = () => Promise.all(runs.map((run) => untilEnded(engine, run, 120_000)))
+    const before = await ends()
+    other.kill('SIGKILL')
+    away.kill('SIGCONT')
+    const last = await pressRun(installation, deployment)
+    expect((await untilEnded(engine, last, 120_000)).run.status).toBe('settled')
+    away.kill('SIGTERM')
+    await away.ended
 
-  expect((await ends()).map(({ run, events }) => [run.status, events])).toEqual(before.map(({ events }) => ['settled', events]))
-  expect(await settledOnChain(installation)).toEqual(new Map([...runs, last].map((run) => [`${run}/0`, 1])))
-  await expectNoGap(installation)
-  const client = new Client({ connectionString: settings.databaseUrl })
-  await client.connect()
-  const { rows } = await client.query('select distinct count(distinct digest)::int as digests from workers.attestation group by run, slot')
-  await client.end()
-  expect(rows).toEqual([{ digests: 1 }])
-})
+    expect((await ends()).map(({ run, events }) => [run.status, events])).toEqual(before.map(({ events }) => ['settled', events]))
+    expect(await settledOnChain(installation)).toEqual(new Map([...runs, last].map((run) => [`${run}/0`, 1])))
+    await expectNoGap(installation)
+    const client = new Client({ connectionString: settings.databaseUrl })
+    await client.connect()
+    const { rows } = await client.query(
+      'select distinct count(distinct digest)::int as digests from workers.attestation group by run, slot',
+    )
+    await client.end()
+    expect(rows).toEqual([{ digests: 1 }])
+  },
+)
 
 function current(): Installation {
   if (!installation) throw new Error('The installation is closed.')
