@@ -113,6 +113,8 @@ test('the run of an engine that dies is handed over again, ahead of new runs', a
   await clock.advance(1_100)
   await engine.die()
   await afterPolls(() => leader.added.map(({ isUrgent }) => isUrgent)).toEqual([false, true])
+  // The dead engine’s task stays open until its heartbeat times out.
+  expect(leader.added[1]?.id).not.toBe(leader.added[0]?.id)
 })
 
 test('a task that is delivered twice is worked on once, and one for a run that has ended not at all', async () => {

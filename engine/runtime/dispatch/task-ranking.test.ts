@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { RunRecord } from '../../world'
 import { createTaskRanking } from './task-ranking'
 
-const dueRun = (deploymentId: Hex) => ({ id: '0x01', deploymentId, status: 'due', lastSeq: 1, wakeMs: 1_000 }) as RunRecord
+const dueRun = (deploymentId: Hex) => ({ id: '0x01', deploymentId, status: 'due', wakeMs: 1_000 }) as RunRecord
 
 test('the weight is the stake divided by the usual worker time, which is estimated by committee size until it is known', () => {
   const ranking = createTaskRanking()

@@ -29,7 +29,7 @@ export function createTaskRanking(): TaskRanking {
   /** The usual time of one member, which is assumed for a deployment that has not run yet. */
   let memberMs: number | undefined
   return {
-    taskOf({ id, deploymentId, status, lastSeq, wakeMs }, { stakePha, members }, nowMs) {
+    taskOf({ id, deploymentId, status, wakeMs }, { stakePha, members }, nowMs) {
       const { workerMs, servedMs = 0 } = usage.get(deploymentId) ?? {}
       const isStarved = nowMs - Math.max(wakeMs ?? nowMs, servedMs) > MAX_WAIT_MS
       // Only one run jumps the queue, however many of the deployment’s are waiting.
@@ -37,7 +37,7 @@ export function createTaskRanking(): TaskRanking {
       const weight = stakePha / Math.max(workerMs ?? members * (memberMs ?? 1_000), 1)
       return {
         // A run that has changed gets a new task. Its last one may still be open, because its engine died or has only just finished.
-        id: `${id}-${lastSeq}-${wakeMs}`,
+        id: `${id}-${status}-${wakeMs}`,
         run: id,
         deployment: deploymentId,
         weight: Math.min(Math.max(weight, MIN_WEIGHT), MAX_WEIGHT),
