@@ -1028,6 +1028,8 @@ DECLARE
   usual_ms DOUBLE PRECISION;
   start_tag DOUBLE PRECISION;
   finish_tag DOUBLE PRECISION;
+  step DOUBLE PRECISION;
+  next_tag DOUBLE PRECISION;
 BEGIN
   virtual_time := COALESCE((SELECT "start" FROM "fair_turn" WHERE "finish" > 0 ORDER BY "start" DESC LIMIT 1), 0);
   FOR queued IN SELECT * FROM "queued_deployment" WHERE "since_ms" > absurd_ms ORDER BY "since_ms" LIMIT max_visits FOR UPDATE SKIP LOCKED LOOP
@@ -1080,38 +1082,49 @@ BEGIN
       UPDATE "queued_deployment" SET "since_ms" = waits_since_ms WHERE "deployment_id" = queued."deployment_id";
       CONTINUE;
     END IF;
-    claimed := NULL;
-    WHILE head."id" IS NOT NULL AND claimed."id" IS NULL LOOP
+
+    start_tag := NULL;
+    IF head."id" IS NOT NULL THEN
+      -- Until a deployment's runs are measured, each member counts with the usual time. Ids are hashes, so the first ones are a random sample.
+      IF turn."worker_ms" IS NULL THEN
+        IF usual_ms IS NULL THEN
+          SELECT COALESCE(avg("worker_ms" / committee_size("deployment_id")), 1000) INTO usual_ms
+            FROM (SELECT "deployment_id", "worker_ms" FROM "fair_turn" ORDER BY "deployment_id" LIMIT 32) AS sample WHERE "worker_ms" IS NOT NULL;
+        END IF;
+        turn."worker_ms" := usual_ms * committee_size(queued."deployment_id");
+      END IF;
+      -- A deployment is served until its tag reaches the next one's, so that the rows of a busy one are rewritten once a call. This matters
+      -- while a backup's snapshot keeps their old versions.
+      SELECT turn."worker_ms" / stake_weight("stake_pha"), CASE WHEN phase <> 'tagged' THEN 0 ELSE COALESCE((
+          SELECT "tag" FROM "queued_deployment" WHERE ("tag", "since_ms") >= (last_tag, last_since_ms) AND "deployment_id" <> queued."deployment_id"
+          ORDER BY "tag", "since_ms" LIMIT 1), 'Infinity') END
+        INTO step, next_tag FROM "deployment" WHERE "id" = queued."deployment_id";
+      -- A starved deployment is tagged like a new one, so that the others go on sharing as before.
+      finish_tag := CASE WHEN phase = 'starved' THEN virtual_time ELSE GREATEST(virtual_time, turn."finish") END;
+    END IF;
+    WHILE head."id" IS NOT NULL LOOP
       claimed := try_claim_run(head."id", now_ms, absurd_ms);
       FETCH runs INTO head;
+      CONTINUE WHEN claimed."id" IS NULL;
+      RETURN NEXT claimed;
+      most := most - 1;
+      held := held || claimed."id";
+      start_tag := finish_tag;
+      finish_tag := start_tag + step;
+      EXIT WHEN most = 0 OR finish_tag >= next_tag;
     END LOOP;
     CLOSE runs;
-    IF claimed."id" IS NULL THEN
+    IF start_tag IS NULL THEN
       PERFORM dequeue_deployment(queued."deployment_id", now_ms, absurd_ms, recheck_ms);
       CONTINUE;
     END IF;
 
-    -- Until a deployment's runs are measured, each member counts with the usual time. Ids are hashes, so the first ones are a random sample.
-    IF turn."worker_ms" IS NULL THEN
-      IF usual_ms IS NULL THEN
-        SELECT COALESCE(avg("worker_ms" / committee_size("deployment_id")), 1000) INTO usual_ms
-          FROM (SELECT "deployment_id", "worker_ms" FROM "fair_turn" ORDER BY "deployment_id" LIMIT 32) AS sample WHERE "worker_ms" IS NOT NULL;
-      END IF;
-      turn."worker_ms" := usual_ms * committee_size(queued."deployment_id");
-    END IF;
-    -- A starved deployment is tagged like a new one, so that the others go on sharing as before.
-    start_tag := CASE WHEN phase = 'starved' THEN virtual_time ELSE GREATEST(virtual_time, turn."finish") END;
-    INSERT INTO "fair_turn" ("deployment_id", "start", "finish", "begun_ms")
-      SELECT "id", start_tag, start_tag + turn."worker_ms" / stake_weight("stake_pha"), now_ms FROM "deployment" WHERE "id" = queued."deployment_id"
-      ON CONFLICT ("deployment_id") DO UPDATE SET "start" = EXCLUDED."start", "finish" = EXCLUDED."finish", "begun_ms" = EXCLUDED."begun_ms"
-      RETURNING "finish" INTO finish_tag;
+    INSERT INTO "fair_turn" ("deployment_id", "start", "finish", "begun_ms") VALUES (queued."deployment_id", start_tag, finish_tag, now_ms)
+      ON CONFLICT ("deployment_id") DO UPDATE SET "start" = EXCLUDED."start", "finish" = EXCLUDED."finish", "begun_ms" = EXCLUDED."begun_ms";
     UPDATE "queued_deployment" SET "tag" = CASE WHEN head."id" IS NOT NULL THEN finish_tag END,
         "since_ms" = CASE WHEN head."id" IS NOT NULL THEN now_ms ELSE recheck_ms END
       WHERE "deployment_id" = queued."deployment_id";
-    RETURN NEXT claimed;
-    most := most - 1;
     EXIT WHEN most = 0;
-    held := held || claimed."id";
     positions := positions || jsonb_build_object(queued."deployment_id", jsonb_build_array(head."wake_ms", head."number"));
   END LOOP;
   CLOSE deployments;

@@ -2,11 +2,11 @@ import { type Cost, openBacklog } from '../runtime/coordinator/backlog.fixture'
 import { print, whole } from './print'
 
 // What Postgres spends on claiming 16 runs, by the size and shape of the backlog. Each ratio is to the smallest backlog.
-const SIZES = [500, 5_000, 50_000]
+const SIZES = [500, 50_000]
 const SHAPES = [
-  { name: 'one deployment', maxDeployments: 1 },
-  { name: '50 deployments', maxDeployments: 50 },
-  { name: 'up to 10,000 deployments', maxDeployments: 10_000 },
+  { name: 'one deployment', maxDeployments: 1, floodShare: 0 },
+  { name: 'up to 10,000 deployments', maxDeployments: 10_000, floodShare: 0 },
+  { name: 'half in one, half in 50 others', maxDeployments: 50, floodShare: 0.5 },
 ]
 const SAMPLES = 21
 const MANY_CLAIMS = 300
@@ -21,11 +21,12 @@ const CONDITIONS: Record<string, (backlog: Backlog) => unknown> = {
   'all waiting for 3 minutes': (backlog) => backlog.advanceClock(180_000),
 }
 
-for (const { name, maxDeployments } of SHAPES) {
+for (const { name, maxDeployments, floodShare } of SHAPES) {
   const results: { condition: string; runs: number; cost: Cost }[] = []
   for (const runs of SIZES) {
-    const backlog = await openBacklog({ runs, deployments: Math.min(runs, maxDeployments) })
+    const backlog = await openBacklog({ runs: runs * (1 - floodShare), deployments: Math.min(runs, maxDeployments) })
     try {
+      if (floodShare > 0) await backlog.add(await backlog.deploy('flood', 1, 5_000), runs * floodShare)
       for (const [condition, apply] of Object.entries(CONDITIONS)) {
         await apply(backlog)
         results.push({ condition, runs, cost: await backlog.medianCost(SAMPLES) })

@@ -19,7 +19,7 @@ const explainedSchema = z.tuple([z.object({ 'QUERY PLAN': z.tuple([z.object({ Pl
 
 /**
  * Creates a database in which `runs` new runs wait, spread evenly over `deployments`. Its tables were empty when they were last analysed,
- * and are never vacuumed. One session plays an engine, and every run that it finishes is replaced, so the backlog keeps its size.
+ * and are never vacuumed. One session acts as an engine, and every run that it finishes is replaced, so the backlog keeps its size.
  */
 export async function openBacklog({ runs, deployments }: { runs: number; deployments: number }) {
   const database = await createTestDatabase()

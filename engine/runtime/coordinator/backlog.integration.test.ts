@@ -28,6 +28,14 @@ test.each([
   expect(await ratio(), 'when every deployment is starved').toBeLessThan(1.5)
 })
 
+test('a backup’s snapshot, which keeps old row versions, hardly slows the claims of one flooded deployment', async () => {
+  const backlog = await open(500, 1)
+  const before = await backlog.medianCost(5)
+  await backlog.client.query('begin isolation level repeatable read; select from run limit 1')
+  await backlog.medianCost(30)
+  expect((await backlog.medianCost(5)).buffers).toBeLessThan(3 * before.buffers)
+})
+
 test('the scheduler reads no more with 6,000 messages waiting than with 2,000, and counts only scheduled runs', async () => {
   const backlog = await open(0, 1)
   const [scheduled = '0x', idle = '0x', flooded = '0x'] = await backlog.deploy('mixed', 3, 100)
@@ -117,6 +125,16 @@ test('a run that is committed while its empty deployment leaves the queue is not
   await backlog.client.query('commit')
   backlog.advanceClock(1_000)
   expect((await backlog.claim(1)).served).toEqual([racing])
+})
+
+test('deployments whose runs never had to wait leave the queue when a backlog forms, and no capacity is lost meanwhile', async () => {
+  const backlog = await open(600, 600)
+  await backlog.client.query(`update run set status = 'failed', ended_ms = 1, wake_ms = null`)
+  backlog.advanceClock(180_000)
+  const [flood = '0x'] = await backlog.deploy('flood', 1, 100)
+  await backlog.add([flood], 50)
+  for (let round = 0; round < 3; round++) expect((await backlog.claim()).served).toHaveLength(16)
+  expect((await backlog.client.query('select deployment_id as id from queued_deployment')).rows).toEqual([{ id: flood }])
 })
 
 test('while nothing waits, claiming writes nothing', async () => {
