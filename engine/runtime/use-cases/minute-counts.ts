@@ -4,8 +4,6 @@ const MINUTE_MS = 60_000
 export interface MinuteCounts {
   of(key: string, atMs: number): number
   add(key: string, atMs: number): void
-  /** Reverts one `add` made at `atMs`, unless that minute has passed. */
-  undo(key: string, atMs: number): void
 }
 
 /** Returns the time until the next minute starts, in ms. */
@@ -23,8 +21,5 @@ export function createMinuteCounts(): MinuteCounts {
   return {
     of: (key, atMs) => at(atMs).get(key) ?? 0,
     add: (key, atMs) => at(atMs).set(key, (at(atMs).get(key) ?? 0) + 1),
-    undo(key, atMs) {
-      if (Math.floor(atMs / MINUTE_MS) === minute) counts.set(key, Math.max(0, (counts.get(key) ?? 0) - 1))
-    },
   }
 }

@@ -74,17 +74,11 @@ export function createRunGate(limits: RunLimits = { perDeployment: Infinity, per
       return fullMs !== undefined && Math.abs(atMs - fullMs) < BACKLOG_PAUSE_MS ? backlogFullFault() : undefined
     },
     async count(requester, atMs, start) {
-      const rateLimits = rateLimitsOf(requester)
-      for (const { key } of rateLimits) counts.add(key, atMs)
-      let isStored = false
-      try {
-        const outcome = await start({ ...limits, perTrigger: requester.messagesPerMinute ?? Infinity })
-        if (isLimit(outcome)) throw rememberRefusal(outcome, requester, atMs)
-        isStored = outcome === 'created' || outcome === 'skipped'
-        return outcome
-      } finally {
-        if (!isStored) for (const { key } of rateLimits) counts.undo(key, atMs)
-      }
+      const outcome = await start({ ...limits, perTrigger: requester.messagesPerMinute ?? Infinity })
+      if (isLimit(outcome)) throw rememberRefusal(outcome, requester, atMs)
+      // A start in flight is not counted yet, because it may be a duplicate, or the original of the next request.
+      if (outcome === 'created' || outcome === 'skipped') for (const { key } of rateLimitsOf(requester)) counts.add(key, atMs)
+      return outcome
     },
   }
 }

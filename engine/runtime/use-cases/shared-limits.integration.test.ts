@@ -124,6 +124,25 @@ test('duplicates are not counted, whichever process receives them', async () => 
   expect(await one.send(id)).toMatchObject({ code: 'too_many_messages' })
 })
 
+test('a copy that arrives while its message is being stored gets the run, although that run reaches the limit', async () => {
+  const [id = '0x'] = await deploy('0x01', 1, 1)
+  const { send } = openProcess()
+  const only = message()
+  const answers = await Promise.all([send(id, only), send(id, only), send(id, only)])
+  expect(answers).toMatchObject([ACCEPTED, { repeated: true }, { repeated: true }])
+})
+
+test('concurrent first runs of a minute keep to an owner’s limit of one', async () => {
+  const ids = await deploy('0x01', 3)
+  const processes = ids.map((id) => ({ id, store: openStore() }))
+  for (let minute = 0; minute < 5; minute++, nowMs += 60_000) {
+    const outcomes = await Promise.all(
+      processes.map(({ id, store }) => store.startRun(dueRun(id), dueRun(id), { ...UNLIMITED, perOwner: 1 })),
+    )
+    expect(outcomes.toSorted()).toEqual(['created', 'owner_limit', 'owner_limit'])
+  }
+})
+
 test('processes whose clocks differ do not reset each other’s counts, and old counts are deleted', async () => {
   const [id = '0x'] = await deploy('0x01', 1)
   const store = openStore()
