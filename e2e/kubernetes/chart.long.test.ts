@@ -7,17 +7,17 @@ import os from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { request } from '@playwright/test'
-import type { Client } from 'pg'
+import { Pool } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { startAnvil } from '../../engine/adapters/evm'
-import { connect } from '../../engine/adapters/prisma/connect'
-import { feedGraph } from '../../engine/runtime/testing/installation.fixture'
+import { createTemporalServer } from '../../engine/runtime/testing/temporal-server.fixture'
 import { portOf } from '../../engine/supervisor/ports'
 import { startPostgres } from '../../engine/supervisor/postgres/start-postgres'
 import { callApi, deployThroughApi } from '../api.fixture'
 import { PHAT } from '../instance'
 import { type Cluster, LOG_DIR, startCluster } from './cluster.fixture'
-import { createImage } from './image.fixture'
+import { priceFeed } from './feed.fixture'
+import { addTemporalSdk, createImage } from './image.fixture'
 import { type Kubelet, startKubelet } from './kubelet.fixture'
 import { readBacklog, startMetricsAdapter } from './metrics-adapter.fixture'
 
@@ -37,8 +37,10 @@ const cleanups: (() => unknown)[] = []
 const peakConnections = new Map<string, number>()
 let cluster: Cluster
 let kubelet: Kubelet
-let database: Client
+let database: Pool
 let origin: string
+/** The executable of the second image. */
+let nextVersion: string
 /** The source responds once this resolves. */
 let sourceGate: Promise<unknown> = Promise.resolve()
 
@@ -63,7 +65,7 @@ async function deployFeed(committeeSize: number) {
     extraHTTPHeaders: { authorization: `Bearer ${TOKEN}` },
   })
   cleanups.push(() => api.dispose())
-  return { api, ...(await deployThroughApi(api, feedGraph(origin), committeeSize)) }
+  return { api, ...(await deployThroughApi(api, priceFeed(origin), committeeSize)) }
 }
 
 /** Stops the engines, and queues runs of a new deployment. */
@@ -101,7 +103,7 @@ beforeAll(async () => {
 
   const postgres = await startPostgres({ dir: at('postgres'), database: 'phat', settings: { max_connections: '300', fsync: 'off' } })
   cleanups.push(postgres.stop)
-  database = await connect(postgres.url)
+  database = new Pool({ connectionString: postgres.url })
   cleanups.push(() => database.end())
   await database.query(`create role chart login createrole password 'owner'; alter database phat owner to chart`)
   const sampler = setInterval(sampleConnections, 250)
@@ -119,9 +121,10 @@ beforeAll(async () => {
   })
   cluster = await startCluster(at('cluster'))
   cleanups.push(cluster.stop)
+  nextVersion = createImage(PHAT, at('image-2'), NEXT_MIGRATION)
   kubelet = startKubelet(cluster, at('pods'), {
     'phat-bricks:v1': createImage(PHAT, at('image-1')),
-    'phat-bricks:v2': createImage(PHAT, at('image-2'), NEXT_MIGRATION),
+    'phat-bricks:v2': nextVersion,
   })
   cleanups.push(kubelet.stop, (await startMetricsAdapter(cluster, kubelet)).stop)
   const variables = {
@@ -234,6 +237,27 @@ test('an upgrade with a migration drains the old pods first, and cannot be rolle
   await expect(cluster.run('helm', 'rollback', 'phat', '1')).rejects.toThrow('phat-migrate')
   expect(podsOf('migration').at(-1)?.output()).toContain('which this version does not know')
   expect(kubelet.ready('engine').map(({ pod }) => pod.spec.containers[0].image)).toEqual(['phat-bricks:v2'])
+  // Helm refuses upgrades after a failed rollback, until it has been rolled back to the running revision.
+  await cluster.run('helm', 'rollback', 'phat')
+})
+
+test('a switch to Temporal keeps the old engine until Temporal responds', async () => {
+  const temporal = await createTemporalServer()
+  cleanups.push(temporal.kill)
+  await addTemporalSdk(nextVersion)
+  await helm('upgrade', `temporal.address=${temporal.settings.address}`)
+  const newEngine = () => podsOf('engine').find(({ env }) => env.TEMPORAL_ADDRESS)
+  const probe = (route: string) => fetch(`${newEngine()?.url}${route}`).then((reply) => reply.text())
+  await expect.poll(() => probe('/readyz'), SLOW).toContain('not ready\nTemporal is not responding.')
+  expect(await probe('/healthz')).toBe('ok\n')
+  expect(kubelet.ready('engine').map(({ env }) => env.TEMPORAL_ADDRESS)).toEqual([undefined])
+
+  await temporal.start()
+  await rolledOut()
+  await expect.poll(() => probe('/readyz'), SLOW).toBe('ready\n')
+  await settleRun()
+  expect(newEngine()?.exits).toEqual([])
+  expect(await count(`pg_stat_activity where starts_with(application_name, 'phat-temporal')`)).toBe(1)
 })
 
 test('the web app moves under a base path, behind an Ingress', async () => {
@@ -247,7 +271,8 @@ test('the web app moves under a base path, behind an Ingress', async () => {
 })
 
 test('no pod had more database connections than the chart counts for it', async () => {
-  const notes = await cluster.run('helm', 'get', 'notes', 'phat')
+  // The first revision’s count leaves out the session on Temporal, which has a name of its own and was counted above.
+  const notes = await cluster.run('helm', 'get', 'notes', 'phat', '--revision=1')
   for (const component of ['engine', 'web']) {
     const peak = Math.max(...podsOf(component).map(({ pod }) => peakConnections.get(pod.metadata.name) ?? 0))
     const counted = Number(new RegExp(`(\\d+) for each ${component}`).exec(notes)?.[1])

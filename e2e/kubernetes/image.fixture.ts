@@ -1,4 +1,5 @@
 import { cpSync, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs'
+import { cp } from 'node:fs/promises'
 import path from 'node:path'
 
 /** The files of the npm package that the chart’s commands use. */
@@ -18,4 +19,12 @@ export function createImage(phat: string, dir: string, migration?: string): stri
     writeFileSync(path.join(folder, 'migration.sql'), migration)
   }
   return path.join(dir, 'phat.mjs')
+}
+
+/** Adds Temporal’s SDK to the image of the executable `phat`, in the same place as packaging/Dockerfile does. */
+export async function addTemporalSdk(phat: string): Promise<void> {
+  const from = path.resolve(import.meta.dirname, '../../packaging/temporal')
+  if (!existsSync(path.join(from, 'node_modules')))
+    throw new Error('This test needs Temporal’s SDK. Run: npm ci --prefix packaging/temporal')
+  await cp(from, path.join(path.dirname(phat), 'packaging/temporal'), { recursive: true })
 }
