@@ -39,6 +39,8 @@ let cluster: Cluster
 let kubelet: Kubelet
 let database: Pool
 let origin: string
+/** What `helm install` printed. */
+let notes: string
 /** The executable of the second image. */
 let nextVersion: string
 /** The source responds once this resolves. */
@@ -157,7 +159,7 @@ afterAll(async () => {
 }, 300_000)
 
 test('the chart installs under the restricted profile, and its pods settle a run', async () => {
-  const notes = await helm(
+  notes = await helm(
     'install',
     'image.repository=phat-bricks,image.tag=v1,database.maxConnections=300',
     `env.PHAT_ALLOW_HOSTS=${new URL(origin).host},env.PHAT_COIN_PRICES=off,env.PHAT_HOST_RATE=3`,
@@ -270,9 +272,8 @@ test('the web app moves under a base path, behind an Ingress', async () => {
   expect(kubelet.ready('engine').at(-1)?.env.PHAT_PUBLIC_URL).toBe('https://oracle.example.com/phat')
 })
 
-test('no pod had more database connections than the chart counts for it', async () => {
+test('no pod had more database connections than the chart counts for it', () => {
   // The first revision’s count leaves out the session on Temporal, which has a name of its own and was counted above.
-  const notes = await cluster.run('helm', 'get', 'notes', 'phat', '--revision=1')
   for (const component of ['engine', 'web']) {
     const peak = Math.max(...podsOf(component).map(({ pod }) => peakConnections.get(pod.metadata.name) ?? 0))
     const counted = Number(new RegExp(`(\\d+) for each ${component}`).exec(notes)?.[1])
