@@ -39,7 +39,7 @@ test('without surge, one engine and one web pod fit Postgres’s default of 100 
 test.each([
   ['engine.replicas=1', 2 * 29 + 2 * 56 + 2],
   ['engine.threads=4,database.chains=2', 2 * 35 + 2 * 56 + 2],
-  ['temporal.address=temporal:7233', 2 * 30 + 2 * 56 + 2],
+  ['temporal.address=temporal:7233', 2 * 29 + 2 * 56 + 2],
   ['autoscaling.enabled=true,database.maxConnections=300', 5 * 29 + 2 * 56 + 2],
 ])('with %s, the migration job checks for %i connections', (values, connections) => {
   expect(render(values)).toContain(`--connections, "${connections}"`)

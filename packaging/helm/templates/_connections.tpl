@@ -5,10 +5,9 @@ The most database connections that one engine opens:
    5  lock sessions: claims, schema, network, alerts, a pushed transaction
    2  for each worker thread: its journal
    2  for each chain: the leader locks of its transaction monitor and its triggers
-   1  on Temporal: the dispatcher’s session
 */}}
 {{- define "phat.engineConnections" -}}
-{{ add 23 (mul 2 .Values.engine.threads) (mul 2 .Values.database.chains) (empty .Values.temporal.address | ternary 0 1) }}
+{{ add 23 (mul 2 .Values.engine.threads) (mul 2 .Values.database.chains) }}
 {{- end }}
 
 {{/*
