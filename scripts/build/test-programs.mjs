@@ -11,7 +11,10 @@ const PROGRAMS = {
 /** @param {string} root */
 export const provideTestPrograms = (root) => providePrograms(root, { programs: PROGRAMS, into: '.cache/test-programs' })
 
-/** @param {string} root */
+/**
+ * @public `bench engine` calls this in a child process, so that each version builds its own programs.
+ * @param {string} root
+ */
 export const provideBenchPrograms = (root) =>
   providePrograms(root, {
     programs: { member: 'engine/start/member.ts', network: 'engine/start/play-network.ts', rounds: 'engine/bench/rounds.ts' },
