@@ -10,7 +10,7 @@ import type { RunChange } from '../../world'
 import { monotonicClock } from '../async/monotonic-clock'
 import { digestsOf } from '../member/attest'
 import { endRun, joinSentences } from '../runs/finish'
-import type { AttestedRun, PreparedRun } from '../runs/load'
+import type { AttestedRun, PreparedRun, SharedTask } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
 import { statesOf } from '../runs/state'
 import type { RuntimeWorld } from '../world'
@@ -28,7 +28,7 @@ import {
 } from './ask-members'
 import { effectsOf } from './effect'
 import { recordEquivocation } from './equivocation'
-import { addressTask, type SharedTask } from './member-task'
+import { addressTask, memberTask } from './member-task'
 import { whyExpiredInOutage } from './outage'
 import { settleAttested } from './settle'
 
@@ -73,7 +73,7 @@ export async function attest(world: RuntimeWorld, loaded: PreparedRun, task: Sha
     const attestations = responses.answers.flatMap(({ answer }) => answer)
     const attested = [...stored, ...attestations]
     const change = { attestations, events: [...responses.answers.flatMap(receivedEvents), ...responses.refusals.flatMap(refusalEvent)] }
-    if (signed.size + responses.answers.length >= committee.q) return await conclude(world, loaded, outcome, attested, change)
+    if (signed.size + responses.answers.length >= committee.q) return await conclude(world, loaded, task, outcome, attested, change)
     const ageMs = resumedMs - agreement.nowMs
     const why =
       !isFresh && ageMs > terms.validityMs
@@ -166,6 +166,7 @@ function explainShortfall(
 async function conclude(
   world: RuntimeWorld,
   loaded: PreparedRun,
+  task: SharedTask,
   outcome: TailResult,
   attested: Attestation[],
   change: Pick<RunChange, 'attestations' | 'events'>,
@@ -179,7 +180,14 @@ async function conclude(
     return null
   }
   // A run that skips its write but has effects is `settling` too, because a failed effect fails the run.
-  if (outcome.kind === 'settle' || effects.effects) return settleAttested(world, loaded, outcome, attested, { ...change, ...effects })
+  if (outcome.kind === 'settle' || effects.effects) {
+    // Effects need the current secrets and owner’s act. If reading them during this write fails, the effect reads them itself.
+    const [stored, effectTask] = await Promise.all([
+      settleAttested(world, loaded, outcome, attested, { ...change, ...effects }),
+      effects.effects && memberTask(world, loaded, task).catch(() => undefined),
+    ])
+    return stored && { ...stored, task: effectTask }
+  }
   await endRun(world, run, 'skipped', why, { ...change, ...statesOf(outcome, run.prepared) })
   return null
 }

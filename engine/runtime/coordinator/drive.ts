@@ -2,11 +2,11 @@ import type { RunRecord } from '../../world'
 import { advanceRun } from '../runs/advance'
 import { whyOverspent } from '../runs/budget'
 import { endRun } from '../runs/finish'
-import { type AttestedRun, isPrepared, type LoadedRun, loadVersion } from '../runs/load'
+import { type AttestedRun, isPrepared, type LoadedRun, loadVersion, type SharedTask } from '../runs/load'
 import type { RuntimeWorld } from '../world'
 import { attest } from './attest'
 import { ATTESTED_STATUSES, performEffects, performSingleEffect } from './effect'
-import { memberTask, type SharedTask } from './member-task'
+import { memberTask } from './member-task'
 import { observe } from './observe'
 import { prepare } from './prepare'
 import { settle } from './settle'
@@ -54,8 +54,7 @@ async function runUntilAttested(world: RuntimeWorld, loaded: LoadedRun): Promise
   }
   if (status === 'due') world.watcher?.took('wait', world.clock.nowMs() - loaded.run.createdMs)
   const agreed = status === 'attesting' ? prepared : await timed(world, 'observe', () => observe(world, prepared, task))
-  const attested = agreed && (await timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting')))
-  return attested && { ...attested, task }
+  return agreed && timed(world, 'attest', () => attest(world, agreed, task, status !== 'attesting'))
 }
 
 async function timed<Result>({ watcher, clock }: RuntimeWorld, phase: 'observe' | 'attest', work: () => Promise<Result>): Promise<Result> {

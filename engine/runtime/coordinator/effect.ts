@@ -105,7 +105,10 @@ async function attempt(world: RuntimeWorld, loaded: AttestedRun, row: AttemptedE
   const { step } = row
   const agreement = await agreementOf(world, id)
   const obstacle = await findObstacle(world, loaded, row, agreement.nowMs)
-  const [attestations, task] = await Promise.all([loaded.attestations ?? world.store.attestations(id), memberTask(world, loaded)])
+  const [attestations, task] = await Promise.all([
+    loaded.attestations ?? world.store.attestations(id),
+    loaded.task ?? memberTask(world, loaded),
+  ])
   for (let { tries, recipients } = row; ; ) {
     const worker = memberFor(id, prepared.committee.members, tries)
     if (!worker) return null

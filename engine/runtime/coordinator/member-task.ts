@@ -1,18 +1,18 @@
 import { OUTCOME_SLOT } from '../../attest/attestation'
 import { effectsHash } from '../../attest/evaluate-tail'
 import { isOperator } from '../../committee/committee'
-import type { MemberTask, Prepared, SecretRecord, StateProof } from '../../world'
-import { type AttestedRun, type LoadedVersion, loadVersion } from '../runs/load'
+import type { MemberTask, Prepared, StateProof } from '../../world'
+import { type LoadedVersion, loadVersion, type PreparedRun, type SharedTask } from '../runs/load'
 import { loadState, type StatePlace } from '../runs/state'
 import { drawForEpoch, loadSeal } from '../signer-sets/draw'
 import type { RuntimeWorld } from '../world'
 
-/** The part of a `MemberTask` that is the same for all members of a committee. Each request adds the `worker`. */
-export type SharedTask = Omit<MemberTask, 'worker' | 'secrets'> & { secrets: SecretRecord[] }
-
-/** Loads everything that the committee’s members need to verify and execute a run. */
-export async function memberTask(world: RuntimeWorld, loaded: AttestedRun): Promise<SharedTask> {
-  const { run, deployment, version, bundle, terms, task: earlier } = loaded
+/**
+ * Loads everything that the committee’s members need to verify and execute a run. The parts that never change are taken from `earlier`,
+ * because members do not verify the same objects a second time.
+ */
+export async function memberTask(world: RuntimeWorld, loaded: PreparedRun, earlier?: SharedTask): Promise<SharedTask> {
+  const { run, deployment, version, bundle, terms } = loaded
   const names = bundle.content.permissions.secrets
   const { id, triggerKey, input, dueMs, epoch, act, prepared } = run
   const [draw, newestAct, state, secrets, faults] = await Promise.all([

@@ -3,7 +3,7 @@ import type { Attestation } from '../../attest/attestation'
 import type { Bundle } from '../../bundle/bundle'
 import { readBundle } from '../../bundle/make-bundle'
 import type { DeploymentTerms } from '../../deploy/act'
-import type { MemberTask, Prepared, RunRecord, VersionRecord } from '../../world'
+import type { MemberTask, Prepared, RunRecord, SecretRecord, VersionRecord } from '../../world'
 import { createLruCachePerWorld } from '../async/lru-cache'
 import type { RuntimeWorld } from '../world'
 
@@ -21,11 +21,14 @@ export type LoadedRun = LoadedVersion & { run: RunRecord }
 /** A loaded run whose committee has been drawn. */
 export type PreparedRun = LoadedVersion & { run: RunRecord & { prepared: Prepared } }
 
+/** The part of a `MemberTask` that is the same for all members of a committee. Each request adds the `worker`. */
+export type SharedTask = Omit<MemberTask, 'worker' | 'secrets'> & { secrets: SecretRecord[] }
+
 /** A run that a quorum has attested. The optional fields are set if that has just happened in this process, and need not be read back. */
 export interface AttestedRun extends PreparedRun {
   attestations?: Attestation[]
-  /** The parts of the members’ task that never change. Members do not verify the same objects a second time. */
-  task?: Pick<MemberTask, 'run' | 'draw' | 'state'>
+  /** The task for the run’s effects, as loaded while the attestations were stored. */
+  task?: SharedTask | undefined
 }
 
 const versions = createLruCachePerWorld<Promise<LoadedVersion>>(1_000)
