@@ -10,8 +10,9 @@ const WARM_UP_RUNS = 1_000
 /** A shared machine is faster in one minute than in the next, so the versions take turns. */
 const TURNS = 3
 const RUNS_PER_TURN = 1_000
-/** Latency is measured with one message at a time, five a second. */
-const SINGLES_PER_TURN = 50
+/** Latency is measured with one message at a time, five a second, and not between bursts, which leave work for Postgres behind. */
+const LATENCY_TURNS = 8
+const SINGLES_PER_TURN = 25
 const SINGLE_INTERVAL_MS = 200
 /** A run is stored as ended shortly after its POST. That work counts as its CPU time. */
 const FINISH_MS = 1_000
@@ -22,7 +23,13 @@ interface Samples {
   cpu: { before: Usage; after: Usage }[]
 }
 
-async function takeTurn(workload: WebhookWorkload, send: () => Promise<void>, samples: Samples) {
+interface Player {
+  workload: WebhookWorkload
+  send(): Promise<void>
+  samples: Samples
+}
+
+async function measureLatency({ workload, send, samples }: Player) {
   for (let n = 0; n < SINGLES_PER_TURN; n++) {
     const interval = sleep(SINGLE_INTERVAL_MS)
     const posted = secondsOf(() => workload.delivered(1))
@@ -30,6 +37,9 @@ async function takeTurn(workload: WebhookWorkload, send: () => Promise<void>, sa
     samples.latenciesMs.push(1_000 * (await posted))
     await interval
   }
+}
+
+async function measureThroughput({ workload, send, samples }: Player) {
   const before = cpuOf(workload.instance.pid)
   samples.seconds += await secondsOf(() => sendMany(workload, send, RUNS_PER_TURN))
   await sleep(FINISH_MS)
@@ -37,14 +47,15 @@ async function takeTurn(workload: WebhookWorkload, send: () => Promise<void>, sa
 }
 
 async function measure(workloads: readonly WebhookWorkload[], committeeSize: number) {
-  const players: { workload: WebhookWorkload; send(): Promise<void>; samples: Samples }[] = []
+  const players: Player[] = []
   for (const workload of workloads) {
     const send = await workload.deploy(committeeSize)
     await sendMany(workload, send, WARM_UP_RUNS)
     await sleep(FINISH_MS)
     players.push({ workload, send, samples: { latenciesMs: [], seconds: 0, cpu: [] } })
   }
-  for (let turn = 0; turn < TURNS; turn++) for (const { workload, send, samples } of players) await takeTurn(workload, send, samples)
+  for (let turn = 0; turn < LATENCY_TURNS; turn++) for (const player of players) await measureLatency(player)
+  for (let turn = 0; turn < TURNS; turn++) for (const player of players) await measureThroughput(player)
 
   const runs = TURNS * RUNS_PER_TURN
   const each = (figure: (samples: Samples) => number) => players.map(({ samples }) => figure(samples))
