@@ -891,8 +891,9 @@ BEGIN
   IF NOT FOUND THEN
     RETURN 'stale';
   END IF;
-  -- A duplicate gets its run whatever the limits, and whether or not another run is active.
-  IF EXISTS (SELECT FROM "run" WHERE "deployment_id" = target AND "trigger_key" = new_run->>'triggerKey') THEN
+  -- A duplicate gets its run whatever the limits, and whether or not another run is active. A run's id is the hash of its deployment and
+  -- trigger key. A search by those two can get a cached plan that reads all runs of the deployment.
+  IF EXISTS (SELECT FROM "run" WHERE "id" = new_run->>'run') THEN
     RETURN 'exists';
   END IF;
   IF limits IS NOT NULL THEN
