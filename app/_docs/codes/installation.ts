@@ -55,6 +55,11 @@ export const installationCodes: CodeGroup = {
       cause: 'The server is down or overloaded, or TEMPORAL_ADDRESS or the TLS settings are wrong. The engine’s log has the details.',
       remedy: 'Start the server or correct the settings. Runs wait in the database, and none is lost.',
     },
+    temporal_denied: {
+      title: 'Temporal denies access',
+      cause: 'The API key or the client certificate is wrong, or may not write to the namespace.',
+      remedy: 'Correct TEMPORAL_API_KEY or the certificate, and restart the engines. Runs wait in the database, and none is lost.',
+    },
     dispatcher_mismatch: {
       title: 'The engines disagree about the dispatcher',
       cause: 'Some engines use Temporal and others do not, or they use different servers or namespaces. Runs continue meanwhile.',
