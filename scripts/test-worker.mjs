@@ -1,7 +1,11 @@
 // Vitest runs this before every test file.
 import { AsyncLocalStorage } from 'node:async_hooks'
 import fc from 'fast-check'
+import { vi } from 'vitest'
 
+// Vitest removes stubs only before each test. Those of the previous file’s last test would undo what this file’s `beforeAll` sets.
+vi.unstubAllEnvs()
+vi.unstubAllGlobals()
 // Next.js reads this global once, when it is first imported, and test files share a process. Its own server sets the global too.
 Object.assign(globalThis, { AsyncLocalStorage })
 // Tests must not request coin prices from real exchanges.
