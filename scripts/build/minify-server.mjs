@@ -3,6 +3,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { transform } from 'esbuild'
 
+/** Matches code that turns a function into an inline script, as next-themes does: `(${fn.toString()})(…)`. */
+const INLINE_SCRIPT = /\.toString\(\)\}\)\(/
+
 /**
  * Minifies the server chunks of a Next.js build in place. Turbopack emits the same chunk under many names, one for each group of routes.
  * Each copy becomes a `require` of the first, so that it is minified once and the server holds its source in memory once.
@@ -22,6 +25,8 @@ export async function minifyServerChunks(folder) {
       const original = originals.get(key)
       if (original !== undefined) return writeFileSync(file, `module.exports=require(${JSON.stringify(`./${original}`)})\n`)
       originals.set(key, path.basename(name))
+      // The content security policy allows such a script by its hash in the prerendered pages, so its text must not change.
+      if (INLINE_SCRIPT.test(source)) return writeFileSync(file, source)
       // Without `minifySyntax`, no expression with the base path’s placeholder is folded into a constant.
       const { code } = await transform(source, { sourcefile: name, minifyWhitespace: true, minifyIdentifiers: true, legalComments: 'none' })
       writeFileSync(file, code)

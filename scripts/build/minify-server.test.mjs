@@ -29,3 +29,9 @@ test('expressions with the base path are not folded, so it can still be replaced
   const folder = await minify({ 'a.js': `"${BASE_PATH_PLACEHOLDER}".length` })
   expect(readFileSync(path.join(folder, 'a.js'), 'utf8')).toBe(`module.exports=["${BASE_PATH_PLACEHOLDER}".length];\n`)
 })
+
+test('a function that becomes an inline script keeps its text, which the content security policy has hashed', async () => {
+  const setTheme = '(theme) => {\n  document.body.className = theme\n}'
+  const folder = await minify({ 'a.js': `((script) => \`(\${script.toString()})('dark')\`)(${setTheme})` })
+  expect(createRequire(path.join(folder, 'runtime.js'))('./a.js')).toEqual([`(${setTheme})('dark')`])
+})
