@@ -1,5 +1,5 @@
 'use client'
-import { padDecimals } from '../_runs/figures'
+import { padDecimals } from '../_runs/pad-decimals'
 import type { FeedLine, SeenValue } from '../_schemas'
 import { cx } from '../_ui/cx'
 import { useNow } from '../_ui/use-now'

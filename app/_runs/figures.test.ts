@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { cutDecimals, showGwei, showWei } from '../_ui/wei'
-import { amountAmong, costWei, padDecimals, showPercent, showPorts, showSeconds, unitAmong } from './figures'
+import { amountAmong, costWei, showPercent, showPorts, showSeconds, unitAmong } from './figures'
+import { padDecimals } from './pad-decimals'
 
 const price = { amount: '3482.24', base: 'ETH', quote: 'USD', timeMs: 1, sources: ['kraken'] }
 

@@ -1,6 +1,7 @@
 import { amountOf, isPrice, refuseValue, toFixedPoint, type Value } from '@/bricks/kit'
 import { encodeSs58 } from '@/bricks/kit/ss58'
 import { formatSignedPercent, formatUnits } from '../_ui/format'
+import { padDecimals } from './pad-decimals'
 
 /** Port → value, as events carry them. */
 export type Ports = Readonly<Record<string, unknown>>
@@ -20,13 +21,6 @@ export function amountAmong(ports: Ports | undefined): string | undefined {
 export function unitAmong(ports: Ports | undefined): string | undefined {
   const price = Object.values(ports ?? {}).find(isPrice)
   return price && `${price.base}/${price.quote}`
-}
-
-/** A decimal string with at least `decimals` digits after the point. No digit is dropped or rounded, and no thousands are split. */
-export function padDecimals(amount: string, decimals: number): string {
-  const [whole = '', fraction = ''] = amount.split('.')
-  const padded = fraction.padEnd(decimals, '0')
-  return `${whole.replace('-', '\u2212')}${padded === '' ? '' : `.${padded}`}`
 }
 
 /** How an agree brick’s values are written. `accounts` lists its ports that carry Substrate accounts, and their SS58 prefix. */

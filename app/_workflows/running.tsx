@@ -2,7 +2,7 @@
 import { routes } from '../_client/api'
 import { useQuery } from '../_client/use-query'
 import { valueLine } from '../_deployments/value-scale'
-import { padDecimals } from '../_runs/figures'
+import { padDecimals } from '../_runs/pad-decimals'
 import { wordsOfSummary } from '../_runs/texts'
 import type { FeedLine, RunSummary } from '../_schemas'
 import type { Tone } from '../_ui/badge'

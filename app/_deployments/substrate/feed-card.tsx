@@ -1,6 +1,6 @@
 'use client'
 import { useState } from 'react'
-import { padDecimals } from '../../_runs/figures'
+import { padDecimals } from '../../_runs/pad-decimals'
 import type { FeedLine, SeenValue, SubstrateAccount, SubstrateTarget } from '../../_schemas'
 import { Card } from '../../_ui/card'
 import { CodeBlock } from '../../_ui/code-block'
