@@ -169,7 +169,7 @@ test.each(DISPATCHERS)(
 )
 
 test.each(DISPATCHERS)(
-  'an engine that stands still in the middle of runs and comes back settles none twice, and has no worker sign again (%s)',
+  'an engine that hangs during runs and then resumes settles none twice, and has no worker sign again (%s)',
   {
     timeout: 300_000,
   },
