@@ -120,6 +120,20 @@ export const deployStates: readonly State[] = [
     },
   },
   {
+    name: 'deploy-webhook-limit',
+    steps: async ({ page, fixtures }) => {
+      await page.route('**/api/v1/quotes', (route) => {
+        const body = route.request().postDataJSON()
+        for (const node of body.graph.nodes) if (node.brick === 'webhook') node.config.perMinute = 60_000
+        return route.continue({ postData: JSON.stringify(body) })
+      })
+      await page.goto(`/w/${fixtures.webhookWorkflow}`)
+      await openWorkflowMenu(page)
+      await page.getByRole('menuitem', { name: /^Deploy/ }).click()
+      await page.getByText('webhook_limit_capped').scrollIntoViewIfNeeded()
+    },
+  },
+  {
     name: 'deploy-account-disconnected',
     only: 'wide',
     as: 'owner',

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { describeTemporalProblem } from '../../../engine/runtime/dispatch/problems'
 import { expect, open, openChanged } from '../shared-steps'
 import type { State } from '../state'
 
@@ -65,6 +66,14 @@ const openMixed = (page: Page) => openChanged(page, '/deployments', 'deployments
 /** Health in the list of deployments, and a deployment’s statistics. */
 export const healthStates: readonly State[] = [
   { name: 'deployments-mixed-health', as: 'owner', steps: ({ page }) => openMixed(page) },
+  {
+    name: 'runs-temporal-down',
+    steps: async ({ page }) => {
+      const { problem, remedy } = describeTemporalProblem('temporal_unreachable')
+      await openChanged(page, '/runs', 'health', (reply) => ({ ...reply, dispatcher: { state: 'down', problem, remedy } }))
+      await expect(page.locator('main').getByText(problem)).toBeVisible()
+    },
+  },
   { name: 'deployments-none-found', steps: ({ page }) => open(page, '/deployments?search=no+such+thing') },
   {
     name: 'deployments-pause-failed',
