@@ -51,6 +51,8 @@ const PURE = [
   '@rgrove/parse-xml',
   '@noble/[^/]+',
   'multiformats',
+  '@ipld/[^/]+',
+  'ipfs-unixfs',
   'fflate',
   'viem',
   '@polkadot-api/(substrate-bindings|metadata-builders)',

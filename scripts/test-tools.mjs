@@ -15,6 +15,8 @@ const PREFIX = path.resolve(import.meta.dirname, '../.cache/tools')
  */
 const PACKAGES = {
   'temporalio-cli': { minVersion: '1.7', programs: ['temporal'] },
+  kubo: { minVersion: '0.38', programs: ['ipfs'] },
+  'minio-server': { minVersion: '2024', programs: ['minio'] },
   'kubernetes-helm': { minVersion: '4', programs: ['helm'] },
   'kubernetes-client': { minVersion: '1.34', programs: ['kubectl'] },
   'kubernetes-server': { minVersion: '1.34', programs: ['kube-apiserver', 'kube-controller-manager'] },

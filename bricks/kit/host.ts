@@ -1,4 +1,5 @@
 import type { Json } from './json'
+import type { ItemTag } from './storage/data-item'
 
 /** The exchanges whose request signing is supported. */
 export type SigningExchange = 'binance' | 'bybit' | 'coinbase' | 'kraken' | 'okx'
@@ -21,6 +22,8 @@ export interface HttpRequest {
   url: string
   headers: Record<string, string>
   body?: string
+  /** Marks a binary body, which is decoded before it is sent. Only effects use it, together with `rawBody`. */
+  bodyEncoding?: 'base64'
   timeoutMs: number
   maxBytes: number
   /** The backoff to wait before sending a retry. It also distinguishes the attempts of one request in recordings. */
@@ -46,6 +49,8 @@ export interface HttpRequest {
   keepPagingHeaders?: boolean
   /** The signature to add as the request leaves the worker. Recordings never contain it. */
   sign?: HttpSignature
+  /** Sends the body inside an Arweave data item (ANS-104), which the worker signs. `key` may reference a secret. Only effects use it. */
+  dataItem?: { key: string; tags: readonly ItemTag[] }
 }
 
 /** A complete HTTP response, decoded to text. Header names are lower case. */
@@ -59,6 +64,8 @@ export interface HttpReply {
   receivedAtMs: number
   /** How long the request waited for its turn at a rate-limited host. It is not recorded, and bricks never see it. */
   queuedMs?: number
+  /** The id of the request’s `dataItem`. It comes from the signature, not from the server. */
+  itemId?: string
 }
 
 /** One JSON-RPC request to a chain, such as `eth_call`. */

@@ -4,7 +4,7 @@ import * as raw from 'multiformats/codecs/raw'
 import { identity } from 'multiformats/hashes/identity'
 import { sha256 } from 'multiformats/hashes/sha2'
 import { describe, expect, it } from 'vitest'
-import { fileBlock, isFileOf, treeBlock } from './unixfs'
+import { fileBlock, isFileOf, treeBlock } from '../kit/storage/unixfs'
 import { checkCid, checkContent, checkHash, hashOf, readCid } from './verify'
 
 const bytes = (text: string) => new TextEncoder().encode(text)

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { CID } from 'multiformats/cid'
 import { Fault, type HttpReply } from '../kit'
-import { fileBlock, isFileOf } from './unixfs'
+import { fileBlock, isFileOf } from '../kit/storage/unixfs'
 
 const SHA2_256 = 0x12
 const DAG_PB = 0x70

@@ -1,37 +1,31 @@
 import * as z from 'zod'
 import { durationSetting } from '../kit'
+import { s3Settings, storeSettings } from '../kit/storage/store-settings'
 
-/** Settings of the storage write brick. */
-export const storageWriteConfig = z.object({
-  url: z
-    .url({ protocol: /^https?$/, error: 'Enter a full URL, such as https://bucket.s3.eu-west-1.amazonaws.com/runs/{{run}}.json.' })
-    .max(2000)
-    .default('https://storage.example.com/oracle/{{run}}.json')
-    .meta({
-      title: 'Object URL',
-      widget: 'url',
-      placeholder: 'https://bucket.s3.eu-west-1.amazonaws.com/runs/{{run}}.json',
-      description: 'The path can contain the placeholders {{run}}, {{deployment}} and {{time}}.',
-    }),
-  content: z.enum(['json', 'text']).default('json').meta({
-    title: 'Content',
-    widget: 'select',
-    description: 'JSON stores any value in canonical form. Text stores a text unchanged.',
+const content = z.enum(['json', 'text']).default('json').meta({
+  title: 'Content',
+  widget: 'select',
+  description: 'JSON stores any value in canonical form. Text stores a text unchanged.',
+})
+
+const timeoutMs = durationSetting(100, 30_000)
+  .default(15_000)
+  .meta({ title: 'Timeout', widget: 'duration', unit: 'ms', description: 'Applies to each attempt.', advanced: true })
+
+const { url, ...s3Access } = s3Settings
+
+/** Settings of version 1, which writes only to S3. */
+export const s3WriteConfig = z.object({ url, content, ...s3Access, timeoutMs })
+
+/** Settings from version 2 on. */
+export const storageWriteConfig = storeSettings.extend({
+  content,
+  storeFirst: z.boolean().default(false).meta({
+    title: 'Store first, then settle',
+    widget: 'toggle',
+    description: 'Writes on chain only after the upload has succeeded, so that the chain never names missing content.',
   }),
-  region: z.string().min(1).max(40).default('us-east-1').meta({ title: 'Region', widget: 'text' }),
-  accessKey: z
-    .string()
-    .max(200)
-    .default('{secret:S3_ACCESS_KEY}')
-    .meta({ title: 'Access key', widget: 'secret', placeholder: '{secret:S3_ACCESS_KEY}' }),
-  secretKey: z
-    .string()
-    .max(200)
-    .default('{secret:S3_SECRET_KEY}')
-    .meta({ title: 'Secret key', widget: 'secret', placeholder: '{secret:S3_SECRET_KEY}' }),
-  timeoutMs: durationSetting(100, 30_000)
-    .default(15_000)
-    .meta({ title: 'Timeout', widget: 'duration', unit: 'ms', description: 'Applies to each attempt.', advanced: true }),
+  timeoutMs,
 })
 
 /** Settings of the storage write brick, complete. */

@@ -7,16 +7,20 @@ import type { StorageWriteConfig } from './config'
 const MAX_BYTES = 1_048_576
 
 /** The text that is stored: the same at every member. @throws {Fault} `bad_input`, `content_too_large`. */
-export function contentOf({ content }: Pick<StorageWriteConfig, 'content'>, value: Value): string {
+export function contentOf({ content }: Pick<StorageWriteConfig, 'content'>, value: Value, maxBytes = MAX_BYTES): string {
   if (content === 'text' && typeof value !== 'string') throw badInput('value', 'it is not a text')
   const text = content === 'text' && typeof value === 'string' ? value : canonicalJson(value)
   const bytes = utf8ToBytes(text).length
-  if (bytes > MAX_BYTES)
-    throw new Fault('content_too_large', `The content has ${bytes} bytes; ${MAX_BYTES} can be stored.`, {
+  if (bytes > maxBytes)
+    throw new Fault('content_too_large', `The content has ${bytes} bytes; ${maxBytes} can be stored.`, {
       remedy: 'Select only the part that you need to store.',
     })
   return text
 }
+
+/** Returns the media type of the stored text. */
+export const contentTypeOf = ({ content }: Pick<StorageWriteConfig, 'content'>): string =>
+  content === 'json' ? 'application/json' : 'text/plain; charset=utf-8'
 
 /** SHA-256 of a text’s UTF-8 bytes, in 0x-hex. */
 export const contentHash = (text: string): string => `0x${bytesToHex(sha256(utf8ToBytes(text)))}`

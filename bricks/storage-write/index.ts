@@ -1,102 +1,84 @@
-import { type ConfigIssue, checkUrl, defineBrick, type HttpRequest, hostOf, plainKey, secretNames, type Value } from '../kit'
-import { sendRequest } from '../kit/send-request'
+import { utf8ToBytes } from '@noble/hashes/utils.js'
+import { defineBrick, hostOf } from '../kit'
+import { rawCidOf } from '../kit/storage/cid'
+import { checkStoreSettings, serviceOf, storeSecretsOf, storeSettingConditions, storeUrlOf } from '../kit/storage/store-settings'
+import { uploadDocument } from '../kit/storage/upload'
+import { MAX_RAW_BYTES } from '../kit/storage/upload-ipfs'
+import { MAX_REPLY_BYTES } from '../kit/storage/upload-request'
+import { codes } from './codes'
 import { type StorageWriteConfig, storageWriteConfig } from './config'
-import { addressOf, contentHash, contentOf, isFixedAddress, unknownPlaces } from './content'
+import { addressOf, contentHash, contentOf, contentTypeOf, isFixedAddress } from './content'
+import { checkObjectName, objectNameOf, putObject } from './put-object'
+import v1 from './v1'
 
-const MAX_REPLY_BYTES = 65_536
+const NETWORKS = { object: 'S3', ipfs: 'IPFS', filecoin: 'Filecoin', arweave: 'Arweave' } as const
 
 export default defineBrick({
   id: 'storage-write',
-  version: 1,
+  version: 2,
+  earlier: [v1],
   kind: 'effect',
   title: 'Storage write',
-  summary: 'Uploads an agreed value to S3-compatible storage and outputs its hash.',
-  keywords: ['s3', 'file', 'bucket', 'save', 'upload', 'archive', 'aws'],
+  summary: 'Uploads an agreed value to S3, IPFS, Filecoin or Arweave and outputs its hash.',
+  keywords: ['file', 'bucket', 'save', 'upload', 'archive', 'aws', 'cid', 'pin', 'pinata', 'kubo', 'filebase', 'lighthouse', 'permanent'],
   icon: 'upload',
   needs: ['http'],
   config: storageWriteConfig,
+  only: storeSettingConditions,
   inputs: ({ content }) => ({ value: { title: 'Value', accepts: content === 'text' ? ['text'] : ['any'] } }),
-  outputs: { hash: 'bytes(32)' },
-  check: ({ config }) => checkSettings(config),
-  permissions: ({ url, accessKey, secretKey }) => {
-    const secrets = secretNames([accessKey, secretKey])
-    return { hosts: [hostOf(url)], ...(secrets.length > 0 ? { secrets } : {}) }
+  outputs: ({ config }) => ({ ...(hasCid(config) ? { cid: 'text', uri: 'text' } : {}), hash: 'bytes(32)' }),
+  check: ({ config }) => [...checkStoreSettings(config), ...(usesBucket(config) ? checkObjectName(config.url) : [])],
+  permissions(config) {
+    const secrets = storeSecretsOf(config)
+    return { hosts: [storeHost(config)], ...(secrets.length > 0 ? { secrets } : {}) }
   },
-  limits: ({ timeoutMs }) => ({ requests: 1, bytes: MAX_REPLY_BYTES, timeMs: timeoutMs }),
-  words: ({ url }) => `store the value at ${hostOf(url)}`,
-  subtitle: ({ url }) => hostOf(url),
-  rows: ({ url, content, region }) => [
-    { label: 'Object', value: readable(new URL(url).pathname) },
-    { label: 'Content', value: content === 'json' ? 'canonical JSON' : 'text' },
-    { label: 'Region', value: region },
+  limits(config) {
+    const requests = serviceOf(config) === 'kubo' ? 2 : 1
+    return { requests, bytes: requests * MAX_REPLY_BYTES, timeMs: config.timeoutMs }
+  },
+  words: (config) => `store the value ${config.to === 'object' ? 'at' : `on ${NETWORKS[config.to]} through`} ${storeHost(config)}`,
+  subtitle: (config) => (config.to === 'object' ? storeHost(config) : `${NETWORKS[config.to]} · ${storeHost(config)}`),
+  rows: (config) => [
+    ...(usesBucket(config) ? [{ label: 'Object', value: objectNameOf(config.url) }] : []),
+    { label: 'Content', value: config.content === 'json' ? 'canonical JSON' : 'text' },
+    { label: 'Settles', value: config.storeFirst ? 'after the upload' : 'without waiting' },
   ],
-  codes: {
-    unknown_place: {
-      title: 'The URL has an unknown placeholder',
-      cause: 'The object URL contains a {{name}} that Storage write does not support.',
-      remedy: 'Use {{run}}, {{deployment}} or {{time}}.',
-    },
-    bad_object_name: {
-      title: 'The object name is invalid',
-      cause: 'The object URL contains a % that does not start a valid percent-encoded character.',
-      remedy: 'Write a literal % as %25.',
-    },
-    content_too_large: {
-      title: 'The content is too large',
-      cause: 'Storage write uploads at most 1 MB per run.',
-      remedy: 'Select only the part that you need to store.',
-    },
-  },
+  codes,
   execute({ config, inputs, explain }) {
-    const text = contentOf(config, inputs.value ?? null)
-    explain(`To ${hostOf(config.url)}, once it is agreed: ${text.length} characters`)
-    return { hash: contentHash(text) }
+    const text = contentOf(config, inputs.value ?? null, maxBytesOf(config))
+    explain(`To ${storeHost(config)}, once it is agreed: ${text.length} characters`)
+    const hash = contentHash(text)
+    if (!hasCid(config)) return { hash }
+    const cid = rawCidOf(utf8ToBytes(text)).toString()
+    return { cid, uri: `ipfs://${cid}`, hash }
   },
   effect: {
     async perform({ config, inputs, host, run, deployment, nowMs }) {
-      const { region, accessKey, secretKey, timeoutMs } = config
-      const value: Value = inputs.value ?? null
-      const url = addressOf(config.url, { run, deployment, nowMs })
-      const request: HttpRequest = {
-        method: 'PUT',
-        url,
-        headers: { 'content-type': config.content === 'json' ? 'application/json' : 'text/plain; charset=utf-8' },
-        body: contentOf(config, value),
-        rawBody: true,
-        repeatOnRedirect: true,
-        timeoutMs,
-        maxBytes: MAX_REPLY_BYTES,
-        sign: { kind: 'aws4', region, accessKey, secretKey },
-      }
-      await sendRequest(host.http, request, { code: 'receiver_refused', rejectsHtml: true })
-      return `Stored at ${hostOf(url)}${new URL(url).pathname}.`
+      const text = contentOf(config, inputs.value ?? null)
+      const settings = { ...config, url: addressOf(config.url, { run, deployment, nowMs }) }
+      if (config.to === 'object') return putObject(host.http, settings, text)
+      const document = await uploadDocument(host.http, settings, {
+        text,
+        contentType: contentTypeOf(config),
+        name: `${run}.${config.content === 'json' ? 'json' : 'txt'}`,
+        tags: Object.entries({ 'App-Name': 'Phat-Bricks', Deployment: deployment, Run: run }).map(([name, value]) => ({ name, value })),
+        timeoutMs: config.timeoutMs,
+      })
+      return { line: `Stored as ${document.uri} through ${storeHost(config)}.`, document }
     },
-    overwrites: ({ url }) => isFixedAddress(url),
+    // A bucket that pins also unpins the content that a fixed name had before.
+    overwrites: (config) => usesBucket(config) && isFixedAddress(config.url),
+    precedesSettlement: ({ storeFirst }) => storeFirst,
   },
 })
 
-/** A path as people read it; undefined where its percent signs stand for no text. */
-function decoded(path: string): string | undefined {
-  try {
-    return decodeURI(path)
-  } catch {
-    return undefined
-  }
-}
+const hasCid = ({ to }: StorageWriteConfig): boolean => to === 'ipfs' || to === 'filecoin'
 
-const readable = (path: string): string => decoded(path) ?? path
+const usesBucket = (config: StorageWriteConfig): boolean => config.to === 'object' || serviceOf(config) === 's3'
 
-function checkSettings({ url, secretKey }: StorageWriteConfig): ConfigIssue[] {
-  const issues = checkUrl(url, 'url', false)
-  if (decoded(new URL(url).pathname) === undefined)
-    issues.push({ code: 'bad_object_name', path: 'url', message: 'The path contains invalid percent-encoding. Write a literal % as %25.' })
-  const [unknown] = unknownPlaces(url)
-  if (unknown !== undefined)
-    issues.push({
-      code: 'unknown_place',
-      path: 'url',
-      message: `{{${unknown}}} is not a known placeholder. Use {{run}}, {{deployment}} or {{time}}.`,
-    })
-  if (secretNames([secretKey]).length === 0) issues.push(plainKey('secretKey', { from: 0, to: secretKey.length }, 'S3_SECRET_KEY'))
-  return issues
+const storeHost = (config: StorageWriteConfig): string => hostOf(storeUrlOf(config))
+
+function maxBytesOf(config: StorageWriteConfig): number | undefined {
+  const service = serviceOf(config)
+  return service === 'object' || service === 'arweave' ? undefined : MAX_RAW_BYTES[service]
 }

@@ -1,4 +1,5 @@
 import { Fault, type Host, type HttpReply, type HttpRequest, hostOf, namesSecret, replaceSecrets } from '../../bricks/kit'
+import { base64 } from './base64'
 import { maskWith } from './mask-secrets'
 import { signRequest } from './sign-request'
 
@@ -44,11 +45,12 @@ export function withSecrets(http: HttpLike, secrets: readonly OpenSecret[], nowM
   const maskAll = maskWith(secrets)
   return {
     async request(request) {
-      const filled = fillRequest(request, secrets, nowMs)
+      const { dataItem, ...filled } = fillRequest(request, secrets, nowMs)
+      const item = dataItem && (await wrapInDataItem(filled, dataItem))
       const asked = secrets.length === 0 ? '' : JSON.stringify(request)
       const mask = (text: string) => maskAll(text, asked)
       try {
-        const { headers, body, bytes, ...rest } = await http.request(filled)
+        const { headers, body, bytes, ...rest } = await http.request(item?.request ?? filled)
         const masked = Object.fromEntries(Object.entries(headers).map(([name, value]) => [mask(name), mask(value)]))
         const text = mask(body)
         if (request.bytesOnly && bytes !== undefined && mask(atob(bytes)) !== atob(bytes))
@@ -56,7 +58,13 @@ export function withSecrets(http: HttpLike, secrets: readonly OpenSecret[], nowM
             remedy: 'Check that the URL leads to the file, and not to a page that repeats the request.',
           })
         // The original bytes of a body that holds a secret would reveal the secret.
-        return { ...rest, headers: masked, body: text, ...(bytes !== undefined && text === body ? { bytes } : {}) }
+        return {
+          ...rest,
+          ...(item && { itemId: item.id }),
+          headers: masked,
+          body: text,
+          ...(bytes !== undefined && text === body ? { bytes } : {}),
+        }
       } catch (error) {
         throw maskFault(error, mask)
       }
@@ -102,8 +110,16 @@ function fillRequest({ sign, ...request }: HttpRequest, secrets: readonly OpenSe
     url: `${authority}${fill(path, inPath)}${fill(rest, inQuery)}`,
     headers,
     ...(request.body === undefined || request.rawBody ? {} : { body: fill(request.body, spell) }),
+    ...(request.dataItem && { dataItem: { ...request.dataItem, key: fill(request.dataItem.key) } }),
   }
   return sign ? signRequest(filled, fillSignature(sign, fill), nowMs()) : filled
+}
+
+/** Replaces a request’s body with a signed Arweave data item that contains it. */
+async function wrapInDataItem(request: HttpRequest, { key, tags }: NonNullable<HttpRequest['dataItem']>) {
+  const { signDataItem } = await import('./sign-data-item')
+  const { id, bytes } = await signDataItem(new TextEncoder().encode(request.body), tags, key)
+  return { id, request: { ...request, body: base64(bytes), bodyEncoding: 'base64' } satisfies HttpRequest }
 }
 
 function fillSignature(sign: NonNullable<HttpRequest['sign']>, fill: (text: string) => string): NonNullable<HttpRequest['sign']> {

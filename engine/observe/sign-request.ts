@@ -2,7 +2,7 @@ import { hmac } from '@noble/hashes/hmac.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { HttpRequest } from '../../bricks/kit'
-import { base64 } from './base64'
+import { base64, bytesOfBase64 } from './base64'
 import { signForExchange } from './sign-for-exchange'
 
 type Signature = NonNullable<HttpRequest['sign']>
@@ -15,7 +15,7 @@ export function signRequest(request: HttpRequest, sign: Signature, nowMs: number
   return { ...request, headers: { ...request.headers, authorization: `Basic ${credentials}` } }
 }
 
-const hash = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)))
+const hash = (content: string | Uint8Array): string => bytesToHex(sha256(typeof content === 'string' ? utf8ToBytes(content) : content))
 const mac = (key: Uint8Array, text: string): Uint8Array => hmac(sha256, key, utf8ToBytes(text))
 // AWS encodes more than browsers do.
 const encode = (text: string): string =>
@@ -26,7 +26,7 @@ function signAws4(request: HttpRequest, { region, accessKey, secretKey }: Signat
   const url = new URL(request.url)
   const stamp = `${new Date(nowMs).toISOString().replace(/[-:]|\.\d{3}/g, '')}`
   const day = stamp.slice(0, 8)
-  const payload = hash(request.body ?? '')
+  const payload = hash((request.bodyEncoding ? bytesOfBase64(request.body ?? '') : request.body) ?? '')
   const path = url.pathname
     .split('/')
     .map((part) => encode(decodeURIComponent(part)))

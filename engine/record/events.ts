@@ -25,6 +25,14 @@ export const failedDeliverySchema = z.object({
   revert: z.object({ kind: z.string(), reason: z.string(), data: z.string(), gasNeeded: z.int().optional() }).optional(),
 })
 
+/** A document on IPFS or Arweave: its `ipfs://` or `ar://` address, its hash, and its link if a gateway is known. */
+export const storedDocumentSchema = z.object({
+  uri: z.string(),
+  sha256: z.string(),
+  gateway: z.string().exactOptional(),
+  url: z.string().exactOptional(),
+})
+
 /** Every event’s `data`, by type. */
 export const eventDataSchemas = {
   'run.due': z.object({ deployment: z.string(), version: z.int(), triggerKey: z.string(), dueAtMs: z.int(), input: z.json() }),
@@ -88,8 +96,13 @@ export const eventDataSchemas = {
   }),
   'settlement.final': z.object({ slot: z.int(), hash: z.string(), block: z.int() }),
   'settlement.reorged': z.object({ slot: z.int(), hash: z.string(), block: z.int() }),
-  /** `line`: what it did, in words. */
-  'effect.done': z.object({ node: z.string(), worker: z.string().optional(), line: z.string().optional() }),
+  /** `line` describes the result. `document` is what an upload to IPFS or Arweave has stored. */
+  'effect.done': z.object({
+    node: z.string(),
+    worker: z.string().optional(),
+    line: z.string().optional(),
+    document: storedDocumentSchema.optional(),
+  }),
   /** An attempt failed with a transient error. `nextMs` is the time of the next one. */
   'effect.retrying': z.object({
     node: z.string(),

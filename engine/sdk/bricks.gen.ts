@@ -70,7 +70,7 @@ export const bricks: Bricks = {
   statefulScript: { v1: brickFactory('stateful-script', 1) },
   stop: { v1: brickFactory('stop', 1) },
   storageRead: { v1: brickFactory('storage-read', 1), v2: brickFactory('storage-read', 2), v3: brickFactory('storage-read', 3), v4: brickFactory('storage-read', 4) },
-  storageWrite: { v1: brickFactory('storage-write', 1) },
+  storageWrite: { v1: brickFactory('storage-write', 1), v2: brickFactory('storage-write', 2) },
   substrateCall: { v1: brickFactory('substrate-call', 1) },
   substrateEvent: { v1: brickFactory('substrate-event', 1) },
   substrateRead: { v1: brickFactory('substrate-read', 1) },
@@ -580,10 +580,15 @@ export interface Bricks {
     /** Each worker reads a file from S3-compatible storage or IPFS and verifies its hash. */
     v4<const Expect extends 'json' | 'text' | 'hash' = 'json'>(settings?: StorageReadSettingsV4<Expect>, inputs?: { run?: Output<'signal'> | undefined; path?: Input<'text'> | undefined; sha256?: Input<'bytes' | 'text'> | undefined; cid?: Input<'text'> | undefined }): Brick<{ value: Output<KindFor<Expect, { 'json': 'json'; 'text': 'text' }>>; sha256: Output<'bytes'> }>
   }
-  /** Storage write: Uploads an agreed value to S3-compatible storage and outputs its hash. */
+  /** Storage write: Uploads an agreed value to S3, IPFS, Filecoin or Arweave and outputs its hash. */
   readonly storageWrite: {
-    /** Uploads an agreed value to S3-compatible storage and outputs its hash. */
+    /**
+     * Uploads an agreed value to S3-compatible storage and outputs its hash.
+     * @deprecated Still supported, but `v2` corrects some of its results.
+     */
     v1(settings: StorageWriteSettingsV1, inputs: { run?: Output<'signal'> | undefined; value: Input<ValueKind> }): Brick<{ hash: Output<'bytes'> }>
+    /** Uploads an agreed value to S3, IPFS, Filecoin or Arweave and outputs its hash. */
+    v2(settings: StorageWriteSettingsV2, inputs: { run?: Output<'signal'> | undefined; value: Input<ValueKind> }): Brick<{ hash: Output<'bytes'>; cid: Output<'text'>; uri: Output<'text'> }>
   }
   /** Substrate call: Sends an extrinsic or an XCM message on a Polkadot chain, with agreed values. */
   readonly substrateCall: {
@@ -3854,6 +3859,96 @@ interface StorageWriteSettingsV1 {
    * @default '{secret:S3_SECRET_KEY}'
    */
   secretKey?: string | undefined
+  /**
+   * Timeout (ms). Applies to each attempt.
+   * @default 15000
+   */
+  timeoutMs?: number | undefined
+}
+
+interface StorageWriteSettingsV2 {
+  /**
+   * Storage. Content on IPFS, Filecoin and Arweave is public, and cannot be taken back.
+   * @default 'object'
+   */
+  to?: 'object' | 'ipfs' | 'filecoin' | 'arweave' | undefined
+  /**
+   * Service.
+   * @default 'kubo'
+   */
+  service?: 'kubo' | 'pinata' | 's3' | undefined
+  /**
+   * Object URL. The path can contain the placeholders {{run}}, {{deployment}} and {{time}}.
+   * @default 'https://storage.example.com/oracle/{{run}}.json'
+   */
+  url?: string | undefined
+  /**
+   * Region.
+   * @default 'us-east-1'
+   */
+  region?: string | undefined
+  /**
+   * Access key.
+   * @default '{secret:S3_ACCESS_KEY}'
+   */
+  accessKey?: string | undefined
+  /**
+   * Secret key.
+   * @default '{secret:S3_SECRET_KEY}'
+   */
+  secretKey?: string | undefined
+  /**
+   * RPC URL. The RPC API of your kubo node, not its gateway.
+   * @default 'http://127.0.0.1:5001'
+   */
+  nodeUrl?: string | undefined
+  /**
+   * Authorization. The Authorization header, if the node requires one.
+   * @default ''
+   */
+  nodeAuthorization?: string | undefined
+  /**
+   * JWT. The JWT of an API key that may write files.
+   * @default '{secret:PINATA_JWT}'
+   */
+  pinataJwt?: string | undefined
+  /**
+   * Pinata URL.
+   * @default 'https://uploads.pinata.cloud'
+   */
+  pinataUrl?: string | undefined
+  /**
+   * API key.
+   * @default '{secret:LIGHTHOUSE_API_KEY}'
+   */
+  lighthouseKey?: string | undefined
+  /**
+   * Lighthouse URL.
+   * @default 'https://upload.lighthouse.storage'
+   */
+  lighthouseUrl?: string | undefined
+  /**
+   * Wallet key. An Arweave key file (JWK), or an Ethereum or Solana private key. It signs the upload and is never sent.
+   * @default '{secret:ARWEAVE_KEY}'
+   */
+  walletKey?: string | undefined
+  /**
+   * Bundler URL.
+   * @default 'https://upload.ardrive.io'
+   */
+  bundlerUrl?: string | undefined
+  /** Gateway. Links to the stored content use this gateway. The default for Arweave is arweave.net. */
+  gateway?: string | undefined
+  /**
+   * Content. JSON stores any value in canonical form. Text stores a text unchanged.
+   * @default 'json'
+   */
+  content?: 'json' | 'text' | undefined
+  /**
+   * Store first, then settle. Writes on chain only after the upload has succeeded, so that the chain never names missing content.
+   * @default false
+   */
+  storeFirst?: boolean | undefined
   /**
    * Timeout (ms). Applies to each attempt.
    * @default 15000

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import type { FaultData, RecipientProgress } from '../../bricks/kit'
+import type { StoredDocument } from '../../bricks/kit/storage/upload-request'
 import type { Agreement } from '../agree/agreement'
 import type { Acceptance } from '../attest/acceptance'
 import type { Attestation } from '../attest/attestation'
@@ -46,7 +47,7 @@ export interface EffectTask {
 
 /** The result of one attempt at an effect: a one-line summary for users, or the fault with what a retry needs to know. */
 export type EffectResult =
-  | { ok: true; line: string }
+  | { ok: true; line: string; document?: StoredDocument }
   | { ok: false; fault: FaultData; retryAfterMs: number; recipients: RecipientProgress | null }
 
 /** A state snapshot with the signatures of the committee that produced it. The empty state, version 0, needs no proof. */

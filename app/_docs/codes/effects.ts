@@ -12,6 +12,31 @@ export const effectCodes: CodeGroup = {
         'The receiver rejected it permanently, or its retries ended, normally after 12 hours. The run’s reason includes the receiver’s last response.',
       remedy: 'Fix the cause, then choose “Send again” on the run’s page.',
     },
+    upload_failed: {
+      title: 'The upload failed, so nothing was settled',
+      cause: 'Storage write is set to “Store first, then settle”. Its upload was rejected, or did not succeed before the reports expired.',
+      remedy: 'Fix the cause. While the reports are valid, choose “Send again” on the run’s page. After that, start a new run.',
+    },
+    storage_unconfirmed: {
+      title: 'The storage service did not confirm the upload',
+      cause: 'The response has a success status, but no CID or item id, or an IPFS node does not list the content as pinned.',
+      remedy: 'Check that the URL is the service’s upload API, and that the right service is selected.',
+    },
+    storage_mismatch: {
+      title: 'The storage service reported another id',
+      cause: 'The CID or item id in the response does not belong to the uploaded content, so the content does not count as stored.',
+      remedy: 'Use another service. An IPFS service must store small files as one raw block, with a version 1 CID.',
+    },
+    storage_payment: {
+      title: 'The Arweave bundler requires payment',
+      cause: 'The item is too large for the bundler’s free tier, or the wallet has used up its free allowance and its credits.',
+      remedy: 'Buy credits for the wallet, and send the upload again.',
+    },
+    bad_wallet_key: {
+      title: 'The wallet key is invalid',
+      cause: 'The secret that signs Arweave uploads is not a private key in a supported format.',
+      remedy: 'Store the JSON of an Arweave key file, an Ethereum key as 64 hex digits, or a Solana key in base58.',
+    },
     effect_expired: {
       title: 'The message is too old to send',
       cause: 'To prevent replays, workers send a run’s messages only for 24 hours after its observations.',

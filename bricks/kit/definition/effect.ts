@@ -1,5 +1,6 @@
 import type { Host, Need } from '../host'
 import type { RecipientProgress } from '../recipients'
+import type { StoredDocument } from '../storage/upload-request'
 import type { PortValues } from '../values'
 import type { InputTypes } from './ports'
 
@@ -25,7 +26,9 @@ export interface EffectContext<Config, Needs extends Need> {
 /** The side effect of an effect brick. `perform` runs on one member only. The brick’s `execute`, if any, is pure and runs on all. */
 export interface EffectSpec<Config, Needs extends Need> {
   /** Performs the effect, and resolves with a one-line summary for the user, such as “sent to hooks.example.com”. */
-  perform(context: EffectContext<Config, Needs>): Promise<string>
+  perform(context: EffectContext<Config, Needs>): Promise<string | { line: string; document: StoredDocument }>
+  /** Whether the run’s reports are held back until this effect has succeeded. If it fails, they are never sent. */
+  precedesSettlement?(config: Config): boolean
   /** Whether every run replaces the same resource. A retry is then dropped once a newer run is due, since it would restore old data. */
   overwrites?(config: Config): boolean
   /**

@@ -50,7 +50,8 @@ async function followRedirects(
   progress: Progress,
 ): Promise<HttpReply> {
   let url = checkUrl(request.url)
-  let { method, body } = request
+  let { method } = request
+  let body = request.bodyEncoding && request.body !== undefined ? Buffer.from(request.body, request.bodyEncoding) : request.body
   const accepted = request.headers['accept-encoding']
   const codings = accepted === undefined ? 'gzip' : readableCodings(accepted)
   for (let hops = 0; ; hops++) {

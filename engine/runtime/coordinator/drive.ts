@@ -10,6 +10,7 @@ import { memberTask } from './member-task'
 import { observe } from './observe'
 import { prepare } from './prepare'
 import { settle } from './settle'
+import { storeFirst } from './store-first'
 
 /**
  * Executes a claimed run through its phases: prepare, observe, attest, then settle and perform effects. Each phase is stored when it
@@ -18,10 +19,11 @@ import { settle } from './settle'
 export async function driveRun(world: RuntimeWorld, run: RunRecord): Promise<void> {
   const attestedRun = await runUntilAttested(world, { run, ...(await loadVersion(world, run.deploymentId, run.version)) })
   if (!attestedRun || (await performSingleEffect(world, attestedRun))) return
-  const times = await Promise.all([
-    attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null ? settle(world, attestedRun) : null,
-    performEffects(world, attestedRun),
-  ])
+  const hasReportsToSend = attestedRun.run.status === 'settling' && attestedRun.run.retryingSinceMs === null
+  const held = hasReportsToSend ? await storeFirst(world, attestedRun) : null
+  const times = held
+    ? [held.wakeMs]
+    : await Promise.all([hasReportsToSend ? settle(world, attestedRun) : null, performEffects(world, attestedRun)])
   const next = times.filter((time) => time !== null)
   await advanceRun(world, {
     run: run.id,

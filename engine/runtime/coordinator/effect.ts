@@ -38,19 +38,26 @@ export function memberFor(run: Hex, members: readonly WorkerCard[], tries: numbe
  * The schedule of retries is in the database, so no process waits for one.
  */
 export async function performEffects(world: RuntimeWorld, loaded: AttestedRun): Promise<number | null> {
-  const { id } = loaded.run
+  const { id, retryingSinceMs } = loaded.run
   const rows = await world.store.effects(id)
   if (rows.length === 0) return null
+  const { nextMs, isOnlyWaiting } = await attemptDueEffects(world, loaded, rows)
+  if (retryingSinceMs === null || !isOnlyWaiting) await finishIfSettled(world, id)
+  return nextMs
+}
+
+/** Attempts the pending effects among `rows` that are due, and stores the results. `isOnlyWaiting` means that some are pending, but none was due. */
+export async function attemptDueEffects(world: RuntimeWorld, loaded: AttestedRun, rows: readonly EffectRecord[]) {
+  const { id } = loaded.run
   const nowMs = world.clock.nowMs()
   const isDue = ({ nextMs, updatedMs }: EffectRecord) => nextMs === null || nextMs <= nowMs || updatedMs > nowMs + MAX_CLOCK_SKEW_MS
   const pending = rows.filter(({ status }) => status === 'pending')
   const times = await Promise.all(
     pending.map(async (row) => (isDue(row) ? saveAttempt(world, id, await attempt(world, loaded, row)) : row.nextMs)),
   )
-  const isOnlyWaiting = loaded.run.retryingSinceMs !== null && pending.length > 0 && !pending.some(isDue)
-  if (!isOnlyWaiting) await finishIfSettled(world, id)
   const left = times.filter((time) => time !== null)
-  return left.length > 0 ? Math.min(...left, world.clock.nowMs() + MAX_SLEEP_MS) : null
+  const nextMs = left.length > 0 ? Math.min(...left, world.clock.nowMs() + MAX_SLEEP_MS) : null
+  return { nextMs, isOnlyWaiting: pending.length > 0 && !pending.some(isDue) }
 }
 
 /**
@@ -120,9 +127,10 @@ async function attempt(world: RuntimeWorld, loaded: AttestedRun, row: AttemptedE
       .catch((error: unknown): EffectResult => ({ ok: false, fault: Fault.from(error).toJSON(), retryAfterMs: 0, recipients: null }))
     if (result.ok) {
       crashAfter('effect.performed')
+      const { line, document } = result
       return {
-        effect: { step, status: 'done', tries, worker: performer, detail: result.line },
-        event: { type: 'effect.done', data: { node: step, worker: performer, line: result.line } },
+        effect: { step, status: 'done', tries, worker: performer, detail: line },
+        event: { type: 'effect.done', data: { node: step, worker: performer, line, ...(document && { document }) } },
       }
     }
     const { fault, retryAfterMs } = result
@@ -179,7 +187,11 @@ async function findObstacle(
     : cause('effect_superseded', `Retries ended because run ${newer} writes newer data to the same address.`)
 }
 
-function giveUp(failure: Pick<EffectRecord, 'step' | 'tries' | 'recipients'> & { worker: Hex }, { code, message, remedy }: Cause): Attempt {
+/** Builds the last attempt of an effect, which marks it as failed. */
+export function giveUp(
+  failure: Pick<EffectRecord, 'step' | 'tries' | 'recipients'> & { worker: Hex },
+  { code, message, remedy }: Cause,
+): Attempt {
   const { step, tries, worker } = failure
   return {
     effect: { ...failure, status: 'failed', detail: message, remedy },

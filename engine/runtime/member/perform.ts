@@ -54,7 +54,7 @@ export async function performAsMember(
     nowMs: evaluated.agreement.nowMs,
     recipients: recipients ?? undefined,
   })
-  return performing.then((line) => ({ ok: true, line }), failedAttempt)
+  return performing.then((result) => ({ ok: true, ...(typeof result === 'string' ? { line: result } : result) }), failedAttempt)
 }
 
 function failedAttempt(error: unknown): EffectResult {

@@ -5,13 +5,15 @@ import type { RunStatus } from '../../world'
 import { loadVersion } from '../runs/load'
 import { operatorStopped } from '../runs/operator-stop'
 import { agreementOf } from '../runs/outcome'
+import { precedesSettlement } from '../runs/precedes-settlement'
 import { findSupersedingRun } from '../runs/superseded-effect'
 import { ownRun } from './own-run'
 import type { CaseWorld } from './world'
 
 /**
  * Makes an effect that was given up due again, with its original content and idempotency key. Returns the run’s new status.
- * @throws {Fault} `run_unknown`, `act_foreign`, `nothing_missing`, `effect_expired`, `effect_superseded`, `operator_stopped`.
+ * @throws {Fault} `run_unknown`, `act_foreign`, `nothing_missing`, `effect_expired`, `effect_superseded`, `operator_stopped`,
+ * `settlement_expired`.
  */
 export async function resendEffect(
   world: Pick<CaseWorld, 'store' | 'clock' | 'catalogue'>,
@@ -25,25 +27,34 @@ export async function resendEffect(
   if (deployment?.operatorStop) throw operatorStopped(deployment.operatorStop)
   if (!effects.some((effect) => effect.step === step && effect.status === 'failed')) throw nothingToResend()
   const atMs = clock.nowMs()
-  if (run.clearedMs !== null || atMs > (await agreementOf(world, id)).nowMs + MAX_EFFECT_AGE_MS)
+  const observedMs = run.clearedMs === null ? (await agreementOf(world, id)).nowMs : null
+  if (observedMs === null || atMs > observedMs + MAX_EFFECT_AGE_MS)
     throw new Fault('effect_expired', 'The run is more than 24 hours old, so its workers no longer send its messages.', {
       remedy: 'Start a new run.',
     })
-  const newer = await findSupersedingRun(world, { run, ...(await loadVersion(world, run.deploymentId, run.version)) }, step)
+  const version = await loadVersion(world, run.deploymentId, run.version)
+  const newer = await findSupersedingRun(world, { run, ...version }, step)
   if (newer !== null)
     throw new Fault('effect_superseded', `Run ${newer} writes newer data to the same location, and this run would overwrite it.`, {
       remedy: 'Check the result of the newer run.',
     })
   // A run that failed on a chain keeps that result, whatever becomes of its messages.
   const endCode = events.findLast((event) => event.type === 'run.ended')?.data.code
-  const reopens = run.endedMs !== null && (endCode === 'effect_failed' || run.status === 'settled' || run.status === 'skipped')
+  // Reports that were held back for an upload are sent after it, so the run is active again instead of only retrying.
+  const holdsReports = run.endedMs !== null && endCode === 'upload_failed' && precedesSettlement(world.catalogue, version.bundle, step)
+  if (holdsReports && atMs > observedMs + version.terms.validityMs)
+    throw new Fault('settlement_expired', 'The run’s reports have expired, so they can no longer follow the upload.', {
+      remedy: 'Start a new run of the deployment, which signs fresh reports.',
+    })
+  const reopens =
+    run.endedMs !== null && (holdsReports || endCode === 'effect_failed' || run.status === 'settled' || run.status === 'skipped')
   const isChanged = await store.advance({
     run: id,
     from: [run.status],
     atMs,
     wakeMs: atMs,
     resendEffect: step,
-    ...(reopens ? { to: 'settling', reason: '', endedMs: null, retryingSinceMs: atMs } : {}),
+    ...(reopens ? { to: 'settling', reason: '', endedMs: null, ...(holdsReports ? {} : { retryingSinceMs: atMs }) } : {}),
     events: [{ type: 'effect.resent', data: { node: step } }, ...(reopens ? [{ type: 'run.reopened' as const, data: { slots: [] } }] : [])],
   })
   if (!isChanged) throw nothingToResend()

@@ -15,7 +15,7 @@ const SCRIPT = { generics: ['inputs', 'output'], inputs: declared(", 'price'"), 
 
 /** Ports and kinds follow from choice settings and input kinds alone, and no setting needs to be tracked. */
 const PLAIN = `bound chain-threshold change collect counter dedupe deviation ewma http-fetch identical loop max-age mean-trimmed median mode
-  on-failure parse-number previous price-oracle rate-limit round storage-write twap union units`
+  on-failure parse-number previous price-oracle rate-limit round twap union units`
 
 /**
  * The rules by brick id. A brick without one keeps its constant ports, and takes and gives any port where it computes them. That is always
@@ -54,6 +54,7 @@ export const PORT_RULES = {
   script: SCRIPT,
   'stateful-script': SCRIPT,
   'storage-read': { by: ['expect'] },
+  'storage-write': { by: ['to'] },
   'substrate-event': { fixed: ['run', 'event', 'eventIndex', 'block', 'time', 'hash'] },
   'substrate-read': { inputs: OPEN, fixed: ['block', 'time', 'hash'] },
   switch: { generics: ['cases'], outputs: "{ [Case in Cases[number]['name'] | 'otherwise']: Output<'signal'> }" },

@@ -1,0 +1,128 @@
+import * as z from 'zod'
+import type { ConfigIssue } from '../definition/config-issue'
+import { hostOf } from '../host-of'
+import { plainKey } from '../plaintext-key'
+import { isInnerHost } from '../private-host'
+import { checkUrl } from '../request-parts'
+import { secretNames } from '../secret'
+
+const address = (example: string) => z.url({ protocol: /^https?$/, error: `Enter a full URL, such as ${example}.` }).max(2000)
+
+const endpoint = (title: string, url: string, meta: { description?: string; advanced?: true }) =>
+  address(url)
+    .default(url)
+    .meta({ title, widget: 'url', placeholder: url, ...meta })
+
+const secret = (title: string, name: string, meta: { description?: string } = {}) =>
+  z
+    .string()
+    .max(200)
+    .default(`{secret:${name}}`)
+    .meta({ title, widget: 'secret', placeholder: `{secret:${name}}`, ...meta })
+
+/** The settings of an S3-compatible store. */
+export const s3Settings = {
+  url: address('https://bucket.s3.eu-west-1.amazonaws.com/runs/{{run}}.json')
+    .default('https://storage.example.com/oracle/{{run}}.json')
+    .meta({
+      title: 'Object URL',
+      widget: 'url',
+      placeholder: 'https://bucket.s3.eu-west-1.amazonaws.com/runs/{{run}}.json',
+      description: 'The path can contain the placeholders {{run}}, {{deployment}} and {{time}}.',
+    }),
+  region: z.string().min(1).max(40).default('us-east-1').meta({ title: 'Region', widget: 'text' }),
+  accessKey: secret('Access key', 'S3_ACCESS_KEY'),
+  secretKey: secret('Secret key', 'S3_SECRET_KEY'),
+}
+
+/** The settings that select a storage service and give access to it. */
+export const storeSettings = z.object({
+  to: z
+    .enum(['object', 'ipfs', 'filecoin', 'arweave'])
+    .default('object')
+    .meta({
+      title: 'Storage',
+      widget: 'select',
+      names: { object: 'S3 object', ipfs: 'IPFS', filecoin: 'Filecoin, through Lighthouse', arweave: 'Arweave' },
+      description: 'Content on IPFS, Filecoin and Arweave is public, and cannot be taken back.',
+    }),
+  service: z
+    .enum(['kubo', 'pinata', 's3'])
+    .default('kubo')
+    .meta({ title: 'Service', widget: 'select', names: { kubo: 'kubo node', pinata: 'Pinata', s3: 'S3 service that pins' } }),
+  ...s3Settings,
+  nodeUrl: endpoint('RPC URL', 'http://127.0.0.1:5001', { description: 'The RPC API of your kubo node, not its gateway.' }),
+  nodeAuthorization: z.string().max(200).default('').meta({
+    title: 'Authorization',
+    widget: 'secret',
+    placeholder: 'Bearer {secret:IPFS_TOKEN}',
+    description: 'The Authorization header, if the node requires one.',
+  }),
+  pinataJwt: secret('JWT', 'PINATA_JWT', { description: 'The JWT of an API key that may write files.' }),
+  pinataUrl: endpoint('Pinata URL', 'https://uploads.pinata.cloud', { advanced: true }),
+  lighthouseKey: secret('API key', 'LIGHTHOUSE_API_KEY'),
+  lighthouseUrl: endpoint('Lighthouse URL', 'https://upload.lighthouse.storage', { advanced: true }),
+  walletKey: secret('Wallet key', 'ARWEAVE_KEY', {
+    description: 'An Arweave key file (JWK), or an Ethereum or Solana private key. It signs the upload and is never sent.',
+  }),
+  bundlerUrl: endpoint('Bundler URL', 'https://upload.ardrive.io', { advanced: true }),
+  gateway: address('https://ipfs.example.com').optional().meta({
+    title: 'Gateway',
+    widget: 'url',
+    placeholder: 'https://gateway.example.com',
+    description: 'Links to the stored content use this gateway. The default for Arweave is arweave.net.',
+  }),
+})
+
+/** The settings of a storage service, with their defaults. */
+export type StoreSettings = z.output<typeof storeSettings>
+
+const s3 = [{ to: ['object'] }, { to: ['ipfs'], service: ['s3'] }]
+const kubo = { to: ['ipfs'], service: ['kubo'] }
+const pinata = { to: ['ipfs'], service: ['pinata'] }
+
+/** When each of `storeSettings` applies, in the form of a brick’s `only`. */
+export const storeSettingConditions = {
+  ...{ service: { to: ['ipfs'] }, gateway: { to: ['ipfs', 'filecoin', 'arweave'] } },
+  ...{ url: s3, region: s3, accessKey: s3, secretKey: s3 },
+  ...{ nodeUrl: kubo, nodeAuthorization: kubo, pinataJwt: pinata, pinataUrl: pinata },
+  ...{ lighthouseKey: { to: ['filecoin'] }, lighthouseUrl: { to: ['filecoin'] } },
+  ...{ walletKey: { to: ['arweave'] }, bundlerUrl: { to: ['arweave'] } },
+}
+
+/** For each service: the setting that holds its URL, those that may reference secrets, and the one that must not be public. */
+const SERVICES = {
+  object: { url: 'url', keys: ['accessKey', 'secretKey'], private: 'secretKey', secretName: 'S3_SECRET_KEY' },
+  s3: { url: 'url', keys: ['accessKey', 'secretKey'], private: 'secretKey', secretName: 'S3_SECRET_KEY' },
+  kubo: { url: 'nodeUrl', keys: ['nodeAuthorization'], private: 'nodeAuthorization', secretName: 'IPFS_TOKEN' },
+  pinata: { url: 'pinataUrl', keys: ['pinataJwt'], private: 'pinataJwt', secretName: 'PINATA_JWT' },
+  filecoin: { url: 'lighthouseUrl', keys: ['lighthouseKey'], private: 'lighthouseKey', secretName: 'LIGHTHOUSE_API_KEY' },
+  arweave: { url: 'bundlerUrl', keys: ['walletKey'], private: 'walletKey', secretName: 'ARWEAVE_KEY' },
+} as const
+
+/** A protocol for uploads. `s3` is an S3 service that pins to IPFS, and `object` is one that does not. */
+export type StoreService = keyof typeof SERVICES
+
+/** Returns the service that the settings select. */
+export const serviceOf = ({ to, service }: Pick<StoreSettings, 'to' | 'service'>): StoreService => (to === 'ipfs' ? service : to)
+
+/** Returns the URL of the selected service. */
+export const storeUrlOf = (settings: StoreSettings): string => settings[SERVICES[serviceOf(settings)].url]
+
+/** Returns the names of the secrets that an upload uses. */
+export const storeSecretsOf = (settings: StoreSettings): string[] =>
+  secretNames(SERVICES[serviceOf(settings)].keys.map((name) => settings[name]))
+
+/** Checks the selected service’s URL, and warns of keys that are not secrets. */
+export function checkStoreSettings(settings: StoreSettings): ConfigIssue[] {
+  const { url, private: path, secretName } = SERVICES[serviceOf(settings)]
+  // A node on the same machine or network has no certificate.
+  const isOwnNode = url === 'nodeUrl' && isInnerHost(hostOf(settings[url]))
+  const issues = checkUrl(settings[url], url, false).filter(({ code }) => !(isOwnNode && code === 'insecure_url'))
+  if (settings.to !== 'object' && settings.gateway !== undefined)
+    issues.push(...checkUrl(settings.gateway, 'gateway', false).filter(({ code }) => code !== 'insecure_url'))
+  const key = settings[path]
+  const isUnset = path === 'nodeAuthorization' && key === ''
+  if (!isUnset && secretNames([key]).length === 0) issues.push(plainKey(path, { from: 0, to: key.length }, secretName))
+  return issues
+}

@@ -1,0 +1,20 @@
+import type { CodeEntry } from '../kit/brick'
+
+/** The error codes of Storage write. */
+export const codes: Readonly<Record<string, CodeEntry>> = {
+  unknown_place: {
+    title: 'The URL has an unknown placeholder',
+    cause: 'The object URL contains a {{name}} that Storage write does not support.',
+    remedy: 'Use {{run}}, {{deployment}} or {{time}}.',
+  },
+  bad_object_name: {
+    title: 'The object name is invalid',
+    cause: 'The object URL contains a % that does not start a valid percent-encoded character.',
+    remedy: 'Write a literal % as %25.',
+  },
+  content_too_large: {
+    title: 'The content is too large',
+    cause: 'Storage write uploads at most 1 MB per run, and 256 KB to Pinata or Lighthouse.',
+    remedy: 'Select only the part that you need to store.',
+  },
+}
