@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { Agent } from 'undici'
 import { Fault } from '../../../bricks/kit'
+import { maxResponseBytes } from '../../../bricks/kit/storage/read-gateway'
 import { answerDemo, DEFAULT_DEMO_SEED, DEMO_HOST, isDemoUrl } from '../../network/market'
 import type { WallClock } from '../../world/clock'
 import type { Http, HttpReply, HttpRequest } from '../../world/http'
@@ -89,7 +90,8 @@ export function createHttp({
       const bounded = {
         ...request,
         timeoutMs: Math.min(request.timeoutMs, max.timeoutMs),
-        maxBytes: Math.min(request.maxBytes, max.maxBytes),
+        // A binary response may be a CAR, which is larger than the file in it.
+        maxBytes: Math.min(request.maxBytes, request.bytesOnly ? maxResponseBytes(max.maxBytes) : max.maxBytes),
       }
       return takeTurns(bounded, () => send(bounded))
     },
