@@ -12,6 +12,11 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
     cause: 'The object URL contains a % that does not start a valid percent-encoded character.',
     remedy: 'Write a literal % as %25.',
   },
+  pin_replaced: {
+    title: 'Each run unpins the previous content',
+    cause: 'A bucket pins only the content of its current objects, and all runs use the same object name.',
+    remedy: 'Put {{run}} into the object’s name, so that every CID stays available.',
+  },
   content_too_large: {
     title: 'The content is too large',
     cause: 'Storage write uploads at most 1 MB per run, and 256 KB to Pinata or Lighthouse.',

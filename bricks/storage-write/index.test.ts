@@ -68,3 +68,42 @@ it('reaches one host with its two secrets, and finds what is wrong', () => {
   expect(storageWrite.rows?.(storageWrite.config.parse({ url: odd }))).toContainEqual({ label: 'Object', value: '/a%zz' })
   expect(codes({ url: 'http://storage.example.com/{{run}}' })).toEqual(['insecure_url'])
 })
+
+it('keeps version 1’s requests, permissions and limits for the same settings', async () => {
+  const [v1] = storageWrite.earlier
+  const settings = { url: 'https://storage.example.com/{{run}}', content: 'json', region: 'eu-west-1' }
+  const results = [v1, storageWrite].map(async (brick) => {
+    const config = brick.config.parse(settings)
+    const { http, asked } = fakeHttp(() => ({}))
+    const line = await brick.effect.perform({ config, inputs: { value: price }, host: { http }, deployment: '0x01', run: '0x02', nowMs: 0 })
+    return { line, asked, permissions: brick.permissions(config), limits: brick.limits(config) }
+  })
+  expect(await results[1]).toEqual(await results[0])
+})
+
+it('outputs the CID before any upload', async () => {
+  const cid = 'bafkreifzjut3te2nhyekklss27nh3k72ysco7y32koao5eei66wof36n5e'
+  const { outputs } = await runBrick(storageWrite, { config: { to: 'ipfs', content: 'text' }, inputs: { value: 'hello world' } })
+  expect(outputs).toMatchObject({ cid, uri: `ipfs://${cid}` })
+})
+
+it.each([
+  [{ to: 'ipfs' }, 1_048_576, '127.0.0.1:5001', undefined],
+  [{ to: 'ipfs', service: 'pinata' }, 262_144, 'uploads.pinata.cloud', ['PINATA_JWT']],
+  [{ to: 'ipfs', service: 's3' }, 1_048_576, 'storage.example.com', ['S3_ACCESS_KEY', 'S3_SECRET_KEY']],
+  [{ to: 'filecoin' }, 262_144, 'upload.lighthouse.storage', ['LIGHTHOUSE_API_KEY']],
+  [{ to: 'arweave', gateway: 'https://gateway.example.com' }, 1_048_576, 'upload.ardrive.io', ['ARWEAVE_KEY']],
+])('with %j, takes %i bytes and reaches only its own service', async (settings, maxBytes, host, secrets) => {
+  expect(storageWrite.permissions?.(storageWrite.config.parse(settings))).toEqual({ hosts: [host], secrets })
+  expect(codes(settings)).toEqual([])
+  const store = (bytes: number) =>
+    runBrick(storageWrite, { config: { ...settings, content: 'text' }, inputs: { value: 'x'.repeat(bytes) } })
+  await store(maxBytes)
+  await expect(store(maxBytes + 1)).rejects.toMatchObject({ code: 'content_too_large' })
+})
+
+it('warns of a key in plain text, and of a fixed name that would unpin earlier content', () => {
+  expect(codes({ to: 'arweave', walletKey: `0x${'2b'.repeat(32)}`, secretKey: 'hidden, and unused' })).toEqual(['plain_key'])
+  expect(codes({ to: 'ipfs', nodeAuthorization: 'Bearer abc', nodeUrl: 'http://ipfs.example.com' })).toEqual(['insecure_url', 'plain_key'])
+  expect(codes({ to: 'ipfs', service: 's3', url: 'https://s3.filebase.com/bucket/latest' })).toEqual(['pin_replaced'])
+})

@@ -1,5 +1,5 @@
 import { utf8ToBytes } from '@noble/hashes/utils.js'
-import { defineBrick, hostOf } from '../kit'
+import { type ConfigIssue, defineBrick, hostOf } from '../kit'
 import { rawCidOf } from '../kit/storage/cid'
 import { checkStoreSettings, serviceOf, storeSecretsOf, storeSettingConditions, storeUrlOf } from '../kit/storage/store-settings'
 import { uploadDocument } from '../kit/storage/upload'
@@ -27,7 +27,11 @@ export default defineBrick({
   only: storeSettingConditions,
   inputs: ({ content }) => ({ value: { title: 'Value', accepts: content === 'text' ? ['text'] : ['any'] } }),
   outputs: ({ config }) => ({ ...(hasCid(config) ? { cid: 'text', uri: 'text' } : {}), hash: 'bytes(32)' }),
-  check: ({ config }) => [...checkStoreSettings(config), ...(usesBucket(config) ? checkObjectName(config.url) : [])],
+  check: ({ config }) => [
+    ...checkStoreSettings(config),
+    ...(usesBucket(config) ? checkObjectName(config.url) : []),
+    ...checkPinName(config),
+  ],
   permissions(config) {
     const secrets = storeSecretsOf(config)
     return { hosts: [storeHost(config)], ...(secrets.length > 0 ? { secrets } : {}) }
@@ -66,7 +70,6 @@ export default defineBrick({
       })
       return { line: `Stored as ${document.uri} through ${storeHost(config)}.`, document }
     },
-    // A bucket that pins also unpins the content that a fixed name had before.
     overwrites: (config) => usesBucket(config) && isFixedAddress(config.url),
     precedesSettlement: ({ storeFirst }) => storeFirst,
   },
@@ -77,6 +80,12 @@ const hasCid = ({ to }: StorageWriteConfig): boolean => to === 'ipfs' || to === 
 const usesBucket = (config: StorageWriteConfig): boolean => config.to === 'object' || serviceOf(config) === 's3'
 
 const storeHost = (config: StorageWriteConfig): string => hostOf(storeUrlOf(config))
+
+function checkPinName(config: StorageWriteConfig): ConfigIssue[] {
+  if (serviceOf(config) !== 's3' || !isFixedAddress(config.url)) return []
+  const message = 'Each run replaces this object, which unpins the content of the run before. Put {{run}} into its name.'
+  return [{ code: 'pin_replaced', severity: 'warning', path: 'url', message }]
+}
 
 function maxBytesOf(config: StorageWriteConfig): number | undefined {
   const service = serviceOf(config)
