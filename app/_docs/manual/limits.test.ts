@@ -58,6 +58,7 @@ const DEFINITIONS: Record<string, [file: string, before: string]> = {
   'script result': ['engine/sandbox/limits.ts', 'REPLY_BYTES ='],
   'body of an HTTP request': ['bricks/kit/body.ts', 'MAX_BYTES ='],
   'stored file': ['bricks/storage-write/content.ts', 'MAX_BYTES ='],
+  'stored file at Pinata or Lighthouse': ['bricks/kit/storage/upload-ipfs.ts', 'SMALLEST_CHUNK_BYTES ='],
   'delay between [attempts](messages.md#retries), without `Retry-After`': [
     'engine/runtime/coordinator/effect-retry.ts',
     'MAX_BACKOFF_MS =',

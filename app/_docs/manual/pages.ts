@@ -50,6 +50,13 @@ export const manualPages = [
   },
   { id: 'alerts', group: 'build', title: 'Alerts', icon: 'bell', text: 'Get notified when a deployment fails or recovers.' },
   { id: 'messages', group: 'build', title: 'Messages', icon: 'send', text: 'How messages are delivered, retried and resent.' },
+  {
+    id: 'storage',
+    group: 'build',
+    title: 'IPFS, Filecoin and Arweave',
+    icon: 'database',
+    text: 'Store documents, and read them back with proof.',
+  },
 
   {
     id: 'requests',
