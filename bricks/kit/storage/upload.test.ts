@@ -5,9 +5,10 @@ import { storeSettings } from './store-settings'
 import { uploadDocument } from './upload'
 import { routeOf } from './upload-request'
 
-// These CIDs are from kubo 0.40: `printf 'hello world' | ipfs add --cid-version=1`, and the same without that flag.
+// The CIDs of “hello world”: as a raw block, and as a UnixFS file in both versions.
 const CID = 'bafkreifzjut3te2nhyekklss27nh3k72ysco7y32koao5eei66wof36n5e'
 const CID_V0 = 'Qmf412jQZiuVUtdgnB36FXFX7xg5V6KEbSJ4dpQuhkLyfD'
+const CID_V0_AS_V1 = 'bafybeihykld7uyxzogax6vgyvag42y7464eywpf55gxi5qpoisibh3c5wa'
 const SHA256 = 'b94d27b9934d3e08a52e52d7da7dabfac484efe37a5380ee9088f7ace2efcde9'
 const OTHER_CID = 'bafkreiaff4665ofw5w24go7o42br7vho4l2psmzx6iaomvewp7tu3cpsmm'
 
@@ -32,13 +33,14 @@ describe.each(Object.entries(SERVICES))('%s', (_, [settings, reply]) => {
     expect(await upload(settings, () => reply(CID)).stored).toEqual({ uri: `ipfs://${CID}`, sha256: `0x${SHA256}` })
   })
 
-  it.each([OTHER_CID, CID_V0])('does not count as stored under %s, which a chain would not name', async (cid) => {
+  it.each([OTHER_CID, CID_V0, CID_V0_AS_V1])('does not count as stored under %s, which a chain would not name', async (cid) => {
     const message = expect.stringContaining(`reported the id ${cid}, but ${CID} was expected`)
     await expect(upload(settings, () => reply(cid)).stored).rejects.toMatchObject({ code: 'storage_mismatch', message, retry: false })
   })
 
   it.each([
     ['an empty reply', {}, 'storage_unconfirmed'],
+    ['a reply without a CID', json({ Name: 'object', Size: '19' }), 'storage_unconfirmed'],
     ['a text that is no CID', reply('pending'), 'storage_unconfirmed'],
     ['a web page', { body: '<!doctype html><title>Sign in</title>' }, 'receiver_refused'],
     ['a redirect', { status: 302, headers: { location: 'https://elsewhere.example.com' } }, 'http_redirect'],
