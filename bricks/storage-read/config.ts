@@ -1,5 +1,7 @@
 import * as z from 'zod'
 import { ioSettings } from '../kit'
+import { MAX_ADDRESS_LENGTH } from '../kit/storage/read-address'
+import { MAX_GATEWAYS } from '../kit/storage/read-document'
 
 const address = (example: string) => z.url({ protocol: /^https?$/, error: `Enter a full URL, such as ${example}.` }).max(4000)
 
@@ -79,5 +81,45 @@ export const ownGatewayStorageReadConfig = binaryStorageReadConfig.extend({
   gateway: gateway.optional().meta({ title: 'Gateway', widget: 'url', placeholder: 'https://ipfs.example.com', description: GATEWAY_HELP }),
 })
 
-/** Settings of the storage read brick, complete. */
+/** The parsed settings of versions 1 to 4. */
 export type StorageReadConfig = z.output<typeof ownGatewayStorageReadConfig>
+
+const { from, url, cid, gateway: ownGateway, ...otherSettings } = ownGatewayStorageReadConfig.shape
+
+/** Settings from version 5 on, which adds Arweave, IPFS paths and fallback gateways. */
+export const failoverStorageReadConfig = z.object({
+  from: z
+    .enum(['object', 'ipfs', 'arweave'])
+    .default('object')
+    .meta({
+      ...from.meta(),
+      names: { object: 'S3 object', ipfs: 'IPFS', arweave: 'Arweave' },
+      description: 'An object in an S3-compatible store, or a file on IPFS or Arweave.',
+    }),
+  url,
+  cid: z
+    .string()
+    .max(MAX_ADDRESS_LENGTH)
+    .default('')
+    .meta({ ...cid.meta(), description: 'The content ID, optionally with a path: CID/file.json. Ignored if the CID input is wired.' }),
+  arweaveId: z.string().max(200).default('').meta({
+    title: 'Arweave ID',
+    widget: 'text',
+    placeholder: 'ar://…',
+    description: 'The ID of a data item or transaction. Ignored if the ID input is wired.',
+  }),
+  gateway: ownGateway.meta({
+    ...ownGateway.meta(),
+    placeholder: 'https://gateway.example.com',
+    description: 'For IPFS, your pinning service or your own node. Arweave defaults to arweave.net. You need not trust it.',
+  }),
+  ...otherSettings,
+  fallbackGateways: z
+    .array(address('https://gateway.example.com'))
+    .max(MAX_GATEWAYS - 1, `Enter at most ${MAX_GATEWAYS - 1} fallback gateways.`)
+    .default([])
+    .meta({ title: 'Fallback gateways', widget: 'list', description: 'Tried in order if the gateway fails or sends wrong content.' }),
+})
+
+/** The parsed settings of version 5. */
+export type FailoverStorageReadConfig = z.output<typeof failoverStorageReadConfig>

@@ -122,14 +122,14 @@ describe('over a real connection', () => {
   it('checks the bytes that a gateway gives, byte-order mark and all', async () => {
     server = await startLoopback((request, response) => {
       response.setHeader('content-type', 'text/plain')
-      response.end(request.url?.endsWith('QmT78zSuBmuS4z925WZfrqQ1qHaJ56DQaTfyMUF7F8ff5o') ? 'hello world\n' : '\ufeffabc')
+      response.end(request.url?.includes('QmT78zSuBmuS4z925WZfrqQ1qHaJ56DQaTfyMUF7F8ff5o') ? 'hello world\n' : '\ufeffabc')
     })
     const { port, origin } = server
     const http = createHttp({ clock: { nowMs: () => 0 }, allow: (host, at) => host === '127.0.0.1' && at === port })
     const cid = 'QmT78zSuBmuS4z925WZfrqQ1qHaJ56DQaTfyMUF7F8ff5o'
     const hello = await runBrick(storageRead, { config: { from: 'ipfs', cid, gateway: `${origin}/`, expect: 'text' }, http })
     expect(hello.outputs.value).toBe('hello world\n')
-    expect(server.asked).toEqual([`/ipfs/${cid}`])
+    expect(server.asked).toEqual([`/ipfs/${cid}?format=car&dag-scope=entity`])
     const marked = '0x1c28dc3f1f804a1ad9c9b4b4cf5e2658d16ad4ed08e3020d04a8d2865018947c'
     const { outputs } = await runBrick(storageRead, { config: { url: `${origin}/a`, expect: 'text', sha256: marked }, http })
     expect(outputs).toEqual({ value: 'abc', sha256: marked })

@@ -1,6 +1,60 @@
-import { storageReadAt } from './definition'
+import { defineBrick, formatDuration, hostOf, ioLimits, secretNames } from '../kit'
+import { readLimits } from '../kit/storage/read-document'
+import { commonFields, commonOnly, inputPorts, outputPorts } from './common'
+import { type FailoverStorageReadConfig, failoverStorageReadConfig } from './config'
+import { addressOf, checkNetworkSettings, gatewaysOf, readFromNetwork } from './network'
 import v1 from './v1'
 import v2 from './v2'
 import v3 from './v3'
+import v4 from './v4'
 
-export default { ...storageReadAt(4), earlier: [v1, v2, v3] }
+const NETWORK_NAMES = { ipfs: 'IPFS', arweave: 'Arweave' }
+const onNetwork = { from: ['ipfs', 'arweave'] }
+
+/** Version 5 reads S3 objects exactly as version 4 does, so it delegates them. */
+const asObject = (config: FailoverStorageReadConfig) => ({ ...config, from: 'object' as const })
+
+function gatewayNames(config: FailoverStorageReadConfig): string {
+  const [first, ...others] = gatewaysOf(config)
+  if (first === undefined) return 'no gateway'
+  return others.length > 0 ? `${hostOf(first)} and ${others.length} more` : hostOf(first)
+}
+
+export default defineBrick({
+  ...commonFields,
+  version: 5,
+  earlier: [v1, v2, v3, v4],
+  summary: 'Each worker reads a file from S3-compatible storage, IPFS or Arweave and verifies it.',
+  keywords: ['file', 'bucket', 'download', 'cid', 'aws', 's3', 'hash', 'gateway', 'filecoin'],
+  config: failoverStorageReadConfig,
+  only: { ...commonOnly, arweaveId: { from: ['arweave'] }, gateway: onNetwork, fallbackGateways: onNetwork },
+  inputs: ({ from }) => inputPorts(from),
+  outputs: ({ config }) => outputPorts(config),
+  check: ({ config, inputs }) =>
+    config.from === 'object' ? (v4.check?.({ config: asObject(config), inputs }) ?? []) : checkNetworkSettings(config, inputs),
+  unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
+  asks: ({ from, url }) => (from === 'object' ? [{ url }] : []),
+  permissions(config) {
+    if (config.from === 'object') return v4.permissions?.(asObject(config)) ?? {}
+    const gateways = gatewaysOf(config)
+    const secrets = secretNames(gateways)
+    return { hosts: [...new Set(gateways.map(hostOf))], ...(secrets.length > 0 ? { secrets } : {}) }
+  },
+  limits: (config) => (config.from === 'object' ? ioLimits(config) : readLimits({ ...config, gateways: gatewaysOf(config) })),
+  words: (config) =>
+    config.from === 'object'
+      ? `read an object from ${hostOf(config.url)}`
+      : `read ${NETWORK_NAMES[config.from]} content through ${gatewayNames(config)}`,
+  subtitle: (config) => (config.from === 'object' ? hostOf(config.url) : `${NETWORK_NAMES[config.from]} · ${gatewayNames(config)}`),
+  rows: (config) => [
+    config.from === 'object'
+      ? { label: 'Object', value: new URL(config.url).pathname }
+      : { label: config.from === 'ipfs' ? 'CID' : 'ID', value: addressOf(config, {}) || 'wired' },
+    ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
+    { label: 'Timeout', value: formatDuration(config.timeoutMs) },
+  ],
+  execute: async (context) =>
+    context.config.from === 'object'
+      ? ((await v4.execute?.({ ...context, config: asObject(context.config) })) ?? {})
+      : readFromNetwork(context),
+})

@@ -7,10 +7,14 @@ export async function requestBytes(http: Host['http'], request: HttpRequest, con
     return await requestWithRetries(http, { ...request, ...(config.expect === 'hash' ? { bytesOnly: true } : { keepBytes: true }) }, config)
   } catch (cause) {
     if (!(cause instanceof Fault) || cause.code !== 'http_encoding' || !/not valid .* text/.test(cause.message)) throw cause
-    throw new Fault(cause.code, cause.message, {
-      remedy: 'For a binary file, set “Content” to hash only. For text in another charset, name the charset in the file’s Content-Type.',
-      fixes: [{ title: 'Read only the hash', settings: { expect: 'hash' } }],
-      cause,
-    })
+    throw notTextFault(cause.message, 'For text in another charset, name the charset in the file’s Content-Type.', cause)
   }
 }
+
+/** Builds the fault for a file that cannot be decoded as text. */
+export const notTextFault = (message: string, charsetRemedy: string, cause: unknown): Fault =>
+  new Fault('http_encoding', message, {
+    remedy: `For a binary file, set “Content” to hash only. ${charsetRemedy}`,
+    fixes: [{ title: 'Read only the hash', settings: { expect: 'hash' } }],
+    cause,
+  })

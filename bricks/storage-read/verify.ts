@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { CID } from 'multiformats/cid'
-import { Fault, type HttpReply } from '../kit'
+import { Fault } from '../kit'
 import { fileBlock, isFileOf } from '../kit/storage/unixfs'
 
 const SHA2_256 = 0x12
@@ -35,7 +35,7 @@ function parse(text: string): CID {
     return CID.parse(text)
   } catch (cause) {
     throw new Fault('bad_cid', `“${text.slice(0, 100)}” is not a CID.`, {
-      remedy: 'Enter only the CID, without a path, such as bafkrei… or Qm….',
+      remedy: 'Enter a CID such as bafkrei… or Qm…. To read a path after the CID, upgrade the brick to the newest version.',
       cause,
     })
   }
@@ -43,10 +43,6 @@ function parse(text: string): CID {
 
 /** The stored bytes, or the decoded text with which versions 1 and 2 make do. */
 type Content = Uint8Array | string
-
-/** The bytes of a reply as they are stored. */
-export const storedBytes = ({ body, bytes }: HttpReply): Uint8Array =>
-  bytes === undefined ? utf8ToBytes(body) : Uint8Array.from(atob(bytes), (char) => char.charCodeAt(0))
 
 /** The sha-256 of the content. Hex, without 0x. */
 export const hashOf = (content: Content): string => bytesToHex(sha256(typeof content === 'string' ? utf8ToBytes(content) : content))
@@ -70,8 +66,7 @@ export function checkContent(content: Content, address: ContentAddress): string 
   const match = spellings(content).find((each) => isFileOf(each, digest, cid.startsWith('Qm') ? 0 : 1))
   if (match !== undefined) return hashOf(match)
   throw new Fault('content_unproven', `Nothing proves that this content is the file ${cid}.`, {
-    remedy:
-      'Try another gateway. If the error persists, the CID refers to a folder or to a file with unusual chunking: add the file again with the defaults of “ipfs add”.',
+    remedy: 'Upgrade the brick to the newest version, which verifies files of any layout. If the error persists, try another gateway.',
   })
 }
 
@@ -81,7 +76,7 @@ export function checkCid(content: Content, { cid, isFile, digest }: ContentAddre
   if (match !== undefined) return hashOf(match)
   if (isFile && content.length > MAX_IN_ONE_BLOCK)
     throw new Fault('cid_unsupported', `${cid} is of a file in several blocks, which cannot be checked here.`, {
-      remedy: 'Read a file of at most 256 KB, or read it from an object store and set “SHA-256”.',
+      remedy: 'Upgrade the brick to the newest version, which verifies files of any layout.',
     })
   throw mismatch(`It is not what ${cid} names.`)
 }

@@ -69,7 +69,7 @@ export const bricks: Bricks = {
   script: { v1: brickFactory('script', 1), v2: brickFactory('script', 2) },
   statefulScript: { v1: brickFactory('stateful-script', 1) },
   stop: { v1: brickFactory('stop', 1) },
-  storageRead: { v1: brickFactory('storage-read', 1), v2: brickFactory('storage-read', 2), v3: brickFactory('storage-read', 3), v4: brickFactory('storage-read', 4) },
+  storageRead: { v1: brickFactory('storage-read', 1), v2: brickFactory('storage-read', 2), v3: brickFactory('storage-read', 3), v4: brickFactory('storage-read', 4), v5: brickFactory('storage-read', 5) },
   storageWrite: { v1: brickFactory('storage-write', 1), v2: brickFactory('storage-write', 2) },
   substrateCall: { v1: brickFactory('substrate-call', 1) },
   substrateEvent: { v1: brickFactory('substrate-event', 1) },
@@ -560,25 +560,30 @@ export interface Bricks {
     /** Ends the run with a reason. Nothing is written or sent. */
     v1(settings?: StopSettingsV1, inputs?: { run?: Output<'signal'> | undefined }): Brick<Record<never, never>>
   }
-  /** Storage read: Each worker reads a file from S3-compatible storage or IPFS and verifies its hash. */
+  /** Storage read: Each worker reads a file from S3-compatible storage, IPFS or Arweave and verifies it. */
   readonly storageRead: {
     /**
      * Each worker reads a file from S3-compatible storage or IPFS and verifies its hash.
-     * @deprecated Still supported, but `v4` corrects some of its results.
+     * @deprecated Still supported, but `v5` corrects some of its results.
      */
     v1<const Expect extends 'json' | 'text' = 'json'>(settings?: StorageReadSettingsV1<Expect>, inputs?: { run?: Output<'signal'> | undefined; path?: Input<'text'> | undefined; sha256?: Input<'bytes' | 'text'> | undefined; cid?: Input<'text'> | undefined }): Brick<{ value: Output<KindFor<Expect, { 'json': 'json'; 'text': 'text' }>>; sha256: Output<'bytes'> }>
     /**
      * Each worker reads a file from S3-compatible storage or IPFS and verifies its hash.
-     * @deprecated Still supported, but `v4` corrects some of its results.
+     * @deprecated Still supported, but `v5` corrects some of its results.
      */
     v2<const Expect extends 'json' | 'text' = 'json'>(settings?: StorageReadSettingsV1<Expect>, inputs?: { run?: Output<'signal'> | undefined; path?: Input<'text'> | undefined; sha256?: Input<'bytes' | 'text'> | undefined; cid?: Input<'text'> | undefined }): Brick<{ value: Output<KindFor<Expect, { 'json': 'json'; 'text': 'text' }>>; sha256: Output<'bytes'> }>
     /**
      * Each worker reads a file from S3-compatible storage or IPFS and verifies its hash.
-     * @deprecated Still supported, but `v4` corrects some of its results.
+     * @deprecated Still supported, but `v5` corrects some of its results.
      */
     v3<const Expect extends 'json' | 'text' | 'hash' = 'json'>(settings?: StorageReadSettingsV3<Expect>, inputs?: { run?: Output<'signal'> | undefined; path?: Input<'text'> | undefined; sha256?: Input<'bytes' | 'text'> | undefined; cid?: Input<'text'> | undefined }): Brick<{ value: Output<KindFor<Expect, { 'json': 'json'; 'text': 'text' }>>; sha256: Output<'bytes'> }>
-    /** Each worker reads a file from S3-compatible storage or IPFS and verifies its hash. */
+    /**
+     * Each worker reads a file from S3-compatible storage or IPFS and verifies its hash.
+     * @deprecated Still supported, but `v5` corrects some of its results.
+     */
     v4<const Expect extends 'json' | 'text' | 'hash' = 'json'>(settings?: StorageReadSettingsV4<Expect>, inputs?: { run?: Output<'signal'> | undefined; path?: Input<'text'> | undefined; sha256?: Input<'bytes' | 'text'> | undefined; cid?: Input<'text'> | undefined }): Brick<{ value: Output<KindFor<Expect, { 'json': 'json'; 'text': 'text' }>>; sha256: Output<'bytes'> }>
+    /** Each worker reads a file from S3-compatible storage, IPFS or Arweave and verifies it. */
+    v5<const Expect extends 'json' | 'text' | 'hash' = 'json'>(settings?: StorageReadSettingsV5<Expect>, inputs?: { run?: Output<'signal'> | undefined; path?: Input<'text'> | undefined; sha256?: Input<'bytes' | 'text'> | undefined; cid?: Input<'text'> | undefined; id?: Input<'text'> | undefined }): Brick<{ value: Output<KindFor<Expect, { 'json': 'json'; 'text': 'text' }>>; sha256: Output<'bytes'> }>
   }
   /** Storage write: Uploads an agreed value to S3, IPFS, Filecoin or Arweave and outputs its hash. */
   readonly storageWrite: {
@@ -3831,6 +3836,96 @@ interface StorageReadSettingsV4<Expect> {
    * @default ''
    */
   fallback?: string | undefined
+}
+
+interface StorageReadSettingsV5<Expect> {
+  /**
+   * Source. An object in an S3-compatible store, or a file on IPFS or Arweave.
+   * @default 'object'
+   */
+  from?: 'object' | 'ipfs' | 'arweave' | undefined
+  /**
+   * Object URL. A public URL, a presigned URL, or a private one with “Access” set to signed.
+   * @default 'https://market.demo.invalid/objects/reserves.json'
+   */
+  url?: string | undefined
+  /**
+   * CID. The content ID, optionally with a path: CID/file.json. Ignored if the CID input is wired.
+   * @default ''
+   */
+  cid?: string | undefined
+  /**
+   * Arweave ID. The ID of a data item or transaction. Ignored if the ID input is wired.
+   * @default ''
+   */
+  arweaveId?: string | undefined
+  /** Gateway. For IPFS, your pinning service or your own node. Arweave defaults to arweave.net. You need not trust it. */
+  gateway?: string | undefined
+  /**
+   * Content. JSON numbers keep every digit. “hash only” accepts any file, such as a PDF.
+   * @default 'json'
+   */
+  expect?: Expect | undefined
+  /**
+   * SHA-256. If set, content with a different hash is rejected.
+   * @default ''
+   */
+  sha256?: string | undefined
+  /**
+   * Access. “signed” uses AWS Signature Version 4, for private objects.
+   * @default 'public'
+   */
+  access?: 'public' | 'signed' | undefined
+  /**
+   * Region.
+   * @default 'us-east-1'
+   */
+  region?: string | undefined
+  /**
+   * Access key.
+   * @default '{secret:S3_ACCESS_KEY}'
+   */
+  accessKey?: string | undefined
+  /**
+   * Secret key.
+   * @default '{secret:S3_SECRET_KEY}'
+   */
+  secretKey?: string | undefined
+  /**
+   * Timeout (ms). Per attempt, including the download.
+   * @default 5000
+   */
+  timeoutMs?: number | undefined
+  /**
+   * Retries.
+   * @default 1
+   */
+  retries?: number | undefined
+  /**
+   * Retry delay (ms). Doubles with each retry.
+   * @default 250
+   */
+  backoffMs?: number | undefined
+  /**
+   * Max response size (bytes).
+   * @default 1048576
+   */
+  maxBytes?: number | undefined
+  /**
+   * On error. A worker that abstains contributes no value to the agreement.
+   * @default 'abstain'
+   */
+  onFailure?: 'abstain' | 'value' | undefined
+  /**
+   * Fallback value. Must match the output’s type, such as 0 or {"a":1}.
+   * @default ''
+   */
+  fallback?: string | undefined
+  /**
+   * Fallback gateways. Tried in order if the gateway fails or sends wrong content.
+   * @default []
+   */
+  fallbackGateways?: ReadonlyArray<string> | undefined
 }
 
 interface StorageWriteSettingsV1 {

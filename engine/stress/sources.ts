@@ -64,7 +64,11 @@ export function replay(replies: Replies, { down, bodies }: Scenario, onMiss?: (n
     const result = replies.get(key)?.result
     if (!result) onMiss?.(node)
     if (!result || result instanceof Fault) throw result ?? notRecorded(request)
-    return { ...result, body: bodies?.get(key) ?? result.body }
+    const body = bodies?.get(key)
+    if (body === undefined) return result
+    // A brick that verifies content reads `bytes`, which would still be those of the clean response.
+    const { bytes: _, ...reply } = result
+    return { ...reply, body }
   }
 }
 

@@ -12,6 +12,9 @@ const PLAIN_CODECS: readonly number[] = [0x55, 0x0200, 0x0129]
 /** The most content that an identity CID may embed. IPFS nodes apply the same limit. */
 const MAX_IDENTITY_BYTES = 128
 
+/** The Arweave gateway that is used if none is set. IPFS has no public gateway that programs can rely on. */
+export const DEFAULT_ARWEAVE_GATEWAY = 'https://arweave.net'
+
 /** The maximum length of a CID with its path. */
 export const MAX_ADDRESS_LENGTH = 2000
 

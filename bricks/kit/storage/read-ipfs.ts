@@ -20,7 +20,11 @@ export async function readIpfs(read: GatewayRead, address: IpfsAddress): Promise
   const [preferred, other]: [Format, Format] = address.cid.code === DAG_PB ? ['car', 'plain'] : ['plain', 'car']
   const first = await requestFormat(read, address, preferred)
   if (!first.fault) return verify(read, address, first.bytes, preferred)
-  if (!first.isRefusal || address.path.length > 0) throw first.fault
+  if (!first.isRefusal) throw first.fault
+  if (address.path.length > 0)
+    throw first.fault.code === 'http_status'
+      ? unprovenFault(`${first.fault.message} A path cannot be verified without a CAR.`)
+      : first.fault
   const second = await requestFormat(read, address, other)
   if (second.fault) throw second.fault
   return verify(read, address, second.bytes, other)
@@ -58,10 +62,11 @@ async function verify({ gateway, maxBytes }: GatewayRead, address: IpfsAddress, 
   if (address.cid.code !== DAG_PB) throw wrongContentFault(gateway, `content that does not match ${address.cid}`)
   const reason =
     address.path.length > 0 ? 'a path cannot be verified without one' : `its response cannot be verified against ${address.cid}`
-  throw new Fault('content_unproven', `${hostOf(gateway)} did not send a CAR, and ${reason}.`, {
-    remedy: 'Use a gateway that serves CARs (?format=car), such as your own IPFS node.',
-  })
+  throw unprovenFault(`${hostOf(gateway)} did not send a CAR, and ${reason}.`)
 }
+
+const unprovenFault = (message: string): Fault =>
+  new Fault('content_unproven', message, { remedy: 'Use a gateway that serves CARs (?format=car), such as your own IPFS node.' })
 
 /** Whether the bytes alone prove that they are the file: as a single block, or split as common tools do. */
 function isPlainFileOf(bytes: Uint8Array, { cid, path }: IpfsAddress): boolean {

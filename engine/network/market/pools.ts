@@ -1,14 +1,16 @@
+import { arweaveFieldsReply } from './objects'
 import { demoPrice, isListed } from './price'
 import { hashText, smoothNoise } from './random'
 import type { RawReply } from './weather'
 
 /**
  * Answers a GraphQL request about a made-up exchange’s pools, as indexers answer: `pool(id)` with variable `id` such as `ETH-USDC`. Errors come
- * with status 200.
+ * with status 200. The same route serves the demo’s Arweave gateway.
  */
 export function poolsReply(seed: string, timeMs: number, body: string | undefined): RawReply {
   const asked = parse(body)
   if (!asked) return { status: 400, body: { errors: [{ message: 'The body must be JSON with a query.' }] } }
+  if (/\btransaction\(/.test(asked.query)) return arweaveFieldsReply(asked.id)
   if (!/\bpool\b/.test(asked.query)) return error('Cannot query: the demo knows the field “pool” alone.')
   const [base = '', quote = ''] = asked.id.split('-')
   if (base === quote || !isListed(base) || !isListed(quote)) return { status: 200, body: { data: { pool: null } } }

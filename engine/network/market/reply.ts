@@ -1,6 +1,6 @@
 import { exchangeReply } from './exchanges'
 import { forecastReply } from './forecast'
-import { gatewayReply, objectReply } from './objects'
+import { arweaveDataReply, gatewayReply, objectReply } from './objects'
 import { poolsReply } from './pools'
 import { priceFileReply } from './price-file'
 import { type RawReply, weatherReply } from './weather'
@@ -13,6 +13,8 @@ export interface DemoReply {
   status: number
   headers: Record<string, string>
   body: string
+  /** A binary body, in base64. */
+  bytes?: string
 }
 
 /** What the demo market answers: a pure function of seed, time (Unix ms), URL and body. All of it is made up. */
@@ -25,6 +27,7 @@ export function demoReply(seed: string, timeMs: number, url: string, sent?: stri
     status: reply?.status ?? 404,
     headers: { 'content-type': reply?.type ?? 'application/json', 'x-demo': 'made-up data' },
     body: reply?.text ?? JSON.stringify(reply?.body ?? { message: `The demo market has nothing at ${pathname}.` }),
+    ...(reply?.bytes === undefined ? {} : { bytes: reply.bytes }),
   }
 }
 
@@ -45,7 +48,9 @@ function placeReply(
     case 'objects':
       return objectReply(name)
     case 'ipfs':
-      return gatewayReply(name)
+      return gatewayReply(name, query)
+    case 'raw':
+      return arweaveDataReply(name)
     case 'graphql':
       return poolsReply(seed, timeMs, sent)
   }

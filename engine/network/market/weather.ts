@@ -1,7 +1,10 @@
 import { hashText, smoothNoise } from './random'
 
 /** A reply before it is written as text, or one whose very bytes matter. `type` is its content type, JSON by default. */
-export type RawReply = { status: number; type?: string } & ({ body: unknown; text?: never } | { text: string; body?: never })
+export type RawReply = { status: number; type?: string; bytes?: string } & (
+  | { body: unknown; text?: never }
+  | { text: string; body?: never }
+)
 
 /** Average temperature (tenths of a degree) and its swing, by city. */
 const CITIES: Readonly<Record<string, { name: string; tenths: number; swing: number }>> = {
