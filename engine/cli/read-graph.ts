@@ -40,8 +40,9 @@ export async function readBytes(file: string, maxBytes = MAX_FILE_BYTES): Promis
 }
 
 /** What `read` makes of a file’s text; its faults name the file. @throws {Fault} `no_file`, `file_too_large`, `not_text`, `not_json`, `too_deep`, `repeated_name`. */
-export async function readFrom<T>(file: string, read: (text: string) => T): Promise<T> {
-  const bytes = await readBytes(file)
+export const readFrom = async <T>(file: string, read: (text: string) => T): Promise<T> => parseFrom(file, await readBytes(file), read)
+
+function parseFrom<T>(file: string, bytes: Uint8Array, read: (text: string) => T): T {
   try {
     return read(textOfBytes(bytes))
   } catch (error) {
@@ -57,8 +58,11 @@ export const readJson = (file: string): Promise<Json> => readFrom(file, readJson
  * Reads a file as JSON with plain numbers, as settings and recordings have them. A number that loses digits is said on standard error.
  * @throws {Fault} as {@link readFrom}.
  */
-export const readPlain = (file: string): Promise<unknown> =>
-  readFrom(file, (text) => {
+export const readPlain = async (file: string): Promise<unknown> => parsePlain(file, await readBytes(file))
+
+/** Like {@link readPlain}, for bytes that have already been read from `file`. */
+export const parsePlain = (file: string, bytes: Uint8Array): unknown =>
+  parseFrom(file, bytes, (text) => {
     const { value, losses } = readPlainJson(text)
     for (const loss of losses) {
       if (loss.code !== 'rounded_number') throw loss
