@@ -1,17 +1,23 @@
 import { CarBlockIterator } from '@ipld/car/iterator'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { equals } from 'multiformats/bytes'
 import type { CID } from 'multiformats/cid'
 import { Fault } from '../fault'
 import { hostOf } from '../host-of'
 import { IDENTITY, isSupportedCid, UNSUPPORTED_CID_REMEDY } from './read-address'
-import { ContentFault, wrongContentFault } from './read-gateway'
+import { ContentFault, NOT_FOUND_REMEDY, wrongContentFault } from './read-gateway'
 
 /** The most blocks of one file. A block counts each time that it is linked. */
 export const MAX_BLOCKS = 50_000
 
-/** Returns the block that has a CID, after checking its hash. @throws {Fault} `hash_mismatch`, `http_truncated`, `cid_unsupported`. */
+/**
+ * The encodings of an empty leaf: no bytes, or a UnixFS node of type file or raw, with or without an empty data field. Overwriting a file
+ * in MFS leaves such a leaf behind, and kubo omits it from a CAR.
+ */
+const EMPTY_LEAVES = ['', '0a0408021800', '0a0408001800', '0a06080212001800', '0a06080012001800'].map((hex) => hexToBytes(hex))
+
+/** Returns the block that has a CID, after checking its hash. @throws {Fault} `hash_mismatch`, `http_truncated`, `http_not_found`, `cid_unsupported`. */
 export type GetBlock = (cid: CID) => Uint8Array
 
 /** Whether the bytes are the block that a supported CID refers to. */
@@ -32,7 +38,10 @@ export async function openCar(car: Uint8Array, gateway: string): Promise<GetBloc
         remedy: UNSUPPORTED_CID_REMEDY,
       })
     if (cid.multihash.code === IDENTITY) return cid.multihash.digest
-    const block = blocks.get(bytesToHex(cid.multihash.bytes))
+    const block = blocks.get(bytesToHex(cid.multihash.bytes)) ?? EMPTY_LEAVES.find((leaf) => isBlockOf(leaf, cid))
+    // kubo sends the status 200 and a CAR’s header before it looks for the content.
+    if (!block && blocks.size === 0 && !isCut)
+      throw new Fault('http_not_found', `${hostOf(gateway)} sent an empty CAR, so it does not have ${cid}.`, { remedy: NOT_FOUND_REMEDY })
     if (!block)
       throw new Fault('http_truncated', `${hostOf(gateway)} sent a CAR that ${isCut ? 'is cut off before' : 'lacks'} the block ${cid}.`, {
         remedy: 'The gateway may have only a part of the content. Use a gateway of the service that stores it.',

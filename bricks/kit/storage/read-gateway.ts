@@ -59,7 +59,7 @@ export async function requestGateway(
   return { status, bytes, fault: new Fault(code, message, { remedy, retry, retryAfterMs: retryAfterMs(reply) }) }
 }
 
-const NOT_FOUND_REMEDY = 'Check the id and the path. If they are right, use a gateway of the service that stores the content.'
+export const NOT_FOUND_REMEDY = 'Check the id and the path. If they are right, use a gateway of the service that stores the content.'
 const TOO_LARGE_REMEDY = 'Read a smaller file, or raise “Max response size”.'
 
 const formatBytes = (count: number): string => `${count.toLocaleString('en-US')} bytes`

@@ -59,6 +59,11 @@ describe('a file in a CAR', () => {
     expect((await readCar(root.cid, carOf(root, hello))).text).toBe('>hello hello world')
   })
 
+  it('may link an empty leaf that the CAR omits', async () => {
+    const root = fileNode([rawBlock(''), hello])
+    expect((await readCar(root.cid, carOf(root, hello))).text).toBe('hello ')
+  })
+
   it('may be deeper than the call stack', async () => {
     const blocks = [hello]
     for (let depth = 0; depth < 12_000; depth++) blocks.unshift(fileNode(blocks.slice(0, 1)))
@@ -124,8 +129,9 @@ describe('a file in a CAR', () => {
     })
   })
 
-  it('is refused if the CAR is cut off, or is that of another root', async () => {
+  it('is refused if the CAR is cut off, empty, or that of another root', async () => {
     await expect(readCar(file.cid, carOf(file, hello, world).subarray(0, -1))).rejects.toThrow(`is cut off before the block ${world.cid}`)
+    await expect(readCar(file.cid, carOf())).rejects.toMatchObject({ code: 'http_not_found' })
     await expect(readCar(file.cid, carOf(hello))).rejects.toThrow(`lacks the block ${file.cid}`)
   })
 })
