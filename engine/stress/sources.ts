@@ -1,4 +1,5 @@
 import { Fault, type HttpReply, type HttpRequest } from '../../bricks/kit'
+import { bytesOfReply } from '../../bricks/kit/storage/read-gateway'
 import { type Catalogue, findBrick } from '../compile/resolve'
 import { sourceNames } from '../dry-run/source-faults'
 import { chainAsked } from '../observe/chain-reads'
@@ -45,12 +46,15 @@ export async function recordReplies(
     replies.set(key, recorded)
     if (!recorded.nodes.includes(node)) recorded.nodes.push(node)
     const result = await send(request).catch(Fault.from)
-    if (!isAnswered(recorded)) recorded.result = result
+    if (!isAnswered(recorded)) recorded.result = request.bytesOnly && !(result instanceof Fault) ? withText(result) : result
     if (result instanceof Fault) throw result
     return result
   })
   return { run, replies }
 }
+
+/** Adds the text of a reply that was requested as bytes, so that it has fields to corrupt. */
+const withText = (reply: HttpReply): HttpReply => ({ ...reply, body: new TextDecoder().decode(bytesOfReply(reply)) })
 
 /** Whether a request got a successful reply. */
 export const isAnswered = ({ result }: Recorded): boolean => !(result instanceof Fault) && result.status < 400
@@ -65,7 +69,7 @@ export function replay(replies: Replies, { down, bodies }: Scenario, onMiss?: (n
     if (!result) onMiss?.(node)
     if (!result || result instanceof Fault) throw result ?? notRecorded(request)
     const body = bodies?.get(key)
-    if (body === undefined) return result
+    if (body === undefined || body === result.body) return result
     // A brick that verifies content reads `bytes`, which would still be those of the clean response.
     const { bytes: _, ...reply } = result
     return { ...reply, body }
