@@ -1,9 +1,18 @@
 // The parts of the definition that every version shares.
-import { badInput, type ConfigIssue, type PortValues, wiredText } from '../kit'
+import { badInput, type ConfigIssue, type Host, type PortValues, wiredText } from '../kit'
 import { codes } from './codes'
 import type { FailoverStorageReadConfig } from './config'
 
 type Settings<Name extends keyof FailoverStorageReadConfig> = Pick<FailoverStorageReadConfig, Name>
+
+/** The parts of the execution context that a read uses. */
+export interface ReadContext {
+  config: Settings<'onFailure' | 'fallback'>
+  inputs: PortValues
+  host: Pick<Host, 'http'>
+  nowMs: number
+  explain(reason: string): void
+}
 
 const HASH = /^(?:0x)?[0-9a-fA-F]{64}$/
 

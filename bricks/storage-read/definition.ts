@@ -19,7 +19,17 @@ import {
 } from '../kit'
 import { parseJsonReply } from '../kit/json-reply'
 import { bytesOfReply } from '../kit/storage/read-gateway'
-import { checkHashSetting, commonFields, commonOnly, fallbackPorts, hashExpected, inputPorts, isHashOnly, outputPorts } from './common'
+import {
+  checkHashSetting,
+  commonFields,
+  commonOnly,
+  fallbackPorts,
+  hashExpected,
+  inputPorts,
+  isHashOnly,
+  outputPorts,
+  type ReadContext,
+} from './common'
 import { binaryStorageReadConfig, ownGatewayStorageReadConfig, type StorageReadConfig, storageReadConfig } from './config'
 import { checkGateway, requireGateway } from './gateway'
 import { requestBytes } from './request-bytes'
@@ -43,12 +53,7 @@ export const storageReadAt = (version: keyof typeof CONFIGS) =>
     check: ({ config, inputs }) => checkSettings(config, inputs.cid !== undefined),
     unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
     asks: ({ url }) => [{ url }],
-    permissions(config) {
-      if (config.from === 'ipfs' && config.gateway === undefined) return { hosts: [] }
-      const secrets = isSigned(config) ? secretNames([config.accessKey, config.secretKey]) : []
-      const named = secretNames([sourceOf(config)])
-      return { hosts: [hostOf(sourceOf(config))], ...(secrets.length + named.length > 0 ? { secrets: [...secrets, ...named] } : {}) }
-    },
+    permissions: permissionsOf,
     limits: (config) => ioLimits(config),
     words: (config) =>
       config.from === 'ipfs' ? `read IPFS content through ${gatewayName(config)}` : `read an object from ${hostOf(config.url)}`,
@@ -60,23 +65,33 @@ export const storageReadAt = (version: keyof typeof CONFIGS) =>
       ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
       { label: 'Timeout', value: formatDuration(config.timeoutMs) },
     ],
-    execute: (context) => {
-      const { config, inputs, host } = context
-      return orFallback(context, fallbackPorts(config), async () => {
-        const address = config.from === 'ipfs' ? readCid(inputs.cid === undefined ? config.cid : wiredText('cid', inputs.cid)) : undefined
-        const expected = hashExpected(config, inputs)
-        const request = onlySecretsOf([sourceOf(config)], buildRequest(config, inputs, address?.cid))
-        const reply = await (version >= 3 ? requestBytes : requestWithRetries)(host.http, request, config)
-        const { body } = reply
-        const content = version >= 3 ? bytesOfReply(reply) : body
-        const check = version === 1 ? checkCid : checkContent
-        const named = address ? check(content, address) : hashOf(content)
-        const sha256 = expected === '' ? named : checkHash(content, expected)
-        const parse = () => (version >= 3 ? parseJsonReply(body, 'Content') : parseLossless(body))
-        return { ...(isHashOnly(config) ? {} : { value: config.expect === 'json' ? parse() : body }), sha256: `0x${sha256}` }
-      })
-    },
+    execute: (context) => readPlainFile(version, context.config, context),
   })
+
+/** Reads an S3 object, or IPFS content as versions 1 to 4 do. */
+export function readPlainFile(version: keyof typeof CONFIGS, config: StorageReadConfig, context: ReadContext): Promise<PortValues> {
+  const { inputs, host } = context
+  return orFallback(context, fallbackPorts(config), async () => {
+    const address = config.from === 'ipfs' ? readCid(inputs.cid === undefined ? config.cid : wiredText('cid', inputs.cid)) : undefined
+    const expected = hashExpected(config, inputs)
+    const request = onlySecretsOf([sourceOf(config)], buildRequest(config, inputs, address?.cid))
+    const reply = await (version >= 3 ? requestBytes : requestWithRetries)(host.http, request, config)
+    const { body } = reply
+    const content = version >= 3 ? bytesOfReply(reply) : body
+    const check = version === 1 ? checkCid : checkContent
+    const named = address ? check(content, address) : hashOf(content)
+    const sha256 = expected === '' ? named : checkHash(content, expected)
+    const parse = () => (version >= 3 ? parseJsonReply(body, 'Content') : parseLossless(body))
+    return { ...(isHashOnly(config) ? {} : { value: config.expect === 'json' ? parse() : body }), sha256: `0x${sha256}` }
+  })
+}
+
+export function permissionsOf(config: StorageReadConfig) {
+  if (config.from === 'ipfs' && config.gateway === undefined) return { hosts: [] }
+  const secrets = isSigned(config) ? secretNames([config.accessKey, config.secretKey]) : []
+  const named = secretNames([sourceOf(config)])
+  return { hosts: [hostOf(sourceOf(config))], ...(secrets.length + named.length > 0 ? { secrets: [...secrets, ...named] } : {}) }
+}
 
 const sourceOf = (config: StorageReadConfig): string => (config.from === 'ipfs' ? requireGateway(config) : config.url)
 
@@ -99,7 +114,7 @@ function buildRequest(config: StorageReadConfig, { path }: PortValues, cid: stri
   }
 }
 
-function checkSettings(config: StorageReadConfig, cidWired: boolean): ConfigIssue[] {
+export function checkSettings(config: StorageReadConfig, cidWired: boolean): ConfigIssue[] {
   const sourceIssues = config.from === 'ipfs' ? checkGateway(config.gateway) : checkUrl(config.url, 'url')
   const issues = [...sourceIssues, ...checkFallback(config, config.expect)]
   issues.push(...checkHashSetting(config))

@@ -2,6 +2,7 @@ import { defineBrick, formatDuration, hostOf, ioLimits, secretNames } from '../k
 import { readLimits } from '../kit/storage/read-document'
 import { commonFields, commonOnly, inputPorts, outputPorts } from './common'
 import { type FailoverStorageReadConfig, failoverStorageReadConfig } from './config'
+import { checkSettings, permissionsOf, readPlainFile } from './definition'
 import { addressOf, checkNetworkSettings, gatewaysOf, readFromNetwork } from './network'
 import v1 from './v1'
 import v2 from './v2'
@@ -30,12 +31,11 @@ export default defineBrick({
   only: { ...commonOnly, arweaveId: { from: ['arweave'] }, gateway: onNetwork, fallbackGateways: onNetwork },
   inputs: ({ from }) => inputPorts(from),
   outputs: ({ config }) => outputPorts(config),
-  check: ({ config, inputs }) =>
-    config.from === 'object' ? (v4.check?.({ config: asObject(config), inputs }) ?? []) : checkNetworkSettings(config, inputs),
+  check: ({ config, inputs }) => (config.from === 'object' ? checkSettings(asObject(config), false) : checkNetworkSettings(config, inputs)),
   unparsedText: ({ expect }) => (expect === 'json' ? { path: 'expect', value: 'text' } : undefined),
   asks: ({ from, url }) => (from === 'object' ? [{ url }] : []),
   permissions(config) {
-    if (config.from === 'object') return v4.permissions?.(asObject(config)) ?? {}
+    if (config.from === 'object') return permissionsOf(asObject(config))
     const gateways = gatewaysOf(config)
     const secrets = secretNames(gateways)
     return { hosts: [...new Set(gateways.map(hostOf))], ...(secrets.length > 0 ? { secrets } : {}) }
@@ -53,8 +53,6 @@ export default defineBrick({
     ...(config.sha256 === '' ? [] : [{ label: 'SHA-256', value: config.sha256 }]),
     { label: 'Timeout', value: formatDuration(config.timeoutMs) },
   ],
-  execute: async (context) =>
-    context.config.from === 'object'
-      ? ((await v4.execute?.({ ...context, config: asObject(context.config) })) ?? {})
-      : readFromNetwork(context),
+  execute: (context) =>
+    context.config.from === 'object' ? readPlainFile(4, asObject(context.config), context) : readFromNetwork(context.config, context),
 })

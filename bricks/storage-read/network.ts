@@ -1,10 +1,10 @@
 // Version 5’s reads from IPFS and Arweave.
-import { type ConfigIssue, checkFallback, checkUrl, Fault, type Host, orFallback, type PortValues, wiredText } from '../kit'
+import { type ConfigIssue, checkFallback, checkUrl, Fault, orFallback, type PortValues, wiredText } from '../kit'
 import { parseJsonReply } from '../kit/json-reply'
 import { DEFAULT_ARWEAVE_GATEWAY, parseArweaveId, parseIpfsAddress } from '../kit/storage/read-address'
 import { readDocument } from '../kit/storage/read-document'
 import { describeFailure } from '../kit/storage/read-failover'
-import { checkHashSetting, fallbackPorts, hashExpected, isHashOnly } from './common'
+import { checkHashSetting, fallbackPorts, hashExpected, isHashOnly, type ReadContext } from './common'
 import type { FailoverStorageReadConfig as Config } from './config'
 import { checkGateway, requireGateway } from './gateway'
 import { notTextFault } from './request-bytes'
@@ -56,17 +56,9 @@ function checkAddressSetting(config: Config): ConfigIssue[] {
   }
 }
 
-interface ReadContext {
-  config: Config
-  inputs: PortValues
-  host: Pick<Host, 'http'>
-  nowMs: number
-  explain(reason: string): void
-}
-
 /** Reads and verifies the file. The outputs depend only on its bytes, so workers agree even if different gateways served them. */
-export function readFromNetwork(context: ReadContext): Promise<PortValues> {
-  const { config, inputs, host, explain } = context
+export function readFromNetwork(config: Config, context: ReadContext): Promise<PortValues> {
+  const { inputs, host, explain } = context
   return orFallback(context, fallbackPorts(config), async () => {
     const uri = uriOf(config, inputs)
     const expected = hashExpected(config, inputs)
