@@ -18,6 +18,7 @@ import type { ModelCases } from './runtime/use-cases/model'
 import type { NoticeCases } from './runtime/use-cases/notices'
 import type { OperatorOrder, OperatorOrderResult } from './runtime/use-cases/operator-stop'
 import type { OperatorCases } from './runtime/use-cases/operators'
+import type { PublishingCases } from './runtime/use-cases/publishing'
 import type { resendEffect } from './runtime/use-cases/resend-effect'
 import type { RetentionCases } from './runtime/use-cases/retention-settings'
 import type { SecretCases } from './runtime/use-cases/secrets'
@@ -39,6 +40,7 @@ export interface Engine
   extends SecretCases,
     RetentionCases,
     NoticeCases,
+    PublishingCases,
     BudgetCases,
     WorkerFaultCases,
     ModelCases,

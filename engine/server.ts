@@ -32,6 +32,7 @@ import { openPool } from './runtime/use-cases/open-pool'
 import { operate } from './runtime/use-cases/operator-stop'
 import { operatorCases } from './runtime/use-cases/operators'
 import { proveOffence } from './runtime/use-cases/prove-offence'
+import { publishingCases } from './runtime/use-cases/publishing'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
@@ -176,6 +177,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     deleteSecret: (owner, name) => secrets.deleteSecret(owner, name).finally(known.forgetEverywhere),
     ...retentionCases(cases, settings.retention),
     ...noticeCases(cases, vault),
+    ...publishingCases(cases, vault),
     ...modelCases(cases, vault, () => createHttp({ clock, allow: mayReach, ...hostLimits })),
     ...budgetCases(cases),
     ...operators,

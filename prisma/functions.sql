@@ -592,6 +592,26 @@ BEGIN
   END LOOP;
 END $function$;
 
+-- Defined in 20261227100000_publications
+CREATE OR REPLACE FUNCTION public.publish_ended_run()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  publisher TEXT;
+BEGIN
+  SELECT "owner" INTO publisher FROM "auto_publish" WHERE "deployment_id" = NEW."deployment_id";
+  IF NOT FOUND THEN
+    RETURN NULL;
+  END IF;
+  IF NOT queue_publication(NEW."deployment_id", NEW."id", 'evidence', publisher, NEW."version", TRUE, LEAST(NEW."ended_ms", clock_ms())) THEN
+    -- Runs end in group commits, which could deadlock if they waited for this row.
+    UPDATE "auto_publish" SET "overflow_ms" = NEW."ended_ms" WHERE "deployment_id" = (
+      SELECT "deployment_id" FROM "auto_publish" WHERE "deployment_id" = NEW."deployment_id" FOR NO KEY UPDATE SKIP LOCKED);
+  END IF;
+  RETURN NULL;
+END $function$;
+
 -- Defined in 20261227010000_indexed_claims
 CREATE OR REPLACE FUNCTION public.queue_deployment()
  RETURNS trigger
@@ -607,6 +627,27 @@ BEGIN
       ON CONFLICT ("deployment_id") DO UPDATE SET "since_ms" = LEAST(kept."since_ms", EXCLUDED."since_ms");
   END IF;
   RETURN NULL;
+END $function$;
+
+-- Defined in 20261227100000_publications
+CREATE OR REPLACE FUNCTION public.queue_publication(p_deployment text, p_subject text, p_kind text, p_owner text, p_version integer, p_is_automatic boolean, p_at_ms bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+DECLARE
+  max_backlog CONSTANT INT := 1000;
+BEGIN
+  IF (SELECT count(*) FROM "publication" WHERE "deployment_id" = p_deployment AND "uri" = '' AND "subject" <> p_subject) >= max_backlog THEN
+    RETURN FALSE;
+  END IF;
+  INSERT INTO "publication" AS queued ("deployment_id", "subject", "kind", "owner", "version", "is_automatic", "next_ms", "queued_ms", "updated_ms")
+    VALUES (p_deployment, p_subject, p_kind, p_owner, p_version, p_is_automatic, p_at_ms, p_at_ms, p_at_ms)
+    ON CONFLICT ("deployment_id", "subject", "uri") DO UPDATE SET "status" = 'pending', "tries" = 0, "claim" = NULL, "problem" = NULL,
+      "version" = p_version, "is_automatic" = queued."is_automatic" AND p_is_automatic, "next_ms" = p_at_ms, "queued_ms" = p_at_ms,
+      "updated_ms" = p_at_ms;
+  PERFORM pg_notify('phat_publications', '');
+  RETURN TRUE;
 END $function$;
 
 -- Defined in 20261226031048_failed_deliveries
@@ -1350,6 +1391,9 @@ CREATE TRIGGER event_failing AFTER INSERT ON public.event FOR EACH ROW WHEN ((ne
 
 -- Defined in 20261221060000_gas_budgets
 CREATE TRIGGER nonce_fee_update AFTER UPDATE ON public.nonce FOR EACH ROW WHEN ((old.fee_wei IS DISTINCT FROM new.fee_wei)) EXECUTE FUNCTION count_fee();
+
+-- Defined in 20261227100000_publications
+CREATE TRIGGER run_publish AFTER UPDATE ON public.run FOR EACH ROW WHEN (((new.ended_ms IS NOT NULL) AND ((old.ended_ms IS NULL) OR (old.status <> new.status)) AND (new.prepared IS NOT NULL))) EXECUTE FUNCTION publish_ended_run();
 
 -- Defined in 20261227010000_indexed_claims
 CREATE TRIGGER run_queue_deployment AFTER INSERT ON public.run FOR EACH ROW WHEN (((new.status = 'due'::text) AND (new.wake_ms IS NOT NULL))) EXECUTE FUNCTION queue_deployment();

@@ -3,8 +3,10 @@ import type { ReactNode } from 'react'
 import { routes } from '../_client/api'
 import { ProblemState, StaleMark } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { useWho } from '../_client/use-who'
 import { DeploymentActions } from '../_deploy/deployment-actions'
 import { DeploymentDrawing } from '../_drawings/drawing-card'
+import { PublishingNotice, PublishingSection } from '../_publishing/lazy'
 import type { Deployment } from '../_schemas'
 import { AccessButton } from '../_team/access-button'
 import { ButtonLink } from '../_ui/button-link'
@@ -64,12 +66,14 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
   const figures = statistics.state === 'ready' ? statistics.data : undefined
   const values = useQuery(routes.getFeedValues, { params: { id: deployment.id } }, { refreshMs: FRESH_MS })
   const { feeds, skipped } = values.state === 'ready' ? values.data : { feeds: [], skipped: [] }
+  const isGuest = useWho()?.kind === 'guest'
   return (
     <PageBody
       facts={
         <>
           <DeploymentFacts deployment={deployment} chains={known} substrateChains={substrateChains} />
           {deployment.status !== 'closed' && deployment.role !== 'viewer' && <MessagesSection id={deployment.id} />}
+          {!isGuest && <PublishingSection deployment={deployment} />}
         </>
       }
     >
@@ -88,6 +92,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
       />
       {banner}
       <Notices deployment={deployment} chains={known} />
+      {!isGuest && <PublishingNotice deployment={deployment} />}
       {statistics.state === 'failed' ? (
         <ProblemState title={statisticsTexts.failed} problem={statistics.problem} onRetry={statistics.retry} />
       ) : (

@@ -6,6 +6,7 @@ import type { CodeEntry, CodeGroup } from './codes/entry'
 import { installationCodes } from './codes/installation'
 import { libraryCodes } from './codes/library'
 import { ownerCodes } from './codes/owner'
+import { publishingCodes } from './codes/publishing'
 import { remoteCodes } from './codes/remote'
 import { requestCodes } from './codes/requests'
 import { runCodes } from './codes/run'
@@ -45,6 +46,7 @@ export const codeGroups: readonly CodeGroup[] = [
   effectCodes,
   ownerCodes,
   secretCodes,
+  publishingCodes,
   teamCodes,
   remoteCodes,
   installationCodes,

@@ -2,6 +2,7 @@ import { Archive, Lock } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { RunView, SettlementView } from '@/engine/core'
 import { RunDrawing } from '../_drawings/drawing-card'
+import { RunPublications } from '../_publishing/lazy'
 import type { ChainInfo, Run, SubstrateChainInfo } from '../_schemas'
 import { formatUtc } from '../_ui/format'
 import { PageBody } from '../_ui/page-body'
@@ -56,6 +57,7 @@ export function ClearedRun({
           </p>
         </div>
       </section>
+      {!run.withheld && <RunPublications run={run} hasEnded />}
       <EndNotice view={view} messageOnly={run.messageOnly} />
       {view.agreement && (
         <section className="overflow-hidden rounded-3 border border-line bg-panel">

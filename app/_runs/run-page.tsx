@@ -8,6 +8,7 @@ import { useQuery } from '../_client/use-query'
 import { useWho } from '../_client/use-who'
 import type { NamedChains } from '../_deploy/chain-names'
 import { RunDrawing } from '../_drawings/drawing-card'
+import { RunPublications } from '../_publishing/lazy'
 import type { ChainInfo, Run, SubstrateChainInfo } from '../_schemas'
 import { AccessButton } from '../_team/access-button'
 import { Badge, SimulatedBadge } from '../_ui/badge'
@@ -140,6 +141,8 @@ export function RunBody({
           <SettlementPanel view={view} run={run} chains={chains} substrateChains={substrateChains} confirmationsOf={confirmationsOf} />
           <EffectsPanel view={view} run={run} />
           {!endedWithoutCommittee(view) && <VerifiedPanel verified={verified} />}
+          {/* The key reloads the list when the run ends, which may queue its evidence. */}
+          {!endedWithoutCommittee(view) && <RunPublications key={view.status.kind} run={run} hasEnded={view.status.kind === 'ended'} />}
           <EventsPanel view={view} stream={stream} ended={run.endedMs !== null} />
         </>
       }

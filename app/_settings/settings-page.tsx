@@ -4,6 +4,7 @@ import { routes } from '../_client/api'
 import { OnlyFor } from '../_client/only-for'
 import { Queried } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
+import { StoreCard } from '../_publishing/lazy'
 import { ButtonLink } from '../_ui/button-link'
 import { Card } from '../_ui/card'
 import { PageBody } from '../_ui/page-body'
@@ -20,7 +21,7 @@ import { StorageCard } from './storage-card'
 import { settingsTexts as texts } from './texts'
 import { WorkCard } from './work-card'
 
-/** What belongs to no single workflow: an owner’s secrets, alert channels and hosts, and how long runs keep their details. */
+/** What belongs to no single workflow: an owner’s secrets, alert channels, store and hosts, and how long runs keep their details. */
 export function SettingsPage() {
   const { account, restore } = useWallet()
   useEffect(() => restore(), [restore])
@@ -58,6 +59,7 @@ export function SettingsPage() {
             <>
               <SecretList secrets={secrets} />
               <PlacesCard />
+              <StoreCard />
               <HostList hosts={hosts} />
             </>
           )}

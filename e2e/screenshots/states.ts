@@ -12,6 +12,7 @@ import { listStates } from './states/lists'
 import { networkStates } from './states/network'
 import { operatorStates } from './states/operator'
 import { operatorsStates } from './states/operators'
+import { publishingStates } from './states/publishing'
 import { runByStates } from './states/run-by'
 import { teamStates } from './states/team'
 
@@ -23,6 +24,7 @@ export const states: readonly State[] = [
   ...deployStates,
   ...deployedStates,
   ...healthStates,
+  ...publishingStates,
   ...chainTriggerStates,
   ...chainStates,
   ...operatorStates,

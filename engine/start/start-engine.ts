@@ -12,6 +12,7 @@ import { judgeEvidence } from '../network/offences/judge-evidence'
 import { signedNetworkStore } from '../runtime/network/signed-store'
 import { startSimulationLoop } from '../runtime/network/simulation-loop'
 import { startNoticeLoop } from '../runtime/notices/notice-loop'
+import { startPublishLoop } from '../runtime/publishing/publish-loop'
 import { type RunningEngine, runEngine } from '../runtime/run-engine'
 import { startStallMonitor } from '../runtime/tx-monitor/watch-stalls'
 import { buildEvidence } from '../runtime/use-cases/evidence'
@@ -156,13 +157,17 @@ export async function startEngine(
       localUrl: settings.localUrl,
       mail: createMail({ open: guardedSocket(ssrfExemptionFor(allow)) }),
     })
+    const publishing = startPublishLoop({
+      ...{ store, clock, log, http, secrets: vault.secrets },
+      buildEvidence: (run) => buildEvidence(cases, run),
+    })
     const stalls = startStallMonitor({ store, clock, log, chains: stallSubjectsOf({ followed, nodes }, http, clock) })
     return {
       isHostLimited: () => isHostLimited(longestWaitMs(turns)),
       dispatcherProblem: engine.dispatcherProblem,
       nodeFigures: async () => [...nodes.figures(), ...(await workers.askAll<NodeStats[]>('nodeFigures')).flat()],
       async stop() {
-        await Promise.all([engine.stop(), network.stop(), notices.stop(), settingUp.stop(), stalls.stop()])
+        await Promise.all([engine.stop(), network.stop(), notices.stop(), publishing.stop(), settingUp.stop(), stalls.stop()])
         await close()
       },
     }

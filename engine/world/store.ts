@@ -11,6 +11,7 @@ import type { MonitorStore } from './monitor-store'
 import type { NetworkStore } from './network-store'
 import type { NoticeStore } from './notice-store'
 import type { OperatorStore } from './operator-store'
+import type { PublicationStore } from './publication-store'
 import type { RelayStore } from './relay-store'
 import type { RetentionStore } from './retention-store'
 import type { RunRecord, RunStore } from './run-store'
@@ -59,6 +60,7 @@ export interface Store
     SecretStore,
     RetentionStore,
     NoticeStore,
+    PublicationStore,
     MonitorStore,
     HealthStore,
     HostLimitStore,
@@ -97,6 +99,7 @@ export interface Store
       | 'phat_runs'
       | 'phat_chain_settings'
       | 'phat_pushes'
+      | 'phat_publications'
       | 'phat_node_tasks'
       | 'phat_node_answers',
     onId: (id: string) => void,

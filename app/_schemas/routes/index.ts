@@ -12,6 +12,7 @@ import { nodeRoutes } from './node-routes'
 import { noticeRoutes } from './notice-routes'
 import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
+import { publishingRoutes } from './publishing-routes'
 import { runRoutes } from './run-routes'
 import { sampleRoutes } from './sample-routes'
 import { secretRoutes } from './secret-routes'
@@ -30,6 +31,7 @@ export const routes = {
   ...drawingRoutes,
   ...secretRoutes,
   ...noticeRoutes,
+  ...publishingRoutes,
   ...modelRoutes,
   ...teamRoutes,
   ...placeRoutes,

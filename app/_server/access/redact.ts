@@ -5,7 +5,7 @@ import { hiddenDeployments } from './hidden'
 import { withoutNodeHosts } from './node-hosts'
 import { type Asking, roleOn, workflowRoles } from './roles'
 import { type OperationName, rules } from './rules'
-import { isWithheld, withheldAmong, withholdDeployment, withholdRequest, withholdRun, withholdSummary } from './withheld'
+import { isWithheld, WITHHELD, withheldAmong, withholdDeployment, withholdRequest, withholdRun, withholdSummary } from './withheld'
 
 type View<Reply> = (reply: Reply, request: Asking, subject: string) => Promise<Reply>
 
@@ -78,6 +78,16 @@ const views: { [Name in keyof typeof routes]?: View<RouteReply<(typeof routes)[N
   async getRun(reply, request) {
     const seen = { ...reply, ...(await yours(request, `deployment:${reply.deploymentId}`)) }
     return (await withheldAmong(request, [reply.deploymentId])).size === 0 ? seen : withholdRun(seen)
+  },
+  async listRunPublications(reply, request) {
+    if ((await callerOf(request)).role !== null) return reply
+    // A failed upload names the owner’s store, and quotes its response.
+    return { hasStore: false, publications: reply.publications.filter(({ status }) => status === 'published') }
+  },
+  async getPublishing(reply, request, subject) {
+    if (!reply.lastProblem?.run || !(await isWithheld(request, subject))) return reply
+    // A service’s response may quote the evidence that it refused.
+    return { ...reply, lastProblem: { ...reply.lastProblem, message: WITHHELD, remedy: '' } }
   },
   async listChains(reply, request) {
     if ((await callerOf(request)).role !== null) return reply

@@ -87,7 +87,7 @@ test('a stranger is refused by every operation', async () => expect(await passed
 
 test('a viewer reads, and changes nothing but what is the viewer’s own; the log has each try', async () => {
   const others = changing.filter((name) => !ownAccount(name))
-  expect(await passed(vic, others, open)).toEqual(['compile', 'deleteNoticePlace', 'deleteSecret'])
+  expect(await passed(vic, others, open)).toEqual(['compile', 'deleteNoticePlace', 'deletePublishingStore', 'deleteSecret'])
   expect(await vic.does('getWorkflow', about('getWorkflow', open))).toMatchObject({ role: 'viewer', revision: 1 })
   expect(await vic.tries('runEvidence', about('getRun', open))).toBe('ok')
   await vic.tries('deleteWorkflow', about('deleteWorkflow', open))
@@ -253,7 +253,7 @@ describe('a workflow without access for others', () => {
 })
 
 describe('replies behind a secret', () => {
-  const withReplies: OperationName[] = ['offenceProof', 'runEvents', 'runEvidence']
+  const withReplies: OperationName[] = ['listRunPublications', 'offenceProof', 'runEvents', 'runEvidence']
 
   test('are in no answer to another editor', async () => {
     const db = database()
@@ -332,7 +332,7 @@ describe('a read-only link', () => {
     return Object.assign(guest, { link })
   }
   const always = ['getBrick', 'listBricks', 'listChains']
-  const ofRun = ['getRun', 'getRunDrawing', 'runEvents', 'runEvidence']
+  const ofRun = ['getRun', 'getRunDrawing', 'listRunPublications', 'runEvents', 'runEvidence']
 
   test.each([
     ['workflow', ['getWorkflow', 'outlineWorkflow']],

@@ -115,6 +115,18 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   openOwnerSession: viewers,
   closeOwnerSession: viewers,
 
+  getPublishingStore: viewers,
+  putPublishingStore: builders,
+  deletePublishingStore: viewers,
+  // Whoever knows the address of evidence can read the replies in it.
+  listRunPublications: { ...run.guests, hasReplies: true },
+  publishEvidence: run.editors,
+  getPublishing: deployment.viewers,
+  setAutoPublish: deployment.editors,
+  publishBundle: deployment.editors,
+  retryPublications: deployment.editors,
+  discardPublications: deployment.editors,
+
   listBricks: guests,
   getBrick: guests,
   listChains: guests,

@@ -7,7 +7,7 @@ import { callerOf } from './caller'
 import { type Asking, deploymentOf, ownersOf, workflowRoles } from './roles'
 
 /** Stands for words that may quote a reply. */
-const WITHHELD = 'Only the owner and admins can see the details, because the run uses a secret.'
+export const WITHHELD = 'Only the owner and admins can see the details, because the run uses a secret.'
 
 /**
  * Those of some deployments whose replies a caller may not see: they use secrets, and the caller is neither their owner nor an admin of their

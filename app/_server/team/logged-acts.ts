@@ -90,6 +90,13 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   putNoticePlace: { title: 'Set an alert channel', tell: ({ params }) => ({ detail: `for ${params.of}` }) },
   putAlertThreshold: { title: 'Set an alert threshold', tell: ({ params, body }) => ({ detail: `${body.failures} for ${params.of}` }) },
   deleteNoticePlace: { title: 'Remove an alert channel', tell: ({ params }) => ({ detail: `for ${params.of}` }) },
+  putPublishingStore: { title: 'Set the publishing store', tell: (_, { to, host }) => ({ detail: `${to}, at ${host}` }) },
+  deletePublishingStore: { title: 'Remove the publishing store' },
+  publishEvidence: { title: 'Publish evidence' },
+  publishBundle: { title: 'Publish bundle', tell: ({ body }) => ({ detail: `version ${body.version ?? 'newest'}` }) },
+  setAutoPublish: { title: 'Publish the evidence of every run', tell: ({ body }) => ({ detail: body.everyRun ? 'on' : 'off' }) },
+  retryPublications: { title: 'Retry publications', tell: (_, { count }) => ({ detail: `${count} restarted` }) },
+  discardPublications: { title: 'Discard publications', tell: (_, { count }) => ({ detail: `${count} discarded` }) },
   openOwnerSession: { title: 'Sign in as an owner', tell: (_, { owner }) => ({ detail: `signed by ${owner}` }) },
   closeOwnerSession: { title: 'Sign out as an owner' },
 

@@ -5,6 +5,9 @@ import { isPrunable, MIN_PRUNE_AGE_MS } from './prunable-runs'
 import { storageFigures } from './storage-figures'
 import { withUsageBytesAdjusted } from './usage-store'
 
+/** How long a publication that is waiting or has failed exempts its run from pruning, from when it was queued. */
+const PUBLICATION_HOLD_MS = 7 * 86_400_000
+
 const idsSchema = z.array(z.object({ id: z.string() }))
 const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
 
@@ -62,6 +65,8 @@ async function lockPrunableRuns(tx: Transaction, rule: RetentionRule, nowMs: num
       select r.id from run r
       where ${isPrunable(rule, nowMs)} and r.wake_ms is null
         and not exists (select from state s where s.deployment_id = d.id and s.run_id = r.id and ${isStateInUse(nowMs)})
+        and not exists (select from publication p where p.deployment_id = d.id and p.subject = r.id and p.uri = ''
+          and p.queued_ms > ${nowMs - PUBLICATION_HOLD_MS})
       order by r.ended_ms limit ${limit} for update of r skip locked
     ) as gone limit ${limit}`
   return idsSchema.parse(rows).map(({ id }) => id)

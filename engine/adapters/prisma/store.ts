@@ -18,6 +18,7 @@ import { openMonitorStore } from './monitor-store'
 import { createNetworkStore } from './network-store'
 import { createNoticeStore } from './notice-store'
 import { createOperatorStore } from './operator-store'
+import { createPublicationStore } from './publication-store'
 import { createRelayStore } from './relay-store'
 import { createRetentionStore } from './retention-store'
 import { toHex } from './rows'
@@ -52,6 +53,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createSecretStore(db, sql),
     ...createRetentionStore(db),
     ...createNoticeStore(db),
+    ...createPublicationStore(db),
     ...createUsageStore(db),
     ...createHealthStore(db),
     ...createHostLimitStore(sql),

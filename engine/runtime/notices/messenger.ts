@@ -1,10 +1,10 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
-import { type Brick, Fault, type Host, type RecipientProgress, RecipientsFault } from '../../../bricks/kit'
+import { type Brick, Fault, type Host, type RecipientProgress, RecipientsFault, SECRET_NAME } from '../../../bricks/kit'
 import { type Catalogue, newestBrick } from '../../compile/resolve'
 import { mailWithSecrets, type OpenSecret, withSecrets } from '../../observe/secrets'
 import type { SecretRecord, SecretVault, Store, WallClock } from '../../world'
-import { isPlace, placeName } from './destinations'
+import { placeName } from './destinations'
 
 /** The settings of a notification destination, called a place: the Notify brick’s configuration without the message and subject. */
 export type PlaceSettings = Readonly<Record<string, unknown>>
@@ -123,7 +123,7 @@ export async function sendNotification(
   const settings = placeSchema.parse(JSON.parse(world.secrets.open(encrypted)))
   const text = JSON.stringify(settings)
   const open = (one: SecretRecord): OpenSecret => ({ name: one.name, hosts: one.hosts, value: world.secrets.open(one) })
-  const used = (await world.store.secrets(to.owner)).filter((one) => !isPlace(one) && text.includes(`{secret:${one.name}}`))
+  const used = (await world.store.secrets(to.owner)).filter((one) => SECRET_NAME.test(one.name) && text.includes(`{secret:${one.name}}`))
   await sendTo(world, settings, message, used.map(open), recipients)
   return true
 }

@@ -25,6 +25,12 @@ import { runUnknown } from './own-run'
 import { detailsCleared } from './retention-settings'
 import type { CaseWorld } from './world'
 
+/** Builds the fault for a run that will never have evidence. */
+export const endedWithoutCommittee = (): Fault =>
+  new Fault('no_evidence', 'The run ended before it had a committee, so there is nothing to replay.', {
+    remedy: 'See the run’s reason for why it ended.',
+  })
+
 /**
  * Builds a run’s evidence file, which holds everything needed to replay the run.
  * @throws {Fault} `run_unknown`; `details_cleared`; `no_evidence` if the run has no committee.
@@ -36,11 +42,7 @@ export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence
   if (!run || !version) throw runUnknown(id)
   if (run.clearedMs !== null) throw detailsCleared(run)
   const { prepared } = run
-  if (!prepared && run.endedMs !== null) {
-    throw new Fault('no_evidence', 'The run ended before it had a committee, so there is nothing to replay.', {
-      remedy: 'See the run’s reason for why it ended.',
-    })
-  }
+  if (!prepared && run.endedMs !== null) throw endedWithoutCommittee()
   if (!prepared) {
     throw new Fault('no_evidence', 'No worker has run yet, so there is nothing to replay.', {
       remedy: 'Wait until the run has a committee.',

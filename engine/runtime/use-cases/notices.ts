@@ -4,6 +4,7 @@ import type { NoticeRecord, SecretVault } from '../../world'
 import { deploymentOf, isPlace, placeName, testNotice } from '../notices/destinations'
 import { MIN_FAILING } from '../notices/find-incidents'
 import { findPlace, type PlaceSettings, readPlace } from '../notices/messenger'
+import { ownDeployment } from './own-deployment'
 import type { CaseWorld } from './world'
 
 /** A notification destination (a place), without its credentials. */
@@ -67,7 +68,7 @@ export function noticeCases(
     hasPlace: async (owner, deployment) => (await findPlace({ store }, { owner, deployment })) !== undefined,
     async putPlace(owner, deployment, settings, appUrl) {
       const { host } = readPlace(catalogue, settings)
-      if (deployment !== null) await requireOwn(owner, deployment)
+      if (deployment !== null) await ownDeployment({ store }, owner, deployment)
       const name = placeName(deployment ?? undefined)
       const atMs = clock.nowMs()
       await store.putSecret(vault.seal(JSON.stringify(settings), { owner, name, hosts: [host] }), atMs)
@@ -88,12 +89,5 @@ export function noticeCases(
       await store.deleteAlertSetting(owner, name)
       return existed
     },
-  }
-
-  async function requireOwn(owner: Hex, id: Hex) {
-    const found = await store.deployment(id)
-    if (!found) throw new Fault('deployment_unknown', `There is no deployment ${id}.`, { remedy: 'Check the list of deployments.' })
-    if (found.owner !== owner)
-      throw new Fault('act_foreign', 'The deployment belongs to another owner.', { remedy: 'Sign in with the account that deployed it.' })
   }
 }

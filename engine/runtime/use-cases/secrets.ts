@@ -2,6 +2,7 @@ import type { Hex } from 'viem'
 import type { OpenSecret } from '../../observe/secrets'
 import type { SecretRecord, SecretScope, SecretVault } from '../../world'
 import { isPlace } from '../notices/destinations'
+import { STORE_SECRET } from '../publishing/store-config'
 import type { CaseWorld } from './world'
 
 /** The use cases for owners’ secrets. Values are write-only: they are only decrypted to be sent in a request. */
@@ -18,7 +19,7 @@ export interface SecretCases {
 /** Implements `SecretCases`, with `vault` for encryption. */
 export function secretCases({ store, clock }: Pick<CaseWorld, 'store' | 'clock'>, vault: SecretVault): SecretCases {
   return {
-    listSecrets: async (owner) => (await store.secrets(owner)).filter((secret) => !isPlace(secret)),
+    listSecrets: async (owner) => (await store.secrets(owner)).filter((secret) => !isPlace(secret) && secret.name !== STORE_SECRET),
     putSecret: ({ value, owner, name, hosts }) =>
       store.putSecret(vault.seal(value, { owner, name, hosts: [...new Set(hosts)].sort() }), clock.nowMs()),
     deleteSecret: (owner, name) => store.deleteSecret(owner, name),

@@ -62,6 +62,16 @@ export const OPERATIONS = {
   putNoticePlace: 'PUT notices/{of}',
   putAlertThreshold: 'PUT notices/{of}/threshold',
   deleteNoticePlace: 'DELETE notices/{of}',
+  getPublishingStore: 'GET publishing/store',
+  putPublishingStore: 'PUT publishing/store',
+  deletePublishingStore: 'DELETE publishing/store',
+  listRunPublications: 'GET runs/{id}/publications',
+  publishEvidence: 'POST runs/{id}/publications',
+  getPublishing: 'GET deployments/{id}/publishing',
+  setAutoPublish: 'PUT deployments/{id}/publishing',
+  publishBundle: 'POST deployments/{id}/publishing/bundle',
+  retryPublications: 'POST deployments/{id}/publishing/retry',
+  discardPublications: 'DELETE deployments/{id}/publishing/queue',
   getModel: 'GET model',
   saveModel: 'PUT model',
   deleteModel: 'DELETE model',
@@ -271,6 +281,26 @@ export interface Methods {
   putAlertThreshold: Method<'putAlertThreshold'>
   /** Removes an alert channel. */
   deleteNoticePlace: Method<'deleteNoticePlace'>
+  /** Returns the signed-in owner’s store, without its keys. */
+  getPublishingStore: Method<'getPublishingStore'>
+  /** Sets or replaces the store to which the signed-in owner publishes. It uploads nothing. */
+  putPublishingStore: Method<'putPublishingStore'>
+  /** Removes the store, turns automatic publishing off, and discards what is not published yet. */
+  deletePublishingStore: Method<'deletePublishingStore'>
+  /** Lists the addresses of a run’s published evidence, and the upload that is queued. They remain after the run is pruned. */
+  listRunPublications: Method<'listRunPublications'>
+  /** Queues the evidence of an ended run for publishing, or retries it. Publishing is public and permanent. */
+  publishEvidence: Method<'publishEvidence'>
+  /** Returns a deployment’s published bundles, whether it publishes every run, and its backlog. */
+  getPublishing: Method<'getPublishing'>
+  /** Sets whether the evidence of every run that ends from now on is published. Turning it off discards the runs that it queued. */
+  setAutoPublish: Method<'setAutoPublish'>
+  /** Queues a deployment’s bundle for publishing, or retries it. Publishing is public and permanent. */
+  publishBundle: Method<'publishBundle'>
+  /** Restarts a deployment’s publications whose last attempt failed. */
+  retryPublications: Method<'retryPublications'>
+  /** Discards a deployment’s publications that are waiting or have failed. */
+  discardPublications: Method<'discardPublications'>
   /** Returns the language model that helps with sentences, without its key. */
   getModel: Method<'getModel'>
   /** Sends a test request to an OpenAI-compatible endpoint, and saves it if the request succeeds. */
@@ -478,6 +508,16 @@ export interface Operations {
   putNoticePlace: { input: { params: { of: "all" | string }; body: { channel: "webhook" | "slack" | "discord" | "telegram" | "email"; /** Webhook, Slack and Discord. */ url?: string | undefined; /** Telegram: the bot’s token. */ token?: string | undefined; /** Telegram. */ chat?: string | undefined; /** E-mail: host and port. */ server?: string | undefined; security?: "starttls" | "tls" | "none" | undefined; user?: string | undefined; password?: string | undefined; from?: string | undefined; to?: string[] | undefined } }; reply: ApiPlaces }
   putAlertThreshold: { input: { params: { of: "all" | string }; body: { /** How many consecutive failed runs raise an alert. */ failures: number } }; reply: ApiPlaces }
   deleteNoticePlace: { input: { params: { of: "all" | string } }; reply: { deleted: boolean } }
+  getPublishingStore: { input: { [key: string]: never }; reply: { owner: Hex; store: ApiStore | null } }
+  putPublishingStore: { input: { body: { to: "ipfs" | "filecoin" | "arweave"; /** IPFS only. The default is `kubo`. */ service?: "kubo" | "pinata" | "s3" | undefined; /** kubo: the URL of its RPC API. */ nodeUrl?: string | undefined; /** kubo: the Authorization header, if the node requires one. */ nodeAuthorization?: string | undefined; /** Pinata: the JWT of an API key that may write files. */ pinataJwt?: string | undefined; /** Pinata: replaces its upload URL. */ pinataUrl?: string | undefined; /** S3: the URL of the bucket, or of a folder in it. Each document’s name is appended. */ url?: string | undefined; /** S3: the default is `us-east-1`. */ region?: string | undefined; /** S3. */ accessKey?: string | undefined; /** S3. */ secretKey?: string | undefined; /** Filecoin: a Lighthouse API key. */ lighthouseKey?: string | undefined; /** Filecoin: replaces Lighthouse’s upload URL. */ lighthouseUrl?: string | undefined; /** Arweave: a key file (JWK), or an Ethereum or Solana private key. */ walletKey?: string | undefined; /** Arweave: replaces Turbo’s upload URL. */ bundlerUrl?: string | undefined; /** The gateway for links and for `phat verify`. */ gateway?: string | undefined } }; reply: ApiStore }
+  deletePublishingStore: { input: { [key: string]: never }; reply: { deleted: boolean } }
+  listRunPublications: { input: { params: { id: string } }; reply: ApiListRunPublications }
+  publishEvidence: { input: { params: { id: string } }; reply: ApiListRunPublications }
+  getPublishing: { input: { params: { id: string } }; reply: ApiGetPublishing }
+  setAutoPublish: { input: { params: { id: string }; body: { everyRun: boolean } }; reply: ApiGetPublishing }
+  publishBundle: { input: { params: { id: string }; body: { /** The default is the newest version. */ version?: number | undefined } }; reply: ApiGetPublishing }
+  retryPublications: { input: { params: { id: string } }; reply: { count: number } }
+  discardPublications: { input: { params: { id: string } }; reply: { count: number } }
   getModel: { input: { [key: string]: never }; reply: { endpoint: { url: string; model: string; hasKey: boolean } | null } }
   saveModel: { input: { body: { url: string; model: string; /** If absent, the stored key is kept, provided that the URL’s origin is unchanged. An empty string means no key. */ key?: string | undefined } }; reply: { endpoint: { url: string; model: string; hasKey: boolean } | null } }
   deleteModel: { input: { [key: string]: never }; reply: { endpoint: { url: string; model: string; hasKey: boolean } | null } }
@@ -602,6 +642,10 @@ type ApiCancelRun = { id: Hex; status: ApiStatus }
 type ApiGetVersionDrawing = { version: number; bundleId: string; /** The graph that was deployed; for a version of an earlier release, a revision that gives its bundle, or the bundle itself. */ source: "deployed" | "revision" | "bundle"; graph: ApiGraph2; outline: ApiOutlineWorkflow; /** The title of each brick by its id, including the bricks inside custom bricks. */ titles: { [key: string]: string } }
 type ApiSecrets = { name: string; hosts: string[]; /** Unix time in milliseconds. */ createdMs: number; /** Unix time in milliseconds. */ updatedMs: number; lastUsedMs: number | null; usedBy: Array<{ id: Hex; name: string; isPaused: boolean }> }
 type ApiPlaces = { deployment: Hex | null; host: string; /** Unix time in milliseconds. */ updatedMs: number; sentMs: number | null; problem: string | null; failures: number }
+type ApiStore = { to: "ipfs" | "filecoin" | "arweave"; service: "kubo" | "pinata" | "s3" | null; host: string; gateway: string | null; /** Unix time in milliseconds. */ updatedMs: number }
+type ApiListRunPublications = { /** Whether the owner has a store. */ hasStore: boolean; publications: ApiPublications }
+type ApiPublications = Array<{ status: "pending"; /** The deployment’s version. */ version: number; /** The id of the run or the bundle. */ subject: string; tries: number; /** Unix time in milliseconds. */ updatedMs: number; /** Unix time in milliseconds. */ nextMs: number; problem: { code: string; message: string; remedy: string } | null } | { status: "failed"; /** The deployment’s version. */ version: number; /** The id of the run or the bundle. */ subject: string; tries: number; /** Unix time in milliseconds. */ updatedMs: number; problem: { code: string; message: string; remedy: string } } | { status: "published"; /** The deployment’s version. */ version: number; /** The id of the run or the bundle. */ subject: string; tries: number; /** Unix time in milliseconds. */ updatedMs: number; /** `ipfs://CID` or `ar://ID`, as the service confirmed it. */ uri: string; link: string | null; gateway: string | null; /** Whether the run was reopened after this evidence was built. */ isOutdated: boolean }>
+type ApiGetPublishing = { /** Whether the owner has a store. */ hasStore: boolean; /** Whether the evidence of every run is published. */ everyRun: boolean; /** The publications of its newest bundles. */ bundles: ApiPublications; /** The number of publications that are waiting or being retried. */ pending: number; /** The number of publications that are no longer retried. */ failed: number; lastProblem: { code: string; message: string; remedy: string; run: { id: Hex; number: number } | null } | null; /** When a run was last left out because the backlog was full. */ overflowMs: number | null }
 type ApiMember = { id: string; name: string; role: "viewer" | "editor" | "admin"; address: string | null; /** Unix time in milliseconds. */ createdMs: number }
 type ApiMakeToken = { id: string; kind: "session" | "token" | "invitation" | "link"; name: string; /** The member that it authenticates as. */ holder: string | null; maker: string | null; /** The role that an invitation grants; `viewer` for a read-only token. */ role: "viewer" | "editor" | "admin" | null; subject: string | null; /** Whether this request was authenticated with it. */ current: boolean; /** Unix time in milliseconds. */ createdMs: number; usedMs: number | null; expiresMs: number | null; secret: string; /** The URL to open in a browser; null for a token. */ path: string | null }
 type ApiPasses = { id: string; kind: "session" | "token" | "invitation" | "link"; name: string; /** The member that it authenticates as. */ holder: string | null; maker: string | null; /** The role that an invitation grants; `viewer` for a read-only token. */ role: "viewer" | "editor" | "admin" | null; subject: string | null; /** Whether this request was authenticated with it. */ current: boolean; /** Unix time in milliseconds. */ createdMs: number; usedMs: number | null; expiresMs: number | null }

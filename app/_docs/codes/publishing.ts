@@ -1,0 +1,35 @@
+import type { CodeGroup } from './entry'
+
+/** Errors of publishing bundles and evidence. */
+export const publishingCodes: CodeGroup = {
+  id: 'publishing',
+  title: 'Publishing',
+  text: 'An owner can publish bundles and evidence to IPFS, Filecoin or Arweave. A failed upload has the same codes as one of Storage write.',
+  codes: {
+    publishing_store_missing: {
+      title: 'No store to publish to',
+      cause: 'The deployment’s owner has not added a store, or has removed it.',
+      remedy: 'Sign in as the owner, and add a store under Settings → Publishing.',
+    },
+    publishing_store_invalid: {
+      title: 'A setting of the store is not valid',
+      cause: 'A setting that the service needs is empty, a key is too short, or a URL has credentials, a query or a placeholder.',
+      remedy: 'Correct the setting that the message names.',
+    },
+    publication_too_large: {
+      title: 'The evidence is too large to publish',
+      cause: 'Evidence contains every response that each worker received, and this run’s exceeds the size limit.',
+      remedy: 'Download the evidence instead. For later runs, request smaller responses or use a smaller committee.',
+    },
+    publication_backlog: {
+      title: 'Too many queued publications',
+      cause: 'The deployment has reached the limit of publications that are waiting or have failed.',
+      remedy: 'Fix the error that the deployment’s page shows, then choose Try again or Discard there.',
+    },
+    publication_interrupted: {
+      title: 'The engine could not complete a publication',
+      cause: 'The engine stopped during its attempts, lost its database, or met an internal error.',
+      remedy: 'The publication is retried automatically. If the error persists, check the engine’s log.',
+    },
+  },
+}

@@ -1,0 +1,87 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { ClaimedPublication, Clock, PublicationStore, Store } from '../../world'
+import { type PollLoop, startPollLoop } from '../async/poll-loop'
+import { crashAfter } from '../runs/crash-point'
+import { type PublishWorld, publish } from './publish'
+
+/** Each owner has at most one upload in progress per engine, so that a hanging service delays only its own owner. */
+const MAX_CONCURRENT_UPLOADS = 4
+/** Longer than any attempt. If an engine dies, its publications are retried after this time. */
+const LEASE_MS = 5 * 60_000
+const FIRST_BACKOFF_MS = 5_000
+const MAX_BACKOFF_MS = 3_600_000
+/** With the backoff, these attempts take a little more than a day. */
+const MAX_TRIES = 36
+/** Notifications wake the loop. This poll only covers a change of the wall clock. */
+const IDLE_POLL_MS = 3_600_000
+/** The delay when a due publication is locked by another transaction. */
+const MIN_POLL_MS = 250
+
+/** The dependencies of the publishing loop. */
+export type PublishLoopWorld = PublishWorld & {
+  store: PublicationStore & Pick<Store, 'listen'>
+  clock: Clock
+  log(message: string): void
+}
+
+/** Uploads queued publications until it is stopped. Any number of engines may run it, because each attempt holds a lease on its row. */
+export function startPublishLoop(world: PublishLoopWorld): { stop(): Promise<void> } {
+  const { store, clock, log } = world
+  const active = new Map<Hex, ClaimedPublication>()
+  const onError = (message: string) => log(`Publishing: ${message}`)
+  let unlisten: (() => Promise<void>) | undefined
+  const loop: PollLoop = startPollLoop({ clock, onError, retryMs: FIRST_BACKOFF_MS }, async ({ signal }) => {
+    unlisten ??= await store.listen('phat_publications', () => loop.kick())
+    if (active.size >= MAX_CONCURRENT_UPLOADS) return IDLE_POLL_MS
+    const busyOwners = [...active.keys()]
+    const publication = await store.claimPublication(clock.nowMs(), LEASE_MS, busyOwners)
+    if (!publication) {
+      const nextMs = (await store.nextPublicationMs(busyOwners)) ?? Number.POSITIVE_INFINITY
+      return Math.min(Math.max(nextMs - clock.nowMs(), MIN_POLL_MS), IDLE_POLL_MS)
+    }
+    active.set(publication.owner, publication)
+    void attempt(world, publication, signal)
+      .catch((error: unknown) => void (signal.aborted || onError(Fault.from(error).message)))
+      .finally(() => {
+        active.delete(publication.owner)
+        loop.kick()
+      })
+    return 0
+  })
+  return {
+    async stop() {
+      await loop.stop()
+      await unlisten?.()
+      // An upload can take a minute, and repeating it gives the same address. So the engine does not wait for it.
+      const releases = [...active.values()].map((publication) => store.releasePublication(publication, clock.nowMs()))
+      await Promise.all(releases).catch((error: unknown) => onError(Fault.from(error).message))
+    },
+  }
+}
+
+async function attempt(world: PublishLoopWorld, publication: ClaimedPublication, stopping: AbortSignal): Promise<void> {
+  const { store, clock } = world
+  try {
+    // Attempts are counted when they are claimed, so this also ends a publication that keeps crashing its engine.
+    if (publication.tries > MAX_TRIES) throw interrupted()
+    const address = await publish(world, publication)
+    crashAfter('publication.uploaded')
+    await store.completePublication(publication, address, clock.nowMs())
+  } catch (error) {
+    if (stopping.aborted) return
+    // Anything but a fault comes from the database or is a defect. Its text is for the admin’s log only.
+    if (!(error instanceof Fault)) world.log(`Publishing ${publication.subject}: ${Fault.from(error).message}`)
+    const { code, message, remedy, retry, retryAfterMs = 0 } = error instanceof Fault ? error : interrupted()
+    const delayMs = Math.min(Math.max(FIRST_BACKOFF_MS * 2 ** (publication.tries - 1), retryAfterMs), MAX_BACKOFF_MS)
+    const nowMs = clock.nowMs()
+    const nextMs = retry && publication.tries < MAX_TRIES ? nowMs + delayMs : null
+    await store.failPublication(publication, { code, message, remedy }, nextMs, nowMs)
+  }
+}
+
+const interrupted = (): Fault =>
+  new Fault('publication_interrupted', 'The engine could not complete the attempt.', {
+    remedy: 'If the error persists, ask an admin to check the engine’s log.',
+    retry: true,
+  })
