@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
+import { rawCidOf } from '../bricks/kit/storage/cid'
 
 /** A request that a workflow sent to the receiver. */
 export interface ReceivedMessage {
@@ -9,14 +10,25 @@ export interface ReceivedMessage {
   body: string
 }
 
-/** Starts a loopback server that records the messages of workflows. A GET returns the messages that were posted to its path. */
+/** Responds to a multipart upload as Pinata does, with the CID of its file. */
+async function pin(body: string, contentType: string) {
+  const file = (await new Response(body, { headers: { 'content-type': contentType } }).formData()).get('file')
+  return file instanceof Blob ? { data: { cid: rawCidOf(new Uint8Array(await file.arrayBuffer())).toString() } } : {}
+}
+
+/**
+ * Starts a loopback server that records the messages of workflows. A GET returns the messages that were posted to its path. A path that ends
+ * in `/v3/files` stands in for Pinata.
+ */
 export async function startReceiver(): Promise<{ host: string; close(): void }> {
   const messages: ReceivedMessage[] = []
   const server = createServer(async (request, response) => {
     const { method, url: path = '', headers } = request
     const body = await text(request).catch(() => undefined)
     if (method !== 'GET' && body !== undefined) messages.push({ path, idempotencyKey: String(headers['idempotency-key']), body })
-    const reply = method === 'GET' ? messages.filter((message) => message.path === path) : {}
+    const isUpload = method === 'POST' && body !== undefined && path.endsWith('/v3/files')
+    const confirmation = isUpload ? await pin(body, headers['content-type'] ?? '') : {}
+    const reply = method === 'GET' ? messages.filter((message) => message.path === path) : confirmation
     response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(reply))
   })
   await once(server.listen(0, '127.0.0.1').unref(), 'listening')

@@ -33,21 +33,22 @@ export function startPublishLoop(world: PublishLoopWorld): { stop(): Promise<voi
   let unlisten: (() => Promise<void>) | undefined
   const loop: PollLoop = startPollLoop({ clock, onError, retryMs: FIRST_BACKOFF_MS }, async ({ signal }) => {
     unlisten ??= await store.listen('phat_publications', () => loop.kick())
-    if (active.size >= MAX_CONCURRENT_UPLOADS) return IDLE_POLL_MS
-    const busyOwners = [...active.keys()]
-    const publication = await store.claimPublication(clock.nowMs(), LEASE_MS, busyOwners)
-    if (!publication) {
-      const nextMs = (await store.nextPublicationMs(busyOwners)) ?? Number.POSITIVE_INFINITY
-      return Math.min(Math.max(nextMs - clock.nowMs(), MIN_POLL_MS), IDLE_POLL_MS)
+    while (active.size < MAX_CONCURRENT_UPLOADS && !signal.aborted) {
+      const busyOwners = [...active.keys()]
+      const publication = await store.claimPublication(clock.nowMs(), LEASE_MS, busyOwners)
+      if (!publication) {
+        const nextMs = (await store.nextPublicationMs(busyOwners)) ?? Number.POSITIVE_INFINITY
+        return Math.min(Math.max(nextMs - clock.nowMs(), MIN_POLL_MS), IDLE_POLL_MS)
+      }
+      active.set(publication.owner, publication)
+      void attempt(world, publication, signal)
+        .catch((error: unknown) => void (signal.aborted || onError(Fault.from(error).message)))
+        .finally(() => {
+          active.delete(publication.owner)
+          loop.kick()
+        })
     }
-    active.set(publication.owner, publication)
-    void attempt(world, publication, signal)
-      .catch((error: unknown) => void (signal.aborted || onError(Fault.from(error).message)))
-      .finally(() => {
-        active.delete(publication.owner)
-        loop.kick()
-      })
-    return 0
+    return IDLE_POLL_MS
   })
   return {
     async stop() {
