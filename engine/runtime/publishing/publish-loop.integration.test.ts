@@ -246,9 +246,12 @@ test('turning the switch off discards only what it queued, and removing the stor
 
 test('evidence over 32 MiB is refused before it is loaded', async () => {
   await engine.publishEvidence(owner, run)
-  const { rows: inputs } = await client.query('select input::text from run where id = $1', [run])
-  await client.query(`update run set input = to_jsonb(repeat('x', 32 * 1024 * 1024)) where id = $1`, [run])
-  onTestFinished(async () => void (await client.query('update run set input = $2 where id = $1', [run, inputs[0].input])))
+  await client.query(
+    `insert into observation (run_id, worker, body, signature, hash, exchanges, trace, received_ms)
+      values ($1, 'large', '{}', '0x', '0x', to_jsonb(repeat('x', 32 * 1024 * 1024)), '{}', 0)`,
+    [run],
+  )
+  onTestFinished(async () => void (await client.query(`delete from observation where worker = 'large'`)))
   await expect(engine.publishEvidence(owner, run)).rejects.toMatchObject({ code: 'publication_too_large' })
   const buildEvidence = vi.fn(engine.getEvidence)
   await startLoop({ buildEvidence })
