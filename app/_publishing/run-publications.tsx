@@ -39,7 +39,7 @@ export function RunPublications({ run, hasEnded }: { run: Pick<Run, 'id' | 'owne
     <Frame title={texts.title}>
       <div className="flex flex-col gap-2">
         {publications.length === 0 && <p className="text-ink-3 text-xs">{texts.offer}</p>}
-        <PublicationList publications={publications} kind="evidence" />
+        <PublicationList publications={publications.toReversed()} kind="evidence" />
         {mayPublish && !hasStore && <NoStore />}
         {mayPublish && hasStore && queued?.problem !== null && (
           <Button size="sm" className="self-start" icon={<CloudUpload size={13} aria-hidden="true" />} onClick={() => setConfirming(true)}>

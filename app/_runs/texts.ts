@@ -65,9 +65,9 @@ export const runTexts = {
   },
   cleared: {
     title: (when: string) => `The details of this run were pruned on ${when}.`,
-    text: 'Its result, reason and settlements are kept. Observations and signatures were deleted, so it has no evidence.',
+    text: 'Its result, reason and settlements are kept. Observations and signatures were deleted, so its evidence can no longer be exported.',
     settings: 'Retention settings',
-    evidence: 'The run’s details were pruned, so it has no evidence.',
+    evidence: 'The run’s details were pruned, so its evidence can no longer be exported.',
   },
   withheld: {
     title: 'This run uses a secret.',

@@ -23,14 +23,18 @@ test('an owner adds a store, publishes a run’s evidence, and turns publishing 
   expect(await page.content()).not.toContain(JWT)
 
   const { graph }: { graph: Graph } = await callApi(page.request, 'templates/eth-usd-demo')
-  const { id } = await callApi(page.request, 'workflows', { graph: { ...graph, name: 'Published feed' } })
+  const nodes = graph.nodes.map((node) => (node.id === 'trigger' ? { ...node, brick: 'manual', config: {} } : node))
+  const { id } = await callApi(page.request, 'workflows', { graph: { ...graph, nodes, name: 'Published feed' } })
   await page.goto(`/w/${id}`)
   await page.getByRole('button', { name: 'Deploy', exact: true }).click()
   await dialog.getByRole('button', { name: 'Sign and deploy' }).click()
   await dialog.getByRole('link', { name: 'Open the deployment' }).click()
   await page.waitForURL(/\/deployments\/0x/)
   const deployment = page.url()
-  await main.locator('a[href*="/runs/0x"]').first().click()
+  await main.getByRole('button', { name: 'Run now' }).first().click()
+  const runs = async () => (await callApi(page.request, `runs?deployment=${deployment.slice(-66)}`)).runs
+  await expect.poll(runs).toHaveLength(1)
+  await page.goto(`/runs/${(await runs())[0].id}`)
 
   await main.getByRole('button', { name: 'Publish', exact: true }).click({ timeout: 30_000 })
   await expect(dialog).toContainText('public and permanent')

@@ -69,11 +69,11 @@ test('evidence of several blocks and its bundle are verified from kubo after the
   const { engine } = installation
   await engine.start()
   await engine.putPublishingStore(owner, { to: 'ipfs', service: 'kubo', nodeUrl: kubo.rpc, gateway: kubo.gateway })
-  const deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4)
+  const deployment = await deployGraph(installation, feedGraph(installation.source.origin), 7)
   await engine.setAutoPublish(owner, deployment, true)
   await engine.publishBundle(owner, deployment)
-  // The run is refused for its price, and each of the four workers records the whole response.
-  installation.setPrice('no price '.repeat(40_000))
+  // This run is refused for its price. Its workers record over 1 MiB of responses together, so a thread uploads its evidence.
+  installation.setPrice('no price '.repeat(22_000))
   const large = await pressRun(installation, deployment)
   await untilEnded(engine, large)
   installation.setPrice('1999.25')

@@ -6,16 +6,17 @@ import { createHttp, guardedSocket, hostRateOf, longestWaitMs, shareHostLimits }
 import { createMail } from '../adapters/mail'
 import { createNodes } from '../adapters/nodes/create-nodes'
 import { openVault, recoverSigner, signerOf } from '../adapters/vault'
-import { createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../adapters/worker-threads'
+import { callInThread, createNetworkPlayer, createWorkers, type ThreadedWorkers } from '../adapters/worker-threads'
 import type { Catalogue } from '../compile/catalogue'
 import { judgeEvidence } from '../network/offences/judge-evidence'
 import { signedNetworkStore } from '../runtime/network/signed-store'
 import { startSimulationLoop } from '../runtime/network/simulation-loop'
 import { startNoticeLoop } from '../runtime/notices/notice-loop'
 import { startPublishLoop } from '../runtime/publishing/publish-loop'
+import { createUploader } from '../runtime/publishing/upload-job'
 import { type RunningEngine, runEngine } from '../runtime/run-engine'
 import { startStallMonitor } from '../runtime/tx-monitor/watch-stalls'
-import { buildEvidence } from '../runtime/use-cases/evidence'
+import { buildEvidence, collectEvidence } from '../runtime/use-cases/evidence'
 import { fixedFaults } from '../runtime/use-cases/worker-faults'
 import type { CaseWorld } from '../runtime/use-cases/world'
 import { warn } from '../telemetry/log'
@@ -158,8 +159,14 @@ export async function startEngine(
       mail: createMail({ open: guardedSocket(ssrfExemptionFor(allow)) }),
     })
     const publishing = startPublishLoop({
-      ...{ store, clock, log, http, secrets: vault.secrets },
-      buildEvidence: (run) => buildEvidence(cases, run),
+      ...{ store, clock, log, secrets: vault.secrets, uploader: createUploader(http, clock.nowMs) },
+      collectEvidence: (run) => collectEvidence(cases, run),
+      uploadInThread: (job, signal) =>
+        callInThread(
+          { entry: program('upload'), settings: { allow, turns, hostRate: hostRateOf(settings.requestsPerHost) }, signal },
+          'upload',
+          job,
+        ),
     })
     const stalls = startStallMonitor({ store, clock, log, chains: stallSubjectsOf({ followed, nodes }, http, clock) })
     return {

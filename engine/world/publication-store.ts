@@ -48,6 +48,6 @@ export interface PublicationStore {
   stopAutoPublish(deployment: Hex): Promise<void>
   /** Stops automatic publishing for all of an owner’s deployments, and removes their queued publications. */
   stopPublishing(owner: Hex): Promise<void>
-  /** Whether a run’s input and recorded responses exceed `maxBytes` as JSON. The database measures them, so they are not loaded. */
-  isRecordingLarger(run: Hex, maxBytes: number): Promise<boolean>
+  /** Returns the size of a run’s input and recorded responses as JSON. The database measures them, so they are not loaded. */
+  recordingBytes(run: Hex): Promise<number>
 }

@@ -26,6 +26,7 @@ export const PROGRAMS = {
   phat: 'engine/cli/main.ts',
   member: 'engine/start/member.ts',
   network: 'engine/start/play-network.ts',
+  upload: 'engine/start/upload-thread.ts',
   substrate: 'engine/supervisor/substrate/main.ts',
   job: 'app/_server/job-process/main.ts',
   index: 'engine/sdk/index.ts',

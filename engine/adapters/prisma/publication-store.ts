@@ -11,6 +11,7 @@ const claimsSchema = z.array(
   ]),
 )
 const resultSchema = z.tuple([z.object({ result: z.boolean() })])
+const sizeSchema = z.tuple([z.object({ bytes: z.bigint().transform(Number) })])
 const nextSchema = z.tuple([z.object({ ms: z.bigint().transform(Number).nullable() })])
 
 const queuedRow = ({ deploymentId, subject, claim }: ClaimedPublication) => ({ deploymentId, subject, uri: '', claim })
@@ -83,11 +84,10 @@ export function createPublicationStore(db: Database): PublicationStore {
       await db.autoPublish.deleteMany({ where: { owner } })
       await db.publication.deleteMany({ where: { owner, uri: '' } })
     },
-    async isRecordingLarger(run, maxBytes) {
-      const values = Prisma.sql`select input as value from run where id = ${run} union all select exchanges from observation where run_id = ${run}`
-      const rows =
-        await db.$queryRaw`select coalesce(sum(octet_length(value::text)), 0) > ${maxBytes}::int as result from (${values}) as recorded`
-      return resultSchema.parse(rows)[0].result
+    async recordingBytes(run) {
+      const rows = await db.$queryRaw`select coalesce(sum(octet_length(value::text)), 0) as bytes from (
+        select input as value from run where id = ${run} union all select exchanges from observation where run_id = ${run}) as recorded`
+      return sizeSchema.parse(rows)[0].bytes
     },
   }
 }

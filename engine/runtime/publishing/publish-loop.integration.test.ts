@@ -23,6 +23,7 @@ import {
 import { createManualClock, type TestClock } from '../testing/test-clock.fixture'
 import { PINATA_JWT, startPinningService } from './pinning-service.fixture'
 import { type PublishLoopWorld, startPublishLoop } from './publish-loop'
+import { createUploader } from './upload-job'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
@@ -68,14 +69,16 @@ afterAll(async () => {
 
 async function startLoop(change: Partial<PublishLoopWorld> = {}) {
   const http = createHttp({ clock, allow: ssrfExemptionFor(allowed) })
+  const uploader = createUploader(http, clock.nowMs)
   const secrets = secretsOf(installation.settings.phatDir)
   const loop = startPublishLoop({
     store,
     clock,
-    http,
+    uploader,
+    uploadInThread: uploader.upload,
     secrets,
     log: (line) => logged.push(line),
-    buildEvidence: engine.getEvidence,
+    collectEvidence: engine.getEvidence,
     ...change,
   })
   const stop = () => loop.stop().then(() => http.close())
@@ -124,7 +127,7 @@ test.each([
 test('the last attempt fails for good, and an internal error is only logged', async () => {
   await engine.publishEvidence(owner, run)
   await client.query('update publication set tries = 35')
-  await startLoop({ buildEvidence: () => Promise.reject(new Error('internal detail')) })
+  await startLoop({ collectEvidence: () => Promise.reject(new Error('internal detail')) })
   await until([{ status: 'failed', problem: { code: 'publication_interrupted' } }])
   expect(JSON.stringify(await rows())).not.toContain('internal detail')
   expect(logged).toEqual([`Publishing ${run}: internal detail`])
@@ -208,7 +211,7 @@ test('a run that ends again during its upload is published again, and both addre
 
 test('evidence is not uploaded if the run is reopened while it is read', async () => {
   await engine.publishEvidence(owner, run)
-  await startLoop({ buildEvidence: (id) => reopen().then(() => engine.getEvidence(id)) })
+  await startLoop({ collectEvidence: (id) => reopen().then(() => engine.getEvidence(id)) })
   await until([{ status: 'pending', problem: { code: 'no_evidence' } }])
   await end('')
   expect(service.uploads).toEqual([])
@@ -253,10 +256,10 @@ test('evidence over 32 MiB is refused before it is loaded', async () => {
   )
   onTestFinished(async () => void (await client.query(`delete from observation where worker = 'large'`)))
   await expect(engine.publishEvidence(owner, run)).rejects.toMatchObject({ code: 'publication_too_large' })
-  const buildEvidence = vi.fn(engine.getEvidence)
-  await startLoop({ buildEvidence })
+  const collectEvidence = vi.fn(engine.getEvidence)
+  await startLoop({ collectEvidence })
   await until([{ status: 'failed', problem: { code: 'publication_too_large' } }])
-  expect(buildEvidence).not.toHaveBeenCalled()
+  expect(collectEvidence).not.toHaveBeenCalled()
 })
 
 test('retention skips a queued run for 7 days', async () => {

@@ -44,7 +44,8 @@ export function startPublishLoop(world: PublishLoopWorld): { stop(): Promise<voi
       void attempt(world, publication, signal)
         .catch((error: unknown) => void (signal.aborted || onError(Fault.from(error).message)))
         .finally(() => {
-          active.delete(publication.owner)
+          // An attempt that a shutdown ended still holds its claim, which `stop` releases.
+          if (!signal.aborted) active.delete(publication.owner)
           loop.kick()
         })
     }
@@ -66,7 +67,7 @@ async function attempt(world: PublishLoopWorld, publication: ClaimedPublication,
   try {
     // Attempts are counted when they are claimed, so this also ends a publication that keeps crashing its engine.
     if (publication.tries > MAX_TRIES) throw interrupted()
-    const address = await publish(world, publication)
+    const address = await publish(world, publication, stopping)
     crashAfter('publication.uploaded')
     await store.completePublication(publication, address, clock.nowMs())
   } catch (error) {

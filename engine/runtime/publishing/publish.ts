@@ -1,27 +1,29 @@
-import { Fault, type Host } from '../../../bricks/kit'
-import { uploadDocument } from '../../../bricks/kit/storage/upload'
-import { withSecrets } from '../../observe/secrets'
-import type { PublicationSubject, PublishedAddress, WallClock } from '../../world'
-import { buildDocument, type DocumentWorld } from './document'
+import { Fault } from '../../../bricks/kit'
+import type { PublicationSubject, PublishedAddress } from '../../world'
+import { type ContentWorld, loadContent } from './load-content'
 import { loadStore, type StoreAccess, secretsOfStore, storeMissing } from './store-config'
+import type { Uploader, UploadJob } from './upload-job'
 
-const UPLOAD_TIMEOUT_MS = 60_000
+/** Hashing and signing take about 0.3 s per MiB, so a larger document would block the engine’s event loop noticeably. */
+const MAX_INLINE_BYTES = 512 * 1024
 
-/** The dependencies for uploading a publication. `http` has the SSRF guard. */
-export type PublishWorld = DocumentWorld & StoreAccess & { clock: WallClock; http: Host['http'] }
+/** The dependencies for uploading a publication. */
+export type PublishWorld = ContentWorld &
+  StoreAccess & {
+    uploader: Uploader
+    /** Performs an upload in a thread of its own, which `signal` terminates. */
+    uploadInThread(job: UploadJob, signal: AbortSignal): ReturnType<Uploader['upload']>
+  }
 
 /** Uploads a bundle or evidence to its owner’s store, and resolves only if the service confirms it. @throws {Fault} with the keys masked. */
-export async function publish(world: PublishWorld, publication: PublicationSubject): Promise<PublishedAddress> {
-  const { owner, kind, subject } = publication
-  const open = await loadStore(world, owner)
+export async function publish(world: PublishWorld, publication: PublicationSubject, signal: AbortSignal): Promise<PublishedAddress> {
+  const open = await loadStore(world, publication.owner)
   if (!open) throw storeMissing()
-  const http = withSecrets(world.http, await secretsOfStore(world, owner, open), world.clock.nowMs)
-  const { text, name, runEndedMs } = await buildDocument(world, publication)
-  // On Arweave, the tag finds a document by its run or bundle id when the installation is gone.
-  const tags = [{ name: kind === 'evidence' ? 'Phat-Run' : 'Phat-Bundle', value: subject }]
-  const settings = { ...open.settings, url: `${open.settings.url.replace(/\/+$/, '')}/${name}` }
-  const upload = { text, name, tags, contentType: 'application/json', timeoutMs: UPLOAD_TIMEOUT_MS }
-  const { uri, url, gateway } = await uploadDocument(http, settings, upload).catch(withPublishingRemedy)
+  const secrets = await secretsOfStore(world, publication.owner, open)
+  const { content, bytes, runEndedMs } = await loadContent(world, publication)
+  const job = { settings: open.settings, secrets, content }
+  const uploading = bytes > MAX_INLINE_BYTES ? world.uploadInThread(job, signal) : world.uploader.upload(job)
+  const { uri, url, gateway } = await uploading.catch(withPublishingRemedy)
   return { uri, link: url ?? null, gateway: gateway ?? null, runEndedMs }
 }
 
@@ -36,8 +38,8 @@ const REMEDIES: Readonly<Record<string, string>> = {
 }
 
 function withPublishingRemedy(error: unknown): never {
-  const fault = Fault.from(error)
-  const { code, message, retry, retryAfterMs = 0 } = fault
+  if (!(error instanceof Fault)) throw error
+  const { code, message, retry, retryAfterMs = 0 } = error
   const remedy = REMEDIES[code]
-  throw remedy === undefined ? fault : new Fault(code, message, { remedy, retry, retryAfterMs })
+  throw remedy === undefined ? error : new Fault(code, message, { remedy, retry, retryAfterMs })
 }

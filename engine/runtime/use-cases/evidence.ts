@@ -35,7 +35,10 @@ export const endedWithoutCommittee = (): Fault =>
  * Builds a run’s evidence file, which holds everything needed to replay the run.
  * @throws {Fault} `run_unknown`; `details_cleared`; `no_evidence` if the run has no committee.
  */
-export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence> {
+export const buildEvidence = async (world: CaseWorld, id: Hex): Promise<Evidence> => sealEvidence(await collectEvidence(world, id))
+
+/** Collects a run’s evidence with a content hash of zeros. Hashing is slow for a large run, so a caller may seal it in another thread. */
+export async function collectEvidence(world: CaseWorld, id: Hex): Promise<Evidence> {
   const { store } = world
   const run = await store.run(id)
   const version = run && (await store.version(run.deploymentId, run.version))
@@ -133,8 +136,7 @@ export async function buildEvidence(world: CaseWorld, id: Hex): Promise<Evidence
       blockHash,
     })),
   }
-  const checked = evidenceSchema.parse({ ...parts, contentHash: `0x${'00'.repeat(32)}` })
-  return sealEvidence(checked)
+  return evidenceSchema.parse({ ...parts, contentHash: `0x${'00'.repeat(32)}` })
 }
 
 /** Lists the reports that were not needed because of an earlier transaction: a feed write before a restore, or another answer. */

@@ -1,0 +1,51 @@
+import type { Hex } from 'viem'
+import { Fault } from '../../../bricks/kit'
+import type { Evidence } from '../../record/evidence'
+import type { PublicationSubject, Store } from '../../world'
+import { MAX_DOCUMENT_BYTES, tooLarge, type UploadJob } from './upload-job'
+
+/** The dependencies for loading what is published. */
+export interface ContentWorld {
+  store: Pick<Store, 'run' | 'version' | 'recordingBytes'>
+  /** Loads a run’s evidence, without computing its content hash. */
+  collectEvidence(run: Hex): Promise<Evidence>
+}
+
+/** A bundle or evidence with its approximate size. An unchanged subject always gives the same content. */
+interface LoadedContent {
+  content: UploadJob['content']
+  bytes: number
+  runEndedMs: number | null
+}
+
+/** Returns the approximate size of a run’s evidence without loading it. @throws {Fault} `publication_too_large`. */
+export async function checkEvidenceSize(store: ContentWorld['store'], run: Hex): Promise<number> {
+  const bytes = await store.recordingBytes(run)
+  if (bytes > MAX_DOCUMENT_BYTES) throw tooLarge()
+  return bytes
+}
+
+/** Builds the fault for a run whose evidence is not final. */
+export const runNotEnded = (): Fault =>
+  new Fault('no_evidence', 'The run is in progress, so its evidence is not complete.', { remedy: 'Wait until it has ended.', retry: true })
+
+/** Loads the content of a publication. @throws {Fault} `publication_too_large`, `no_evidence`, `details_cleared`. */
+export async function loadContent(world: ContentWorld, publication: PublicationSubject): Promise<LoadedContent> {
+  if (publication.kind === 'evidence') return loadEvidence(world, publication.subject)
+  const found = await world.store.version(publication.deploymentId, publication.version)
+  if (!found) throw new Error(`Deployment ${publication.deploymentId} has no version ${publication.version}.`)
+  const { bundleId: id, bundleText: text } = found.version
+  return { content: { kind: 'bundle', id, text }, bytes: text.length, runEndedMs: null }
+}
+
+async function loadEvidence({ store, collectEvidence }: ContentWorld, id: Hex): Promise<LoadedContent> {
+  const before = await store.run(id)
+  if (before?.endedMs === null) throw runNotEnded()
+  const bytes = await checkEvidenceSize(store, id)
+  const evidence = await collectEvidence(id)
+  // Evidence is read with several queries. If the run was reopened or pruned between them, the parts do not belong together.
+  const after = await store.run(id)
+  if (!after || after.endedMs !== before?.endedMs || after.clearedMs !== null)
+    throw new Fault('no_evidence', 'The run changed while its evidence was being read.', { remedy: 'Wait for the retry.', retry: true })
+  return { content: { kind: 'evidence', evidence }, bytes, runEndedMs: after.endedMs }
+}
