@@ -73,7 +73,9 @@ export const shelf: readonly ShelfEntry[] = [
   { slug: 'large-dot-transfer', topics: ['Polkadot', 'Alerts'], keywords: `substrate whale wallet ${ALERT_WORDS}` },
   { slug: 'governance-vote', topics: ['Alerts'], keywords: `dao proposal voting ${ALERT_WORDS}` },
   { slug: 'conditional-write', topics: ['Weather and insurance'], keywords: 'heatwave parametric' },
-  { slug: 'stored-report', topics: ['Your own data'], keywords: 'ipfs archive upload document notarise notarize timestamp' },
+  { slug: 'stored-report', topics: ['Your own data'], keywords: 'archive upload document notarise notarize timestamp' },
+  { slug: 'ipfs-report', topics: ['Your own data'], keywords: 'kubo pinata filebase filecoin pin upload decentralized decentralised' },
+  { slug: 'arweave-record', topics: ['Your own data'], keywords: 'turbo ardrive permaweb archive upload decentralized decentralised' },
 ]
 
 /** The search terms of a template that uses these bricks. */

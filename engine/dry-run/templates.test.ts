@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
-import { decodeFunctionData, formatUnits, type Hex, hexToBigInt, size } from 'viem'
+import { decodeAbiParameters, decodeFunctionData, formatUnits, type Hex, hexToBigInt, parseAbiParameters, size } from 'viem'
 import { expect, it } from 'vitest'
 import { bricks } from '../../bricks'
 import type { HttpRequest } from '../../bricks/kit'
 import { coordinatorAbi, operatorAbi, routerAbi } from '../../bricks/kit/requests/abi'
+import { rawCidOf } from '../../bricks/kit/storage/cid'
 import { catalogueOf } from '../compile/resolve'
+import { phatReceiverAbi } from '../contracts/abi.gen'
 import { graphSchema } from '../graph/graph'
 import { DEMO_HOST, demoReply } from '../network/market'
 import { summarizeStress } from '../stress/describe'
@@ -39,6 +41,12 @@ function answerIn(data: Hex, decimals: number): number | string {
   return Number(formatUnits(hexToBigInt(`0x${response.slice(-64)}`), decimals))
 }
 
+/** The first value of the report in a call of `onReport`. */
+function reportIn(data: Hex, types: string): unknown {
+  const { args } = decodeFunctionData({ abi: phatReceiverAbi, data })
+  return decodeAbiParameters(parseAbiParameters(types), args[1])[0]
+}
+
 async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
   const committee = { members: dryCommittee('templates', 4), rosterSize: 1000, seed: 'templates' }
   const result = await dryRun({ graph, catalogue, ...committee, ...sampleData, httpOf: () => sourcesFor(instead), tick: () => 0 })
@@ -46,8 +54,9 @@ async function run(slug: string, instead: Instead = {}, graph = graphOf(slug)) {
   expect(result.sourceErrors?.causes.filter(({ cause }) => cause !== 'HTTP 404') ?? []).toEqual([])
   // The first argument of each call, as a contract reads it.
   const written = (result.report?.slots ?? []).map(({ node, payload }) => {
-    const { decimals = 0, signature, mode, protocol } = graph.nodes.find(({ id }) => id === node)?.config ?? {}
+    const { decimals = 0, signature, mode, protocol, report } = graph.nodes.find(({ id }) => id === node)?.config ?? {}
     if (protocol) return answerIn(payload, Number(decimals))
+    if (mode === 'onReport') return reportIn(payload, String(report))
     // A `bytes` argument’s content is at the end of the call.
     const isInBytes = mode === 'cre' || String(signature).includes('(bytes ')
     const word = `0x${isInBytes ? payload.slice(-64) : payload.slice(10, 74)}` as const
@@ -60,6 +69,14 @@ const demo = (path: string, sent?: string) => JSON.parse(demoReply('phat', NOW_M
 const demoEther = Number(demo('coinbase/products/ETH-USD/ticker').price)
 const zurich = demo('weather/zurich').current
 const REPORT = '{"amount":1,"base":"EUR","date":"2026-11-20","rates":{"GBP":0.85,"JPY":170.2,"USD":1.083}}'
+const RECORD = '{"date":"2026-11-19","percent":3.91,"rate":"SOFR"}'
+const { observedAt, current: singapore } = demo('weather/singapore')
+const WEATHER = JSON.stringify({
+  city: 'Singapore',
+  hour: `${observedAt.slice(0, 13)}:00Z`,
+  humidity: String(singapore.humidity),
+  temperature: String(singapore.temperature),
+})
 
 const ticket = expect.toSatisfy((drawn) => Number.isInteger(drawn) && drawn >= 1 && drawn <= 1000)
 
@@ -88,6 +105,8 @@ const writes: Record<string, unknown[]> = {
   'bitcoin-fees': [7],
   'nft-floor': [42.5],
   'stored-report': [`0x${createHash('sha256').update(REPORT).digest('hex')}`],
+  'ipfs-report': [rawCidOf(Buffer.from(WEATHER)).toString()],
+  'arweave-record': [`0x${createHash('sha256').update(RECORD).digest('hex')}`],
   'treasury-balance': [10_000],
   'ipfs-attestation': [Number((1_250_000_000 / 1_243_518_204.37).toFixed(8))],
   // 6,481,795.63 among 50,000 shares.

@@ -1,28 +1,44 @@
 import type { TemplateSummary } from '@/app/_schemas'
+import { secretNames } from '@/bricks/kit'
 import { LOCAL_SUBSTRATE_CHAIN } from '@/bricks/kit/chain-id'
 import { chainName } from '@/bricks/kit/chain-names'
-import { type BundleContent, type Graph, secretNeeds } from '@/engine/core'
+import { type BundleContent, type BundleStep, type Graph, secretNeeds } from '@/engine/core'
 import { DEMO_HOST } from '@/engine/server'
 import { catalogue } from '../catalogue'
 
 const LOCAL_CHAINS = ['eip155:31337', LOCAL_SUBSTRATE_CHAIN]
+const IPFS_NODE = 'an IPFS node'
 const NOBODY = `"0x${'0'.repeat(40)}"`
+
+const isPlaceholder = (host: string): boolean => host.endsWith('.example.com')
+
+function destinationOf({ brick, config }: BundleStep): string {
+  if (brick !== 'storage-write') return 'a message destination'
+  return config.to === 'ipfs' && config.service === 'kubo' ? IPFS_NODE : 'a bucket'
+}
+
+const walletKeyOf = ({ brick, config }: BundleStep): string[] =>
+  brick === 'storage-write' && config.to === 'arweave' ? [String(config.walletKey)] : []
 
 /** Where a bundle’s data comes from, and what its user must bring before it is of use deployed. */
 export function templateNeeds(content: BundleContent, targets: Graph['meta']['targets']): Pick<TemplateSummary, 'data' | 'needs'> {
   const { hosts, chainsRead } = content.permissions
   const chains = chainsRead.filter((chain) => !LOCAL_CHAINS.includes(chain))
   const holding = (text: string) => content.plan.steps.filter(({ config }) => JSON.stringify(config).includes(text))
-  const unaddressed = hosts.filter((host) => host.endsWith('.example.com')).flatMap(holding)
-  const secrets = secretNeeds(content, catalogue).length
-  const isLive = chains.length > 0 || hosts.some((host) => host !== DEMO_HOST)
+  const unaddressed = hosts.filter(isPlaceholder).flatMap(holding)
+  const walletKeys = secretNames(content.plan.steps.flatMap(walletKeyOf))
+  const secrets = secretNeeds(content, catalogue).filter(({ name }) => !walletKeys.includes(name)).length
+  // The user’s own IPFS node needs no internet connection.
+  const isOwnNode = (host: string) => isPlaceholder(host) && holding(host).some((step) => destinationOf(step) === IPFS_NODE)
+  const isLive = chains.length > 0 || hosts.some((host) => host !== DEMO_HOST && !isOwnNode(host))
   return {
-    data: isLive ? 'internet' : hosts.length > 0 ? 'demo' : 'local',
+    data: isLive ? 'internet' : hosts.includes(DEMO_HOST) ? 'demo' : 'local',
     needs: [
       ...chains.map((chain) => `an RPC node for ${chainName(chain)}`),
       ...(chainsRead.includes(LOCAL_SUBSTRATE_CHAIN) ? ['the local Asset Hub started'] : []),
       ...(holding(NOBODY).length > 0 ? ['an address to watch'] : []),
-      ...new Set(unaddressed.map(({ brick }) => (brick === 'storage-write' ? 'a bucket' : 'a message destination'))),
+      ...new Set(unaddressed.map(destinationOf)),
+      ...(walletKeys.length > 0 ? ['a wallet key'] : []),
       ...(secrets > 0 ? [secrets === 1 ? 'a secret' : `${secrets} secrets`] : []),
       ...(content.settlements.some(({ node, feed, answer }) => !feed && !answer && !targets[node]?.length) ? ['your contract'] : []),
     ],

@@ -36,7 +36,10 @@ test('few need anything, and they say what', () => {
     'governance-vote': alert,
     'conditional-write': ['your contract'],
     'stored-report': ['a bucket', '2 secrets', 'your contract'],
+    'ipfs-report': ['an IPFS node', 'your contract'],
+    'arweave-record': ['a wallet key', 'your contract'],
   })
+  expect(templates.slice(-2).map(({ data }) => data)).toEqual(['demo', 'internet'])
   const ready = templates.filter(({ needs }) => needs.length === 0)
   expect(ready.length).toBeGreaterThanOrEqual(24)
   expect(filterTemplates(ready, { words: 'offline' }, brickRoles)).toHaveLength(14)
@@ -91,6 +94,8 @@ test.each(
     'OpenGov referendum': 'referendum-result',
     S3: 'stored-report',
     IPFS: 'ipfs-attestation',
+    'IPFS CID': 'ipfs-report',
+    arweave: 'arweave-record',
     'whale alert telegram': 'large-transfer',
   }),
 )('“%s” finds %s first', (words, slug) => {
