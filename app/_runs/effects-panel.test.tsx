@@ -16,7 +16,7 @@ const row: Run['effects'][number] = {
 }
 const render = (effects: Run['effects']) =>
   renderToStaticMarkup(
-    <EffectsPanel view={emptyRunView} run={{ id: '0x01', owner: '0x02', role: 'admin', dueMs: 0, signed: null, effects }} />,
+    <EffectsPanel view={emptyRunView} run={{ id: '0x01', owner: '0x02', role: 'admin', dueMs: 0, signed: null, bundle: '{}', effects }} />,
   )
 
 test('an effect that is being retried shows its error, its attempts and the next one', () => {

@@ -4,6 +4,7 @@ import { MAX_EFFECT_AGE_MS } from '@/engine/core'
 import { callApi, routes } from '../_client/api'
 import type { Run } from '../_schemas'
 import { Button } from '../_ui/button'
+import { formatUtc } from '../_ui/format'
 import { useNow } from '../_ui/use-now'
 import { runTexts } from './texts'
 import { useOwnerAct } from './use-owner-act'
@@ -15,23 +16,29 @@ interface Props {
   step: string
   /** The time of the run’s observations, in Unix ms. */
   observedMs: number
+  /** Set if the run’s reports wait for this upload: it is of no use once they have expired. */
+  validityMs: number | undefined
 }
 
 /** Lets the owner send a message again that was given up. */
-export function ResendEffectButton({ run: { id, owner }, step, observedMs }: Props) {
+export function ResendEffectButton({ run: { id, owner }, step, observedMs, validityMs }: Props) {
   const nowMs = useNow()
   const act = useOwnerAct(owner, () => callApi(routes.resendEffect, { params: { id, step } }), {
     done: texts.resent,
     failed: texts.resendFailed,
   })
   const isExpired = nowMs !== undefined && nowMs > observedMs + MAX_EFFECT_AGE_MS
+  const untilMs = validityMs === undefined ? undefined : observedMs + validityMs
+  const isTooLate = untilMs !== undefined && nowMs !== undefined && nowMs > untilMs
+  const expiry = untilMs === undefined ? undefined : (isTooLate ? texts.reportsExpired : texts.reportsValid)(formatUtc(untilMs))
   return (
     <div className="mt-1">
+      {expiry && <p className="mb-1.5 text-ink-2">{expiry}</p>}
       <Button
         size="sm"
         icon={<Send size={14} aria-hidden="true" />}
         {...act}
-        disabledReason={isExpired ? texts.expired : act.disabledReason}
+        disabledReason={isTooLate ? expiry : isExpired ? texts.expired : act.disabledReason}
       >
         {runTexts.control.resend}
       </Button>

@@ -4,6 +4,7 @@ import type { WorkerMark, WorkerState } from '../_marks/workers'
 import type { Tone } from '../_ui/badge'
 import { formatClock, formatCount } from '../_ui/format'
 import { showPercent } from './figures'
+import { endedByUpload } from './held-reports'
 import { runTexts, statusWords, wordsOfStatus } from './texts'
 
 /** A state in words with its tone. */
@@ -20,7 +21,8 @@ export const endedWithoutCommittee = ({ status, committee, missing }: RunView): 
   status.kind === 'ended' && !committee && missing.length === 0
 
 /** Returns the label of a run’s badge. `messageOnly`: it delivers only messages to another chain. */
-export function wordsOfRun({ status, stages, effects, settlements }: RunView, messageOnly = false): Words {
+export function wordsOfRun(view: RunView, messageOnly = false): Words {
+  const { status, stages, effects, settlements } = view
   const awaitsFinality: Words = { text: `${wordsOfStatus('settled', messageOnly).text}, waiting for finality`, tone: 'run' }
   if (status.kind === 'unknown') return statusWords.due
   if (status.kind === 'gapped') return wordsOfStatus(status.end, messageOnly)
@@ -29,10 +31,14 @@ export function wordsOfRun({ status, stages, effects, settlements }: RunView, me
     const waits = status.end === 'settled' && stages.some(({ id, state }) => id === 'final' && state === 'running')
     return waits ? awaitsFinality : wordsOfStatus(status.end, messageOnly)
   }
-  if (effects.some(({ state }) => state === 'retrying')) return statusWords.retrying
+  if (effects.some(({ state }) => state === 'retrying') && !hasUnsentReports(view)) return statusWords.retrying
   if (status.stage === 'final') return awaitsFinality
   return status.stage === 'settle' ? wordsOfStatus('settling', messageOnly) : RUNNING[status.stage]
 }
+
+/** Whether the committee has signed a report for a chain, but none has been sent. The outcome is signed under a slot below 0. */
+const hasUnsentReports = ({ members, settlements, failedDeliveries }: RunView): boolean =>
+  settlements.length + failedDeliveries.length === 0 && members.some(({ attestations }) => attestations.some(({ slot }) => slot >= 0))
 
 const RUNNING: Record<Exclude<StageId, 'settle' | 'final'>, Words> = {
   trigger: statusWords.due,
@@ -56,6 +62,8 @@ export function wordsOfStage(stage: StageView, view: RunView, confirmations?: { 
     case 'attest':
       return attestWords(view) ?? runTexts.stageState[stage.state]
     case 'settle':
+      if (endedByUpload(view)) return runTexts.settlement.stage.uploadFailed
+      if (stage.state === 'running' && hasUnsentReports(view)) return runTexts.settlement.stage.unsent
       return settleWords(view) ?? runTexts.stageState[stage.state]
     case 'final':
       if (view.settlements.length > 1)

@@ -13,7 +13,8 @@ import { FactsSection } from '../_ui/page-body'
 import { cutDecimals, showGwei, showWei } from '../_ui/wei'
 import type { Confirmations } from './confirmations'
 import { costWei, showSeconds } from './figures'
-import { writesSecondGenerationFeed } from './read-run'
+import { awaitsUpload, endedByUpload } from './held-reports'
+import { readBundleParts, writesSecondGenerationFeed } from './read-run'
 import { runTexts } from './texts'
 
 const texts = runTexts.settlement
@@ -40,10 +41,9 @@ export function SettlementPanel({
   substrateChains: readonly SubstrateChainInfo[]
   confirmationsOf: (settlement: SettlementView) => Confirmations | undefined
 }) {
-  const { settlements, failedDeliveries, status } = view
+  const { settlements, failedDeliveries } = view
   const unsent = failedDeliveries.filter((failure) => !settlements.some(({ slot }) => slot === failure.slot))
   const count = settlements.length + unsent.length
-  const wroteNothing = status.kind === 'ended' && settlements.length === 0
   const [first] = settlements
   const chainOf = ({ chain }: Target) => chains.find(({ id }) => id === chain)
   const substrateChainOf = ({ chain }: Target) => substrateChains.find(({ id }) => id === chain)
@@ -68,9 +68,7 @@ export function SettlementPanel({
       }
       end={count === 1 && first && <span className="font-medium">{stateOf(first)}</span>}
     >
-      {count === 0 && (
-        <p className="text-ink-3 text-xs">{view.effects.length > 0 ? texts.onlyEffects : wroteNothing ? texts.skipped : texts.none}</p>
-      )}
+      {count === 0 && <p className="text-ink-3 text-xs">{whyNothingSent(view, run)}</p>}
       {settlements.map((settlement) => (
         <div key={settlement.slot} className="not-first:mt-4">
           {count > 1 && (
@@ -104,6 +102,14 @@ export function SettlementPanel({
       ))}
     </FactsSection>
   )
+}
+
+function whyNothingSent(view: RunView, run: Run | undefined): string {
+  if (endedByUpload(view)) return texts.uploadFailed
+  if (run && awaitsUpload(run)) return texts.awaitsUpload
+  const hasWrites = Boolean(run && readBundleParts(run.bundle)?.settlements.length)
+  if (view.effects.length > 0 && !hasWrites) return texts.onlyEffects
+  return view.status.kind === 'ended' ? texts.skipped : texts.none
 }
 
 function stateWords(settlement: SettlementView, confirmations: Confirmations | undefined, chain: ChainInfo | undefined): string {

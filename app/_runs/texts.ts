@@ -189,6 +189,10 @@ export const runTexts = {
         ? 'A reorg removed the transaction once, and it was resent.'
         : `Reorgs removed the transaction ${times} times, and it was resent.`,
     states: { signed: 'Signed and stored', broadcast: 'Waiting for a block', included: 'In a block', final: 'Final' },
+    awaitsUpload: 'Nothing is sent to a chain until the upload below has succeeded.',
+    uploadFailed: 'Nothing was sent to a chain, because the upload below failed.',
+    waitsForUpload: 'Waiting for the upload.',
+    stage: { unsent: 'no transaction yet', uploadFailed: 'the upload failed' },
     onlyEffects: 'This workflow does not write to a chain. Its messages and uploads are listed below.',
   },
   effects: {
@@ -199,6 +203,8 @@ export const runTexts = {
     resent: 'The message is being sent again',
     resendFailed: 'The message was not sent again',
     expired: 'A message can be sent again for 24 hours after its run.',
+    reportsValid: (until: string) => `Until ${until}, the upload can be sent again, and the run then writes to the chain.`,
+    reportsExpired: (since: string) => `The reports expired at ${since}. Start a new run instead.`,
     tries: (count: number) => (count === 1 ? '1 attempt failed' : `${count} attempts failed`),
     by: (worker: string) => `by ${worker}`,
   },

@@ -61,6 +61,8 @@ export const operations = {
   listRuns: { method: 'GET', path: 'runs' },
   getRun: { method: 'GET', path: 'runs/{id}' },
   getRunDrawing: { method: 'GET', path: 'runs/{id}/drawing' },
+  checkDocumentWrites: { method: 'GET', path: 'runs/{id}/documents/{step}/writes' },
+  checkDocumentContent: { method: 'GET', path: 'runs/{id}/documents/{step}/content' },
   cancelRun: { method: 'POST', path: 'runs/{id}/cancel' },
   resendReports: { method: 'POST', path: 'runs/{id}/resend' },
   resendEffect: { method: 'POST', path: 'runs/{id}/effects/{step}/resend' },

@@ -131,6 +131,8 @@ export interface Chain {
   /** Broadcasts a signed transaction. It is idempotent: sending the same bytes again is not an error. */
   broadcast(raw: Hex): Promise<void>
   receipt(hash: Hex): Promise<Receipt | null>
+  /** Returns the recipient and calldata of a transaction, or null if the node does not have it. A contract creation has no recipient. */
+  transaction(hash: Hex): Promise<{ to: Address | null; data: Hex } | null>
   /** Returns the matching events in blocks `from` to `to`. A node that limits the range or has pruned it causes `chain_refused`. */
   logs(filter: Parameters<Chain['callThatLogged']>[0]): Promise<{ topics: Hex[]; data: Hex; hash: Hex }[]>
   /** Returns the calldata of the first transaction that emitted a matching event in blocks `from` to `to`, or null if there is none. */

@@ -209,6 +209,11 @@ export const installationCodes: CodeGroup = {
       cause: 'This installation has no run with the id in the URL.',
       remedy: 'Look for it in the list of runs.',
     },
+    document_unknown: {
+      title: 'The run has stored no such document',
+      cause: 'The run does not exist, or the brick in the URL has not completed an upload to IPFS, Filecoin or Arweave in it.',
+      remedy: 'Check the ids of the run and the brick, or wait until the upload is done.',
+    },
     no_evidence: {
       title: 'The run has no evidence yet',
       cause: 'No worker has started on the run, or it ended before it had a committee, so there is nothing to replay.',

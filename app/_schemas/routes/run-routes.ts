@@ -1,3 +1,4 @@
+import { documentContentSchema, documentWritesSchema } from '../documents'
 import { operations } from '../operations'
 import { pinnedRunSchema } from '../retention'
 import { defineRoute } from '../route'
@@ -20,6 +21,22 @@ export const runRoutes = {
     query: runs.runQuery,
     reply: runs.runSchema,
     problems: ['run_unknown', 'server_busy', 'job_too_large'],
+  }),
+  checkDocumentWrites: defineRoute({
+    ...operations.checkDocumentWrites,
+    tag: 'Runs',
+    summary: 'Lists the writes of a run that contain the CID or hash of a document that it stored, each checked against its chain.',
+    params: runs.runEffectParams,
+    reply: documentWritesSchema,
+    problems: ['document_unknown', 'replies_withheld'],
+  }),
+  checkDocumentContent: defineRoute({
+    ...operations.checkDocumentContent,
+    tag: 'Runs',
+    summary: 'Reads a document that a run stored back through its gateway, and checks it against its id and hash. Returns no content.',
+    params: runs.runEffectParams,
+    reply: documentContentSchema,
+    problems: ['document_unknown', 'replies_withheld', 'server_busy'],
   }),
   cancelRun: defineRoute({
     ...operations.cancelRun,
@@ -59,6 +76,7 @@ export const runRoutes = {
       'nothing_missing',
       'effect_expired',
       'effect_superseded',
+      'settlement_expired',
       'operator_stopped',
     ],
   }),

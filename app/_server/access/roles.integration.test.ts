@@ -71,7 +71,7 @@ const changing = names.filter((name) => !reading.includes(name))
 function about(name: OperationName, { workflow, deployment, run }: Made) {
   const { path } = places[name]
   const id = path.includes('deployments/') ? deployment : path.startsWith('runs') ? run : workflow
-  return { params: { id, run, n: '1', worker: '1', chain: 'eip155:31337', key: key.owner } }
+  return { params: { id, run, n: '1', worker: '1', step: 'store', chain: 'eip155:31337', key: key.owner } }
 }
 
 /** Those of some operations that are not refused with a code. */
@@ -253,7 +253,14 @@ describe('a workflow without access for others', () => {
 })
 
 describe('replies behind a secret', () => {
-  const withReplies: OperationName[] = ['listRunPublications', 'offenceProof', 'runEvents', 'runEvidence']
+  const withReplies: OperationName[] = [
+    'listRunPublications',
+    'offenceProof',
+    'runEvents',
+    'runEvidence',
+    'checkDocumentWrites',
+    'checkDocumentContent',
+  ]
 
   test('are in no answer to another editor', async () => {
     const db = database()
@@ -332,7 +339,15 @@ describe('a read-only link', () => {
     return Object.assign(guest, { link })
   }
   const always = ['getBrick', 'listBricks', 'listChains']
-  const ofRun = ['getRun', 'getRunDrawing', 'listRunPublications', 'runEvents', 'runEvidence']
+  const ofRun = [
+    'getRun',
+    'getRunDrawing',
+    'listRunPublications',
+    'runEvents',
+    'runEvidence',
+    'checkDocumentWrites',
+    'checkDocumentContent',
+  ]
 
   test.each([
     ['workflow', ['getWorkflow', 'outlineWorkflow']],

@@ -95,6 +95,8 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   listRuns: { ...deployment.guests, on: (_, query) => (query.deployment === undefined ? undefined : `deployment:${query.deployment}`) },
   getRun: run.guests,
   getRunDrawing: run.guests,
+  checkDocumentWrites: { ...run.guests, hasReplies: true },
+  checkDocumentContent: { ...run.guests, hasReplies: true },
   runEvents: { ...run.guests, hasReplies: true },
   runEvidence: { ...run.guests, hasReplies: true },
   offenceProof: { needs: 'viewer', on: (params) => `run:${params.run}`, hasReplies: true },

@@ -4,5 +4,7 @@ import { type BundleContent, type Catalogue, findBrick } from '@/engine/core'
 export const effectWords = ({ plan }: BundleContent, catalogue: Catalogue): string[] =>
   plan.steps.flatMap(({ kind, brick: id, version, config }) => {
     const brick = kind === 'effect' ? findBrick(catalogue, id, version) : undefined
-    return brick ? [brick.words?.(config) ?? brick.title] : []
+    if (!brick) return []
+    const words = brick.words?.(config) ?? brick.title
+    return [brick.effect?.precedesSettlement?.(config) ? `${words}; nothing is written on chain until this has succeeded` : words]
   })

@@ -65,6 +65,7 @@ export const statuses: Readonly<Record<string, number>> = {
   sample_router_missing: 409,
   sample_router_invalid: 409,
   run_unknown: 404,
+  document_unknown: 404,
   offence_unknown: 404,
   stale_revision: 409,
   act_replayed: 409,

@@ -23,7 +23,7 @@ export function createSender(
   settings: ChainSettings,
   rpc: PublicClient,
   account: Payer,
-): Pick<Chain, 'nonce' | 'sign' | 'broadcast' | 'receipt' | 'offer' | 'gasPriceWei'> {
+): Pick<Chain, 'nonce' | 'sign' | 'broadcast' | 'receipt' | 'transaction' | 'offer' | 'gasPriceWei'> {
   const ttlMs = marketTtlMs(settings)
   const orChainFault = <T>(request: Promise<T>): Promise<T> =>
     request.catch((error) => {
@@ -114,11 +114,17 @@ export function createSender(
     }
   }
 
+  async function transaction(hash: Hex) {
+    const found = await orChainFault(rpc.request({ method: 'eth_getTransactionByHash', params: [hash] }))
+    return found && { to: found.to ?? null, data: found.input }
+  }
+
   return {
     nonce,
     sign,
     broadcast,
     receipt,
+    transaction,
     offer,
     gasPriceWei,
   }
