@@ -14,6 +14,7 @@ import { operatorStates } from './states/operator'
 import { operatorsStates } from './states/operators'
 import { publishingStates } from './states/publishing'
 import { runByStates } from './states/run-by'
+import { storageStates } from './states/storage'
 import { teamStates } from './states/team'
 
 /** Every state that is pictured. A new one is an entry of its area’s list. */
@@ -23,6 +24,7 @@ export const states: readonly State[] = [
   ...editorStates,
   ...deployStates,
   ...deployedStates,
+  ...storageStates,
   ...healthStates,
   ...publishingStates,
   ...chainTriggerStates,

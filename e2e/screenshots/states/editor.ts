@@ -66,6 +66,11 @@ const shownSettings = [
   ],
   ['exchange', 'http-fetch', 'HTTP fetch', { url: 'https://market.demo.invalid/balance', auth: 'exchange', authExchange: 'okx' }],
   ['ipfs', 'storage-read', 'Storage read', { from: 'ipfs' }],
+  ['write-kubo', 'storage-write', 'Storage write', { to: 'ipfs' }],
+  ['write-pinata', 'storage-write', 'Storage write', { to: 'ipfs', service: 'pinata' }],
+  ['write-pinning-bucket', 'storage-write', 'Storage write', { to: 'ipfs', service: 's3' }],
+  ['write-filecoin', 'storage-write', 'Storage write', { to: 'filecoin' }],
+  ['write-arweave', 'storage-write', 'Storage write', { to: 'arweave' }],
   ['telegram', 'notify', 'Notify', { channel: 'telegram' }],
   ['convert', 'convert', 'Convert', { to: 'price' }],
 ] as const
