@@ -1,6 +1,6 @@
 'use client'
-import { useEffect, useMemo, useState } from 'react'
-import { learnAllowedHosts, withoutAllowedHosts } from '@/app/_client/allowed-hosts'
+import { useMemo } from 'react'
+import { useWithoutAllowedHosts } from '@/app/_client/use-without-allowed-hosts'
 import { bricks } from '@/bricks'
 import { catalogueOf, compile, type Diagnostic, type Graph } from '@/engine/core'
 
@@ -18,16 +18,5 @@ export function useWarnings(graph: Graph): Diagnostic[] {
       ),
     [graph],
   )
-  const [, setChecked] = useState<readonly Diagnostic[]>()
-  useEffect(() => {
-    const leave = new AbortController()
-    learnAllowedHosts(graph, warnings, leave.signal).then(
-      // Renders again, now that the allowed hosts are known.
-      () => setChecked(warnings),
-      // Without the server’s response, the warning stays.
-      () => {},
-    )
-    return () => leave.abort()
-  }, [graph, warnings])
-  return withoutAllowedHosts(warnings)
+  return useWithoutAllowedHosts(graph, warnings)
 }

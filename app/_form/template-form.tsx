@@ -5,6 +5,7 @@ import { routes } from '../_client/api'
 import { ProblemState } from '../_client/queried'
 import { useQuery } from '../_client/use-query'
 import { useMay } from '../_client/use-who'
+import { useWithoutAllowedHosts } from '../_client/use-without-allowed-hosts'
 import { ParameterFields } from '../_parameters/parameter-fields'
 import { isAboutParameter, withoutKey } from '../_parameters/parameter-problems'
 import type { TemplateSummary } from '../_schemas'
@@ -34,11 +35,12 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
   const graph = filled.ok ? filled.graph : undefined
   const { check, fields, problem, retry } = useFormCheck({ template, isPublished, graph, initial })
   const runnable = graph && check?.runnable && { ...check.runnable, graph, titles: check.titles }
+  const compilerDiagnostics = useWithoutAllowedHosts(graph, check?.diagnostics)
   const chains = useQuery(routes.listChains, {})
   const diagnostics: Diagnostic[] = filled.ok
     ? [
         ...(filled.warnings ?? []),
-        ...(check?.diagnostics ?? []),
+        ...compilerDiagnostics,
         ...(chains.state === 'ready' ? checkTargetChains(filled.graph, [...chains.data.chains, ...chains.data.substrateChains]) : []),
       ]
     : filled.diagnostics

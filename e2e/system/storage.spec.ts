@@ -32,8 +32,9 @@ test('the IPFS template settles, and its run links the report and shows that it 
     await page.getByLabel('IPFS node', { exact: true }).fill(kubo.rpc)
     await page.getByLabel('Gateway', { exact: true }).fill(kubo.gateway)
     // No scheduled run may write to the receiver in between.
-    await page.getByLabel('Schedule', { exact: true }).fill('0 0 29 2 *')
+    await page.getByRole('group', { name: 'Schedule' }).getByRole('textbox').last().fill('0 0 29 2 *')
     await expect(page.getByRole('region', { name: 'Dry run' })).toContainText('The dry run passed')
+    await expect(page.getByText(/is a private address/)).toHaveCount(0)
     await button('Deploy').click()
     const contract = sheet.getByRole('combobox', { name: 'Contract address' })
     await contract.click()
