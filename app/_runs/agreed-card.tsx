@@ -2,7 +2,7 @@ import type { RunView } from '@/engine/core'
 import { WorkerSquares } from '../_marks/worker-squares'
 import { ZoneMark } from '../_marks/zone-mark'
 import { cx } from '../_ui/cx'
-import { type PortFormat, showPorts, unitAmong } from './figures'
+import { fieldAmong, type PortFormat, showPorts, unitAmong } from './figures'
 import { operatorTexts } from './operator-texts'
 import { capitaliseReason } from './reason-text'
 import { squaresOf } from './run-words'
@@ -23,7 +23,7 @@ export function AgreedCard({
   const { agreement, refusal, committee, status } = view
   const ports = brick === undefined ? undefined : agreement?.values[brick]
   const figure = showPorts(ports, format)
-  const unit = unitAmong(ports)
+  const unit = unitAmong(ports) ?? fieldAmong(ports)
   const reason = status.kind === 'ended' || status.kind === 'gapped' ? status.reason : undefined
   return (
     <div className="flex min-w-0 flex-col gap-3 p-4 xl:h-full">

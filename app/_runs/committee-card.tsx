@@ -155,6 +155,13 @@ function Observed({ member, brick, format }: { member: MemberView; brick: string
   const { sight } = member
   const values = brick !== undefined && 'observation' in sight ? sight.observation?.values[brick] : undefined
   const shown = showPorts(values, format)
+  // A record would push the other columns out of the card.
+  if (shown !== undefined && /^[[{]/.test(shown))
+    return (
+      <span title={shown} className="ml-auto block max-w-32 truncate md:max-w-72">
+        {shown}
+      </span>
+    )
   if (shown !== undefined) return <>{shown}</>
   const none = brick === undefined && (sight.state === 'in' || sight.state === 'heard') ? texts.trigger : whyNoValue(member)
   return (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { cutDecimals, showGwei, showWei } from '../_ui/wei'
-import { amountAmong, costWei, showPercent, showPorts, showSeconds, unitAmong } from './figures'
+import { amountAmong, costWei, fieldAmong, showPercent, showPorts, showSeconds, unitAmong } from './figures'
 import { padDecimals } from './pad-decimals'
 
 const price = { amount: '3482.24', base: 'ETH', quote: 'USD', timeMs: 1, sources: ['kraken'] }
@@ -46,4 +46,9 @@ describe('figures', () => {
   it('shows seconds at the precision that can be read', () => {
     expect([20, 650, 14_000, 240_000].map(showSeconds)).toEqual(['0.02\u00a0s', '0.65\u00a0s', '14.0\u00a0s', '240\u00a0s'])
   })
+})
+
+it('the number of a record is named by its field', () => {
+  expect(fieldAmong({ city: 'Singapore', humidity: '44', value: { city: 'Singapore', humidity: '44' } })).toBe('humidity')
+  expect(fieldAmong({ value: '44', count: '7' })).toBeUndefined()
 })

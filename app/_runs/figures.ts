@@ -17,6 +17,13 @@ export function amountAmong(ports: Ports | undefined): string | undefined {
   return undefined
 }
 
+/** Returns the name of the port whose number `amountAmong` shows, if it is one of several, such as a field of a record. */
+export function fieldAmong(ports: Ports | undefined): string | undefined {
+  const names = Object.keys(ports ?? {})
+  const name = names.find((port) => amountAmong({ [port]: ports?.[port] ?? null }) !== undefined)
+  return names.length > 1 && name !== 'value' ? name : undefined
+}
+
 /** What the first value among ports is called: a pair for a price, else nothing. */
 export function unitAmong(ports: Ports | undefined): string | undefined {
   const price = Object.values(ports ?? {}).find(isPrice)
