@@ -254,12 +254,12 @@ describe('a workflow without access for others', () => {
 
 describe('replies behind a secret', () => {
   const withReplies: OperationName[] = [
+    'checkDocumentContent',
+    'checkDocumentWrites',
     'listRunPublications',
     'offenceProof',
     'runEvents',
     'runEvidence',
-    'checkDocumentWrites',
-    'checkDocumentContent',
   ]
 
   test('are in no answer to another editor', async () => {

@@ -39,7 +39,8 @@ test('few need anything, and they say what', () => {
     'ipfs-report': ['an IPFS node', 'your contract'],
     'arweave-record': ['a wallet key', 'your contract'],
   })
-  expect(templates.slice(-2).map(({ data }) => data)).toEqual(['demo', 'internet'])
+  const uploading = filterTemplates(templates, { words: 'upload' }, brickRoles).map(({ slug, data }) => `${slug} ${data}`)
+  expect(uploading).toEqual(['stored-report internet', 'ipfs-report demo', 'arweave-record internet'])
   const ready = templates.filter(({ needs }) => needs.length === 0)
   expect(ready.length).toBeGreaterThanOrEqual(24)
   expect(filterTemplates(ready, { words: 'offline' }, brickRoles)).toHaveLength(14)
