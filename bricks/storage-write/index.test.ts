@@ -102,8 +102,15 @@ it.each([
   await expect(store(maxBytes + 1)).rejects.toMatchObject({ code: 'content_too_large' })
 })
 
+it('warns of a key in plain text that remains after another service was selected', () => {
+  const config = storageWrite.config.parse({ to: 'ipfs', walletKey: `0x${'2b'.repeat(32)}` })
+  expect(storageWrite.check?.({ config, inputs: {} })).toMatchObject([
+    { code: 'plain_key', path: 'walletKey', message: expect.stringContaining('“Wallet key” of another storage service') },
+  ])
+})
+
 it('warns of a key in plain text, and of a fixed name that would unpin earlier content', () => {
-  expect(codes({ to: 'arweave', walletKey: `0x${'2b'.repeat(32)}`, secretKey: 'hidden, and unused' })).toEqual(['plain_key'])
+  expect(codes({ to: 'arweave', walletKey: `0x${'2b'.repeat(32)}` })).toEqual(['plain_key'])
   expect(codes({ to: 'ipfs', nodeAuthorization: 'Bearer abc', nodeUrl: 'http://ipfs.example.com' })).toEqual(['insecure_url', 'plain_key'])
   expect(codes({ to: 'ipfs', service: 's3', url: 'https://s3.filebase.com/bucket/latest' })).toEqual(['pin_replaced'])
 })

@@ -124,5 +124,17 @@ export function checkStoreSettings(settings: StoreSettings): ConfigIssue[] {
   const key = settings[path]
   const isUnset = path === 'nodeAuthorization' && key === ''
   if (!isUnset && secretNames([key]).length === 0) issues.push(plainKey(path, { from: 0, to: key.length }, secretName))
-  return issues
+  return [...issues, ...checkUnusedKeys(settings, path)]
+}
+
+/** Warns of keys that were entered for another service. The form hides their settings, but the bundle still contains them. */
+function checkUnusedKeys(settings: StoreSettings, usedPath: string): ConfigIssue[] {
+  const secretNameByPath = new Map(Object.values(SERVICES).map((service) => [service.private, service.secretName]))
+  return [...secretNameByPath].flatMap(([path, secretName]) => {
+    const key = settings[path]
+    if (path === usedPath || key === '' || secretNames([key]).length > 0) return []
+    const title = storeSettings.shape[path].meta()?.title
+    const message = `“${title}” of another storage service still holds a key, which anyone can read in the bundle. Store it as a secret.`
+    return [{ ...plainKey(path, { from: 0, to: key.length }, secretName), message }]
+  })
 }
