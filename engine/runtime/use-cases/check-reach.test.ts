@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
+import constant from '../../../bricks/constant'
+import feedWrite from '../../../bricks/feed-write'
 import httpFetch from '../../../bricks/http-fetch'
 import manual from '../../../bricks/manual'
 import notify from '../../../bricks/notify'
+import storageWrite from '../../../bricks/storage-write'
 import { makeBundle } from '../../bundle/make-bundle'
 import { compile } from '../../compile/compile'
 import { catalogueOf } from '../../compile/resolve'
@@ -9,7 +12,7 @@ import { graphSchema } from '../../graph/graph'
 import { ssrfExemptionFor } from '../../start/allowed-addresses'
 import { checkReach } from './check-reach'
 
-const catalogue = catalogueOf([manual, httpFetch, notify])
+const catalogue = catalogueOf([manual, httpFetch, notify, constant, feedWrite, storageWrite])
 const node = (id: string, version: number, config = {}) => ({ id, brick: id, version, config, position: { x: 0, y: 0 } })
 const wire = (from: string, to: string) => ({ from: { node: from, port: 'run' }, to: { node: to, port: 'run' } })
 
@@ -44,4 +47,32 @@ it('takes one that the installation allows, and one that is only told', () => {
   expect(deploy('https://192.168.0.4/', undefined, ['192.168.0.4:443'])).not.toThrow()
   expect(deploy('http://127.0.0.1:3001/', undefined, ['127.0.0.1:3000'])).toThrow()
   expect(deploy('https://api.example.com/', 'http://127.0.0.1:3000/')).not.toThrow()
+})
+
+it('refuses a private storage service only if the settlement waits for its upload', () => {
+  function deployStoring(storeFirst: boolean, allowed: string[] = []) {
+    const nodes = [
+      node('manual', 1),
+      node('constant', constant.version, { type: 'decimal', value: '1' }),
+      node('storage-write', 2, { to: 'ipfs', storeFirst }),
+      node('feed-write', feedWrite.version),
+    ]
+    const values = ['storage-write', 'feed-write'].map((id) => ({
+      from: { node: 'constant', port: 'value' },
+      to: { node: id, port: 'value' },
+    }))
+    const graph = graphSchema.parse({
+      format: 'phat.graph/1',
+      name: 'Store',
+      nodes,
+      wires: [wire('manual', 'constant'), ...values],
+      meta: {},
+    })
+    const { compiled, diagnostics } = compile(graph, catalogue)
+    if (!compiled) throw new Error(JSON.stringify(diagnostics))
+    return () => checkReach(makeBundle(compiled), catalogue, ssrfExemptionFor(allowed))
+  }
+  expect(deployStoring(true)).toThrow('storage-write requests 127.0.0.1:5001')
+  expect(deployStoring(true, ['127.0.0.1:5001'])).not.toThrow()
+  expect(deployStoring(false)).not.toThrow()
 })

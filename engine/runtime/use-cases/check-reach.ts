@@ -7,12 +7,14 @@ export type MayReach = (host: string, port: number) => boolean
 
 /**
  * Refuses to deploy a bundle with a data source on a private address, which the workers’ SSRF protection would block. Every run would fail
- * while the owner’s stake is locked. Effects are not checked, because a blocked effect does not fail the run’s settlement.
+ * while the owner’s stake is locked. An effect is only checked if the run’s settlement waits for it.
  * @throws {Fault} `http_refused_address`.
  */
 export function checkReach({ content }: Pick<Bundle, 'content'>, catalogue: Catalogue, mayReach: MayReach): void {
   for (const { id, kind, brick, version, config } of content.plan.steps) {
-    const hosts = kind === 'effect' ? [] : (findBrick(catalogue, brick, version)?.permissions?.(config).hosts ?? [])
+    const found = findBrick(catalogue, brick, version)
+    const isRequired = kind !== 'effect' || (content.settlements.length > 0 && found?.effect?.precedesSettlement?.(config))
+    const hosts = isRequired ? (found?.permissions?.(config).hosts ?? []) : []
     const refused = hosts.find((host) => isInnerHost(host) && !isAllowed(host, mayReach))
     if (refused !== undefined)
       throw new Fault('http_refused_address', `${id} requests ${refused}, which is not on the public internet: every run would fail.`, {
