@@ -12,7 +12,7 @@ const MAX_LISTED = 3
 
 /** Explains a failed tail by the failures that blocked its writes and effects. No signature covers this text. */
 export function whyFailed(bundle: Bundle, traces: Traces): Pick<Outcome, 'reason' | 'code' | 'remedy'> {
-  const blocking = blockingFailures(bundle, traces)
+  const blocking = rootFailures(bundle.content.plan.steps, traces, outputsOf(bundle))
   const failures = blocking.length > 0 ? blocking : Object.entries(traces).flatMap(([node, { fault }]) => (fault ? [{ node, fault }] : []))
   return { reason: describe(failures), ...codeAndRemedy(failures) }
 }
@@ -24,9 +24,19 @@ export function withBlockedOutputs(
   values: Agreement['values'],
   reason: string,
 ): Pick<Outcome, 'reason' | 'code' | 'remedy'> {
-  const blocking = [...blockingFailures(bundle, traces), ...missingValues(bundle, traces, values)]
-  if (blocking.length === 0) return { reason }
-  return { reason: `Part of the workflow failed. ${describe(blocking)} The rest went ahead: ${reason}`, ...codeAndRemedy(blocking) }
+  const blocked = whyBlocked(bundle, traces, values, outputsOf(bundle))
+  return blocked ? { ...blocked, reason: `Part of the workflow failed. ${blocked.reason} The rest went ahead: ${reason}` } : { reason }
+}
+
+/** Explains which failures kept some of the steps `ids` from running. Returns undefined if each one ran, or a condition skipped it. */
+export function whyBlocked(
+  bundle: Bundle,
+  traces: Traces,
+  values: Agreement['values'],
+  ids: readonly string[],
+): Pick<Outcome, 'reason' | 'code' | 'remedy'> | undefined {
+  const blocking = [...rootFailures(bundle.content.plan.steps, traces, ids), ...missingValues(bundle, traces, values, ids)]
+  return blocking.length === 0 ? undefined : { reason: describe(blocking), ...codeAndRemedy(blocking) }
 }
 
 /** Explains a run whose call reports a failure to its receiver, together with the steps that failed. */
@@ -41,10 +51,8 @@ function codeAndRemedy(failures: readonly StepFailure[]): Pick<Outcome, 'code' |
   return failures[0] ? { code: failures[0].fault.code, remedy: [...remedies].join(' ') } : {}
 }
 
-function blockingFailures({ content: { plan } }: Bundle, traces: Traces): StepFailure[] {
-  const outputs = plan.steps.flatMap(({ id, kind }) => (kind === 'settle' || kind === 'effect' ? [id] : []))
-  return rootFailures(plan.steps, traces, outputs)
-}
+const outputsOf = ({ content: { plan } }: Bundle): string[] =>
+  plan.steps.flatMap(({ id, kind }) => (kind === 'settle' || kind === 'effect' ? [id] : []))
 
 const NO_VALUE = {
   code: 'no_response',
@@ -53,10 +61,10 @@ const NO_VALUE = {
   retry: false,
 }
 
-/** Returns the Agree bricks that were agreed to have no value, and so kept a write or an effect from running. */
-function missingValues({ content: { plan } }: Bundle, traces: Traces, values: Agreement['values']): StepFailure[] {
+/** Returns the Agree bricks that were agreed to have no value, and so kept one of the steps `ids` from running. */
+function missingValues({ content: { plan } }: Bundle, traces: Traces, values: Agreement['values'], ids: readonly string[]): StepFailure[] {
   const isSkipped = (id: string) => own(traces, id)?.state === 'skipped'
-  const blocked = new Set(plan.steps.flatMap(({ id, kind }) => ((kind === 'settle' || kind === 'effect') && isSkipped(id) ? [id] : [])))
+  const blocked = new Set(ids.filter(isSkipped))
   for (const { id, inputs } of plan.steps.toReversed())
     if (blocked.has(id) && isSkipped(id)) for (const { node } of Object.values(inputs)) blocked.add(node)
   return Object.entries(values).flatMap(([node, outputs]) =>

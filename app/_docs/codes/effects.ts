@@ -14,8 +14,10 @@ export const effectCodes: CodeGroup = {
     },
     upload_failed: {
       title: 'The upload failed, so nothing was settled',
-      cause: 'Storage write is set to “Store first, then settle”. Its upload was rejected, or did not succeed before the reports expired.',
-      remedy: 'Fix the cause. While the reports are valid, choose “Send again” on the run’s page. After that, start a new run.',
+      cause:
+        'Storage write is set to “Store first, then settle”. Its upload could not start, was rejected, or did not succeed before the reports expired.',
+      remedy:
+        'Fix the cause. Choose “Send again” on the run’s page if the upload was rejected and the reports are still valid. Otherwise, start a new run.',
     },
     storage_unconfirmed: {
       title: 'The storage service did not confirm the upload',

@@ -6,6 +6,7 @@ import { advanceRun } from '../runs/advance'
 import { finishIfSettled } from '../runs/finish'
 import type { AttestedRun, PreparedRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
+import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import { loadSlotResults } from '../runs/slot-results'
 import type { RuntimeWorld } from '../world'
 
@@ -25,7 +26,9 @@ export async function settleAttested(
   const transition = { ...change, from: ['attesting'], to: 'settling' } as const
   const [report, ...others] = outcome.reports
   const carryAtOnce = report && destinationOf(report.chain).carryAtOnce
-  if (!carryAtOnce || others.length > 0 || change.effects || unrecordedSinceMs(run, world.gaps) !== null) {
+  // An upload that could not start has no effect row, but still holds the reports back.
+  const hasEffects = change.effects || stepsBeforeSettlement(world.catalogue, loaded.bundle).length > 0
+  if (!carryAtOnce || others.length > 0 || hasEffects || unrecordedSinceMs(run, world.gaps) !== null) {
     const isStored = await advanceRun(world, { ...transition, run: run.id })
     return isStored ? { ...loaded, run: { ...run, status: 'settling' }, attestations } : null
   }

@@ -1,34 +1,40 @@
 import { zeroAddress } from 'viem'
-import { dueEffects } from '../../attest/evaluate-tail'
-import type { EffectRecord } from '../../world'
+import { whyBlocked } from '../../attest/tail-failures'
+import type { EffectRecord, RunChange, RunRecord } from '../../world'
 import { advanceRun } from '../runs/advance'
-import { endRun, joinSentences } from '../runs/finish'
+import { type EndReason, endRun, joinSentences } from '../runs/finish'
 import type { AttestedRun } from '../runs/load'
-import { outcomeOf } from '../runs/outcome'
-import { precedesSettlement } from '../runs/precedes-settlement'
+import { agreementOf, outcomeOf } from '../runs/outcome'
+import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import type { RuntimeWorld } from '../world'
 import { attemptDueEffects, giveUp } from './effect'
 
 const NOT_SETTLED = 'Nothing was written on chain.'
+const NOT_ATTEMPTED = 'The upload could not start.'
 const EXPIRED = 'The reports expired before the upload succeeded.'
 
 /**
- * Performs the effects of a run whose reports must wait for an upload, so that a chain never names content that is missing. The run fails
- * without a transaction if that upload is given up, or if the reports expire first.
+ * Performs the uploads that a run’s reports must wait for, so that a chain never names content that is missing. The run fails without a
+ * transaction if a failure kept such an upload from running, if it is given up, or if the reports expire first.
  * Returns null if the reports may be sent. Otherwise, `wakeMs` is the time at which the run must be claimed again, or null.
  */
 export async function storeFirst(world: RuntimeWorld, loaded: AttestedRun): Promise<{ wakeMs: number | null } | null> {
   const { store, clock, catalogue } = world
   const { run, bundle } = loaded
+  const steps = stepsBeforeSettlement(catalogue, bundle)
+  if (steps.length === 0) return null
   const outcome = await outcomeOf(world, loaded)
-  const steps = dueEffects(bundle, outcome.traces).filter((step) => precedesSettlement(catalogue, bundle, step))
-  if (steps.length === 0 || outcome.reports.length === 0) return null
+  if (outcome.reports.length === 0) return null
+  // An error response to a contract’s request names no content, and must still reach that contract.
+  const blocked = !outcome.reportsFailure && whyBlocked(bundle, outcome.traces, (await agreementOf(world, run.id)).values, steps)
+  if (blocked) return failRun(world, run, { ...blocked, reason: joinSentences([NOT_ATTEMPTED, blocked.reason]) })
+
   const validUntilMs = Math.min(...outcome.reports.map(({ report }) => Number(report.validUntil)))
   const isMissing = ({ step, status }: EffectRecord) => steps.includes(step) && status !== 'done'
-
-  const before = await store.effects(run.id)
-  if (!before.some(isMissing)) return null
-  const { nextMs } = clock.nowMs() > validUntilMs ? { nextMs: null } : await attemptDueEffects(world, loaded, before)
+  const uploads = (await store.effects(run.id)).filter(isMissing)
+  if (uploads.length === 0) return null
+  // The other effects are left for later, so that a slow receiver cannot make the reports expire.
+  const { nextMs } = clock.nowMs() > validUntilMs ? { nextMs: null } : await attemptDueEffects(world, loaded, uploads)
   const rows = await store.effects(run.id)
   const missing = rows.filter(isMissing)
   if (missing.length === 0) return null
@@ -37,16 +43,23 @@ export async function storeFirst(world: RuntimeWorld, loaded: AttestedRun): Prom
   if (failed.length === 0 && clock.nowMs() <= validUntilMs) {
     const reasons = missing.map(({ step, detail }) => `The settlement waits for “${step}”, which is being retried: ${detail}`)
     await advanceRun(world, { run: run.id, from: ['settling'], reason: joinSentences(reasons) })
-    return { wakeMs: Math.min(nextMs ?? validUntilMs, validUntilMs + 1) }
+    const otherEffects = rows.filter(({ step }) => !steps.includes(step))
+    const others = await attemptDueEffects(world, loaded, otherEffects)
+    return { wakeMs: Math.min(nextMs ?? validUntilMs, others.nextMs ?? validUntilMs + 1, validUntilMs + 1) }
   }
   const expired = failed.length === 0 ? missing.map(expire) : []
   const ended = [...failed, ...expired.map(({ effect }) => effect)]
-  const reason = joinSentences([...ended.map(({ step, detail }) => `“${step}” failed: ${detail}`), NOT_SETTLED])
+  const reason = joinSentences(ended.map(({ step, detail }) => `“${step}” failed: ${detail}`))
   const remedy = ended[0]?.remedy || 'Fix the cause, then choose Send again on the run’s page.'
   const change = expired.length > 0 ? { effects: expired.map(({ effect }) => effect), events: expired.map(({ event }) => event) } : {}
-  await endRun(world, run, 'failed', { reason, code: 'upload_failed', remedy }, change)
-  const isLeft = ({ step, status }: EffectRecord) => status === 'pending' && !ended.some((one) => one.step === step)
-  return { wakeMs: rows.some(isLeft) ? clock.nowMs() : null }
+  return failRun(world, run, { reason, remedy }, change)
+}
+
+/** Ends the run with `upload_failed`. It is claimed again at once if it has other effects to perform. */
+async function failRun(world: RuntimeWorld, run: RunRecord, why: EndReason, change: Partial<RunChange> = {}) {
+  await endRun(world, run, 'failed', { ...why, reason: joinSentences([why.reason, NOT_SETTLED]), code: 'upload_failed' }, change)
+  const rows = await world.store.effects(run.id)
+  return { wakeMs: rows.some(({ status }) => status === 'pending') ? world.clock.nowMs() : null }
 }
 
 /** Gives up an upload, because nothing on a chain would refer to its content. */

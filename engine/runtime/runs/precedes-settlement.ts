@@ -1,8 +1,8 @@
 import type { Bundle } from '../../bundle/bundle'
 import { type Catalogue, findBrick } from '../../compile/resolve'
 
-/** Whether a step is an effect that must succeed before its run’s reports are sent. */
-export function precedesSettlement(catalogue: Catalogue, { content }: Bundle, stepId: string): boolean {
-  const step = content.plan.steps.find(({ id }) => id === stepId)
-  return step !== undefined && findBrick(catalogue, step.brick, step.version)?.effect?.precedesSettlement?.(step.config) === true
-}
+/** Returns the ids of the effects that must succeed before their run’s reports are sent. */
+export const stepsBeforeSettlement = (catalogue: Catalogue, { content }: Bundle): string[] =>
+  content.plan.steps.flatMap(({ id, brick, version, config }) =>
+    findBrick(catalogue, brick, version)?.effect?.precedesSettlement?.(config) ? [id] : [],
+  )

@@ -5,7 +5,7 @@ import type { RunStatus } from '../../world'
 import { loadVersion } from '../runs/load'
 import { operatorStopped } from '../runs/operator-stop'
 import { agreementOf } from '../runs/outcome'
-import { precedesSettlement } from '../runs/precedes-settlement'
+import { stepsBeforeSettlement } from '../runs/precedes-settlement'
 import { findSupersedingRun } from '../runs/superseded-effect'
 import { ownRun } from './own-run'
 import type { CaseWorld } from './world'
@@ -41,7 +41,8 @@ export async function resendEffect(
   // A run that failed on a chain keeps that result, whatever becomes of its messages.
   const endCode = events.findLast((event) => event.type === 'run.ended')?.data.code
   // Reports that were held back for an upload are sent after it, so the run is active again instead of only retrying.
-  const holdsReports = run.endedMs !== null && endCode === 'upload_failed' && precedesSettlement(world.catalogue, version.bundle, step)
+  const holdsReports =
+    run.endedMs !== null && endCode === 'upload_failed' && stepsBeforeSettlement(world.catalogue, version.bundle).includes(step)
   if (holdsReports && atMs > observedMs + version.terms.validityMs)
     throw new Fault('settlement_expired', 'The run’s reports have expired, so they can no longer follow the upload.', {
       remedy: 'Start a new run of the deployment, which signs fresh reports.',
