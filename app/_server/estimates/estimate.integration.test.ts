@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import storageExample from '@/bricks/storage-write/example.json'
 import { compile, makeBundle } from '@/engine/core'
 import { graphSchema } from '@/engine/graph/graph'
 import { bundleOf, feedGraph } from '@/engine/runtime/testing/installation.fixture'
@@ -19,6 +20,11 @@ it('promises no number of runs for a trigger that wakes, and counts what it asks
   const load = loadOf(content, catalogue, 4, null)
   expect(load.find(({ host }) => host === 'api.exchange.coinbase.com')).toMatchObject({ perRun: 0, perMinute: 4 })
   expect(load.find(({ host }) => host === 'api.example.com')).toMatchObject({ perRun: 4, perMinute: null })
+})
+
+it('counts an upload once, because only one worker performs it', () => {
+  const content = bundleOf(graphSchema.parse(storageExample)).content
+  expect(loadOf(content, catalogue, 7, null).find(({ host }) => host === 'storage.example.com')).toMatchObject({ perRun: 1 })
 })
 
 it('counts a request in a loop for each item that the loop may have', () => {

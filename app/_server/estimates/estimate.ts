@@ -36,18 +36,20 @@ function looksOf(content: BundleContent, catalogue: Catalogue): Map<string, numb
   return new Map((trigger.wake.permissions.hosts ?? []).map((host) => [host, MINUTE_MS / (second - first)]))
 }
 
-/** Requests to each host: every worker of the committee asks every source once a run, in a loop for each item it may have, and a trigger that looks asks beside; retries come on top. */
+/**
+ * Counts the requests to each host, without retries. Every worker requests each source once per run, or once per item of a loop. Only one
+ * worker performs an effect, and a polling trigger adds its own requests.
+ */
 export function loadOf(content: BundleContent, catalogue: Catalogue, n: number, runsPerDay: number | null): HostLoad[] {
-  const perWorker = new Map<string, number>(content.permissions.hosts.map((host) => [host, 0]))
+  const requests = new Map<string, number>(content.permissions.hosts.map((host) => [host, 0]))
   const looks = looksOf(content, catalogue)
   const { steps } = content.plan
   for (const step of steps)
     for (const host of step.part === 'trigger'
       ? []
       : (findBrick(catalogue, step.brick, step.version)?.permissions?.(step.config).hosts ?? []))
-      perWorker.set(host, (perWorker.get(host) ?? 0) + mostRunsOf(step, steps, catalogue))
-  return [...perWorker].map(([host, requests]) => {
-    const perRun = requests * n
+      requests.set(host, (requests.get(host) ?? 0) + mostRunsOf(step, steps, catalogue) * (step.kind === 'effect' ? 1 : n))
+  return [...requests].map(([host, perRun]) => {
     const looked = looks.get(host)
     const run = runsPerDay === null ? null : (perRun * runsPerDay) / MINUTES_A_DAY
     const perMinute = run === null && looked === undefined ? null : (run ?? 0) + (looked ?? 0)
