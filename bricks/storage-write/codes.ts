@@ -12,6 +12,11 @@ export const codes: Readonly<Record<string, CodeEntry>> = {
     cause: 'The object URL contains a % that does not start a valid percent-encoded character.',
     remedy: 'Write a literal % as %25.',
   },
+  secret_in_url: {
+    title: 'The URL contains a secret',
+    cause: 'Storage write does not substitute secrets in the URL of a service or a gateway. A gateway’s URL is shown in links.',
+    remedy: 'Remove the secret from the URL, and enter the service’s key in its own setting.',
+  },
   pin_replaced: {
     title: 'Each run unpins the previous content',
     cause: 'A bucket pins only the content of its current objects, and all runs use the same object name.',

@@ -114,3 +114,7 @@ it('warns of a key in plain text, and of a fixed name that would unpin earlier c
   expect(codes({ to: 'ipfs', nodeAuthorization: 'Bearer abc', nodeUrl: 'http://ipfs.example.com' })).toEqual(['insecure_url', 'plain_key'])
   expect(codes({ to: 'ipfs', service: 's3', url: 'https://s3.filebase.com/bucket/latest' })).toEqual(['pin_replaced'])
 })
+
+it.each(['nodeUrl', 'gateway'])('rejects a secret in %s, where it would not be substituted', (setting) => {
+  expect(codes({ to: 'ipfs', [setting]: 'https://ipfs.example.com/?token={secret:TOKEN}' })).toEqual(['secret_in_url'])
+})

@@ -40,7 +40,8 @@ export default defineBrick({
     const requests = serviceOf(config) === 'kubo' ? 2 : 1
     return { requests, bytes: requests * MAX_REPLY_BYTES, timeMs: config.timeoutMs }
   },
-  words: (config) => `store the value ${config.to === 'object' ? 'at' : `on ${NETWORKS[config.to]} through`} ${storeHost(config)}`,
+  words: (config) =>
+    `store the value ${config.to === 'object' ? 'at' : `publicly and irrevocably on ${NETWORKS[config.to]} through`} ${storeHost(config)}`,
   subtitle: (config) => (config.to === 'object' ? storeHost(config) : `${NETWORKS[config.to]} · ${storeHost(config)}`),
   rows: (config) => [
     ...(usesBucket(config) ? [{ label: 'Object', value: objectNameOf(config.url) }] : []),

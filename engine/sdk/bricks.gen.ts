@@ -4032,7 +4032,7 @@ interface StorageWriteSettingsV2 {
    * @default 'https://upload.ardrive.io'
    */
   bundlerUrl?: string | undefined
-  /** Gateway. Links to the stored content use this gateway. The default for Arweave is arweave.net. */
+  /** Gateway. The run’s page links and checks the content through it. Only Arweave has a default, arweave.net. */
   gateway?: string | undefined
   /**
    * Content. JSON stores any value in canonical form. Text stores a text unchanged.

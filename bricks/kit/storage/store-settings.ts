@@ -4,7 +4,7 @@ import { hostOf } from '../host-of'
 import { plainKey } from '../plaintext-key'
 import { isInnerHost } from '../private-host'
 import { checkUrl } from '../request-parts'
-import { secretNames } from '../secret'
+import { namesSecret, secretNames } from '../secret'
 
 const address = (example: string) => z.url({ protocol: /^https?$/, error: `Enter a full URL, such as ${example}.` }).max(2000)
 
@@ -70,7 +70,7 @@ export const storeSettings = z.object({
     title: 'Gateway',
     widget: 'url',
     placeholder: 'https://gateway.example.com',
-    description: 'Links to the stored content use this gateway. The default for Arweave is arweave.net.',
+    description: 'The run’s page links and checks the content through it. Only Arweave has a default, arweave.net.',
   }),
 })
 
@@ -121,11 +121,24 @@ export function checkStoreSettings(settings: StoreSettings): ConfigIssue[] {
   const issues = checkUrl(settings[url], url, false).filter(({ code }) => !(isOwnNode && code === 'insecure_url'))
   if (settings.to !== 'object' && settings.gateway !== undefined)
     issues.push(...checkUrl(settings.gateway, 'gateway', false).filter(({ code }) => code !== 'insecure_url'))
+  if (settings.to !== 'object') issues.push(...[url, 'gateway' as const].flatMap((name) => checkNoSecret(settings[name], name)))
   const key = settings[path]
   const isUnset = path === 'nodeAuthorization' && key === ''
   if (!isUnset && secretNames([key]).length === 0) issues.push(plainKey(path, { from: 0, to: key.length }, secretName))
   return [...issues, ...checkUnusedKeys(settings, path)]
 }
+
+/** Rejects a secret in a URL. A gateway’s URL is shown in links, and a service takes its key in a setting of its own. */
+const checkNoSecret = (url: string | undefined, path: string): ConfigIssue[] =>
+  url !== undefined && namesSecret(url)
+    ? [
+        {
+          code: 'secret_in_url',
+          path,
+          message: 'This URL cannot contain a secret. Remove it, and enter the service’s key in its own setting.',
+        },
+      ]
+    : []
 
 /** Warns of keys that were entered for another service. The form hides their settings, but the bundle still contains them. */
 function checkUnusedKeys(settings: StoreSettings, usedPath: string): ConfigIssue[] {

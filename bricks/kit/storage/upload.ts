@@ -1,12 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { Host } from '../host'
+import { DEFAULT_ARWEAVE_GATEWAY } from './read-address'
 import { type StoreSettings, serviceOf } from './store-settings'
 import { uploadToArweave } from './upload-arweave'
 import { uploadToIpfs } from './upload-ipfs'
 import type { StoredDocument, Upload } from './upload-request'
-
-const ARWEAVE_GATEWAY = 'https://arweave.net'
 
 /**
  * Uploads a document to IPFS, Filecoin or Arweave, and resolves only if the service confirms it under an id that belongs to these bytes.
@@ -21,7 +20,7 @@ export async function uploadDocument(http: Host['http'], settings: StoreSettings
   const context = { http, settings, upload, bytes, hash }
   const isArweave = service === 'arweave'
   const id = await (isArweave ? uploadToArweave(context) : uploadToIpfs(service, context))
-  const gateway = settings.gateway ?? (isArweave ? ARWEAVE_GATEWAY : undefined)
+  const gateway = settings.gateway ?? (isArweave ? DEFAULT_ARWEAVE_GATEWAY : undefined)
   return { uri: `${isArweave ? 'ar' : 'ipfs'}://${id}`, sha256: `0x${hash}`, ...(gateway ? linkOf(gateway, isArweave, id) : {}) }
 }
 
