@@ -188,6 +188,16 @@ test('a hanging service does not delay another owner', async () => {
   await untilUploads(1)
 })
 
+test('owners take turns, so older backlogs do not delay a new publication', async () => {
+  await client.query(`select queue_publication('0x0' || o, '0x0' || n, 'evidence', '0x0' || o, 1, true, o * 10 + n)
+    from generate_series(1, 5) o, generate_series(1, 3) n`)
+  const claimPublication = vi.fn(store.claimPublication)
+  await startLoop({ store: { ...store, claimPublication } })
+  await until(Array(15).fill({ status: 'failed' }))
+  const owners = claimPublication.mock.settledResults.flatMap(({ value }) => value?.owner ?? [])
+  expect(owners.slice(0, 5)).toEqual(['0x01', '0x02', '0x03', '0x04', '0x05'])
+})
+
 test('an idle loop queries once an hour', async () => {
   const claimPublication = vi.fn(store.claimPublication)
   await startLoop({ store: { ...store, claimPublication } })

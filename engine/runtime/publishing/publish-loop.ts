@@ -5,7 +5,7 @@ import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import { crashAfter } from '../runs/crash-point'
 import { type PublishWorld, publish } from './publish'
 
-/** Each owner has at most one upload in progress per engine, so that a hanging service delays only its own owner. */
+/** Each owner has at most one upload in progress per engine, so that one owner’s hanging service cannot occupy all of them. */
 const MAX_CONCURRENT_UPLOADS = 4
 /** Longer than any attempt. If an engine dies, its publications are retried after this time. */
 const LEASE_MS = 5 * 60_000
@@ -29,13 +29,14 @@ export type PublishLoopWorld = PublishWorld & {
 export function startPublishLoop(world: PublishLoopWorld): { stop(): Promise<void> } {
   const { store, clock, log } = world
   const active = new Map<Hex, ClaimedPublication>()
+  const claimNext = createRoundRobinClaim(world)
   const onError = (message: string) => log(`Publishing: ${message}`)
   let unlisten: (() => Promise<void>) | undefined
   const loop: PollLoop = startPollLoop({ clock, onError, retryMs: FIRST_BACKOFF_MS }, async ({ signal }) => {
     unlisten ??= await store.listen('phat_publications', () => loop.kick())
     while (active.size < MAX_CONCURRENT_UPLOADS && !signal.aborted) {
       const busyOwners = [...active.keys()]
-      const publication = await store.claimPublication(clock.nowMs(), LEASE_MS, busyOwners)
+      const publication = await claimNext(busyOwners)
       if (!publication) {
         const nextMs = (await store.nextPublicationMs(busyOwners)) ?? Number.POSITIVE_INFINITY
         return Math.min(Math.max(nextMs - clock.nowMs(), MIN_POLL_MS), IDLE_POLL_MS)
@@ -59,6 +60,21 @@ export function startPublishLoop(world: PublishLoopWorld): { stop(): Promise<voi
       const releases = [...active.values()].map((publication) => store.releasePublication(publication, clock.nowMs()))
       await Promise.all(releases).catch((error: unknown) => onError(Fault.from(error).message))
     },
+  }
+}
+
+/** Claims one publication per owner and round. In order of due time alone, a few long backlogs would delay all other owners for hours. */
+function createRoundRobinClaim({ store, clock }: PublishLoopWorld) {
+  const served = new Set<Hex>()
+  return async (busyOwners: readonly Hex[]): Promise<ClaimedPublication | null> => {
+    const idleServed = [...served].filter((owner) => !busyOwners.includes(owner))
+    let publication = await store.claimPublication(clock.nowMs(), LEASE_MS, [...busyOwners, ...idleServed])
+    if (!publication && idleServed.length > 0) {
+      served.clear()
+      publication = await store.claimPublication(clock.nowMs(), LEASE_MS, busyOwners)
+    }
+    if (publication) served.add(publication.owner)
+    return publication
   }
 }
 
