@@ -1,6 +1,7 @@
 import type { Client } from 'pg'
 import type { Hex } from 'viem'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { Fault } from '../../../bricks/kit'
 import { createHttp } from '../../adapters/http'
 import { connect } from '../../adapters/prisma/connect'
 import { addSettledRuns } from '../../adapters/prisma/settled-runs.fixture'
@@ -124,10 +125,11 @@ test.each([
   await until([{ status: 'published' }])
 })
 
-test('the last attempt fails for good, and an internal error is only logged', async () => {
+const internal = new Error('internal detail')
+test.each([internal, Fault.from(internal)])('the last attempt fails for good, and an internal $name is only logged', async (error) => {
   await engine.publishEvidence(owner, run)
   await client.query('update publication set tries = 35')
-  await startLoop({ collectEvidence: () => Promise.reject(new Error('internal detail')) })
+  await startLoop({ collectEvidence: () => Promise.reject(error) })
   await until([{ status: 'failed', problem: { code: 'publication_interrupted' } }])
   expect(JSON.stringify(await rows())).not.toContain('internal detail')
   expect(logged).toEqual([`Publishing ${run}: internal detail`])

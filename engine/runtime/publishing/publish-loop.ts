@@ -88,9 +88,11 @@ async function attempt(world: PublishLoopWorld, publication: ClaimedPublication,
     await store.completePublication(publication, address, clock.nowMs())
   } catch (error) {
     if (stopping.aborted) return
-    // Anything but a fault comes from the database or is a defect. Its text is for the admin’s log only.
-    if (!(error instanceof Fault)) world.log(`Publishing ${publication.subject}: ${Fault.from(error).message}`)
-    const { code, message, remedy, retry, retryAfterMs = 0 } = error instanceof Fault ? error : interrupted()
+    // An internal error comes from the database or is a defect, and a thread reports it as a fault. Its text is for the admin’s log only.
+    const fault = Fault.from(error)
+    const isInternal = fault.code === 'internal'
+    if (isInternal) world.log(`Publishing ${publication.subject}: ${fault.message}`)
+    const { code, message, remedy, retry, retryAfterMs = 0 } = isInternal ? interrupted() : fault
     const delayMs = Math.min(Math.max(FIRST_BACKOFF_MS * 2 ** (publication.tries - 1), retryAfterMs), MAX_BACKOFF_MS)
     const nowMs = clock.nowMs()
     const nextMs = retry && publication.tries < MAX_TRIES ? nowMs + delayMs : null
