@@ -6,7 +6,7 @@ import { runParams } from '../runs'
 
 const tag = 'Publishing'
 const ofDeployment = ['owner_session_missing', 'deployment_unknown', 'act_foreign']
-const ofQueue = ['publishing_store_missing', 'publication_backlog']
+const ofQueue = ['publishing_store_missing', 'publication_backlog', 'operator_stopped']
 
 /** Publishing bundles and evidence to an owner’s store. */
 export const publishingRoutes = {
@@ -90,7 +90,7 @@ export const publishingRoutes = {
     summary: 'Restarts a deployment’s publications whose last attempt failed.',
     params: deploymentParams,
     reply: publishing.changedPublicationsSchema,
-    problems: ofDeployment,
+    problems: [...ofDeployment, 'operator_stopped'],
   }),
   discardPublications: defineRoute({
     ...operations.discardPublications,

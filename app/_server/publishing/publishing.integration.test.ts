@@ -132,3 +132,25 @@ test('a private address that no admin has allowed gets no request', async () => 
   await expect.poll(() => publicationsOf(run), POLL).toMatchObject([{ status: 'failed', problem: { code: 'http_refused_address' } }])
   expect(inner.asked).toEqual([])
 })
+
+test('nothing is uploaded or queued while an admin has stopped the deployment', async () => {
+  service.behave(401)
+  await ada.does('publishEvidence', run)
+  await expect.poll(() => publicationsOf(run), POLL).toMatchObject([{ status: 'failed' }])
+  service.behave('stores')
+  const uploads = service.uploads.length
+  await root.does('pauseAsOperator', { ...deployment, body: { reason: 'Abuse' } })
+  expect([
+    await ada.tries('publishEvidence', run),
+    await ada.tries('publishBundle', { ...deployment, body: {} }),
+    await ada.tries('retryPublications', deployment),
+  ]).toEqual(Array(3).fill('operator_stopped'))
+  // The database queues the runs that end after the stop.
+  await database().$queryRaw`select queue_publication(deployment_id, subject, kind, owner, version, true, 0) from publication`
+  await expect.poll(() => publicationsOf(run), POLL).toMatchObject([{ status: 'failed', problem: { code: 'operator_stopped' } }])
+  expect(service.uploads).toHaveLength(uploads)
+
+  await root.does('resumeAsOperator', deployment)
+  await ada.does('retryPublications', deployment)
+  await expect.poll(() => publicationsOf(run), POLL).toMatchObject([{ status: 'published' }])
+})

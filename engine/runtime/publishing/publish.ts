@@ -1,5 +1,7 @@
+import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
-import type { PublicationSubject, PublishedAddress } from '../../world'
+import type { PublicationSubject, PublishedAddress, Store } from '../../world'
+import { operatorStopped } from '../runs/operator-stop'
 import { type ContentWorld, loadContent } from './load-content'
 import { loadStore, type StoreAccess, secretsOfStore, storeMissing } from './store-config'
 import type { Uploader, UploadJob } from './upload-job'
@@ -10,13 +12,21 @@ const MAX_INLINE_BYTES = 512 * 1024
 /** The dependencies for uploading a publication. */
 export type PublishWorld = ContentWorld &
   StoreAccess & {
+    store: Pick<Store, 'deployment'>
     uploader: Uploader
     /** Performs an upload in a thread of its own, which `signal` terminates. */
     uploadInThread(job: UploadJob, signal: AbortSignal): ReturnType<Uploader['upload']>
   }
 
+/** An admin’s stop ends everything that a deployment sends, including its publications. @throws {Fault} `operator_stopped`. */
+export async function requireNoAdminStop(store: Pick<Store, 'deployment'>, deployment: Hex): Promise<void> {
+  const stop = (await store.deployment(deployment))?.operatorStop
+  if (stop) throw operatorStopped(stop)
+}
+
 /** Uploads a bundle or evidence to its owner’s store, and resolves only if the service confirms it. @throws {Fault} with the keys masked. */
 export async function publish(world: PublishWorld, publication: PublicationSubject, signal: AbortSignal): Promise<PublishedAddress> {
+  await requireNoAdminStop(world.store, publication.deploymentId)
   const open = await loadStore(world, publication.owner)
   if (!open) throw storeMissing()
   const secrets = await secretsOfStore(world, publication.owner, open)

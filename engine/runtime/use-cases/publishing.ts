@@ -3,6 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { StoreSettings } from '../../../bricks/kit/storage/store-settings'
 import type { PublicationSubject, SecretVault } from '../../world'
 import { checkEvidenceSize, runNotEnded } from '../publishing/load-content'
+import { requireNoAdminStop } from '../publishing/publish'
 import { loadStore, type OpenStore, readStoreConfig, STORE_SECRET, type StoreConfig, storeMissing } from '../publishing/store-config'
 import { endedWithoutCommittee } from './evidence'
 import { ownDeployment } from './own-deployment'
@@ -21,7 +22,8 @@ export interface PublishingStoreView {
 
 /**
  * The use cases for publishing bundles and evidence. They only queue the uploads, which an engine performs. Those about a deployment or a
- * run throw `deployment_unknown`, `run_unknown` or `act_foreign` unless it is the owner’s.
+ * run throw `deployment_unknown`, `run_unknown` or `act_foreign` unless it is the owner’s. Those that queue or restart an upload throw
+ * `operator_stopped` if an admin has stopped the deployment.
  */
 export interface PublishingCases {
   viewPublishingStore(owner: Hex): Promise<PublishingStoreView | null>
@@ -54,6 +56,7 @@ export function publishingCases({ store, clock }: Pick<CaseWorld, 'store' | 'clo
     if (!(await hasPublishingStore(owner))) throw storeMissing()
   }
   async function queue(publication: PublicationSubject) {
+    await requireNoAdminStop(store, publication.deploymentId)
     await requireStore(publication.owner)
     if (await store.queuePublication(publication, clock.nowMs())) return
     throw new Fault('publication_backlog', 'Too many publications of this deployment are waiting or have failed.', {
@@ -103,6 +106,7 @@ export function publishingCases({ store, clock }: Pick<CaseWorld, 'store' | 'clo
     },
     async retryPublications(owner, deployment) {
       await ownDeployment({ store }, owner, deployment)
+      await requireNoAdminStop(store, deployment)
       return store.retryPublications(deployment, clock.nowMs())
     },
     async discardPublications(owner, deployment) {
