@@ -43,7 +43,7 @@ export interface PublicationStore {
   retryPublications(deployment: Hex, atMs: number): Promise<number>
   /** Removes a deployment’s queued publications and its overflow mark, and returns the number of publications. */
   discardPublications(deployment: Hex): Promise<number>
-  startAutoPublish(deployment: Hex, owner: Hex, atMs: number): Promise<void>
+  startAutoPublish(deployment: Hex, owner: Hex): Promise<void>
   /** Also removes the publications that were queued automatically. */
   stopAutoPublish(deployment: Hex): Promise<void>
   /** Stops automatic publishing for all of an owner’s deployments, and removes their queued publications. */

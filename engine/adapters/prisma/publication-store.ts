@@ -73,8 +73,8 @@ export function createPublicationStore(db: Database): PublicationStore {
       await db.autoPublish.updateMany({ where: { deploymentId }, data: { overflowMs: null } })
       return (await db.publication.deleteMany({ where: { deploymentId, uri: '' } })).count
     },
-    async startAutoPublish(deploymentId, owner, sinceMs) {
-      await db.autoPublish.createMany({ data: { deploymentId, owner, sinceMs }, skipDuplicates: true })
+    async startAutoPublish(deploymentId, owner) {
+      await db.autoPublish.createMany({ data: { deploymentId, owner }, skipDuplicates: true })
     },
     async stopAutoPublish(deploymentId) {
       await db.autoPublish.deleteMany({ where: { deploymentId } })

@@ -102,7 +102,7 @@ export function publishingCases({ store, clock }: Pick<CaseWorld, 'store' | 'clo
       await ownDeployment({ store }, owner, deployment)
       if (!isOn) return store.stopAutoPublish(deployment)
       await requireStore(owner)
-      await store.startAutoPublish(deployment, owner, clock.nowMs())
+      await store.startAutoPublish(deployment, owner)
     },
     async retryPublications(owner, deployment) {
       await ownDeployment({ store }, owner, deployment)

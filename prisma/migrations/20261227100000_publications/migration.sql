@@ -31,7 +31,6 @@ CREATE INDEX "publication_bundles" ON "publication" ("deployment_id", "version")
 CREATE TABLE "auto_publish" (
     "deployment_id" TEXT NOT NULL,
     "owner" TEXT NOT NULL,
-    "since_ms" BIGINT NOT NULL,
     "overflow_ms" BIGINT,
 
     CONSTRAINT "auto_publish_pkey" PRIMARY KEY ("deployment_id")
