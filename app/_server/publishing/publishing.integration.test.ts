@@ -113,7 +113,7 @@ test('the switch publishes later runs, and the deployment shows a failure until 
   expect(await publicationsOf(later)).toMatchObject([{ isOutdated: true }])
 })
 
-test('the switch passes over a run that ends without evidence', async () => {
+test('the switch skips a run that ends without evidence', async () => {
   await ada.does('setAutoPublish', { ...deployment, body: { everyRun: true } })
   const id: Hex = `0x${'7'.repeat(64)}`
   const facts = { number: 99, deploymentId: deployment.params.id, version: 1, triggerKey: 'none', input: {}, epoch: 1 }
