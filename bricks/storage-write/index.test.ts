@@ -115,6 +115,11 @@ it('warns of a key in plain text, and of a fixed name that would unpin earlier c
   expect(codes({ to: 'ipfs', service: 's3', url: 'https://s3.filebase.com/bucket/latest' })).toEqual(['pin_replaced'])
 })
 
+it.each(['arweave', 'ipfs'])('does not compile with a wallet key in plain text, when it writes to %s', (to) => {
+  const issues = storageWrite.check?.({ config: storageWrite.config.parse({ to, walletKey: '2b'.repeat(32) }), inputs: {} })
+  expect(issues?.map(({ code, severity }) => [code, severity])).toEqual([['plain_key', undefined]])
+})
+
 it.each(['nodeUrl', 'gateway'])('rejects a secret in %s, where it would not be substituted', (setting) => {
   expect(codes({ to: 'ipfs', [setting]: 'https://ipfs.example.com/?token={secret:TOKEN}' })).toEqual(['secret_in_url'])
 })

@@ -4023,7 +4023,7 @@ interface StorageWriteSettingsV2 {
    */
   lighthouseUrl?: string | undefined
   /**
-   * Wallet key. An Arweave key file (JWK), or an Ethereum or Solana private key. It signs the upload and is never sent.
+   * Wallet key. A secret that holds an Arweave key file, or an Ethereum or Solana private key. It is never sent.
    * @default '{secret:ARWEAVE_KEY}'
    */
   walletKey?: string | undefined

@@ -101,7 +101,7 @@ export const settingsCodes: CodeGroup = {
     plain_key: {
       title: 'API key in plain text',
       cause:
-        'The brick’s URL, a header or a field contains a key, and bundles are public. This is only a warning, because some keys are meant to be public.',
+        'The brick’s URL, a header or a field contains a key, and bundles are public. This is only a warning, because some keys are meant to be public. A wallet’s private key is an error.',
       remedy: 'Choose “Store it as a secret”, or store the key under Settings → Secrets and replace it with {secret:NAME}.',
     },
     bad_header: {

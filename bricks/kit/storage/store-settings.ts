@@ -63,7 +63,7 @@ export const storeSettings = z.object({
   lighthouseKey: secret('API key', 'LIGHTHOUSE_API_KEY'),
   lighthouseUrl: endpoint('Lighthouse URL', 'https://upload.lighthouse.storage', { advanced: true }),
   walletKey: secret('Wallet key', 'ARWEAVE_KEY', {
-    description: 'An Arweave key file (JWK), or an Ethereum or Solana private key. It signs the upload and is never sent.',
+    description: 'A secret that holds an Arweave key file, or an Ethereum or Solana private key. It is never sent.',
   }),
   bundlerUrl: endpoint('Bundler URL', 'https://upload.ardrive.io', { advanced: true }),
   gateway: address('https://ipfs.example.com').optional().meta({
@@ -125,7 +125,13 @@ export function checkStoreSettings(settings: StoreSettings): ConfigIssue[] {
   const key = settings[path]
   const isUnset = path === 'nodeAuthorization' && key === ''
   if (!isUnset && secretNames([key]).length === 0) issues.push(plainKey(path, { from: 0, to: key.length }, secretName))
-  return [...issues, ...checkUnusedKeys(settings, path)]
+  return [...issues, ...checkUnusedKeys(settings, path)].map(rejectPlainWalletKey)
+}
+
+/** Turns the warning about a plaintext wallet key into an error. Such a key controls funds, and cannot be revoked like an API key. */
+function rejectPlainWalletKey(issue: ConfigIssue): ConfigIssue {
+  const { severity: _, ...error } = issue
+  return issue.code === 'plain_key' && issue.path === 'walletKey' ? error : issue
 }
 
 /** Rejects a secret in a URL. A gateway’s URL is shown in links, and a service takes its key in a setting of its own. */
