@@ -28,7 +28,7 @@ export const settingsTexts = {
     'Store an API key here, and write {secret:NAME} where a brick needs it. The value never appears in a workflow, a share link, a log or evidence.',
   signInTitle: 'Sign in to see your secrets',
   signInText:
-    'Secrets belong to an account. Sign a message to prove that the account is yours, and to manage its secrets and runs in this browser for twelve hours. Signing moves no funds.',
+    'Secrets belong to an account. Sign a message to prove that the account is yours, and to manage its secrets, runs and publishing in this browser for twelve hours. Signing moves no funds.',
   otherTitle: 'You are signed in with another account',
   otherText: 'This browser is not signed in with the selected account. Sign in with it to see its secrets.',
   signIn: 'Sign in',

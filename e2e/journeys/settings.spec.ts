@@ -13,7 +13,9 @@ test('an owner signs in, seals a secret and deletes it, and nothing ever shows i
   const main = await signIn(page)
   await main.getByRole('button', { name: 'Add a secret' }).click()
   expect(await shownByWallet(page)).toEqual([
-    expect.stringMatching(/^Phat Bricks: sign in, to manage your secrets and runs\n.*\n.*\nSigned in until: .* UTC\nAccount: 5/),
+    expect.stringMatching(
+      /^Phat Bricks: sign in, to manage your secrets, runs and publishing\n(.*\n){3}Signed in until: .* UTC\nAccount: 5/,
+    ),
   ])
 
   const dialog = page.getByRole('dialog')

@@ -8,25 +8,46 @@ export const signInSchema = z.strictObject({
   owner: ownerKeySchema,
   /** Unix ms. */
   expiryMs: z.int().min(0).max(8_640_000_000_000_000),
-  /** Version 3 signs in for runs too, the others for secrets alone. */
-  text: z.strictObject({ version: z.literal([2, 3]), address: actTextSchema.shape.address }).exactOptional(),
+  /** The version decides the session’s scope: see `scopeOf`. */
+  text: z.strictObject({ version: z.literal([2, 3, 4]), address: actTextSchema.shape.address }).exactOptional(),
 })
 export type SignIn = z.output<typeof signInSchema>
 
-/** Whether the text that was signed lets its holder cancel runs and send reports again, and not only manage secrets. */
-export const isForRuns = ({ text }: SignIn): boolean => text?.version === 3
+/** What an owner’s session may manage. Each scope includes those before it. */
+export const SIGN_IN_SCOPES = ['secrets', 'runs', 'publishing'] as const
+export type SignInScope = (typeof SIGN_IN_SCOPES)[number]
+
+const NO_FUNDS = 'It deploys nothing and moves no funds.'
+
+/** Each version of the text, with the lines that tell the owner what it allows. */
+const VERSIONS = {
+  2: { scope: 'secrets', lines: ['Phat Bricks: sign in, to manage your secrets', NO_FUNDS] },
+  3: {
+    scope: 'runs',
+    lines: ['Phat Bricks: sign in, to manage your secrets and runs', 'Runs may be cancelled, and their reports sent again.', NO_FUNDS],
+  },
+  4: {
+    scope: 'publishing',
+    lines: [
+      'Phat Bricks: sign in, to manage your secrets, runs and publishing',
+      'Runs may be cancelled, and their reports sent again.',
+      'Evidence and bundles may be made public, with your storage credits.',
+      'It deploys nothing and moves no other funds.',
+    ],
+  },
+} as const
+
+/** Returns the scope of the text that was signed. */
+export const scopeOf = ({ text }: SignIn): SignInScope => (text ? VERSIONS[text.version].scope : 'secrets')
 
 /**
- * The text an owner signs to manage secrets and runs: printable ASCII, one fact a line. Texts of earlier versions stay as they were signed.
+ * The text that an owner signs to open a session: printable ASCII, one fact a line. Texts of earlier versions stay as they were signed.
  * @throws {Fault} `act_unfit` (the address in it is another owner’s).
  */
 export const signInMessage = ({ instance, owner, expiryMs, text }: SignIn): string =>
   (text
     ? [
-        ...(text.version === 3
-          ? ['Phat Bricks: sign in, to manage your secrets and runs', 'Runs may be cancelled, and their reports sent again.']
-          : ['Phat Bricks: sign in, to manage your secrets']),
-        'It deploys nothing and moves no funds.',
+        ...VERSIONS[text.version].lines,
         `Signed in until: ${sayTime(expiryMs)}`,
         `Account: ${ownAddress(owner, text.address)}`,
         '',

@@ -31,7 +31,7 @@ export const secretRoutes = {
   openOwnerSession: defineRoute({
     ...operations.openOwnerSession,
     tag: 'Secrets',
-    summary: 'Exchanges an owner’s signature for a session cookie that manages secrets and, with version 3 of the text, runs.',
+    summary: 'Exchanges an owner’s signature for a session cookie that manages secrets. Version 3 of the text adds runs, and 4 publishing.',
     body: secrets.ownerSessionRequestSchema,
     reply: secrets.ownerSessionSchema,
     problems: ['act_foreign', 'act_expired', 'act_altered', 'bad_signature'],

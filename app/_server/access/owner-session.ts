@@ -1,5 +1,5 @@
 import { timingSafeEqual } from 'node:crypto'
-import { isForRuns, MAX_SIGN_IN_MS, type OwnerKey, verifySignIn } from '@/engine/core'
+import { MAX_SIGN_IN_MS, type OwnerKey, SIGN_IN_SCOPES, type SignInScope, scopeOf, verifySignIn } from '@/engine/core'
 import { database } from '../database'
 import { Refusal } from '../http/problem'
 import type { Call, Reply } from '../http/use-case'
@@ -8,14 +8,10 @@ import { newId } from '../new-id'
 import { readCookie, setCookie } from './cookies'
 import { hashOf } from './pass-rows'
 
-/** What an owner signed in for. */
-const SCOPES = ['secrets', 'runs'] as const
-type Scope = (typeof SCOPES)[number]
-
 interface OwnerSession {
   id: string
   owner: OwnerKey
-  scope: Scope
+  scope: SignInScope
 }
 
 type HasHeaders = Pick<Request, 'headers'>
@@ -28,7 +24,7 @@ const SIGN_OUT = 'owner_sign_out'
 const signOutHash = (sessionId: string): string => hashOf(`${SIGN_OUT}.${sessionId}`)
 
 /** The text that a cookie’s HMAC covers. */
-const claimOf = (fields: string, scope: Scope): string => (scope === 'runs' ? `${fields}.runs` : fields)
+const claimOf = (fields: string, scope: SignInScope): string => (scope === 'secrets' ? fields : `${fields}.${scope}`)
 
 /** Trades an owner’s signature for a cookie that scripts cannot read and other sites cannot send. */
 export async function openOwnerSession(
@@ -42,7 +38,7 @@ export async function openOwnerSession(
   const { owner, expiryMs } = signIn
   // A browser that signs in again keeps its session id, so that its sign-out also ends copies of the cookie that is replaced here.
   const fields = `${owner}.${expiryMs}.${(await findSession(request))?.id ?? newId()}`
-  const [code] = engine.authenticate(claimOf(fields, isForRuns(signIn) ? 'runs' : 'secrets'))
+  const [code] = engine.authenticate(claimOf(fields, scopeOf(signIn)))
   setCookie(request, answer, 'phat_owner', `${fields}.${code}`, Math.floor((expiryMs - nowMs) / 1000))
   return { owner, expiryMs }
 }
@@ -75,7 +71,7 @@ function verifyCookie({ headers }: HasHeaders): OwnerSession | null {
   const owner: OwnerKey = `0x${key}`
   const fields = [owner, Number(expiry), ...(id === undefined ? [] : [id])].join('.')
   const isGiven = (ours: string) => timingSafeEqual(Buffer.from(ours, 'hex'), Buffer.from(code, 'hex'))
-  const scope = SCOPES.find((one) => installation().authenticate(claimOf(fields, one)).some(isGiven))
+  const scope = SIGN_IN_SCOPES.find((one) => installation().authenticate(claimOf(fields, one)).some(isGiven))
   return scope ? { id: id ?? hashOf(fields).slice(0, 16), owner, scope } : null
 }
 
@@ -99,10 +95,21 @@ export const requireOwner = async (request: Request): Promise<OwnerKey> => (awai
 /** The owner who signed in for runs too. @throws {Refusal} `owner_session_missing`. */
 export async function requireOwnerOfRuns(request: Request): Promise<OwnerKey> {
   const { owner, scope } = await requireSession(request)
-  if (scope === 'runs') return owner
+  if (scope !== 'secrets') return owner
   throw new Refusal(
     'owner_session_missing',
     'This session may only manage secrets: the text that the owner signed does not cover runs.',
     'Sign in again with the owner’s account; an API client must sign version 3 of the text.',
+  )
+}
+
+/** The owner who signed in for publishing too. @throws {Refusal} `owner_session_missing`. */
+export async function requireOwnerOfPublishing(request: Request): Promise<OwnerKey> {
+  const { owner, scope } = await requireSession(request)
+  if (scope === 'publishing') return owner
+  throw new Refusal(
+    'owner_session_missing',
+    'The text that the owner signed for this session does not cover publishing.',
+    'Sign in again with the owner’s account; an API client must sign version 4 of the text.',
   )
 }

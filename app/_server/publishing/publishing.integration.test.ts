@@ -15,7 +15,7 @@ let ada: Visitor
 let deployment: { params: { id: Hex } }
 let run: { params: { id: Hex } }
 
-async function signedIn(name: string, owner: TestOwner, version: 2 | 3 = 3): Promise<Visitor> {
+async function signedIn(name: string, owner: TestOwner, version = 4): Promise<Visitor> {
   const visitor = await member(name, 'editor')
   const signIn = { instance: (await team.engine.instance()).id, owner: owner.key, expiryMs: Date.now() + 3_600_000 }
   const wanted = { ...signIn, text: { version, address: owner.key } }
@@ -63,9 +63,9 @@ test('a store’s key is in no reply, audit entry or list of secrets, and a wron
   expect(await ada.tries('setAutoPublish', { ...deployment, body: { everyRun: true } })).toBe('publishing_store_missing')
 })
 
-test('only a session of the owner that covers runs publishes', async () => {
+test('only a session of the owner that covers publishing publishes', async () => {
   const callers = {
-    owner_session_missing: await signedIn('Old', team.owner, 2),
+    owner_session_missing: await signedIn('Old', team.owner, 3),
     act_foreign: await signedIn('Eve', createOwner((await team.engine.instance()).id, 'other')),
   }
   for (const [code, caller] of Object.entries(callers))

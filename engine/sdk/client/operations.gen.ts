@@ -275,7 +275,7 @@ export interface Methods {
   putSecret: Method<'putSecret'>
   /** Deletes a secret of the signed-in owner. Runs that need it are then refused. */
   deleteSecret: Method<'deleteSecret'>
-  /** Exchanges an owner’s signature for a session cookie that manages secrets and, with version 3 of the text, runs. */
+  /** Exchanges an owner’s signature for a session cookie that manages secrets. Version 3 of the text adds runs, and 4 publishing. */
   openOwnerSession: Method<'openOwnerSession'>
   /** Ends the owner’s session. */
   closeOwnerSession: Method<'closeOwnerSession'>
@@ -510,7 +510,7 @@ export interface Operations {
   listSecrets: { input: { [key: string]: never }; reply: { owner: Hex; secrets: ApiSecrets[]; hosts: Array<{ host: string; usedBy: Array<{ id: Hex; name: string; isPaused: boolean }> }> } }
   putSecret: { input: { params: { name: string }; body: { value: string; hosts: string[] } }; reply: ApiSecrets }
   deleteSecret: { input: { params: { name: string } }; reply: { name: string } }
-  openOwnerSession: { input: { body: { signIn: { instance: string; owner: string; expiryMs: number; text?: { version: 2 | 3; address: string } | undefined }; signature: string } }; reply: { owner: Hex; /** Unix time in milliseconds. */ expiryMs: number } }
+  openOwnerSession: { input: { body: { signIn: { instance: string; owner: string; expiryMs: number; text?: { version: 2 | 3 | 4; address: string } | undefined }; signature: string } }; reply: { owner: Hex; /** Unix time in milliseconds. */ expiryMs: number } }
   closeOwnerSession: { input: { [key: string]: never }; reply: { ok: true } }
   listNoticePlaces: { input: { [key: string]: never }; reply: { owner: Hex; places: ApiPlaces[] } }
   putNoticePlace: { input: { params: { of: "all" | string }; body: { channel: "webhook" | "slack" | "discord" | "telegram" | "email"; /** Webhook, Slack and Discord. */ url?: string | undefined; /** Telegram: the bot’s token. */ token?: string | undefined; /** Telegram. */ chat?: string | undefined; /** E-mail: host and port. */ server?: string | undefined; security?: "starttls" | "tls" | "none" | undefined; user?: string | undefined; password?: string | undefined; from?: string | undefined; to?: string[] | undefined } }; reply: ApiPlaces }
