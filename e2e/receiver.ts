@@ -18,7 +18,7 @@ async function pin(body: string, contentType: string) {
 
 /**
  * Starts a loopback server that records the messages of workflows. A GET returns the messages that were posted to its path. A path that ends
- * in `/v3/files` stands in for Pinata.
+ * in `/v3/files` is a mock of Pinata.
  */
 export async function startReceiver(): Promise<{ host: string; close(): void }> {
   const messages: ReceivedMessage[] = []

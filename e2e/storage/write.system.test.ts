@@ -61,7 +61,7 @@ test('a bucket that does not pin is not reported as IPFS', async () => {
 })
 
 test('MinIO accepts the signed CAR file of a pinning bucket, and kubo imports it under the agreed CID', async () => {
-  // This stands in for Filebase: MinIO checks the signature and stores the object, and kubo imports that object.
+  // This is a mock of Filebase: MinIO checks the signature and stores the object, and kubo imports that object.
   const bucket = await startLoopback(async (incoming, response) => {
     const { status } = await forward(incoming, await buffer(incoming))
     const form = new FormData()

@@ -22,7 +22,7 @@ const CHAIN = 'eip155:31337'
 const WRITES = { a: ['string', 'cid'], b: ['string', 'uri'], c: ['bytes32', 'hash'] }
 
 let installation: Installation
-/** Stands in for a kubo node and its gateway. */
+/** A mock of a kubo node and its gateway. */
 let node: Loopback
 let serve = (response: ServerResponse) => void response.end(CONTENT)
 let run: Hex
