@@ -19,6 +19,8 @@ const STAGES = [
   'health',
   'dry-run',
   'stress',
+  'backtest',
+  'rehearse',
 ]
 const NON_STAGES = [
   'supervisor',
