@@ -3,6 +3,7 @@ import { chainCodes } from './codes/chain'
 import { chainTriggerCodes } from './codes/chain-triggers'
 import { effectCodes } from './codes/effects'
 import type { CodeEntry, CodeGroup } from './codes/entry'
+import { historyCodes } from './codes/history'
 import { installationCodes } from './codes/installation'
 import { libraryCodes } from './codes/library'
 import { ownerCodes } from './codes/owner'
@@ -47,6 +48,7 @@ export const codeGroups: readonly CodeGroup[] = [
   ownerCodes,
   secretCodes,
   publishingCodes,
+  historyCodes,
   teamCodes,
   remoteCodes,
   installationCodes,

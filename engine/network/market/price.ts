@@ -74,23 +74,34 @@ export function digitsFor(base: string): number {
   return dollarsE6 >= 100_000n ? 5 : 10
 }
 
-/** The price of an asset in millionths of a dollar times 10^6, at a time; pure in all three arguments. */
-function dollarsE12(seed: string, symbol: string, atMs: number): bigint {
+/** Returns a function from a time to the asset’s price in millionths of a dollar times 10^6. */
+function dollarsE12(seed: string, symbol: string): (atMs: number) => bigint {
   const asset = ASSETS[symbol]
   if (!asset) throw new RangeError(`The demo market has no ${symbol}.`)
-  let millionths = 0
-  for (const { stepMs, share } of WAVES) {
-    const range = Math.trunc((asset.swing * share) / 1000)
-    if (range > 0) millionths += smoothNoise(hashText(`${seed}/${symbol}/${stepMs}`), atMs, stepMs, range)
+  const waves = WAVES.map(({ stepMs, share }) => ({
+    stepMs,
+    range: Math.trunc((asset.swing * share) / 1000),
+    hash: hashText(`${seed}/${symbol}/${stepMs}`),
+  })).filter(({ range }) => range > 0)
+  return (atMs) => {
+    let millionths = 0
+    for (const { stepMs, range, hash } of waves) millionths += smoothNoise(hash, atMs, stepMs, range)
+    return asset.dollarsE6 * BigInt(1_000_000 + millionths)
   }
-  return asset.dollarsE6 * BigInt(1_000_000 + millionths)
+}
+
+/** Returns {@link demoPrice} as a function of time. It hashes the names once, which makes a long series fast. */
+export function demoPriceSeries(seed: string, exchange: string, base: string, quote: string, digits: number): (atMs: number) => string {
+  const hash = hashText(`${seed}/${exchange}/${base}`)
+  const [baseAt, quoteAt] = [dollarsE12(seed, base), dollarsE12(seed, quote)]
+  const scale = 10n ** BigInt(digits)
+  return (atMs) => {
+    const numerator = baseAt(atMs) * BigInt(1_000_000 + smoothNoise(hash, atMs, 7000, 200)) * scale
+    const text = (numerator / (quoteAt(atMs) * 1_000_000n)).toString().padStart(digits + 1, '0')
+    return digits === 0 ? text : `${text.slice(0, -digits)}.${text.slice(-digits)}`
+  }
 }
 
 /** What one `base` costs in `quote` on one exchange, as a decimal with `digits` after the point. Exchanges differ by up to 0.02 %. */
-export function demoPrice(seed: string, exchange: string, base: string, quote: string, atMs: number, digits: number): string {
-  const offset = smoothNoise(hashText(`${seed}/${exchange}/${base}`), atMs, 7000, 200)
-  const numerator = dollarsE12(seed, base, atMs) * BigInt(1_000_000 + offset) * 10n ** BigInt(digits)
-  const scaled = numerator / (dollarsE12(seed, quote, atMs) * 1_000_000n)
-  const text = scaled.toString().padStart(digits + 1, '0')
-  return digits === 0 ? text : `${text.slice(0, -digits)}.${text.slice(-digits)}`
-}
+export const demoPrice = (seed: string, exchange: string, base: string, quote: string, atMs: number, digits: number): string =>
+  demoPriceSeries(seed, exchange, base, quote, digits)(atMs)
