@@ -28,13 +28,11 @@ export function exampleCall(
   }
   const ports = Object.entries(inputTypes)
   try {
-    const signature = brick.settle?.interface(config)
-    if (signature === undefined) return undefined
+    const { settle } = brick
+    if (settle?.interface(config) === undefined) return undefined
     const inputs = ports.every(([port]) => Object.hasOwn(seen, port)) ? seen : madeUp(ports, seen, make, nowMs)
     try {
-      const data = make(inputs)
-      const described = brick.settle?.describe?.(config, data)
-      return { ok: true, inputs, call: described ? sayCall(described) : inWords(signature, brick.settle?.inside?.(config), data) }
+      return { ok: true, inputs, call: describePayload(settle, config, make(inputs)) }
     } catch (error) {
       return { ok: false, inputs, fault: Fault.from(error).toJSON() }
     }
@@ -42,6 +40,12 @@ export function exampleCall(
     // The compiler says what is wrong with the settings.
     return undefined
   }
+}
+
+/** Describes the data of a settle brick’s call on one line, such as `result(1234)`. */
+export function describePayload(settle: NonNullable<Brick['settle']>, config: unknown, data: string): string {
+  const described = settle.describe?.(config, data)
+  return described ? sayCall(described) : inWords(settle.interface(config), settle.inside?.(config), data)
 }
 
 /** The call, or what it holds where that is packed into bytes. */

@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest'
+import { summarizeRehearsal } from './describe'
+import {
+  configure,
+  feedGraph,
+  graphOf,
+  guardedGraph,
+  priced,
+  readGraph,
+  record,
+  rehearseOver,
+  rename,
+  SOURCE,
+  SOURCE_WIRES,
+  TERMS,
+  verdictOn,
+} from './record.fixture'
+
+const alertWith = (config: Record<string, string | string[]>) =>
+  graphOf({ ...SOURCE, tell: ['notify', { message: 'At {{value}}', ...config }] }, `${SOURCE_WIRES} agree.value>tell.value`)
+const hook = alertWith({ channel: 'webhook', url: 'https://hooks.example/a' })
+
+test('a higher threshold turns a write into a skip, at the Deviation brick', async () => {
+  expect(await verdictOn(await record(guardedGraph, priced(101.5)), configure(guardedGraph, 'guard', { percent: '2' }))).toMatchObject({
+    verdict: 'different',
+    reason: 'Write → Skip',
+    before: { outcome: 'write', actions: [{ node: 'write', text: '101.5', isChanged: true }] },
+    after: { outcome: 'skip', actions: [] },
+    firstDifference: { node: 'guard', title: 'Deviation', after: expect.stringContaining('2') },
+  })
+})
+
+test('another field of the same response is another value, at the renamed step that selects it', async () => {
+  const next = rename(configure(feedGraph, 'pick', { path: '$.bid' }), 'fetch', 'pick')
+  expect(await verdictOn(await record(feedGraph, priced(100)), next)).toMatchObject({
+    reason: 'Writes another value',
+    after: { actions: [{ text: '99' }] },
+    firstDifference: { node: 'pick2' },
+  })
+})
+
+test('a missing field is a refusal that names its cause, and the reverse repairs one', async () => {
+  const broken = configure(feedGraph, 'pick', { path: '$.last' })
+  expect(await verdictOn(await record(feedGraph, priced(100)), broken)).toMatchObject({
+    reason: 'Write → Refusal',
+    after: { reason: expect.stringContaining('last') },
+  })
+  expect(await verdictOn(await record(broken, priced(100)), feedGraph)).toMatchObject({ reason: 'Refusal → Write' })
+})
+
+test('a renamed Feed write has another feed', async () => {
+  expect(await verdictOn(await record(feedGraph, priced(100)), rename(feedGraph, 'write'))).toMatchObject({
+    reason: 'Writes to another target',
+    firstDifference: { node: 'write2', after: expect.stringMatching(/^0x/) },
+  })
+})
+
+test('an outvoted liar does not hide a difference', async () => {
+  const recording = await record(feedGraph, { ...priced(100), lies: [5000] })
+  expect(await verdictOn(recording, configure(feedGraph, 'pick', { path: '$.bid' }))).toMatchObject({ reason: 'Writes another value' })
+})
+
+test('each run is compared with the version that made it', async () => {
+  const earlier = await record(configure(feedGraph, 'pick', { path: '$.bid' }), priced(100))
+  const { runs } = await rehearseOver([await record(feedGraph, priced(100)), earlier], feedGraph)
+  expect(runs.map(({ verdict }) => verdict)).toEqual(['same', 'different'])
+})
+
+test.each([
+  ['text', { message: 'Now {{value}}' }, 'Sends another message', 'Now 100'],
+  ['host', { url: 'https://other.example/a' }, 'Sends to another recipient', 'other.example'],
+  ['path, which the preview omits,', { url: 'https://hooks.example/b' }, 'Sends another message', 'hooks.example/b'],
+])('a message with another %s differs, and shows it', async (_, config, reason, shown) => {
+  expect(await verdictOn(await record(hook, priced(100)), configure(hook, 'tell', config))).toMatchObject({
+    reason,
+    after: { outcome: 'send', actions: [{ text: expect.stringContaining(shown) }] },
+  })
+})
+
+test('a difference at the end of a long message is found and shown', async () => {
+  const long = (end: string) => configure(hook, 'tell', { message: `{{value}} ${'x'.repeat(900)} ${end}` })
+  expect(await verdictOn(await record(long('up'), priced(100)), long('down'))).toMatchObject({
+    after: { actions: [{ text: expect.stringContaining('x down') }] },
+  })
+})
+
+test('an e-mail to another recipient differs', async () => {
+  const mail = alertWith({ channel: 'email', server: 'smtp.example:465', from: 'a@a.example', to: ['b@a.example'] })
+  expect(await verdictOn(await record(mail, priced(100)), configure(mail, 'tell', { to: ['c@a.example'] }))).toMatchObject({
+    after: { actions: [{ target: 'c@a.example' }] },
+  })
+})
+
+test.each([
+  ['respond', 'respond', { status: 201 }],
+  ['storage-write', 'store', { url: 'https://bucket.example/other.json' }],
+  ['substrate-call', 'pay', { arguments: { dest: '5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY', value: '2' } }],
+])('a changed %s differs', async (brick, node, config) => {
+  const graph = readGraph(`bricks/${brick}/example.json`)
+  expect(await verdictOn(await record(graph), configure(graph, node, config))).toMatchObject({
+    verdict: 'different',
+    firstDifference: { node },
+  })
+})
+
+test('an event that the new filter rejects starts no run', async () => {
+  const graph = readGraph('bricks/chain-event/example.json')
+  const rehearsal = await rehearseOver([await record(graph)], configure(graph, 'trigger', { where: { value: '< 1' } }))
+  expect(rehearsal).toMatchObject({ runs: [{ reason: 'Write → No run' }], notes: [{ topic: 'trigger' }] })
+})
+
+test('notes name changed terms, another stored state and failed deliveries', async () => {
+  const counting = graphOf(
+    {
+      ...SOURCE,
+      sum: ['counter', { count: 'sum' }],
+      write: ['feed-write'],
+      bid: ['json-select', { path: '$.bid', as: 'decimal' }],
+      other: ['median'],
+    },
+    `${SOURCE_WIRES} agree.value>write.value fetch.body>bid.json bid.value>other.value other.value>sum.value`,
+  )
+  const recording = { ...(await record(counting, priced(100))), end: 'failed' as const }
+  const terms = { committee: { ...TERMS.committee, n: 7 }, validityMs: 60_000, stateFrom: 0 }
+  const { counts, notes } = await rehearseOver([recording], configure(counting, 'bid', { path: '$.price' }), { terms })
+  expect([counts.same, notes.map(({ topic }) => topic)]).toEqual([1, ['committee', 'validity', 'state', 'state', 'delivery']])
+})
+
+test('another schedule is a note', async () => {
+  const every = (expression: string) =>
+    graphOf({ ...SOURCE, start: ['cron', { expression }], write: ['feed-write'] }, `${SOURCE_WIRES} agree.value>write.value`)
+  const rehearsal = await rehearseOver([await record(every('* * * * *'), priced(100))], every('0 * * * *'))
+  expect(rehearsal).toMatchObject({ counts: { same: 1 }, notes: [{ topic: 'trigger' }] })
+})
+
+test.each([
+  [0, 0, 0, 'The deployment has no finished runs yet, so there is nothing to compare.'],
+  [100, 0, 0, 'The last 100 runs would have ended the same.'],
+  [95, 3, 2, '3 of the last 100 runs would have ended differently. Cannot tell for 2.'],
+  [98, 0, 2, 'Cannot tell for 2 of the last 100 runs. The other 98 would have ended the same.'],
+  [0, 0, 1, 'Cannot tell how the last run would have ended.'],
+  [0, 1, 0, 'The last run would have ended differently.'],
+])('%i same, %i different and %i unknown in one line', (same, different, cannotTell, line) => {
+  expect(summarizeRehearsal({ counts: { total: same + different + cannotTell, same, different, cannotTell } })).toBe(line)
+})
