@@ -8,6 +8,7 @@ import type { DeploymentHealth } from './health/health-of'
 import type { OffenceFile } from './network/offences/offence-file'
 import type { RunEvent } from './record/events'
 import type { Evidence } from './record/evidence'
+import type { LoadedRecording } from './rehearse/rehearse'
 import type { RunningEngine } from './runtime/run-engine'
 import type { Push } from './runtime/tx-monitor/push-transaction'
 import type { ActResult } from './runtime/use-cases/act'
@@ -102,6 +103,8 @@ export interface Engine
   /** Streams a run’s stored events after `afterSeq`, and then new events as they occur, until `signal` aborts. */
   streamEvents(options: { run: Hex; afterSeq: number; signal: AbortSignal }): AsyncGenerator<RunEvent>
   getEvidence(id: Hex): Promise<Evidence>
+  /** Returns what a rehearsal needs of a finished run, or why it is not available. */
+  getRecordedRun(id: Hex): Promise<LoadedRecording>
   relayers(): Promise<RelayerView[]>
   health(): Promise<HealthView>
   /** Returns the health of deployments by id. It probes the chains that they use. */

@@ -33,6 +33,7 @@ import { operate } from './runtime/use-cases/operator-stop'
 import { operatorCases } from './runtime/use-cases/operators'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { publishingCases } from './runtime/use-cases/publishing'
+import { loadRecordedRun } from './runtime/use-cases/recorded-run'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
@@ -157,6 +158,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     nodeFigures: async () => (await running?.catch(() => undefined))?.nodeFigures?.() ?? nodes.figures(),
     streamEvents: (options) => streamEvents(store, bell, options),
     getEvidence: (id) => buildEvidence(cases, id),
+    getRecordedRun: (id) => loadRecordedRun(cases, id),
     relayers: () => viewRelayers(cases),
     health: () => viewHealth(cases),
     deploymentHealth: (ids) => assessDeployments(cases, { ids, probeChain }),

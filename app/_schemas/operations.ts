@@ -35,6 +35,7 @@ export const operations = {
   getFeedValues: { method: 'GET', path: 'deployments/{id}/values' },
   getDeploymentStatistics: { method: 'GET', path: 'deployments/{id}/statistics' },
   upgradeDeployment: { method: 'POST', path: 'deployments/{id}/versions' },
+  rehearseUpgrade: { method: 'POST', path: 'deployments/{id}/rehearsals' },
   getVersionDrawing: { method: 'GET', path: 'deployments/{id}/versions/{n}/drawing' },
   pauseDeployment: { method: 'POST', path: 'deployments/{id}/pause' },
   resumeDeployment: { method: 'POST', path: 'deployments/{id}/resume' },

@@ -13,6 +13,7 @@ import { noticeRoutes } from './notice-routes'
 import { operatorRoutes } from './operator-routes'
 import { placeRoutes } from './place-routes'
 import { publishingRoutes } from './publishing-routes'
+import { rehearsalRoutes } from './rehearsal-routes'
 import { runRoutes } from './run-routes'
 import { sampleRoutes } from './sample-routes'
 import { secretRoutes } from './secret-routes'
@@ -27,6 +28,7 @@ export const routes = {
   ...customBrickRoutes,
   ...compileRoutes,
   ...deploymentRoutes,
+  ...rehearsalRoutes,
   ...runRoutes,
   ...drawingRoutes,
   ...secretRoutes,

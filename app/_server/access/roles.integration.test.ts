@@ -258,6 +258,7 @@ describe('replies behind a secret', () => {
     'checkDocumentWrites',
     'listRunPublications',
     'offenceProof',
+    'rehearseUpgrade',
     'runEvents',
     'runEvidence',
   ]
@@ -287,6 +288,13 @@ describe('replies behind a secret', () => {
       settlements: [{ slot: 0 }],
       failedDeliveries: [failure],
     })
+  })
+
+  test('are rehearsed for the owner, but not for another editor', async () => {
+    const { graph } = await ada.does('getWorkflow', about('getWorkflow', keyed))
+    const input = { params: { id: keyed.deployment }, body: { graph } }
+    expect(await ada.does('rehearseUpgrade', input)).toMatchObject({ counts: { total: 1, same: 1 } })
+    expect(await ed.tries('rehearseUpgrade', input)).toBe('replies_withheld')
   })
 
   test('cannot be derived from a source’s distance to the agreed value', async () => {

@@ -81,6 +81,8 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   getFeedValues: deployment.guests,
   getDeploymentStatistics: deployment.guests,
   upgradeDeployment: { ...deployment.editors, also: ({ workflowId }) => (workflowId ? ['editor', `workflow:${workflowId}`] : ['viewer']) },
+  // A new version can output any field of the recorded responses.
+  rehearseUpgrade: { ...deployment.editors, hasReplies: true },
   pauseDeployment: deployment.editors,
   resumeDeployment: deployment.editors,
   closeDeployment: deployment.editors,

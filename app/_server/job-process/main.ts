@@ -2,6 +2,7 @@
 import { performDryRun, performFindPast, performMaskReply, performTryBrick } from '../dry-runs/dry-run-jobs'
 import { installation, limitToOneConnection } from '../installation'
 import type { Job, JobHttp, JobReply } from '../jobs/protocol'
+import { performRehearsal } from '../rehearsals/rehearsal-job'
 import { writeRunReply } from '../runs/run-reply-job'
 import { serveJobs } from './serve-jobs'
 
@@ -29,6 +30,9 @@ async function perform(job: Job, http: JobHttp): Promise<JobReply> {
       const evidence = await installation().getEvidence(job.run)
       return asFile(evidence, `run-${evidence.run.number}-${job.run.slice(2, 10)}.evidence.json`)
     }
+    case 'rehearsal':
+      await loadChains()
+      return asReply(await performRehearsal(job))
     case 'offenceProof': {
       await loadChains()
       const proof = await installation().offenceProof(job.run, job.worker, job.level)

@@ -1,7 +1,7 @@
 import { serverBusy } from './faults'
 
 /** How many jobs of each lane run at once. Lanes are separate so that a webhook’s answer never waits for a dry run or a large download. */
-const CONCURRENCY = { dryRun: 4, download: 2, interactive: 2 }
+const CONCURRENCY = { dryRun: 4, download: 2, interactive: 2, rehearsal: 2 }
 const MAX_QUEUED = 256
 
 export type Lane = keyof typeof CONCURRENCY

@@ -12,6 +12,7 @@ export type Job =
   | { name: 'maskReply'; request: HttpRequest; reply: HttpReply; secrets: OpenSecrets }
   | { name: 'run'; run: Hex; withTraces: boolean; callerHeaders: [string, string][] }
   | { name: 'evidence'; run: Hex }
+  | { name: 'rehearsal'; deployment: Hex; body: Call<'rehearseUpgrade'>['body'] }
   | { name: 'offenceProof'; run: Hex; worker: number; level: 3 | 4 }
   | { name: 'webhookAnswer'; run: Hex }
 

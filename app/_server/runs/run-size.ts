@@ -22,8 +22,11 @@ export const isLargeReply = (db: Database, run: string, withTraces: boolean): Pr
   )
 
 /** Whether the requests and replies that a run’s workers recorded make its evidence large. */
-export const hasLargeEvidence = (db: Database, run: string): Promise<boolean> =>
-  exceeds(db, LARGE_EVIDENCE_BYTES, Prisma.sql`select exchanges as value from observation where run_id = ${run}`)
+export const hasLargeEvidence = (db: Database, run: string): Promise<boolean> => hasRecordingOver(db, run, LARGE_EVIDENCE_BYTES)
+
+/** Whether the requests and replies that a run’s workers recorded are larger than `maxBytes` as JSON. */
+export const hasRecordingOver = (db: Database, run: string, maxBytes: number): Promise<boolean> =>
+  exceeds(db, maxBytes, Prisma.sql`select exchanges as value from observation where run_id = ${run}`)
 
 /**
  * Whether the JSON text of some values is longer than `maxBytes` in total. Their stored size is known without reading them, but it may be

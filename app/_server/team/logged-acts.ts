@@ -67,6 +67,7 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   simulate: null,
   tryBrick: null,
   quote: null,
+  rehearseUpgrade: null,
 
   deploy: { title: 'Deploy', tell: (call, { id }) => ({ ...signer(call), subject: `deployment:${id}` }) },
   upgradeDeployment: { title: 'Deploy a new version', tell: signer },

@@ -1,0 +1,40 @@
+import type { Hex } from 'viem'
+import { termsNonceOf } from '../../deploy/terms'
+import { runEndSchema } from '../../record/statuses'
+import type { LoadedRecording } from '../../rehearse/rehearse'
+import { loadVersion } from '../runs/load'
+import { loadState } from '../runs/state'
+import type { CaseWorld } from './world'
+
+/** Assembles what a rehearsal needs of a finished run. Unlike evidence, it needs no roster and executes nothing. */
+export async function loadRecordedRun(world: Pick<CaseWorld, 'store'>, id: Hex): Promise<LoadedRecording> {
+  const { store } = world
+  const [observations, agreement, attestations] = await Promise.all([store.recordings(id), store.agreement(id), store.attestations(id)])
+  // The run is read after its details, so that details which were pruned in the meantime are never taken for complete ones.
+  const run = await store.run(id)
+  if (!run || run.clearedMs !== null) return 'pruned'
+  const { prepared, deploymentId: deployment, dueMs, reason, input } = run
+  if (!prepared) return 'no_recording'
+  const [{ bundle, terms, version }, state] = await Promise.all([
+    loadVersion(world, deployment, run.version),
+    loadState(store, deployment, prepared),
+  ])
+  return {
+    id,
+    deployment,
+    dueMs,
+    // A reorg or Send again may have reopened the run since it was listed, and its delivery is then open.
+    end: runEndSchema.safeParse(run.status).data ?? 'failed',
+    reason,
+    input,
+    bundle,
+    terms,
+    termsNonce: termsNonceOf(version.signedAct.act),
+    targets: prepared.targets,
+    accounts: prepared.accounts ?? {},
+    state: { version: state.version, values: state.values },
+    observations,
+    agreement,
+    attestations,
+  }
+}
