@@ -14,6 +14,7 @@ import { loadWorkflow, setParameters } from './deploying/load-workflow'
 import { readChoices, readId, readOwner, TERMS_OPTIONS } from './deploying/options'
 import { printOutcome, printPlan } from './deploying/print-outcome'
 import { KEY_OPTIONS, readKey } from './deploying/read-key'
+import { printRehearsal, rehearsePlan } from './deploying/rehearse-plan'
 import { connect, REMOTE_OPTIONS } from './remote'
 import { oneLine } from './safe-console'
 
@@ -43,7 +44,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --key-file FILE                the owner’s mnemonic, secret URI, hex seed or Polkadot.js JSON export
   --key-type TYPE                sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE           the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
-  --dry-run                      print the changes, and change nothing
+  --dry-run                      print the changes, rehearse an upgrade over the last 100 runs, and change nothing
   --owner ADDRESS                with --dry-run, instead of a key
   --json                         print the result as JSON
   --set NAME=VALUE               set a parameter; repeatable
@@ -95,7 +96,9 @@ Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.
         onPlan: (plan) => json || printPlan(plan, subject),
       },
     )
-    printOutcome({ ...result, ...subject, diagnostics, isDryRun }, json)
+    const rehearsal = isDryRun ? await rehearsePlan(remote.client, graph, result.plan) : null
+    if (rehearsal && !json) printRehearsal(rehearsal, remote.url)
+    printOutcome({ ...result, ...subject, diagnostics, isDryRun, rehearsal }, json)
     return EXIT.ok
   },
 }

@@ -3,6 +3,7 @@ import { oneLine } from '../safe-console'
 import type { Deployment } from './find-deployment'
 import { formatChange } from './list-changes'
 import type { Plan } from './plan-deployment'
+import type { PlanRehearsal } from './rehearse-plan'
 
 interface Subject {
   name: string
@@ -17,6 +18,8 @@ interface Outcome extends Subject {
   deployment: Deployment | undefined
   diagnostics: Diagnostic[]
   isDryRun: boolean
+  /** Null unless this is the dry run of an upgrade. */
+  rehearsal: PlanRehearsal | null
 }
 
 /** Prints what a plan changes. */
@@ -28,7 +31,7 @@ export function printPlan({ deployment, changes, warnings }: Plan, { name, owner
 }
 
 /** Prints what happened, and where the deployment and its feeds are. */
-export function printOutcome({ plan, deployment, name, owner, url, diagnostics, isDryRun }: Outcome, json: boolean): void {
+export function printOutcome({ plan, deployment, name, owner, url, diagnostics, isDryRun, rehearsal }: Outcome, json: boolean): void {
   const action = plan.act?.action ?? 'none'
   const summary = deployment && {
     id: deployment.id,
@@ -46,7 +49,7 @@ export function printOutcome({ plan, deployment, name, owner, url, diagnostics, 
   if (json) {
     const { terms, changes, warnings } = plan
     const result = { action, dryRun: isDryRun, name, owner, bundleId: terms.bundleId, deployment: summary ?? null }
-    console.log(JSON.stringify({ ok: true, ...result, changes, warnings, diagnostics }))
+    console.log(JSON.stringify({ ok: true, ...result, changes, warnings, diagnostics, ...(isDryRun && { rehearsal }) }))
     return
   }
   const done = action === 'deploy' ? `Deployed “${name}”.` : `Upgraded “${name}” to version ${deployment?.version}.`

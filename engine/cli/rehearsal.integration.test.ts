@@ -1,0 +1,133 @@
+import { randomBytes } from 'node:crypto'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { database } from '@/app/_server/database'
+import { serveInstallation } from '@/app/_server/testing/installed.fixture'
+import type { Graph } from '../graph/graph'
+import type { Hex } from '../observe/witness'
+import { configure, graphOf } from '../rehearse/record.fixture'
+import { MAX_RECORDING_BYTES } from '../rehearse/rehearse'
+import { type Installation, untilEnded } from '../runtime/testing/installation.fixture'
+import { type Client, createClient } from '../sdk/client'
+import { type Interceptor, serveApi } from './deploying/api.fixture'
+import { readKey } from './deploying/read-key'
+import { main } from './main'
+
+const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-rehearsal-'))
+const keyFile = path.join(folder, 'key')
+const SOURCES = ['a', 'b', 'c', 'd', 'e', 'f']
+/** Run number → the price from that run on. Three steps are between 1 % and 2 %, and the others are larger. */
+const PRICES: Record<number, string> = { 1: '1000', 20: '1015', 35: '1100', 50: '1116', 65: '1200', 80: '1218' }
+const runs: Hex[] = []
+let installation: Installation
+let api: Awaited<ReturnType<typeof serveApi>>
+let client: Client
+let intercept: Interceptor = (_, reply) => reply()
+let graph: Graph
+let stricter: Graph
+let id: Hex
+
+/** The mean of six sources, written when it has risen by 1 %. */
+function sixSources(origin: string): Graph {
+  const nodes: Parameters<typeof graphOf>[0] = {
+    start: ['manual'],
+    mean: ['formula', { expression: `(${SOURCES.join(' + ')}) / 6`, inputs: Object.fromEntries(SOURCES.map((name) => [name, 'decimal'])) }],
+    agree: ['median'],
+    guard: ['deviation', { percent: '1', direction: 'up' }],
+    write: ['feed-write'],
+  }
+  for (const name of SOURCES) {
+    nodes[`fetch${name}`] = ['http-fetch', { url: `${origin}/${name}` }]
+    nodes[`pick${name}`] = ['json-select', { path: '$.price', as: 'decimal' }]
+  }
+  const wires = SOURCES.map((name) => `start.run>fetch${name}.run fetch${name}.body>pick${name}.json pick${name}.value>mean.${name}`)
+  return graphOf(nodes, `${wires.join(' ')} mean.result>agree.value agree.value>guard.value guard.value>write.value guard.pass>write.run`)
+}
+
+async function deploy(next: Graph, ...args: string[]) {
+  const printed: string[] = []
+  for (const level of ['log', 'error'] as const) vi.spyOn(console, level).mockImplementation((line) => printed.push(line))
+  const file = path.join(folder, 'feed.json')
+  writeFileSync(file, JSON.stringify(next))
+  const code = await main(['deploy', file, '--url', api.url, '--key-file', keyFile, '--committee', '4', '--confidence', '5', ...args])
+  return { code, text: printed.join('\n'), ...(args.includes('--json') && JSON.parse(printed.at(-1) ?? '')) }
+}
+
+const rehearse = (next: Graph) => client.rehearseUpgrade({ params: { id }, body: { graph: next } })
+
+beforeAll(async () => {
+  installation = await serveInstallation()
+  api = await serveApi((...call) => intercept(...call))
+  client = createClient({ url: api.url })
+  writeFileSync(keyFile, randomBytes(32).toString('hex'), { mode: 0o600 })
+  graph = sixSources(installation.source.origin)
+  stricter = configure(graph, 'guard', { percent: '2' })
+  id = (await deploy(graph, '--json')).deployment.id
+})
+afterAll(async () => {
+  api.close()
+  await installation.close()
+  rmSync(folder, { recursive: true })
+})
+beforeEach(() => {
+  intercept = (_, reply) => reply()
+})
+
+test('a deployment without runs has nothing to compare', async () => {
+  expect((await deploy(stricter, '--dry-run')).text).toContain('Rehearsal: The deployment has no finished runs yet')
+})
+
+test('an upgrade that changes 3 of 100 runs names exactly those, and requests nothing', async () => {
+  const { engine, source } = installation
+  const signer = await readKey({ 'key-file': keyFile })
+  const act = { action: 'run', deployment: id, instance: (await engine.instance()).id, owner: signer.owner } as const
+  for (let number = 1; number <= 100; number++) {
+    const price = PRICES[number]
+    if (price) installation.setPrice(price)
+    const { run } = await engine.act(signer.sign({ ...act, nonce: number, expiryMs: installation.clock.nowMs() + 60_000 }))
+    if (run) runs.push((await untilEnded(engine, run)).run.id)
+  }
+  const requests = source.asked.length
+  expect(await rehearse(graph)).toMatchObject({ counts: { total: 100, same: 100 }, notes: [] })
+  const { counts, runs: rehearsed } = await rehearse(stricter)
+  expect(counts).toEqual({ total: 100, same: 97, different: 3, cannotTell: 0 })
+  expect(rehearsed.filter(({ verdict }) => verdict === 'different').map((run) => run.id)).toEqual([runs[79], runs[49], runs[19]])
+
+  const { code, text } = await deploy(stricter, '--dry-run')
+  expect([code, text.match(/Run #\d+/g)]).toEqual([0, ['Run #80', 'Run #50', 'Run #20']])
+  expect(text).toContain('Rehearsal: 3 of the last 100 runs would have ended differently.')
+  expect(text).toContain(`Run #20: Write → Skip  ${api.url}/runs/${runs[19]}`)
+  expect(await deploy(stricter, '--dry-run', '--json')).toMatchObject({ deployment: { version: 1 }, rehearsal: { ok: true, counts } })
+
+  const moved = await deploy(configure(graph, 'fetcha', { url: `${source.origin}/new` }), '--dry-run')
+  expect(moved.text).toContain('Cannot tell for 100 runs (#1–100): The new version makes a request that was never recorded')
+  expect(source.asked).toHaveLength(requests)
+}, 180_000)
+
+test('pruned and oversized recordings cannot be told', async () => {
+  const db = database()
+  await db.run.update({ where: { id: runs[0] ?? '' }, data: { clearedMs: 1 } })
+  await db.$executeRaw`update observation set exchanges = to_jsonb(repeat('x', ${MAX_RECORDING_BYTES / 4}::int)) where run_id = ${runs[1]}`
+  const rehearsal = await rehearse(graph)
+  expect([rehearsal.counts.same, ...rehearsal.runs.slice(-2)]).toMatchObject([98, { cause: 'too_large' }, { cause: 'pruned' }])
+})
+
+test('a request that cannot be rehearsed is refused with its reason', async () => {
+  await expect(rehearse({ ...graph, wires: [] })).rejects.toMatchObject({ code: 'does_not_compile' })
+  await expect(client.rehearseUpgrade({ params: { id }, body: { graph, targets: {} } })).rejects.toMatchObject({ code: 'target_missing' })
+  const unknown = client.rehearseUpgrade({ params: { id: `0x${'11'.repeat(32)}` }, body: { graph } })
+  await expect(unknown).rejects.toMatchObject({ code: 'deployment_unknown' })
+})
+
+test.each([
+  ['is older', () => new Response('Not found', { status: 404 }), 'does not support rehearsals'],
+  ['refuses', () => Response.json({ code: 'replies_withheld', detail: 'It uses a secret.' }, { status: 403 }), 'It uses a secret.'],
+  ['replies with something else', () => Response.json({ counts: {} }), 'is not a rehearsal'],
+])('a dry run still succeeds if the installation %s', async (_, respond, message) => {
+  intercept = async (name, reply) => (name === 'rehearseUpgrade' ? respond() : reply())
+  const { code, text } = await deploy(stricter, '--dry-run')
+  expect([code, text]).toEqual([0, expect.stringMatching(/The rehearsal was not made[\s\S]*Dry run: nothing was signed/)])
+  expect((await deploy(stricter, '--dry-run', '--json')).rehearsal).toMatchObject({ ok: false, message: expect.stringContaining(message) })
+})
