@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { useMemo, useState } from 'react'
 import { type Problem, routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
+import { LazyRehearsalLine } from '@/app/_rehearsal/lazy-rehearsal-line'
 import { Badge } from '@/app/_ui/badge'
 import { ErrorState } from '@/app/_ui/error-state'
 import { MonoId } from '@/app/_ui/mono'
@@ -174,6 +175,7 @@ function Filled({
               chains={chains}
             />
           )}
+          {upgrade && <LazyRehearsalLine deployment={upgrade.id} graph={graph} terms={deploying.rehearsedTerms} />}
           <StressLine graph={graph} onOpen={onOpenStressTest} />
           <WarningsSection graph={graph} warnings={warnings} />
           {quote && <WatchSection quote={quote} />}

@@ -9,7 +9,7 @@ import type { Hex } from '@/bricks/kit'
 import { catalogueOf, compile, type DeploymentTerms, type Graph } from '@/engine/core'
 import { expiryToSign } from './act-time'
 import type { OfferedChain } from './chain-terms'
-import { type DeployForm, generationFor, initialForm, readCommittee, readDestinations, readPolicy } from './deploy-form'
+import { type DeployForm, generationFor, initialForm, mayRewindState, readCommittee, readDestinations, readPolicy } from './deploy-form'
 import { draftAct } from './draft-act'
 import { isSubstrate, withPlaceholderController } from './substrate-terms'
 import { deployTexts } from './texts'
@@ -129,6 +129,15 @@ export function useDeploy(
     /** False while the quote’s addresses and costs are those of another form, because this one is incomplete or was rejected. */
     isQuoted: destinations.ok && committee !== undefined && problem === undefined,
     settlements: compiled?.settlements ?? [],
+    /** The terms that a rehearsal depends on; undefined while the form is incomplete. */
+    rehearsedTerms: request && {
+      targets: request.targets,
+      ...(request.chains && { chains: request.chains }),
+      committee: request.committee,
+      validityMs: form.validityMinutes * 60_000,
+      ...(form.state !== 'keep' &&
+        mayRewindState(form, upgrade?.terms) && { stateFrom: form.state === 'empty' ? 0 : (quote?.stateVersion ?? 0) }),
+    },
     quote,
     asking,
     quoteProblem: problem,

@@ -13,6 +13,7 @@ import { networkStates } from './states/network'
 import { operatorStates } from './states/operator'
 import { operatorsStates } from './states/operators'
 import { publishingStates } from './states/publishing'
+import { rehearsalStates } from './states/rehearsal'
 import { runByStates } from './states/run-by'
 import { storageStates } from './states/storage'
 import { teamStates } from './states/team'
@@ -23,6 +24,7 @@ export const states: readonly State[] = [
   ...draftStates,
   ...editorStates,
   ...deployStates,
+  ...rehearsalStates,
   ...deployedStates,
   ...storageStates,
   ...healthStates,
