@@ -16,5 +16,20 @@ export const historyCodes: CodeGroup = {
       cause: 'The source does not list the pair, or has no value in the period.',
       remedy: 'Choose another source or a longer period.',
     },
+    history_source_failed: {
+      title: 'The exchange did not return its candles',
+      cause: 'A request failed, or the exchange reported an error, such as an unknown pair or a rate limit. No partial history is used.',
+      remedy: 'Check the pair, try again later, or choose another source.',
+    },
+    history_csv_invalid: {
+      title: 'The CSV file cannot be read',
+      cause: 'The file is not CSV, has no table of times and values, or has a cell that is not a time or a number.',
+      remedy: 'Correct the row that the message names, or choose other columns.',
+    },
+    history_csv_ambiguous: {
+      title: 'The CSV file can be read in more than one way',
+      cause: 'The file does not decide a column, the order of day and month, the decimal mark or another format.',
+      remedy: 'Run the command again with one of the options that the message lists.',
+    },
   },
 }

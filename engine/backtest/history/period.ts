@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit/fault'
-import { MAX_HISTORY_DAYS } from './history'
+import { MAX_HISTORY_DAYS, MAX_HISTORY_ROWS } from './history'
 
 export const MINUTE_MS = 60_000
 export const DAY_MS = 86_400_000
@@ -27,3 +27,8 @@ export function lastDays(days: number, nowMs: number, stepMs = 1): Period {
 
 /** Formats a count with its noun, such as “1 row” or “1,440 rows”. */
 export const countOf = (count: number, noun: string): string => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+
+export const tooManyRows = (subject: string): Fault =>
+  new Fault('history_too_large', `${subject} has more than ${countOf(MAX_HISTORY_ROWS, 'row')}.`, {
+    remedy: 'Use a shorter period, or one row for each minute at most.',
+  })

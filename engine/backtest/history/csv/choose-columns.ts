@@ -1,0 +1,95 @@
+import { type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
+import { isCloseName, isEndTimeName, isOpenName, isTimeName, isValueName } from './column-names'
+import { readNumberCell } from './number-cell'
+import type { CsvColumn } from './table'
+
+type Columns = readonly CsvColumn[]
+
+const isNumeric = ({ kind }: CsvColumn): boolean => kind === 'number' || kind === 'unix' || kind === 'serial'
+
+/** @throws {OpenQuestion | Fault} */
+export function chooseTimeColumn(columns: Columns, { timeColumn }: CsvAnswers): CsvColumn {
+  if (timeColumn !== undefined) return findColumn(columns, timeColumn)
+  const numeric = columns.filter(({ kind }) => kind === 'unix' || kind === 'serial')
+  const named = numeric.filter(({ name }) => isTimeName(name))
+  const found =
+    // A Unix time needs neither a date order nor a time zone, unless a spreadsheet has rounded it.
+    named.find(({ kind, cells }) => kind === 'unix' && !cells.some((cell) => /e/i.test(cell))) ??
+    columns.find(({ kind }) => kind === 'calendar') ??
+    named[0] ??
+    numeric.find((column) => closeAfter(columns, column))
+  return found ?? onlyOf(numeric, 'timeColumn', 'time')
+}
+
+/** Returns the column with the time of day, if the time column has only dates. @throws {OpenQuestion | Fault} */
+export function chooseClockColumn(columns: Columns, time: CsvColumn, { clockColumn }: CsvAnswers): CsvColumn | undefined {
+  if (clockColumn !== undefined) return clockColumn === 'none' ? undefined : findColumn(columns, clockColumn)
+  const clocks = columns.filter(({ kind }) => kind === 'clock')
+  const hasClock = time.kind === 'serial' ? /[.,]\d/ : /:/
+  if (clocks.length === 0 || time.kind === 'unix' || time.cells.some((cell) => hasClock.test(withoutMidnight(cell)))) return undefined
+  return onlyOf(clocks, 'clockColumn', 'time of day')
+}
+
+/** Removes the midnight that a spreadsheet adds to a plain date. */
+export const withoutMidnight = (date: string): string => date.replace(/[ T](?:0?0:00(?::00)?|12:00(?::00)?\sAM)$/i, '')
+
+/** @throws {OpenQuestion | Fault} */
+export function chooseValueColumn(columns: Columns, time: CsvColumn, { valueColumn }: CsvAnswers): CsvColumn {
+  if (valueColumn !== undefined) {
+    const chosen = findColumn(columns, valueColumn)
+    if (chosen === time) throw invalidCsv(`Both the time and the value are set to ${nameColumn(time)}.`, 'Choose two different columns.')
+    return chosen
+  }
+  const others = columns.filter((column) => column !== time && column.kind !== 'calendar' && column.kind !== 'clock')
+  for (const isKnown of [isCloseName, isValueName]) {
+    const known = others.filter(({ name }) => isKnown(name))
+    if (known.length > 0) return onlyOf(known, 'valueColumn', 'value')
+  }
+  // A column that is empty in the first rows may have values further down.
+  const candidates = others.filter((column) => (isNumeric(column) || (column.kind === 'empty' && column.name)) && !isTimeName(column.name))
+  const fallback = others.filter(({ cells }) => cells.some((cell) => cell !== ''))
+  return closeAfter(columns, time) ?? onlyOf(candidates.length > 0 ? candidates : fallback, 'valueColumn', 'value')
+}
+
+/** Whether the values are the closes of candles, and the times may be those at which the candles open. */
+export function isCandleClose(columns: Columns, time: CsvColumn, value: CsvColumn): boolean {
+  if (isEndTimeName(time.name)) return false
+  const isNamed = (isCloseName(value.name) || isValueName(value.name)) && columns.some(({ name }) => isOpenName(name))
+  return isNamed || closeAfter(columns, time) === value
+}
+
+/** Finds the close in a file without a header, such as Binance’s or Kraken’s, where open, high, low and close follow the time. */
+function closeAfter(columns: Columns, time: CsvColumn): CsvColumn | undefined {
+  const four = columns.filter(({ number, kind }) => number > time.number && kind !== 'clock').slice(0, 4)
+  if (four.length < 4 || !four.every((column) => isNumeric(column) && column.name === '')) return undefined
+  const fits = (['point', 'comma'] as const).some((mark) =>
+    time.cells.every((_, row) => {
+      // Doubles suffice, because these numbers never reach a result.
+      const [open = 0, high = 0, low = 0, close = 0] = four.map(({ cells }) => Number(readNumberCell(cells[row] ?? '')?.[mark]))
+      return high >= Math.max(open, close) && low <= Math.min(open, close)
+    }),
+  )
+  return fits ? four[3] : undefined
+}
+
+function onlyOf(candidates: Columns, setting: 'timeColumn' | 'clockColumn' | 'valueColumn', what: string): CsvColumn {
+  const [only, other] = candidates
+  if (!only) throw invalidCsv(`No column of the file has a ${what}.`, 'Use one column for times and one for values, or choose the columns.')
+  if (!other) return only
+  const choices = candidates.map((column) => ({
+    answer: String(column.number),
+    meaning: `${nameColumn(column)}, ${column.example ? `such as ${quoteCell(column.example)}` : 'which starts empty'}`,
+  }))
+  throw new OpenQuestion({ setting, text: `Which column has the ${what}?`, choices })
+}
+
+function findColumn(columns: Columns, given: string): CsvColumn {
+  const [found, other] = /^\d+$/.test(given)
+    ? columns.filter(({ number }) => number === Number(given))
+    : columns.filter(({ name }) => name !== '' && name.toLowerCase() === given.toLowerCase())
+  if (found && !other) return found
+  throw invalidCsv(
+    `The file has ${found ? 'more than one' : 'no'} column ${quoteCell(given)}.`,
+    `Choose one by its number: ${columns.slice(0, 20).map(nameColumn).join(', ')}.`,
+  )
+}

@@ -1,0 +1,25 @@
+/** Reduces a header to its words in lower case, without units: “<CLOSE>”, “priceClose” and “Close (USD)” all have the word “close”. */
+const wordsOf = (header: string): string =>
+  header
+    .replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
+    .toLowerCase()
+    .replace(/\(.*\)|\[.*\]/g, '')
+    .replace(/[^\p{L}]+/gu, ' ')
+    .replace(/ (?:in )?(?:usdt?|eur) ?$/, '')
+    .trim()
+
+const named = (pattern: RegExp) => (header: string) => header.length <= 100 && pattern.test(wordsOf(header))
+
+export const isTimeName = named(
+  /\b(?:date|(?:date|open|close)?time|timestamp|ts|unix|epoch|datum|zeit|fecha|hora|heure)\b|^(?:t|day|data)$/,
+)
+
+export const isEndTimeName = named(/close|\bend\b/)
+
+export const isCloseName = named(/^(?:(?:price )?close|clos(?:e|ing) (?:price|last)|schluss(?:kurs)?|clôture|cierre|chiusura|fechamento)$/)
+
+export const isValueName = named(
+  /^(?:price|last|last price|value|rate|answer|kurs|preis|wert|zuletzt|prix|dernier|precio|preço|[uú]ltimo)$/,
+)
+
+export const isOpenName = named(/^(?:(?:price )?open|open price|eröffn|eröffnung|ouv|ouverture|apertura|abertura)$/)

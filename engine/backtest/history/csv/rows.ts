@@ -1,0 +1,95 @@
+import Papa from 'papaparse'
+import { MAX_HISTORY_ROWS } from '../history'
+import { countOf, tooManyRows } from '../period'
+import { invalidCsv, nameColumn, quoteCell } from './answers'
+import { withoutMidnight } from './choose-columns'
+import { isMissing, readNumberCell } from './number-cell'
+import { type CsvColumn, type CsvTable, cleanCell } from './table'
+import { createTimeReader, type TimeCell } from './time-cell'
+
+/** A row with a time. `number` counts from 1, as a spreadsheet does. */
+export interface DataRow {
+  number: number
+  time: TimeCell
+  timeText: string
+  valueText: string
+}
+
+export interface ChosenColumns {
+  time: CsvColumn
+  clock: CsvColumn | undefined
+  value: CsvColumn
+}
+
+type OtherRow = Omit<DataRow, 'time'>
+
+const SUMMARY = /\b(?:(?:sub)?totals?|totale|sum|summe|gesamt\w*|ergebnis|average|mittelwert|moyenne|promedio)\b/i
+const MAX_FOOTER_ROWS = 20
+const PROGRESS_ROWS = 20_000
+
+/** Refuses a file with too many rows before it is parsed. Lines without a digit are empty rows. @throws {Fault} `history_too_large`. */
+export function checkRowCount(text: string): void {
+  const line = /\d[^\n]*/g
+  // The allowance is for titles and footers. `readRows` applies the exact limit.
+  for (let count = 1; line.test(text); count++) if (count > MAX_HISTORY_ROWS + 1000) throw tooManyRows('The file')
+}
+
+/** Reads the rows that have a time, and notes the others. @throws {Fault} `history_csv_invalid`, `history_too_large`. */
+export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, notes: string[], onProgress?: (share: number) => void) {
+  const readTime = createTimeReader()
+  const rows: DataRow[] = []
+  const skipped: OtherRow[] = []
+  // A row with a value and no time is a footer only if no data follows it.
+  const footer: OtherRow[] = []
+  let number = 0
+  function add(cells: readonly string[]) {
+    const cellOf = (column: CsvColumn) => cleanCell(cells[column.number - 1])
+    const [dateText, valueText] = [cellOf(chosen.time), cellOf(chosen.value)]
+    if (dateText === '' && valueText === '') return
+    const clockText = chosen.clock && cellOf(chosen.clock)
+    const timeText = clockText ? `${withoutMidnight(dateText)} ${clockText}`.trim() : dateText
+    const time = readTime(timeText)
+    if (!time) {
+      const row = { number, timeText, valueText }
+      const hasValue = readNumberCell(valueText) !== undefined
+      const isBroken = (hasValue ? /\d/ : /^\d/).test(timeText)
+      const isSummary = cells.some((cell) => SUMMARY.test(cell))
+      if (isSummary || (dateText !== '' && isMissing(dateText)) || (!isBroken && !hasValue)) skipped.push(row)
+      else if (footer.push(row) > MAX_FOOTER_ROWS || isBroken) throw notATime(footer[0] ?? row, chosen.time)
+      return
+    }
+    if (footer[0]) throw notATime(footer[0], chosen.time)
+    if (chosen.clock && clockText === '')
+      throw invalidCsv(`Row ${number} has no time of day in ${nameColumn(chosen.clock)}.`, 'Fill in the cell, or delete the row.')
+    if (cells.length > table.columns.length && cells.slice(table.columns.length).some((cell) => cell.trim() !== ''))
+      throw invalidCsv(
+        `Row ${number} has ${cells.length} cells, but the table has ${countOf(table.columns.length, 'column')}.`,
+        'Put quotes around cells that contain the delimiter, such as "1,234.5", or give every column a header.',
+      )
+    if (rows.push({ number, time, timeText, valueText }) > MAX_HISTORY_ROWS) throw tooManyRows('The file')
+  }
+  Papa.parse<string[]>(text, {
+    delimiter: table.delimiter,
+    newline: '\n',
+    step({ data, errors, meta }) {
+      if (++number % PROGRESS_ROWS === 0) onProgress?.(meta.cursor / text.length)
+      if (errors.length > 0)
+        throw invalidCsv(`A quoted cell in row ${number} is not closed properly.`, 'Correct its quotes, or export the file again.')
+      if (number > table.skippedRows) add(data)
+    },
+  })
+  const titles = table.skippedRows - (table.hasHeader ? 1 : 0)
+  if (titles > 0) notes.push(`The history leaves out ${countOf(titles, 'row')} above the data.`)
+  const [first] = [...skipped, ...footer]
+  if (first)
+    notes.push(
+      `The history leaves out ${countOf(skipped.length + footer.length, 'row')} without a time, starting with row ${first.number} (${quoteCell(first.timeText || first.valueText)}).`,
+    )
+  return rows
+}
+
+export const notATime = ({ number, timeText }: OtherRow, column: CsvColumn) =>
+  invalidCsv(
+    `Row ${number}, ${nameColumn(column)}: ${timeText ? `${quoteCell(timeText)} is not a valid date or time` : 'the time is missing'}.`,
+    'Correct the cell or delete the row. The form 2026-11-22 14:32:00+01:00 always works.',
+  )
