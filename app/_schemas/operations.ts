@@ -28,10 +28,12 @@ export const operations = {
   findPast: { method: 'POST', path: 'dry-runs/past' },
   simulate: { method: 'POST', path: 'dry-runs/simulations' },
 
+  listCandles: { method: 'GET', path: 'candles' },
   quote: { method: 'POST', path: 'quotes' },
   listDeployments: { method: 'GET', path: 'deployments' },
   deploy: { method: 'POST', path: 'deployments' },
   getDeployment: { method: 'GET', path: 'deployments/{id}' },
+  listAgreedValues: { method: 'GET', path: 'deployments/{id}/agreed-values' },
   getFeedValues: { method: 'GET', path: 'deployments/{id}/values' },
   getDeploymentStatistics: { method: 'GET', path: 'deployments/{id}/statistics' },
   upgradeDeployment: { method: 'POST', path: 'deployments/{id}/versions' },

@@ -7,6 +7,7 @@ import { compileRoutes } from './compile-routes'
 import { customBrickRoutes } from './custom-brick-routes'
 import { deploymentRoutes } from './deployment-routes'
 import { drawingRoutes } from './drawing-routes'
+import { historyRoutes } from './history-routes'
 import { modelRoutes } from './model-routes'
 import { nodeRoutes } from './node-routes'
 import { noticeRoutes } from './notice-routes'
@@ -31,6 +32,7 @@ export const routes = {
   ...rehearsalRoutes,
   ...runRoutes,
   ...drawingRoutes,
+  ...historyRoutes,
   ...secretRoutes,
   ...noticeRoutes,
   ...publishingRoutes,

@@ -256,6 +256,7 @@ describe('replies behind a secret', () => {
   const withReplies: OperationName[] = [
     'checkDocumentContent',
     'checkDocumentWrites',
+    'listAgreedValues',
     'listRunPublications',
     'offenceProof',
     'rehearseUpgrade',
@@ -361,7 +362,16 @@ describe('a read-only link', () => {
     ['workflow', ['getWorkflow', 'outlineWorkflow']],
     [
       'deployment',
-      ['getDeployment', 'getVersionDrawing', 'getFeedValues', 'getDeploymentStatistics', 'listMessages', 'listRequests', ...ofRun],
+      [
+        'getDeployment',
+        'getVersionDrawing',
+        'getFeedValues',
+        'getDeploymentStatistics',
+        'listAgreedValues',
+        'listMessages',
+        'listRequests',
+        ...ofRun,
+      ],
     ],
     ['run', ofRun],
   ] as const)('to a %s opens that and nothing else', async (kind, opened) => {

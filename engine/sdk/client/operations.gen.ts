@@ -56,6 +56,8 @@ export const OPERATIONS = {
   resendReports: 'POST runs/{id}/resend',
   getVersionDrawing: 'GET deployments/{id}/versions/{n}/drawing',
   getRunDrawing: 'GET runs/{id}/drawing',
+  listCandles: 'GET candles',
+  listAgreedValues: 'GET deployments/{id}/agreed-values',
   listSecrets: 'GET secrets',
   putSecret: 'PUT secrets/{name}',
   deleteSecret: 'DELETE secrets/{name}',
@@ -156,6 +158,7 @@ export const LISTS = {
   listDeployments: 'deployments',
   listRequests: 'requests',
   listRuns: 'runs',
+  listAgreedValues: 'runs',
   listPasses: 'passes',
   listAudit: 'entries',
   listOperators: 'operators',
@@ -272,6 +275,10 @@ export interface Methods {
   getVersionDrawing: Method<'getVersionDrawing'>
   /** Returns the graph of the version that a run executed. */
   getRunDrawing: Method<'getRunDrawing'>
+  /** Fetches one page of an exchange’s candles, for a backtest. */
+  listCandles: Method<'listCandles'>
+  /** Lists the number that the committee agreed at one output in each finished run, newest first. */
+  listAgreedValues: Method<'listAgreedValues'>
   /** Lists the signed-in owner’s secrets: names, hosts and times, never values. */
   listSecrets: Method<'listSecrets'>
   /** Adds a secret of the signed-in owner, or replaces it with its hosts. It cannot be read back. */
@@ -511,6 +518,8 @@ export interface Operations {
   resendReports: { input: { params: { id: string } }; reply: ApiCancelRun }
   getVersionDrawing: { input: { params: { id: string; n: number } }; reply: ApiGetVersionDrawing }
   getRunDrawing: { input: { params: { id: string } }; reply: ApiGetVersionDrawing }
+  listCandles: { input: { query: { exchange: "binance" | "coinbase" | "kraken" | "bitstamp" | "okx" | "binanceus"; base: string; quote: string; /** The length of a candle. */ minutes: number; /** When the first candle opens, in Unix ms. It must be a multiple of the length. */ fromMs: number; /** The number of candles, up to the exchange’s page size. */ count: number } }; reply: { /** The finished candles, oldest first. */ candles: Array<{ /** Unix time in milliseconds. */ endMs: number; close: string }> } }
+  listAgreedValues: { input: { params: { id: string }; query: { /** The id of an agree brick. */ node: string; /** One of its outputs. */ port: string; /** Only runs that were due at or after this time, in Unix ms. */ fromMs?: number | undefined; limit?: number | undefined; /** The `cursor` of the previous page. */ before?: string | undefined } }; reply: { runs: Array<{ /** Unix time in milliseconds. */ dueMs: number; version: number; /** A decimal, or a price’s amount. Null if the run agreed on no number there. */ value: string | null; /** The pair of a price, such as ETH/USD. */ pair: string | null }>; /** The number of runs on all pages, counted up to 600,001. Only the first page has it. */ total: number | null; /** Pass this as `before` to get the next page. Null on the last page. */ cursor: string | null } }
   listSecrets: { input: { [key: string]: never }; reply: { owner: Hex; secrets: ApiSecrets[]; hosts: Array<{ host: string; usedBy: Array<{ id: Hex; name: string; isPaused: boolean }> }> } }
   putSecret: { input: { params: { name: string }; body: { value: string; hosts: string[] } }; reply: ApiSecrets }
   deleteSecret: { input: { params: { name: string } }; reply: { name: string } }
