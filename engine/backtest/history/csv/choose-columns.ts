@@ -1,21 +1,25 @@
 import { type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
-import { isCloseName, isEndTimeName, isOpenName, isTimeName, isValueName } from './column-names'
+import { isClockName, isCloseName, isEndTimeName, isOpenName, isTimeName, isValueName } from './column-names'
 import { readNumberCell } from './number-cell'
 import type { CsvColumn } from './table'
 
 type Columns = readonly CsvColumn[]
 
-const isNumeric = ({ kind }: CsvColumn): boolean => kind === 'number' || kind === 'unix' || kind === 'serial'
+/** Whether a column has numbers that may be times: Unix times, serial dates, or dates such as 20261122. */
+const isNumericTime = ({ kind, example }: CsvColumn): boolean =>
+  kind === 'unix' || kind === 'serial' || (kind === 'calendar' && /^\d+$/.test(example))
+
+const isNumeric = (column: CsvColumn): boolean => column.kind === 'number' || isNumericTime(column)
 
 /** @throws {OpenQuestion | Fault} */
 export function chooseTimeColumn(columns: Columns, { timeColumn }: CsvAnswers): CsvColumn {
   if (timeColumn !== undefined) return findColumn(columns, timeColumn)
-  const numeric = columns.filter(({ kind }) => kind === 'unix' || kind === 'serial')
+  const numeric = columns.filter(isNumericTime)
   const named = numeric.filter(({ name }) => isTimeName(name))
   const found =
     // A Unix time needs neither a date order nor a time zone, unless a spreadsheet has rounded it.
     named.find(({ kind, cells }) => kind === 'unix' && !cells.some((cell) => /e/i.test(cell))) ??
-    columns.find(({ kind }) => kind === 'calendar') ??
+    columns.find((column) => column.kind === 'calendar' && !isNumericTime(column)) ??
     named[0] ??
     numeric.find((column) => closeAfter(columns, column))
   return found ?? onlyOf(numeric, 'timeColumn', 'time')
@@ -24,7 +28,7 @@ export function chooseTimeColumn(columns: Columns, { timeColumn }: CsvAnswers): 
 /** Returns the column with the time of day, if the time column has only dates. @throws {OpenQuestion | Fault} */
 export function chooseClockColumn(columns: Columns, time: CsvColumn, { clockColumn }: CsvAnswers): CsvColumn | undefined {
   if (clockColumn !== undefined) return clockColumn === 'none' ? undefined : findColumn(columns, clockColumn)
-  const clocks = columns.filter(({ kind }) => kind === 'clock')
+  const clocks = columns.filter((column) => column !== time && (column.kind === 'clock' || (isNumeric(column) && isClockName(column.name))))
   const hasClock = time.kind === 'serial' ? /[.,]\d/ : /:/
   if (clocks.length === 0 || time.kind === 'unix' || time.cells.some((cell) => hasClock.test(withoutMidnight(cell)))) return undefined
   return onlyOf(clocks, 'clockColumn', 'time of day')
@@ -40,7 +44,7 @@ export function chooseValueColumn(columns: Columns, time: CsvColumn, { valueColu
     if (chosen === time) throw invalidCsv(`Both the time and the value are set to ${nameColumn(time)}.`, 'Choose two different columns.')
     return chosen
   }
-  const others = columns.filter((column) => column !== time && column.kind !== 'calendar' && column.kind !== 'clock')
+  const others = columns.filter((column) => column !== time && (column.kind !== 'calendar' || isNumeric(column)) && column.kind !== 'clock')
   for (const isKnown of [isCloseName, isValueName]) {
     const known = others.filter(({ name }) => isKnown(name))
     if (known.length > 0) return onlyOf(known, 'valueColumn', 'value')

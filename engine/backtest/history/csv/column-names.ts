@@ -14,6 +14,10 @@ export const isTimeName = named(
   /\b(?:date|(?:date|open|close)?time|timestamp|ts|unix|epoch|datum|zeit|fecha|hora|heure)\b|^(?:t|day|data)$/,
 )
 
+export const isClockName = named(/^(?:time|hour|(?:uhr)?zeit|hora|heure)$/)
+
+export const isSeriesName = named(/^(?:symbol|ticker|pair|asset|coin|instrument)$/)
+
 export const isEndTimeName = named(/close|\bend\b/)
 
 export const isCloseName = named(/^(?:(?:price )?close|clos(?:e|ing) (?:price|last)|schluss(?:kurs)?|clôture|cierre|chiusura|fechamento)$/)

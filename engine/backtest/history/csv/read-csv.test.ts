@@ -110,6 +110,14 @@ describe('a history', () => {
       expect(notesOf(outcome)).toContain(note)
   })
 
+  it.each(['46023;0,60556', '20260101;143200'])('has the time of day of %s', (time) => {
+    expect(lines(`Date;Time;Price\n${time};1\n${time.replace(/\d;/, '9;')};2`)[0]).toBe('2026-01-01T14:32 1')
+  })
+
+  it('can have values that look like dates', () => {
+    expect(lines('supply,time\n19800101,1700000040\n19800102,1700000100')[0]).toBe('2023-11-14T22:14 19800101')
+  })
+
   it('is the file’s last days', () => {
     const file = table('2026-01-01;1', '2026-01-08;2', '2026-01-09;3', '2026-01-10;4')
     const period = { fromMs: Date.UTC(2026, 0, 8), toMs: Date.UTC(2026, 0, 10) }
@@ -153,7 +161,10 @@ describe('an error', () => {
     [table('2026-01-01;1'), 'The file has 1 time'],
     ['Date,Price\n2026-01-01,3482,24\n2026-01-02,3490,5', 'Row 2 has 3 cells, but the table has 2 columns.'],
     ['Date,Time,Price\n2026-01-01,10:00,1\n2026-01-01,,2', 'Row 3 has no time of day in column 2'],
-    ['<html><body>Sign in</body></html>', 'None of the first 200 rows has both a date and a value.'],
+    ['<html><body>Sign in</body></html>', 'None of the first 200 rows has both a complete date and a value.'],
+    [table('32:00.0;1', '33:00.0;2'), 'Row 2 is “32:00.0;1”.'],
+    ['Date,Time,Price\n2026-01-01,1432,1\n2026-01-02,1433,2', '“2026-01-01 1432” is not a valid date or time.'],
+    ['Date,Symbol,Price\n2026-01-01,ETH,1\n2026-01-02,BTC,2', 'Row 3, column 2 (“Symbol”): the file has both “ETH” and “BTC”.'],
     ['PK\x03\x04\x14\0', 'The file is a workbook (.xlsx, .ods)'],
     ['', 'The file is empty.'],
   ])('says what is wrong with %j', (file, message) => {

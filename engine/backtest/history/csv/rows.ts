@@ -3,9 +3,10 @@ import { MAX_HISTORY_ROWS } from '../history'
 import { countOf, tooManyRows } from '../period'
 import { invalidCsv, nameColumn, quoteCell } from './answers'
 import { withoutMidnight } from './choose-columns'
+import { isSeriesName } from './column-names'
 import { isMissing, readNumberCell } from './number-cell'
 import { type CsvColumn, type CsvTable, cleanCell } from './table'
-import { createTimeReader, type TimeCell } from './time-cell'
+import { clockTextOf, createTimeReader, type TimeCell } from './time-cell'
 
 /** A row with a time. `number` counts from 1, as a spreadsheet does. */
 export interface DataRow {
@@ -26,6 +27,10 @@ type OtherRow = Omit<DataRow, 'time'>
 const SUMMARY = /\b(?:(?:sub)?totals?|totale|sum|summe|gesamt\w*|ergebnis|average|mittelwert|moyenne|promedio)\b/i
 const MAX_FOOTER_ROWS = 20
 const PROGRESS_ROWS = 20_000
+/** The steps after parsing take about a fifth of the time. */
+const PARSING_SHARE = 0.8
+
+const cellOf = (cells: readonly string[], column: CsvColumn): string => cleanCell(cells[column.number - 1])
 
 /** Refuses a file with too many rows before it is parsed. Lines without a digit are empty rows. @throws {Fault} `history_too_large`. */
 export function checkRowCount(text: string): void {
@@ -41,12 +46,13 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
   const skipped: OtherRow[] = []
   // A row with a value and no time is a footer only if no data follows it.
   const footer: OtherRow[] = []
+  const series = table.columns.find(({ name, example }) => isSeriesName(name) && example !== '')
   let number = 0
   function add(cells: readonly string[]) {
-    const cellOf = (column: CsvColumn) => cleanCell(cells[column.number - 1])
-    const [dateText, valueText] = [cellOf(chosen.time), cellOf(chosen.value)]
+    const dateText = cellOf(cells, chosen.time)
+    const valueText = cellOf(cells, chosen.value)
     if (dateText === '' && valueText === '') return
-    const clockText = chosen.clock && cellOf(chosen.clock)
+    const clockText = chosen.clock && clockTextOf(cellOf(cells, chosen.clock))
     const timeText = clockText ? `${withoutMidnight(dateText)} ${clockText}`.trim() : dateText
     const time = readTime(timeText)
     if (!time) {
@@ -66,13 +72,18 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
         `Row ${number} has ${cells.length} cells, but the table has ${countOf(table.columns.length, 'column')}.`,
         'Put quotes around cells that contain the delimiter, such as "1,234.5", or give every column a header.',
       )
+    if (series && ![series.example, ''].includes(cellOf(cells, series)))
+      throw invalidCsv(
+        `Row ${number}, ${nameColumn(series)}: the file has both ${quoteCell(series.example)} and ${quoteCell(cellOf(cells, series))}.`,
+        'A history is one series. Delete the rows of the others.',
+      )
     if (rows.push({ number, time, timeText, valueText }) > MAX_HISTORY_ROWS) throw tooManyRows('The file')
   }
   Papa.parse<string[]>(text, {
     delimiter: table.delimiter,
     newline: '\n',
     step({ data, errors, meta }) {
-      if (++number % PROGRESS_ROWS === 0) onProgress?.(meta.cursor / text.length)
+      if (++number % PROGRESS_ROWS === 0) onProgress?.((meta.cursor / text.length) * PARSING_SHARE)
       if (errors.length > 0)
         throw invalidCsv(`A quoted cell in row ${number} is not closed properly.`, 'Correct its quotes, or export the file again.')
       if (number > table.skippedRows) add(data)

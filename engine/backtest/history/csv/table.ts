@@ -1,5 +1,5 @@
 import Papa from 'papaparse'
-import { invalidCsv } from './answers'
+import { invalidCsv, quoteCell } from './answers'
 import { isCloseName, isTimeName, isValueName } from './column-names'
 import { isMissing, readNumberCell } from './number-cell'
 import { createTimeReader, isClock, type TimeCell } from './time-cell'
@@ -48,11 +48,7 @@ export function findTable(text: string): CsvTable {
   })
   const best = Math.max(...trials.map(({ score }) => score))
   const trial = trials.find(({ score }) => score > best / 2)
-  if (!trial)
-    throw invalidCsv(
-      text.trim() ? `None of the first ${SAMPLE.rows} rows has both a date and a value.` : 'The file is empty.',
-      'Use one column for times, such as 2026-11-22 14:32, and one for values. Separate them with a comma, a semicolon or a tab.',
-    )
+  if (!trial) throw noTable(text)
   const { delimiter, rows } = trial
   const weights: number[] = []
   for (const row of rows)
@@ -80,6 +76,16 @@ export function findTable(text: string): CsvTable {
     return { number: at + 1, name: header?.[at] ?? '', kind: kindOf(filled, readTime), cells, example: filled[0] ?? '' }
   })
   return { delimiter, skippedRows, hasHeader: header !== undefined, columns }
+}
+
+function noTable(text: string) {
+  const lines = text.slice(0, SAMPLE.characters).split('\n')
+  const at = lines.findIndex((line) => /\d/.test(line))
+  const example = at < 0 ? '' : ` Row ${at + 1} is ${quoteCell(lines[at] ?? '')}.`
+  return invalidCsv(
+    text.trim() ? `None of the first ${SAMPLE.rows} rows has both a complete date and a value.${example}` : 'The file is empty.',
+    'Use one column for times with their year, such as 2026-11-22 14:32, and one for values. Write a time zone as an offset.',
+  )
 }
 
 function sampleRows(text: string, delimiter: string): Row[] {

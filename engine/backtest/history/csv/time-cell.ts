@@ -29,6 +29,13 @@ const normalize = (text: string): string => text.replace(/\s{2,}|[^\S ]/g, ' ').
 /** Whether a cell has only a time of day. */
 export const isClock = (text: string): boolean => text.length <= 64 && CLOCK.test(normalize(text))
 
+/** Converts a time of day that is a number, either a fraction of a day or digits such as 143200. Other text is returned unchanged. */
+export function clockTextOf(cell: string): string {
+  if (!/^0(?:[.,]\d+)?$/.test(cell)) return cell.replace(/^(\d\d?)(\d\d)(\d\d)$/, '$1:$2:$3')
+  const seconds = Math.round(Number(cell.replace(',', '.')) * 86_400)
+  return [seconds / 3600, (seconds / 60) % 60, seconds % 60].map((part) => String(Math.floor(part)).padStart(2, '0')).join(':')
+}
+
 /** Creates a reader of time cells. It caches dates, which many rows share. It returns undefined for a text without the form of a time. */
 export function createTimeReader(): (text: string) => TimeCell | undefined {
   const dates = new Map<string, DateReadings | undefined>()
