@@ -9,11 +9,11 @@ import { type Execution, isEqual } from './reproduce'
 import type { Note } from './result'
 
 /** What a run that ends the same may still hide. */
-export type Caveat = Extract<Note['topic'], 'state' | 'gas' | 'delivery'>
+export type Caveat = Extract<Note['topic'], 'state' | 'gas' | 'delivery' | 'failure'>
 
 /** Lists the caveats of a run that both versions end the same. */
 export function caveatsOf(run: RecordedRun, { tail: old }: Execution, { tail: next, bundle }: Execution, catalogue: Catalogue): Caveat[] {
-  if (!old || !next || old.kind === 'fail') return []
+  if (!old || !next || old.kind === 'fail') return ['failure']
   const hasOtherState = statefulSteps(bundle, catalogue).some(({ id }) => !isEqual(ofNode(old.state, id), ofNode(next.state, id)))
   const hasLessGas = next.reports.some(({ chain, receiver, report }) =>
     old.reports.every((one) => one.chain !== chain || one.receiver !== receiver || one.report.deliveryGas > report.deliveryGas),
@@ -35,8 +35,8 @@ const committeeOf = ({ terms: { committee } }: Version) =>
     ? committee.operators.map(({ address }) => address)
     : { ...committee, regions: committee.regions?.toSorted() ?? [] }
 
-/** Lists what the verdicts do not cover: changes to the trigger and the terms, and the caveats of all runs. */
-export function listNotes(running: Version, next: Version, caveats: readonly Caveat[], catalogue: Catalogue): Note[] {
+/** Lists what the verdicts do not cover: changes to the trigger and the terms, and the caveats of all `total` runs. */
+export function listNotes(running: Version, next: Version, caveats: readonly Caveat[], total: number, catalogue: Catalogue): Note[] {
   const isChangeover = operatorsOf(next.terms) !== undefined && operatorsOf(running.terms) === undefined
   const resetsState = statefulSteps(next.bundle, catalogue).length > 0 && (isChangeover || next.terms.stateFrom !== undefined)
   return [
@@ -55,6 +55,11 @@ export function listNotes(running: Version, next: Version, caveats: readonly Cav
     ...when<Note>(resetsState, {
       topic: 'state',
       message: 'The upgrade resets the state. Each run is replayed from the state that it had.',
+    }),
+    // Occasional failures are normal, but “the same” must not look like a success if no run has one.
+    ...when<Note>(caveats.filter((caveat) => caveat === 'failure').length === total, {
+      topic: 'failure',
+      message: 'Every run fails or is refused in both versions, so the upgrade would not have repaired any of them.',
     }),
     ...CAVEATS.flatMap(([topic, describe]) => {
       const count = caveats.filter((caveat) => caveat === topic).length

@@ -67,7 +67,7 @@ export async function rehearse(input: RehearsalInput): Promise<Rehearsal> {
   return {
     bundleId: next.bundle.id,
     counts: { total: runs.length, same: count('same'), different: count('different'), cannotTell: count('cannot_tell') },
-    notes: runs.length === 0 ? [] : listNotes(running, next, caveats, catalogue),
+    notes: runs.length === 0 ? [] : listNotes(running, next, caveats, runs.length, catalogue),
     runs,
     tookMs: Math.round(tick() - startMs),
   }

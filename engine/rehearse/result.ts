@@ -64,7 +64,10 @@ const rehearsedRunSchema = z.discriminatedUnion('verdict', [
 ])
 
 /** A consequence of the upgrade that the verdicts do not cover. */
-const noteSchema = z.object({ topic: z.enum(['trigger', 'committee', 'validity', 'state', 'gas', 'delivery']), message: z.string() })
+const noteSchema = z.object({
+  topic: z.enum(['trigger', 'committee', 'validity', 'state', 'gas', 'delivery', 'failure']),
+  message: z.string(),
+})
 
 /** How a new version would have ended a deployment’s last finished runs. */
 export const rehearsalSchema = z.object({

@@ -26,7 +26,15 @@ const files = [
 
 test.each([...new Set(files)])('%s ends the same as itself', async (file) => {
   const graph = readGraph(file)
-  expect(await rehearseOver([await record(graph)], graph)).toMatchObject({ runs: [{ verdict: 'same' }], notes: [] })
+  const { runs, notes } = await rehearseOver([await record(graph)], graph)
+  // Some examples read sources that have no sample data, and are refused.
+  expect([runs, notes.filter(({ topic }) => topic !== 'failure')]).toMatchObject([[{ verdict: 'same' }], []])
+})
+
+test('a note says so if every run fails in both versions', async () => {
+  const [refused, written] = [await record(feedGraph, priced('none')), await record(feedGraph, priced(100))]
+  expect((await rehearseOver([refused, refused], feedGraph)).notes).toMatchObject([{ topic: 'failure' }])
+  expect((await rehearseOver([refused, written], feedGraph)).notes).toEqual([])
 })
 
 const keyed = configure(feedGraph, 'fetch', { auth: 'basic', authName: 'me', authValue: '{secret:KEY}' })
