@@ -2,7 +2,7 @@ import { keccak256 } from 'viem'
 import { Fault, inAgreedOrder, type PortValues, type Value } from '../../bricks/kit'
 import type { Agreement } from '../agree/agreement'
 import type { Bundle, BundleStep } from '../bundle/bundle'
-import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
+import { type Catalogue, findBrick } from '../compile/resolve'
 import { tailProgram } from '../evaluate/bundle-programs'
 import { evaluate, type StepTrace } from '../evaluate/evaluate'
 import { offChainSteps } from '../evaluate/off-chain-steps'
@@ -14,6 +14,7 @@ import { digestOfReport } from './families'
 import type { ReportBody } from './report-digest'
 import { settledFor } from './settled-feeds'
 import { whyFailed, whyReported, withBlockedOutputs } from './tail-failures'
+import { callOf, dueEffects, kindOf, stoppedBy } from './tail-result'
 
 /** What the tail follows from. Equal inputs give an equal outcome, in any process. */
 export interface TailInput {
@@ -82,12 +83,6 @@ export async function evaluateTail(input: TailInput): Promise<TailResult> {
   return { ...outcome, ...(reported && { ...whyReported(reported, traces), reportsFailure: true as const }), traces }
 }
 
-/** Why the first brick that stops runs did so; undefined when none ran. */
-function stoppedBy(steps: readonly BundleStep[], traces: Record<string, StepTrace>, catalogue: Catalogue): string | undefined {
-  const stop = steps.find((step) => traces[step.id]?.state === 'ok' && findBrick(catalogue, step.brick, step.version)?.stops)
-  return stop && (traces[stop.id]?.reason ?? `${stop.id} ended the run.`)
-}
-
 /** Marks writes and effects of a stopped run as skipped, for people and for whoever performs effects. */
 function withoutWrites(steps: readonly BundleStep[], traces: Record<string, StepTrace>, reason: string): Record<string, StepTrace> {
   for (const { id, kind } of steps) {
@@ -107,20 +102,9 @@ function reportsOf(
   input: TailInput,
 ): { reports: SlotReport[]; failure?: Fault | undefined } {
   const { bundle, catalogue, deployment, run, agreement } = input
-  const settle = findBrick(catalogue, step.brick, step.version)?.settle
-  if (!settle) return { reports: [] }
-  const inputTypes = Object.fromEntries(
-    Object.entries(step.inputs).map(([port, ref]) => [port, typeOf(bundle.content.types[`${ref.node}.${ref.port}`] ?? 'json')]),
-  )
-  const { data, deliveryGas, refused, failure } = settle.call({
-    config: step.config,
-    inputs: trace.inputs,
-    inputTypes,
-    nowMs: agreement.nowMs,
-    deployment,
-    bundle: bundle.digest,
-    run,
-  })
+  const call = callOf(step, trace, { bundle, catalogue, deployment, run, nowMs: agreement.nowMs })
+  if (!call) return { reports: [] }
+  const { data, deliveryGas, refused, failure } = call
   if (refused && !input.evenRefused) throw refused
   const reports = (ofNode(input.targets, step.id) ?? []).map(
     ({ chain, anchor, receiver, setVersion, deliveryMultiplier = 1 }, targetIndex) => {
@@ -157,12 +141,9 @@ function conclude(
   const nextState: Record<string, Value> = stateful ? { ...state.values, ...remembered } : {}
   const stateVersion = stateful ? state.version + 1 : 0
   const nextHash = stateHash(stateVersion, nextState)
-  const faulted = Object.values(traces).some(({ state }) => state === 'fault')
-  // A workflow without a write has settled what it is for when its effects are due.
-  const sends = bundle.content.settlements.length === 0 && stopped === undefined && dueEffects(bundle, traces).length > 0
   const effects = dueEffects(bundle, traces).length > 0 ? { effects: effectsHash(bundle.digest, input.agreement.setHash) } : {}
   const terms = input.termsNonce === undefined ? {} : { termsNonce: input.termsNonce }
-  const kind = reports.length > 0 || (sends && !faulted) ? 'settle' : faulted && stopped === undefined ? 'fail' : 'skip'
+  const kind = kindOf(bundle, traces, reports.length > 0, stopped)
   return {
     kind,
     ...(kind === 'fail'
@@ -178,10 +159,6 @@ function conclude(
     outcomeDigest: outcomeDigestOf({ deployment, run, kind, stateVersion, stateHash: nextHash, ...effects, ...terms }),
   }
 }
-
-/** Effect steps that are to be performed, in the plan’s order: those whose branch was taken and whose values are there. */
-export const dueEffects = ({ content }: Bundle, traces: Readonly<Record<string, StepTrace>>): string[] =>
-  content.plan.steps.filter(({ id, kind }) => kind === 'effect' && traces[id]?.state === 'ok').map(({ id }) => id)
 
 /** What the content of a run’s effects follows from, besides state and trigger, to which each observation of the set commits. */
 export const effectsHash = (bundle: Hex, setHash: Hex): Hex => hashOf('phat.effects/1', { bundle, setHash })

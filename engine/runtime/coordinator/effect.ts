@@ -1,6 +1,6 @@
 import { type Hex, zeroAddress } from 'viem'
 import { Fault, type FaultData } from '../../../bricks/kit'
-import { dueEffects } from '../../attest/evaluate-tail'
+import { dueEffects } from '../../attest/tail-result'
 import { isOperator, type WorkerCard } from '../../committee/committee'
 import { MAX_EFFECT_AGE_MS, MAX_RETRYING_EFFECTS, OVERFLOW_RETRY_WINDOW_MS } from '../../record/effect-limits'
 import type { NewRunEvent } from '../../record/events'

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import type { Outcome } from '../../attest/attestation'
-import { dueEffects, type TailResult } from '../../attest/evaluate-tail'
+import type { TailResult } from '../../attest/evaluate-tail'
+import { dueEffects } from '../../attest/tail-result'
 import { findBrick } from '../../compile/resolve'
 import type { FailedDelivery } from '../../record/failed-deliveries'
 import type { RunEnd } from '../../record/statuses'
