@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { runBrick } from '../kit/run-brick.fixture'
 import cron from '.'
+import { nextDue } from './schedule'
 import { describeSchedule } from './words'
 
 const at = (text: string) => Date.parse(text)
@@ -105,4 +106,11 @@ it.each([
     expect(next(expression, new Date(Date.parse(due) - 1).toISOString(), timeZone)).toBe(due)
     after = due
   }
+})
+
+it.each(['*', '*/1', '*/2', '*/3', '*/5', '*/10', '*/15', '*/30'])('the fast path for minute %s gives the parser’s due times', (minute) => {
+  const next = (expression: string, afterMs: number) => nextDue({ expression, timeZone: 'UTC' }, afterMs)
+  const midnightMs = Date.UTC(2026, 11, 31, 24)
+  for (const offsetMs of [-1_800_001, -60_000, -1_000, -1, 0, 1, 999, 59_999, 60_000, 421_337])
+    expect(next(`${minute} * * * *`, midnightMs + offsetMs)).toBe(next(`0 ${minute} * * * *`, midnightMs + offsetMs))
 })

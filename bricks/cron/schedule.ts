@@ -1,6 +1,6 @@
 import { Cron } from 'croner'
 import type { z } from 'zod'
-import { Fault } from '../kit'
+import { Fault, nextOnGrid } from '../kit'
 import type { cronConfig } from './config'
 
 /** Settings of the cron trigger, complete. */
@@ -38,8 +38,13 @@ function parse({ expression, timeZone }: Schedule): Cron {
   }
 }
 
+const EVERY_MINUTES = /^\*(?:\/(1|2|3|5|10|15|30))? \* \* \* \*$/
+
 /** The first due time after `afterMs`, Unix ms; null when there is none any more. @throws {Fault} `bad_cron`. */
 export function nextDue(schedule: Schedule, afterMs: number): number | null {
+  // The most common schedules are a plain grid, which is many times faster to compute. A backtest needs every due time of a year.
+  const minutes = schedule.timeZone === 'UTC' ? EVERY_MINUTES.exec(schedule.expression) : null
+  if (minutes) return nextOnGrid({ everyMs: Number(minutes[1] ?? 1) * 60_000, anchorMs: 0, offsetMs: 0 }, afterMs)
   const next = open(schedule).nextRun(new Date(afterMs))
   return next ? next.getTime() : null
 }

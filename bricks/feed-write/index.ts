@@ -1,10 +1,12 @@
-import { encodeFunctionData, parseAbi } from 'viem'
 import * as z from 'zod'
 import { amountOf, defineBrick, Fault, formatCount, type InputTypes, toFixedPoint } from '../kit'
 import { refuseLoss } from '../kit/amounts'
 
 const SIGNATURE = 'write(int256 answer, uint64 observedAtMs)'
-const feedAbi = parseAbi([`function ${SIGNATURE}`])
+const SELECTOR = '0x8fe471cc'
+
+/** Encodes an integer as an ABI word. The general encoder is ten times slower, which a backtest of many runs would show. */
+const wordOf = (integer: bigint): string => BigInt.asUintN(256, integer).toString(16).padStart(64, '0')
 
 /**
  * A feed’s first write costs about 60,000 gas (two fresh storage slots and an event), later ones less; the rest is room for chains that
@@ -62,11 +64,7 @@ export default defineBrick({
       const refused = refuseLoss(amount, config.decimals, 'the feed')
       return {
         ...(refused ? { refused } : {}),
-        data: encodeFunctionData({
-          abi: feedAbi,
-          functionName: 'write',
-          args: [answer, BigInt(nowMs)],
-        }),
+        data: `${SELECTOR}${wordOf(answer)}${wordOf(BigInt(nowMs))}`,
         deliveryGas: DELIVERY_GAS,
       }
     },

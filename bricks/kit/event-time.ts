@@ -1,10 +1,14 @@
 import * as z from 'zod'
-import { type SightedBlock, sightingSchema } from './chain-watch'
+import { type SightedBlock, type Sighting, sightingSchema } from './chain-watch'
 import { scheduledInput } from './scheduled-time'
 import type { Value } from './values'
 
+/** The key check comes first, because most inputs are no sighting, and a failed parse is slow. */
+const sightingIn = (trigger: Value): Sighting | undefined =>
+  typeof trigger === 'object' && trigger !== null && 'block' in trigger ? sightingSchema.safeParse(trigger).data : undefined
+
 /** Returns the block in which a chain trigger fired, or undefined for the input of any other trigger. */
-export const triggerBlockOf = (trigger: Value): SightedBlock | undefined => sightingSchema.safeParse(trigger).data?.block
+export const triggerBlockOf = (trigger: Value): SightedBlock | undefined => sightingIn(trigger)?.block
 
 /** Chooses the time, in Unix ms, at which a stateful brick counts the current run. */
 export type RunClock = (context: { trigger: Value; nowMs: number }) => number
@@ -33,7 +37,7 @@ export type Sampling = 'every-change' | 'periodic' | 'irregular'
  * samplingOf({ trigger: { scheduledAtMs: 60_000 } }) // => 'periodic'
  */
 export function samplingOf({ trigger, offChain }: { trigger: Value; offChain?: boolean | undefined }): Sampling {
-  const kind = sightingSchema.safeParse(trigger).data?.kind
+  const kind = sightingIn(trigger)?.kind
   if ((kind === 'event' || kind === 'substrate-event') && !offChain) return 'every-change'
   return kind === 'block' || trigger === null || scheduledInput.safeParse(trigger).success ? 'periodic' : 'irregular'
 }

@@ -47,9 +47,10 @@ export function amountOf(value: Value | undefined): string | undefined {
   return isPrice(value) ? value.amount : undefined
 }
 
+const wrong = (what: string) => `expected ${what}`
+
 /** Validates a value against a wire type. Returns the reason for a mismatch, or undefined if the value is valid. */
 export function refuseValue(type: WireType, value: unknown): string | undefined {
-  const wrong = (what: string) => `expected ${what}`
   switch (type.kind) {
     case 'signal':
       return value === true ? undefined : wrong('a signal')
