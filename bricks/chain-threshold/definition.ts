@@ -1,4 +1,4 @@
-import { defineBrick, readSighting, writeDecimal } from '../kit'
+import { defineBrick, readDecimal, readSighting, rescale, toFixedPoint, writeDecimal } from '../kit'
 import { shortenAbiAddress, signatureName } from '../kit/abi/display'
 import { chainName } from '../kit/chain-names'
 import { BLOCK_PORTS, blockValues, CHAIN_TRIGGER_SPEC, sampleSightedBlock } from '../kit/watch/block'
@@ -76,6 +76,16 @@ export const thresholdAt = (version: number, decode: ReturnDecoder) =>
       sample(config, nowMs) {
         const gauge = gaugeOf(config)
         return { kind: 'state', block: sampleSightedBlock(nowMs), reading: gauge.write(justBeyond(config, gauge)), crossed: true }
+      },
+      backtest: {
+        type: () => 'decimal',
+        check({ config, amount, state: hasFired, nowMs }) {
+          const side = sideOf(config, rescale(readDecimal(amount), scaleOf(config)))
+          if (side !== 'beyond' || hasFired) return { state: side !== 'back' && hasFired }
+          const gauge = gaugeOf(config)
+          const reading = gauge.write(toFixedPoint(amount, gauge.scale))
+          return { state: true, input: { kind: 'state', block: sampleSightedBlock(nowMs), reading, crossed: true } }
+        },
       },
       watch(config) {
         const gauge = gaugeOf(config, decode)

@@ -22,15 +22,20 @@ export type FeedComparison = (
  * Compares the input with a feed’s amount only if the feed holds that same quantity. For any other feed, the baseline is the input that
  * passed last, and the feed only tells whether and when it was written.
  */
-export const compareLikeWithLike: FeedComparison = (feeds, amount, last) => ({
-  baselines: feeds.map((feed, index): Baseline => {
+export const compareLikeWithLike: FeedComparison = (feeds, amount, last) => {
+  const baselines = feeds.map((feed, index): Baseline => {
     if (!feed.otherValue) return holdsRounded(feed, amount) ? { ...feed, amount } : feed
     if (!last) return { amount, updatedAtMs: 0 }
     return { amount: last.amount, updatedAtMs: feed.updatedAtMs, isUnwritten: last.feedTimesMs?.[index] === feed.updatedAtMs }
-  }),
-  ...(feeds.some(({ otherValue }) => otherValue) ? { memory: { feedTimesMs: feeds.map(({ updatedAtMs }) => updatedAtMs) } } : {}),
-})
+  })
+  return feeds.some(holdsOtherValue) ? { baselines, memory: { feedTimesMs: feeds.map(({ updatedAtMs }) => updatedAtMs) } } : { baselines }
+}
 
-/** Whether writing `amount` would leave the feed as it is. The rounding error of a feed with few decimals is not a move. */
-const holdsRounded = ({ amount: held, decimals }: SettledValue, amount: string): boolean =>
-  decimals !== undefined && compareDecimals(rescale(readDecimal(amount), decimals), readDecimal(held)) === 0
+export const holdsOtherValue = ({ otherValue }: SettledValue): boolean => otherValue === true
+
+/** Whether `amount` would be rounded to what the feed holds. The rounding error of a feed with few decimals is not a move. */
+function holdsRounded({ amount: held, decimals }: SettledValue, amount: string): boolean {
+  const point = amount.indexOf('.')
+  if (decimals === undefined || point < 0 || amount.length - point - 1 <= decimals) return false
+  return compareDecimals(rescale(readDecimal(amount), decimals), readDecimal(held)) === 0
+}

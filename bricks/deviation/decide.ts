@@ -1,9 +1,22 @@
-import { absolute, compareDecimals, divide, formatDuration, multiply, readDecimal, subtract, writeDecimal } from '../kit'
+import {
+  absolute,
+  compareDecimals,
+  divide,
+  type Exact,
+  formatDuration,
+  multiply,
+  type QuietRange,
+  readDecimal,
+  type SettledValue,
+  subtract,
+  writeDecimal,
+} from '../kit'
 
-/** Whether a value passes, and the figures that say why. */
+/** Whether a value passes. The reason is formatted on demand, because that takes longer than the decision. */
 export interface Verdict {
   due: boolean
-  reason: string
+  /** `name` is the input’s display name, which the reason starts with. */
+  reason(name?: string): string
 }
 
 /** A value to compare the input with, and the time from which its heartbeat counts. */
@@ -18,17 +31,22 @@ interface Thresholds {
   /** A decimal. */
   percent: string
   heartbeatMs: number
-  /** The input’s display name, which the reason starts with. */
-  name?: string | undefined
 }
 
 /** Passes when any of the last values is missing, too far off or too old; `updatedAtMs` 0 means a feed that was never written. */
 export function decide(amount: string, nowMs: number, last: readonly Baseline[], thresholds: Thresholds): Verdict {
-  if (last.length === 0 || last.some(({ updatedAtMs }) => updatedAtMs === 0)) return { due: true, reason: 'first write' }
-  const verdicts = last.map((value) => compare(amount, nowMs, value, thresholds))
-  const due = verdicts.find((verdict) => verdict.due)
-  return due ?? verdicts[0] ?? { due: true, reason: 'first write' }
+  if (last.some(isUnwrittenFeed)) return FIRST_WRITE
+  let first: Verdict | undefined
+  for (const baseline of last) {
+    const verdict = new Comparison(amount, nowMs, baseline, thresholds)
+    if (verdict.due) return verdict
+    first ??= verdict
+  }
+  return first ?? FIRST_WRITE
 }
+
+const isUnwrittenFeed = ({ updatedAtMs }: Baseline): boolean => updatedAtMs === 0
+const FIRST_WRITE: Verdict = { due: true, reason: () => 'first write' }
 
 /**
  * A feed’s time is that of its block, some seconds after the observation. Without this grace, a heartbeat of five minutes on a schedule of
@@ -36,22 +54,60 @@ export function decide(amount: string, nowMs: number, last: readonly Baseline[],
  */
 const graceMs = (heartbeatMs: number): number => Math.min(30_000, Math.floor(heartbeatMs / 10))
 
-function compare(amount: string, nowMs: number, last: Baseline, { percent, heartbeatMs, name }: Thresholds): Verdict {
-  const before = readDecimal(last.amount)
-  const change = absolute(subtract(readDecimal(amount), before))
-  const changed = change.coefficient !== 0n
-  // |change| · 100 against percent · |before|, so that nothing is divided.
-  const scaled = multiply(change, { coefficient: 100n, scale: 0 })
-  const threshold = multiply(readDecimal(percent), absolute(before))
-  const moved = changed && compareDecimals(scaled, threshold) >= 0
-  const leftMs = last.updatedAtMs + heartbeatMs - nowMs
-  const figure = before.coefficient === 0n ? 'away from 0' : `${short(writeDecimal(divide(scaled, absolute(before), 4)))}\u00a0%`
-  const subject = name === undefined ? '' : `${name} `
-  if (moved) return { due: true, reason: `${subject}moved ${figure}${before.coefficient === 0n ? '' : ` (threshold ${percent}\u00a0%)`}` }
-  if (last.isUnwritten) return { due: true, reason: 'the last value that passed was not written to the feed' }
-  const still = changed ? `${subject}moved ${figure} (threshold ${percent}\u00a0%)` : `${subject}did not move`
-  if (leftMs <= graceMs(heartbeatMs)) return { due: true, reason: `${still}. The ${formatDuration(heartbeatMs)} heartbeat is due` }
-  return { due: false, reason: `${still}. Next heartbeat in ${inWords(leftMs)}` }
+/** Exceeds the rounding error of a double, relative to the value. */
+const FLOAT_MARGIN = 1e-12
+/** A block’s time, by which a heartbeat may count, is rounded down to a second. */
+const CLOCK_MARGIN_MS = 1_000
+
+/** Returns the values and times for which {@link decide} is certain not to pass. */
+export function quietRange(last: readonly SettledValue[], { percent, heartbeatMs }: Thresholds): QuietRange | undefined {
+  const range = { above: Number.NEGATIVE_INFINITY, below: Number.POSITIVE_INFINITY, untilMs: Number.POSITIVE_INFINITY }
+  for (const { amount, updatedAtMs, otherValue } of last) {
+    if (otherValue || updatedAtMs === 0) return undefined
+    const value = Number(amount)
+    const width = Math.abs(value) * (Number(percent) / 100 - FLOAT_MARGIN)
+    range.above = Math.max(range.above, value - width)
+    range.below = Math.min(range.below, value + width)
+    range.untilMs = Math.min(range.untilMs, updatedAtMs + heartbeatMs - graceMs(heartbeatMs) - CLOCK_MARGIN_MS)
+  }
+  return last.length > 0 ? range : undefined
+}
+
+const HUNDRED: Exact = { coefficient: 100n, scale: 0 }
+
+/** The verdict against one baseline. */
+class Comparison implements Verdict {
+  readonly due: boolean
+  private readonly base: Exact
+  /** The change times 100. It is compared with percent · base, so that nothing is divided. */
+  private readonly scaled: Exact
+  private readonly moved: boolean
+  private readonly leftMs: number
+
+  constructor(
+    amount: string,
+    nowMs: number,
+    private readonly last: Baseline,
+    private readonly thresholds: Thresholds,
+  ) {
+    const before = readDecimal(last.amount)
+    this.base = absolute(before)
+    this.scaled = multiply(absolute(subtract(readDecimal(amount), before)), HUNDRED)
+    this.moved = this.scaled.coefficient !== 0n && compareDecimals(this.scaled, multiply(readDecimal(thresholds.percent), this.base)) >= 0
+    this.leftMs = last.updatedAtMs + thresholds.heartbeatMs - nowMs
+    this.due = this.moved || last.isUnwritten === true || this.leftMs <= graceMs(thresholds.heartbeatMs)
+  }
+
+  reason(name?: string): string {
+    const { base, scaled, leftMs } = this
+    const { percent, heartbeatMs } = this.thresholds
+    const figure = base.coefficient === 0n ? 'away from 0' : `${short(writeDecimal(divide(scaled, base, 4)))}\u00a0%`
+    const subject = name === undefined ? '' : `${name} `
+    if (this.moved) return `${subject}moved ${figure}${base.coefficient === 0n ? '' : ` (threshold ${percent}\u00a0%)`}`
+    if (this.last.isUnwritten) return 'the last value that passed was not written to the feed'
+    const still = scaled.coefficient === 0n ? `${subject}did not move` : `${subject}moved ${figure} (threshold ${percent}\u00a0%)`
+    return this.due ? `${still}. The ${formatDuration(heartbeatMs)} heartbeat is due` : `${still}. Next heartbeat in ${inWords(leftMs)}`
+  }
 }
 
 /** At most two digits after the point, unless they would all be zeros. */

@@ -1,26 +1,10 @@
 import * as z from 'zod'
-import {
-  amountOf,
-  compareDecimals,
-  decimalSetting,
-  defineBrick,
-  durationSetting,
-  Fault,
-  formatDuration,
-  formatType,
-  readDecimal,
-} from '../kit'
-import type { RunClock } from '../kit/event-time'
-import { type FeedComparison, memorySchema } from './baselines'
-import { decide } from './decide'
+import { decimalSetting, defineBrick, durationSetting, formatDuration, formatType, type PortValues } from '../kit'
+import { quietRange } from './decide'
+import { DIRECTIONS, passes, type Rules } from './passes'
 
-interface Rules {
-  /** The clock of the heartbeat where there is no feed. A feed’s age is always measured by the run’s time. */
-  clock: RunClock
-  compareFeeds: FeedComparison
-}
-
-const DIRECTIONS = { either: { verb: 'moved', sign: 0 }, up: { verb: 'rose', sign: 1 }, down: { verb: 'fell', sign: -1 } }
+const outputsOf = ({ value = null }: PortValues, isDue: boolean): PortValues =>
+  isDue ? { value, due: true, pass: true } : { value, due: false }
 
 /** The brick at a version, with the rules of that version. */
 export const deviationAt = (version: number, rules: Rules) =>
@@ -68,6 +52,13 @@ export const deviationAt = (version: number, rules: Rules) =>
     stateful: true,
     heartbeat: ({ heartbeatMs }) => ({ everyMs: heartbeatMs, path: 'heartbeatMs' }),
     band: ({ percent }) => percent,
+    gate: {
+      bandPath: 'percent',
+      passes: (context) => passes(context, rules),
+      outputs: outputsOf,
+      // With a direction, every new low or high changes the state.
+      quietRange: (config, last) => ((config.direction ?? 'either') === 'either' ? quietRange(last, config) : undefined),
+    },
     words: ({ percent, heartbeatMs, direction = 'either' }) =>
       `if it ${DIRECTIONS[direction].verb} by ${percent}\u00a0% or ${formatDuration(heartbeatMs)} passed`,
     subtitle: ({ heartbeatMs }) => `Or every ${formatDuration(heartbeatMs)}`,
@@ -75,28 +66,5 @@ export const deviationAt = (version: number, rules: Rules) =>
       { label: 'Threshold', value: `${percent}\u00a0%` },
       { label: 'Heartbeat', value: formatDuration(heartbeatMs) },
     ],
-    execute(context) {
-      const { config, inputs, nowMs, state, remember, settled, explain } = context
-      const timeMs = rules.clock(context)
-      const { value } = inputs
-      const amount = amountOf(value)
-      if (value === undefined || amount === undefined)
-        throw new Fault('input_missing', 'No number arrived at Deviation.', { remedy: 'Wire a decimal or a price to it.' })
-      const { sign } = DIRECTIONS[config.direction ?? 'either']
-      let last = memorySchema.safeParse(state).data
-      const isNewBase = last ? sign * compareDecimals(readDecimal(amount), readDecimal(last.amount)) < 0 : config.quietStart
-      if (isNewBase) {
-        last = { amount, timeMs: last?.timeMs ?? timeMs }
-        remember(last)
-        explain(`the baseline is now ${amount}`)
-      }
-      const remembered = last ? [{ amount: last.amount, updatedAtMs: last.timeMs }] : []
-      const feeds = sign === 0 && settled !== null && settled.length > 0 ? rules.compareFeeds(settled, amount, last) : undefined
-      const thresholds = { ...config, name: context.inputName?.('value') }
-      const verdict = feeds ? decide(amount, nowMs, feeds.baselines, thresholds) : decide(amount, timeMs, remembered, thresholds)
-      explain(verdict.reason)
-      if (!verdict.due) return { value, due: false }
-      remember({ amount, timeMs, ...feeds?.memory })
-      return { value, due: true, pass: true }
-    },
+    execute: (context) => outputsOf(context.inputs, passes(context, rules)),
   })

@@ -4,6 +4,7 @@ import type { ConfigIssue } from './definition/config-issue'
 import type { EffectSpec } from './definition/effect'
 import type { ExecuteContext } from './definition/execute'
 import type { FinalityLag } from './definition/finality-lag'
+import type { GateSpec } from './definition/gate'
 import type { Limits, Permissions } from './definition/permissions'
 import type { InputPort, InputTypes, Onward, OutputTypes } from './definition/ports'
 import type { SettleSpec } from './definition/settle'
@@ -129,6 +130,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
    * to trigger an update.
    */
   band?(config: z.output<Schema>): string
+  /** For bricks with a `band` and a `heartbeat`: lets a backtest vary both. */
+  gate?: GateSpec<z.output<Schema>>
   /**
    * Returns the setting that makes the brick use randomness, or undefined if this config uses none. The random values are derived from the
    * trigger’s input, so the compiler warns if that input is predictable.

@@ -34,6 +34,7 @@ export interface TriggerSpec<Config> {
   missed?(config: Config): Missed
   wake?: WakeSpec<Config>
   delivery?: DeliverySpec<Config>
+  backtest?: TriggerBacktestSpec<Config>
   /**
    * Returns the on-chain condition that the trigger waits for. Such a trigger’s input is a `Sighting`, and its witness is `refetched`.
    * @throws {Fault} for settings that do not compile.
@@ -54,6 +55,14 @@ export interface WakeCheck {
  */
 export interface WakeSpec<Config> {
   check(context: { config: Config; host: Pick<Host, 'http'>; state: Value; nowMs: number }): Promise<WakeCheck>
+}
+
+/** For a trigger that watches a number: lets a backtest take that number from a history, instead of from its source. */
+export interface TriggerBacktestSpec<Config> {
+  /** The wire type of the number, such as `price(ETH/USD)`. */
+  type(config: Config): string
+  /** Checks one reading. `input` is set if it starts a run, and `state` is passed to the next check. @throws {Fault} */
+  check(context: { config: Config; amount: string; state: Value; nowMs: number }): { input?: Value; state: Value }
 }
 
 /** An incoming message as the gateway received it. Header names are lower case. */

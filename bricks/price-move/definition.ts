@@ -15,7 +15,7 @@ import {
 } from '../kit'
 import { MARKET_IDS, type PriceMoveConfig, priceMoveConfig } from './config'
 import { judge } from './judge'
-import { watched } from './markets'
+import { checkPrice, watched } from './markets'
 
 const triggerInput = z.object({ wokenAtMs: z.int() })
 
@@ -74,6 +74,13 @@ export const priceMoveAt = (version: 1 | 2) =>
       next: ({ everyMs }, afterMs, deployment) => nextOnGrid({ everyMs, anchorMs: 0, offsetMs: spreadOf(deployment, everyMs) }, afterMs),
       input: (dueMs) => ({ wokenAtMs: dueMs }),
       freshMs: 600_000,
+      backtest: {
+        type: ({ source, pair }) => (source === 'url' ? 'decimal' : `price(${pair})`),
+        check({ config, amount, state, nowMs }) {
+          const judged = judge(checkPrice(config, amount, version), state, nowMs, config)
+          return { state: { ...judged.state }, ...(judged.wake && { input: { wokenAtMs: nowMs } }) }
+        },
+      },
       wake: {
         async check({ config, host, state, nowMs }) {
           const { url, title, isListed, priceIn } = watched(config)

@@ -21,7 +21,7 @@ export function watched({ source, url, path, pair, demo }: PriceMoveConfig): Wat
       url,
       isListed: true,
       title: url === '' ? 'a URL' : new URL(url).host,
-      priceIn: (reply, version) => (version === 1 ? positive : nonZero)(literalAt(reply, path)),
+      priceIn: (reply, version) => checkPrice({ source }, literalAt(reply, path), version),
     }
   const { base, quote } = splitPair(pair)
   const exchange = exchanges[source]
@@ -39,6 +39,10 @@ export function watched({ source, url, path, pair, demo }: PriceMoveConfig): Wat
     },
   }
 }
+
+/** Returns a price if the trigger accepts it. Only a URL’s price may be negative, from version 2 on. @throws {Fault} `source_error`. */
+export const checkPrice = ({ source }: Pick<PriceMoveConfig, 'source'>, literal: string, version: 1 | 2): string =>
+  source === 'url' && version === 2 ? nonZero(literal) : positive(literal)
 
 function literalAt(reply: Json, path: string): string {
   const found = compilePath(path).select(reply)

@@ -1,0 +1,31 @@
+import type { PortValues } from '../values'
+import type { ExecuteContext, SettledValue } from './execute'
+
+/** Values strictly between `above` and `below`, at times before `untilMs`. The bounds are floats, and err on the narrow side. */
+export interface QuietRange {
+  above: number
+  below: number
+  untilMs: number
+}
+
+type Context<Config> = ExecuteContext<Config, never>
+
+/** The part of an execute context that a gate decides by. A backtest leaves out `explain`, which saves formatting the reason. */
+export type GateContext<Config> = Pick<Context<Config>, 'config' | 'inputs' | 'nowMs' | 'trigger' | 'state' | 'remember' | 'settled'> &
+  Partial<Pick<Context<Config>, 'explain' | 'inputName'>>
+
+/**
+ * Describes a brick that lets its `value` input pass when it has moved or a heartbeat is due, and then outputs the signal `pass`. The
+ * brick’s `execute` must be `outputs` applied to `passes`.
+ */
+export interface GateSpec<Config> {
+  /** The config field that `band` comes from. */
+  bandPath: string
+  passes(context: GateContext<Config>): boolean
+  outputs(inputs: PortValues, passes: boolean): PortValues
+  /**
+   * Returns a range in which `passes` is certain to hold the value back and to leave its state unchanged, so that a backtest may skip
+   * the call. `last` are the brick’s feeds or, without any, the value that passed last.
+   */
+  quietRange(config: Config, last: readonly SettledValue[]): QuietRange | undefined
+}
