@@ -58,6 +58,8 @@ export const chainCostSchema = z.object({
   /** Gas of all transactions of the first write: creating the feeds, registering the committee and writing the values. */
   gasPerFirstWrite: z.int(),
   weiPerFirstWrite: weiText.nullable(),
+  /** The cost of registering a day’s committee, on each day with a write. Absent with named operators, who are registered once. */
+  rotation: z.object({ gas: z.int(), wei: weiText.nullable() }).exactOptional(),
   weiPerDayAtMost: weiText.nullable(),
   /** The cost of 30 days in which only the schedule and the heartbeat cause writes; null if neither guarantees a write. */
   weiPerMonthAtLeast: weiText.nullable(),

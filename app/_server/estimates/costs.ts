@@ -79,6 +79,7 @@ export function costOn({ id, name, symbol, local, gasPriceWei, coinUsd, relayer 
     weiPerWrite: weiOf(value),
     gasPerFirstWrite: gasOf(first),
     weiPerFirstWrite: weiOf(first),
+    ...(!writing.hasOperators && { rotation: { gas: gasOf(signerSet), wei: weiOf(signerSet) } }),
     weiPerDayAtMost: mostRunsPerDay === null ? null : weiOf(times(Math.ceil(mostRunsPerDay * targets.length), value)),
     weiPerMonthAtLeast: least === null ? null : weiOf(month(least)),
     weiPerMonthAtMost: most === null ? null : weiOf(month(most)),
