@@ -1,11 +1,26 @@
 import type { CodeGroup } from './entry'
 
-/** Errors of loading the history for a backtest. */
+/** Errors of a backtest, and of loading its history. */
 export const historyCodes: CodeGroup = {
   id: 'history',
-  title: 'Backtest history',
+  title: 'Backtest',
   text: 'A backtest replays history from the demo market, a deployment’s runs, an exchange or a CSV file.',
   codes: {
+    backtest_unsupported: {
+      title: 'The workflow cannot be backtested',
+      cause: 'A history of one number cannot drive its trigger, or none of its writes and messages depends on exactly one agreed number.',
+      remedy: 'Use a Cron, Interval, Price move or State threshold trigger, and combine the values before one Agree brick.',
+    },
+    backtest_no_data: {
+      title: 'The history has too few values',
+      cause: 'The history has fewer than two rows, or no value at any time at which the trigger is due.',
+      remedy: 'Choose a longer period or another source.',
+    },
+    backtest_too_large: {
+      title: 'The backtest is too large',
+      cause: 'The history has too many rows or days, the trigger is due too often in its period, or the grid has too many settings.',
+      remedy: 'Choose a shorter period, or fewer thresholds and heartbeats.',
+    },
     history_too_large: {
       title: 'The history is too large',
       cause: 'The period has too many days, the file has too many bytes, or the history has too many rows.',

@@ -1,0 +1,41 @@
+import { findBrick } from '../compile/resolve'
+import { type Coverage, DAY_MS } from './coverage'
+import { countOf, formatLength, formatMoment } from './describe'
+import type { PastRuns } from './runs'
+import { type Subject, writesHistoryValue } from './subject'
+
+/** Lists what makes a backtest less exact than it looks. */
+export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns): string[] {
+  const { fromMs, toMs, stepMs, gaps } = coverage
+  const { output, leftOut, catalogue, trigger, bundle } = subject
+  const { checked, missed, rejected } = past
+  const isWrite = output.kind === 'settle'
+  const notes: string[] = []
+  if (gaps.length > 0) {
+    const total = formatLength(gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0))
+    const skipped = missed > 0 ? ` ${countOf(missed, 'run')} due then could not be replayed.` : ''
+    const scaled = isWrite && past.coveredShare < 1 ? ' Monthly figures are scaled up from the rest.' : ''
+    notes.push(`The history has ${countOf(gaps.length, 'gap')}, ${total} in all.${skipped}${scaled}`)
+  }
+  const dueMs = (toMs - fromMs) / (checked + missed)
+  const watchesBlocks = trigger.next(0) === null
+  if (watchesBlocks || stepMs > 1.5 * dueMs)
+    notes.push(
+      `The history has a value every ${formatLength(stepMs)}, and the trigger checks ${watchesBlocks ? 'every few blocks' : `every ${formatLength(dueMs)}`}. Moves between two values are missing, so there may be more ${isWrite ? 'writes' : 'alerts'}.`,
+    )
+  if (isWrite && toMs - fromMs < DAY_MS - stepMs)
+    notes.push(`The history covers only ${formatLength(toMs - fromMs)}, so the monthly figures are a rough guess.`)
+  if (rejected)
+    notes.push(
+      `The trigger rejected ${countOf(rejected.count, 'value')}, first at ${formatMoment(rejected.timeMs)}: ${rejected.fault.message}`,
+    )
+  if (leftOut.length > 0) {
+    const names = leftOut.map(({ id, brick, version }) => `${findBrick(catalogue, brick, version)?.title} (${id})`).join(', ')
+    notes.push(`These bricks need another agreed value, so their writes, messages and stops are left out: ${names}.`)
+  }
+  if (isWrite && !writesHistoryValue(subject))
+    notes.push(`${output.id} does not write the history’s value itself, so the gap is the market’s move since the last write.`)
+  if (isWrite && !bundle.content.settlements.some(({ node, feed }) => node === output.id && feed))
+    notes.push(`The cost does not include the gas that the receiver of ${output.id} uses.`)
+  return notes
+}
