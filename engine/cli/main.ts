@@ -13,6 +13,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   compile: { summary: 'Compile a workflow file into a bundle and print its id', load: () => import('./compile') },
   'dry-run': { summary: 'Run a workflow on a simulated committee, without writing to a chain', load: () => import('./dry-run') },
   stress: { summary: 'Corrupt the responses of a dry run, and report which reach the chain', load: () => import('./stress') },
+  backtest: { summary: 'Compare deviation thresholds and heartbeats on past values', load: () => import('./backtest') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./verify') },
   deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./deploy') },
   deployments: { summary: 'List, pause or resume the deployments of an installation', load: () => import('./deployments') },
