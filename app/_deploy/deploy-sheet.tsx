@@ -1,9 +1,14 @@
 'use client'
 import type { ReactNode } from 'react'
 import { useMemo, useState } from 'react'
+import { BacktestLine } from '@/app/_backtest/backtest-line'
+import type { ApplySettings } from '@/app/_backtest/backtest-sheet'
+import { LazyBacktestSheet } from '@/app/_backtest/lazy-backtest-sheet'
+import { backtestTexts } from '@/app/_backtest/texts'
 import { type Problem, routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
 import { LazyRehearsalLine } from '@/app/_rehearsal/lazy-rehearsal-line'
+import type { Quote } from '@/app/_schemas'
 import { Badge } from '@/app/_ui/badge'
 import { ErrorState } from '@/app/_ui/error-state'
 import { MonoId } from '@/app/_ui/mono'
@@ -56,6 +61,8 @@ export interface DeploySheetProps {
   replacesOperatorIn?: string
   /** Opens the stress test’s findings. Absent outside the editor, where no guard can be added. */
   onOpenStressTest?: () => void
+  /** Applies a setting that was picked in a backtest. Absent outside the editor, where the sheet offers no backtest. */
+  onApplySettings?: ApplySettings
 }
 
 /** Shows everything a deployment may do, write and cost, and the text that one signature makes true. */
@@ -65,15 +72,25 @@ export function DeploySheet(props: DeploySheetProps) {
 }
 
 function OpenSheet(props: DeploySheetProps) {
-  const { graph, onOpenChange, workflowId, replacesOperatorIn } = props
+  const { graph, onOpenChange, workflowId, replacesOperatorIn, onApplySettings } = props
   const chains = useQuery(routes.listChains, {}, { refreshMs: 15_000 })
   const purpose = usePurpose(workflowId, replacesOperatorIn)
   const [settled, setSettled] = useState<Purpose>()
   const [typed, setTyped] = useState<Readonly<Record<string, DeployForm>>>({})
+  const [backtest, setBacktest] = useState<{ quote: Quote | undefined }>()
   // Once signed, the new deployment is itself a choice; the sheet keeps saying what was done.
   const shown = settled ?? purpose
   const title = shown.upgrade ? deployTexts.upgradeTitle(graph.name) : deployTexts.title(graph.name)
   const waiting = (body: ReactNode) => <Sheet open onOpenChange={onOpenChange} title={title} facts={body} aside={null} />
+  // The backtest takes the sheet’s place, and what was typed is kept here meanwhile.
+  if (backtest && onApplySettings)
+    return (
+      <LazyBacktestSheet
+        {...{ graph, workflowId, quote: backtest.quote, closeLabel: backtestTexts.back }}
+        onApply={onApplySettings}
+        onClose={() => setBacktest(undefined)}
+      />
+    )
   if (chains.state === 'failed') return waiting(<Failed problem={chains.problem} onRetry={chains.retry} />)
   if (shown.problem) return waiting(<Failed problem={shown.problem} />)
   if (chains.state === 'loading' || shown.waiting) return waiting(<PageSkeleton />)
@@ -88,6 +105,7 @@ function OpenSheet(props: DeploySheetProps) {
       onType={(form) => setTyped((before) => ({ ...before, [shown.chosen]: form }))}
       onSign={() => setSettled(purpose)}
       onFail={() => setSettled(undefined)}
+      onBacktest={onApplySettings && ((quote) => setBacktest({ quote }))}
     />
   )
 }
@@ -104,6 +122,7 @@ interface FilledProps extends DeploySheetProps {
   onType: (form: DeployForm) => void
   onSign: () => void
   onFail: () => void
+  onBacktest: ((quote: Quote | undefined) => void) | undefined
 }
 
 function Filled({
@@ -121,6 +140,7 @@ function Filled({
   onType,
   onSign,
   onFail,
+  onBacktest,
 }: FilledProps) {
   const { upgrade, runningGraph: stored } = purpose
   const runningGraph = useMemo(() => (stored === undefined ? undefined : graphSchema.parse(stored)), [stored])
@@ -177,6 +197,7 @@ function Filled({
           )}
           {upgrade && <LazyRehearsalLine deployment={upgrade.id} graph={graph} terms={deploying.rehearsedTerms} />}
           <StressLine graph={graph} onOpen={onOpenStressTest} />
+          {onBacktest && <BacktestLine graph={graph} onOpen={() => onBacktest(hasCosts ? quote : undefined)} />}
           <WarningsSection graph={graph} warnings={warnings} />
           {quote && <WatchSection quote={quote} />}
           {quote && <WebhookLimitSection warnings={quote.warnings} />}

@@ -53,6 +53,7 @@ export const commandCases: Readonly<Record<string, CommandCase>> = {
   'dry-run.from': { from: 'ran', works: (after) => after.ran > 0 },
   'data.pin': { from: 'ran', works: (after) => after.said.includes('Output pinned.') },
   'dry-run.leave-recording': { from: 'drawn', works: () => true, refused: /No run is being replayed/ },
+  'workflow.backtest': { from: 'drawn', works: opens(/^Backtest/) },
   'workflow.stress-test': { from: 'drawn', works: opens(/stress test/i) },
   'workflow.deploy': { from: 'drawn', works: opens(/deploy/i) },
   'workflow.save': { from: 'moved', works: () => true },

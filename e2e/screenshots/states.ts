@@ -1,5 +1,6 @@
 import type { State } from './state'
 import { accountStates } from './states/account'
+import { backtestStates } from './states/backtest'
 import { chainStates } from './states/chain'
 import { chainTriggerStates } from './states/chain-triggers'
 import { deployStates } from './states/deploy'
@@ -24,6 +25,7 @@ export const states: readonly State[] = [
   ...draftStates,
   ...editorStates,
   ...deployStates,
+  ...backtestStates,
   ...rehearsalStates,
   ...deployedStates,
   ...storageStates,

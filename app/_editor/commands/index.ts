@@ -27,6 +27,7 @@ export const commands: readonly Command[] = [
   data.togglePin,
   dry.leaveRecording,
   workflow.stressTest,
+  workflow.backtest,
   workflow.deploy,
   workflow.save,
   versions.nameVersion,

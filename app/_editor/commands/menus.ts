@@ -33,7 +33,7 @@ const PARTS: Readonly<Record<MenuName, readonly (readonly string[])[]>> = {
   workflow: [
     ['workflow.rename'],
     ['workflow.share', 'workflow.publish', 'workflow.export', 'workflow.copy-typescript', 'workflow.import'],
-    ['workflow.stress-test', 'workflow.deploy'],
+    ['workflow.stress-test', 'workflow.backtest', 'workflow.deploy'],
     ['help.keys', 'help.guide', 'help.tour'],
   ],
 }

@@ -30,6 +30,15 @@ export const stressTest = defineCommand({
   run: ({ state }) => state.set({ overlay: { kind: 'stress' } }),
 })
 
+export const backtest = defineCommand({
+  id: 'workflow.backtest',
+  title: texts.backtest,
+  group: 'Workflow',
+  menus: ['workflow'],
+  when: (context) => refuseDeploy(context) ?? true,
+  run: ({ state }) => state.set({ overlay: { kind: 'backtest' } }),
+})
+
 export const deploy = defineCommand({
   id: 'workflow.deploy',
   title: texts.deploy,

@@ -57,6 +57,7 @@ export interface WorkerAnswer {
 /** What the worker says to the page. */
 export type DryRunMessage<Result = DryRunResult> =
   | { kind: 'step'; news: StepNews }
+  | { kind: 'progress'; share: number }
   | { kind: 'done'; result: Result }
   | { kind: 'failed'; problem: Problem }
 

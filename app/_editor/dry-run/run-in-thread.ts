@@ -1,4 +1,4 @@
-import type { DryRunResult, StressResult } from '@/engine/core'
+import type { BacktestResult, DryRunResult, Graph, LoadedHistory, StressResult } from '@/engine/core'
 import { localProblem, ProblemError } from '../../_client/api'
 import type { DryRunMessage, DryRunRequest, StepNews } from './run-here'
 import type { StressRequest } from './stress-here'
@@ -8,6 +8,8 @@ export type { DryRunRequest, StepNews } from './run-here'
 /** How a dry run is followed and ended. */
 export interface FollowOptions {
   onStep?: (news: StepNews) => void
+  /** Called with the share of a backtest that is done. */
+  onProgress?: (share: number) => void
   signal?: AbortSignal
 }
 
@@ -45,10 +47,19 @@ export const runInThread = (request: DryRunRequest, options: FollowOptions = {},
 export const stressInThread = (stress: StressRequest, signal: AbortSignal): Promise<StressResult> =>
   askThread({ stress }, { signal }, startWorker)
 
-/** What the thread is asked to do. */
-export type ThreadJob = { request: DryRunRequest } | { stress: StressRequest }
+export interface BacktestRequest {
+  graph: Graph
+  history: LoadedHistory
+}
 
-function askThread<Result>(job: ThreadJob, { onStep, signal }: FollowOptions, start: () => Worker): Promise<Result> {
+/** Runs a backtest in the same thread. @throws as {@link runInThread}, and the backtest’s faults as problems. */
+export const backtestInThread = (backtest: BacktestRequest, options: FollowOptions): Promise<BacktestResult> =>
+  askThread({ backtest }, options, startWorker)
+
+/** What the thread is asked to do. */
+export type ThreadJob = { request: DryRunRequest } | { stress: StressRequest } | { backtest: BacktestRequest }
+
+function askThread<Result>(job: ThreadJob, { onStep, onProgress, signal }: FollowOptions, start: () => Worker): Promise<Result> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     const worker = takeIdle() ?? start()
@@ -75,6 +86,7 @@ function askThread<Result>(job: ThreadJob, { onStep, signal }: FollowOptions, st
       'message',
       ({ data }: MessageEvent<DryRunMessage<Result>>) => {
         if (data.kind === 'step') return onStep?.(data.news)
+        if (data.kind === 'progress') return onProgress?.(data.share)
         if (data.kind === 'done') {
           end()
           idle ??= worker

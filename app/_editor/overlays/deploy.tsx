@@ -3,6 +3,7 @@ import { DeploySheet } from '../../_deploy'
 import { useSaveView } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
 import { lastDryRunOf } from './last-dry-run'
+import { useApplySettings } from './use-apply-settings'
 
 /** The deploy sheet over the editor: deploys the graph shown, as the revision it was saved as. */
 export function Deploy() {
@@ -10,6 +11,7 @@ export function Deploy() {
   const graph = useEditor((state) => state.history.present)
   const run = useEditor((state) => state.dry.run)
   const { id, revision, save } = useSaveView()
+  const applySettings = useApplySettings()
   return (
     <DeploySheet
       open
@@ -18,6 +20,7 @@ export function Deploy() {
       {...(id === undefined ? {} : { workflowId: id })}
       {...(save.state === 'saved' && revision > 0 ? { revision } : {})}
       lastDryRun={lastDryRunOf(run, graph)}
+      onApplySettings={applySettings}
       onOpenStressTest={() => store.getState().set({ overlay: { kind: 'stress' } })}
     />
   )

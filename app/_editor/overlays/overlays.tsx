@@ -24,6 +24,7 @@ const CompareWindow = lazyComponent(() => import('../versions/compare/compare-wi
 const KeepSecret = lazyComponent(() => import('./keep-secret').then(({ KeepSecret }) => KeepSecret), { rare: true })
 const Deploy = lazyComponent(() => import('./deploy').then(({ Deploy }) => Deploy), { rare: true })
 const StressWindow = lazyComponent(() => import('./stress-window').then(({ StressWindow }) => StressWindow), { rare: true })
+const Backtest = lazyComponent(() => import('./backtest').then(({ Backtest }) => Backtest), { rare: true })
 const DraftOverlay = lazyComponent(() => import('./draft').then(({ DraftOverlay }) => DraftOverlay), { rare: true })
 const SaveBrickDialog = lazyComponent(() => import('../custom/save/save-brick-dialog').then(({ SaveBrickDialog }) => SaveBrickDialog), {
   rare: true,
@@ -56,6 +57,7 @@ export function Overlays() {
       {overlay?.kind === 'picker' && <BrickPicker overlay={overlay} />}
       {overlay?.kind === 'deploy' && <Deploy />}
       {overlay?.kind === 'stress' && <StressWindow />}
+      {overlay?.kind === 'backtest' && <Backtest />}
       {overlay?.kind === 'keep-secret' && <KeepSecret fix={overlay.fix} />}
       {overlay?.kind === 'custom-save' && <SaveBrickDialog />}
       {overlay?.kind === 'custom-import' && <ImportBrickDialog file={overlay.file} />}

@@ -18,6 +18,7 @@ export type Overlay =
   | { kind: 'compare'; before: VersionRef; after: VersionRef; from?: number }
   | { kind: 'deploy' }
   | { kind: 'stress' }
+  | { kind: 'backtest' }
   | { kind: 'keep-secret'; fix: KeepSecretFix }
   | { kind: 'custom-inside'; node: string; inner?: string }
   | { kind: 'custom-update'; brick: string }

@@ -2,6 +2,7 @@
 export const workflowTexts = {
   workflow: {
     stressTest: 'Stress test',
+    backtest: 'Backtest',
     deploy: 'Deploy…',
     save: 'Save now',
     rename: 'Rename…',

@@ -1,5 +1,5 @@
 'use client'
-import { ChevronDown, History, Play, Redo2, RotateCw, Share2, Undo2, Zap } from 'lucide-react'
+import { ChartLine, ChevronDown, History, Play, Redo2, RotateCw, Share2, Undo2, Zap } from 'lucide-react'
 import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { AccountSlot } from '../../_ui/account-slot'
 import { AimedLink } from '../../_ui/aimed-link'
@@ -105,6 +105,14 @@ export function EditorBar() {
             onClick={() => run(workflow.stressTest)}
           >
             <span className="max-lg:hidden">{workflow.stressTest.title}</span>
+          </Button>
+          <Button
+            icon={<ChartLine size={14} aria-hidden="true" />}
+            aria-label={workflow.backtest.title}
+            disabledReason={notTested}
+            onClick={() => run(workflow.backtest)}
+          >
+            <span className="max-xl:hidden">{workflow.backtest.title}</span>
           </Button>
           <DeployButton />
         </span>

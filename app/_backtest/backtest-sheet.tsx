@@ -1,0 +1,166 @@
+'use client'
+import { useMemo, useState } from 'react'
+import {
+  type BacktestResult,
+  type ChainPrice,
+  describeFailures,
+  describeHistory,
+  type Graph,
+  gasOnlyPrices,
+  historyNeedOf,
+  isSameSetting,
+  quotedPrices,
+  type Setting,
+} from '@/engine/core'
+import type { Problem } from '../_client/api'
+import type { BacktestRequest } from '../_editor/dry-run/run-in-thread'
+import type { Quote } from '../_schemas'
+import { Button } from '../_ui/button'
+import { ErrorState } from '../_ui/error-state'
+import { Sheet } from '../_ui/sheet'
+import { TextLink } from '../_ui/text-link'
+import { ToneText } from '../_ui/tone-text'
+import { AlertChart, AlertList } from './alert-report'
+import { ApplyStatus } from './apply-status'
+import { findSubject } from './backtest-subject'
+import { FeedCharts, SettingsTable } from './feed-report'
+import { HistoryPicker } from './history/history-picker'
+import { type PricedPoint, pricePoints, type TypedPrices, withTypedPrices } from './price-points'
+import { ChainCost, SettingFacts } from './setting-facts'
+import { backtestTexts as texts } from './texts'
+import { type BacktestState, useBacktest } from './use-backtest'
+
+/** Sets config fields of one brick. */
+export type ApplySettings = (node: string, settings: Readonly<Record<string, string | number>>) => void
+
+export interface BacktestSheetProps {
+  graph: Graph
+  workflowId: string | undefined
+  /** Gives the target chains and today’s prices. */
+  quote: Quote | 'loading' | undefined
+  onApply: ApplySettings
+  onClose: () => void
+  /** The label of the button that closes the sheet. */
+  closeLabel?: string
+}
+
+const DEFAULT_COMMITTEE = 7
+
+/** Replays a history through the workflow, compares settings, and applies the one that the user picks. */
+export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, closeLabel = texts.done }: BacktestSheetProps) {
+  const [{ subject, problem }] = useState(() => findSubject(graph))
+  const need = useMemo(() => subject && historyNeedOf(subject), [subject])
+  // The request holds the graph as it was when the history arrived, so that applying a setting does not start the backtest again.
+  const [request, setRequest] = useState<BacktestRequest>()
+  const [picked, setPicked] = useState<Setting | null>(null)
+  const [typed, setTyped] = useState<Record<string, TypedPrices>>({})
+  const test = useBacktest(request)
+  const result = test.state === 'done' ? test.result : undefined
+  const known: ChainPrice[] =
+    typeof quote === 'object' ? quotedPrices(quote) : subject ? gasOnlyPrices(graph, subject.bundle, DEFAULT_COMMITTEE) : []
+  const prices = withTypedPrices(known, typed)
+  const priced = result && pricePoints(result, prices)
+  const original = priced?.points.find(({ isCurrent }) => isCurrent)
+  const selected = (picked && priced?.points.find(({ setting }) => isSameSetting(setting, picked))) ?? original
+
+  function select({ setting }: PricedPoint) {
+    if (!setting || !result?.gate) return
+    setPicked(setting)
+    onApply(result.gate.node, { [result.gate.percentPath]: setting.percent, [result.gate.heartbeatPath]: setting.heartbeatMs })
+  }
+  const feed = result?.kind === 'feed' && priced && selected ? { ...priced, selected, onSelect: select } : undefined
+
+  const facts = need && (
+    <>
+      <div className="flex flex-col gap-3 px-4 py-4 md:px-6">
+        <HistoryPicker
+          pair={need.pair}
+          step={need.step}
+          isDemo={need.isDemo}
+          workflowId={need.isInOwnRuns ? workflowId : undefined}
+          onHistory={(history) => {
+            setRequest(history && { graph, history })
+            setPicked(null)
+          }}
+        />
+        <TestStatus test={test} />
+        {result && <Notes result={result} failures={selected && describeFailures(selected)} />}
+      </div>
+      {result && (feed ? <FeedCharts result={result} {...feed} /> : <AlertChart result={result} />)}
+      {feed && feed.points.length > 1 && <SettingsTable {...feed} />}
+    </>
+  )
+  const aside = (
+    <>
+      {result?.kind === 'alert' && <AlertList result={result} />}
+      {feed && <SettingFacts point={feed.selected} unit={feed.unit} />}
+      {feed?.selected.costs.map((cost, at) => {
+        const price = prices[at]
+        const onType = (next: TypedPrices) => setTyped({ ...typed, [cost.chain]: next })
+        return price && <ChainCost key={cost.chain} cost={cost} price={price} typed={typed[cost.chain] ?? {}} onType={onType} />
+      })}
+      <div className="flex flex-col items-start gap-2 px-4 py-4 text-ink-3 text-xs md:px-5">
+        {feed && quote === undefined && <p>{texts.noQuote}</p>}
+        {need && <p className="[overflow-wrap:anywhere]">{texts.intro(need.step.node)}</p>}
+        <TextLink href="/docs/backtest" target="_blank">
+          {texts.help}
+        </TextLink>
+      </div>
+    </>
+  )
+  return (
+    <Sheet
+      open
+      onOpenChange={(open) => open || onClose()}
+      title={texts.sheetTitle(graph.name)}
+      facts={problem ? <Failed title={texts.unsupported} problem={problem} className="m-4 md:m-6" /> : facts}
+      aside={aside}
+      action={
+        <>
+          {result?.gate && feed?.selected.setting && original?.setting && (
+            <ApplyStatus
+              graph={graph}
+              gate={result.gate}
+              selected={feed.selected.setting}
+              original={original.setting}
+              onRestore={() => select(original)}
+            />
+          )}
+          <Button size="lg" onClick={onClose}>
+            {closeLabel}
+          </Button>
+        </>
+      }
+    />
+  )
+}
+
+function Failed({ title, problem: { detail, remedy, code }, className }: { title: string; problem: Problem; className?: string }) {
+  return <ErrorState title={title} what={detail} remedy={remedy} code={code} {...(className && { className })} />
+}
+
+function TestStatus({ test }: { test: BacktestState }) {
+  if (test.state === 'failed') return <Failed title={texts.failed} problem={test.problem} />
+  if (test.state !== 'running') return null
+  return (
+    <div role="progressbar" aria-label={texts.progress} aria-valuenow={Math.floor(100 * test.share)} className="text-xs">
+      <ToneText tone="run">{texts.running(test.share)}</ToneText>
+      <div className="mt-2 h-1 rounded-1 bg-hover">
+        <div className="h-full rounded-1 bg-accent" style={{ width: `${100 * test.share}%` }} />
+      </div>
+    </div>
+  )
+}
+
+function Notes({ result, failures }: { result: BacktestResult; failures: string | undefined }) {
+  return (
+    <div className="flex flex-col items-start gap-1 text-xs [overflow-wrap:anywhere]">
+      <p className="text-ink-2">{describeHistory(result)}</p>
+      {[...result.notes, ...(failures ? [failures] : [])].map((note) => (
+        <ToneText key={note} tone="warn">
+          {note}
+        </ToneText>
+      ))}
+    </div>
+  )
+}

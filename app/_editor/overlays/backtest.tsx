@@ -1,0 +1,38 @@
+'use client'
+import { useMemo, useState } from 'react'
+import { BacktestSheet } from '../../_backtest/backtest-sheet'
+import { routes } from '../../_client/api'
+import { useQuery } from '../../_client/use-query'
+import { initialForm, readDestinations, readPolicy } from '../../_deploy/deploy-form'
+import { withPlaceholderController } from '../../_deploy/substrate-terms'
+import { useQuote } from '../../_deploy/use-quote'
+import { useSaveView } from '../save/save-context'
+import { useEditor, useEditorStore } from '../state/context'
+import { useApplySettings } from './use-apply-settings'
+
+/** The backtest of the graph shown, priced with the terms that the deploy sheet would start from. */
+export function Backtest() {
+  const store = useEditorStore()
+  const graph = useEditor((state) => state.history.present)
+  // A threshold or heartbeat does not change what a write costs, so the graph is quoted once.
+  const [quoted] = useState(() => ({ graph, settlements: store.getState().compiled.result.compiled?.settlements ?? [] }))
+  const listed = useQuery(routes.listChains, {})
+  const offered = listed.state === 'ready' ? listed.data : undefined
+  const request = useMemo(() => {
+    if (!offered || quoted.settlements.length === 0) return undefined
+    const chains = [...offered.chains, ...offered.substrateChains]
+    const form = initialForm(quoted.graph, quoted.settlements, chains)
+    const destinations = readDestinations(withPlaceholderController(form), { chains })
+    return destinations.ok ? { graph: quoted.graph, ...destinations.terms, committee: readPolicy(form) } : undefined
+  }, [offered, quoted])
+  const { quote, asking } = useQuote(request)
+  return (
+    <BacktestSheet
+      graph={graph}
+      workflowId={useSaveView().id}
+      quote={quote ?? (asking || listed.state === 'loading' ? 'loading' : undefined)}
+      onApply={useApplySettings()}
+      onClose={() => store.getState().set({ overlay: undefined })}
+    />
+  )
+}
