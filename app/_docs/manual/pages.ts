@@ -33,6 +33,7 @@ export const manualPages = [
   { id: 'mcp', group: 'build', title: 'Assistants (MCP)', icon: 'plug', text: 'Let an assistant build and test workflows.' },
   { id: 'stress-test', group: 'build', title: 'Stress test', icon: 'gauge', text: 'Find bad responses that would reach the chain.' },
   { id: 'rehearsal', group: 'build', title: 'Rehearse an upgrade', icon: 'history', text: 'Replay past runs with a new version.' },
+  { id: 'backtest', group: 'build', title: 'Backtest', icon: 'gauge', text: 'Choose a deviation threshold and a heartbeat.' },
   { id: 'history', group: 'build', title: 'Backtest history', icon: 'upload', text: 'Load history from runs, exchanges or a CSV file.' },
   { id: 'chain-triggers', group: 'build', title: 'Chain triggers', icon: 'radio', text: 'Start runs on events, thresholds and blocks.' },
   {
