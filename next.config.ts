@@ -14,6 +14,8 @@ const config: NextConfig = {
   output: 'standalone',
   // Next.js fixes the path when it builds, so the build uses a placeholder: see scripts/build/base-path.
   basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_PATH_PLACEHOLDER,
+  // All status pages share one prerendered page, which needs no nonce and can therefore be cached.
+  rewrites: async () => [{ source: '/status/:slug', destination: '/status' }],
   // It finds its native code beside itself.
   serverExternalPackages: ['secp256k1'],
   turbopack: {

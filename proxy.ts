@@ -3,6 +3,7 @@ import { accessToken } from '@/app/_server/access/access-token'
 import { requireSignIn } from '@/app/_server/access/sign-in'
 import { problemResponse } from '@/app/_server/http/problem'
 import { guard } from '@/app/_server/routing/guard'
+import { isMissingStatusPage } from '@/app/_server/status/find-page'
 import { atBase } from '@/app/_ui/base-path'
 
 /** Stands before every page and route but those of messages and nodes: Host, Origin, and that somebody has signed in. */
@@ -18,7 +19,8 @@ export async function proxy(request: NextRequest): Promise<Response> {
     if (!isPage || (refusal.status !== 401 && refusal.status !== 503)) return refusal
     return NextResponse.redirect(new URL(atBase(`/login?next=${encodeURIComponent(pathname + search)}`), request.url), 303)
   }
-  return NextResponse.next()
+  // A status page is one prerendered file for all slugs, so it cannot set its own status code.
+  return NextResponse.next((await isMissingStatusPage(pathname)) ? { status: 404 } : {})
 }
 
 // Next.js reads the whole body of what passes here, so messages and nodes’ requests, which may be refused unread, guard themselves.

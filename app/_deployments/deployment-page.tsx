@@ -32,6 +32,9 @@ const WatchCard = lazyComponent(() => import('./watch-card').then(({ WatchCard }
 const RequestsCard = lazyComponent(() => import('./requests/requests-card').then(({ RequestsCard }) => RequestsCard), { rare: true })
 const OperatorsCard = lazyComponent(() => import('./operators-card').then(({ OperatorsCard }) => OperatorsCard), { rare: true })
 const SubstrateCards = lazyComponent(() => import('./substrate/cards').then(({ SubstrateCards }) => SubstrateCards), { rare: true })
+const StatusPageCard = lazyComponent(() => import('../_status/owner/status-page-card').then(({ StatusPageCard }) => StatusPageCard), {
+  rare: true,
+})
 
 const FRESH_MS = 4000
 const CHAIN_MS = 15_000
@@ -73,6 +76,7 @@ function DeploymentBody({ deployment, reload, banner }: { deployment: Deployment
         <>
           <DeploymentFacts deployment={deployment} chains={known} substrateChains={substrateChains} />
           {deployment.status !== 'closed' && deployment.role !== 'viewer' && <MessagesSection id={deployment.id} />}
+          {!isGuest && <StatusPageCard deployment={deployment} />}
           {!isGuest && <PublishingSection deployment={deployment} />}
         </>
       }

@@ -58,7 +58,8 @@ function DayBars({ label, bars }: { label: string; bars: readonly { title: strin
   )
 }
 
-function Uptime({ days }: { days: Days }) {
+/** The uptime of 30 days with one bar per day, as an entry of a `<dl>`. */
+export function Uptime({ days }: { days: readonly Pick<Days[number], 'startMs' | 'upMs' | 'downMs'>[] }) {
   const own = texts.uptime
   const upMs = days.reduce((sum, day) => sum + day.upMs, 0)
   const totalMs = days.reduce((sum, day) => sum + day.downMs, upMs)

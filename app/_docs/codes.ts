@@ -16,6 +16,7 @@ import { secretCodes } from './codes/secrets'
 import { settingsCodes } from './codes/settings'
 import { settlementCodes } from './codes/settlement'
 import { sourceCodes } from './codes/source'
+import { statusPageCodes } from './codes/status-page'
 import { substrateEntryCodes } from './codes/substrate-entries'
 import { substrateWriteCodes } from './codes/substrate-write'
 import { teamCodes } from './codes/team'
@@ -48,6 +49,7 @@ export const codeGroups: readonly CodeGroup[] = [
   ownerCodes,
   secretCodes,
   publishingCodes,
+  statusPageCodes,
   historyCodes,
   teamCodes,
   remoteCodes,

@@ -89,6 +89,11 @@ export const operations = {
   publishBundle: { method: 'POST', path: 'deployments/{id}/publishing/bundle' },
   retryPublications: { method: 'POST', path: 'deployments/{id}/publishing/retry' },
   discardPublications: { method: 'DELETE', path: 'deployments/{id}/publishing/queue' },
+
+  getStatusPage: { method: 'GET', path: 'deployments/{id}/status-page' },
+  publishStatusPage: { method: 'PUT', path: 'deployments/{id}/status-page' },
+  revokeStatusPage: { method: 'DELETE', path: 'deployments/{id}/status-page' },
+  getPublicStatus: { method: 'GET', path: 'status/{slug}' },
   openOwnerSession: { method: 'POST', path: 'owner-session' },
   closeOwnerSession: { method: 'DELETE', path: 'owner-session' },
 
@@ -177,6 +182,8 @@ export const streamed = {
   runEvents: { method: 'GET', path: 'runs/{id}/events', type: 'text/event-stream' },
   runEvidence: { method: 'GET', path: 'runs/{id}/evidence', type: 'application/json' },
   offenceProof: { method: 'GET', path: 'network/offences/{run}/{worker}', type: 'application/json' },
+  statusBadge: { method: 'GET', path: 'status/{slug}/badge.svg', type: 'image/svg+xml' },
+  statusEvidence: { method: 'GET', path: 'status/{slug}/evidence/{run}', type: 'application/json' },
 } as const
 
 /** The media type of problem documents. */

@@ -13,7 +13,7 @@ export async function signIn({ owner, address }: WalletAccount): Promise<void> {
   if (instance === null)
     throw new Fault('engine_down', 'The engine has not been started yet.', { remedy: 'Start it with npx phat start.', retry: true })
   const expiryMs = Math.ceil((nowMs + STAY_MS) / MINUTE_MS) * MINUTE_MS
-  const wanted: SignIn = { instance, owner, expiryMs, text: { version: 4, address } }
+  const wanted: SignIn = { instance, owner, expiryMs, text: { version: 5, address } }
   await callApi(routes.openOwnerSession, { body: { signIn: wanted, signature: await signText(owner, signInMessage(wanted)) } })
   await refreshQueries('secrets')
 }

@@ -28,7 +28,7 @@ export function useCommands(list: readonly PaletteCommand[]): void {
   useEffect(() => register?.(list), [register, list])
 }
 
-/** Holds the palette: Mod+K opens it anywhere. */
+/** Holds the palette: Mod+K opens it on every page that has no element with `data-without-commands`. */
 export function CommandProvider({ children }: { children: ReactNode }) {
   const [shown, setShown] = useState(false)
   // Once opened it stays, so that it can leave as it came.
@@ -47,6 +47,7 @@ export function CommandProvider({ children }: { children: ReactNode }) {
   useEffect(() => {
     function press(event: KeyboardEvent) {
       if (!(event.metaKey || event.ctrlKey) || event.shiftKey || event.altKey || event.key.toLowerCase() !== 'k') return
+      if (document.querySelector('[data-without-commands]')) return
       event.preventDefault()
       setShown((before) => !before)
     }

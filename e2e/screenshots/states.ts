@@ -16,6 +16,7 @@ import { operatorsStates } from './states/operators'
 import { publishingStates } from './states/publishing'
 import { rehearsalStates } from './states/rehearsal'
 import { runByStates } from './states/run-by'
+import { statusPageStates } from './states/status-page'
 import { storageStates } from './states/storage'
 import { teamStates } from './states/team'
 
@@ -31,6 +32,7 @@ export const states: readonly State[] = [
   ...storageStates,
   ...healthStates,
   ...publishingStates,
+  ...statusPageStates,
   ...chainTriggerStates,
   ...chainStates,
   ...operatorStates,

@@ -83,6 +83,17 @@ Signed in until: 2026-11-22 14:45 UTC
 Account: 5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY
 
 Installation: phat-5f2a9c31`)
+  expect(
+    signInMessage({ instance, owner, expiryMs, text: { version: 5, address: ADDRESS } }),
+  ).toBe(`Phat Bricks: sign in, to manage your secrets, runs and publishing
+Runs may be cancelled, and their reports sent again.
+Evidence and bundles may be made public, with your storage credits.
+Public status pages may be published and revoked.
+It deploys nothing and moves no other funds.
+Signed in until: 2026-11-22 14:45 UTC
+Account: 5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY
+
+Installation: phat-5f2a9c31`)
 })
 
 describe('a name that people wrote', () => {

@@ -9,12 +9,12 @@ export const signInSchema = z.strictObject({
   /** Unix ms. */
   expiryMs: z.int().min(0).max(8_640_000_000_000_000),
   /** The version decides the session’s scope: see `scopeOf`. */
-  text: z.strictObject({ version: z.literal([2, 3, 4]), address: actTextSchema.shape.address }).exactOptional(),
+  text: z.strictObject({ version: z.literal([2, 3, 4, 5]), address: actTextSchema.shape.address }).exactOptional(),
 })
 export type SignIn = z.output<typeof signInSchema>
 
 /** What an owner’s session may manage. Each scope includes those before it. */
-export const SIGN_IN_SCOPES = ['secrets', 'runs', 'publishing'] as const
+export const SIGN_IN_SCOPES = ['secrets', 'runs', 'publishing', 'status_pages'] as const
 export type SignInScope = (typeof SIGN_IN_SCOPES)[number]
 
 const NO_FUNDS = 'It deploys nothing and moves no funds.'
@@ -32,6 +32,16 @@ const VERSIONS = {
       'Phat Bricks: sign in, to manage your secrets, runs and publishing',
       'Runs may be cancelled, and their reports sent again.',
       'Evidence and bundles may be made public, with your storage credits.',
+      'It deploys nothing and moves no other funds.',
+    ],
+  },
+  5: {
+    scope: 'status_pages',
+    lines: [
+      'Phat Bricks: sign in, to manage your secrets, runs and publishing',
+      'Runs may be cancelled, and their reports sent again.',
+      'Evidence and bundles may be made public, with your storage credits.',
+      'Public status pages may be published and revoked.',
       'It deploys nothing and moves no other funds.',
     ],
   },

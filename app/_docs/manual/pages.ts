@@ -52,6 +52,7 @@ export const manualPages = [
     text: 'Late and failing deployments, and uptime.',
   },
   { id: 'alerts', group: 'build', title: 'Alerts', icon: 'bell', text: 'Get notified when a deployment fails or recovers.' },
+  { id: 'status-page', group: 'build', title: 'Status page', icon: 'globe', text: 'Show a feed’s state to its consumers.' },
   { id: 'messages', group: 'build', title: 'Messages', icon: 'send', text: 'How messages are delivered, retried and resent.' },
   {
     id: 'storage',

@@ -18,6 +18,7 @@ import { rehearsalRoutes } from './rehearsal-routes'
 import { runRoutes } from './run-routes'
 import { sampleRoutes } from './sample-routes'
 import { secretRoutes } from './secret-routes'
+import { statusRoutes, statusStreams } from './status-routes'
 import { substrateRoutes } from './substrate-routes'
 import { teamRoutes } from './team-routes'
 import { workerFaultRoutes } from './worker-fault-routes'
@@ -36,6 +37,7 @@ export const routes = {
   ...secretRoutes,
   ...noticeRoutes,
   ...publishingRoutes,
+  ...statusRoutes,
   ...modelRoutes,
   ...teamRoutes,
   ...placeRoutes,
@@ -75,4 +77,5 @@ export const streams = {
     summary:
       'Downloads the proof of what a worker did wrong in a run, phat.offence/1. `?level=4` returns two conflicting reports that it signed; the default is its wrong observation.',
   },
+  ...statusStreams,
 } as const

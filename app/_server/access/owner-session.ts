@@ -92,10 +92,12 @@ async function requireSession(request: Request): Promise<OwnerSession> {
 /** The owner who signed in. @throws {Refusal} `owner_session_missing`. */
 export const requireOwner = async (request: Request): Promise<OwnerKey> => (await requireSession(request)).owner
 
+const covers = (scope: SignInScope, needed: SignInScope): boolean => SIGN_IN_SCOPES.indexOf(scope) >= SIGN_IN_SCOPES.indexOf(needed)
+
 /** The owner who signed in for runs too. @throws {Refusal} `owner_session_missing`. */
 export async function requireOwnerOfRuns(request: Request): Promise<OwnerKey> {
   const { owner, scope } = await requireSession(request)
-  if (scope !== 'secrets') return owner
+  if (covers(scope, 'runs')) return owner
   throw new Refusal(
     'owner_session_missing',
     'This session may only manage secrets: the text that the owner signed does not cover runs.',
@@ -106,10 +108,21 @@ export async function requireOwnerOfRuns(request: Request): Promise<OwnerKey> {
 /** The owner who signed in for publishing too. @throws {Refusal} `owner_session_missing`. */
 export async function requireOwnerOfPublishing(request: Request): Promise<OwnerKey> {
   const { owner, scope } = await requireSession(request)
-  if (scope === 'publishing') return owner
+  if (covers(scope, 'publishing')) return owner
   throw new Refusal(
     'owner_session_missing',
     'The text that the owner signed for this session does not cover publishing.',
     'Sign in again with the owner’s account; an API client must sign version 4 of the text.',
+  )
+}
+
+/** The owner who signed in for status pages too. @throws {Refusal} `owner_session_missing`. */
+export async function requireOwnerOfStatusPages(request: Request): Promise<OwnerKey> {
+  const { owner, scope } = await requireSession(request)
+  if (covers(scope, 'status_pages')) return owner
+  throw new Refusal(
+    'owner_session_missing',
+    'The text that the owner signed for this session does not cover status pages.',
+    'Sign in again with the owner’s account; an API client must sign version 5 of the text.',
   )
 }

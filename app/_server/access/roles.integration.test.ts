@@ -4,7 +4,7 @@ import type { Graph } from '@/engine/core'
 import { signInMessage } from '@/engine/core'
 import { bundleOf, feedGraph, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
-import { member, places, proofBy, requireToken, root, serveTeam, Visitor } from '../team/team.fixture'
+import { member, places, proofBy, requireToken, root, serveTeam, signInAsOwner, Visitor } from '../team/team.fixture'
 import { type TestKey, testKey } from '../testing/installed.fixture'
 import { refusingDatabase } from '../testing/refusing-database.fixture'
 import { workflowToShow } from '../workflows/workflows'
@@ -63,7 +63,9 @@ beforeEach(requireToken)
 afterAll(() => team.close())
 
 const give = ({ workflow }: Made, body: object) => ada.does('changeWorkflowRoles', { params: { id: workflow }, body })
-const names = (Object.keys(places) as OperationName[]).filter((name) => name !== 'sendMessage' && !places[name].path.startsWith('session'))
+const names = (Object.keys(places) as OperationName[]).filter(
+  (name) => name !== 'sendMessage' && !/^(session|status\/)/.test(places[name].path),
+)
 const reading = names.filter((name) => places[name].method === 'GET')
 const changing = names.filter((name) => !reading.includes(name))
 
@@ -87,7 +89,13 @@ test('a stranger is refused by every operation', async () => expect(await passed
 
 test('a viewer reads, and changes nothing but what is the viewer’s own; the log has each try', async () => {
   const others = changing.filter((name) => !ownAccount(name))
-  expect(await passed(vic, others, open)).toEqual(['compile', 'deleteNoticePlace', 'deletePublishingStore', 'deleteSecret'])
+  expect(await passed(vic, others, open)).toEqual([
+    'compile',
+    'deleteNoticePlace',
+    'deletePublishingStore',
+    'deleteSecret',
+    'revokeStatusPage',
+  ])
   expect(await vic.does('getWorkflow', about('getWorkflow', open))).toMatchObject({ role: 'viewer', revision: 1 })
   expect(await vic.tries('runEvidence', about('getRun', open))).toBe('ok')
   await vic.tries('deleteWorkflow', about('deleteWorkflow', open))
@@ -431,6 +439,40 @@ describe('a read-only link', () => {
     expect(await stream.text()).not.toContain('run.ended')
     expect(await guest.tries('getRun', about('getRun', open))).toBe('token_missing')
   })
+})
+
+test('a status page is published by its owner as an editor, revoked by its owner or an admin, and read by anybody in between', async () => {
+  const input = { params: { id: open.deployment }, body: {} }
+  const [owner, viewer, earlier, foreign, stranger] = [ada.copy(), vic.copy(), ada.copy(), ed.copy(), new Visitor()]
+  await Promise.all([signInAsOwner(owner, team, key), signInAsOwner(viewer, team, key), signInAsOwner(earlier, team, key, 4)])
+  await signInAsOwner(foreign, team, await testKey('//Ed'))
+  const outcomes = (name: OperationName, visitors: Visitor[]) => Promise.all(visitors.map((visitor) => visitor.tries(name, input)))
+  const missing = 'owner_session_missing'
+  const refusals = ['token_missing', missing, missing, 'act_foreign']
+  const others = [stranger, ed, earlier, foreign]
+  expect(await outcomes('publishStatusPage', [...others, viewer, root])).toEqual([...refusals, 'role_missing', missing])
+  async function seenAt(slug: string) {
+    const replies = (['getPublicStatus', 'statusBadge', 'statusEvidence'] as const).map(async (name) => {
+      const reply = await stranger.send(name, { params: { slug, run: open.run } })
+      return reply.ok ? 'ok' : `${reply.status} ${await reply.text()}`
+    })
+    return Promise.all([...replies, stranger.visits(`/status/${slug}`), stranger.visits(`/api/v1/status/${slug}/badge.svg`)])
+  }
+  const unknown = await seenAt('0'.repeat(32))
+  expect(unknown).toEqual([...Array(3).fill(expect.stringMatching(/^404 .*status_page_unknown/)), 404, 'ok'])
+  const deadSlugs = [open.deployment]
+  for (const revoker of [owner, viewer, root]) {
+    const { slug } = (await owner.does('publishStatusPage', { ...input, body: { evidenceVersion: 1 } })).page
+    expect(await outcomes('revokeStatusPage', [...others, vic])).toEqual([...refusals, missing])
+    expect(await seenAt(slug)).toEqual(Array(5).fill('ok'))
+    for (const dead of deadSlugs) expect(await seenAt(dead)).toEqual(unknown)
+    await revoker.does('revokeStatusPage', input)
+    expect(await seenAt(slug)).toEqual(unknown)
+    deadSlugs.push(slug)
+  }
+  const { entries } = await root.does('listAudit', { query: { member: ada.id, search: 'status page' } })
+  for (const action of ['publishStatusPage', 'revokeStatusPage'])
+    expect(entries).toContainEqual(expect.objectContaining({ action, subject: `deployment:${open.deployment}`, refusal: null }))
 })
 
 test('a deleted workflow is listed and restored for 30 days; then it is erased, and its deployment stays as it was', async () => {

@@ -133,6 +133,14 @@ export const rules: Readonly<Record<OperationName, Rule>> = {
   retryPublications: deployment.editors,
   discardPublications: deployment.editors,
 
+  getStatusPage: deployment.viewers,
+  publishStatusPage: deployment.editors,
+  // An owner who is no longer an editor can still revoke. The use case requires the owner or an admin.
+  revokeStatusPage: deployment.viewers,
+  getPublicStatus: anybody,
+  statusBadge: anybody,
+  statusEvidence: anybody,
+
   listBricks: guests,
   getBrick: guests,
   listChains: guests,

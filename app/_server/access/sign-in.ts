@@ -1,12 +1,14 @@
+import { PUBLIC_STATUS_PATH } from '../http/public-paths'
 import { type Caller, callerOf, whyNobody } from './caller'
 
-/** What a browser needs to sign in, what tells nothing, and the addresses of messages and nodes, which carry a proof of their own. */
+/** What a browser needs to sign in, what tells nothing, status pages, and the addresses of messages and nodes, which carry a proof of their own. */
 const OPEN = [
   /^\/api\/v1\/deployments\/0x[0-9a-f]{64}\/hook$/,
   /^\/api\/v1\/nodes\/(?:poll|answer)$/,
   /^\/api\/v1\/session(?:\/[a-z-]+)?$/,
   /^\/(?:login|join|link|healthz|readyz|icon\.svg|favicon\.ico)$/,
   /^\/_next\/(?!data\/)/,
+  PUBLIC_STATUS_PATH,
 ]
 
 /** The API holds guests to their links by itself, and the page of a run brings nothing along. */

@@ -26,6 +26,8 @@ export interface BundleFacts {
   /** Whether it refuses manual runs. */
   scheduledOnly: boolean
   usesSecrets: boolean
+  /** Whether webhook messages start its runs. */
+  takesMessages: boolean
   /** The names of its secrets, and the hosts that it may send requests to. */
   secrets: readonly string[]
   hosts: readonly string[]
@@ -53,6 +55,7 @@ export async function bundleFacts(db: Database, ids: readonly string[]): Promise
       chainTrigger: brick && trigger?.watch ? { brick, config: step.config, watch: trigger.watch } : undefined,
       scheduledOnly: Boolean(trigger?.scheduledOnly),
       usesSecrets: secrets.length > 0,
+      takesMessages: Boolean(trigger?.delivery),
       secrets,
       hosts: content.permissions.hosts,
       settlements: content.settlements,

@@ -36,7 +36,7 @@ export async function getDeploymentStatistics({ params: { id } }: RouteCall<type
 }
 
 /** Reads the daily totals, which retention does not touch. */
-async function findDays(
+export async function findDays(
   db: Database,
   { id, status, updatedMs }: { id: string; status: string; updatedMs: bigint },
 ): Promise<DeploymentStatistics['days']> {

@@ -27,6 +27,13 @@ describe('without a token', () => {
 
 describe('a page of another site', () => {
   const host = '127.0.0.1:3000'
+  test('can read a status page’s routes, and no others', () => {
+    const headers = { host, origin: 'https://consumer.example', 'sec-fetch-site': 'cross-site' }
+    expect(codeOf(headers, { path: '/api/v1/status/abc/badge.svg' })).toBe('served')
+    expect(codeOf(headers, { path: '/api/v1/status/abc', method: 'POST' })).toBe('origin_refused')
+    expect(codeOf(headers, { path: '/api/v1/deployments/abc/status-page' })).toBe('origin_refused')
+  })
+
   test('cannot write', () => {
     expect(codeOf({ host, origin: 'https://evil.example' }, { method: 'POST' })).toBe('origin_refused')
     expect(codeOf({ host, origin: 'null' }, { method: 'POST' })).toBe('origin_refused')

@@ -1,5 +1,6 @@
 import { checkOrigin } from '../http/origin'
 import { Refusal } from '../http/problem'
+import { PUBLIC_STATUS_PATH } from '../http/public-paths'
 
 /** What the guard looks at. */
 export interface GuardedRequest {
@@ -24,6 +25,8 @@ export function guard({ method, path, headers }: GuardedRequest, token: string |
       `This server accepts only loopback host names, but the request was for “${host.slice(0, 80)}”.`,
       'Open it as http://127.0.0.1, or set PHAT_ACCESS_TOKEN to serve other names.',
     )
+  // Other sites may read a status page’s JSON and embed its badge. These routes ignore cookies and change nothing.
+  if (PUBLIC_STATUS_PATH.test(path) && ['GET', 'HEAD', 'OPTIONS'].includes(method)) return
   checkOrigin(headers, host, method, path)
 }
 

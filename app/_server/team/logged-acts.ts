@@ -98,6 +98,13 @@ export const loggedActs: { [Name in Changing]: Logged<Call<Name>, RouteReply<(ty
   setAutoPublish: { title: 'Publish the evidence of every run', tell: ({ body }) => ({ detail: body.everyRun ? 'on' : 'off' }) },
   retryPublications: { title: 'Retry publications', tell: (_, { count }) => ({ detail: `${count} restarted` }) },
   discardPublications: { title: 'Discard publications', tell: (_, { count }) => ({ detail: `${count} discarded` }) },
+  publishStatusPage: {
+    title: 'Publish status page',
+    tell: ({ body: { evidenceVersion } }) => ({
+      detail: evidenceVersion === null ? 'without evidence' : `with the evidence of version ${evidenceVersion}`,
+    }),
+  },
+  revokeStatusPage: { title: 'Revoke status page' },
   openOwnerSession: { title: 'Sign in as an owner', tell: (_, { owner }) => ({ detail: `signed by ${owner}` }) },
   closeOwnerSession: { title: 'Sign out as an owner' },
 

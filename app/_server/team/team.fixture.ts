@@ -2,6 +2,7 @@ import { NextRequest } from 'next/server'
 import { expect, vi } from 'vitest'
 import { routePath } from '@/app/_client/api'
 import { operations, type Role, streamed } from '@/app/_schemas'
+import { type SignIn, signInMessage } from '@/engine/core'
 import { proxy } from '@/proxy'
 import type { OperationName } from '../access/rules'
 import { serveInstallation, type TestKey } from '../testing/installed.fixture'
@@ -22,6 +23,7 @@ interface Input {
   params?: Record<string, string>
   query?: Record<string, unknown>
   body?: unknown
+  headers?: Record<string, string>
 }
 
 /** A browser with its cookies, or a script with a token. It calls routes past the proxy, so that each must hold by itself. */
@@ -40,11 +42,15 @@ export class Visitor {
     }
   }
 
-  async send(name: OperationName, { params = {}, query, body }: Input = {}): Promise<Response> {
+  async send(name: OperationName, { params = {}, query, body, headers }: Input = {}): Promise<Response> {
     const { method, path } = places[name]
     const file = `${import.meta.dirname}/../../api/v1/${path.replaceAll('{', '[').replaceAll('}', ']')}/route.ts`
     const sent = body instanceof ReadableStream ? { body, duplex: 'half' } : { body: JSON.stringify(body) }
-    const request = new Request(`http://phat.example${routePath(path, params, query)}`, { method, headers: this.headers, ...sent })
+    const request = new Request(`http://phat.example${routePath(path, params, query)}`, {
+      method,
+      headers: { ...this.headers, ...headers },
+      ...sent,
+    })
     const response: Response = await (await import(/* @vite-ignore */ file))[method](request, { params: Promise.resolve(params) })
     for (const set of response.headers.getSetCookie()) {
       const [cookie = '', value] = set.split(/[=;]/)
@@ -73,7 +79,9 @@ export class Visitor {
   /** What the proxy does with an address: `ok`, where it leads instead, or the status of its refusal. */
   async visits(path: string) {
     const { headers, status } = await proxy(new NextRequest(`http://phat.example${path}`, { headers: this.headers }))
-    return headers.has('x-middleware-next') ? 'ok' : (headers.get('location')?.replace('http://phat.example', '') ?? status)
+    return headers.has('x-middleware-next') && status === 200
+      ? 'ok'
+      : (headers.get('location')?.replace('http://phat.example', '') ?? status)
   }
 
   /** Somebody who took the cookies along. */
@@ -98,4 +106,15 @@ export async function member(name: string, role: Role): Promise<Visitor> {
 export async function proofBy({ address, signText }: Pick<TestKey, 'address' | 'signText'>) {
   const challenge = await new Visitor().does('makeChallenge', { body: { address } })
   return { body: { ...challenge, signature: signText(challenge.text) } }
+}
+
+/** Opens an owner session in a visitor’s browser, by default with the newest text. */
+export async function signInAsOwner(
+  visitor: Visitor,
+  { engine }: Pick<Awaited<ReturnType<typeof serveTeam>>, 'engine'>,
+  { owner, address, signText }: Pick<TestKey, 'owner' | 'address' | 'signText'>,
+  version: NonNullable<SignIn['text']>['version'] = 5,
+): Promise<void> {
+  const signIn = { instance: (await engine.instance()).id, owner, expiryMs: Date.now() + 3_600_000, text: { version, address } }
+  await visitor.does('openOwnerSession', { body: { signIn, signature: signText(signInMessage(signIn)) } })
 }

@@ -1,0 +1,30 @@
+import type { PublicFeed } from '@/app/_schemas'
+import { type BundleContent, type BundleStep, findBrick } from '@/engine/core'
+import { maxSkipMsOf } from '@/engine/server'
+import { catalogue } from '../catalogue'
+
+type FeedPromise = Pick<PublicFeed, 'heartbeatMs' | 'writeGapMs' | 'deviation'>
+
+/** Returns how often the step `node` is promised to write its feed. `writeGapMs` is the longest gap that its schedule allows. */
+export function promiseOf(content: BundleContent, node: string, writeGapMs: number | null): FeedPromise {
+  const settlements = content.settlements.filter((point) => point.node === node)
+  const skipMs = maxSkipMsOf({ ...content, settlements }, catalogue)
+  const deviation = deviationOf(content.plan.steps, node)
+  if (skipMs === null || writeGapMs === null) return { heartbeatMs: null, writeGapMs: null, deviation }
+  // A heartbeat that is shorter than the schedule’s interval cannot be met, so the interval is the promise.
+  return { heartbeatMs: Math.max(skipMs, writeGapMs - skipMs), writeGapMs, deviation }
+}
+
+/** A threshold is a promise only if its brick decides about the write, and measures a value that the written one is computed from. */
+function deviationOf(steps: readonly BundleStep[], node: string): FeedPromise['deviation'] {
+  const stepOf = (id: string | undefined) => steps.find((step) => step.id === id)
+  const { run, value } = stepOf(node)?.inputs ?? {}
+  const gate = stepOf(run?.node)
+  const brick = gate && findBrick(catalogue, gate.brick, gate.version)
+  if (!gate || !brick?.band || !brick.words || !value) return null
+  const measured = gate.inputs.value
+  const sources = new Set([value])
+  for (const source of sources) for (const input of Object.values(stepOf(source.node)?.inputs ?? {})) sources.add(input)
+  const isMeasured = [...sources].some(({ node: from, port }) => from === gate.id || (from === measured?.node && port === measured.port))
+  return isMeasured ? { percent: brick.band(gate.config), rule: `The value is written ${brick.words(gate.config)}.` } : null
+}

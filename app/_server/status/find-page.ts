@@ -1,0 +1,25 @@
+import { statusSlugSchema } from '@/app/_schemas'
+import { database } from '../database'
+
+export interface PublishedPage {
+  deploymentId: string
+  slug: string
+  evidenceVersion: number | null
+}
+
+/** Looks a slug up. The result is never cached, so a revocation takes effect at once in every web process. */
+export async function findPage(slug: unknown): Promise<PublishedPage | null> {
+  const { data } = statusSlugSchema.safeParse(slug)
+  return data === undefined ? null : database().statusPage.findUnique({ where: { slug: data } })
+}
+
+/** Whether a path is that of a status page which is not published. */
+export async function isMissingStatusPage(path: string): Promise<boolean> {
+  const slug = /^\/status\/([^/]+)$/.exec(path)?.[1]
+  if (slug === undefined) return false
+  // If the database is down, the page is served, and its own request reports the outage.
+  return findPage(slug).then(
+    (page) => page === null,
+    () => false,
+  )
+}

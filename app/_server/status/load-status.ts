@@ -1,0 +1,76 @@
+import { type Deployment, deploymentSchema, hex32, type PublicStatus, publicStatusSchema } from '@/app/_schemas'
+import { worstState } from '@/app/_status/state'
+import { readBundle } from '@/engine/core'
+import { DEMO_HOST } from '@/engine/server'
+import { database } from '../database'
+import { getDeployment } from '../deployments/deployments'
+import { findDays } from '../deployments/statistics'
+import { knowChains } from '../installation'
+import type { PublishedPage } from './find-page'
+import { findPrivateReason } from './private-reason'
+import { deploymentStateOf, listFeeds } from './public-feeds'
+import { findPublicIncidents } from './public-incidents'
+import { answerOf, findRecentWrites, loadProof } from './recent-writes'
+
+/** How long a reply may be trusted. It covers the caches, a slow chain and the page’s polling interval. */
+const STATUS_LIFETIME_MS = 90_000
+/** The evidence of a few runs is served, because a visitor’s copy of the page may be some writes behind. */
+const MAX_PUBLIC_RUNS = 8
+
+export interface StatusSnapshot {
+  status: PublicStatus
+  /** The runs whose evidence is public. */
+  publicRuns: readonly `0x${string}`[]
+}
+
+/** Builds the content of a status page. Each public field is copied by name, and the schema then drops any field that it does not list. */
+export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPage): Promise<StatusSnapshot> {
+  const asOfMs = Date.now()
+  const db = database()
+  const id = hex32.parse(deploymentId)
+  await knowChains()
+  const deployment = deploymentSchema.parse(await getDeployment({ params: { id }, query: undefined, body: undefined }))
+  const { health, status, updatedMs } = deployment
+  const bundleIds = deployment.versions.map(({ bundleId }) => bundleId)
+  const [days, incidents, privateReason] = await Promise.all([
+    findDays(db, { id, status, updatedMs: BigInt(updatedMs) }),
+    findPublicIncidents(db, id),
+    findPrivateReason(db, bundleIds),
+  ])
+  const state = deploymentStateOf(health.state, incidents)
+  const listed = listFeeds(deployment, readBundle(deployment.bundle, deployment.bundleId).content, state, asOfMs)
+  const receivers = listed.flatMap(({ receiver }) => receiver ?? [])
+  const writes = await findRecentWrites(db, id, receivers)
+  const shownWrites = listed.map(({ feed: { chain, value }, receiver }) =>
+    value ? writes.find((write) => write.chain === chain && write.receiver === receiver && answerOf(write) === value.answer) : undefined,
+  )
+  const proofs = await Promise.all(shownWrites.map((write) => write && loadProof(db, write)))
+  const newest = writes.find((write) => shownWrites.includes(write))
+  const allowed = privateReason ? [] : writes.filter(({ version }) => version === evidenceVersion)
+  const publicRuns = [...new Set(allowed.map(({ run }) => run))].slice(0, MAX_PUBLIC_RUNS)
+  const evidence: PublicStatus['evidence'] =
+    newest && publicRuns.includes(newest.run)
+      ? { state: 'public', run: newest.run }
+      : { state: 'withheld', reason: privateReason ?? (newest ? 'not_published' : 'no_run') }
+  const content: PublicStatus = {
+    name: deployment.name,
+    deployment: id,
+    asOfMs,
+    expiresMs: asOfMs + STATUS_LIFETIME_MS,
+    state: worstState(listed.length === 0 ? [state, 'unwritten'] : listed.map(({ feed }) => feed.state)),
+    problem: health.problem?.message ?? null,
+    usesDemoData: deployment.permissions.hosts.includes(DEMO_HOST),
+    feeds: listed.map(({ feed }, index) => ({ ...feed, proof: proofs[index] ?? null })),
+    committee: committeeOf(deployment),
+    days: days.map(({ startMs, upMs, downMs }) => ({ startMs, upMs, downMs })),
+    incidents,
+    evidence,
+  }
+  return { status: publicStatusSchema.parse(content), publicRuns }
+}
+
+function committeeOf({ committee: { n, q }, operators, handovers }: Deployment): PublicStatus['committee'] {
+  if (!operators) return { kind: 'simulated', n, q }
+  const isHandoverPending = handovers.some(({ state }) => state === 'pending')
+  return { kind: 'operators', n, q, operators: operators.map(({ name, address }) => ({ name, address })), isHandoverPending }
+}

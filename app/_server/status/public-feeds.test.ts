@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import type { DeploymentTarget, FeedState, SubstrateAccount, SubstrateTarget } from '@/app/_schemas'
+import { compile, type Graph, graphSchema, makeBundle } from '@/engine/core'
+import { catalogue } from '../catalogue'
+import { promiseOf } from './feed-promise'
+import { deploymentStateOf, listFeeds } from './public-feeds'
+
+const HOUR = 3_600_000
+const NOW = 100 * HOUR
+const KEY = `0x${'ab'.repeat(32)}` as const
+const POLKADOT = `polkadot:${'cd'.repeat(16)}`
+const demo = graphSchema.parse(JSON.parse(readFileSync('public/templates/eth-usd-demo.json', 'utf8')))
+const node = demo.nodes.find(({ brick }) => brick === 'feed-write')?.id ?? ''
+
+function contentWith(config: Graph['nodes'][number]['config'], wires = demo.wires) {
+  const nodes = demo.nodes.map((one) => (one.brick === 'deviation' ? { ...one, config } : one))
+  const result = compile({ ...demo, nodes, wires }, catalogue)
+  if (!result.compiled) throw new Error(JSON.stringify(result.diagnostics))
+  return makeBundle(result.compiled).content
+}
+const content = contentWith({ percent: '0.5', heartbeatMs: HOUR })
+
+const feed = { decimals: 2, description: 'ETH / USD', writeGapMs: HOUR + 60_000 }
+const live = (ageMs: number) => ({ state: 'live', answer: '150', amount: '1.50', updatedAtMs: NOW - ageMs }) as const
+const onEvm = (chain: string, now: FeedState): DeploymentTarget => ({
+  ...{ node, slot: 0, interface: '', chain, chainName: chain, address: `0x${'AA'.repeat(20)}`, forwarder: `0x${'11'.repeat(20)}` },
+  feed: { ...feed, now },
+})
+
+test('each chain’s feed has a state of its own, and none is better than the deployment’s', () => {
+  const reads: FeedState[] = [
+    { ...live(HOUR), roundId: '1' },
+    { ...live(2 * HOUR), roundId: '1' },
+    { state: 'unknown' },
+    { state: 'empty' },
+  ]
+  const deployment = { targets: reads.map((now, n) => onEvm(`eip155:${n + 1}`, now)), substrateTargets: [], substrateAccounts: [] }
+  const states = (state: 'healthy' | 'late') => listFeeds(deployment, content, state, NOW).map(({ feed }) => feed.state)
+  expect(states('healthy')).toEqual(['healthy', 'stale', 'unknown', 'unwritten'])
+  expect(states('late')).toEqual(['late', 'stale', 'unknown', 'late'])
+})
+
+test('a Substrate feed is listed with its collection, and without the rest of its account', () => {
+  const place = { chain: POLKADOT, chainName: 'Asset Hub' }
+  const target: SubstrateTarget = { ...place, node, slot: 0, call: null, feed: { ...feed, key: KEY, now: { ...live(0), runId: KEY } } }
+  const account: SubstrateAccount = {
+    ...{ ...place, token: null, status: 'open', address: 'canary', collection: 7, pallet: 'Nfts', balancePlanck: '1' },
+    ...{ problem: 'canary', controller: 'canary', nextController: null, controllerDelayBlocks: 1 },
+  }
+  const listed = listFeeds({ targets: [], substrateTargets: [target], substrateAccounts: [account] }, content, 'healthy', NOW)
+  expect(listed).toMatchObject([
+    { receiver: `0x00000007${KEY.slice(2)}`, feed: { state: 'healthy', address: KEY, substrate: { collection: 7, pallet: 'Nfts' } } },
+  ])
+  expect(JSON.stringify(listed)).not.toContain('canary')
+})
+
+test('the promise is what the workflow does', () => {
+  expect(promiseOf(content, node, HOUR + 60_000)).toMatchObject({ heartbeatMs: HOUR, deviation: { percent: '0.5' } })
+  expect(promiseOf(content, node, 25 * HOUR).heartbeatMs).toBe(24 * HOUR)
+  expect(promiseOf(content, node, null).heartbeatMs).toBeNull()
+  expect(promiseOf(contentWith({ percent: '2', direction: 'up' }), node, HOUR).deviation?.rule).toContain('rose by 2')
+  const ungated = demo.wires.filter(({ to }) => to.node !== node || to.port !== 'run')
+  expect(promiseOf(contentWith({}, ungated), node, 60_000)).toEqual({ heartbeatMs: 60_000, writeGapMs: 60_000, deviation: null })
+})
+
+test('an ongoing incident degrades a healthy deployment, and hides no worse state', () => {
+  expect(deploymentStateOf('healthy', [{ endedMs: 1 }])).toBe('healthy')
+  expect(deploymentStateOf('healthy', [{ endedMs: null }])).toBe('degraded')
+  expect(deploymentStateOf('failing', [{ endedMs: null }])).toBe('failing')
+})

@@ -1,0 +1,55 @@
+import type { Deployment, DeploymentTarget, HealthState, PublicFeed, PublicIncident, PublicState, SubstrateTarget } from '@/app/_schemas'
+import { worstState } from '@/app/_status/state'
+import type { BundleContent } from '@/engine/core'
+import { receiverOf } from '@/engine/server'
+import { promiseOf } from './feed-promise'
+
+/**
+ * The time that a due write may need to appear on its chain. For EVM chains it is the Solidity sample’s smallest margin, so that no value is
+ * healthy which the sample rejects. A Substrate feed counts from the observation, and is read once it is final.
+ */
+const GRACE_MS = { evm: 60_000, substrate: 300_000 }
+
+/** A feed without its proof, and the receiver by which reports name it. It has none before its Substrate collection exists. */
+export interface ListedFeed {
+  feed: Omit<PublicFeed, 'proof'>
+  receiver: string | undefined
+}
+
+type Targets = Pick<Deployment, 'targets' | 'substrateTargets' | 'substrateAccounts'>
+
+/** Returns the state that all feeds of a deployment share. Some incidents, such as a source that is gone, do not affect its health. */
+export const deploymentStateOf = (health: HealthState, incidents: readonly Pick<PublicIncident, 'endedMs'>[]): PublicState =>
+  worstState([health, incidents.some(({ endedMs }) => endedMs === null) ? 'degraded' : 'healthy'])
+
+/** Lists a deployment’s feeds on all chains. No feed gets a better state than `deploymentState`. */
+export function listFeeds(deployment: Targets, content: BundleContent, deploymentState: PublicState, nowMs: number): ListedFeed[] {
+  function describe(target: DeploymentTarget | SubstrateTarget, feed: NonNullable<typeof target.feed>, graceMs: number) {
+    const { description, decimals, now } = feed
+    const promise = promiseOf(content, target.node, feed.writeGapMs)
+    const value = now.state === 'live' ? { answer: now.answer, amount: now.amount, updatedAtMs: now.updatedAtMs } : null
+    const staleAtMs = value && promise.writeGapMs !== null ? value.updatedAtMs + promise.writeGapMs + graceMs : null
+    const state = worstState([deploymentState, ownStateOf(now.state, staleAtMs, nowMs)])
+    const { chain, chainName } = target
+    return { description, decimals, chain, chainName, state, isRead: now.state !== 'unknown', value, staleAtMs, ...promise }
+  }
+  const onEvm = deployment.targets.flatMap((target): ListedFeed[] => {
+    if (!target.feed) return []
+    const { address } = target
+    return [{ feed: { ...describe(target, target.feed, GRACE_MS.evm), address, substrate: null }, receiver: address.toLowerCase() }]
+  })
+  const onSubstrate = deployment.substrateTargets.flatMap((target): ListedFeed[] => {
+    if (!target.feed) return []
+    const { key } = target.feed
+    const { collection = null, pallet = null } = deployment.substrateAccounts.find(({ chain }) => chain === target.chain) ?? {}
+    const feed = { ...describe(target, target.feed, GRACE_MS.substrate), address: key, substrate: { collection, pallet } }
+    return [{ feed, receiver: collection === null ? undefined : receiverOf(collection, key) }]
+  })
+  return [...onEvm, ...onSubstrate]
+}
+
+function ownStateOf(read: 'live' | 'absent' | 'empty' | 'unknown', staleAtMs: number | null, nowMs: number): PublicState {
+  if (read !== 'live') return read === 'unknown' ? 'unknown' : 'unwritten'
+  if (staleAtMs === null) return 'on_demand'
+  return nowMs >= staleAtMs ? 'stale' : 'healthy'
+}

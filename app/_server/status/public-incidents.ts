@@ -1,0 +1,34 @@
+import type { PublicIncident } from '@/app/_schemas'
+import type { Database } from '../database'
+
+const MAX_PUBLIC_INCIDENTS = 20
+
+const KINDS = new Map<string, PublicIncident['kind']>([
+  ['feed_stopped', 'feed_stale'],
+  ['chain_stalled', 'chain'],
+  ['budget_spent', 'gas_budget'],
+  ['trigger_behind', 'trigger'],
+  ['chain_not_followed', 'trigger'],
+  ['source_gone', 'source'],
+  ['effect_retrying', 'message'],
+  ['operator_stopped', 'stopped'],
+])
+
+/**
+ * Lists the ongoing incidents, then those that ended last. An incident’s cause and subject are never read, because they can quote responses,
+ * URLs, secret names and node hosts. Its error code is reduced to a fixed kind, because it can reveal how a private source failed.
+ */
+export async function findPublicIncidents(db: Database, deploymentId: string): Promise<PublicIncident[]> {
+  const rows = await db.incident.findMany({
+    where: { deploymentId },
+    select: { kind: true, startedMs: true, endedMs: true, runs: true },
+    orderBy: [{ endedMs: { sort: 'desc', nulls: 'first' } }, { startedMs: 'desc' }],
+    take: MAX_PUBLIC_INCIDENTS,
+  })
+  return rows.map(({ kind, startedMs, endedMs, runs }) => ({
+    kind: runs === null ? (KINDS.get(kind) ?? 'other') : 'runs_failed',
+    startedMs: Number(startedMs),
+    endedMs: endedMs === null ? null : Number(endedMs),
+    failedRuns: runs,
+  }))
+}

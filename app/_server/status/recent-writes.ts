@@ -1,0 +1,63 @@
+import { decodeFunctionData } from 'viem'
+import * as z from 'zod'
+import { evmAddress, type FeedProof, feedProofSchema, hex32, hexBytes } from '@/app/_schemas'
+import { phatFeedAbi } from '@/engine/server'
+import type { Database } from '../database'
+import { findRuns } from '../queries/run-rows'
+
+/** The number of runs of each status that are searched for the write behind a feed’s value. */
+const MAX_SEARCHED_RUNS = 100
+
+const writeSchema = z.object({
+  run: hex32,
+  number: z.int(),
+  version: z.int(),
+  slot: z.int(),
+  chain: z.string(),
+  receiver: z.string(),
+  payload: hexBytes,
+})
+
+/** A report that was delivered to a feed. */
+export type FeedWrite = z.output<typeof writeSchema>
+
+/** Returns the newest writes of a deployment to these receivers, newest first. Runs that were pruned have no signatures, and are left out. */
+export async function findRecentWrites(db: Database, deployment: `0x${string}`, receivers: readonly string[]): Promise<FeedWrite[]> {
+  const statuses = ['settling', 'settled', 'partly_settled'] as const
+  const runs = await Promise.all(statuses.map((status) => findRuns(db, { deployment, status, limit: MAX_SEARCHED_RUNS })))
+  return writeSchema.array().parse(
+    await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload
+      from settlement s join run r on r.id = s.run_id
+      where s.run_id = any(${runs.flat()}) and s.delivered and not s.superseded and r.cleared_ms is null
+        and lower(s.receiver) = any(${[...receivers]})
+      order by r.number desc`,
+  )
+}
+
+/** Returns the answer that a write set, or undefined if its payload is another call. */
+export function answerOf({ payload }: FeedWrite): string | undefined {
+  const { functionName, args } = decodeFunctionData({ abi: phatFeedAbi, data: payload })
+  return functionName === 'write' ? String(args[0]) : undefined
+}
+
+const preparedSchema = z.object({ committee: z.object({ members: z.array(z.object({ address: evmAddress })) }) })
+
+/** Loads the report of a write with its committee and signatures. Returns null if the run has been pruned in the meantime. */
+export async function loadProof(db: Database, { run: runId, slot, number, payload }: FeedWrite): Promise<FeedProof | null> {
+  const [settlement, attestations] = await Promise.all([
+    db.settlement.findUnique({
+      where: { runId_slot: { runId, slot } },
+      select: { anchor: true, report: true, run: { select: { prepared: true } } },
+    }),
+    db.attestation.findMany({ where: { runId, slot }, select: { signature: true }, orderBy: { worker: 'asc' } }),
+  ])
+  if (!settlement?.run.prepared) return null
+  return feedProofSchema.parse({
+    runNumber: number,
+    anchor: settlement.anchor,
+    payload,
+    report: settlement.report,
+    members: preparedSchema.parse(settlement.run.prepared).committee.members.map(({ address }) => address),
+    signatures: attestations.map(({ signature }) => signature),
+  })
+}

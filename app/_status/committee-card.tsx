@@ -1,0 +1,30 @@
+import type { PublicStatus } from '../_schemas'
+import { SimulatedBadge } from '../_ui/badge'
+import { Card } from '../_ui/card'
+import { KeyValue } from '../_ui/key-value'
+import { MonoId } from '../_ui/mono'
+import { statusTexts } from './texts'
+
+const texts = statusTexts.committee
+
+/** Who signs a deployment’s values: simulated workers, or named operators. */
+export function CommitteeCard({ committee }: Pick<PublicStatus, 'committee'>) {
+  return (
+    <Card title={texts.title} hint={texts.quorum(committee.q, committee.n)}>
+      {committee.kind === 'simulated' ? (
+        <>
+          <SimulatedBadge>{texts.simulatedBadge}</SimulatedBadge>
+          <p className="mt-2 text-ink-2 text-xs">{texts.simulated}</p>
+        </>
+      ) : (
+        <>
+          <KeyValue
+            facts={committee.operators.map(({ name, address }) => ({ id: address, name, value: <MonoId id={address} tail={6} /> }))}
+          />
+          {committee.isHandoverPending && <p className="mt-2 text-warn text-xs">{texts.handover}</p>}
+          <p className="mt-2 text-ink-3 text-xs">{texts.names}</p>
+        </>
+      )}
+    </Card>
+  )
+}

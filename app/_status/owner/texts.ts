@@ -1,0 +1,48 @@
+/** The texts with which an owner publishes and revokes a status page. */
+export const ownerTexts = {
+  title: 'Status page',
+  failed: 'The status page’s settings did not load',
+  off: 'Publish a page on which the consumers of this deployment’s feeds can see their state without an account.',
+  noFeed: 'This deployment writes no feed, so it cannot have a status page.',
+  isPublic: 'Public',
+  open: 'Open the page',
+  copyLink: 'Copy link',
+  copyBadge: 'Copy badge as Markdown',
+  badgeAlt: 'Feed status',
+  evidence: {
+    none: 'Visitors can verify signatures. No evidence is public.',
+    current: 'Visitors can verify signatures, and replay the newest run from its evidence.',
+    earlier: (version: number) => `Only the evidence of version ${version} is public. For newer runs, visitors can verify signatures.`,
+  },
+  publish: {
+    button: 'Publish status page',
+    change: 'Change',
+    title: 'Publish a status page',
+    changeTitle: 'Change the status page',
+    save: 'Save',
+    text: 'Anybody who has the link can see the page, without an account. You can revoke it at any time.',
+    failed: 'The status page was not published',
+    publicTitle: 'This becomes public',
+    public: (name: string) => [
+      `The deployment’s name, “${name}”, and its id.`,
+      'Each feed’s description, chain, address, value, age, heartbeat and deviation threshold. This includes the feeds of later versions.',
+      'Its health and uptime, and the time and kind of each incident, without error messages.',
+      'The committee: its members’ addresses, and the names of operators.',
+      'The signed report behind each value, with the number of its run.',
+    ],
+    evidence: (version: number) => `Also publish evidence of version ${version}, so that visitors can replay the newest run`,
+    evidenceWarning:
+      'The newest runs’ evidence contains your address, the signed terms, the workflow with all its settings and URLs, every response that its workers received, the trigger’s input and the stored state. A key that is typed into a setting becomes public. Revoking cannot recall copies.',
+    staysPrivate: 'The workflow, its sources and their responses stay private.',
+    privateBecause: {
+      uses_secret: 'Evidence cannot be published, because a version of this deployment uses a secret.',
+      receives_messages: 'Evidence cannot be published, because a version of this deployment receives webhook messages.',
+    },
+  },
+  revoke: {
+    button: 'Revoke',
+    title: 'Revoke the status page?',
+    text: 'The link, the JSON and the badge stop working. Caches may show them for another 10 seconds. If you publish again, the page gets a new link.',
+    failed: 'The status page was not revoked',
+  },
+} as const
