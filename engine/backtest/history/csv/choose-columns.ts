@@ -1,5 +1,14 @@
 import { type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
-import { isClockName, isCloseName, isEndTimeName, isOpenName, isTimeName, isValueName } from './column-names'
+import {
+  isAdjustedCloseName,
+  isClockName,
+  isCloseName,
+  isEndTimeName,
+  isOpenName,
+  isStartTimeName,
+  isTimeName,
+  isValueName,
+} from './column-names'
 import { readNumberCell } from './number-cell'
 import type { CsvColumn } from './table'
 
@@ -19,10 +28,18 @@ export function chooseTimeColumn(columns: Columns, { timeColumn }: CsvAnswers): 
   const found =
     // A Unix time needs neither a date order nor a time zone, unless a spreadsheet has rounded it.
     named.find(({ kind, cells }) => kind === 'unix' && !cells.some((cell) => /e/i.test(cell))) ??
-    columns.find((column) => column.kind === 'calendar' && !isNumericTime(column)) ??
+    chooseCalendarColumn(columns) ??
     named[0] ??
-    numeric.find((column) => closeAfter(columns, column))
+    numeric.find((column) => unnamedCloseAfter(columns, column))
   return found ?? onlyOf(numeric, 'timeColumn', 'time')
+}
+
+/** A candle’s first time is its start. In any other file, different times may belong to series that are side by side. @throws {OpenQuestion} */
+function chooseCalendarColumn(columns: Columns): CsvColumn | undefined {
+  const calendars = columns.filter((column) => column.kind === 'calendar' && !isNumericTime(column))
+  const [first] = calendars
+  const isSame = calendars.every(({ cells }) => cells.every((cell, row) => cell === first?.cells[row]))
+  return isSame || columns.filter(({ name }) => isOpenName(name)).length === 1 ? first : onlyOf(calendars, 'timeColumn', 'time')
 }
 
 /** Returns the column with the time of day, if the time column has only dates. @throws {OpenQuestion | Fault} */
@@ -52,20 +69,24 @@ export function chooseValueColumn(columns: Columns, time: CsvColumn, { valueColu
   // A column that is empty in the first rows may have values further down.
   const candidates = others.filter((column) => (isNumeric(column) || (column.kind === 'empty' && column.name)) && !isTimeName(column.name))
   const fallback = others.filter(({ cells }) => cells.some((cell) => cell !== ''))
-  return closeAfter(columns, time) ?? onlyOf(candidates.length > 0 ? candidates : fallback, 'valueColumn', 'value')
+  return unnamedCloseAfter(columns, time) ?? onlyOf(candidates.length > 0 ? candidates : fallback, 'valueColumn', 'value')
 }
 
 /** Whether the values are the closes of candles, and the times may be those at which the candles open. */
 export function isCandleClose(columns: Columns, time: CsvColumn, value: CsvColumn): boolean {
   if (isEndTimeName(time.name)) return false
-  const isNamed = (isCloseName(value.name) || isValueName(value.name)) && columns.some(({ name }) => isOpenName(name))
-  return isNamed || closeAfter(columns, time) === value
+  const isClose = isCloseName(value.name) || isAdjustedCloseName(value.name)
+  const isNamed = (isClose || isValueName(value.name)) && columns.some(({ name }) => isOpenName(name))
+  return isNamed || (isClose && isStartTimeName(time.name)) || closeAfter(columns, time) === value
 }
 
-/** Finds the close in a file without a header, such as Binance’s or Kraken’s, where open, high, low and close follow the time. */
-function closeAfter(columns: Columns, time: CsvColumn): CsvColumn | undefined {
+/** Finds the close in a file without a header, such as Binance’s or Kraken’s. */
+const unnamedCloseAfter = (columns: Columns, time: CsvColumn): CsvColumn | undefined => closeAfter(columns, time, ({ name }) => name === '')
+
+/** Finds the close by its values, where open, high, low and close follow the time. */
+function closeAfter(columns: Columns, time: CsvColumn, accepts: (column: CsvColumn) => boolean = () => true): CsvColumn | undefined {
   const four = columns.filter(({ number, kind }) => number > time.number && kind !== 'clock').slice(0, 4)
-  if (four.length < 4 || !four.every((column) => isNumeric(column) && column.name === '')) return undefined
+  if (four.length < 4 || !four.every((column) => isNumeric(column) && accepts(column))) return undefined
   const fits = (['point', 'comma'] as const).some((mark) =>
     time.cells.every((_, row) => {
       // Doubles suffice, because these numbers never reach a result.

@@ -16,9 +16,13 @@ export const isTimeName = named(
 
 export const isClockName = named(/^(?:time|hour|(?:uhr)?zeit|hora|heure)$/)
 
-export const isSeriesName = named(/^(?:symbol|ticker|pair|asset|coin|instrument)$/)
+export const isSeriesName = named(/^(?:symbol|ticker|pair|product id|asset|coin|instrument)$/)
 
 export const isEndTimeName = named(/close|\bend\b/)
+
+export const isStartTimeName = named(/open|\bstart\b/)
+
+export const isAdjustedCloseName = named(/^adj(?:usted)? close$/)
 
 export const isCloseName = named(/^(?:(?:price )?close|clos(?:e|ing) (?:price|last)|schluss(?:kurs)?|clôture|cierre|chiusura|fechamento)$/)
 

@@ -6,7 +6,7 @@ import { type CsvAnswers, type CsvQuestion, invalidCsv, nameColumn, OpenQuestion
 import { chooseClockColumn, chooseTimeColumn, chooseValueColumn, isCandleClose } from './choose-columns'
 import { decodeCsv } from './decode'
 import { checkRowCount, readRows } from './rows'
-import { candleDelayMs, toSeries } from './series'
+import { candleDelayMs, describeJumps, toSeries } from './series'
 import { findTable } from './table'
 import { readTimes } from './times'
 import { readValues } from './values'
@@ -79,6 +79,7 @@ function read(bytes: Uint8Array, { name, answers = {}, days, onProgress }: CsvOp
   const period = days === undefined ? undefined : lastDays(days, last.timeMs + delayMs)
   const points = period ? series.filter(({ timeMs }) => timeMs + delayMs > period.fromMs) : series
   const isCut = points.length < series.length
+  notes.push(...describeJumps(points))
   if (days !== undefined)
     notes.push(
       isCut

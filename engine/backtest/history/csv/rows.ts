@@ -25,6 +25,7 @@ export interface ChosenColumns {
 type OtherRow = Omit<DataRow, 'time'>
 
 const SUMMARY = /\b(?:(?:sub)?totals?|totale|sum|summe|gesamt\w*|ergebnis|average|mittelwert|moyenne|promedio)\b/i
+const QUOTE_CELLS = 'Put quotes around cells that contain the delimiter, such as "1,234.5", or give every column a header.'
 const MAX_FOOTER_ROWS = 20
 const PROGRESS_ROWS = 20_000
 /** The steps after parsing take about a fifth of the time. */
@@ -47,13 +48,17 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
   // A row with a value and no time is a footer only if no data follows it.
   const footer: OtherRow[] = []
   const series = table.columns.find(({ name, example }) => isSeriesName(name) && example !== '')
+  const meridiem = table.columns.find(({ example }) => /^[ap]\.?m\.?$/i.test(example))
+  // Spreadsheets pad the header with empty cells, so a number that its comma has split can fit into the table.
+  const unnamedNext = table.delimiter === ',' && chosen.value.name !== '' && table.columns[chosen.value.number]?.name === ''
   let number = 0
   function add(cells: readonly string[]) {
     const dateText = cellOf(cells, chosen.time)
     const valueText = cellOf(cells, chosen.value)
     if (dateText === '' && valueText === '') return
     const clockText = chosen.clock && clockTextOf(cellOf(cells, chosen.clock))
-    const timeText = clockText ? `${withoutMidnight(dateText)} ${clockText}`.trim() : dateText
+    const joined = clockText ? `${withoutMidnight(dateText)} ${clockText}`.trim() : dateText
+    const timeText = meridiem ? `${joined} ${cellOf(cells, meridiem)}`.trim() : joined
     const time = readTime(timeText)
     if (!time) {
       const row = { number, timeText, valueText }
@@ -70,8 +75,10 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
     if (cells.length > table.columns.length && cells.slice(table.columns.length).some((cell) => cell.trim() !== ''))
       throw invalidCsv(
         `Row ${number} has ${cells.length} cells, but the table has ${countOf(table.columns.length, 'column')}.`,
-        'Put quotes around cells that contain the delimiter, such as "1,234.5", or give every column a header.',
+        QUOTE_CELLS,
       )
+    if (unnamedNext && /^\d+(?:\.\d+)?$/.test(cells[chosen.value.number] ?? ''))
+      checkNotSplit(`${valueText},${cells[chosen.value.number]}`, number, chosen.value)
     if (series && ![series.example, ''].includes(cellOf(cells, series)))
       throw invalidCsv(
         `Row ${number}, ${nameColumn(series)}: the file has both ${quoteCell(series.example)} and ${quoteCell(cellOf(cells, series))}.`,
@@ -97,6 +104,11 @@ export function readRows(text: string, table: CsvTable, chosen: ChosenColumns, n
       `The history leaves out ${countOf(skipped.length + footer.length, 'row')} without a time, starting with row ${first.number} (${quoteCell(first.timeText || first.valueText)}).`,
     )
   return rows
+}
+
+function checkNotSplit(joined: string, row: number, column: CsvColumn): void {
+  if (readNumberCell(joined))
+    throw invalidCsv(`Row ${row}, ${nameColumn(column)}: ${quoteCell(joined)} may be one number or two cells.`, QUOTE_CELLS)
 }
 
 export const notATime = ({ number, timeText }: OtherRow, column: CsvColumn) =>

@@ -40,6 +40,22 @@ function duplicateQuestion(points: readonly Point[], first: Point, second: Point
   })
 }
 
+const JUMP_FACTOR = 10
+
+/** Returns a note if values jump, which is how a lost decimal mark, a shifted cell, a cut-off file or a zero for “no data” shows. */
+export function describeJumps(series: readonly Point[]): string[] {
+  const sizeAt = (at: number) => Math.abs(Number(series[at]?.value))
+  const isJump = (a: number, b: number) => a !== b && Math.max(a, b) >= JUMP_FACTOR * Math.min(a, b)
+  const jumps = series.filter((_, at) => at > 0 && isJump(sizeAt(at - 1), sizeAt(at)))
+  const [after] = jumps
+  const before = after && series[series.indexOf(after) - 1]
+  if (!before) return []
+  const cite = ({ row }: Point) => `${quoteCell(row.valueText)} in row ${row.number}`
+  return [
+    `The values have ${countOf(jumps.length, 'jump')} by a factor of ${JUMP_FACTOR} or more, such as from ${cite(before)} to ${cite(after)}. Check those rows.`,
+  ]
+}
+
 /**
  * Returns how long after its row’s time a close becomes known. Exports label a candle with its start, which is a multiple of its length.
  * Any other time may be the end, as with GOOGLEFINANCE’s 16:00.

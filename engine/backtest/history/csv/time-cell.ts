@@ -13,7 +13,7 @@ export interface TimeCell {
 }
 
 const MERIDIEM = String.raw`(?:[ -]?([ap])\.? ?m\.?)?`
-const ZONE = String.raw`(?: ?(z|utc|gmt)?(?:([+-])(\d\d?)(?::?([0-5]\d))?)?(?: utc)?(?: \(.*\))?)`
+const ZONE = String.raw`(?: ?(z|utc|gmt)?(?:([+-])(\d\d?)(?::?([0-5]\d))?)?(?: utc)?(?:(?<=z|utc|gmt|[+-][\d:]+) \(.*\))?)`
 const DATE_AND_CLOCK = new RegExp(
   String.raw`^(.+?)(?:,? |(?<=\d)t)(\d\d?)(?:[:.](\d\d)(?:[:.](\d\d)(?:[.,](\d+))?)?|(?=[ -]?[ap]))${MERIDIEM}${ZONE}$`,
   'i',
@@ -24,7 +24,17 @@ const EPOCH = inAnyOrder(0)
 /** Spreadsheets count days from 30 December 1899. Only the years 1980 to 2099 are accepted, so that few other numbers pass for dates. */
 const SERIAL = { epoch: 25_569, min: 29_221, max: 73_051 }
 
-const normalize = (text: string): string => text.replace(/\s{2,}|[^\S ]/g, ' ').replace('−', '-')
+/** Korean, Chinese and Japanese spreadsheets put AM or PM before the time, and French Canadian ones write 14 h 32. */
+const LOCAL_CLOCK = /(?:(오전|上午|午前)|오후|下午|午後) ?(\d[\d:]*)$|(\d) h (\d\d)$/
+
+function normalize(cell: string): string {
+  const text = cell.replace(/\s{2,}|[^\S ]/g, ' ').replace('−', '-')
+  const match = LOCAL_CLOCK.exec(text)
+  if (!match) return text
+  const [, morning, clock, hour, minute] = match
+  const before = text.slice(0, match.index)
+  return clock ? `${before.trim()} ${clock} ${morning ? 'AM' : 'PM'}`.trim() : `${before}${hour}:${minute}`
+}
 
 /** Whether a cell has only a time of day. */
 export const isClock = (text: string): boolean => text.length <= 64 && CLOCK.test(normalize(text))
@@ -65,8 +75,11 @@ function readClock([hourText, minute = '0', second = '0', fraction = '', meridie
   | undefined
 )[]) {
   const hour = Number(hourText)
-  const isValid = Number(minute) < 60 && Number(second) < 60 && hour <= (meridiem ? 12 : 24) && Number(hours ?? 0) <= 14
-  const hour24 = meridiem ? (hour % 12) + (meridiem.toLowerCase() === 'p' ? 12 : 0) : hour
+  const isAfternoon = meridiem?.toLowerCase() === 'p'
+  // Some converters write 13:22 PM.
+  const maxHour = meridiem ? (isAfternoon ? 23 : 12) : 24
+  const isValid = Number(minute) < 60 && Number(second) < 60 && hour <= maxHour && Number(hours ?? 0) <= 14
+  const hour24 = meridiem ? (hour % 12) + (isAfternoon ? 12 : 0) : hour
   const ms = ((hour24 * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.slice(0, 3).padEnd(3, '0'))
   const offsetMs = sign ? Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS : utc ? 0 : undefined
   return { clockMs: isValid && ms <= DAY_MS ? ms : Number.NaN, offsetMs }

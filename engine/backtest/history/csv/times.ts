@@ -1,5 +1,6 @@
 import { countOf, MINUTE_MS } from '../period'
 import { CSV_CHOICES, type CsvAnswers, invalidCsv, nameColumn, OpenQuestion, quoteCell } from './answers'
+import { checkNotRanges, checkNotSwapped } from './check-times'
 import type { DateOrder } from './date-text'
 import { type DataRow, notATime } from './rows'
 import type { CsvColumn } from './table'
@@ -14,6 +15,8 @@ export interface TimedRow {
 
 const ORDER_NAMES = { dmy: 'day first', mdy: 'month first', ymd: 'year first' }
 
+const ZONE_IN_HEADER = /(?:UTC|GMT)[+−-]\d\d?(?::?\d\d)?/i
+
 const wallMsOf = ({ time }: DataRow, order: DateOrder): number => time.date[order] + time.clockMs
 
 /** Resolves the rows’ times. The result has the file’s order, or its reverse if the newest row is first. @throws {OpenQuestion | Fault} */
@@ -21,6 +24,8 @@ export function readTimes(rows: readonly DataRow[], column: CsvColumn, answers: 
   checkOneKind(rows, column)
   checkNotRounded(rows, column)
   const order = chooseOrder(rows, column, answers.dateOrder)
+  checkNotSwapped(rows, column, order)
+  checkNotRanges(rows, column)
   const timed = rows.map((row) => {
     const wallMs = wallMsOf(row, order)
     return { row, wallMs, timeMs: wallMs - (row.time.offsetMs ?? 0) }
@@ -29,8 +34,9 @@ export function readTimes(rows: readonly DataRow[], column: CsvColumn, answers: 
   if (direction < 0) timed.reverse()
   if (rows[0]?.time.kind === 'serial') notes.push('The times are read as a spreadsheet’s serial dates, in the 1900 date system.')
   const local = timed.filter(({ row }) => row.time.offsetMs === undefined)
-  if (answers.zone !== undefined) applyZone(local, column, answers.zone, notes)
-  if (local.length > 0) notes.push(`Times without a time zone are read as ${answers.zone ?? 'UTC'}.`)
+  const zone = answers.zone ?? ZONE_IN_HEADER.exec(column.name)?.[0]
+  if (zone !== undefined) applyZone(local, column, zone, notes)
+  if (local.length > 0) notes.push(`Times without a time zone are read as ${zone ?? 'UTC'}.`)
   else if (answers.zone !== undefined) notes.push(`The times have their own time zone, so ${answers.zone} is not used.`)
   return timed
 }
