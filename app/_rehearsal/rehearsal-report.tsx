@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react'
 import { Button } from '@/app/_ui/button'
 import { TextLink } from '@/app/_ui/text-link'
-import { countRuns, groupUntoldRuns, type Rehearsal } from '@/engine/core'
+import { countRuns, groupCannotTell, type Rehearsal } from '@/engine/core'
 import { RunComparison } from './run-comparison'
 import { rehearsalTexts as texts } from './texts'
 
@@ -13,7 +13,7 @@ const MAX_LINKS = 8
 export function RehearsalReport({ rehearsal: { runs, notes } }: { rehearsal: Rehearsal }) {
   const [showsAll, setShowsAll] = useState(false)
   const different = runs.filter((run) => run.verdict === 'different')
-  const untold = groupUntoldRuns(runs)
+  const undecided = groupCannotTell(runs)
   return (
     <div className="mt-2 flex flex-col gap-4 pb-2 [overflow-wrap:anywhere]">
       <p className="text-ink-3">{texts.method}</p>
@@ -33,9 +33,9 @@ export function RehearsalReport({ rehearsal: { runs, notes } }: { rehearsal: Reh
           )}
         </Group>
       )}
-      {untold.length > 0 && (
+      {undecided.length > 0 && (
         <Group title={texts.cannotTell}>
-          {untold.map((group) => (
+          {undecided.map((group) => (
             <li key={group.reason} className="py-2">
               <p>{group.reason}</p>
               <p className="mt-1 flex flex-wrap gap-x-2 text-ink-3">

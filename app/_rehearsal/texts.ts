@@ -3,7 +3,7 @@ export const rehearsalTexts = {
   title: 'Rehearsal',
   incomplete: 'Complete the settings below to rehearse the upgrade.',
   running: 'Replaying the last runs with this version…',
-  failed: 'The rehearsal was not made.',
+  failed: 'The rehearsal failed.',
   retry: 'Try again',
   compare: 'Compare',
   details: 'Details',

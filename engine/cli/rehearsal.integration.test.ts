@@ -128,6 +128,6 @@ test.each([
 ])('a dry run still succeeds if the installation %s', async (_, respond, message) => {
   intercept = async (name, reply) => (name === 'rehearseUpgrade' ? respond() : reply())
   const { code, text } = await deploy(stricter, '--dry-run')
-  expect([code, text]).toEqual([0, expect.stringMatching(/The rehearsal was not made[\s\S]*Dry run: nothing was signed/)])
+  expect([code, text]).toEqual([0, expect.stringMatching(/The rehearsal failed[\s\S]*Dry run: nothing was signed/)])
   expect((await deploy(stricter, '--dry-run', '--json')).rehearsal).toMatchObject({ ok: false, message: expect.stringContaining(message) })
 })

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { hashOf } from '../observe/witness'
 import {
   addressOf,
+  atVersion,
   configure,
   feedGraph,
   graphOf,
@@ -89,6 +90,17 @@ test.each<[string, Partial<RecordedRun>, string]>([
   expect(await verdictOn({ ...plain, ...change }, feedGraph)).toMatchObject(because(cause))
 })
 
+test('a refused run whose state is no longer stored', async () => {
+  const broken = configure(guardedGraph, 'pick', { path: '$.last' })
+  const refused = await record(broken, { ...priced(102), state: { guard: { amount: '100', timeMs: 0 } } })
+  expect(await verdictOn({ ...refused, state: { version: 0, values: {} } }, guardedGraph)).toMatchObject(because('not_reproduced'))
+})
+
+test('HTTP fetch 3 needs the paging headers of a list, which version 2 did not record', async () => {
+  const listed = await record(atVersion(feedGraph, 'fetch', 2), { respond: () => ({ price: 100, data: [{ id: 1 }] }) })
+  expect(await verdictOn(listed, feedGraph)).toMatchObject(because('not_recorded'))
+})
+
 test('a trigger of another kind', async () => {
   const scheduled = graphOf({ ...SOURCE, start: ['cron'], write: ['feed-write'] }, `${SOURCE_WIRES} agree.value>write.value`)
   expect(await verdictOn(plain, scheduled)).toMatchObject(because('trigger_changed'))
@@ -97,6 +109,8 @@ test('a trigger of another kind', async () => {
 test.each([
   ['chain-event', { contract: addressOf('token') }],
   ['chain-threshold', { line: '11' }],
+  ['chain-threshold', { account: addressOf('other'), line: '5' }],
+  ['price-move', { percent: '50' }],
   ['webhook', { publicKey: 'd75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a' }],
 ])('a %s trigger that would have received something else', async (brick, config) => {
   const graph = readGraph(`bricks/${brick}/example.json`)
@@ -104,12 +118,13 @@ test.each([
 })
 
 test('a new or renamed stateful brick has no recorded state, unless the run never reaches it', async () => {
-  expect(await verdictOn(plain, guardedGraph)).toMatchObject(because('state_unknown'))
-  expect(await verdictOn(await record(guardedGraph, priced(102)), rename(guardedGraph, 'guard'))).toMatchObject(because('state_unknown'))
+  const rising = configure(guardedGraph, 'guard', { direction: 'up' })
+  expect(await verdictOn(await record(rising, priced(102)), rename(rising, 'guard'))).toMatchObject(because('state_unknown'))
   expect(await verdictOn(await record(feedGraph, priced('none')), guardedGraph)).toMatchObject({ verdict: 'same' })
 })
 
-test('Deviation has no last value of a changed feed', async () => {
+test('Deviation has no last value of a feed that was changed or not read', async () => {
+  expect(await verdictOn(plain, guardedGraph)).toMatchObject(because('feed_unknown'))
   const next = configure(guardedGraph, 'write', { decimals: 6 })
   expect(await verdictOn(await record(guardedGraph, priced(100.5)), next)).toMatchObject(because('feed_unknown'))
 })

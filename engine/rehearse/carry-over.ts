@@ -1,6 +1,7 @@
+import type { Agreement } from '../agree/agreement'
 import type { TailResult } from '../attest/evaluate-tail'
-import { settledKeys } from '../attest/settled-feeds'
-import type { Bundle } from '../bundle/bundle'
+import { settledFor, settledKeys } from '../attest/settled-feeds'
+import type { Bundle, BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick } from '../compile/resolve'
 import { ofNode } from '../graph/of-node'
 import type { ObservationBody } from '../observe/observation'
@@ -36,19 +37,40 @@ export const statefulSteps = ({ content }: Bundle, catalogue: Catalogue) =>
   content.plan.steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.stateful)
 
 /**
- * Checks that every step that ran had its real state and feed values. State is stored by step id, so a new or renamed step has none, and
+ * Returns the steps whose result depends on their state. A gate that has a quiet range around its feeds’ values decides by those values
+ * alone, as Deviation does in front of a feed.
+ */
+export function stepsUsingState(bundle: Bundle, targets: Targets, { settled }: Agreement, catalogue: Catalogue): BundleStep[] {
+  const feedsOf = settledFor(bundle.content, targets, settled)
+  return statefulSteps(bundle, catalogue).filter(({ id, brick, version, config }) => {
+    const feeds = ofNode(feedsOf, id)
+    return !(feeds && findBrick(catalogue, brick, version)?.gate?.quietRange(config, feeds))
+  })
+}
+
+/**
+ * Checks that every step that ran had its real feed values and state. State is stored by step id, so a new or renamed step has none, and
  * running it from an empty state in every run would give a wrong result. @throws {CannotTell}
  */
-export function checkCarried(run: RecordedRun, bundle: Bundle, targets: Targets, { traces }: TailResult, catalogue: Catalogue): void {
+export function checkCarried(
+  run: RecordedRun,
+  { bundle, targets }: { bundle: Bundle; targets: Targets },
+  agreement: Agreement,
+  { traces }: TailResult,
+  catalogue: Catalogue,
+): void {
   const hasRun = (id: string) => (ofNode(traces, id)?.state ?? 'skipped') !== 'skipped'
-  for (const { id, brick } of statefulSteps(bundle, catalogue))
+  const feeds = matchFeeds(run, bundle, targets)
+  for (const { id, guards = [] } of bundle.content.plan.steps)
+    if (hasRun(id) && settledKeys(guards, targets).some((key) => !feeds.has(key)))
+      throw new CannotTell(
+        'feed_unknown',
+        `Brick ${id} compares with the last value of a feed that the run did not read. A backtest shows how often it would write.`,
+      )
+  for (const { id, brick } of stepsUsingState(bundle, targets, agreement, catalogue))
     if (hasRun(id) && !run.bundle.content.plan.steps.some((old) => old.id === id && old.brick === brick))
       throw new CannotTell(
         'state_unknown',
         `Brick ${id} is new or renamed, so no state was recorded for it. It starts empty after the upgrade.`,
       )
-  const feeds = matchFeeds(run, bundle, targets)
-  for (const { id, guards = [] } of bundle.content.plan.steps)
-    if (hasRun(id) && settledKeys(guards, targets).some((key) => !feeds.has(key)))
-      throw new CannotTell('feed_unknown', `Brick ${id} compares with the last value of a feed that the run did not read.`)
 }

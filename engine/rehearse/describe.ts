@@ -32,7 +32,7 @@ export function summarizeRehearsal({ counts: { total, same, different, cannotTel
 }
 
 /** Groups the runs that cannot be compared by their reason, the most frequent first. */
-export function groupUntoldRuns(runs: readonly RehearsedRun[]): { reason: string; runs: RehearsedRun[] }[] {
+export function groupCannotTell(runs: readonly RehearsedRun[]): { reason: string; runs: RehearsedRun[] }[] {
   const groups = new Map<string, RehearsedRun[]>()
   for (const run of runs) if (run.verdict === 'cannot_tell') groups.set(run.reason, [...(groups.get(run.reason) ?? []), run])
   return [...groups].map(([reason, grouped]) => ({ reason, runs: grouped })).sort((a, b) => b.runs.length - a.runs.length)

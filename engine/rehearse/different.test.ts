@@ -5,6 +5,7 @@ import {
   feedGraph,
   graphOf,
   guardedGraph,
+  hookedGraph,
   priced,
   readGraph,
   record,
@@ -109,6 +110,22 @@ test('an event that the new filter rejects starts no run', async () => {
   expect(rehearsal).toMatchObject({ runs: [{ reason: 'Write → No run' }], notes: [{ topic: 'trigger' }] })
 })
 
+test.each([
+  ['a value within the new threshold', readGraph('bricks/chain-threshold/example.json'), { line: '5' }],
+  ['a message that lacks a new field', hookedGraph, { fields: { price: 'decimal', size: 'decimal' } }],
+])('%s starts no run', async (_, graph, config) => {
+  expect(await verdictOn(await record(graph), configure(graph, 'trigger', config))).toMatchObject({ reason: 'Write → No run' })
+})
+
+test('an added Bound fails exactly the runs outside its range', async () => {
+  const next = graphOf(
+    { ...SOURCE, bound: ['bound', { max: '150' }], write: ['feed-write'] },
+    `${SOURCE_WIRES} agree.value>bound.value bound.value>write.value`,
+  )
+  const { runs } = await rehearseOver([await record(feedGraph, priced(100)), await record(feedGraph, priced(200))], next)
+  expect(runs).toMatchObject([{ verdict: 'same' }, { reason: 'Write → Fail' }])
+})
+
 test('notes name changed terms, another stored state and failed deliveries', async () => {
   const counting = graphOf(
     {
@@ -126,10 +143,10 @@ test('notes name changed terms, another stored state and failed deliveries', asy
   expect([counts.same, notes.map(({ topic }) => topic)]).toEqual([1, ['committee', 'validity', 'state', 'state', 'delivery']])
 })
 
-test('another schedule is a note', async () => {
-  const every = (expression: string) =>
-    graphOf({ ...SOURCE, start: ['cron', { expression }], write: ['feed-write'] }, `${SOURCE_WIRES} agree.value>write.value`)
-  const rehearsal = await rehearseOver([await record(every('* * * * *'), priced(100))], every('0 * * * *'))
+test.each(['cron', 'interval'])('another schedule by %s is a note', async (brick) => {
+  const startedBy = (start: (typeof SOURCE)[string]) =>
+    graphOf({ ...SOURCE, start, write: ['feed-write'] }, `${SOURCE_WIRES} agree.value>write.value`)
+  const rehearsal = await rehearseOver([await record(startedBy(['cron', { expression: '7 * * * *' }]), priced(100))], startedBy([brick]))
   expect(rehearsal).toMatchObject({ counts: { same: 1 }, notes: [{ topic: 'trigger' }] })
 })
 

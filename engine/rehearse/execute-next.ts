@@ -69,7 +69,7 @@ export async function executeNext(run: RecordedRun, before: Reproduction, next: 
     trigger: run.input,
     state: run.state,
   })
-  checkCarried(run, bundle, targets, tail, catalogue)
+  checkCarried(run, next, agreement, tail, catalogue)
   return { bundle, heads, agreement, tail, reason: tail.reason }
 }
 

@@ -1,10 +1,10 @@
 import type { Catalogue } from '../compile/resolve'
 import { operatorsOf } from '../deploy/terms'
 import { ofNode } from '../graph/of-node'
-import { statefulSteps } from './carry-over'
+import { statefulSteps, stepsUsingState } from './carry-over'
 import { hasSameTrigger } from './check-trigger'
 import { countRuns } from './describe'
-import type { RecordedRun, Version } from './recorded-run'
+import type { RecordedRun, Targets, Version } from './recorded-run'
 import { type Execution, isEqual } from './reproduce'
 import type { Note } from './result'
 
@@ -12,14 +12,27 @@ import type { Note } from './result'
 export type Caveat = Extract<Note['topic'], 'state' | 'gas' | 'delivery' | 'failure'>
 
 /** Lists the caveats of a run that both versions end the same. */
-export function caveatsOf(run: RecordedRun, { tail: old }: Execution, { tail: next, bundle }: Execution, catalogue: Catalogue): Caveat[] {
-  if (!old || !next || old.kind === 'fail') return ['failure']
-  const hasOtherState = statefulSteps(bundle, catalogue).some(({ id }) => !isEqual(ofNode(old.state, id), ofNode(next.state, id)))
+export function caveatsOf(
+  run: RecordedRun,
+  { tail: old }: Execution,
+  { tail: next, bundle, agreement }: Execution,
+  targets: Targets,
+  catalogue: Catalogue,
+): Caveat[] {
+  if (!old || !next || !agreement || old.kind === 'fail') return ['failure']
+  const hasOtherState = stepsUsingState(bundle, targets, agreement, catalogue).some(
+    ({ id }) => !isEqual(ofNode(old.state, id), ofNode(next.state, id)),
+  )
   const hasLessGas = next.reports.some(({ chain, receiver, report }) =>
     old.reports.every((one) => one.chain !== chain || one.receiver !== receiver || one.report.deliveryGas > report.deliveryGas),
   )
   const isUndelivered = old.code === undefined && run.end !== 'settled' && run.end !== 'skipped'
-  return [...when(hasOtherState, 'state' as const), ...when(hasLessGas, 'gas' as const), ...when(isUndelivered, 'delivery' as const)]
+  return [
+    ...when(hasOtherState, 'state' as const),
+    ...when(hasLessGas, 'gas' as const),
+    ...when(isUndelivered, 'delivery' as const),
+    ...when(old.code !== undefined, 'failure' as const),
+  ]
 }
 
 const when = <T>(condition: boolean, value: T): T[] => (condition ? [value] : [])
@@ -42,7 +55,7 @@ export function listNotes(running: Version, next: Version, caveats: readonly Cav
   return [
     ...when<Note>(!hasSameTrigger(running.bundle, next.bundle), {
       topic: 'trigger',
-      message: 'The trigger or its schedule changes. Only past runs are replayed, not those that the new trigger would have started.',
+      message: 'The trigger or its schedule changes. It may start other runs than the past ones, which are the only ones replayed.',
     }),
     ...when<Note>(!isEqual(committeeOf(running), committeeOf(next)), {
       topic: 'committee',
@@ -56,10 +69,10 @@ export function listNotes(running: Version, next: Version, caveats: readonly Cav
       topic: 'state',
       message: 'The upgrade resets the state. Each run is replayed from the state that it had.',
     }),
-    // Occasional failures are normal, but “the same” must not look like a success if no run has one.
+    // Occasional failures are normal, but “the same” must not look like a success if no run succeeds.
     ...when<Note>(caveats.filter((caveat) => caveat === 'failure').length === total, {
       topic: 'failure',
-      message: 'Every run fails or is refused in both versions, so the upgrade would not have repaired any of them.',
+      message: 'Every run has a failure or is refused in both versions, so the upgrade would not have repaired any of them.',
     }),
     ...CAVEATS.flatMap(([topic, describe]) => {
       const count = caveats.filter((caveat) => caveat === topic).length

@@ -51,6 +51,11 @@ export const configure = (graph: Graph, id: string, config: Config): Graph => ({
   nodes: graph.nodes.map((node) => (node.id === id ? { ...node, config: { ...node.config, ...config } } : node)),
 })
 
+export const atVersion = (graph: Graph, id: string, version: number): Graph => ({
+  ...graph,
+  nodes: graph.nodes.map((node) => (node.id === id ? { ...node, version } : node)),
+})
+
 export function rename(graph: Graph, ...ids: string[]): Graph {
   const renamed = (id: string) => (ids.includes(id) ? `${id}2` : id)
   return {
@@ -176,6 +181,10 @@ export const feedGraph = graphOf({ ...SOURCE, write: ['feed-write'] }, `${SOURCE
 export const guardedGraph = graphOf(
   { ...SOURCE, guard: ['deviation', { percent: '1' }], write: ['feed-write'] },
   `${SOURCE_WIRES} agree.value>guard.value guard.value>write.value guard.pass>write.run`,
+)
+export const hookedGraph = graphOf(
+  { trigger: ['webhook', { trustGateway: true, payload: 'fields', fields: { price: 'decimal' } }], write: ['feed-write'] },
+  'trigger.price>write.value',
 )
 
 /** Every member receives this price, and a bid of 99. The feed holds 100. */

@@ -82,12 +82,13 @@ async function compareRun(
   const before = await reproduceOrExplain(run, catalogue)
   const old = await endingOf(run, before, catalogue)
   const matches = matchSteps(run.bundle, bundle)
-  const after = ignored === undefined ? await executeNext(run, before, { bundle, targets: targetsFor(run), matches }, catalogue) : undefined
+  const targets = targetsFor(run)
+  const after = ignored === undefined ? await executeNext(run, before, { bundle, targets, matches }, catalogue) : undefined
   const notStarted: Ending = { outcome: 'not_started', hasFailure: false, reason: ignored ?? '', actions: [] }
   const difference = compareEndings(old, after ? await endingOf(run, after, catalogue) : notStarted)
   if (!difference) {
     const reason = `${describeOutcome(old)} in both versions`
-    return { run: { ...finished, verdict: 'same', reason }, caveats: after ? caveatsOf(run, before, after, catalogue) : [] }
+    return { run: { ...finished, verdict: 'same', reason }, caveats: after ? caveatsOf(run, before, after, targets, catalogue) : [] }
   }
   const step = after ? firstDifference({ before, after }, difference, matches, catalogue) : null
   return { run: { ...finished, verdict: 'different', ...difference, firstDifference: step }, caveats: [] }

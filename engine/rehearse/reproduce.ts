@@ -63,6 +63,9 @@ export async function reproduce(run: RecordedRun, catalogue: Catalogue): Promise
   const members: ReplayedMember[] = []
   for (const observation of run.observations)
     if (!counted || counted.has(observation.body.worker)) members.push(await replayMember(run, observation, catalogue))
+  // With another state, every version would be refused, and a run that really was refused would look the same.
+  if (members.length > 0 && members.every(({ observation, replayed }) => observation.body.stateHash !== replayed.body.stateHash))
+    throw notReproduced('the stored state is not the one that the run started from.')
   const observations = members.map(({ observation }) => observation)
   const result = agreeAs(run, observations, bundle, catalogue)
   const heads = members.map(({ replayed }) => replayed.traces)

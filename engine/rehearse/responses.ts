@@ -39,7 +39,7 @@ export function serveAgain(served: readonly Served[], startMs: number): OfflineH
   async function request(one: HttpRequest): Promise<HttpReply> {
     const found = waiting.get(keyOf(one))?.shift()
     const result = await found?.result
-    if (!found || !result || dependsOnLimits(one, found.request, result, startMs)) {
+    if (!found || !result || dependsOnLimits(one, found.request, result, startMs) || lacksHeaders(one, found.request, result)) {
       misses.push(one)
       throw new Fault('not_recorded', `${one.method} ${one.url} was not recorded.`, { remedy: 'Use a dry run to try the new request.' })
     }
@@ -49,8 +49,13 @@ export function serveAgain(served: readonly Served[], startMs: number): OfflineH
   return { http: { request }, misses }
 }
 
-/** Everything that a request sends or that shapes its response, apart from its limits and its backoff. */
-const keyOf = ({ timeoutMs: _timeout, maxBytes: _size, delayMs: _delay, ...request }: HttpRequest): string => canonicalJson(request)
+/** Everything that a request sends or that shapes its response, apart from its limits, its backoff and the headers to record. */
+const keyOf = ({ timeoutMs: _timeout, maxBytes: _size, delayMs: _delay, keepPagingHeaders: _headers, ...request }: HttpRequest): string =>
+  canonicalJson(request)
+
+/** Whether the new version needs paging headers that the old one did not record. They only matter for a response that has a JSON list. */
+const lacksHeaders = (next: HttpRequest, old: HttpRequest, result: HttpReply | Fault): boolean =>
+  next.keepPagingHeaders === true && !old.keepPagingHeaders && !(result instanceof Fault) && result.body.includes('[')
 
 /** Whether another timeout or size limit could have changed the recorded result. */
 function dependsOnLimits(next: HttpRequest, old: HttpRequest, result: HttpReply | Fault, startMs: number): boolean {

@@ -2,11 +2,13 @@ import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { bricks } from '../../bricks'
 import {
+  atVersion,
   bundleOf,
   configure,
   feedGraph,
   graphOf,
   guardedGraph,
+  hookedGraph,
   priced,
   readGraph,
   record,
@@ -31,10 +33,21 @@ test.each([...new Set(files)])('%s ends the same as itself', async (file) => {
   expect([runs, notes.filter(({ topic }) => topic !== 'failure')]).toMatchObject([[{ verdict: 'same' }], []])
 })
 
-test('a note says so if every run fails in both versions', async () => {
+test('there is a note if every run fails in both versions', async () => {
   const [refused, written] = [await record(feedGraph, priced('none')), await record(feedGraph, priced(100))]
   expect((await rehearseOver([refused, refused], feedGraph)).notes).toMatchObject([{ topic: 'failure' }])
   expect((await rehearseOver([refused, written], feedGraph)).notes).toEqual([])
+})
+
+test('a run in which one of two writes fails also counts for that note', async () => {
+  const graph = graphOf(
+    { ...SOURCE, write: ['feed-write'], bound: ['bound', { max: '50' }], other: ['feed-write'] },
+    `${SOURCE_WIRES} agree.value>write.value agree.value>bound.value bound.value>other.value`,
+  )
+  expect(await rehearseOver([await record(graph, priced(100))], graph)).toMatchObject({
+    runs: [{ reason: 'Write with a failure in both versions' }],
+    notes: [{ topic: 'failure' }],
+  })
 })
 
 const keyed = configure(feedGraph, 'fetch', { auth: 'basic', authName: 'me', authValue: '{secret:KEY}' })
@@ -72,6 +85,19 @@ test('a payload that contains the bundle’s digest, and a message’s idempoten
 test('another reason for a skip makes no difference', async () => {
   const next = configure(guardedGraph, 'guard', { percent: '3' })
   expect(await verdictOn(await record(guardedGraph, priced(100.5)), next)).toMatchObject({ verdict: 'same' })
+})
+
+test.each([102, 100.5])('a renamed Deviation decides by the recorded feed at %d, and needs no state', async (price) => {
+  const rehearsal = await rehearseOver([await record(guardedGraph, priced(price))], rename(guardedGraph, 'guard'))
+  expect(rehearsal).toMatchObject({ counts: { same: 1 }, notes: [] })
+})
+
+test.each([
+  ['HTTP fetch', feedGraph, 'fetch', 2],
+  ['State threshold', readGraph('bricks/chain-threshold/example.json'), 'trigger', 1],
+  ['Webhook', hookedGraph, 'trigger', 1],
+])('a newer version of %s runs on the old recording', async (_, graph, id, version) => {
+  expect(await verdictOn(await record(atVersion(graph, id, version), priced(100)), graph)).toMatchObject({ verdict: 'same' })
 })
 
 test('a longer timeout reuses the recorded response', async () => {

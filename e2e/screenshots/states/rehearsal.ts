@@ -76,7 +76,7 @@ export const rehearsalStates: readonly State[] = [
     only: 'wide',
     steps: async (stage) => {
       await stage.page.route(API, (route) => route.abort())
-      await openLine(stage, /The rehearsal was not made/)
+      await openLine(stage, /The rehearsal failed/)
     },
   },
 ]

@@ -1,11 +1,11 @@
 import type { Graph } from '../../graph/graph'
-import { countRuns, describeOutcome, groupUntoldRuns, summarizeRehearsal } from '../../rehearse/describe'
+import { countRuns, describeOutcome, groupCannotTell, summarizeRehearsal } from '../../rehearse/describe'
 import { type DifferentRun, type Rehearsal, type RunEnding, rehearsalSchema } from '../../rehearse/result'
 import { ApiError, type Client } from '../../sdk/client'
 import { oneLine } from '../safe-console'
 import type { Plan } from './plan-deployment'
 
-/** The rehearsal of an upgrade, or why it was not made. */
+/** The rehearsal of an upgrade, or why it failed. */
 export type PlanRehearsal = ({ ok: true } & Rehearsal) | { ok: false; code: string; message: string; remedy: string }
 
 /** A little more than a job’s time limit, so that the installation’s own error arrives first. */
@@ -35,7 +35,7 @@ export async function rehearsePlan(client: Client, graph: Graph, { act }: Plan):
 export function printRehearsal(rehearsal: PlanRehearsal, url: string): void {
   const lines = rehearsal.ok
     ? linesOf(rehearsal, url)
-    : [`The rehearsal was not made (${rehearsal.code}): ${rehearsal.message} ${rehearsal.remedy}`]
+    : [`The rehearsal failed (${rehearsal.code}): ${rehearsal.message} ${rehearsal.remedy}`]
   console.log([...lines.map(oneLine), ''].join('\n'))
 }
 
@@ -46,7 +46,7 @@ function linesOf(rehearsal: Rehearsal, url: string): string[] {
     `Rehearsal: ${summarizeRehearsal(rehearsal)}`,
     ...different.slice(0, MAX_DETAILED_RUNS).flatMap((run) => runLines(run, url)),
     ...(others.length > 0 ? [`  Also different: ${numbersOf(others)}. --json prints their details.`] : []),
-    ...groupUntoldRuns(rehearsal.runs).map(
+    ...groupCannotTell(rehearsal.runs).map(
       ({ reason, runs }) => `  Cannot tell for ${countRuns(runs.length)} (${numbersOf(runs)}): ${reason}`,
     ),
     ...rehearsal.notes.map(({ message }) => `  Caveat: ${message}`),
