@@ -23,6 +23,7 @@ export { type CsvLayout, type CsvOutcome, readCsvHistory } from './backtest/hist
 export { demoHistory } from './backtest/history/demo'
 export { type LoadedHistory, MAX_HISTORY_ROWS } from './backtest/history/history'
 export type { Pair } from './backtest/history/period'
+export { countOf } from './backtest/history/period'
 export { MAX_AGREED_VALUES_PER_PAGE, runsHistory } from './backtest/history/runs-history'
 export type { BacktestEvent, BacktestPoint, BacktestResult, Series } from './backtest/result'
 export { backtestSubjectOf, type HistoryNeed, historyNeedOf } from './backtest/subject'

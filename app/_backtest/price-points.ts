@@ -19,7 +19,7 @@ export interface PricedPoint extends BacktestPoint {
 }
 
 export function pricePoints(result: BacktestResult, prices: readonly ChainPrice[]): { unit: CostUnit; points: PricedPoint[] } {
-  const costed = result.points.map((point) => ({ ...point, costs: monthlyCosts(result, point, prices) }))
+  const costed = result.points.map((point) => ({ ...point, costs: monthlyCosts(point, prices) }))
   const hasUsd = costed.every(({ costs }) => totalUsd(costs) !== null)
   const unit = hasUsd ? 'usd' : prices.length > 0 && prices.every(({ write }) => write.gas > 0) ? 'gas' : 'writes'
   return { unit, points: costed.map((point) => ({ ...point, cost: point.costs.reduce((sum, one) => sum + (one[unit] ?? 0), 0) })) }

@@ -1,18 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { pack, TEMPLATE_SLUGS, templateFile } from '../graph/custom/custom.fixture'
-import type { Graph } from '../graph/graph'
-import { backtest } from './backtest'
-import type { Grid } from './grid'
 import { demoHistory } from './history/demo'
-import { type LoadedHistory, MAX_HISTORY_ROWS } from './history/history'
-import { catalogue, feedWorkflow, GATED, historyOf, MINUTE_MS, type Node, START_MS, workflow } from './workflows.fixture'
-
-async function run(graph: Graph, history: LoadedHistory, grid?: Grid) {
-  const result = await backtest({ graph, catalogue, history, grid })
-  const minutes = result.events.map(({ timeMs }) => (timeMs - START_MS) / MINUTE_MS)
-  return { ...result, own: result.points.find(({ isCurrent }) => isCurrent), minutes, said: result.notes.join('\n') }
-}
-const repeat = <T>(value: T, count: number): T[] => Array(count).fill(value)
+import { MAX_HISTORY_ROWS } from './history/history'
+import { feedWorkflow, GATED, historyOf, MINUTE_MS, type Node, repeat, run, START_MS, workflow } from './workflows.fixture'
 
 describe('a feed', () => {
   test('is written at first, on a move of exactly the threshold, and at the heartbeat', async () => {
@@ -68,8 +58,8 @@ describe('the grid', () => {
   const day = demoHistory({ days: 1, nowMs: START_MS })
 
   test('has 50 settings around the workflow’s own, with fewer writes for a wider threshold', async () => {
-    const { points, monthFactor, gate } = await run(feedWorkflow({ percent: '0.42' }), day)
-    expect([points.length, monthFactor, gate]).toEqual([50, 30, { node: 'gate', percentPath: 'percent', heartbeatPath: 'heartbeatMs' }])
+    const { points, gate } = await run(feedWorkflow({ percent: '0.42' }), day)
+    expect([points.length, gate]).toEqual([50, { node: 'gate', percentPath: 'percent', heartbeatPath: 'heartbeatMs' }])
     expect(points.filter(({ isCurrent }) => isCurrent).map(({ setting }) => setting)).toEqual([{ percent: '0.42', heartbeatMs: 3_600_000 }])
     const counts = points.filter(({ setting }) => setting?.heartbeatMs === 3_600_000).map(({ count }) => count)
     expect([counts[0], counts.at(-1)]).toEqual([662, 24])
@@ -85,36 +75,6 @@ describe('the grid', () => {
     [{ percents: Array.from({ length: 41 }, (_, at) => String(at)) }, 'backtest_too_large'],
   ])('%#: is refused', async (grid, code) => {
     await expect(run(feedWorkflow(), day, grid)).rejects.toMatchObject({ code })
-  })
-})
-
-describe('a gap in the history', () => {
-  test('has no runs, and counts neither as silence nor as a distance from the market', async () => {
-    const values = [...repeat(100, 10), ...repeat(null, 120), ...repeat(150, 10)]
-    const { history, minutes, own, said, market, monthFactor } = await run(feedWorkflow(), historyOf(values))
-    expect(history.gaps).toEqual([{ fromMs: START_MS + 10 * MINUTE_MS, toMs: START_MS + 130 * MINUTE_MS }])
-    expect(minutes).toEqual([0, 130])
-    expect(own).toMatchObject({ longestSilenceMs: 10 * MINUTE_MS, accuracy: { worstGapPercent: 0 } })
-    expect(market.values).toEqual(values)
-    expect(monthFactor).toBeCloseTo((30 * 1440) / 20)
-    expect(said).toContain('The history has 1 gap, 2\u00a0h in all. 120 runs due then could not be replayed.')
-  })
-
-  test('of a single row is found, also if many rows are missing', async () => {
-    const { history } = await run(feedWorkflow(), historyOf([1, 1, null, 1, null, 1, 1, null, 1, 1]))
-    expect([history.stepMs, history.gapCount]).toEqual([MINUTE_MS, 3])
-  })
-
-  test('at the start or end of the requested period is found', async () => {
-    const period = { fromMs: START_MS - 60 * MINUTE_MS, toMs: START_MS + 60 * MINUTE_MS }
-    const { history } = await run(feedWorkflow(), { ...historyOf([1, 1, 1]), period })
-    expect(history).toMatchObject({ ...period, gapCount: 2, gapsMs: 117 * MINUTE_MS })
-  })
-
-  test('is not the time between rows that are coarser than the schedule, which gets a note', async () => {
-    const { history, runs, said } = await run(feedWorkflow(), historyOf([1, 2, 3], 60 * MINUTE_MS))
-    expect([history.gapCount, runs]).toEqual([0, 180])
-    expect(said).toContain('a value every 1\u00a0h, and the trigger checks every 1\u00a0min')
   })
 })
 

@@ -1,12 +1,14 @@
 import type { Catalogue } from '../compile/resolve'
+import { ancestorsOf } from '../dry-run/dry-stage'
 import type { Graph } from '../graph/graph'
 import { chartOf, overviewOf } from './chart'
-import { coverageOf, DAY_MS, type Span } from './coverage'
+import { coverageOf, type Span } from './coverage'
 import { configOf, type Grid, isSameSetting, settingOf, settingsOf } from './grid'
 import type { LoadedHistory } from './history/history'
 import type { Ledger } from './ledger'
-import { accuracyOf, heldValues, longestSilence, marketOf } from './measure'
+import { accuracyOf, heldValues, marketOf } from './measure'
 import { notesOf } from './notes'
+import { paceOf } from './pace'
 import { replayEveryRun } from './replay'
 import { type BacktestEvent, type BacktestPoint, type BacktestResult, MAX_LISTED_EVENTS, MAX_LISTED_GAPS } from './result'
 import { createRunTail } from './run-tail'
@@ -24,8 +26,6 @@ export interface BacktestInput {
   onProgress?: ((share: number) => void) | undefined
 }
 
-const MONTH_MS = 30 * DAY_MS
-
 /**
  * Replays a history through the bricks after agreement, once for each combination of deviation threshold and heartbeat.
  * @throws {Fault} `does_not_compile`, `backtest_unsupported`, `backtest_no_data`, `backtest_too_large`, `bad_config`.
@@ -41,8 +41,9 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
   const coverage = coverageOf(history)
   const periodMs = coverage.toMs - coverage.fromMs
   const past = pastRuns(subject, history, coverage)
+  const timeline = { period: coverage, unknown: past.unknown, runMs: periodMs / (past.checked + past.missed) }
   const own = gate ? settingOf(gate) : null
-  const settings = gate && isWrite ? settingsOf(gate, grid, { runMs: periodMs / (past.checked + past.missed), periodMs }) : [own]
+  const settings = gate && isWrite ? settingsOf(gate, grid, { runMs: timeline.runMs, periodMs }) : [own]
 
   const configs = settings.map((setting) => (gate && setting ? configOf(gate, setting) : {}))
   const replay = { subject, runs: past.runs, runTail: createRunTail(subject, history), configs, onProgress }
@@ -52,6 +53,11 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
   const holdsMarket = writesHistoryValue(subject) && bundle.content.settlements.some(({ node, feed }) => node === output.id && feed)
   const current = settings.findIndex((setting) => isSameSetting(setting, own))
   const points = ledgers.map((ledger, at): BacktestPoint => {
+    const paceAt = (node: string) => {
+      const isGated = gate && ancestorsOf(bundle.content.plan.steps, node).has(gate.step.id)
+      return paceOf(ledger.runsOf.get(node) ?? [], timeline, isGated ? settings[at]?.heartbeatMs : undefined)
+    }
+    const pace = paceAt(output.id)
     const writes = ledger.runsOf.get(output.id) ?? []
     const written = holdsMarket ? ledger.values : writes.map(({ row }) => market.numbers[row] ?? 0)
     const held = isWrite ? heldValues(market, writes, written) : undefined
@@ -61,13 +67,16 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
       isCurrent: at === current,
       count: writes.length,
       counts: Object.fromEntries([...ledger.runsOf].map(([node, runs]) => [node, runs.length])),
+      perMonth: Object.fromEntries([...ledger.runsOf.keys()].map((node) => [node, (node === output.id ? pace : paceAt(node)).perMonth])),
       accuracy: measured?.accuracy ?? null,
-      longestSilenceMs: longestSilence(writes, coverage, past.unknown),
+      longestSilenceMs: pace.longestSilenceMs,
       failures: failuresOf(ledger),
       chart: held && measured ? chartOf(market, coverage, overview, held, measured.worstRow) : null,
     }
   })
 
+  // A move across a gap is worth a note only if it exceeds some setting’s worst gap.
+  const hidesWorst = isWrite && points.some(({ accuracy }) => (accuracy?.worstGapPercent ?? 0) < (market.unmeasured?.percent ?? 0))
   const { fromMs, toMs, stepMs, gaps } = coverage
   const [percentPath = '', heartbeatPath = ''] = gate && own ? Object.keys(configOf(gate, own)) : []
   return {
@@ -76,11 +85,10 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
     gate: gate ? { node: gate.step.id, percentPath, heartbeatPath } : null,
     history: { label: history.label, rows: history.timesMs.length, fromMs, toMs, stepMs, ...summarize(gaps) },
     runs: past.runs.length,
-    monthFactor: MONTH_MS / (periodMs * past.coveredShare),
     points,
     events: eventsOf(ledgers[current], history),
     market: overview.series,
-    notes: [...history.notes, ...notesOf(subject, coverage, past)],
+    notes: [...history.notes, ...notesOf(subject, coverage, past, hidesWorst ? market.unmeasured : undefined)],
   }
 }
 

@@ -33,14 +33,14 @@ const quote: QuotedCosts = {
 }
 
 test('a month’s cost has each target’s writes, a committee a day, and a rollup’s data fee', () => {
-  const [ethereum, rollup, hub] = monthlyCosts({ monthFactor: 10 }, { counts: { a: 10, b: 5 } }, quotedPrices(quote))
+  const [ethereum, rollup, hub] = monthlyCosts({ perMonth: { a: 100, b: 50 } }, quotedPrices(quote))
   expect(ethereum).toMatchObject({ writes: 150, gas: 150 * 100_000 + 30 * 50_000, coins: 0.033, usd: 99 })
   expect(rollup).toMatchObject({ writes: 100, gas: 100 * 100_000, usd: expect.closeTo(90) })
   expect(hub).toMatchObject({ writes: 100, gas: 0, coins: expect.closeTo(10), usd: null })
 })
 
 test('there is no total unless every chain has a price', () => {
-  const costs = (changed: QuotedCosts) => monthlyCosts({ monthFactor: 10 }, { counts: { a: 10, b: 5 } }, quotedPrices(changed))
+  const costs = (changed: QuotedCosts) => monthlyCosts({ perMonth: { a: 100, b: 50 } }, quotedPrices(changed))
   const priced = { ...quote, substrateCosts: [] }
   expect(totalUsd(costs(priced))).toBeCloseTo(189)
   expect(totalUsd(costs(quote))).toBeNull()
@@ -50,10 +50,6 @@ test('there is no total unless every chain has a price', () => {
 test('without a quote, the workflow’s own targets have gas and no price', () => {
   const targets = { feed: ['eip155:1', 'eip155:8453'].map((chain) => ({ chain, contract: 'feed' })) }
   const graph = { ...feedWorkflow(), meta: { summary: '', tags: [], targets } }
-  const costs = monthlyCosts(
-    { monthFactor: 1 },
-    { counts: { feed: 1 } },
-    gasOnlyPrices(graph, backtestSubjectOf(graph, catalogue).bundle, 7),
-  )
+  const costs = monthlyCosts({ perMonth: { feed: 1 } }, gasOnlyPrices(graph, backtestSubjectOf(graph, catalogue).bundle, 7))
   expect(costs).toMatchObject(['Ethereum', 'Base'].map((name) => ({ name, writes: 1, gas: 84_050 + 126_750, coins: null, usd: null })))
 })

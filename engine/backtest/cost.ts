@@ -6,7 +6,7 @@ import { expandGraph } from '../graph/custom/expand'
 import type { Graph } from '../graph/graph'
 import { ofNode } from '../graph/of-node'
 import { firstGas, settleGas } from '../settle/gas'
-import type { BacktestPoint, BacktestResult } from './result'
+import type { BacktestPoint } from './result'
 
 /** What one transaction costs: gas, and coins that the chain charges beside it, such as a rollup’s data fee. Null if unknown. */
 interface Fee {
@@ -41,14 +41,10 @@ export interface MonthlyCost extends Pick<ChainPrice, 'chain' | 'name' | 'symbol
 const MONTH_DAYS = 30
 
 /** Returns what a setting costs in 30 days on each chain, without the one-time cost of creating a feed. */
-export function monthlyCosts(
-  { monthFactor }: Pick<BacktestResult, 'monthFactor'>,
-  { counts }: Pick<BacktestPoint, 'counts'>,
-  prices: readonly ChainPrice[],
-): MonthlyCost[] {
+export function monthlyCosts({ perMonth }: Pick<BacktestPoint, 'perMonth'>, prices: readonly ChainPrice[]): MonthlyCost[] {
   return prices.map(({ chain, name, symbol, nodes, isBatched, write, rotation, gasPriceGwei, coinUsd }) => {
-    const perNode = nodes.map((node) => ofNode(counts, node) ?? 0)
-    const writes = Math.round(monthFactor * (isBatched ? Math.max(0, ...perNode) : perNode.reduce((sum, count) => sum + count, 0)))
+    const perNode = nodes.map((node) => ofNode(perMonth, node) ?? 0)
+    const writes = isBatched ? Math.max(0, ...perNode) : perNode.reduce((sum, count) => sum + count, 0)
     const rotations = Math.min(writes, MONTH_DAYS)
     const gas = writes * write.gas + rotations * rotation.gas
     const gasCoins = write.gas === 0 ? 0 : gasPriceGwei === null ? null : (gas * gasPriceGwei) / 1e9

@@ -1,7 +1,6 @@
 import { Fault, formatCount } from '../../bricks/kit'
 import { type LoadedHistory, MAX_HISTORY_DAYS, MAX_HISTORY_ROWS } from './history/history'
-
-export const DAY_MS = 86_400_000
+import { DAY_MS, MINUTE_MS } from './history/period'
 
 /** A stretch of time in Unix ms, without its end. */
 export interface Span {
@@ -48,16 +47,18 @@ export function coverageOf({ timesMs, period }: Pick<LoadedHistory, 'timesMs' | 
 }
 
 /**
- * Regular rows, such as candles, are mostly one step apart. Irregular ones, such as trades, have no such distance, so only the
- * longest twentieth of their distances can be gaps.
+ * Regular rows, such as candles, are often one step apart, or always whole steps. Irregular ones, such as trades, have no step, so only
+ * the longest twentieth of their distances can be gaps.
  */
 function stepOf(timesMs: readonly number[]): number {
   const distances = Float64Array.from(timesMs.slice(1), (timeMs, row) => timeMs - (timesMs[row] ?? 0)).sort()
   const quantile = (share: number) => distances[Math.floor(share * (distances.length - 1))] ?? 0
-  // Missing rows only make distances longer, so the shortest ones tell whether the rows are regular.
-  const stepMs = quantile(0.25)
-  const regular = distances.filter((distanceMs) => Math.abs(distanceMs - stepMs) <= stepMs / 10).length
-  return regular >= distances.length / 3 ? stepMs : quantile(0.95)
+  const shareOf = (fits: (distanceMs: number) => boolean) => distances.filter(fits).length / distances.length
+  // Missing rows only make distances longer, so the step is among the shortest ones.
+  const [shortMs, commonMs] = [quantile(0.05), quantile(0.25)]
+  if (shareOf((distanceMs) => Math.abs(distanceMs - commonMs) <= commonMs / 10) >= 1 / 3) return commonMs
+  // Trades are whole seconds apart too, so a shorter step says nothing.
+  return shortMs >= MINUTE_MS && shareOf((distanceMs) => distanceMs % shortMs === 0) >= 0.9 ? shortMs : quantile(0.95)
 }
 
 export const tooLarge = (message: string): Fault => new Fault('backtest_too_large', message, { remedy: 'Choose a shorter period.' })

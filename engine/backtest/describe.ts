@@ -1,6 +1,6 @@
 import { formatCount, formatDuration } from '../../bricks/kit'
-import { DAY_MS } from './coverage'
 import type { Setting } from './grid'
+import { countOf, DAY_MS } from './history/period'
 import type { BacktestPoint, BacktestResult } from './result'
 
 /** Formats a time in UTC, with seconds only if it has any: `2026-11-22 14:32`. */
@@ -13,8 +13,6 @@ export function formatLength(ms: number): string {
   const parts = [rounded - (rounded % large), rounded % large].filter((part) => part > 0)
   return parts.length === 0 ? '0\u00a0s' : parts.map(formatDuration).join(' ')
 }
-
-export const countOf = (count: number, noun: string): string => `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`
 
 /** Formats an estimate with three significant digits, and large ones with a suffix: `0.00214`, `1,240`, `86.5 M`. */
 export function formatEstimate(value: number): string {

@@ -9,17 +9,33 @@ export interface Market {
   numbers: Float64Array
   /** How long each row is current, or 0 if the feed’s value at its time is unknown, because a run was missed in a gap. */
   weightsMs: Float64Array
+  /** The market’s largest move over rows that have no weight. */
+  unmeasured: { percent: number; timeMs: number } | undefined
 }
 
+/** A gap of up to this many rows is too short to distort a feed’s distance from the market. */
+const SHORT_GAP_STEPS = 2
+
 /** Converts a history once, for all settings. */
-export function marketOf({ timesMs, values }: History, { untilMs }: Coverage, unknown: readonly Span[]): Market {
+export function marketOf({ timesMs, values }: History, { untilMs, stepMs }: Coverage, unknown: readonly Span[]): Market {
+  const numbers = Float64Array.from(values, Number)
+  const long = unknown.filter(({ fromMs, toMs }) => toMs - fromMs > SHORT_GAP_STEPS * stepMs)
+  const market: Market = { timesMs, numbers, weightsMs: new Float64Array(numbers.length), unmeasured: undefined }
   let at = 0
-  const weightsMs = Float64Array.from(timesMs, (timeMs, row) => {
-    while ((unknown[at]?.toMs ?? Number.POSITIVE_INFINITY) < timeMs) at++
-    return timeMs > (unknown[at]?.fromMs ?? Number.POSITIVE_INFINITY) ? 0 : (untilMs[row] ?? timeMs) - timeMs
-  })
-  return { timesMs, numbers: Float64Array.from(values, Number), weightsMs }
+  let measured: number | undefined
+  for (const [row, timeMs] of timesMs.entries()) {
+    while ((long[at]?.toMs ?? Number.POSITIVE_INFINITY) < timeMs) at++
+    const number = numbers[row] ?? 0
+    if (timeMs <= (long[at]?.fromMs ?? Number.POSITIVE_INFINITY)) market.weightsMs[row] = (untilMs[row] ?? timeMs) - timeMs
+    else if (measured !== undefined && 100 * gapOf(measured, number) > (market.unmeasured?.percent ?? 0))
+      market.unmeasured = { percent: 100 * gapOf(measured, number), timeMs }
+    if (market.weightsMs[row] !== 0 || timeMs === long[at]?.toMs) measured = number
+  }
+  return market
 }
+
+/** A feed’s distance from the market, as a share of the market. Any value is 100 % away from a market of 0. */
+const gapOf = (feed: number, market: number): number => (feed === market ? 0 : Math.abs((feed - market) / (market || feed)))
 
 /**
  * Returns what a feed held at each row’s time, before any write at that time, or NaN before its first write. The market has reached the
@@ -44,8 +60,7 @@ export function accuracyOf(
     const market = numbers[row] ?? 0
     const weightMs = weightsMs[row] ?? 0
     if (weightMs === 0 || Number.isNaN(feed)) continue
-    // Any value is 100 % away from a market of 0.
-    const gap = feed === market ? 0 : Math.abs((feed - market) / (market || feed))
+    const gap = gapOf(feed, market)
     sum += gap * weightMs
     totalMs += weightMs
     if (gap <= worst) continue
@@ -55,17 +70,4 @@ export function accuracyOf(
   if (totalMs === 0) return undefined
   const accuracy = { worstGapPercent: 100 * worst, worstGapAtMs: timesMs[worstRow] ?? 0, averageGapPercent: (100 * sum) / totalMs }
   return { accuracy, worstRow }
-}
-
-/** Returns the longest time before, between or after the writes, less the `unknown` time within it. No write falls into such time. */
-export function longestSilence(writes: readonly PastRun[], period: Span, unknown: readonly Span[]): number {
-  let [longestMs, sinceMs, at] = [0, period.fromMs, 0]
-  for (let write = 0; write <= writes.length; write++) {
-    const untilMs = writes[write]?.timeMs ?? period.toMs
-    let silenceMs = untilMs - sinceMs
-    for (let span = unknown[at]; span && span.toMs <= untilMs; span = unknown[++at]) silenceMs -= span.toMs - span.fromMs
-    longestMs = Math.max(longestMs, silenceMs)
-    sinceMs = untilMs
-  }
-  return longestMs
 }

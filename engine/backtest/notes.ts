@@ -1,11 +1,13 @@
 import { findBrick } from '../compile/resolve'
-import { type Coverage, DAY_MS } from './coverage'
-import { countOf, formatLength, formatMoment } from './describe'
+import type { Coverage } from './coverage'
+import { formatGap, formatLength, formatMoment } from './describe'
+import { countOf, DAY_MS } from './history/period'
+import type { Market } from './measure'
 import type { PastRuns } from './runs'
 import { type Subject, writesHistoryValue } from './subject'
 
 /** Lists what makes a backtest less exact than it looks. */
-export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns): string[] {
+export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, unmeasured: Market['unmeasured']): string[] {
   const { fromMs, toMs, stepMs, gaps } = coverage
   const { output, leftOut, catalogue, trigger, bundle } = subject
   const { checked, missed, rejected } = past
@@ -14,16 +16,20 @@ export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns): s
   if (gaps.length > 0) {
     const total = formatLength(gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0))
     const skipped = missed > 0 ? ` ${countOf(missed, 'run')} due then could not be replayed.` : ''
-    const scaled = isWrite && past.coveredShare < 1 ? ' Monthly figures are scaled up from the rest.' : ''
+    const scaled = isWrite && past.unknown.length > 0 ? ' Monthly figures are estimated from the rest.' : ''
     notes.push(`The history has ${countOf(gaps.length, 'gap')}, ${total} in all.${skipped}${scaled}`)
   }
+  if (unmeasured)
+    notes.push(
+      `The market moved ${formatGap(unmeasured.percent)} across the gap before ${formatMoment(unmeasured.timeMs)} UTC. The worst gap does not include that move.`,
+    )
   const dueMs = (toMs - fromMs) / (checked + missed)
   const watchesBlocks = trigger.next(0) === null
   if (watchesBlocks || stepMs > 1.5 * dueMs)
     notes.push(
       `The history has a value every ${formatLength(stepMs)}, and the trigger checks ${watchesBlocks ? 'every few blocks' : `every ${formatLength(dueMs)}`}. Moves between two values are missing, so there may be more ${isWrite ? 'writes' : 'alerts'}.`,
     )
-  if (isWrite && toMs - fromMs < DAY_MS - stepMs)
+  if (isWrite && toMs - fromMs < 7 * DAY_MS - stepMs)
     notes.push(`The history covers only ${formatLength(toMs - fromMs)}, so the monthly figures are a rough guess.`)
   if (rejected)
     notes.push(

@@ -32,9 +32,11 @@ export interface BacktestPoint {
   count: number
   /** The same for each write and message, by brick. */
   counts: Record<string, number>
+  /** The estimate of `counts` for 30 days without gaps. */
+  perMonth: Record<string, number>
   /** Null for an alert, and for a feed that was never compared with the market. */
   accuracy: Accuracy | null
-  /** The longest time without a write or message of `output`. Time without data is not counted. */
+  /** The longest time without a write or message of `output`, as it would have been without gaps. */
   longestSilenceMs: number
   /** Runs in which a brick failed, and the first failure. */
   failures: { count: number; timeMs: number; node: string; code: string; message: string } | null
@@ -59,8 +61,6 @@ export interface BacktestResult {
     gapsMs: number
   }
   runs: number
-  /** Converts a count in this history into one for 30 days with complete data. */
-  monthFactor: number
   points: BacktestPoint[]
   /** The writes and messages of the workflow’s own setting, oldest first, up to `MAX_LISTED_EVENTS`. */
   events: BacktestEvent[]

@@ -17,8 +17,6 @@ export interface PastRun {
 /** The runs of a period. */
 export interface PastRuns {
   runs: PastRun[]
-  /** The share of the trigger’s due times, or of the period, for which the history has a value. */
-  coveredShare: number
   /** The number of due times that have a value, and of those that fall into a gap. */
   checked: number
   missed: number
@@ -35,7 +33,6 @@ export function pastRuns({ trigger }: Subject, history: History, coverage: Cover
   const isScheduled = trigger.next(0) !== null
   const found: PastRuns = {
     runs: [],
-    coveredShare: 1,
     checked: 0,
     missed: 0,
     unknown: isScheduled ? [] : coverage.gaps,
@@ -74,16 +71,31 @@ export function pastRuns({ trigger }: Subject, history: History, coverage: Cover
     throw new Fault('backtest_no_data', 'The history has no value at any time at which the trigger is due.', {
       remedy: 'Choose a longer period or another source.',
     })
-  const gapsMs = coverage.gaps.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0)
-  const coveredShare = isScheduled ? found.checked / (found.checked + found.missed) : 1 - gapsMs / (coverage.toMs - coverage.fromMs)
-  return { ...found, coveredShare }
+  return found
 }
 
-function dueTimes({ next }: Subject['trigger'], { fromMs, toMs }: Span): number[] {
+function dueTimes({ next }: Subject['trigger'], period: Span): number[] {
+  const tooOften = tooLarge(`The trigger is due more than ${formatCount(MAX_BACKTEST_RUNS)} times in this period, which is the limit.`)
+  if (isDenseThroughout(next, period)) throw tooOften
   const times: number[] = []
-  for (let dueMs = next(fromMs - 1); dueMs !== null && dueMs < toMs; dueMs = next(dueMs)) {
-    if (times.push(dueMs) > MAX_BACKTEST_RUNS)
-      throw tooLarge(`The trigger is due more than ${formatCount(MAX_BACKTEST_RUNS)} times in this period, which is the limit.`)
-  }
+  for (let dueMs = next(period.fromMs - 1); dueMs !== null && dueMs < period.toMs; dueMs = next(dueMs))
+    if (times.push(dueMs) > MAX_BACKTEST_RUNS) throw tooOften
   return times
+}
+
+const PROBES = 32
+const PROBE_DUE_TIMES = 20
+/** Multiples of the golden ratio fall evenly on every hour and weekday. */
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2
+
+/** Whether the schedule exceeds the limit at each of some places in the period. Counting up to the limit would take seconds. */
+function isDenseThroughout(next: Subject['trigger']['next'], { fromMs, toMs }: Span): boolean {
+  const windowMs = ((PROBE_DUE_TIMES - 1) * (toMs - fromMs)) / MAX_BACKTEST_RUNS
+  return Array.from({ length: PROBES }, (_, probe) => fromMs + Math.floor(((probe * GOLDEN_RATIO) % 1) * (toMs - fromMs))).every(
+    (startMs) => {
+      let dueMs: number | null = startMs
+      for (let count = 0; count < PROBE_DUE_TIMES && dueMs !== null; count++) dueMs = next(dueMs)
+      return dueMs !== null && dueMs - startMs < windowMs
+    },
+  )
 }

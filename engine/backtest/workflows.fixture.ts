@@ -1,6 +1,8 @@
 import { bricks } from '../../bricks'
 import { catalogueOf, newestBrick } from '../compile/resolve'
 import type { Graph } from '../graph/graph'
+import { backtest } from './backtest'
+import type { Grid } from './grid'
 import type { LoadedHistory } from './history/history'
 
 export const catalogue = catalogueOf(bricks)
@@ -8,7 +10,7 @@ export const MINUTE_MS = 60_000
 export const START_MS = Date.UTC(2026, 10, 2)
 
 type Config = Graph['nodes'][number]['config']
-/** A brick's id, with `@version` for an older one, and its config. */
+/** A brick’s id, with `@version` for an older one, and its config. */
 export type Node = [brick: string, config?: Config]
 
 /**
@@ -53,3 +55,12 @@ export function historyOf(values: readonly (number | string | null)[], stepMs = 
   const rows = values.flatMap((value, at) => (value === null ? [] : [{ timeMs: START_MS + at * stepMs, value: String(value) }]))
   return { label: 'Test', notes: [], timesMs: rows.map(({ timeMs }) => timeMs), values: rows.map(({ value }) => value) }
 }
+
+/** Runs a backtest, and adds the minutes of its events, the point of the workflow’s own setting, and its notes as one text. */
+export async function run(graph: Graph, history: LoadedHistory, grid?: Grid) {
+  const result = await backtest({ graph, catalogue, history, grid })
+  const minutes = result.events.map(({ timeMs }) => (timeMs - START_MS) / MINUTE_MS)
+  return { ...result, own: result.points.find(({ isCurrent }) => isCurrent), minutes, said: result.notes.join('\n') }
+}
+
+export const repeat = <T>(value: T, count: number): T[] => Array(count).fill(value)

@@ -50,7 +50,7 @@ Exit 0: done. 1: the workflow does not compile. 3: the workflow or the history c
     const { prices, warning } = await readPrices(graph, subject.bundle, priceOptions)
     const { market, points, notes, ...tested } = await backtest({ graph, catalogue, history, grid })
     const priced = points.map(({ chart, ...point }) => {
-      const costs = monthlyCosts(tested, point, prices)
+      const costs = monthlyCosts(point, prices)
       return { ...point, costs, usdPerMonth: totalUsd(costs) }
     })
     const report = { ...tested, points: priced, prices, notes: warning ? [...notes, warning] : notes }

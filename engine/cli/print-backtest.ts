@@ -1,15 +1,7 @@
 import { formatCount } from '../../bricks/kit'
 import type { MonthlyCost } from '../backtest/cost'
-import {
-  countOf,
-  describeFailures,
-  describeHistory,
-  formatEstimate,
-  formatGap,
-  formatLength,
-  formatMoment,
-  formatUsd,
-} from '../backtest/describe'
+import { describeFailures, describeHistory, formatEstimate, formatGap, formatLength, formatMoment, formatUsd } from '../backtest/describe'
+import { countOf } from '../backtest/history/period'
 import type { BacktestPoint, BacktestResult } from '../backtest/result'
 import { printTable } from './print-table'
 import { oneLine } from './safe-console'

@@ -1,4 +1,5 @@
 import { Fault } from '../../../bricks/kit/fault'
+import { formatCount } from '../../../bricks/kit/settings'
 import { MAX_HISTORY_DAYS, MAX_HISTORY_ROWS } from './history'
 
 export const MINUTE_MS = 60_000
@@ -26,7 +27,7 @@ export function lastDays(days: number, nowMs: number, stepMs = 1): Period {
 }
 
 /** Formats a count with its noun, such as “1 row” or “1,440 rows”. */
-export const countOf = (count: number, noun: string): string => `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`
+export const countOf = (count: number, noun: string): string => `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`
 
 export const tooManyRows = (subject: string): Fault =>
   new Fault('history_too_large', `${subject} has more than ${countOf(MAX_HISTORY_ROWS, 'row')}.`, {

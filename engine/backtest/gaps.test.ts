@@ -1,0 +1,93 @@
+import { describe, expect, test } from 'vitest'
+import { hashText } from '../network/market/random'
+import { demoHistory } from './history/demo'
+import { feedWorkflow, historyOf, MINUTE_MS, repeat, run, START_MS, workflow } from './workflows.fixture'
+
+const HOUR_MS = 60 * MINUTE_MS
+const minutesOf = <T>(days: number, valueAt: (minute: number) => T): T[] => Array.from({ length: days * 1_440 }, (_, at) => valueAt(at))
+const isKept = (minute: number, share: number) => (hashText(`${minute} of ${minute * 7_919}`) >>> 8) % 1_000 < 1_000 * share
+const isOpen = (minute: number) => minute % 1_440 < 480
+
+describe('a gap in the history', () => {
+  test('has no runs, and a move across it is noted instead of counted', async () => {
+    const values = [...repeat(100, 10), ...repeat(null, 120), ...repeat(150, 10)]
+    const { history, minutes, own, said, market } = await run(feedWorkflow(), historyOf(values))
+    expect(history.gaps).toEqual([{ fromMs: START_MS + 10 * MINUTE_MS, toMs: START_MS + 130 * MINUTE_MS }])
+    expect(minutes).toEqual([0, 130])
+    expect(own).toMatchObject({ longestSilenceMs: 60 * MINUTE_MS, accuracy: { worstGapPercent: 0 } })
+    expect(market.values).toEqual(values)
+    expect(said).toContain('The history has 1 gap, 2\u00a0h in all. 120 runs due then could not be replayed.')
+    expect(said).toContain('The market moved 33.33\u00a0% across the gap before 2026-11-02 02:10 UTC.')
+  })
+
+  test('of a single row is found, also if many rows are missing', async () => {
+    const { history } = await run(feedWorkflow(), historyOf([1, 1, null, 1, null, 1, 1, null, 1, 1]))
+    expect([history.stepMs, history.gapCount]).toEqual([MINUTE_MS, 3])
+  })
+
+  test('of a single row does not hide a jump', async () => {
+    const { own } = await run(feedWorkflow(), historyOf([...repeat(100, 5), null, ...repeat(125, 5)]))
+    expect(own?.accuracy?.worstGapPercent).toBe(20)
+  })
+
+  test('is found if most rows are missing', async () => {
+    const { history } = await run(feedWorkflow(), historyOf(minutesOf(2, (at) => (isKept(at, 0.3) ? 100 : null))))
+    expect(history.gapsMs / (history.toMs - history.fromMs)).toBeCloseTo(0.7, 1)
+  })
+
+  test('at the start or end of the requested period is found', async () => {
+    const period = { fromMs: START_MS - 60 * MINUTE_MS, toMs: START_MS + 60 * MINUTE_MS }
+    const { history } = await run(feedWorkflow(), { ...historyOf([1, 1, 1]), period })
+    expect(history).toMatchObject({ ...period, gapCount: 2, gapsMs: 117 * MINUTE_MS })
+  })
+
+  test('is not the time between rows that are coarser than the schedule, which gets a note', async () => {
+    const { history, runs, said } = await run(feedWorkflow(), historyOf([1, 2, 3], 60 * MINUTE_MS))
+    expect([history.gapCount, runs]).toEqual([0, 180])
+    expect(said).toContain('a value every 1\u00a0h, and the trigger checks every 1\u00a0min')
+  })
+})
+
+describe('the monthly estimate', () => {
+  const estimate = async (values: (number | string | null)[], percent: string, heartbeatMs: number) => {
+    const grid = { percents: [percent], heartbeatsMs: [heartbeatMs] }
+    const { own } = await run(feedWorkflow({ percent, heartbeatMs }), historyOf(values), grid)
+    return { writes: own?.perMonth.feed ?? 0, silenceMs: own?.longestSilenceMs }
+  }
+
+  test.each([
+    ['half of the minutes', (at: number) => isKept(at, 0.5), HOUR_MS, 720],
+    ['the nights', isOpen, HOUR_MS, 720],
+    ['the nights', isOpen, 24 * HOUR_MS, 30],
+  ])('of a flat price without %s follows the heartbeat', async (_, isThere, heartbeatMs, writes) => {
+    const values = minutesOf(4, (at) => (isThere(at) ? 100 : null))
+    const found = await estimate(values, '1', heartbeatMs)
+    expect(found.silenceMs).toBe(heartbeatMs)
+    expect(Math.abs(found.writes - writes)).toBeLessThanOrEqual(1)
+  })
+
+  test.each(['0.01', '0.2', '1'])('at %s %% is close to that of the complete history', async (percent) => {
+    const { values } = demoHistory({ days: 8, nowMs: START_MS })
+    const { writes } = await estimate([...values], percent, 24 * HOUR_MS)
+    for (const isThere of [isOpen, (at: number) => isKept(at, 0.7)]) {
+      const partial = await estimate(
+        values.map((value, at) => (isThere(at) ? value : null)),
+        percent,
+        24 * HOUR_MS,
+      )
+      expect(partial.writes / writes).toBeGreaterThan(0.75)
+      expect(partial.writes / writes).toBeLessThan(1.25)
+    }
+  })
+
+  test('does not repeat the first write of a short history every day', async () => {
+    expect((await estimate(repeat(100, 1_440), '1', 7 * 24 * HOUR_MS)).writes).toBe(5)
+  })
+
+  test('of a feed without Deviation is one write for each due time', async () => {
+    const graph = workflow({ feed: ['feed-write'] }, ['agree.value feed.value'])
+    const { own, said } = await run(graph, historyOf([1, 1, null, null, null, 1, 1]))
+    expect(own).toMatchObject({ count: 4, perMonth: { feed: 43_200 }, longestSilenceMs: MINUTE_MS })
+    expect(said).toContain('the monthly figures are a rough guess')
+  })
+})
