@@ -33,8 +33,14 @@ const sources = ['engine', 'app', 'bricks']
 const found = (pattern: RegExp, within = /./) =>
   sources.filter(({ file }) => within.test(file)).flatMap(({ text }) => [...text.matchAll(pattern)].flatMap(([, name]) => name ?? []))
 
+/** Replaces each `${NAME_HELP}` in a help text with that constant’s text. */
+const withSharedHelp = (text: string): string =>
+  text.replace(/\$\{(\w+_HELP)\}/g, (_, name) =>
+    withSharedHelp(found(new RegExp(`const ${name} = \`([^\`]+)\``, 'g'), /^engine\/cli\//)[0] ?? ''),
+  )
+
 /** A command’s help, as its source has it: loading them all would take longer than all else here. */
-const helpOf = (command: string) => /\bhelp(?::| =) `([^`]+)`/.exec(read(`engine/cli/${command}.ts`))?.[1] ?? ''
+const helpOf = (command: string) => withSharedHelp(/\bhelp(?::| =) `([^`]+)`/.exec(read(`engine/cli/${command}.ts`))?.[1] ?? '')
 
 test('every page is in the app and in the README, under its own title', () => {
   const files = readdirSync(path.join(root, 'docs')).filter((file) => file.endsWith('.md') && file !== 'errors.md')
