@@ -8,30 +8,29 @@ interface Props {
   /** The workflow as it is now, after any setting that was applied. */
   graph: Graph
   gate: NonNullable<BacktestResult['gate']>
-  selected: Setting
-  /** The setting that the workflow had when the backtest started. */
+  /** The setting that the user picked last, if any. */
+  picked: Setting | null
+  /** The setting that the workflow had when the sheet opened. */
   original: Setting
   onRestore: () => void
 }
 
-/** Says whether the workflow has the selected setting. It reads the graph, because an edit can be refused. */
-export function ApplyStatus({ graph, gate, selected, original, onRestore }: Props) {
-  const now = findSubject(graph).subject?.gate
-  const isApplied = now !== undefined && isSameSetting(settingOf(now), selected)
-  const isOriginal = isSameSetting(selected, original)
+/** Says which setting the workflow has. It reads the graph, because an edit can be refused. */
+export function ApplyStatus({ graph, gate, picked, original, onRestore }: Props) {
+  const found = findSubject(graph).subject?.gate
+  const current = found ? settingOf(found) : original
+  const isChanged = !isSameSetting(current, original)
   const refusal = expandGraph(graph).parents.has(gate.node) ? texts.insideCustomBrick : texts.notApplied
   return (
     <div className="flex min-h-6 items-center justify-between gap-2 text-xs">
       <p role="status" className="min-w-0">
-        {isApplied ? (
-          <ToneText tone={isOriginal ? 'neutral' : 'ok'}>
-            {(isOriginal ? texts.unchanged : texts.applied)(describeSetting(selected))}
-          </ToneText>
-        ) : (
+        {picked && !isSameSetting(picked, current) ? (
           <ToneText tone="warn">{refusal}</ToneText>
+        ) : (
+          <ToneText tone={isChanged ? 'ok' : 'neutral'}>{(isChanged ? texts.applied : texts.unchanged)(describeSetting(current))}</ToneText>
         )}
       </p>
-      {!isOriginal && (
+      {isChanged && (
         <Button size="sm" variant="ghost" className="shrink-0" title={describeSetting(original)} onClick={onRestore}>
           {texts.restore}
         </Button>

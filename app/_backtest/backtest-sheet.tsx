@@ -48,9 +48,10 @@ const DEFAULT_COMMITTEE = 7
 
 /** Replays a history through the workflow, compares settings, and applies the one that the user picks. */
 export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, closeLabel = texts.done }: BacktestSheetProps) {
-  const [{ subject, problem }] = useState(() => findSubject(graph))
+  // Every backtest uses the graph as it was when the sheet opened, so that applying a setting neither restarts it nor moves the grid.
+  const [opened] = useState(graph)
+  const { subject, problem } = useMemo(() => findSubject(opened), [opened])
   const need = useMemo(() => subject && historyNeedOf(subject), [subject])
-  // The request holds the graph as it was when the history arrived, so that applying a setting does not start the backtest again.
   const [request, setRequest] = useState<BacktestRequest>()
   const [picked, setPicked] = useState<Setting | null>(null)
   const [typed, setTyped] = useState<Record<string, TypedPrices>>({})
@@ -78,10 +79,7 @@ export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, clos
           step={need.step}
           isDemo={need.isDemo}
           workflowId={need.isInOwnRuns ? workflowId : undefined}
-          onHistory={(history) => {
-            setRequest(history && { graph, history })
-            setPicked(null)
-          }}
+          onHistory={(history) => setRequest(history && { graph: opened, history })}
         />
         <TestStatus test={test} />
         {result && <Notes result={result} failures={selected && describeFailures(selected)} />}
@@ -101,7 +99,7 @@ export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, clos
       })}
       <div className="flex flex-col items-start gap-2 px-4 py-4 text-ink-3 text-xs md:px-5">
         {feed && quote === undefined && <p>{texts.noQuote}</p>}
-        {need && <p className="[overflow-wrap:anywhere]">{texts.intro(need.step.node)}</p>}
+        {need && <p>{texts.intro}</p>}
         <TextLink href="/docs/backtest" target="_blank">
           {texts.help}
         </TextLink>
@@ -117,14 +115,8 @@ export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, clos
       aside={aside}
       action={
         <>
-          {result?.gate && feed?.selected.setting && original?.setting && (
-            <ApplyStatus
-              graph={graph}
-              gate={result.gate}
-              selected={feed.selected.setting}
-              original={original.setting}
-              onRestore={() => select(original)}
-            />
+          {result?.gate && feed && original?.setting && (
+            <ApplyStatus graph={graph} gate={result.gate} picked={picked} original={original.setting} onRestore={() => select(original)} />
           )}
           <Button size="lg" onClick={onClose}>
             {closeLabel}

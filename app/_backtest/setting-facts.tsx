@@ -56,7 +56,13 @@ export function ChainCost({ cost: { name, symbol, writes, gas, coins, usd }, pri
   const hasGas = price.write.gas > 0
   const field = (key: keyof TypedPrices, label: string, unit: string) => {
     const quoted = price[key]
-    const text = typed[key] ?? (quoted === null ? '' : quoted.toFixed(9).replace(/\.?0+$/, ''))
+    const text =
+      typed[key] ??
+      (quoted === null
+        ? ''
+        : Number(quoted.toPrecision(5))
+            .toFixed(9)
+            .replace(/\.?0+$/, ''))
     return (
       <Field
         label={label}

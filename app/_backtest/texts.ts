@@ -3,7 +3,7 @@ import { countOf } from '@/engine/core'
 export const backtestTexts = {
   title: 'Backtest',
   sheetTitle: (name: string) => `Backtest ${name}`,
-  intro: (node: string) => `The history replaces the value of ${node}, and the bricks after it run as in a deployment.`,
+  intro: 'The history replaces the value that the workflow reads. The bricks after agreement run as in a deployment.',
   offer: {
     settings: 'Compare the cost and accuracy of other settings.',
     cost: 'See how often it would have written.',
@@ -64,7 +64,7 @@ export const backtestTexts = {
     fees: 'Fees',
     cost: 'In US dollars',
     gasPrice: 'Gas price',
-    coinPrice: (symbol: string) => `${symbol || 'Coin'} price`,
+    coinPrice: (symbol: string) => `Price of ${symbol || 'its coin'}`,
   },
   badPrice: 'Enter a number, such as 2.5.',
   enterPrices: 'Enter the missing price to see the cost in US dollars.',

@@ -40,7 +40,7 @@ export function TradeOffChart({ points, unit, selected, onSelect }: Props) {
   return (
     <figure>
       <p className="text-2xs text-ink-3">{texts.worstGapAxis}</p>
-      <div className="relative mt-1 ml-12 h-60 border-line-strong border-b border-l">
+      <div className="relative mt-3 ml-12 h-60 border-line-strong border-b border-l">
         <svg
           viewBox="0 0 100 100"
           preserveAspectRatio="none"
@@ -73,9 +73,9 @@ export function TradeOffChart({ points, unit, selected, onSelect }: Props) {
               {formatEstimate(tick)}
             </span>
           ))}
-          {labelsOf(lines).map(({ heartbeatMs, left, top }) => (
-            <span key={heartbeatMs} className="absolute -mt-4 ml-1.5 whitespace-nowrap" style={{ left: `${left}%`, top: `${top}%` }}>
-              {formatLength(heartbeatMs)}
+          {labelsOf(lines).map(({ text, left, top }) => (
+            <span key={text} className="absolute -mt-5 -ml-2 whitespace-nowrap" style={{ left: `${left}%`, top: `${top}%` }}>
+              {text}
             </span>
           ))}
         </div>
@@ -122,12 +122,14 @@ function markOf({ isCurrent, failures }: PricedPoint, isSelected: boolean, isOnS
   return cx('size-1.5', failures ? 'bg-warn-fill' : isOnSelectedLine ? 'bg-accent' : 'bg-ink-3')
 }
 
-/** Labels each line at its cheapest end, unless another label is already there. */
+/** Labels each line at its cheapest end. Lines that end at the same place share a label. */
 function labelsOf(lines: readonly [number, readonly { left: number; top: number }[]][]) {
-  const labels: { heartbeatMs: number; left: number; top: number }[] = []
+  const labels: { text: string; left: number; top: number }[] = []
   for (const [heartbeatMs, line] of lines) {
     const { left, top } = line.at(-1) ?? { left: 0, top: 0 }
-    if (!labels.some((other) => Math.abs(other.left - left) < 12 && Math.abs(other.top - top) < 6)) labels.push({ heartbeatMs, left, top })
+    const near = labels.find((other) => Math.abs(other.left - left) < 12 && Math.abs(other.top - top) < 6)
+    if (near) near.text += `, ${formatLength(heartbeatMs)}`
+    else labels.push({ text: formatLength(heartbeatMs), left, top })
   }
   return labels
 }

@@ -11,12 +11,12 @@ test('a backtest from the deploy sheet applies the point that is clicked, and re
   await expect(sheet).toContainText('1,440 values, 1,440 runs')
 
   await sheet.getByLabel('Gas price').fill('2')
-  await sheet.getByLabel('ETH price').fill('3000')
+  await sheet.getByLabel('Price of test ETH').fill('3000')
   await expect(sheet).toContainText('US dollars per month')
   // A transparent layer over the chart takes the click, and picks the nearest point.
   await sheet.locator('[data-setting="1\u00a0% or 1\u00a0h"]').click({ force: true })
   await expect(sheet.getByRole('status')).toContainText(/Applied 1\s%/)
-  await sheet.getByText('All 50 settings').click()
+  await sheet.locator('summary', { hasText: 'All 50 settings' }).click()
   await sheet.getByRole('button', { name: /^Apply 0.5\s% or 6\sh/ }).click()
   await expect
     .poll(async () => (await savedGraph(page))?.nodes.find(({ brick }) => brick === 'deviation')?.config)
@@ -33,6 +33,9 @@ test('a backtest from the deploy sheet applies the point that is clicked, and re
   await sheet.getByRole('button', { name: /3 April/ }).click()
   await expect(sheet).toContainText('The history has 1 gap, 6\u00a0min in all.')
   await expect(sheet).toContainText(/Writes in this history\s*2/)
+
+  await sheet.getByRole('button', { name: 'Restore' }).click()
+  await expect(sheet.getByRole('status')).toContainText(/The workflow has 0.1\s% or 5\smin/)
 
   await sheet.getByRole('button', { name: 'Back to deploying' }).click()
   await expect(page.getByRole('dialog', { name: /^Deploy/ })).toBeVisible()

@@ -45,7 +45,7 @@ export function CsvSettings({ layout, answers, onAnswer }: Props) {
       answers[setting] !== undefined || setting === 'dateOrder' || setting === 'decimal' || (setting === 'candleTime' && layout.hasCandles),
   )
   return (
-    <div className="grid grid-cols-2 gap-x-3 gap-y-2 sm:grid-cols-4 lg:grid-cols-7">
+    <div className="grid grid-cols-2 gap-x-3 gap-y-2 sm:grid-cols-3">
       {columnField('timeColumn', 'Time column')}
       {columns.length > 2 && columnField('clockColumn', 'Time of day column', [{ value: 'none', label: 'None' }])}
       {columnField('valueColumn', 'Value column')}

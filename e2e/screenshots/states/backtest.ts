@@ -35,8 +35,8 @@ export const backtestStates: readonly State[] = [
     steps: async ({ page }) => {
       const sheet = await openBacktest(page, 'eth-usd-demo')
       await sheet.getByLabel('Gas price').fill('2')
-      await sheet.getByLabel('ETH price').fill('3000')
-      await sheet.getByText('All 50 settings').click()
+      await sheet.getByLabel('Price of test ETH').fill('3000')
+      await sheet.locator('summary', { hasText: 'All 50 settings' }).click()
       await sheet.getByRole('button', { name: /^Apply 0.5\s% or 1\sh/ }).click()
       await sheet.getByRole('radio', { name: 'Worst gap' }).click()
       await sheet.getByText('Feed and market').evaluate((heading) => heading.scrollIntoView())
