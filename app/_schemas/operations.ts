@@ -182,7 +182,8 @@ export const streamed = {
   runEvents: { method: 'GET', path: 'runs/{id}/events', type: 'text/event-stream' },
   runEvidence: { method: 'GET', path: 'runs/{id}/evidence', type: 'application/json' },
   offenceProof: { method: 'GET', path: 'network/offences/{run}/{worker}', type: 'application/json' },
-  statusBadge: { method: 'GET', path: 'status/{slug}/badge.svg', type: 'image/svg+xml' },
+  // The path has no `.svg`, because Cloudflare would then replace the short max-age with its default of 4 hours.
+  statusBadge: { method: 'GET', path: 'status/{slug}/badge', type: 'image/svg+xml' },
   statusEvidence: { method: 'GET', path: 'status/{slug}/evidence/{run}', type: 'application/json' },
 } as const
 

@@ -45,7 +45,7 @@ test('an owner publishes a status page, a visitor verifies it, and the owner rev
   expect((await visitor.request.get(url, { headers: { 'if-none-match': headers.etag ?? '' } })).status()).toBe(304)
   const json = url.replace('/status/', '/api/v1/status/')
   const fromElsewhere = { headers: { origin: 'https://consumer.example', 'sec-fetch-site': 'cross-site' } }
-  for (const address of [json, `${json}/badge.svg`])
+  for (const address of [json, `${json}/badge`])
     expect((await visitor.request.get(address, fromElsewhere)).headers()).toMatchObject({ ...isPublic, 'access-control-allow-origin': '*' })
 
   await main.getByRole('button', { name: 'Revoke' }).click()

@@ -456,7 +456,7 @@ test('a status page is published by its owner as an editor, revoked by its owner
       const reply = await stranger.send(name, { params: { slug, run: open.run } })
       return reply.ok ? 'ok' : `${reply.status} ${await reply.text()}`
     })
-    return Promise.all([...replies, stranger.visits(`/status/${slug}`), stranger.visits(`/api/v1/status/${slug}/badge.svg`)])
+    return Promise.all([...replies, stranger.visits(`/status/${slug}`), stranger.visits(`/api/v1/status/${slug}/badge`)])
   }
   const unknown = await seenAt('0'.repeat(32))
   expect(unknown).toEqual([...Array(3).fill(expect.stringMatching(/^404 .*status_page_unknown/)), 404, 'ok'])

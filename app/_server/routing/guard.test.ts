@@ -29,7 +29,7 @@ describe('a page of another site', () => {
   const host = '127.0.0.1:3000'
   test('can read a status page’s routes, and no others', () => {
     const headers = { host, origin: 'https://consumer.example', 'sec-fetch-site': 'cross-site' }
-    expect(codeOf(headers, { path: '/api/v1/status/abc/badge.svg' })).toBe('served')
+    expect(codeOf(headers, { path: '/api/v1/status/abc/badge' })).toBe('served')
     expect(codeOf(headers, { path: '/api/v1/status/abc', method: 'POST' })).toBe('origin_refused')
     expect(codeOf(headers, { path: '/api/v1/deployments/abc/status-page' })).toBe('origin_refused')
   })
