@@ -21,3 +21,10 @@ test('a failure is cached too', async () => {
   await expect(cache('page', () => Promise.reject(new Error('down')))).rejects.toThrow('down')
   await expect(cache('page', async () => 1)).rejects.toThrow('down')
 })
+
+test('requests for more keys than the cache holds do not repeat a load that is in progress', async () => {
+  const cache = createShortCache<string>({ ttlMs: 5000, maxSize: 2 })
+  const load = vi.fn(async () => 'evidence')
+  await Promise.all([...'abcabcabc'].map((key) => cache(key, load)))
+  expect(load).toHaveBeenCalledTimes(3)
+})

@@ -8,17 +8,20 @@ export type ShortCache<Value> = (key: string, load: () => Promise<Value>) => Pro
  * so that anonymous requests cannot multiply the work during an outage.
  */
 export function createShortCache<Value>({ ttlMs, maxSize }: { ttlMs: number; maxSize: number }): ShortCache<Value> {
-  const entries = createLruCache<{ result: Promise<Value>; loadedMs?: number }>(maxSize)
+  // Loads in progress are never evicted. Otherwise requests for more than `maxSize` keys would start the same load again and again.
+  const loading = new Map<string, Promise<Value>>()
+  const loaded = createLruCache<{ result: Promise<Value>; loadedMs: number }>(maxSize)
   return (key, load) => {
-    const known = entries.get(key)
+    const known = loaded.get(key)
     // The distance is absolute, so that an entry also expires if the clock is set back.
-    if (known && (known.loadedMs === undefined || Math.abs(Date.now() - known.loadedMs) < ttlMs)) return known.result
-    const entry: NonNullable<typeof known> = {
-      result: load().finally(() => {
-        entry.loadedMs = Date.now()
-      }),
-    }
-    entries.set(key, entry)
-    return entry.result
+    if (known && Math.abs(Date.now() - known.loadedMs) < ttlMs) return known.result
+    const result: Promise<Value> =
+      loading.get(key) ??
+      load().finally(() => {
+        loading.delete(key)
+        loaded.set(key, { result, loadedMs: Date.now() })
+      })
+    loading.set(key, result)
+    return result
   }
 }
