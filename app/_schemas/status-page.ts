@@ -78,7 +78,11 @@ const publicFeedSchema = z.object({
   state: publicStateSchema,
   isRead: z.boolean().meta({ description: 'False if the chain did not respond.' }),
   value: z
-    .object({ answer: z.string(), amount: z.string(), updatedAtMs: timeMs })
+    .object({
+      answer: z.string(),
+      amount: z.string(),
+      updatedAtMs: timeMs.meta({ description: 'The time of the block, or on a Substrate chain of the observation.' }),
+    })
     .nullable()
     .meta({ description: 'Read from the chain. Null if the feed was never written, or the chain did not respond.' }),
   heartbeatMs: z.int().nullable().meta({ description: 'Null if the feed is written only on demand or under a condition.' }),
@@ -115,7 +119,10 @@ export const publicStatusSchema = z.object({
       kind: z.literal('operators'),
       ...quorum,
       operators: z.array(z.object({ name: z.string(), address: evmAddress })),
-      isHandoverPending: z.boolean().meta({ description: 'Whether a chain still has an earlier committee as its signer set.' }),
+      isHandoverPending: z
+        .boolean()
+        .nullable()
+        .meta({ description: 'Whether a chain still has an earlier committee as its signer set. Null if a chain did not respond.' }),
     }),
   ]),
   days: z.array(z.object({ startMs: timeMs, upMs: z.int(), downMs: z.int() })).meta({ description: 'The uptime of 30 days (UTC).' }),

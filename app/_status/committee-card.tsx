@@ -21,7 +21,9 @@ export function CommitteeCard({ committee }: Pick<PublicStatus, 'committee'>) {
           <KeyValue
             facts={committee.operators.map(({ name, address }) => ({ id: address, name, value: <MonoId id={address} tail={6} /> }))}
           />
-          {committee.isHandoverPending && <p className="mt-2 text-warn text-xs">{texts.handover}</p>}
+          {committee.isHandoverPending !== false && (
+            <p className="mt-2 text-warn text-xs">{committee.isHandoverPending ? texts.handover : texts.handoverUnknown}</p>
+          )}
           <p className="mt-2 text-ink-3 text-xs">{texts.names}</p>
         </>
       )}

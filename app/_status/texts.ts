@@ -71,6 +71,7 @@ export const statusTexts = {
       'One installation holds the keys of all these workers. They are not independent parties, and its admin could make them sign any value.',
     names: 'The owner chose the names. Compare each address with the one that its operator has published.',
     handover: 'An earlier committee still signs on at least one chain, until it has handed over to these operators.',
+    handoverUnknown: 'A chain does not respond, so it is not known whether these operators sign there.',
   },
   json: 'JSON',
   badge: 'Badge',

@@ -1,16 +1,18 @@
-import { type Deployment, deploymentSchema, hex32, type PublicStatus, publicStatusSchema } from '@/app/_schemas'
+import { deploymentSchema, hex32, type PublicStatus, publicStatusSchema } from '@/app/_schemas'
 import { worstState } from '@/app/_status/state'
 import { readBundle } from '@/engine/core'
 import { DEMO_HOST } from '@/engine/server'
 import { database } from '../database'
 import { getDeployment } from '../deployments/deployments'
 import { findDays } from '../deployments/statistics'
+import { findAccounts } from '../deployments/substrate-views'
 import { knowChains } from '../installation'
 import type { PublishedPage } from './find-page'
 import { findPrivateReason } from './private-reason'
+import { committeeOf, signersByVersion } from './public-committee'
 import { deploymentStateOf, listFeeds } from './public-feeds'
 import { findPublicIncidents } from './public-incidents'
-import { answerOf, findRecentWrites, loadProof } from './recent-writes'
+import { findRecentWrites, findShownWrite, loadProof } from './recent-writes'
 
 /** How long a reply may be trusted. It covers the caches, a slow chain and the page’s polling interval. */
 const STATUS_LIFETIME_MS = 90_000
@@ -32,18 +34,17 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
   const deployment = deploymentSchema.parse(await getDeployment({ params: { id }, query: undefined, body: undefined }))
   const { health, status, updatedMs } = deployment
   const bundleIds = deployment.versions.map(({ bundleId }) => bundleId)
-  const [days, incidents, privateReason] = await Promise.all([
+  const [days, incidents, privateReason, accounts] = await Promise.all([
     findDays(db, { id, status, updatedMs: BigInt(updatedMs) }),
     findPublicIncidents(db, id),
     findPrivateReason(db, bundleIds),
+    findAccounts(db, id),
   ])
   const state = deploymentStateOf(health.state, incidents)
   const listed = listFeeds(deployment, readBundle(deployment.bundle, deployment.bundleId).content, state, asOfMs)
   const receivers = listed.flatMap(({ receiver }) => receiver ?? [])
   const writes = await findRecentWrites(db, id, receivers)
-  const shownWrites = listed.map(({ feed: { chain, value }, receiver }) =>
-    value ? writes.find((write) => write.chain === chain && write.receiver === receiver && answerOf(write) === value.answer) : undefined,
-  )
+  const shownWrites = listed.map((feed) => findShownWrite(writes, feed))
   const proofs = await Promise.all(shownWrites.map((write) => write && loadProof(db, write)))
   const newest = writes.find((write) => shownWrites.includes(write))
   const allowed = privateReason ? [] : writes.filter(({ version }) => version === evidenceVersion)
@@ -61,16 +62,10 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
     problem: health.problem?.message ?? null,
     usesDemoData: deployment.permissions.hosts.includes(DEMO_HOST),
     feeds: listed.map(({ feed }, index) => ({ ...feed, proof: proofs[index] ?? null })),
-    committee: committeeOf(deployment),
+    committee: committeeOf({ ...deployment, accounts, signers: signersByVersion(deployment.versions) }),
     days: days.map(({ startMs, upMs, downMs }) => ({ startMs, upMs, downMs })),
     incidents,
     evidence,
   }
   return { status: publicStatusSchema.parse(content), publicRuns }
-}
-
-function committeeOf({ committee: { n, q }, operators, handovers }: Deployment): PublicStatus['committee'] {
-  if (!operators) return { kind: 'simulated', n, q }
-  const isHandoverPending = handovers.some(({ state }) => state === 'pending')
-  return { kind: 'operators', n, q, operators: operators.map(({ name, address }) => ({ name, address })), isHandoverPending }
 }

@@ -1,9 +1,9 @@
-import { decodeFunctionData } from 'viem'
 import * as z from 'zod'
 import { evmAddress, type FeedProof, feedProofSchema, hex32, hexBytes } from '@/app/_schemas'
-import { phatFeedAbi } from '@/engine/server'
+import { decodeWrite, matchesTime } from '@/app/_status/feed-write'
 import type { Database } from '../database'
 import { findRuns } from '../queries/run-rows'
+import type { ListedFeed } from './public-feeds'
 
 /** The number of runs of each status that are searched for the write behind a feed’s value. */
 const MAX_SEARCHED_RUNS = 100
@@ -16,6 +16,7 @@ const writeSchema = z.object({
   chain: z.string(),
   receiver: z.string(),
   payload: hexBytes,
+  validUntil: z.string(),
 })
 
 /** A report that was delivered to a feed. */
@@ -26,7 +27,8 @@ export async function findRecentWrites(db: Database, deployment: `0x${string}`, 
   const statuses = ['settling', 'settled', 'partly_settled'] as const
   const runs = await Promise.all(statuses.map((status) => findRuns(db, { deployment, status, limit: MAX_SEARCHED_RUNS })))
   return writeSchema.array().parse(
-    await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload
+    await db.$queryRaw`select r.id as run, r.number, r.version, s.slot, s.chain, lower(s.receiver) as receiver, s.payload,
+        s.report ->> 'validUntil' as "validUntil"
       from settlement s join run r on r.id = s.run_id
       where s.run_id = any(${runs.flat()}) and s.delivered and not s.superseded and r.cleared_ms is null
         and lower(s.receiver) = any(${[...receivers]})
@@ -34,11 +36,12 @@ export async function findRecentWrites(db: Database, deployment: `0x${string}`, 
   )
 }
 
-/** Returns the answer that a write set, or undefined if its payload is another call. */
-export function answerOf({ payload }: FeedWrite): string | undefined {
-  const { functionName, args } = decodeFunctionData({ abi: phatFeedAbi, data: payload })
-  return functionName === 'write' ? String(args[0]) : undefined
-}
+/** Returns the newest of `writes` that explains a feed’s value and its time. */
+export const findShownWrite = (writes: readonly FeedWrite[], { feed, receiver }: ListedFeed): FeedWrite | undefined =>
+  writes.find((write) => {
+    const signed = write.chain === feed.chain && write.receiver === receiver && decodeWrite(write.payload, write.validUntil)
+    return signed && String(signed.answer) === feed.value?.answer && matchesTime(signed, feed)
+  })
 
 const preparedSchema = z.object({ committee: z.object({ members: z.array(z.object({ address: evmAddress })) }) })
 

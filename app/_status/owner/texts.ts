@@ -29,6 +29,7 @@ export const ownerTexts = {
       'Its health and uptime, and the time and kind of each incident, without error messages.',
       'The committee: its members’ addresses, and the names of operators.',
       'The signed report behind each value, with the number of its run.',
+      'Whether the workflow uses a secret, webhook messages or the demo market.',
     ],
     evidence: (version: number) => `Also publish evidence of version ${version}, so that visitors can replay the newest run`,
     evidenceWarning:

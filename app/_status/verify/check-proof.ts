@@ -1,10 +1,9 @@
-import { concatHex, decodeFunctionData, keccak256, numberToHex, parseAbi, parseUnits, recoverAddress } from 'viem'
+import { concatHex, keccak256, numberToHex, parseUnits, recoverAddress } from 'viem'
 import { digestOfReport, quorumOf } from '@/engine/core'
 import type { FeedProof, PublicFeed, PublicStatus } from '../../_schemas'
 import { formatUnits } from '../../_ui/format'
+import { decodeWrite, matchesTime } from '../feed-write'
 import { verifyTexts as texts } from './texts'
-
-const WRITE_ABI = parseAbi(['function write(int256 answer, uint64 observedAtMs)'])
 
 /** The result of one check. */
 export interface CheckLine {
@@ -38,16 +37,18 @@ function findMismatch({ deployment }: Page, { address, substrate, value, decimal
     substrate && substrate.collection !== null ? concatHex([numberToHex(substrate.collection, { size: 4 }), address]) : address
   if (report.deployment !== deployment || report.receiver.toLowerCase() !== receiver.toLowerCase()) return texts.value.otherFeed
   if (keccak256(payload) !== report.payloadHash) return texts.value.otherPayload
-  const [answer] = decodeFunctionData({ abi: WRITE_ABI, data: payload }).args
-  const isShown = value !== null && BigInt(value.answer) === answer && parseUnits(value.amount, decimals) === answer
-  return isShown ? undefined : texts.value.otherValue(formatUnits(answer, decimals))
+  const write = decodeWrite(payload, report.validUntil)
+  if (!write) return texts.value.malformed
+  const isShown = value !== null && BigInt(value.answer) === write.answer && parseUnits(value.amount, decimals) === write.answer
+  if (!isShown) return texts.value.otherValue(formatUnits(write.answer, decimals))
+  return matchesTime(write, { substrate, value }) ? undefined : texts.value.otherTime
 }
 
 async function checkQuorum({ committee }: Page, { chain }: PublicFeed, proof: FeedProof): Promise<CheckLine> {
   const { title, count, otherCommittee } = texts.quorum
   const members = new Set(proof.members.map((address) => address.toLowerCase()))
-  const operators = committee.kind === 'operators' ? committee.operators : []
-  if (members.size !== committee.n || operators.some(({ address }) => !members.has(address.toLowerCase())))
+  const shown = new Set(committee.kind === 'operators' ? committee.operators.map(({ address }) => address.toLowerCase()) : members)
+  if (members.size !== committee.n || shown.size !== members.size || [...shown].some((address) => !members.has(address)))
     return { title, ok: false, detail: otherCommittee }
   const hash = digestOfProof(proof, chain)
   // A malformed signature has no signer, and so does not count.

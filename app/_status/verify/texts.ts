@@ -22,6 +22,7 @@ export const verifyTexts = {
     otherFeed: 'The report is for another feed or deployment.',
     otherPayload: 'The report is for a different payload.',
     otherValue: (amount: string) => `The report contains ${amount}.`,
+    otherTime: 'The report contains this value, but is not from the time shown.',
     malformed: 'The report is malformed.',
   },
   quorum: {

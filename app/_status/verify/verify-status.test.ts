@@ -19,6 +19,7 @@ describe.each(['evm', 'substrate'] as const)('a feed on a chain of the family %s
 
   test.each<[string, (parts: Parts) => unknown]>([
     ['another amount is shown', ({ value }) => Object.assign(value, { amount: '-1.51' })],
+    ['an old report is shown as a fresh value', ({ value }) => Object.assign(value, { updatedAtMs: value.updatedAtMs + 61_000 })],
     ['the payload was changed', ({ proof }) => Object.assign(proof, { payload: `${proof.payload.slice(0, -2)}ff` })],
     ['the report was changed', ({ proof }) => Object.assign(proof.report, { observedAt: '1' })],
     ['the report is for another feed', ({ feed }) => Object.assign(feed, { address: feed.address.replace('aa', 'ab') })],
@@ -27,6 +28,7 @@ describe.each(['evm', 'substrate'] as const)('a feed on a chain of the family %s
     ['a signature is repeated', ({ proof }) => proof.signatures.copyWithin(2, 0, 1)],
     ['a signature is malformed', ({ proof }) => proof.signatures.fill('0x00', 2)],
     ['the committee is smaller than shown', ({ proof }) => proof.members.pop()],
+    ['a member is not shown', ({ status: { committee } }) => committee.kind === 'operators' && committee.operators.pop()],
     ['the committee is not the operators shown', ({ proof }) => Object.assign(proof.members, { 3: STRANGER })],
   ])('fails if %s', async (_, change) => {
     const parts = await signedStatus(family)
