@@ -1,4 +1,4 @@
-import type { Hex, SettleCall } from '../../bricks/kit'
+import type { Hex, InputTypes, SettleCall } from '../../bricks/kit'
 import type { Bundle, BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
 import type { StepTrace } from '../evaluate/trace'
@@ -12,17 +12,33 @@ export function stoppedBy(steps: readonly BundleStep[], traces: Traces, catalogu
   return stop && (traces[stop.id]?.reason ?? `${stop.id} ended the run.`)
 }
 
+const inputTypesCache = new WeakMap<BundleStep, InputTypes>()
+
+function inputTypesAt(step: BundleStep, { content: { types } }: Bundle): InputTypes {
+  const cached = inputTypesCache.get(step)
+  if (cached) return cached
+  const wires = Object.entries(step.inputs)
+  const inputTypes = Object.fromEntries(wires.map(([port, ref]) => [port, typeOf(types[`${ref.node}.${ref.port}`] ?? 'json')]))
+  inputTypesCache.set(step, inputTypes)
+  return inputTypes
+}
+
 /** Encodes the call of a settle step from the values that reached it. Returns undefined for any other step. @throws {Fault} */
 export function callOf(
   step: BundleStep,
   { inputs }: StepTrace,
   { bundle, catalogue, deployment, run, nowMs }: { bundle: Bundle; catalogue: Catalogue; deployment: Hex; run: Hex; nowMs: number },
 ): SettleCall | undefined {
-  const inputTypes = Object.fromEntries(
-    Object.entries(step.inputs).map(([port, ref]) => [port, typeOf(bundle.content.types[`${ref.node}.${ref.port}`] ?? 'json')]),
-  )
   const settle = findBrick(catalogue, step.brick, step.version)?.settle
-  return settle?.call({ config: step.config, inputs, inputTypes, nowMs, deployment, bundle: bundle.digest, run })
+  return settle?.call({
+    config: step.config,
+    inputs,
+    inputTypes: inputTypesAt(step, bundle),
+    nowMs,
+    deployment,
+    bundle: bundle.digest,
+    run,
+  })
 }
 
 /** Returns the effect steps to perform, in the plan’s order: those whose branch was taken and whose values arrived. */

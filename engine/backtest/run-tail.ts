@@ -55,9 +55,12 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, { ti
     if (type.kind !== 'price') return amount
     return { amount, base: type.base ?? 'BASE', quote: type.quote ?? 'QUOTE', sources: SOURCES, timeMs: timesMs[row] ?? 0 }
   }
+  // Runs follow one another, so they share these.
+  const agreed: PortValues = {}
+  const known = new Map(source ? [[source.node, agreed]] : [])
 
   return async (program, { timeMs: nowMs, row, input }, { state, settled }) => {
-    const known = new Map<string, PortValues>(source ? [[source.node, { [source.port]: valueAt(row) }]] : [])
+    if (source) agreed[source.port] = valueAt(row)
     const { traces, remembered } = await evaluate({ program, known, host: {}, nowMs, trigger: input, offChain, state, settled })
     const stopped = stoppedBy(steps, traces, catalogue)
     const outputs: Output[] = []
