@@ -3,7 +3,7 @@ import type { InputTypes, Judgement, PortValues, QuorumPolicy, Vote } from '../.
 import { canonicalJson } from '../../bricks/kit'
 import type { Bundle, BundleStep } from '../bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
-import { missingBrick } from '../evaluate/evaluate'
+import { missingBrick } from '../evaluate/run-step'
 import { type Observation, observationBodySchema, type SettledRead } from '../observe/observation'
 import { refuseSize, refuseVote } from '../observe/vote'
 import { type Hex, hashOf, observationHash } from '../observe/witness'
