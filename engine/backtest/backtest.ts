@@ -51,6 +51,16 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
   const market = marketOf(history, coverage, past.unknown)
   const overview = overviewOf(market, coverage)
   const holdsMarket = writesHistoryValue(subject) && bundle.content.settlements.some(({ node, feed }) => node === output.id && feed)
+  function measure({ runsOf, values }: Ledger): Pick<BacktestPoint, 'count' | 'accuracy' | 'chart'> {
+    const writes = runsOf.get(output.id) ?? []
+    const written = holdsMarket ? values : writes.map(({ row }) => market.numbers[row] ?? 0)
+    const held = isWrite ? heldValues(market, writes, written) : undefined
+    const found = held && accuracyOf(market, held)
+    const chart = held && found ? chartOf(market, coverage, overview, held, found.worstRow) : null
+    return { count: writes.length, accuracy: found?.accuracy ?? null, chart }
+  }
+  // Settings that behaved alike share a ledger.
+  const measures = new Map<Ledger, ReturnType<typeof measure>>()
   const current = settings.findIndex((setting) => isSameSetting(setting, own))
   const points = ledgers.map((ledger, at): BacktestPoint => {
     const paceAt = (node: string) => {
@@ -58,20 +68,16 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
       return paceOf(ledger.runsOf.get(node) ?? [], timeline, isGated ? settings[at]?.heartbeatMs : undefined)
     }
     const pace = paceAt(output.id)
-    const writes = ledger.runsOf.get(output.id) ?? []
-    const written = holdsMarket ? ledger.values : writes.map(({ row }) => market.numbers[row] ?? 0)
-    const held = isWrite ? heldValues(market, writes, written) : undefined
-    const measured = held && accuracyOf(market, held)
+    const measured = measures.get(ledger) ?? measure(ledger)
+    measures.set(ledger, measured)
     return {
       setting: settings[at] ?? null,
       isCurrent: at === current,
-      count: writes.length,
+      ...measured,
       counts: Object.fromEntries([...ledger.runsOf].map(([node, runs]) => [node, runs.length])),
       perMonth: Object.fromEntries([...ledger.runsOf.keys()].map((node) => [node, (node === output.id ? pace : paceAt(node)).perMonth])),
-      accuracy: measured?.accuracy ?? null,
       longestSilenceMs: pace.longestSilenceMs,
       failures: failuresOf(ledger),
-      chart: held && measured ? chartOf(market, coverage, overview, held, measured.worstRow) : null,
     }
   })
 

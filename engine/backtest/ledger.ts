@@ -9,15 +9,16 @@ export class Ledger {
   /** By write or message: the runs in which it happened. */
   readonly runsOf = new Map<string, PastRun[]>()
   /** What the subject’s output wrote, for each of its runs, if it is a feed. */
-  readonly values: number[] = []
+  values: number[] = []
   /** By step: the feeds that it guards. The entries change in place. */
   readonly settled: Record<string, SettledValue[]> = {}
   failed: ({ count: number; timeMs: number } & NonNullable<RunOutcome['failure']>) | undefined
   readonly #feeds = new Map<string, SettledValue[]>()
-  readonly #output: string
+  readonly #subject: Subject
 
-  constructor({ bundle, program, output }: Subject) {
-    this.#output = output.id
+  constructor(subject: Subject) {
+    this.#subject = subject
+    const { bundle, program } = subject
     const steps = program.map(({ step }) => step)
     const writes = steps.filter(({ kind }) => kind === 'settle').map(({ id }) => id)
     const targets = Object.fromEntries(writes.map((node) => [node, [FEED_TARGET]]))
@@ -31,6 +32,16 @@ export class Ledger {
     }
   }
 
+  copy(): Ledger {
+    const copy = new Ledger(this.#subject)
+    for (const [node, runs] of this.runsOf) copy.runsOf.set(node, [...runs])
+    for (const [id, feeds] of Object.entries(copy.settled))
+      for (const [at, feed] of feeds.entries()) Object.assign(feed, this.settled[id]?.[at])
+    copy.values = [...this.values]
+    copy.failed = this.failed && { ...this.failed }
+    return copy
+  }
+
   /** Adds a run’s outcome. A write takes effect at the time of its run. */
   record(run: PastRun, { outputs, failure }: RunOutcome): void {
     if (failure) {
@@ -42,7 +53,7 @@ export class Ledger {
       if (runs) runs.push(run)
       else this.runsOf.set(node, [run])
       if (!written) continue
-      if (node === this.#output) this.values.push(written.number)
+      if (node === this.#subject.output.id) this.values.push(written.number)
       for (const feed of this.#feeds.get(node) ?? []) {
         feed.amount = written.amount
         feed.updatedAtMs = run.timeMs

@@ -44,8 +44,10 @@ const gapOf = (feed: number, market: number): number => (feed === market ? 0 : M
 export function heldValues({ timesMs }: Market, writes: readonly PastRun[], written: ArrayLike<number>): Float64Array {
   const held = new Float64Array(timesMs.length).fill(Number.NaN)
   // A write changes the feed for the rows after the one that it read.
-  for (let at = 0; at < writes.length; at++)
-    held.fill(written[at] ?? Number.NaN, (writes[at]?.row ?? 0) + 1, (writes[at + 1]?.row ?? timesMs.length) + 1)
+  for (let at = 0; at < writes.length; at++) {
+    const lastRow = writes[at + 1]?.row ?? held.length - 1
+    for (let row = (writes[at]?.row ?? 0) + 1; row <= lastRow; row++) held[row] = written[at] ?? Number.NaN
+  }
   return held
 }
 

@@ -10,6 +10,7 @@ import {
   writeDecimal,
 } from '../../bricks/kit'
 import { callOf, dueEffects, kindOf, stoppedBy } from '../attest/tail-result'
+import { findBrick } from '../compile/resolve'
 import { type EvaluateInput, evaluate } from '../evaluate/evaluate'
 import { offChainSteps } from '../evaluate/off-chain-steps'
 import type { Program } from '../evaluate/program'
@@ -50,6 +51,8 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, { ti
   const { steps } = bundle.content.plan
   const offChain = offChainSteps(steps, catalogue)
   const writes = bundle.content.settlements.flatMap(({ node, feed }) => steps.flatMap((step) => (step.id === node ? [{ step, feed }] : [])))
+  const stops = steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.stops)
+  const hasEffects = steps.some(({ kind }) => kind === 'effect')
   const valueAt = (row: number): Value => {
     const amount = values[row] ?? null
     if (type.kind !== 'price') return amount
@@ -62,7 +65,7 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, { ti
   return async (program, { timeMs: nowMs, row, input }, { state, settled }) => {
     if (source) agreed[source.port] = valueAt(row)
     const { traces, remembered } = await evaluate({ program, known, host: {}, nowMs, trigger: input, offChain, state, settled })
-    const stopped = stoppedBy(steps, traces, catalogue)
+    const stopped = stoppedBy(stops, traces, catalogue)
     const outputs: Output[] = []
     for (const { step, feed } of stopped === undefined ? writes : []) {
       const trace = traces[step.id]
@@ -77,9 +80,16 @@ export function createRunTail({ bundle, catalogue, source, type }: Subject, { ti
       }
     }
     const isFailed = kindOf(bundle, traces, outputs.length > 0, stopped) === 'fail'
-    if (!isFailed && stopped === undefined) for (const node of dueEffects(bundle, traces)) outputs.push({ node, feed: undefined })
-    const node = steps.find(({ id }) => traces[id]?.fault)?.id
-    const fault = node === undefined ? undefined : traces[node]?.fault
-    return { outcome: { outputs, isFailed, failure: node && fault ? { node, fault } : undefined }, traces, remembered }
+    if (hasEffects && !isFailed && stopped === undefined)
+      for (const node of dueEffects(bundle, traces)) outputs.push({ node, feed: undefined })
+    return { outcome: { outputs, isFailed, failure: firstFailure(program, traces) }, traces, remembered }
   }
+}
+
+function firstFailure(program: Program, traces: Record<string, StepTrace>): RunOutcome['failure'] {
+  for (const { step } of program) {
+    const fault = traces[step.id]?.fault
+    if (fault) return { node: step.id, fault }
+  }
+  return undefined
 }

@@ -79,7 +79,7 @@ const WORKFLOWS: [string, Graph, boolean | undefined][] = [
 ]
 
 const CONFIGS: GateConfig[] = ['0', '0.5', '1', '3'].flatMap((percent) =>
-  [2, 7].map((minutes) => ({ percent, heartbeatMs: minutes * MINUTE_MS })),
+  [7, 2, 4].map((minutes) => ({ percent, heartbeatMs: minutes * MINUTE_MS })),
 )
 
 // Few distinct values make moves of exactly a threshold common.

@@ -25,7 +25,8 @@ export interface GateSpec<Config> {
   outputs(inputs: PortValues, passes: boolean): PortValues
   /**
    * Returns a range in which `passes` is certain to hold the value back and to leave its state unchanged, so that a backtest may skip
-   * the call. `last` are the brick’s feeds or, without any, the value that passed last.
+   * the call. `last` are the brick’s feeds or, without any, the value that passed last. Until the range ends, and before the brick has any
+   * state, a longer heartbeat must not change what `passes` does.
    */
   quietRange(config: Config, last: readonly SettledValue[]): QuietRange | undefined
 }
