@@ -15,7 +15,7 @@ interface Props {
   onRestore: () => void
 }
 
-/** Says which setting the workflow has. It reads the graph, because an edit can be refused. */
+/** Shows which setting the workflow has. It reads the graph, because an edit can be refused. */
 export function ApplyStatus({ graph, gate, picked, original, onRestore }: Props) {
   const found = findSubject(graph).subject?.gate
   const current = found ? settingOf(found) : original

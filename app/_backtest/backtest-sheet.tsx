@@ -50,6 +50,8 @@ const DEFAULT_COMMITTEE = 7
 export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, closeLabel = texts.done }: BacktestSheetProps) {
   // Every backtest uses the graph as it was when the sheet opened, so that applying a setting neither restarts it nor moves the grid.
   const [opened] = useState(graph)
+  // Applying a setting saves a new workflow, and its new id must not reset the chosen history.
+  const [savedId] = useState(workflowId)
   const { subject, problem } = useMemo(() => findSubject(opened), [opened])
   const need = useMemo(() => subject && historyNeedOf(subject), [subject])
   const [request, setRequest] = useState<BacktestRequest>()
@@ -78,7 +80,7 @@ export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, clos
           pair={need.pair}
           step={need.step}
           isDemo={need.isDemo}
-          workflowId={need.isInOwnRuns ? workflowId : undefined}
+          workflowId={need.isInOwnRuns ? savedId : undefined}
           onHistory={(history) => setRequest(history && { graph: opened, history })}
         />
         <TestStatus test={test} />
