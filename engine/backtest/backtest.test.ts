@@ -36,10 +36,10 @@ describe('a feed', () => {
       workflow({ step, gate: ['deviation'], feed: ['feed-write'] }, [`agree.value step.${input}`, `step.${output} gate.value`, ...GATED])
     const averaged = await run(behind(['twap'], 'value', 'value'), history)
     expect(averaged.own?.accuracy?.averageGapPercent).toBeGreaterThan(1.2)
-    expect(averaged.said).not.toContain('itself')
+    expect(averaged.noted).not.toContain('itself')
     const scaled = await run(behind(['formula', { expression: 'a * 1000', inputs: { a: 'decimal' } }], 'a', 'result'), history)
     expect(scaled.own?.accuracy?.worstGapPercent).toBeCloseTo(9.09, 2)
-    expect(scaled.said).toContain('feed does not write the history’s value itself')
+    expect(scaled.noted).toContain('feed does not write the history’s value itself')
   })
 
   test('reports the runs in which a brick failed, and writes nothing in them', async () => {
@@ -95,9 +95,9 @@ describe('an alert', () => {
   })
 
   test('on a State threshold fires again only after it was re-armed', async () => {
-    const { minutes, said } = await run(templateFile('peg-lost'), historyOf([1, 0.989, 0.995, 0.98, 0.998, 0.99, 0.97]))
+    const { minutes, noted } = await run(templateFile('peg-lost'), historyOf([1, 0.989, 0.995, 0.98, 0.998, 0.99, 0.97]))
     expect(minutes).toEqual([1, 6])
-    expect(said).toContain('the trigger checks every few blocks')
+    expect(noted).toContain('the trigger checks every few blocks')
   })
 
   test('on Price move fires when the trigger would have woken, and reports values that it rejects', async () => {
@@ -105,9 +105,9 @@ describe('an alert', () => {
       'start.run tell.run',
     ])
     const alone = { ...graph, nodes: graph.nodes.filter(({ id }) => id === 'start' || id === 'tell'), wires: graph.wires.slice(-1) }
-    const { minutes, said } = await run(alone, historyOf([100, 104, 105, 0, 101, 99]))
+    const { minutes, noted } = await run(alone, historyOf([100, 104, 105, 0, 101, 99]))
     expect(minutes).toEqual([2, 5])
-    expect(said).toContain('The trigger rejected 1 value')
+    expect(noted).toContain('The trigger rejected 1 value')
   })
 })
 
@@ -136,7 +136,7 @@ test('every template is backtested, or refused with a reason', async () => {
   const tested: string[] = []
   for (const slug of TEMPLATE_SLUGS)
     await run(templateFile(slug), history, { percents: ['1'] }).then(
-      ({ said }) => tested.push(said.includes('left out') ? `${slug} in part` : slug),
+      ({ noted }) => tested.push(noted.includes('left out') ? `${slug} in part` : slug),
       (error) => expect(error.code, `${slug}: ${error.message}`).toMatch(/^(backtest_unsupported|backtest_no_data|does_not_compile)$/),
     )
   expect(tested).toEqual(expect.arrayContaining(['eth-usd-feed', 'twap-feed', 'gas-price', 'peg-lost', 'dot-usd-pool in part']))

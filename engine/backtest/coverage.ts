@@ -57,7 +57,7 @@ function stepOf(timesMs: readonly number[]): number {
   // Missing rows only make distances longer, so the step is among the shortest ones.
   const [shortMs, commonMs] = [quantile(0.05), quantile(0.25)]
   if (shareOf((distanceMs) => Math.abs(distanceMs - commonMs) <= commonMs / 10) >= 1 / 3) return commonMs
-  // Trades are whole seconds apart too, so a shorter step says nothing.
+  // Trades are whole seconds apart too, so a shorter step is no sign of regular rows.
   return shortMs >= MINUTE_MS && shareOf((distanceMs) => distanceMs % shortMs === 0) >= 0.9 ? shortMs : quantile(0.95)
 }
 

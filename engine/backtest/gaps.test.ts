@@ -11,13 +11,13 @@ const isOpen = (minute: number) => minute % 1_440 < 480
 describe('a gap in the history', () => {
   test('has no runs, and a move across it is noted instead of counted', async () => {
     const values = [...repeat(100, 10), ...repeat(null, 120), ...repeat(150, 10)]
-    const { history, minutes, own, said, market } = await run(feedWorkflow(), historyOf(values))
+    const { history, minutes, own, noted, market } = await run(feedWorkflow(), historyOf(values))
     expect(history.gaps).toEqual([{ fromMs: START_MS + 10 * MINUTE_MS, toMs: START_MS + 130 * MINUTE_MS }])
     expect(minutes).toEqual([0, 130])
     expect(own).toMatchObject({ longestSilenceMs: 60 * MINUTE_MS, accuracy: { worstGapPercent: 0 } })
     expect(market.values).toEqual(values)
-    expect(said).toContain('The history has 1 gap, 2\u00a0h in all. 120 runs due then could not be replayed.')
-    expect(said).toContain('The market moved 33.33\u00a0% across the gap before 2026-11-02 02:10 UTC.')
+    expect(noted).toContain('The history has 1 gap, 2\u00a0h in all. 120 runs due then could not be replayed.')
+    expect(noted).toContain('The market moved 33.33\u00a0% across the gap before 2026-11-02 02:10 UTC.')
   })
 
   test('of a single row is found, also if many rows are missing', async () => {
@@ -42,9 +42,9 @@ describe('a gap in the history', () => {
   })
 
   test('is not the time between rows that are coarser than the schedule, which gets a note', async () => {
-    const { history, runs, said } = await run(feedWorkflow(), historyOf([1, 2, 3], 60 * MINUTE_MS))
+    const { history, runs, noted } = await run(feedWorkflow(), historyOf([1, 2, 3], 60 * MINUTE_MS))
     expect([history.gapCount, runs]).toEqual([0, 180])
-    expect(said).toContain('a value every 1\u00a0h, and the trigger checks every 1\u00a0min')
+    expect(noted).toContain('a value every 1\u00a0h, and the trigger checks every 1\u00a0min')
   })
 })
 
@@ -86,8 +86,8 @@ describe('the monthly estimate', () => {
 
   test('of a feed without Deviation is one write for each due time', async () => {
     const graph = workflow({ feed: ['feed-write'] }, ['agree.value feed.value'])
-    const { own, said } = await run(graph, historyOf([1, 1, null, null, null, 1, 1]))
+    const { own, noted } = await run(graph, historyOf([1, 1, null, null, null, 1, 1]))
     expect(own).toMatchObject({ count: 4, perMonth: { feed: 43_200 }, longestSilenceMs: MINUTE_MS })
-    expect(said).toContain('the monthly figures are a rough guess')
+    expect(noted).toContain('the monthly figures are a rough guess')
   })
 })

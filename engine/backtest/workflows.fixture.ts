@@ -60,7 +60,7 @@ export function historyOf(values: readonly (number | string | null)[], stepMs = 
 export async function run(graph: Graph, history: LoadedHistory, grid?: Grid) {
   const result = await backtest({ graph, catalogue, history, grid })
   const minutes = result.events.map(({ timeMs }) => (timeMs - START_MS) / MINUTE_MS)
-  return { ...result, own: result.points.find(({ isCurrent }) => isCurrent), minutes, said: result.notes.join('\n') }
+  return { ...result, own: result.points.find(({ isCurrent }) => isCurrent), minutes, noted: result.notes.join('\n') }
 }
 
 export const repeat = <T>(value: T, count: number): T[] => Array(count).fill(value)

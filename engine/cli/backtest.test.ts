@@ -47,7 +47,7 @@ test('prints when an alert would have fired', async () => {
   expect(text).toMatch(/fired 2 times \(UTC\):\n +2026-11-02 10:01 +0.98 +tell\n +2026-11-02 10:04 +0.95 +tell/)
 })
 
-test('says so if the installation gives no prices', async () => {
+test('warns if the installation gives no prices', async () => {
   const server = await startLoopback((_, response) => response.writeHead(404).end())
   const { code, text } = await phat(FEED, '--history', csvOf([1, 2]), '--url', server.origin)
   await server.close()
@@ -60,6 +60,6 @@ test.each([
   [FEED, ['--gas-price', '1,5'], EXIT.usage, 'such as 2.5'],
   ['public/templates/peg-lost.json', ['--deviation', '1'], EXIT.usage, 'behind a Deviation brick'],
   ['public/templates/http-json-feed.json', [], EXIT.refused, 'the Manual trigger'],
-])('%s %j is refused', async (file, args, exit, said) => {
-  expect(await phat(file, '--history', 'demo', '--days', '1', ...args)).toEqual({ code: exit, text: expect.stringContaining(said) })
+])('%s %j is refused', async (file, args, exit, message) => {
+  expect(await phat(file, '--history', 'demo', '--days', '1', ...args)).toEqual({ code: exit, text: expect.stringContaining(message) })
 })
