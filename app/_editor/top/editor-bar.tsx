@@ -37,10 +37,10 @@ export function EditorBar() {
     <TopBarFrame markOnly={narrow}>
       <span className="mx-1 h-4 w-px bg-line max-md:hidden" />
       <nav aria-label={uiTexts.crumbs} className="flex min-w-0 items-center gap-1.5 text-sm">
-        <AimedLink href="/workflows" className="rounded-2 px-1 text-ink-2 hover:text-ink max-md:hidden">
+        <AimedLink href="/workflows" className="rounded-2 px-1 text-ink-2 hover:text-ink max-xl:hidden">
           {texts.workflows}
         </AimedLink>
-        <span className="text-ink-3 max-md:hidden">/</span>
+        <span className="text-ink-3 max-xl:hidden">/</span>
         <Menu
           label={texts.menu}
           align="start"
@@ -85,7 +85,7 @@ export function EditorBar() {
         </span>
         <span className="mx-1.5 h-4 w-px bg-line max-md:hidden" />
         <Button variant="ghost" icon={<Share2 size={15} aria-hidden="true" />} onClick={() => run(workflow.share)} aria-label={texts.share}>
-          <span className="max-md:hidden">{texts.share}</span>
+          <span className="max-xl:hidden">{texts.share}</span>
         </Button>
         <span className="flex gap-2 max-md:hidden">
           <Button
@@ -96,24 +96,27 @@ export function EditorBar() {
             onClick={() => run(dryRun)}
           >
             {dry === 'none' ? texts.dryRun : texts.runAgain}
-            <Kbd keys="Mod+Enter" className="max-lg:hidden" />
+            <Kbd keys="Mod+Enter" className="max-xl:hidden" />
           </Button>
-          <Button
-            icon={<Zap size={14} aria-hidden="true" />}
-            aria-label={workflow.stressTest.title}
-            disabledReason={notTested}
-            onClick={() => run(workflow.stressTest)}
-          >
-            <span className="max-lg:hidden">{workflow.stressTest.title}</span>
-          </Button>
-          <Button
-            icon={<ChartLine size={14} aria-hidden="true" />}
-            aria-label={workflow.backtest.title}
-            disabledReason={notTested}
-            onClick={() => run(workflow.backtest)}
-          >
-            <span className="max-xl:hidden">{workflow.backtest.title}</span>
-          </Button>
+          {/* On narrower screens, these two are only in the workflow’s menu. */}
+          <span className="flex gap-2 max-lg:hidden">
+            <Button
+              icon={<Zap size={14} aria-hidden="true" />}
+              aria-label={workflow.stressTest.title}
+              disabledReason={notTested}
+              onClick={() => run(workflow.stressTest)}
+            >
+              <span className="max-xl:hidden">{workflow.stressTest.title}</span>
+            </Button>
+            <Button
+              icon={<ChartLine size={14} aria-hidden="true" />}
+              aria-label={workflow.backtest.title}
+              disabledReason={notTested}
+              onClick={() => run(workflow.backtest)}
+            >
+              <span className="max-[89rem]:hidden">{workflow.backtest.title}</span>
+            </Button>
+          </span>
           <DeployButton />
         </span>
         <span className="ml-1 empty:hidden max-sm:hidden">
