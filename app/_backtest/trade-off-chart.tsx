@@ -127,7 +127,7 @@ function labelsOf(lines: readonly [number, readonly { left: number; top: number 
   const labels: { text: string; left: number; top: number }[] = []
   for (const [heartbeatMs, line] of lines) {
     const { left, top } = line.at(-1) ?? { left: 0, top: 0 }
-    const near = labels.find((other) => Math.abs(other.left - left) < 12 && Math.abs(other.top - top) < 6)
+    const near = labels.find((other) => Math.abs(other.left - left) < 7 && Math.abs(other.top - top) < 6)
     if (near) near.text += `, ${formatLength(heartbeatMs)}`
     else labels.push({ text: formatLength(heartbeatMs), left, top })
   }

@@ -13,11 +13,11 @@ export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, un
   const { checked, missed, rejected } = past
   const isWrite = output.kind === 'settle'
   const notes: string[] = []
+  const gapsMs = gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0)
   if (gaps.length > 0) {
-    const total = formatLength(gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0))
     const skipped = missed > 0 ? ` ${countOf(missed, 'run')} due then could not be replayed.` : ''
     const scaled = isWrite && past.unknown.length > 0 ? ' Monthly figures are estimated from the rest.' : ''
-    notes.push(`The history has ${countOf(gaps.length, 'gap')}, ${total} in all.${skipped}${scaled}`)
+    notes.push(`The history has ${countOf(gaps.length, 'gap')}, ${formatLength(gapsMs)} in all.${skipped}${scaled}`)
   }
   if (unmeasured)
     notes.push(
@@ -29,8 +29,9 @@ export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, un
     notes.push(
       `The history has a value every ${formatLength(stepMs)}, and the trigger checks ${watchesBlocks ? 'every few blocks' : `every ${formatLength(dueMs)}`}. Moves between two values are missing, so there may be more ${isWrite ? 'writes' : 'alerts'}.`,
     )
-  if (isWrite && toMs - fromMs < 7 * DAY_MS - stepMs)
-    notes.push(`The history covers only ${formatLength(toMs - fromMs)}, so the monthly figures are a rough guess.`)
+  const coveredMs = toMs - fromMs - gapsMs
+  if (isWrite && coveredMs < 7 * DAY_MS - stepMs)
+    notes.push(`The history has values for only ${formatLength(coveredMs)}, so the monthly figures are a rough guess.`)
   if (rejected)
     notes.push(
       `The trigger rejected ${countOf(rejected.count, 'value')}, first at ${formatMoment(rejected.timeMs)}: ${rejected.fault.message}`,

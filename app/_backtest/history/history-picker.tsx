@@ -111,6 +111,12 @@ function Picker({ isDemo, workflowId, onHistory, ...props }: Props) {
           The workflow’s deployments could not be listed, so their runs are not offered.
         </ToneText>
       )}
+      {!source && (
+        <p className="text-ink-2 text-xs">
+          Choose the past values to replay: an exchange’s candles, a deployment’s runs, the demo market, or a CSV file with a time and a
+          value in each row.
+        </p>
+      )}
       {state.kind === 'question' && <CsvQuestionCard question={state.question} onAnswer={answer} />}
       {state.kind === 'fault' && (
         <ErrorState
