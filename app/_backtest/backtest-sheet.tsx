@@ -13,8 +13,8 @@ import {
   type Setting,
 } from '@/engine/core'
 import type { Problem } from '../_client/api'
+import { type QuoteRequest, useQuote } from '../_deploy/use-quote'
 import type { BacktestRequest } from '../_editor/dry-run/run-in-thread'
-import type { Quote } from '../_schemas'
 import { Button } from '../_ui/button'
 import { ErrorState } from '../_ui/error-state'
 import { Sheet } from '../_ui/sheet'
@@ -36,8 +36,8 @@ export type ApplySettings = (node: string, settings: Readonly<Record<string, str
 export interface BacktestSheetProps {
   graph: Graph
   workflowId: string | undefined
-  /** Gives the target chains and today’s prices. */
-  quote: Quote | 'loading' | undefined
+  /** The targets and the committee to price. Undefined if they are incomplete. */
+  quoteRequest: QuoteRequest | undefined
   onApply: ApplySettings
   onClose: () => void
   /** The label of the button that closes the sheet. */
@@ -47,7 +47,7 @@ export interface BacktestSheetProps {
 const DEFAULT_COMMITTEE = 7
 
 /** Replays a history through the workflow, compares settings, and applies the one that the user picks. */
-export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, closeLabel = texts.done }: BacktestSheetProps) {
+export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClose, closeLabel = texts.done }: BacktestSheetProps) {
   // Every backtest uses the graph as it was when the sheet opened, so that applying a setting neither restarts it nor moves the grid.
   const [opened] = useState(graph)
   // Applying a setting saves a new workflow, and its new id must not reset the chosen history.
@@ -59,8 +59,8 @@ export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, clos
   const [typed, setTyped] = useState<Record<string, TypedPrices>>({})
   const test = useBacktest(request)
   const result = test.state === 'done' ? test.result : undefined
-  const known: ChainPrice[] =
-    typeof quote === 'object' ? quotedPrices(quote) : subject ? gasOnlyPrices(graph, subject.bundle, DEFAULT_COMMITTEE) : []
+  const { quote, asking: isQuoting } = useQuote(quoteRequest)
+  const known: ChainPrice[] = quote ? quotedPrices(quote) : subject ? gasOnlyPrices(graph, subject.bundle, DEFAULT_COMMITTEE) : []
   const prices = withTypedPrices(known, typed)
   const priced = result && pricePoints(result, prices)
   const original = priced?.points.find(({ isCurrent }) => isCurrent)
@@ -100,7 +100,7 @@ export function BacktestSheet({ graph, workflowId, quote, onApply, onClose, clos
         return price && <ChainCost key={cost.chain} cost={cost} price={price} typed={typed[cost.chain] ?? {}} onType={onType} />
       })}
       <div className="flex flex-col items-start gap-2 px-4 py-4 text-ink-3 text-xs md:px-5">
-        {feed && quote === undefined && <p>{texts.noQuote}</p>}
+        {feed && !quote && !isQuoting && <p>{texts.noQuote}</p>}
         {need && <p>{texts.intro}</p>}
         <TextLink href="/docs/backtest" target="_blank">
           {texts.help}

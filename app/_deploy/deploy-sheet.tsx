@@ -8,7 +8,6 @@ import { backtestTexts } from '@/app/_backtest/texts'
 import { type Problem, routes } from '@/app/_client/api'
 import { useQuery } from '@/app/_client/use-query'
 import { LazyRehearsalLine } from '@/app/_rehearsal/lazy-rehearsal-line'
-import type { Quote } from '@/app/_schemas'
 import { Badge } from '@/app/_ui/badge'
 import { ErrorState } from '@/app/_ui/error-state'
 import { MonoId } from '@/app/_ui/mono'
@@ -40,6 +39,7 @@ import { listTermChanges } from './term-changes'
 import { deployTexts } from './texts'
 import { useDeploy } from './use-deploy'
 import { type Purpose, usePurpose } from './use-purpose'
+import type { QuoteRequest } from './use-quote'
 import { useWarnings } from './use-warnings'
 import { WarningsSection } from './warnings-section'
 import { WatchSection } from './watch-section'
@@ -77,7 +77,7 @@ function OpenSheet(props: DeploySheetProps) {
   const purpose = usePurpose(workflowId, replacesOperatorIn)
   const [settled, setSettled] = useState<Purpose>()
   const [typed, setTyped] = useState<Readonly<Record<string, DeployForm>>>({})
-  const [backtest, setBacktest] = useState<{ quote: Quote | undefined }>()
+  const [backtest, setBacktest] = useState<{ quoteRequest: QuoteRequest | undefined }>()
   // Once signed, the new deployment is itself a choice; the sheet keeps saying what was done.
   const shown = settled ?? purpose
   const title = shown.upgrade ? deployTexts.upgradeTitle(graph.name) : deployTexts.title(graph.name)
@@ -86,7 +86,7 @@ function OpenSheet(props: DeploySheetProps) {
   if (backtest && onApplySettings)
     return (
       <LazyBacktestSheet
-        {...{ graph, workflowId, quote: backtest.quote, closeLabel: backtestTexts.back }}
+        {...{ graph, workflowId, ...backtest, closeLabel: backtestTexts.back }}
         onApply={onApplySettings}
         onClose={() => setBacktest(undefined)}
       />
@@ -105,7 +105,7 @@ function OpenSheet(props: DeploySheetProps) {
       onType={(form) => setTyped((before) => ({ ...before, [shown.chosen]: form }))}
       onSign={() => setSettled(purpose)}
       onFail={() => setSettled(undefined)}
-      onBacktest={onApplySettings && ((quote) => setBacktest({ quote }))}
+      onBacktest={onApplySettings && ((quoteRequest) => setBacktest({ quoteRequest }))}
     />
   )
 }
@@ -122,7 +122,7 @@ interface FilledProps extends DeploySheetProps {
   onType: (form: DeployForm) => void
   onSign: () => void
   onFail: () => void
-  onBacktest: ((quote: Quote | undefined) => void) | undefined
+  onBacktest: ((quoteRequest: QuoteRequest | undefined) => void) | undefined
 }
 
 function Filled({
@@ -197,7 +197,7 @@ function Filled({
           )}
           {upgrade && <LazyRehearsalLine deployment={upgrade.id} graph={graph} terms={deploying.rehearsedTerms} />}
           <StressLine graph={graph} onOpen={onOpenStressTest} />
-          {onBacktest && <BacktestLine graph={graph} onOpen={() => onBacktest(hasCosts ? quote : undefined)} />}
+          {onBacktest && <BacktestLine graph={graph} onOpen={() => onBacktest(deploying.quoteRequest)} />}
           <WarningsSection graph={graph} warnings={warnings} />
           {quote && <WatchSection quote={quote} />}
           {quote && <WebhookLimitSection warnings={quote.warnings} />}

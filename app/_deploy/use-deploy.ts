@@ -138,6 +138,7 @@ export function useDeploy(
       ...(form.state !== 'keep' &&
         mayRewindState(form, upgrade?.terms) && { stateFrom: form.state === 'empty' ? 0 : (quote?.stateVersion ?? 0) }),
     },
+    quoteRequest: request,
     quote,
     asking,
     quoteProblem: problem,

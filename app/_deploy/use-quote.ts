@@ -5,7 +5,7 @@ import type { routes as described, Quote, RouteInput } from '@/app/_schemas'
 
 const WAIT_MS = 250
 
-type Request = RouteInput<(typeof described)['quote']>['body']
+export type QuoteRequest = RouteInput<(typeof described)['quote']>['body']
 
 /** A quote for what is in the form: the newest, whether another is on its way, and what went wrong. */
 export interface QuoteState {
@@ -16,14 +16,14 @@ export interface QuoteState {
 }
 
 /** Asks the server what a deployment would do, a moment after the form stopped changing. It asks again when `dependsOn` changes. */
-export function useQuote(request: Request | undefined, dependsOn = ''): QuoteState {
+export function useQuote(request: QuoteRequest | undefined, dependsOn = ''): QuoteState {
   const [answer, setAnswer] = useState<{ quote?: Quote; problem?: Problem; key: string }>({ key: '' })
   const [round, setRound] = useState(0)
   const key = request === undefined ? '' : JSON.stringify({ request, round, dependsOn })
   useEffect(() => {
     if (key === '') return
     const controller = new AbortController()
-    const body: Request = JSON.parse(key).request
+    const body: QuoteRequest = JSON.parse(key).request
     const timer = setTimeout(async () => {
       try {
         const quote = await callApi(routes.quote, { body }, { signal: controller.signal })

@@ -5,7 +5,6 @@ import { routes } from '../../_client/api'
 import { useQuery } from '../../_client/use-query'
 import { initialForm, readDestinations, readPolicy } from '../../_deploy/deploy-form'
 import { withPlaceholderController } from '../../_deploy/substrate-terms'
-import { useQuote } from '../../_deploy/use-quote'
 import { useSaveView } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
 import { useApplySettings } from './use-apply-settings'
@@ -25,12 +24,11 @@ export function Backtest() {
     const destinations = readDestinations(withPlaceholderController(form), { chains })
     return destinations.ok ? { graph: quoted.graph, ...destinations.terms, committee: readPolicy(form) } : undefined
   }, [offered, quoted])
-  const { quote, asking } = useQuote(request)
   return (
     <BacktestSheet
       graph={graph}
       workflowId={useSaveView().id}
-      quote={quote ?? (asking || listed.state === 'loading' ? 'loading' : undefined)}
+      quoteRequest={request}
       onApply={useApplySettings()}
       onClose={() => store.getState().set({ overlay: undefined })}
     />
