@@ -81,7 +81,8 @@ export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClos
           step={need.step}
           isDemo={need.isDemo}
           workflowId={need.isInOwnRuns ? savedId : undefined}
-          onHistory={(history) => setRequest(history && { graph: opened, history })}
+          // The default grid depends on the history, and must not lose the setting that is already applied.
+          onHistory={(history) => setRequest(history && { graph: opened, history, grid: { extra: picked ?? undefined } })}
         />
         <TestStatus test={test} />
         {result && <Notes result={result} failures={selected && describeFailures(selected)} />}

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { pack, TEMPLATE_SLUGS, templateFile } from '../graph/custom/custom.fixture'
+import { isSameSetting } from './grid'
 import { demoHistory } from './history/demo'
 import { MAX_HISTORY_ROWS } from './history/history'
 import { feedWorkflow, GATED, historyOf, MINUTE_MS, type Node, repeat, run, START_MS, workflow } from './workflows.fixture'
@@ -68,6 +69,14 @@ describe('the grid', () => {
   test('that is given also gets the workflow’s own setting, once', async () => {
     const { points } = await run(feedWorkflow(), day, { percents: ['2.0', '2', '0'], heartbeatsMs: [90_000] })
     expect(points.map(({ setting }) => `${setting?.percent} ${setting?.heartbeatMs}`)).toEqual(['0 90000', '2 90000', '1 3600000'])
+  })
+
+  test('includes an extra setting once, even if its heartbeat is longer than the history', async () => {
+    const extra = { percent: '0.5', heartbeatMs: 21_600_000 }
+    for (const history of [day, historyOf(repeat(100, 10))]) {
+      const { points } = await run(feedWorkflow(), history, { extra })
+      expect(points.filter(({ setting }) => isSameSetting(setting, extra))).toMatchObject([{ isCurrent: false }])
+    }
   })
 
   test.each([

@@ -12,6 +12,8 @@ export interface Setting {
 export interface Grid {
   percents?: readonly string[] | undefined
   heartbeatsMs?: readonly number[] | undefined
+  /** One more setting to try, whether or not it is among the combinations. */
+  extra?: Setting | undefined
 }
 
 export const MAX_SETTINGS = 200
@@ -49,6 +51,10 @@ export function settingsOf(gate: Placed, grid: Grid, { runMs, periodMs }: { runM
       },
     )
   const settings = heartbeatsMs.flatMap((heartbeatMs) => percents.map((percent) => ({ percent, heartbeatMs })))
+  function include(wanted: Setting) {
+    if (!settings.some((setting) => isSameSetting(setting, wanted))) settings.push(wanted)
+  }
+  if (grid.extra) include(grid.extra)
   for (const setting of settings) {
     const issue = gate.brick.config.safeParse({ ...gate.step.config, ...configOf(gate, setting) }).error?.issues[0]
     if (issue)
@@ -56,7 +62,7 @@ export function settingsOf(gate: Placed, grid: Grid, { runMs, periodMs }: { runM
         remedy: 'Remove that value from the grid.',
       })
   }
-  if (!settings.some((setting) => isSameSetting(setting, own))) settings.push(own)
+  include(own)
   return settings.sort((a, b) => a.heartbeatMs - b.heartbeatMs || Number(a.percent) - Number(b.percent))
 }
 

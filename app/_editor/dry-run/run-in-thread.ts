@@ -1,4 +1,4 @@
-import type { BacktestResult, DryRunResult, Graph, LoadedHistory, StressResult } from '@/engine/core'
+import type { BacktestInput, BacktestResult, DryRunResult, StressResult } from '@/engine/core'
 import { localProblem, ProblemError } from '../../_client/api'
 import type { DryRunMessage, DryRunRequest, StepNews } from './run-here'
 import type { StressRequest } from './stress-here'
@@ -47,10 +47,7 @@ export const runInThread = (request: DryRunRequest, options: FollowOptions = {},
 export const stressInThread = (stress: StressRequest, signal: AbortSignal): Promise<StressResult> =>
   askThread({ stress }, { signal }, startWorker)
 
-export interface BacktestRequest {
-  graph: Graph
-  history: LoadedHistory
-}
+export type BacktestRequest = Pick<BacktestInput, 'graph' | 'history' | 'grid'>
 
 /** Runs a backtest in the same thread. @throws as {@link runInThread}, and the backtest’s faults as problems. */
 export const backtestInThread = (backtest: BacktestRequest, options: FollowOptions): Promise<BacktestResult> =>
