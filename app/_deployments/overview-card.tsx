@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { familyOf } from '@/bricks/kit/chain-id'
 import type { Deployment, DeploymentStatistics } from '../_schemas'
 import { Card } from '../_ui/card'
-import { cx } from '../_ui/cx'
+import { DayBars } from '../_ui/day-bars'
 import { formatSpan, formatUtc } from '../_ui/format'
 import { Skeleton } from '../_ui/skeleton'
 import { formatShare } from './format-share'
@@ -40,20 +40,6 @@ function Figure({ title, value, note, children }: { title: string; value: ReactN
         {children}
         {note && <p className="text-2xs text-ink-3">{note}</p>}
       </dd>
-    </div>
-  )
-}
-
-/** One bar per day. `share` is a bar’s height from 0 to 1; a day without one is drawn as a line. */
-function DayBars({ label, bars }: { label: string; bars: readonly { title: string; share: number | null; fill: string }[] }) {
-  const described = bars.filter(({ share }) => share !== null).map(({ title }) => title)
-  return (
-    <div role="img" aria-label={[label, ...described].join('. ')} className="flex h-5 gap-0.5">
-      {bars.map(({ title, share, fill }) => (
-        <span key={title} title={title} className="flex flex-1 items-end">
-          <span className={cx('min-h-0.5 w-full', share === null ? 'bg-line' : fill)} style={{ height: `${100 * (share ?? 0)}%` }} />
-        </span>
-      ))}
     </div>
   )
 }
