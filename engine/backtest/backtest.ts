@@ -15,6 +15,7 @@ import { createRunTail } from './run-tail'
 import { pastRuns } from './runs'
 import { backtestSubjectOf, writesHistoryValue } from './subject'
 import { sweep } from './sweep'
+import { timelineOf } from './timeline'
 
 export interface BacktestInput {
   graph: Graph
@@ -41,9 +42,9 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
   const coverage = coverageOf(history)
   const periodMs = coverage.toMs - coverage.fromMs
   const past = pastRuns(subject, history, coverage)
-  const timeline = { period: coverage, unknown: past.unknown, runMs: periodMs / (past.checked + past.missed) }
+  const timeline = timelineOf(subject, coverage, past)
   const own = gate ? settingOf(gate) : null
-  const settings = gate && isWrite ? settingsOf(gate, grid, { runMs: timeline.runMs, periodMs }) : [own]
+  const settings = gate && isWrite ? settingsOf(gate, grid, { runMs: periodMs / timeline.ticks, periodMs }) : [own]
 
   const configs = settings.map((setting) => (gate && setting ? configOf(gate, setting) : {}))
   const replay = { subject, runs: past.runs, runTail: createRunTail(subject, history), configs, onProgress }

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { hashText } from '../network/market/random'
 import { demoHistory } from './history/demo'
-import { feedWorkflow, historyOf, MINUTE_MS, repeat, run, START_MS, workflow } from './workflows.fixture'
+import type { LoadedHistory } from './history/history'
+import { feedWorkflow, historyOf, MINUTE_MS, type Node, repeat, run, START_MS, workflow } from './workflows.fixture'
 
 const HOUR_MS = 60 * MINUTE_MS
 const minutesOf = <T>(days: number, valueAt: (minute: number) => T): T[] => Array.from({ length: days * 1_440 }, (_, at) => valueAt(at))
@@ -17,7 +18,7 @@ describe('a gap in the history', () => {
     expect(own).toMatchObject({ longestSilenceMs: 60 * MINUTE_MS, accuracy: { worstGapPercent: 0 } })
     expect(market.values).toEqual(values)
     expect(noted).toContain('The history has 1 gap, 2\u00a0h in all. 120 runs due then could not be replayed.')
-    expect(noted).toContain('The market moved 33.33\u00a0% across the gap before 2026-11-02 02:10 UTC.')
+    expect(noted).toContain('the feed would have been about 33.33\u00a0% from the market at 2026-11-02 02:10 UTC.')
   })
 
   test('of a single row is found, also if many rows are missing', async () => {
@@ -66,10 +67,10 @@ describe('the monthly estimate', () => {
     expect(Math.abs(found.writes - writes)).toBeLessThanOrEqual(1)
   })
 
-  test.each(['0.01', '0.2', '1'])('at %s %% is close to that of the complete history', async (percent) => {
+  test.each(['0.01', '0.2', '1'])('at a threshold of %s is close to that of the complete history', async (percent) => {
     const { values } = demoHistory({ days: 8, nowMs: START_MS })
     const { writes } = await estimate([...values], percent, 24 * HOUR_MS)
-    for (const isThere of [isOpen, (at: number) => isKept(at, 0.7)]) {
+    for (const isThere of [isOpen, (at: number) => isKept(at, 0.7), (at: number) => at % 240 < 60]) {
       const partial = await estimate(
         values.map((value, at) => (isThere(at) ? value : null)),
         percent,
@@ -78,6 +79,47 @@ describe('the monthly estimate', () => {
       expect(partial.writes / writes).toBeGreaterThan(0.75)
       expect(partial.writes / writes).toBeLessThan(1.25)
     }
+  })
+
+  test('is not multiplied by one short wait among writes that all follow a gap', async () => {
+    const price = (at: number) => Math.round(1_000 * 1.02 ** (Math.floor(at / 1_440) + (at >= 5 ? 1 : 0)))
+    const { writes, silenceMs } = await estimate(
+      minutesOf(30, (at) => (isOpen(at) ? price(at) : null)),
+      '1',
+      24 * HOUR_MS,
+    )
+    expect(silenceMs).toBe(24 * HOUR_MS)
+    expect(Math.abs(writes - 31)).toBeLessThanOrEqual(3)
+  })
+
+  test('is called a rough guess if most runs fall into gaps', async () => {
+    const { noted } = await run(feedWorkflow(), historyOf(minutesOf(30, (at) => (isOpen(at) ? 100 : null))), { percents: ['1'] })
+    expect(noted).toContain('Most runs fall into gaps')
+  })
+
+  describe.each([
+    ['has only trading hours', (at: number) => Math.floor(at / 1_440) % 7 < 5 && at % 1_440 >= 570 && at % 1_440 < 960],
+    ['lacks each day’s last run', (at: number) => at % 1_440 !== 1_019],
+  ])('of a weekday schedule whose history %s', (_, isThere) => {
+    const start: Node = ['cron', { expression: '* 9-16 * * 1-5' }]
+    const { values } = demoHistory({ days: 14, nowMs: START_MS })
+    const partial = historyOf(values.map((value, at) => (isThere(at) ? value : null)))
+
+    test('is one write for each due time without Deviation, and the weekend is its longest silence', async () => {
+      const { own } = await run(workflow({ start, feed: ['feed-write'] }, ['agree.value feed.value']), partial)
+      expect(own).toMatchObject({ perMonth: { feed: Math.ceil((10 * 480 * 30) / 14) }, longestSilenceMs: 64 * HOUR_MS + MINUTE_MS })
+    })
+
+    test('is close to that of the complete history behind Deviation', async () => {
+      const writesOf = async (history: LoadedHistory) =>
+        (await run(feedWorkflow({ percent: '0.1' }, { start }), history, { percents: ['0.1'] })).own?.perMonth.feed ?? 0
+      expect((await writesOf(partial)) / (await writesOf(historyOf(values)))).toBeCloseTo(1, 1)
+    })
+  })
+
+  test('of a weekday schedule counts its weekends, even if the history is one Monday', async () => {
+    const graph = workflow({ start: ['cron', { expression: '* * * * 1-5' }], feed: ['feed-write'] }, ['agree.value feed.value'])
+    expect((await run(graph, historyOf(repeat(100, 1_440)))).own?.perMonth.feed).toBe(Math.ceil((5 * 1_440 * 30) / 7))
   })
 
   test('does not repeat the first write of a short history every day', async () => {

@@ -9,11 +9,11 @@ export interface Market {
   numbers: Float64Array
   /** How long each row is current, or 0 if the feed’s value at its time is unknown, because a run was missed in a gap. */
   weightsMs: Float64Array
-  /** The market’s largest move over rows that have no weight. */
+  /** The largest distance of a row without weight from the last measured value, in percent of that row. */
   unmeasured: { percent: number; timeMs: number } | undefined
 }
 
-/** A gap of up to this many rows is too short to distort a feed’s distance from the market. */
+/** If the next run follows a missed one within this many rows, the gap is too short to distort a feed’s distance from the market. */
 const SHORT_GAP_STEPS = 2
 
 /** Converts a history once, for all settings. */

@@ -21,7 +21,7 @@ export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, un
   }
   if (unmeasured)
     notes.push(
-      `The market moved ${formatGap(unmeasured.percent)} across the gap before ${formatMoment(unmeasured.timeMs)} UTC. The worst gap does not include that move.`,
+      `The worst gap leaves out the time from a missed run to the next one. Without a write in that time, the feed would have been about ${formatGap(unmeasured.percent)} from the market at ${formatMoment(unmeasured.timeMs)} UTC.`,
     )
   const dueMs = (toMs - fromMs) / (checked + missed)
   const watchesBlocks = trigger.next(0) === null
@@ -32,6 +32,8 @@ export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, un
   const coveredMs = toMs - fromMs - gapsMs
   if (isWrite && coveredMs < 7 * DAY_MS - stepMs)
     notes.push(`The history has values for only ${formatLength(coveredMs)}, so the monthly figures are a rough guess.`)
+  else if (isWrite && (past.duesMs ? missed > checked : gapsMs > coveredMs))
+    notes.push('Most runs fall into gaps, so the monthly figures are a rough guess.')
   if (rejected)
     notes.push(
       `The trigger rejected ${countOf(rejected.count, 'value')}, first at ${formatMoment(rejected.timeMs)}: ${rejected.fault.message}`,

@@ -1,17 +1,8 @@
-import type { Span } from './coverage'
 import { DAY_MS } from './history/period'
 import type { PastRun } from './runs'
+import type { Timeline } from './timeline'
 
 const MONTH_MS = 30 * DAY_MS
-
-/** The time over which writes are counted. */
-export interface Timeline {
-  period: Span
-  /** The stretches in which runs were missed. No write falls into one, but one may happen at its end. */
-  unknown: readonly Span[]
-  /** The mean time between two due times. */
-  runMs: number
-}
 
 /** How often a step would write if the history had no gaps. */
 export interface Pace {
@@ -19,54 +10,72 @@ export interface Pace {
   longestSilenceMs: number
 }
 
-/**
- * Estimates a step’s pace from its writes. Without a heartbeat, time in a gap is left out. Behind a heartbeat, a gap only delays a write
- * that became due in it, so leaving it out would count that write for too little time, and overestimate the cost.
- */
-export function paceOf(writes: readonly PastRun[], timeline: Timeline, heartbeatMs: number | undefined): Pace {
-  const { lengthsMs, overdue } = silencesOf(writes, timeline, heartbeatMs !== undefined)
-  let [completeMs, complete] = [0, 0]
-  for (let at = 1; at < writes.length; at++) {
-    if (overdue.has(at)) continue
-    completeMs += lengthsMs[at] ?? 0
-    complete++
-  }
-  const usualMs = complete === 0 ? (heartbeatMs ?? 0) : completeMs / complete
-  // A delayed write was due at the heartbeat, or after the usual wait from the first missed run, whichever comes first.
-  for (const [at, gapMs] of overdue) {
-    const ms = lengthsMs[at] ?? 0
-    lengthsMs[at] = ms + Math.max(0, Math.min(gapMs, complete === 0 ? gapMs : usualMs - timeline.runMs, (heartbeatMs ?? 0) - ms))
-  }
-  let [totalMs, longestMs] = [0, 0]
-  for (const ms of lengthsMs) {
-    totalMs += ms
-    if (ms > longestMs) longestMs = ms
-  }
-  // Behind a heartbeat, the last write only counts for the share of its usual silence that the history covers.
-  const lastShare = heartbeatMs === undefined ? 1 : Math.min(1, (lengthsMs.at(-1) ?? 0) / usualMs)
-  const count = writes.length === 0 ? 0 : writes.length - 1 + lastShare
-  return { perMonth: Math.ceil(Number(((count * MONTH_MS) / totalMs).toPrecision(12))), longestSilenceMs: Math.round(longestMs) }
+/** The time from one write to the next, or to the end of the period. */
+interface Silence {
+  fromMs: number
+  toMs: number
+  /** The first tick of the gap that ends it, if one does. Without that gap, it would have ended somewhere within it. */
+  gapFrom: number | undefined
+  isWritten: boolean
 }
 
 /**
- * Returns the time before, between and after the writes. `overdue` maps each silence that ends with a gap to that gap’s length, which is not
- * included. Without the gap, the silence would have ended somewhere within it.
+ * Estimates a step’s pace from its writes. Each write is split into the share of a heartbeat that had passed, and the rest, which a move
+ * caused. Heartbeats are known for the whole period, so only moves are extrapolated into the gaps.
  */
-function silencesOf(writes: readonly PastRun[], { period, unknown }: Timeline, hasHeartbeat: boolean) {
-  const lengthsMs = new Float64Array(writes.length + 1)
-  const overdue = new Map<number, number>()
-  let [sinceMs, at] = [period.fromMs, 0]
-  for (let write = 0; write <= writes.length; write++) {
-    const untilMs = writes[write]?.timeMs ?? period.toMs
-    let ms = untilMs - sinceMs
-    for (let span = unknown[at]; span && span.toMs <= untilMs; span = unknown[++at]) {
-      const isBehindHeartbeat = hasHeartbeat && write > 0
-      if (isBehindHeartbeat && span.toMs < untilMs) continue
-      ms -= span.toMs - span.fromMs
-      if (isBehindHeartbeat) overdue.set(write, span.toMs - span.fromMs)
-    }
-    lengthsMs[write] = ms
-    sinceMs = untilMs
+export function paceOf(writes: readonly PastRun[], timeline: Timeline, heartbeatMs: number | undefined): Pace {
+  const { ticks, tickMs, gaps, tickAt, timeOf } = timeline
+  const all = silencesOf(writes, timeline)
+  // Behind a heartbeat, the first write happens only once.
+  const counted = heartbeatMs === undefined ? all : all.slice(1)
+  const dueAfter = (timeMs: number) => tickAt(timeMs + (heartbeatMs ?? Number.POSITIVE_INFINITY))
+  // A later condition, or a trigger that starts runs only on a move, can keep a heartbeat from causing a write.
+  const keepsHeartbeat =
+    heartbeatMs !== undefined && counted.every(({ fromMs, toMs, gapFrom }) => dueAfter(fromMs) >= (gapFrom ?? tickAt(toMs)))
+
+  function heartbeatsIn({ fromMs, toMs }: Silence): number {
+    const end = tickAt(toMs)
+    let [count, tick, next] = [0, tickAt(fromMs), dueAfter(fromMs)]
+    for (; next < end; count++) [tick, next] = [next, dueAfter(timeOf(next))]
+    return count + (end - tick) / (next - tick)
   }
-  return { lengthsMs, overdue }
+  let [heartbeats, seenMoves, delayedMoves] = [0, 0, 0]
+  for (const silence of counted) {
+    const share = keepsHeartbeat ? heartbeatsIn(silence) : 0
+    heartbeats += share
+    if (!silence.isWritten) continue
+    if (silence.gapFrom === undefined) seenMoves += 1 - share
+    else delayedMoves += Math.max(0, 1 - share)
+  }
+  // A write at the first tick, or at the one after a gap, may have become due earlier, so those ticks do not count as seen.
+  const unseen = gaps.reduce((sum, { from, to }) => sum + Math.min(to + 1, ticks) - from, gaps[0]?.from === 0 ? 0 : 1)
+  const unseenMoves = unseen < ticks ? (seenMoves * unseen) / (ticks - unseen) : (delayedMoves * ticks) / (gaps.length + 1)
+  const total = heartbeats + seenMoves + Math.max(delayedMoves, unseenMoves)
+
+  // A delayed write was due at the heartbeat, or after the usual wait from the first missed run, whichever comes first.
+  const usualWait = Math.max(1, Math.round(ticks / total))
+  const longestSilenceMs = all.reduce((longest, { fromMs, toMs, gapFrom }, at) => {
+    if (gapFrom === undefined) return Math.max(longest, toMs - fromMs)
+    const due = Math.min(gapFrom + (at === 0 ? 0 : usualWait - 1), keepsHeartbeat ? dueAfter(fromMs) : ticks)
+    return Math.max(longest, Math.min(toMs, timeOf(Math.ceil(due))) - fromMs)
+  }, timeline.longestPauseMs)
+  const perMonth = Math.ceil(Number(((total * MONTH_MS) / (ticks * tickMs)).toFixed(1)))
+  return { perMonth, longestSilenceMs: Math.round(longestSilenceMs) }
+}
+
+/** Returns the time before, between and after the writes. The start of the period counts as the end of a gap. */
+function silencesOf(writes: readonly PastRun[], { period, gaps, tickAt, timeOf }: Timeline): Silence[] {
+  const silences: Silence[] = []
+  const [first] = gaps
+  let fromMs = first?.from === 0 ? timeOf(first.to) : period.fromMs
+  let at = 0
+  for (let write = 0; write <= writes.length; write++) {
+    const toMs = writes[write]?.timeMs ?? period.toMs
+    const end = tickAt(toMs)
+    while ((gaps[at]?.to ?? end) < end) at++
+    const gapFrom = gaps[at]?.to === end ? gaps[at]?.from : end === 0 ? 0 : undefined
+    silences.push({ fromMs, toMs, gapFrom, isWritten: write < writes.length })
+    fromMs = toMs
+  }
+  return silences
 }

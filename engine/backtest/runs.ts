@@ -17,6 +17,8 @@ export interface PastRun {
 /** The runs of a period. */
 export interface PastRuns {
   runs: PastRun[]
+  /** Every time at which the trigger is due. Undefined if it has no schedule, and checks each row. */
+  duesMs: number[] | undefined
   /** The number of due times that have a value, and of those that fall into a gap. */
   checked: number
   missed: number
@@ -30,19 +32,20 @@ export interface PastRuns {
 export function pastRuns({ trigger }: Subject, history: History, coverage: Coverage): PastRuns {
   const { timesMs, values } = history
   const check = trigger.brick.trigger?.backtest?.check
-  const isScheduled = trigger.next(0) !== null
+  const duesMs = trigger.next(0) === null ? undefined : dueTimes(trigger, coverage)
   const found: PastRuns = {
     runs: [],
+    duesMs,
     checked: 0,
     missed: 0,
-    unknown: isScheduled ? [] : coverage.gaps,
+    unknown: duesMs ? [] : coverage.gaps,
     rejected: undefined,
   }
   let row = -1
   let state: Value = null
   let open: Span | undefined
 
-  for (const timeMs of isScheduled ? dueTimes(trigger, coverage) : timesMs) {
+  for (const timeMs of duesMs ?? timesMs) {
     while ((timesMs[row + 1] ?? Number.POSITIVE_INFINITY) <= timeMs) row++
     const amount = values[row]
     if (amount === undefined || timeMs >= (coverage.untilMs[row] ?? 0)) {
