@@ -18,8 +18,9 @@ export function decodeWrite(payload: Hex, validUntil: string): SignedWrite | und
 }
 
 /**
- * Whether a write can have set a feed’s value at the time shown. An equal answer does not prove that, because a stable price is written again
- * and again. A Substrate feed stores the signed time. An EVM feed stores its block’s time, and the anchor rejects a report that has expired.
+ * Whether a write is recent enough for the time shown. An equal answer does not prove that, because a stable price is written again and again.
+ * A Substrate feed stores the signed time. An EVM feed’s time is at most its block’s, and the anchor rejects a report that has expired. An
+ * earlier time is accepted, because a chain’s clock can lag, and it only makes the value look older.
  */
 export function matchesTime({ observedAtMs, validUntilMs }: SignedWrite, { substrate, value }: Pick<PublicFeed, 'substrate' | 'value'>) {
   if (!value) return false
