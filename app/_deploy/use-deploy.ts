@@ -138,7 +138,8 @@ export function useDeploy(
       ...(form.state !== 'keep' &&
         mayRewindState(form, upgrade?.terms) && { stateFrom: form.state === 'empty' ? 0 : (quote?.stateVersion ?? 0) }),
     },
-    quoteRequest: request,
+    /** Undefined while the targets or the committee are incomplete. */
+    quoteRequest: committee && request,
     quote,
     asking,
     quoteProblem: problem,
