@@ -22,13 +22,13 @@ import { TextLink } from '../_ui/text-link'
 import { ToneText } from '../_ui/tone-text'
 import { AlertChart, AlertList } from './alert-report'
 import { ApplyStatus } from './apply-status'
-import { findSubject } from './backtest-subject'
 import { FeedCharts, SettingsTable } from './feed-report'
 import { HistoryPicker } from './history/history-picker'
 import { type PricedPoint, pricePoints, type TypedPrices, withTypedPrices } from './price-points'
 import { ChainCost, SettingFacts } from './setting-facts'
 import { backtestTexts as texts } from './texts'
 import { type BacktestState, useBacktest } from './use-backtest'
+import { useTestedGraph } from './use-tested-graph'
 
 /** Sets config fields of one brick. */
 export type ApplySettings = (node: string, settings: Readonly<Record<string, string | number>>) => void
@@ -38,6 +38,8 @@ export interface BacktestSheetProps {
   workflowId: string | undefined
   /** The targets and the committee to price. Undefined if they are incomplete. */
   quoteRequest: QuoteRequest | undefined
+  /** True while `quoteRequest` is undefined only because the chains are still loading. */
+  isLoadingChains?: boolean
   onApply: ApplySettings
   onClose: () => void
   /** The label of the button that closes the sheet. */
@@ -47,15 +49,19 @@ export interface BacktestSheetProps {
 const DEFAULT_COMMITTEE = 7
 
 /** Replays a history through the workflow, compares settings, and applies the one that the user picks. */
-export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClose, closeLabel = texts.done }: BacktestSheetProps) {
-  // Every backtest uses the graph as it was when the sheet opened, so that applying a setting neither restarts it nor moves the grid.
-  const [opened] = useState(graph)
+export function BacktestSheet(props: BacktestSheetProps) {
+  const { graph, workflowId, quoteRequest, isLoadingChains, onApply, onClose, closeLabel = texts.done } = props
+  const { tested, setting: current, retest } = useTestedGraph(graph)
   // Applying a setting saves a new workflow, and its new id must not reset the chosen history.
   const [savedId] = useState(workflowId)
-  const { subject, problem } = useMemo(() => findSubject(opened), [opened])
+  const { subject, problem } = tested
   const need = useMemo(() => subject && historyNeedOf(subject), [subject])
-  const [request, setRequest] = useState<BacktestRequest>()
-  const [picked, setPicked] = useState<Setting | null>(null)
+  const [source, setSource] = useState<Omit<BacktestRequest, 'graph'>>()
+  const request = useMemo(() => source && tested.subject && { ...source, graph: tested.graph }, [source, tested])
+  const [pick, setPick] = useState<{ setting: Setting; graph: Graph }>()
+  // A pick that left the graph unchanged was refused. Its figures are still shown.
+  const refused = pick?.graph === graph && !isSameSetting(pick.setting, current) ? pick.setting : undefined
+  const shown = refused ?? current
   const [typed, setTyped] = useState<Record<string, TypedPrices>>({})
   const test = useBacktest(request)
   const result = test.state === 'done' ? test.result : undefined
@@ -64,11 +70,13 @@ export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClos
   const prices = withTypedPrices(known, typed)
   const priced = result && pricePoints(result, prices)
   const original = priced?.points.find(({ isCurrent }) => isCurrent)
-  const selected = (picked && priced?.points.find(({ setting }) => isSameSetting(setting, picked))) ?? original
+  const selected = priced?.points.find(({ setting }) => isSameSetting(setting, shown))
+  // Another tab can choose a setting that is not in the grid.
+  if (priced && !selected && tested.graph !== graph) retest()
 
   function select({ setting }: PricedPoint) {
     if (!setting || !result?.gate) return
-    setPicked(setting)
+    setPick({ setting, graph })
     onApply(result.gate.node, { [result.gate.percentPath]: setting.percent, [result.gate.heartbeatPath]: setting.heartbeatMs })
   }
   const feed = result?.kind === 'feed' && priced && selected ? { ...priced, selected, onSelect: select } : undefined
@@ -82,7 +90,7 @@ export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClos
           isDemo={need.isDemo}
           workflowId={need.isInOwnRuns ? savedId : undefined}
           // The default grid depends on the history, and must not lose the setting that is already applied.
-          onHistory={(history) => setRequest(history && { graph: opened, history, grid: { extra: picked ?? undefined } })}
+          onHistory={(history) => setSource(history && { history, grid: { extra: shown ?? undefined } })}
         />
         <TestStatus test={test} />
         {result && <Notes result={result} failures={selected && describeFailures(selected)} />}
@@ -101,7 +109,7 @@ export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClos
         return price && <ChainCost key={cost.chain} cost={cost} price={price} typed={typed[cost.chain] ?? {}} onType={onType} />
       })}
       <div className="flex flex-col items-start gap-2 px-4 py-4 text-ink-3 text-xs md:px-5">
-        {feed && !quote && !isQuoting && <p>{texts.noQuote}</p>}
+        {feed && !quote && !isQuoting && !isLoadingChains && <p>{texts.noQuote}</p>}
         {need && <p>{texts.intro}</p>}
         <TextLink href="/docs/backtest" target="_blank">
           {texts.help}
@@ -118,8 +126,15 @@ export function BacktestSheet({ graph, workflowId, quoteRequest, onApply, onClos
       aside={aside}
       action={
         <>
-          {result?.gate && feed && original?.setting && (
-            <ApplyStatus graph={graph} gate={result.gate} picked={picked} original={original.setting} onRestore={() => select(original)} />
+          {result?.gate && feed && current && original?.setting && (
+            <ApplyStatus
+              graph={graph}
+              gate={result.gate}
+              current={current}
+              isRefused={refused !== undefined}
+              original={original.setting}
+              onRestore={() => select(original)}
+            />
           )}
           <Button size="lg" onClick={onClose}>
             {closeLabel}

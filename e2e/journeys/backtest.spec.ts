@@ -1,5 +1,5 @@
-import { expect } from '@playwright/test'
-import { savedGraph } from './editor.fixture'
+import { expect, type Page } from '@playwright/test'
+import { brick, SAVED, savedGraph } from './editor.fixture'
 import { test } from './test.fixture'
 
 test('a backtest from the deploy sheet applies the point that is clicked, and replays a dropped CSV file', async ({ page }) => {
@@ -39,4 +39,31 @@ test('a backtest from the deploy sheet applies the point that is clicked, and re
 
   await sheet.getByRole('button', { name: 'Back to deploying' }).click()
   await expect(page.getByRole('dialog', { name: /^Deploy/ })).toBeVisible()
+})
+
+test('an open backtest follows edits from another tab', async ({ page, context }) => {
+  const { id } = await (await page.request.post('/api/v1/workflows', { data: { template: 'eth-usd-demo' } })).json()
+  async function open(tab: Page) {
+    await tab.goto(`/w/${id}`)
+    await expect(tab.getByText(SAVED)).toBeVisible()
+    return tab
+  }
+  await open(page)
+  await page.getByRole('button', { name: 'Backtest' }).click()
+  const sheet = page.getByRole('dialog', { name: /^Backtest/ })
+  await sheet.getByRole('radio', { name: 'Day' }).click()
+  await expect(sheet).toContainText('1,440 values, 1,440 runs')
+
+  const other = await open(await context.newPage())
+  // This threshold is not in the grid.
+  await brick(other, 'Deviation').click()
+  await other.getByLabel('Deviation threshold', { exact: true }).fill('0.37')
+  await other.keyboard.press('Tab')
+  await expect(sheet).toContainText(/Deviation threshold\s*0.37\s%/)
+  await expect(sheet.getByRole('status')).toContainText(/The workflow has 0.37\s%/)
+
+  await brick(other, 'Cron').click()
+  await other.getByRole('combobox', { name: 'Minutes between runs' }).click()
+  await other.getByRole('option', { name: /^5\smin/ }).click()
+  await expect(sheet).toContainText('1,440 values, 288 runs')
 })

@@ -29,6 +29,7 @@ export function Backtest() {
       graph={graph}
       workflowId={useSaveView().id}
       quoteRequest={request}
+      isLoadingChains={listed.state === 'loading'}
       onApply={useApplySettings()}
       onClose={() => store.getState().set({ overlay: undefined })}
     />

@@ -1,0 +1,28 @@
+'use client'
+import { useMemo, useState } from 'react'
+import { canonicalJson } from '@/bricks/kit'
+import { configOf, type Graph, settingOf } from '@/engine/core'
+import { findSubject } from './backtest-subject'
+
+/** A graph with what a backtest of it replays. */
+function inspect(graph: Graph) {
+  const found = findSubject(graph)
+  const { gate, bundle } = found.subject ?? {}
+  const setting = gate ? settingOf(gate) : null
+  const blank = gate && configOf(gate, { percent: '0', heartbeatMs: 0 })
+  const steps = bundle?.content.plan.steps.map((step) =>
+    step.id === gate?.step.id ? { ...step, config: { ...step.config, ...blank } } : step,
+  )
+  return { ...found, graph, setting, key: canonicalJson(steps ?? null) }
+}
+
+/**
+ * Keeps the graph that is backtested while only its threshold and heartbeat change, so that applying a setting neither restarts the backtest
+ * nor moves the grid. Any other edit, which can arrive from another tab, replaces it. `setting` is always that of `graph`.
+ */
+export function useTestedGraph(graph: Graph) {
+  const current = useMemo(() => inspect(graph), [graph])
+  const [tested, setTested] = useState(current)
+  if (tested.key !== current.key) setTested(current)
+  return { tested, setting: current.setting, retest: () => setTested(current) }
+}
