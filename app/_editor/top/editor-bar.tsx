@@ -96,7 +96,7 @@ export function EditorBar() {
             onClick={() => run(dryRun)}
           >
             {dry === 'none' ? texts.dryRun : texts.runAgain}
-            <Kbd keys="Mod+Enter" className="max-xl:hidden" />
+            <Kbd keys="Mod+Enter" className="max-2xl:hidden" />
           </Button>
           {/* On narrower screens, these two are only in the workflow’s menu. */}
           <span className="flex gap-2 max-lg:hidden">
