@@ -60,6 +60,8 @@ async function followGettingStarted(page: Page): Promise<void> {
   await button('Run now').click()
   await page.locator('[data-feed-value]').waitFor()
   await page.getByText(label('Settled'), { exact: true }).first().waitFor()
+  // The statistics are polled, so they include the write a few seconds after the list of runs does.
+  await page.getByText('No gas spent').waitFor({ state: 'hidden' })
   await save(page, 'public/docs/deployment.png')
 }
 
