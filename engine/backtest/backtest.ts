@@ -95,7 +95,7 @@ export async function backtest({ graph, catalogue, history, grid = {}, onProgres
     points,
     events: eventsOf(ledgers[current], history),
     market: overview.series,
-    notes: [...history.notes, ...notesOf(subject, coverage, past, hidesWorst ? market.unmeasured : undefined)],
+    notes: [...history.notes, ...notesOf(subject, coverage, past, timeline, hidesWorst ? market.unmeasured : undefined)],
   }
 }
 

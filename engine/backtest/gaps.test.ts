@@ -92,6 +92,47 @@ describe('the monthly estimate', () => {
     expect(Math.abs(writes - 31)).toBeLessThanOrEqual(3)
   })
 
+  describe('of an hourly schedule', () => {
+    const graph = feedWorkflow({ heartbeatMs: 24 * HOUR_MS }, { start: ['cron', { expression: '0 * * * *' }] })
+    const grid = { percents: ['1'], heartbeatsMs: [24 * HOUR_MS] }
+
+    test('does not repeat one jump in each of many short gaps without a move', async () => {
+      const values = minutesOf(30, (at) => (at > 0 && at % 120 === 0 ? null : at < 30 ? 100 : 110))
+      const { own, noted } = await run(graph, historyOf(values), grid)
+      expect(own?.perMonth.feed).toBe(31)
+      expect(noted).toContain('rough guess')
+    })
+
+    test('is close to that of the complete history if the gaps fall between the moves', async () => {
+      const values = Array.from({ length: 720 }, (_, at) => (at % 4 === 1 ? null : (1_000 * 1.003 ** at).toFixed(2)))
+      const { own } = await run(graph, historyOf(values, HOUR_MS), grid)
+      expect(Math.abs((own?.perMonth.feed ?? 0) / 180 - 1)).toBeLessThan(0.15)
+    })
+  })
+
+  test.each([7, 30])('of a schedule for a month’s first week is the same from %i days of history', async (days) => {
+    const graph = workflow({ start: ['cron', { expression: '0 * 1-7 * *' }], feed: ['feed-write'] }, ['agree.value feed.value'])
+    const { own } = await run(graph, historyOf(repeat(100, days * 24), HOUR_MS))
+    expect((own?.perMonth.feed ?? 0) / ((12 * 168 * 30) / 365)).toBeCloseTo(1, 1)
+  })
+
+  test.each([1, 3])('counts each of %i writes that a Price move trigger starts', async (jumps) => {
+    const start: Node = ['price-move', { percent: '1', everyMs: MINUTE_MS, pair: 'ETH/USD' }]
+    const both = feedWorkflow({}, { start, oracle: ['price-oracle', { pair: 'ETH/USD' }] })
+    const graph = {
+      ...both,
+      nodes: both.nodes.filter(({ id }) => id !== 'fetch' && id !== 'select'),
+      wires: [
+        { from: { node: 'start', port: 'run' }, to: { node: 'oracle', port: 'run' } },
+        { from: { node: 'oracle', port: 'price' }, to: { node: 'agree', port: 'value' } },
+        ...both.wires.slice(3),
+      ],
+    }
+    const values = minutesOf(10, (at) => 100 + 5 * Math.min(jumps, Math.floor(at / 1_500)))
+    const { own } = await run(graph, historyOf(values), { percents: ['1'], heartbeatsMs: [HOUR_MS] })
+    expect(own).toMatchObject({ count: jumps, perMonth: { feed: 3 * jumps } })
+  })
+
   test('is called a rough guess if most runs fall into gaps', async () => {
     const { noted } = await run(feedWorkflow(), historyOf(minutesOf(30, (at) => (isOpen(at) ? 100 : null))), { percents: ['1'] })
     expect(noted).toContain('Most runs fall into gaps')

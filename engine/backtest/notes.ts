@@ -3,11 +3,19 @@ import type { Coverage } from './coverage'
 import { formatGap, formatLength, formatMoment } from './describe'
 import { countOf, DAY_MS } from './history/period'
 import type { Market } from './measure'
+import { unseenTicks } from './moves'
 import type { PastRuns } from './runs'
 import { type Subject, writesHistoryValue } from './subject'
+import type { Timeline } from './timeline'
 
 /** Lists what makes a backtest less exact than it looks. */
-export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, unmeasured: Market['unmeasured']): string[] {
+export function notesOf(
+  subject: Subject,
+  coverage: Coverage,
+  past: PastRuns,
+  timeline: Timeline,
+  unmeasured: Market['unmeasured'],
+): string[] {
   const { fromMs, toMs, stepMs, gaps } = coverage
   const { output, leftOut, catalogue, trigger, bundle } = subject
   const { checked, missed, rejected } = past
@@ -32,8 +40,8 @@ export function notesOf(subject: Subject, coverage: Coverage, past: PastRuns, un
   const coveredMs = toMs - fromMs - gapsMs
   if (isWrite && coveredMs < 7 * DAY_MS - stepMs)
     notes.push(`The history has values for only ${formatLength(coveredMs)}, so the monthly figures are a rough guess.`)
-  else if (isWrite && (past.duesMs ? missed > checked : gapsMs > coveredMs))
-    notes.push('Most runs fall into gaps, so the monthly figures are a rough guess.')
+  else if (isWrite && unseenTicks(timeline) > timeline.ticks / 2)
+    notes.push('Most runs fall into gaps or directly follow one, so the monthly figures are a rough guess.')
   if (rejected)
     notes.push(
       `The trigger rejected ${countOf(rejected.count, 'value')}, first at ${formatMoment(rejected.timeMs)}: ${rejected.fault.message}`,

@@ -1,4 +1,5 @@
 import { DAY_MS } from './history/period'
+import { estimateMoves, isShortGap } from './moves'
 import type { PastRun } from './runs'
 import type { Timeline } from './timeline'
 
@@ -24,14 +25,16 @@ interface Silence {
  * caused. Heartbeats are known for the whole period, so only moves are extrapolated into the gaps.
  */
 export function paceOf(writes: readonly PastRun[], timeline: Timeline, heartbeatMs: number | undefined): Pace {
-  const { ticks, tickMs, gaps, tickAt, timeOf } = timeline
+  const { ticks, tickMs, tickAt, timeOf } = timeline
   const all = silencesOf(writes, timeline)
-  // Behind a heartbeat, the first write happens only once.
-  const counted = heartbeatMs === undefined ? all : all.slice(1)
+  // Behind Deviation, the write of the very first run happens only once.
+  const counted = heartbeatMs !== undefined && all[0]?.gapFrom === 0 ? all.slice(1) : all
   const dueAfter = (timeMs: number) => tickAt(timeMs + (heartbeatMs ?? Number.POSITIVE_INFINITY))
   // A later condition, or a trigger that starts runs only on a move, can keep a heartbeat from causing a write.
   const keepsHeartbeat =
-    heartbeatMs !== undefined && counted.every(({ fromMs, toMs, gapFrom }) => dueAfter(fromMs) >= (gapFrom ?? tickAt(toMs)))
+    heartbeatMs !== undefined &&
+    writes.length > 0 &&
+    counted.every(({ fromMs, toMs, gapFrom }) => dueAfter(fromMs) >= (gapFrom ?? tickAt(toMs)))
 
   function heartbeatsIn({ fromMs, toMs }: Silence): number {
     const end = tickAt(toMs)
@@ -39,18 +42,17 @@ export function paceOf(writes: readonly PastRun[], timeline: Timeline, heartbeat
     for (; next < end; count++) [tick, next] = [next, dueAfter(timeOf(next))]
     return count + (end - tick) / (next - tick)
   }
-  let [heartbeats, seenMoves, delayedMoves] = [0, 0, 0]
+  let heartbeats = 0
+  const moves = { measured: 0, delayed: 0 }
   for (const silence of counted) {
     const share = keepsHeartbeat ? heartbeatsIn(silence) : 0
     heartbeats += share
     if (!silence.isWritten) continue
-    if (silence.gapFrom === undefined) seenMoves += 1 - share
-    else delayedMoves += Math.max(0, 1 - share)
+    const { gapFrom, toMs } = silence
+    const isMeasured = gapFrom === undefined || isShortGap({ from: gapFrom, to: tickAt(toMs) }, ticks)
+    moves[isMeasured ? 'measured' : 'delayed'] += Math.max(0, 1 - share)
   }
-  // A write at the first tick, or at the one after a gap, may have become due earlier, so those ticks do not count as seen.
-  const unseen = gaps.reduce((sum, { from, to }) => sum + Math.min(to + 1, ticks) - from, gaps[0]?.from === 0 ? 0 : 1)
-  const unseenMoves = unseen < ticks ? (seenMoves * unseen) / (ticks - unseen) : (delayedMoves * ticks) / (gaps.length + 1)
-  const total = heartbeats + seenMoves + Math.max(delayedMoves, unseenMoves)
+  const total = heartbeats + estimateMoves(moves, timeline)
 
   // A delayed write was due at the heartbeat, or after the usual wait from the first missed run, whichever comes first.
   const usualWait = Math.max(1, Math.round(ticks / total))

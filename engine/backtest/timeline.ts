@@ -4,6 +4,7 @@ import type { PastRuns } from './runs'
 import type { Subject } from './subject'
 
 const WEEK_MS = 7 * DAY_MS
+const YEAR_WEEKS = 52
 
 /** The max number of due times that are counted after the period. A run every 10 seconds for a week has 60,480. */
 const MAX_EXTRA_TICKS = 65_000
@@ -41,15 +42,27 @@ function evenTicks({ fromMs, toMs, gaps }: Coverage, rows: number): Ticks {
   return { ticks: tickAt(toMs), tickMs, longestPauseMs: 0, tickAt, timeOf: (tick) => Math.min(toMs, fromMs + tick * tickMs) }
 }
 
-/** Measures whole weeks, so that a history of one Monday does not make a weekday schedule seem to run every day. */
+/**
+ * Measures whole weeks, so that a history of one Monday does not make a weekday schedule seem to run every day. A schedule whose weeks
+ * differ, such as one for a month’s first days, is measured for up to a year.
+ */
 function meanTickMs({ next }: Subject['trigger'], { fromMs, toMs }: Span, ticks: number): number {
-  const endMs = fromMs + Math.ceil((toMs - fromMs) / WEEK_MS) * WEEK_MS
-  let count = ticks
-  for (let dueMs = next(toMs - 1); dueMs !== null && dueMs < endMs; dueMs = next(dueMs)) {
-    if (count - ticks === MAX_EXTRA_TICKS) return (dueMs - fromMs) / count
-    count++
+  const minWeeks = repeatsWeekly(next, fromMs) ? 1 : YEAR_WEEKS
+  let [count, dueMs] = [ticks, next(toMs - 1)]
+  let meanMs: number | undefined
+  for (let weeks = Math.ceil((toMs - fromMs) / WEEK_MS); ; weeks++) {
+    for (; dueMs !== null && dueMs < fromMs + weeks * WEEK_MS; dueMs = next(dueMs))
+      if (count++ - ticks === MAX_EXTRA_TICKS) return meanMs ?? (dueMs - fromMs) / (count - 1)
+    meanMs = (weeks * WEEK_MS) / count
+    if (weeks >= minWeeks) return meanMs
   }
-  return (endMs - fromMs) / count
+}
+
+/** Compares the wait for each day’s first run with that of the same weekday in the first week. */
+function repeatsWeekly(next: Subject['trigger']['next'], fromMs: number): boolean {
+  const waitOn = (day: number) => (next(fromMs + day * DAY_MS) ?? Number.NaN) - day * DAY_MS
+  for (let day = 7; day < 7 * YEAR_WEEKS; day++) if (waitOn(day) !== waitOn(day % 7)) return false
+  return true
 }
 
 function scheduledTicks({ toMs }: Span, duesMs: readonly number[], tickMs: number): Ticks {
