@@ -13,7 +13,7 @@ import {
   type Setting,
 } from '@/engine/core'
 import type { Problem } from '../_client/api'
-import { type QuoteRequest, useQuote } from '../_deploy/use-quote'
+import type { QuoteRequest } from '../_deploy/use-quote'
 import type { BacktestRequest } from '../_editor/dry-run/run-in-thread'
 import { Button } from '../_ui/button'
 import { ErrorState } from '../_ui/error-state'
@@ -28,6 +28,7 @@ import { type PricedPoint, pricePoints, type TypedPrices, withTypedPrices } from
 import { ChainCost, SettingFacts } from './setting-facts'
 import { backtestTexts as texts } from './texts'
 import { type BacktestState, useBacktest } from './use-backtest'
+import { useBacktestQuote } from './use-backtest-quote'
 import { useTestedGraph } from './use-tested-graph'
 
 /** Sets config fields of one brick. */
@@ -65,7 +66,7 @@ export function BacktestSheet(props: BacktestSheetProps) {
   const [typed, setTyped] = useState<Record<string, TypedPrices>>({})
   const test = useBacktest(request)
   const result = test.state === 'done' ? test.result : undefined
-  const { quote, asking: isQuoting } = useQuote(quoteRequest)
+  const { quote, isQuoting } = useBacktestQuote(quoteRequest, tested.key)
   const known: ChainPrice[] = quote ? quotedPrices(quote) : subject ? gasOnlyPrices(graph, subject.bundle, DEFAULT_COMMITTEE) : []
   const prices = withTypedPrices(known, typed)
   const priced = result && pricePoints(result, prices)

@@ -1,7 +1,7 @@
 'use client'
 import { useMemo, useState } from 'react'
 import { canonicalJson } from '@/bricks/kit'
-import { configOf, type Graph, settingOf } from '@/engine/core'
+import { configOf, expandGraph, type Graph, settingOf } from '@/engine/core'
 import { findSubject } from './backtest-subject'
 
 /** A graph with what a backtest of it replays. */
@@ -13,8 +13,12 @@ function inspect(graph: Graph) {
   const steps = bundle?.content.plan.steps.map((step) =>
     step.id === gate?.step.id ? { ...step, config: { ...step.config, ...blank } } : step,
   )
-  return { ...found, graph, setting, key: canonicalJson(steps ?? null) }
+  const { targets } = expandGraph(graph).graph.meta
+  return { ...found, graph, setting, key: canonicalJson([steps ?? null, targets, found.problem?.detail ?? null]) }
 }
+
+/** Returns a key that two graphs share if a backtest and its prices apply to both. */
+export const backtestKeyOf = (graph: Graph): string => inspect(graph).key
 
 /**
  * Keeps the graph that is backtested while only its threshold and heartbeat change, so that applying a setting neither restarts the backtest

@@ -2,10 +2,11 @@
 import { useEffect, useState } from 'react'
 import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import type { routes as described, Quote, RouteInput } from '@/app/_schemas'
+import type { Graph } from '@/engine/core'
 
 const WAIT_MS = 250
 
-export type QuoteRequest = RouteInput<(typeof described)['quote']>['body']
+export type QuoteRequest = RouteInput<(typeof described)['quote']>['body'] & { graph: Graph }
 
 /** A quote for what is in the form: the newest, whether another is on its way, and what went wrong. */
 export interface QuoteState {

@@ -64,6 +64,10 @@ test('an open backtest follows edits from another tab', async ({ page, context }
 
   await brick(other, 'Cron').click()
   await other.getByRole('combobox', { name: 'Minutes between runs' }).click()
+  const quoted = page.waitForRequest((request) => /quote/.test(request.url()) && (request.postData() ?? '').includes('*/5'))
   await other.getByRole('option', { name: /^5\smin/ }).click()
   await expect(sheet).toContainText('1,440 values, 288 runs')
+  // The edit could have changed the writes or their targets, so the new graph is priced.
+  await quoted
+  await expect(sheet.getByLabel('Gas price')).not.toHaveValue('')
 })

@@ -2,6 +2,7 @@ import { type Brick, Fault, formatType, type WireType, withoutOption } from '../
 import type { Bundle, BundleStep } from '../bundle/bundle'
 import { makeBundle } from '../bundle/make-bundle'
 import { compile } from '../compile/compile'
+import type { SettlementPoint } from '../compile/plan'
 import { type Catalogue, findBrick, typeOf } from '../compile/resolve'
 import { ancestorsOf } from '../dry-run/dry-stage'
 import { tailProgram } from '../evaluate/bundle-programs'
@@ -19,6 +20,7 @@ export interface Placed {
 /** The part of a workflow that one history can drive. */
 export interface Subject {
   bundle: Bundle
+  settlements: readonly SettlementPoint[]
   catalogue: Catalogue
   trigger: Placed & Pick<Trigger, 'next' | 'input'>
   /** The agreed value that the history replaces. Undefined if only the trigger reads the history. */
@@ -93,6 +95,7 @@ export function backtestSubjectOf(graph: Graph, catalogue: Catalogue): Subject {
   const steps = tail.map(({ step }) => step).filter(({ id, part }) => part === 'tail' || used.has(id))
   return {
     ...{ bundle, catalogue, trigger, source, output },
+    settlements: compiled.settlements,
     type: source ? typeAt(source) : typeOf(watched ?? 'decimal'),
     program: prepare(steps.filter(isDriven), types, catalogue, plan.steps),
     leftOut: steps.filter((step) => !isDriven(step)),

@@ -1,6 +1,7 @@
 'use client'
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { BacktestSheet } from '../../_backtest/backtest-sheet'
+import { useTestedGraph } from '../../_backtest/use-tested-graph'
 import { routes } from '../../_client/api'
 import { useQuery } from '../../_client/use-query'
 import { initialForm, readDestinations, readPolicy } from '../../_deploy/deploy-form'
@@ -13,14 +14,15 @@ import { useApplySettings } from './use-apply-settings'
 export function Backtest() {
   const store = useEditorStore()
   const graph = useEditor((state) => state.history.present)
-  // A threshold or heartbeat does not change what a write costs, so the graph is quoted once.
-  const [quoted] = useState(() => ({ graph, settlements: store.getState().compiled.result.compiled?.settlements ?? [] }))
+  // A threshold or heartbeat does not change what a write costs, so only other edits are quoted again.
+  const quoted = useTestedGraph(graph).tested
   const listed = useQuery(routes.listChains, {})
   const offered = listed.state === 'ready' ? listed.data : undefined
   const request = useMemo(() => {
-    if (!offered || quoted.settlements.length === 0) return undefined
+    const settlements = quoted.subject?.settlements ?? []
+    if (!offered || settlements.length === 0) return undefined
     const chains = [...offered.chains, ...offered.substrateChains]
-    const form = initialForm(quoted.graph, quoted.settlements, chains)
+    const form = initialForm(quoted.graph, settlements, chains)
     const destinations = readDestinations(withPlaceholderController(form), { chains })
     return destinations.ok ? { graph: quoted.graph, ...destinations.terms, committee: readPolicy(form) } : undefined
   }, [offered, quoted])
