@@ -28,6 +28,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
 
   const fitTo = useCallback(
     (ids?: readonly string[], duration = 0) => {
+      aim.cancel()
       const frame = topCanvas()?.getBoundingClientRect()
       const { hulls, nodes, groups, notes } = drawn.current
       if (ids) {
@@ -46,7 +47,7 @@ export function useCanvasHandle(drawn: RefObject<Drawing>, readOnly: boolean): v
         { duration },
       )
     },
-    [flow, store, drawn, onCanvas],
+    [flow, store, drawn, onCanvas, aim],
   )
 
   const reveal = useCallback(

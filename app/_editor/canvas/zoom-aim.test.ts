@@ -28,3 +28,11 @@ test('keys pressed while the zoom is on its way add up; later ones start where i
   nowMs = 500
   expect(aim.by(1.25, 2, 120)).toBe(2.5)
 })
+
+test('a step after a cancelled zoom starts from the current zoom', () => {
+  const aim = createZoomAim(() => 0)
+  aim.open(1)
+  aim.by(1.25, 1, 120)
+  aim.cancel()
+  expect(aim.by(0.8, 1, 120)).toBe(0.8)
+})

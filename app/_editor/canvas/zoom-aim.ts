@@ -3,6 +3,8 @@ export interface ZoomAim {
   /** A step of the zoom that now stands at `now`; gives the zoom to go to, within `takesMs`. */
   by(factor: number, now: number, takesMs: number): number
   to(zoom: number, takesMs: number): number
+  /** Drops the target of a running zoom that another view replaces, so that the next step starts from the current zoom. */
+  cancel(): void
   /** The zoom to open with where all fits at `fitted`; undefined if nobody has asked for another. */
   open(fitted: number): number | undefined
 }
@@ -22,6 +24,9 @@ export function createZoomAim(nowMs: () => number = () => performance.now()): Zo
       return aim((aimed && nowMs() < aimed.untilMs ? aimed.zoom : now) * factor, takesMs, (fitted) => (before?.(fitted) ?? fitted) * factor)
     },
     to: (zoom, takesMs) => aim(zoom, takesMs, () => zoom),
+    cancel() {
+      aimed = undefined
+    },
     open(fitted) {
       const zoom = early?.(fitted)
       isOpen = true
