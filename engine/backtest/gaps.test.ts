@@ -116,6 +116,17 @@ describe('the monthly estimate', () => {
     expect((own?.perMonth.feed ?? 0) / ((12 * 168 * 30) / 365)).toBeCloseTo(1, 1)
   })
 
+  test.each([
+    ['* * 1-20 * *', (12 * 20 * 1_440 * 30) / 365],
+    ['* * * 1-11 *', (334 * 1_440 * 30) / 365],
+    ['0 * * 11 *', (30 * 24 * 30) / 365],
+  ])('of the schedule %s is a year’s average, and says so', async (expression, average) => {
+    const graph = workflow({ start: ['cron', { expression }], feed: ['feed-write'] }, ['agree.value feed.value'])
+    const { own, noted } = await run(graph, historyOf(repeat(100, 7 * 24), HOUR_MS))
+    expect((own?.perMonth.feed ?? 0) / average).toBeCloseTo(1, 1)
+    expect(noted).toContain('a year’s average')
+  })
+
   test.each([1, 3])('counts each of %i writes that a Price move trigger starts', async (jumps) => {
     const start: Node = ['price-move', { percent: '1', everyMs: MINUTE_MS, pair: 'ETH/USD' }]
     const both = feedWorkflow({}, { start, oracle: ['price-oracle', { pair: 'ETH/USD' }] })

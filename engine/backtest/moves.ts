@@ -17,27 +17,33 @@ export const unseenTicks = ({ gaps, ticks }: Pick<Timeline, 'gaps' | 'ticks'>): 
  * `delayed` those at the end of other gaps.
  */
 export function estimateMoves({ measured, delayed }: { measured: number; delayed: number }, { gaps, ticks }: Timeline): number {
-  const longGaps = gaps.filter((gap) => !isShortGap(gap, ticks))
-  // The first tick has no earlier one to compare with.
-  const firstTick = gaps[0]?.from === 0 ? 0 : 1
-  const longTicks = unseenTicks({ gaps: longGaps, ticks }) + firstTick
-  if (longTicks >= ticks) return (delayed * ticks) / (gaps.length + 1)
+  // The period’s first tick has no earlier one to compare with. A gap at the start already includes it.
+  const startTicks = gaps[0]?.from === 0 ? 0 : 1
+  const unmeasuredTicks = startTicks + unseenTicks({ gaps: gaps.filter((gap) => !isShortGap(gap, ticks)), ticks })
+  // If every run follows a long gap, the share of them that wrote is all that is known.
+  if (unmeasuredTicks >= ticks) return (delayed * ticks) / (gaps.length + 1)
 
-  const seenTicks = ticks - unseenTicks({ gaps, ticks }) - firstTick
-  const gapsOfLength = new Map([[0, seenTicks]])
+  // The measured runs, by the number of ticks that were missed just before them.
+  const runsByMissed = new Map([[0, ticks - startTicks - unseenTicks({ gaps, ticks })]])
   for (const gap of gaps.filter((gap) => isShortGap(gap, ticks))) {
-    const length = Math.round(gap.to - gap.from)
-    gapsOfLength.set(length, (gapsOfLength.get(length) ?? 0) + 1)
+    const missed = Math.round(gap.to - gap.from)
+    runsByMissed.set(missed, (runsByMissed.get(missed) ?? 0) + 1)
   }
-  // A gap ends in at most one write, however many moves it hides. This is the dead-time formula of a counter.
-  const expectedAt = (rate: number) =>
-    [...gapsOfLength].reduce((sum, [length, count]) => sum + (count * rate * (length + 1)) / (1 + rate * length), 0)
-  // Bisection finds the moves per tick that explain the measured writes.
-  let [low, rate] = [0, 1]
+  const rate = solveRate(runsByMissed, measured)
+  return rate * (ticks - unmeasuredTicks) + Math.max(delayed, rate * unmeasuredTicks)
+}
+
+/** The chance that a run writes after `missed` ticks, at `rate` moves per tick. It grows with the gap, but a run writes at most once. */
+const writeChance = (rate: number, missed: number): number => (rate * (missed + 1)) / (1 + rate * missed)
+
+/** Finds, by bisection, the moves per tick at which the runs are expected to make `writes` writes. */
+function solveRate(runsByMissed: ReadonlyMap<number, number>, writes: number): number {
+  let [low, high] = [0, 1]
   for (let step = 0; step < BISECTION_STEPS; step++) {
-    const middle = (low + rate) / 2
-    if (expectedAt(middle) < measured) low = middle
-    else rate = middle
+    const rate = (low + high) / 2
+    const expected = [...runsByMissed].reduce((sum, [missed, runs]) => sum + runs * writeChance(rate, missed), 0)
+    if (expected < writes) low = rate
+    else high = rate
   }
-  return rate * (ticks - longTicks) + Math.max(delayed, rate * longTicks)
+  return high
 }

@@ -42,6 +42,8 @@ export function notesOf(
     notes.push(`The history has values for only ${formatLength(coveredMs)}, so the monthly figures are a rough guess.`)
   else if (isWrite && unseenTicks(timeline) > timeline.ticks / 2)
     notes.push('Most runs fall into gaps or directly follow one, so the monthly figures are a rough guess.')
+  if (isWrite && timeline.weeksDiffer)
+    notes.push('The schedule does not run on the same days each week, so the monthly figures are a year’s average. A month can cost more.')
   if (rejected)
     notes.push(
       `The trigger rejected ${countOf(rejected.count, 'value')}, first at ${formatMoment(rejected.timeMs)}: ${rejected.fault.message}`,

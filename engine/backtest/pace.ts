@@ -28,7 +28,8 @@ export function paceOf(writes: readonly PastRun[], timeline: Timeline, heartbeat
   const { ticks, tickMs, tickAt, timeOf } = timeline
   const all = silencesOf(writes, timeline)
   // Behind Deviation, the write of the very first run happens only once.
-  const counted = heartbeatMs !== undefined && all[0]?.gapFrom === 0 ? all.slice(1) : all
+  const writesInFirstRun = all[0]?.gapFrom === 0
+  const counted = heartbeatMs !== undefined && writesInFirstRun ? all.slice(1) : all
   const dueAfter = (timeMs: number) => tickAt(timeMs + (heartbeatMs ?? Number.POSITIVE_INFINITY))
   // A later condition, or a trigger that starts runs only on a move, can keep a heartbeat from causing a write.
   const keepsHeartbeat =

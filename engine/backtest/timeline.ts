@@ -18,6 +18,8 @@ export interface Timeline {
   ticks: number
   /** The mean time between two ticks. */
   tickMs: number
+  /** Whether the schedule runs on other weekdays in some weeks, as one for a month’s first days does. */
+  weeksDiffer: boolean
   /** The first missed tick of each gap, and the tick after it. No write falls into a gap, but one may happen at its end. */
   gaps: { from: number; to: number }[]
   /** The longest time between two ticks. */
@@ -29,7 +31,7 @@ export interface Timeline {
 }
 
 export function timelineOf({ trigger }: Subject, coverage: Coverage, { duesMs, checked, unknown }: PastRuns): Timeline {
-  const ticks = duesMs ? scheduledTicks(coverage, duesMs, meanTickMs(trigger, coverage, duesMs.length)) : evenTicks(coverage, checked)
+  const ticks = duesMs ? scheduledTicks(coverage, duesMs, averageOf(trigger, coverage, duesMs.length)) : evenTicks(coverage, checked)
   const gaps = unknown.map(({ fromMs, toMs }) => ({ from: ticks.tickAt(fromMs), to: ticks.tickAt(toMs) }))
   return { period: coverage, gaps, ...ticks }
 }
@@ -39,33 +41,46 @@ type Ticks = Omit<Timeline, 'period' | 'gaps'>
 function evenTicks({ fromMs, toMs, gaps }: Coverage, rows: number): Ticks {
   const tickMs = gaps.reduce((ms, gap) => ms - (gap.toMs - gap.fromMs), toMs - fromMs) / rows
   const tickAt = (timeMs: number) => (timeMs - fromMs) / tickMs
-  return { ticks: tickAt(toMs), tickMs, longestPauseMs: 0, tickAt, timeOf: (tick) => Math.min(toMs, fromMs + tick * tickMs) }
-}
-
-/**
- * Measures whole weeks, so that a history of one Monday does not make a weekday schedule seem to run every day. A schedule whose weeks
- * differ, such as one for a month’s first days, is measured for up to a year.
- */
-function meanTickMs({ next }: Subject['trigger'], { fromMs, toMs }: Span, ticks: number): number {
-  const minWeeks = repeatsWeekly(next, fromMs) ? 1 : YEAR_WEEKS
-  let [count, dueMs] = [ticks, next(toMs - 1)]
-  let meanMs: number | undefined
-  for (let weeks = Math.ceil((toMs - fromMs) / WEEK_MS); ; weeks++) {
-    for (; dueMs !== null && dueMs < fromMs + weeks * WEEK_MS; dueMs = next(dueMs))
-      if (count++ - ticks === MAX_EXTRA_TICKS) return meanMs ?? (dueMs - fromMs) / (count - 1)
-    meanMs = (weeks * WEEK_MS) / count
-    if (weeks >= minWeeks) return meanMs
+  return {
+    ticks: tickAt(toMs),
+    tickMs,
+    weeksDiffer: false,
+    longestPauseMs: 0,
+    tickAt,
+    timeOf: (tick) => Math.min(toMs, fromMs + tick * tickMs),
   }
 }
 
-/** Compares the wait for each day’s first run with that of the same weekday in the first week. */
-function repeatsWeekly(next: Subject['trigger']['next'], fromMs: number): boolean {
-  const waitOn = (day: number) => (next(fromMs + day * DAY_MS) ?? Number.NaN) - day * DAY_MS
-  for (let day = 7; day < 7 * YEAR_WEEKS; day++) if (waitOn(day) !== waitOn(day % 7)) return false
-  return true
+/**
+ * Returns a schedule’s mean time between ticks over a year. It counts the ticks of whole weeks, so that a history of one Monday does not
+ * make a weekday schedule seem to run every day, and corrects them by the share of a year’s days on which the schedule runs.
+ */
+function averageOf({ next }: Subject['trigger'], period: Span, ticks: number): Pick<Timeline, 'tickMs' | 'weeksDiffer'> {
+  const weeks = Math.ceil((period.toMs - period.fromMs) / WEEK_MS)
+  const runsOnDay = Array.from({ length: 7 * Math.max(weeks, YEAR_WEEKS) }, (_, day) => {
+    const startMs = period.fromMs + day * DAY_MS
+    return (next(startMs - 1) ?? Number.POSITIVE_INFINITY) < startMs + DAY_MS
+  })
+  const shareOf = (days: boolean[]) => days.filter(Boolean).length / days.length
+  const correction = shareOf(runsOnDay.slice(0, 7 * weeks)) / shareOf(runsOnDay)
+  return {
+    tickMs: meanTickMs(next, period, weeks, ticks) * correction,
+    weeksDiffer: runsOnDay.some((runs, day) => runs !== runsOnDay[day % 7]),
+  }
 }
 
-function scheduledTicks({ toMs }: Span, duesMs: readonly number[], tickMs: number): Ticks {
+/** Returns the mean time between ticks in the `weeks` that start with the period. */
+function meanTickMs(next: Subject['trigger']['next'], { fromMs, toMs }: Span, weeks: number, ticks: number): number {
+  const endMs = fromMs + weeks * WEEK_MS
+  let count = ticks
+  for (let dueMs = next(toMs - 1); dueMs !== null && dueMs < endMs; dueMs = next(dueMs)) {
+    if (count - ticks === MAX_EXTRA_TICKS) return (dueMs - fromMs) / count
+    count++
+  }
+  return (endMs - fromMs) / count
+}
+
+function scheduledTicks({ toMs }: Span, duesMs: readonly number[], { tickMs, weeksDiffer }: ReturnType<typeof averageOf>): Ticks {
   const ticks = duesMs.length
   const timeOf = (tick: number) => duesMs[tick] ?? toMs
   function tickAt(timeMs: number): number {
@@ -82,5 +97,5 @@ function scheduledTicks({ toMs }: Span, duesMs: readonly number[], tickMs: numbe
     return low
   }
   const longestPauseMs = duesMs.reduce((longest, dueMs, tick) => Math.max(longest, timeOf(tick + 1) - dueMs), 0)
-  return { ticks, tickMs, longestPauseMs, tickAt, timeOf }
+  return { ticks, tickMs, weeksDiffer, longestPauseMs, tickAt, timeOf }
 }
