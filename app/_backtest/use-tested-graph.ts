@@ -14,7 +14,7 @@ function inspect(graph: Graph) {
     step.id === gate?.step.id ? { ...step, config: { ...step.config, ...blank } } : step,
   )
   const { targets } = expandGraph(graph).graph.meta
-  return { ...found, graph, setting, key: canonicalJson([steps ?? null, targets, found.problem?.detail ?? null]) }
+  return { ...found, graph, setting, key: JSON.stringify([canonicalJson(steps ?? null), targets, found.problem?.detail]) }
 }
 
 /** Returns a key that two graphs share if a backtest and its prices apply to both. */
@@ -22,7 +22,7 @@ export const backtestKeyOf = (graph: Graph): string => inspect(graph).key
 
 /**
  * Keeps the graph that is backtested while only its threshold and heartbeat change, so that applying a setting neither restarts the backtest
- * nor moves the grid. Any other edit, which can arrive from another tab, replaces it. `setting` is always that of `graph`.
+ * nor moves the grid. An edit of its steps or targets, such as one from another tab, replaces it. `setting` is always that of `graph`.
  */
 export function useTestedGraph(graph: Graph) {
   const current = useMemo(() => inspect(graph), [graph])
