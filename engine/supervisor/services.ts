@@ -2,7 +2,6 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { startBuildProgress } from '../../scripts/build/progress.mjs'
 import { provideDatabase } from '../start/provide-database'
 import { applyBasePath } from './base-path'
 import { isChainReachable } from './chain/rpc'
@@ -113,7 +112,7 @@ export async function checkChain(url: string, home: string): Promise<string> {
 /** Watchdog options that log the progress of a slow child under its name. */
 const logProgress = ({ log }: ServiceContext, { name }: Child) => ({ log: (message: string) => log(name, message) })
 
-async function runToCompletion(child: Child, remedy: string, watchdog?: WatchdogOptions): Promise<void> {
+export async function runToCompletion(child: Child, remedy: string, watchdog?: WatchdogOptions): Promise<void> {
   const reason = await waitForExit(child, watchdog)
   if (reason !== 'exit code 0') throw new Error(`${child.name} failed (${reason}). ${remedy} Its log: ${child.logFile}`)
 }
@@ -161,18 +160,6 @@ const NEXT = 'node_modules/next/dist/bin/next'
 /** This script exists only in a clone. An installed package reads no `.env` files. */
 const LOAD_ENV_FILES = './scripts/load-env-files.mjs'
 
-/** Builds the web app of a clone. Its output goes to the log file, and its progress to `output`. */
-export async function buildWeb(context: ServiceContext, output: Parameters<typeof startBuildProgress>[0]): Promise<void> {
-  const progress = startBuildProgress(output)
-  const echo = (_: string, line: string) => progress.onLine(line)
-  try {
-    const child = startNode({ ...context, echo }, 'build', ['scripts/build/build-web.mjs'], process.env, 'build-web.mjs')
-    await runToCompletion(child, 'The sources do not build.')
-  } finally {
-    progress.stop()
-  }
-}
-
 export async function startWeb(context: ServiceContext, port: number): Promise<RunningService> {
   const { options } = context
   // The web app signs nothing, so it gets no credentials of the workers or the relayer.
@@ -192,7 +179,8 @@ export async function startWeb(context: ServiceContext, port: number): Promise<R
     HOSTNAME: options.host,
     PORT: String(port),
     BASE_PATH: options.basePath,
-    // The web app cannot locate this program itself, because under a base path it runs from a copy in the data folder.
+    // The web app cannot locate these programs itself, because under a base path it runs from a copy in the data folder.
+    PHAT_SERVER_PROGRAM: path.join(options.root, 'dist/server.js'),
     PHAT_JOB_PROGRAM: path.join(options.root, options.dev ? 'scripts/dev-job.mjs' : 'dist/job.js'),
   }
   const preload = existsSync(path.join(options.root, LOAD_ENV_FILES)) ? ['--import', LOAD_ENV_FILES] : []

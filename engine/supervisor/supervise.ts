@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { buildIfChanged } from '../../scripts/build/web.mjs'
 import { hasMembers, readDatabaseOccupancy } from '../adapters/prisma/database-occupancy'
 import { checkDatabaseHealth } from '../adapters/prisma/health-check'
 import { releaseMemoryWhenIdle } from '../start/idle-memory'
@@ -13,6 +12,8 @@ import { createOutput } from './log-format'
 import { type Env, readOptions } from './options'
 import { freePort, listenError } from './ports'
 import { killGroupsSync, stopGroup } from './processes'
+import type { ProgressPage } from './progress-page'
+import { provideWebBuild } from './provide-web-build'
 import { startReaper } from './reaper'
 import { recordVariables } from './required-variables'
 import { keepAlive, type RunningService, retryWhenStalled, type SupervisedService } from './restart'
@@ -44,7 +45,8 @@ async function chooseWebPort(requested: number, host: string): Promise<number> {
  */
 export async function supervise(argv: string[], env: Env, root: string): Promise<void> {
   const startedAtMs = performance.now()
-  const { log, echo, announce, fail, statusOf } = createOutput(env)
+  const output = createOutput(env)
+  const { log, echo, announce, fail } = output
   const options = readOptions(argv, env, root)
   // An installed package is prebuilt and has no sources.
   const isClone = existsSync(path.join(root, 'next.config.ts'))
@@ -177,11 +179,14 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
       if (url !== undefined) await step('chain', () => services.checkChain(url, options.home))
       else if ((await plan).localChain) await startService('chain', () => services.startLocalChain(context))
     })()
+    let progressPage: ProgressPage | undefined
     const build = (async () => {
       if (options.dev || !isClone) return
-      const say = (message: string) => context.log('build', message)
-      const buildWeb = () => services.buildWeb(context, { log: (text) => log('build', text), setStatus: statusOf('build') })
-      await step('build', async () => ((await buildIfChanged(root, buildWeb, { say })) ? undefined : 'nothing changed'))
+      await step('build', async () => {
+        const { hasBuilt, page } = await provideWebBuild(context, port, output)
+        progressPage = page
+        return hasBuilt ? undefined : 'nothing changed'
+      })
     })()
     const engine = (async () => {
       await Promise.all([database, chain])
@@ -194,6 +199,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
     })()
     const web = (async () => {
       await Promise.all([database, chain, build, substrateControl])
+      await progressPage?.close()
       await startService('web', () => services.startWeb(context, port))
     })()
     await Promise.all([database, plan, chain, build, engine, web])

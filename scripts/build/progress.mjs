@@ -21,15 +21,15 @@ const LOG_INTERVAL_MS = 30_000
 export function startBuildProgress({ log, setStatus }) {
   const startedAtMs = performance.now()
   let step = { number: 1, name: FIRST_STEP }
-  function report() {
+  function describe() {
     const seconds = Math.round((performance.now() - startedAtMs) / 1000)
-    const text = `step ${step.number} of ${LATER_STEPS.length + 1}: ${step.name} · ${seconds} s`
-    if (setStatus) setStatus(text)
-    else log(text)
+    return `step ${step.number} of ${LATER_STEPS.length + 1}: ${step.name} · ${seconds} s`
   }
+  const report = () => (setStatus ?? log)(describe())
   const timer = setInterval(report, setStatus ? REDRAW_INTERVAL_MS : LOG_INTERVAL_MS)
   report()
   return {
+    describe,
     /** Pass each line of the build’s output. @param {string} line */
     onLine(line) {
       const index = LATER_STEPS.findIndex(({ marker }) => line.includes(marker))
