@@ -76,5 +76,6 @@ export { type AnswerPoint, answerOf, requestContractOf } from './settle/request-
 export { allowedAddresses, ssrfExemptionFor } from './start/allowed-addresses'
 export type { ChainSettingsView } from './start/chains/chain-use-cases'
 export { areCoinPricesEnabled } from './start/coin-prices-enabled'
+export { releaseMemoryWhenIdle } from './start/idle-memory'
 export { type EngineSettings, settingsFromEnv } from './start/settings'
 export type { Chain, NoticeRecord, SecretRecord, SubstrateChain, SubstrateSettings } from './world'

@@ -1,12 +1,10 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { Problem } from '@/app/_schemas'
-import { GET as brick } from '@/app/api/v1/bricks/[id]/route'
-import { GET as list } from '@/app/api/v1/bricks/route'
-import { POST as compile } from '@/app/api/v1/compile/route'
-import { GET as template } from '@/app/api/v1/templates/[slug]/route'
-import { GET as templates } from '@/app/api/v1/templates/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { bricks } from '@/bricks'
 import { ask, useTestDatabase } from './test-api'
+
+const { getBrick: brick, listBricks: list, compile, getTemplate: template, listTemplates: templates } = handlers
 
 beforeAll(async () => (await useTestDatabase()).drop)
 

@@ -1,8 +1,6 @@
 import { createTestDatabase } from '@/engine/adapters/prisma/test-database'
 import { closeDatabase } from './database'
-import type { RouteContext } from './routing/handle'
-
-type Handler = (request: Request, context: RouteContext) => Promise<Response>
+import type { Handler } from './routing/handle'
 
 /** What a handler answered. */
 export interface Answer<Body> {
@@ -11,7 +9,7 @@ export interface Answer<Body> {
   body: Body
 }
 
-/** Calls a route handler as Next does. */
+/** Calls a handler as the router does. */
 export async function ask<Body = Record<string, unknown>>(
   handler: Handler,
   {

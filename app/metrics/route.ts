@@ -1,1 +1,3 @@
-export { serveMetrics as GET } from '@/app/_server/monitoring/metrics'
+import { loadServer } from '@/app/_server/load-server'
+
+export const GET = async (): Promise<Response> => (await loadServer()).serveMetrics()

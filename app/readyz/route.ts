@@ -1,1 +1,3 @@
-export { serveReadiness as GET } from '@/app/_server/monitoring/readiness'
+import { loadServer } from '@/app/_server/load-server'
+
+export const GET = async (): Promise<Response> => (await loadServer()).serveReadiness()

@@ -1,20 +1,24 @@
 import { readFileSync } from 'node:fs'
+import { handlers } from '@/app/_server/api/handlers'
 import { ask } from '../../app/_server/test-api'
 import { serveInstallation } from '../../app/_server/testing/installed.fixture'
-import { GET as getChain } from '../../app/api/v1/chains/[chain]/route'
-import { GET as listTransactions } from '../../app/api/v1/chains/[chain]/transactions/route'
-import { GET as getDeployment } from '../../app/api/v1/deployments/[id]/route'
-import { GET as getValues } from '../../app/api/v1/deployments/[id]/values/route'
-import { GET as listDeployments } from '../../app/api/v1/deployments/route'
-import { GET as getHealth } from '../../app/api/v1/health/route'
-import { GET as getNetwork } from '../../app/api/v1/network/route'
-import { GET as getRun } from '../../app/api/v1/runs/[id]/route'
-import { GET as listRuns } from '../../app/api/v1/runs/route'
-import { GET as listTemplates } from '../../app/api/v1/templates/route'
-import { GET as listWorkflows } from '../../app/api/v1/workflows/route'
 import { addPast } from '../adapters/prisma/history.fixture'
 import { deployGraph, feedGraph, pressRun, untilEnded } from '../runtime/testing/installation.fixture'
 import { print, quantile, secondsOf, whole } from './print'
+
+const {
+  getChainContent: getChain,
+  listTransactions,
+  getDeployment,
+  getFeedValues: getValues,
+  listDeployments,
+  getHealth,
+  getNetwork,
+  getRun,
+  listRuns,
+  listTemplates,
+  listWorkflows,
+} = handlers
 
 // An installation that has run for months, as its pages ask for it.
 const RUNS = 200_000

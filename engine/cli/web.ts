@@ -74,6 +74,7 @@ async function serve(root: string): Promise<void> {
     BASE_PATH: basePath,
     // Next.js changes the working directory.
     PHAT_DIR: home,
+    PHAT_SERVER_PROGRAM: path.join(root, 'dist/server.js'),
     PHAT_JOB_PROGRAM: path.join(root, 'dist/job.js'),
   })
   await import(pathToFileURL(server).href)

@@ -27,7 +27,7 @@ export async function assembleWeb(root) {
       filter: (from) => !UNUSED.test(from),
     })
   cpSync(path.join(root, '.next/static'), path.join(staging, '.next/static'), { recursive: true })
-  cpSync(path.join(root, 'public'), path.join(staging, 'public'), { recursive: true })
+  for (const name of ['public', 'docs']) cpSync(path.join(root, name), path.join(staging, name), { recursive: true })
   // The API serves each brick's help page and example from these files.
   cpSync(path.join(root, 'bricks'), path.join(staging, 'bricks'), {
     recursive: true,

@@ -20,7 +20,7 @@ import { fastKeccak } from './fast-keccak.mjs'
 
 /**
  * What runs outside the browser and Next.js: the command line with engine and supervisor, the engine’s threads, the local Substrate chain,
- * the web app’s job process, and the module that the package exports.
+ * the web app’s server code and its job process, and the module that the package exports.
  */
 export const PROGRAMS = {
   phat: 'engine/cli/main.ts',
@@ -28,6 +28,7 @@ export const PROGRAMS = {
   network: 'engine/start/play-network.ts',
   upload: 'engine/start/upload-thread.ts',
   substrate: 'engine/supervisor/substrate/main.ts',
+  server: 'app/_server/main.ts',
   job: 'app/_server/job-process/main.ts',
   index: 'engine/sdk/index.ts',
 }
@@ -207,6 +208,8 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     minifyWhitespace: true,
     legalComments: 'none',
     banner: { js: BANNER },
+    // Next.js inserts the base path into the code that it builds. A program reads it from the environment.
+    define: { 'process.env.__NEXT_ROUTER_BASEPATH': 'process.env.BASE_PATH' },
     plugins: [slimUndici, englishZod, fastKeccak, bypassBarrels(BARRELS)],
     logLevel: 'warning',
     metafile: true,

@@ -88,7 +88,15 @@ test('the API: every route, and no other', () => {
 
 test('every environment variable that the sources read, and no other', () => {
   // Addresses that one part tells another, and a switch of the tests.
-  const inner = new Set(['ENGINE_URL', 'WEB_URL', 'SUBSTRATE_CONTROL_URL', 'PHAT_CRASH_AFTER', 'PHAT_JOB_PROGRAM', 'NODE_ENV'])
+  const inner = new Set([
+    'ENGINE_URL',
+    'WEB_URL',
+    'SUBSTRATE_CONTROL_URL',
+    'PHAT_CRASH_AFTER',
+    'PHAT_JOB_PROGRAM',
+    'PHAT_SERVER_PROGRAM',
+    'NODE_ENV',
+  ])
   const names = found(/\benv(?:\.|\[`|, ')([A-Z][A-Z0-9_]+)/g).map((name) => (name.endsWith('_') ? `${name}NAME` : name))
   // OpenTelemetry’s packages read these.
   names.push(

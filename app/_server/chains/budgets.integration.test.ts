@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Budgets, Problem, Quote } from '@/app/_schemas'
-import { DELETE as remove, PUT as save, GET as view } from '@/app/api/v1/chains/[chain]/budgets/route'
-import { POST as quote } from '@/app/api/v1/quotes/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { addressOf } from '@/engine/core'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { deleteBudget: remove, saveBudget: save, getBudgets: view, quote } = handlers
 
 const chain = 'eip155:31337'
 const params = { chain }

@@ -1,12 +1,7 @@
 import { privateKeyToAddress } from 'viem/accounts'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { ChainNodes, ChainPreset, ChainSettings, ChainSurvey, Problem } from '@/app/_schemas'
-import { GET as presets } from '@/app/api/v1/chain-presets/route'
-import { PUT as change, DELETE as remove } from '@/app/api/v1/chain-settings/[chain]/route'
-import { POST as add, GET as list } from '@/app/api/v1/chain-settings/route'
-import { POST as survey } from '@/app/api/v1/chain-surveys/route'
-import { GET as nodes } from '@/app/api/v1/chains/[chain]/nodes/route'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { fundLocal, startAnvil } from '@/engine/adapters/evm'
 import { type PublicNode, startPublicNode } from '@/engine/adapters/evm/public-node.fixture'
 import { openVault } from '@/engine/adapters/vault'
@@ -14,6 +9,17 @@ import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from 
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
 import { gasRatios } from './chains'
+
+const {
+  listChainPresets: presets,
+  changeChain: change,
+  removeChain: remove,
+  addChain: add,
+  listChainSettings: list,
+  surveyChain: survey,
+  listChainNodes: nodes,
+  getDeployment,
+} = handlers
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 })
 

@@ -1,15 +1,19 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { ChainBlock, ChainContent, ChainInfo, ChainTransaction, Health, Problem, RelayedTransaction } from '@/app/_schemas'
-import { GET as blocks } from '@/app/api/v1/chains/[chain]/blocks/route'
-import { GET as content } from '@/app/api/v1/chains/[chain]/route'
-import { GET as transaction } from '@/app/api/v1/chains/[chain]/transactions/[hash]/route'
-import { GET as transactions } from '@/app/api/v1/chains/[chain]/transactions/route'
-import { GET as chains } from '@/app/api/v1/chains/route'
-import { GET as health } from '@/app/api/v1/health/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { deployGraph, feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const {
+  listBlocks: blocks,
+  getChainContent: content,
+  getTransaction: transaction,
+  listTransactions: transactions,
+  listChains: chains,
+  getHealth: health,
+} = handlers
 
 const chain = 'eip155:31337'
 let installation: Installation

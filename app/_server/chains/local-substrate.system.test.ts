@@ -3,10 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Problem, RouteReply, routes } from '@/app/_schemas'
-import { DELETE as remove } from '@/app/api/v1/chain-settings/[chain]/route'
-import { POST as transfer } from '@/app/api/v1/chains/[chain]/sample-transfers/route'
-import { POST as start } from '@/app/api/v1/chains/[chain]/start/route'
-import { GET as list } from '@/app/api/v1/chains/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { LOCAL_SUBSTRATE_CHAIN as chain } from '@/bricks/kit/chain-id'
 import { SPEC_PACKAGE } from '@/bricks/kit/local-substrate'
 import type { Installation } from '@/engine/runtime/testing/installation.fixture'
@@ -17,6 +14,8 @@ import { manageLocalSubstrate } from '@/engine/supervisor/substrate/service'
 import { PROGRAMS, providePrograms } from '@/scripts/build/programs.mjs'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { removeChain: remove, sendSampleTransfer: transfer, startLocalSubstrate: start, listChains: list } = handlers
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 180_000 })
 

@@ -2,10 +2,7 @@ import { type Hex, zeroAddress } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { ChainSettings, DeliveryGas, Problem } from '@/app/_schemas'
-import { POST as retry } from '@/app/api/v1/chain-settings/[chain]/retries/route'
-import { PUT as change } from '@/app/api/v1/chain-settings/[chain]/route'
-import { POST as add, GET as list } from '@/app/api/v1/chain-settings/route'
-import { GET as deliveryGas } from '@/app/api/v1/chains/[chain]/delivery-gas/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { type ForkingNode, startForkingNode } from '@/engine/adapters/evm/forking-node.fixture'
 import { openVault } from '@/engine/adapters/vault'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
@@ -14,6 +11,8 @@ import { deployWhenFunded } from '@/engine/start/deploy-when-funded'
 import { startEngine } from '@/engine/start/start-engine'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { retryChainSetup: retry, changeChain: change, addChain: add, listChainSettings: list, checkDeliveryGas: deliveryGas } = handlers
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 240_000 })
 

@@ -1,9 +1,7 @@
 import { createPublicClient, type Hex, http, zeroAddress } from 'viem'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { ChainInfo, ChainSettings } from '@/app/_schemas'
-import { DELETE as cancel, POST as request } from '@/app/api/v1/chain-settings/[chain]/second-generation/route'
-import { POST as add, GET as list } from '@/app/api/v1/chain-settings/route'
-import { GET as listChains } from '@/app/api/v1/chains/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { type ForkingNode, startForkingNode } from '@/engine/adapters/evm/forking-node.fixture'
 import { feedAbi } from '@/engine/contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '@/engine/contracts/addresses.gen'
@@ -11,6 +9,8 @@ import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from 
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { cancelSecondGeneration: cancel, deploySecondGeneration: request, addChain: add, listChainSettings: list, listChains } = handlers
 
 vi.setConfig({ testTimeout: 600_000, hookTimeout: 600_000 })
 const patiently = { timeout: 240_000, interval: 250 }

@@ -1,15 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import type { Budgets, Problem, RouteReply, routes, SubstrateEntries } from '@/app/_schemas'
-import { GET as presets } from '@/app/api/v1/chain-presets/route'
-import { DELETE as remove } from '@/app/api/v1/chain-settings/[chain]/route'
-import { GET as evmSettings } from '@/app/api/v1/chain-settings/route'
-import { POST as survey } from '@/app/api/v1/chain-surveys/substrate/route'
-import { PUT as saveBudget } from '@/app/api/v1/chains/[chain]/budgets/route'
-import { GET as entry } from '@/app/api/v1/chains/[chain]/entries/[kind]/[pallet]/[name]/route'
-import { GET as entries } from '@/app/api/v1/chains/[chain]/entries/route'
-import { GET as list } from '@/app/api/v1/chains/route'
-import { PUT as change } from '@/app/api/v1/substrate-chains/[chain]/route'
-import { POST as add } from '@/app/api/v1/substrate-chains/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { LOCAL_SUBSTRATE_CHAIN as chain } from '@/bricks/kit/chain-id'
 import { decodeSs58, encodeSs58 } from '@/bricks/kit/ss58'
 import { startLoopback } from '@/engine/adapters/http/loopback.fixture'
@@ -21,6 +12,19 @@ import { database } from '../database'
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const {
+  listChainPresets: presets,
+  removeChain: remove,
+  listChainSettings: evmSettings,
+  surveySubstrateChain: survey,
+  saveBudget,
+  readSubstrateEntry: entry,
+  listSubstrateEntries: entries,
+  listChains: list,
+  changeSubstrateChain: change,
+  addSubstrateChain: add,
+} = handlers
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 180_000 })
 

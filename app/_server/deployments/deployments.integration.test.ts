@@ -18,30 +18,7 @@ import type {
   Workflow,
   WorkflowSummary,
 } from '@/app/_schemas'
-import { GET as chains } from '@/app/api/v1/chains/route'
-import { POST as closeIt } from '@/app/api/v1/deployments/[id]/close/route'
-import { POST as pause } from '@/app/api/v1/deployments/[id]/pause/route'
-import { POST as resume } from '@/app/api/v1/deployments/[id]/resume/route'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
-import { POST as runNow } from '@/app/api/v1/deployments/[id]/runs/route'
-import { GET as getStatistics } from '@/app/api/v1/deployments/[id]/statistics/route'
-import { GET as feedValues } from '@/app/api/v1/deployments/[id]/values/route'
-import { POST as upgrade } from '@/app/api/v1/deployments/[id]/versions/route'
-import { POST as deploy, GET as list } from '@/app/api/v1/deployments/route'
-import { POST as dryRun } from '@/app/api/v1/dry-runs/route'
-import { GET as health } from '@/app/api/v1/health/route'
-import { GET as offences } from '@/app/api/v1/network/offences/route'
-import { GET as network } from '@/app/api/v1/network/route'
-import { GET as networkWorker } from '@/app/api/v1/network/workers/[worker]/route'
-import { GET as owner } from '@/app/api/v1/owners/[key]/route'
-import { POST as quote } from '@/app/api/v1/quotes/route'
-import { GET as events } from '@/app/api/v1/runs/[id]/events/route'
-import { GET as evidence } from '@/app/api/v1/runs/[id]/evidence/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
-import { GET as runs } from '@/app/api/v1/runs/route'
-import { GET as template } from '@/app/api/v1/templates/[slug]/route'
-import { PUT as saveWorkflow } from '@/app/api/v1/workflows/[id]/route'
-import { POST as createWorkflow, GET as listWorkflows } from '@/app/api/v1/workflows/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { bricks } from '@/bricks'
 import type { Hex } from '@/bricks/kit'
 import { createStore } from '@/engine/adapters/prisma/store'
@@ -61,6 +38,35 @@ import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
 import { readStream } from '../testing/read-stream.fixture'
+
+const {
+  listChains: chains,
+  closeDeployment: closeIt,
+  pauseDeployment: pause,
+  resumeDeployment: resume,
+  getDeployment,
+  runDeployment: runNow,
+  getDeploymentStatistics: getStatistics,
+  getFeedValues: feedValues,
+  upgradeDeployment: upgrade,
+  deploy,
+  listDeployments: list,
+  dryRun,
+  getHealth: health,
+  listOffences: offences,
+  getNetwork: network,
+  getNetworkWorker: networkWorker,
+  getOwner: owner,
+  quote,
+  runEvents: events,
+  runEvidence: evidence,
+  getRun,
+  listRuns: runs,
+  getTemplate: template,
+  saveWorkflow,
+  createWorkflow,
+  listWorkflows,
+} = handlers
 
 type DeploymentPage = RouteReply<typeof routes.listDeployments>
 type FeedValues = RouteReply<typeof routes.getFeedValues>

@@ -1,12 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Deployment, Drawing, Run, Workflow } from '@/app/_schemas'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
-import { GET as versionDrawing } from '@/app/api/v1/deployments/[id]/versions/[n]/drawing/route'
-import { POST as upgrade } from '@/app/api/v1/deployments/[id]/versions/route'
-import { POST as deploy, GET as listDeployments } from '@/app/api/v1/deployments/route'
-import { GET as runDrawing } from '@/app/api/v1/runs/[id]/drawing/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
-import { POST as createWorkflow } from '@/app/api/v1/workflows/route'
+import { handlers } from '@/app/_server/api/handlers'
 import type { Hex } from '@/bricks/kit'
 import { applyUpgrades, compile, type Graph, upgradeFixOf } from '@/engine/core'
 import { bundleOf, feedGraph, guardedGraph, type Installation, pressRun, termsOf } from '@/engine/runtime/testing/installation.fixture'
@@ -14,6 +8,17 @@ import { catalogue } from '../catalogue'
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const {
+  getDeployment,
+  getVersionDrawing: versionDrawing,
+  upgradeDeployment: upgrade,
+  deploy,
+  listDeployments,
+  getRunDrawing: runDrawing,
+  getRun,
+  createWorkflow,
+} = handlers
 
 let installation: Installation
 let plain: Graph

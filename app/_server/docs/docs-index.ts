@@ -1,3 +1,4 @@
+import { gzipSync } from 'node:zlib'
 import { lexer } from 'marked'
 import * as z from 'zod'
 import { codeGroups } from '@/app/_docs/codes'
@@ -70,4 +71,13 @@ export async function docsIndex(): Promise<Entry[]> {
       ),
     ),
   ]
+}
+
+let compressedIndex: Uint8Array<ArrayBuffer> | undefined
+
+/** Serves the entries of the docs search. Next.js compresses only pages, so this is a gzip file, which the browser decompresses. */
+export async function serveDocsIndex(): Promise<Response> {
+  // In development the docs may have been edited since the last request.
+  if (!compressedIndex || process.env.NODE_ENV === 'development') compressedIndex = gzipSync(JSON.stringify(await docsIndex()))
+  return new Response(compressedIndex, { headers: { 'content-type': 'application/gzip', 'cache-control': 'no-cache' } })
 }

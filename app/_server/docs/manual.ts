@@ -6,7 +6,7 @@ import { readPictures } from './pictures'
 
 const FOLDER = path.join(process.cwd(), 'docs')
 
-/** Reads a page of the manual. This happens at build time, because the built app runs without the Markdown files. */
+/** Reads a page of the manual. The built app has a copy of `docs/`. */
 export async function readManual(id: ManualId): Promise<ManualPage> {
   const markdown = await readFile(path.join(FOLDER, `${id}.md`), 'utf8')
   const pictures = await readPictures(markdown, FOLDER)

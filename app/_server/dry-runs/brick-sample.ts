@@ -9,8 +9,20 @@ import { createHttp } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { offValue } from './off-value'
 
-/** What to try a brick with: the settings of its example and the values that reach it there, or made-up ones where the example needs a chain. */
-export async function brickSample(brick: Brick): Promise<Sample> {
+const samples = new WeakMap<Brick, Promise<Sample>>()
+
+/**
+ * What to try a brick with: the settings of its example and the values that reach it there, or made-up ones where the example needs a chain.
+ * The example runs once in a process. It ships with the product and reads only the demo market, so it needs no job process.
+ */
+export function brickSample(brick: Brick): Promise<Sample> {
+  const sample = samples.get(brick) ?? makeSample(brick)
+  samples.set(brick, sample)
+  sample.catch(() => samples.delete(brick))
+  return sample
+}
+
+async function makeSample(brick: Brick): Promise<Sample> {
   const text = await readFile(path.join(process.cwd(), 'bricks', brick.id, 'example.json'), 'utf8').catch(() => '')
   const parsed = parseGraphText(text)
   const node = parsed.ok ? parsed.graph.nodes.find((each) => each.brick === brick.id) : undefined

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
-import { POST } from '@/app/api/v1/dry-runs/requests/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { emptyGraph } from '@/engine/core'
+
+const { dryRunRequests: POST } = handlers
 
 const node = (id: string, brick: string, config = {}) => ({ id, brick, version: 1, config, position: { x: 0, y: 0 } })
 const graph = {

@@ -1,8 +1,7 @@
 import { createTestClient, type Hex, http as overHttp, zeroAddress } from 'viem'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Quote, SimulatedSlot } from '@/app/_schemas'
-import { POST as simulate } from '@/app/api/v1/dry-runs/simulations/route'
-import { POST as quote } from '@/app/api/v1/quotes/route'
+import { handlers } from '@/app/_server/api/handlers'
 import vrf from '@/bricks/random-request/example.json'
 import { sendSampleRequest } from '@/engine/adapters/evm'
 import { SAMPLE_CONSUMERS } from '@/engine/contracts/sample-addresses'
@@ -17,6 +16,8 @@ import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
 import { CREATION_WORK } from './answer-work'
+
+const { simulate, quote } = handlers
 
 const chain = 'eip155:31337'
 const NOBODY = `0x${'12'.repeat(20)}` as const

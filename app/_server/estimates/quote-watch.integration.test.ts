@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Quote } from '@/app/_schemas'
-import { POST as quote } from '@/app/api/v1/quotes/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { PRICE_SET, wokenGraph } from '@/engine/runtime/chain-triggers/watched.fixture'
 import type { Installation } from '@/engine/runtime/testing/installation.fixture'
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { quote } = handlers
 
 const chain = 'eip155:31337'
 const NOBODY = `0x${'12'.repeat(20)}`

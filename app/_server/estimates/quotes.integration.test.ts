@@ -2,17 +2,15 @@ import { type Address, createTestClient, type Hex, http, publicActions, walletAc
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type MoveCall, moveCall, proposeMoveCall } from '@/app/_deployments/move-calls'
 import type { Deployment, Problem, Quote, RouteReply, routes } from '@/app/_schemas'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
-import { GET as getValues } from '@/app/api/v1/deployments/[id]/values/route'
-import { POST as upgrade } from '@/app/api/v1/deployments/[id]/versions/route'
-import { POST as deploy, GET as list } from '@/app/api/v1/deployments/route'
-import { POST as postQuote } from '@/app/api/v1/quotes/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { type DeploymentTerms, deployedName, deploymentIdOf, type Graph } from '@/engine/core'
 import { feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { secondGeneration, testOperators } from '@/engine/runtime/testing/second-generation.fixture'
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
+
+const { getDeployment, getFeedValues: getValues, upgradeDeployment: upgrade, deploy, listDeployments: list, quote: postQuote } = handlers
 
 const CHAIN = 'eip155:31337'
 const CONTROLLER = `0x${'c0'.repeat(20)}` as const

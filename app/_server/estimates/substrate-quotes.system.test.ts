@@ -5,12 +5,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { polkadotJsSnippet } from '@/app/_deployments/substrate/snippets'
 import { checkRun } from '@/app/_runs/check-run'
 import type { Deployment, DeploymentStatistics, Problem, Quote, RouteReply, Run, routes } from '@/app/_schemas'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
-import { GET as getStatistics } from '@/app/api/v1/deployments/[id]/statistics/route'
-import { GET as getValues } from '@/app/api/v1/deployments/[id]/values/route'
-import { POST as deploy, GET as list } from '@/app/api/v1/deployments/route'
-import { POST as postQuote } from '@/app/api/v1/quotes/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { LOCAL_SUBSTRATE_CHAIN as HUB } from '@/bricks/kit/chain-id'
 import { decodeSs58 } from '@/bricks/kit/ss58'
 import callExample from '@/bricks/substrate-call/example.json'
@@ -20,6 +15,16 @@ import { startTestSubstrate } from '@/engine/supervisor/substrate/test-node.fixt
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
+
+const {
+  getDeployment,
+  getDeploymentStatistics: getStatistics,
+  getFeedValues: getValues,
+  deploy,
+  listDeployments: list,
+  quote: postQuote,
+  getRun,
+} = handlers
 
 const EVM = 'eip155:31337'
 const CONTROLLER = `0x${'c0'.repeat(32)}` as const

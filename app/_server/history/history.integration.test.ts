@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { agreedValuePageSchema } from '@/app/_schemas'
-import { GET as candles } from '@/app/api/v1/candles/route'
-import { GET as agreedValues } from '@/app/api/v1/deployments/[id]/agreed-values/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { exchanges } from '@/bricks/kit/exchanges'
 import { startLoopback } from '@/engine/adapters/http/loopback.fixture'
 import { closeOf, mockCandles } from '@/engine/backtest/history/candles/mock-exchanges.fixture'
@@ -9,6 +8,8 @@ import { runsHistory } from '@/engine/core'
 import type { Prisma } from '@/prisma/client/client'
 import { database } from '../database'
 import { ask, useTestDatabase } from '../test-api'
+
+const { listCandles: candles, listAgreedValues: agreedValues } = handlers
 
 const ownerKey = `0x${'01'.repeat(32)}`
 const id = `0x${'de'.repeat(32)}`

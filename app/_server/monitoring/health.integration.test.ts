@@ -4,13 +4,15 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Health } from '@/app/_schemas'
-import { GET as getHealth } from '@/app/api/v1/health/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '@/engine/adapters/prisma/test-database'
 import { closeInstallation } from '../installation'
 import { ask } from '../test-api'
 import { roomIn } from './disk-space'
+
+const { getHealth } = handlers
 
 const address = `0x${'11'.repeat(20)}`
 const { env } = process

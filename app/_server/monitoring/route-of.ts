@@ -1,18 +1,14 @@
 import type { IncomingMessage } from 'node:http'
-import { operations } from '@/app/_schemas/operations'
+import { matchPath } from '../routing/match-path'
 
 const API = '/api/v1/'
-// Sorted, a word comes before a parameter in its place.
-const known = [...new Set(Object.values(operations).map(({ path }) => path))]
-  .sort()
-  .map((path) => ({ route: API + path, pattern: new RegExp(`${API}${path.replace(/\{\w+\}/g, '[^/]+')}$`) }))
 
 const NEXT = Symbol.for('NextInternalRequestMeta')
 type Routed = IncomingMessage & { [NEXT]?: { match?: { definition?: { pathname?: string } } } }
 
-/** The route of a request that is answered, such as `/runs/{id}`. Never its path: that of a link may be all that opens it. */
+/** Returns the route of a request, such as `/runs/{id}`. Its path must not be logged, because that of a link is the link's secret. */
 export function routeOf(request: Routed, path: string): string | undefined {
-  const found = request[NEXT]?.match?.definition?.pathname
-  // What the guard refuses, and messages, reach no route of Next.js.
-  return found?.replace(/\[(\w+)\]/g, '{$1}') ?? known.find(({ pattern }) => pattern.test(path))?.route
+  const apiAt = path.lastIndexOf(API)
+  const match = apiAt < 0 ? undefined : matchPath(path.slice(apiAt + API.length).split('/'))
+  return match ? API + match.path : request[NEXT]?.match?.definition?.pathname?.replace(/\[(\w+)\]/g, '{$1}')
 }

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { WorkerFaults } from '@/app/_schemas'
-import { GET as get, PUT as put } from '@/app/api/v1/network/faults/route'
-import { GET as proof } from '@/app/api/v1/network/offences/[run]/[worker]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { getWorkerFaults: get, saveWorkerFaults: put, offenceProof: proof } = handlers
 
 let installation: Awaited<ReturnType<typeof serveInstallation>>
 beforeAll(async () => {

@@ -1,15 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { NetworkWorker, OperatorDetail, RouteReply, routes } from '@/app/_schemas'
-import { GET as operator } from '@/app/api/v1/network/operators/[operator]/route'
-import { GET as operators } from '@/app/api/v1/network/operators/route'
-import { GET as network } from '@/app/api/v1/network/route'
-import { GET as worker } from '@/app/api/v1/network/workers/[worker]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { checkQuote } from '@/engine/core'
 import { createInlineNetworkPlayer } from '@/engine/runtime/network/network-player'
 import type { Store } from '@/engine/world'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { getOperator: operator, listOperators: operators, getNetwork: network, getNetworkWorker: worker } = handlers
 
 type OperatorList = RouteReply<typeof routes.listOperators>
 

@@ -1,12 +1,14 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { POST as answer } from '@/app/api/v1/nodes/answer/route'
-import { POST as poll } from '@/app/api/v1/nodes/poll/route'
+import { serveApi } from '@/app/_server/api/router'
 import { NODE_PROTOCOL, signRequest } from '@/engine/adapters/nodes/protocol'
 import { signerOf } from '@/engine/adapters/vault/keys'
 import { POOL_ADDRESS } from '@/engine/contracts/addresses.gen'
 import { config } from '@/proxy'
 import { database } from '../database'
 import { member, requireToken, root, serveTeam } from '../team/team.fixture'
+
+const poll = (request: Request) => serveApi(request, ['nodes', 'poll'])
+const answer = (request: Request) => serveApi(request, ['nodes', 'answer'])
 
 let team: Awaited<ReturnType<typeof serveTeam>>
 beforeAll(async () => {

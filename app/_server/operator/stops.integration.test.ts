@@ -1,10 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Deployment } from '@/app/_schemas'
-import { POST as resumeAsOwner } from '@/app/api/v1/deployments/[id]/resume/route'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
-import { POST as close } from '@/app/api/v1/operator/deployments/[id]/close/route'
-import { POST as pause } from '@/app/api/v1/operator/deployments/[id]/pause/route'
-import { POST as resume } from '@/app/api/v1/operator/deployments/[id]/resume/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { bricks } from '@/bricks'
 import type { Hex } from '@/bricks/kit'
 import { createStore } from '@/engine/adapters/prisma/store'
@@ -23,6 +19,14 @@ import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fi
 import type { Store } from '@/engine/world'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const {
+  resumeDeployment: resumeAsOwner,
+  getDeployment,
+  closeAsOperator: close,
+  pauseAsOperator: pause,
+  resumeAsOperator: resume,
+} = handlers
 
 // No engine runs until the last test.
 let installation: Installation

@@ -1,8 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Reason, Usage } from '@/app/_schemas'
-import { POST as hook } from '@/app/api/v1/deployments/[id]/hook/route'
-import { GET as listReasons } from '@/app/api/v1/operator/reasons/route'
-import { GET as getUsage } from '@/app/api/v1/operator/usage/route'
+import { handlers } from '@/app/_server/api/handlers'
 import type { Hex } from '@/bricks/kit'
 import { createStore } from '@/engine/adapters/prisma/store'
 import type { RunEnd } from '@/engine/core'
@@ -21,6 +19,8 @@ import type { Store } from '@/engine/world'
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
+
+const { sendMessage: hook, listReasons, getUsage } = handlers
 
 const CHAIN = 'eip155:31337'
 const DAY_MS = 86_400_000

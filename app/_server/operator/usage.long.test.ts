@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Usage } from '@/app/_schemas'
-import { GET as listReasons } from '@/app/api/v1/operator/reasons/route'
-import { GET as getUsage } from '@/app/api/v1/operator/usage/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { addPast, rowsRead } from '@/engine/adapters/prisma/history.fixture'
 import { deployGraph, feedGraph, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
@@ -9,6 +8,8 @@ import { closeDatabase } from '../database'
 import { closeInstallation, installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { listReasons, getUsage } = handlers
 
 const DEPLOYMENTS = 10_000
 const RUNS = 30_000

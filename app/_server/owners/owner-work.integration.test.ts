@@ -1,12 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { OwnerWork } from '@/app/_schemas'
-import { GET } from '@/app/api/v1/owners/[key]/work/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { judgeRuns } from '@/engine/runtime/network/judge-runs'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import type { Store } from '@/engine/world'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { getOwnerWork: GET } = handlers
 
 let installation: Installation
 let store: Store

@@ -1,18 +1,24 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { DryRunResponse, Problem, Quote, SecretInfo } from '@/app/_schemas'
-import { POST as tryIt } from '@/app/api/v1/bricks/[id]/try/route'
-import { POST as deploy } from '@/app/api/v1/deployments/route'
-import { POST as dryRun } from '@/app/api/v1/dry-runs/route'
-import { POST as signIn, DELETE as signOut } from '@/app/api/v1/owner-session/route'
-import { POST as quote } from '@/app/api/v1/quotes/route'
-import { PUT as put, DELETE as remove } from '@/app/api/v1/secrets/[name]/route'
-import { GET as list } from '@/app/api/v1/secrets/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { signInMessage } from '@/engine/core'
 import { feedGraph, type Installation } from '@/engine/runtime/testing/installation.fixture'
 import { closeDatabase } from '../database'
 import { withRelayedSecrets } from '../dry-runs/relay-secrets'
 import { closeInstallation } from '../installation'
 import { serveInstallation, type TestKey, testKey } from '../testing/installed.fixture'
+
+const {
+  tryBrick: tryIt,
+  deploy,
+  dryRun,
+  openOwnerSession: signIn,
+  closeOwnerSession: signOut,
+  quote,
+  putSecret: put,
+  deleteSecret: remove,
+  listSecrets: list,
+} = handlers
 
 const VALUE = 'sk-4f9a7c21d8'
 

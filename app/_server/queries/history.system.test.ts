@@ -1,13 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Run } from '@/app/_schemas'
-import { GET as getChain } from '@/app/api/v1/chains/[chain]/route'
-import { GET as listTransactions } from '@/app/api/v1/chains/[chain]/transactions/route'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
-import { GET as listDeployments } from '@/app/api/v1/deployments/route'
-import { GET as getHealth } from '@/app/api/v1/health/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
-import { GET as listRuns } from '@/app/api/v1/runs/route'
-import { GET as listWorkflows } from '@/app/api/v1/workflows/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { addPast, rowsRead } from '@/engine/adapters/prisma/history.fixture'
 import { createStore } from '@/engine/adapters/prisma/store'
@@ -17,6 +10,8 @@ import { closeDatabase } from '../database'
 import { closeInstallation } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { getChainContent: getChain, listTransactions, getDeployment, listDeployments, getHealth, getRun, listRuns, listWorkflows } = handlers
 
 const CHAIN = 'eip155:31337'
 /** Rows that a plan may read more as statistics change. */

@@ -12,14 +12,14 @@ import { knowChains } from '../installation'
 import { logRefusal, withAuditEntry } from '../team/audit'
 import { rejectInvalidText } from './invalid-text'
 
-/** What Next hands to a route beside the request. */
+/** What the router passes to a handler with the request. */
 export interface RouteContext {
   params: Promise<unknown>
 }
 
-type Handler = (request: Request, context?: RouteContext) => Promise<Response>
+export type Handler = (request: Request, context?: RouteContext) => Promise<Response>
 
-/** Makes Next’s handler of an operation that answers in a way of its own. Only who may gets to it; who may not is noted. */
+/** Makes the handler of an operation that answers in a way of its own. Only who may gets to it; who may not is noted. */
 export function serve(
   place: OperationRoute,
   answer: (request: Request, context: RouteContext, subject?: string) => Promise<Response>,
@@ -42,7 +42,7 @@ export function serve(
 }
 
 /**
- * Makes Next’s handler of a route and a use-case: parses what comes in, calls, presents what the schemas name and the caller may see. A
+ * Makes the handler of a route and a use-case: parses what comes in, calls, presents what the schemas name and the caller may see. A
  * use-case that changes nothing may return the `Response` of a job instead, which the job process has already parsed and redacted.
  */
 export function handle<R extends Route>(

@@ -2,8 +2,7 @@ import type { ServerResponse } from 'node:http'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { DocumentContent, DocumentWrite, Problem } from '@/app/_schemas'
-import { GET as getContent } from '@/app/api/v1/runs/[id]/documents/[step]/content/route'
-import { GET as getWrites } from '@/app/api/v1/runs/[id]/documents/[step]/writes/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { rawCidOf } from '@/bricks/kit/storage/cid'
 import { type Loopback, startLoopback } from '@/engine/adapters/http/loopback.fixture'
 import { type Graph, graphSchema } from '@/engine/core'
@@ -14,6 +13,8 @@ import { database } from '../database'
 import { installation as served } from '../installation'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { checkDocumentContent: getContent, checkDocumentWrites: getWrites } = handlers
 
 const CONTENT = '{"price":"1999.25"}'
 const CID = rawCidOf(Buffer.from(CONTENT)).toString()

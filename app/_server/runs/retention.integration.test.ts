@@ -1,16 +1,13 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Problem, Retention, Run } from '@/app/_schemas'
-import { GET as getFeedValues } from '@/app/api/v1/deployments/[id]/values/route'
-import { GET as getRetention, PUT as saveRetention } from '@/app/api/v1/retention/route'
-import { GET as getEvidence } from '@/app/api/v1/runs/[id]/evidence/route'
-import { PUT as pinRun } from '@/app/api/v1/runs/[id]/pin/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
-import { GET as listRuns } from '@/app/api/v1/runs/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { connect } from '@/engine/adapters/prisma/connect'
 import { createStore } from '@/engine/adapters/prisma/store'
 import { deployGraph, guardedGraph, type Installation, pressRun, readerOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { getFeedValues, getRetention, saveRetention, runEvidence: getEvidence, pinRun, getRun, listRuns } = handlers
 
 let installation: Installation
 beforeAll(async () => {

@@ -1,10 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { DeploymentSummary, Problem, Run } from '@/app/_schemas'
-import { GET as list } from '@/app/api/v1/deployments/route'
-import { POST as cancel } from '@/app/api/v1/runs/[id]/cancel/route'
-import { POST as resendEffect } from '@/app/api/v1/runs/[id]/effects/[step]/resend/route'
-import { PUT as pin, DELETE as unpin } from '@/app/api/v1/runs/[id]/pin/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { createStore } from '@/engine/adapters/prisma/store'
 import type { RunEnd } from '@/engine/core'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
@@ -12,6 +8,8 @@ import type { RunStatus, Store } from '@/engine/world'
 import { ask } from '../test-api'
 import { serveInstallation, testKey } from '../testing/installed.fixture'
 import { signInAs } from '../testing/sign-in.fixture'
+
+const { listDeployments: list, cancelRun: cancel, resendEffect, pinRun: pin, unpinRun: unpin, getRun } = handlers
 
 // No engine runs until the last test: what it would do to a run, the tests do through its store.
 let installation: Installation

@@ -5,6 +5,7 @@ import { operations, type Role, streamed } from '@/app/_schemas'
 import { type SignIn, signInMessage } from '@/engine/core'
 import { proxy } from '@/proxy'
 import type { OperationName } from '../access/rules'
+import { handlers } from '../api/handlers'
 import { serveInstallation, type TestKey } from '../testing/installed.fixture'
 
 export const TOKEN = 'sixteen-letters-or-more'
@@ -44,14 +45,13 @@ export class Visitor {
 
   async send(name: OperationName, { params = {}, query, body, headers }: Input = {}): Promise<Response> {
     const { method, path } = places[name]
-    const file = `${import.meta.dirname}/../../api/v1/${path.replaceAll('{', '[').replaceAll('}', ']')}/route.ts`
     const sent = body instanceof ReadableStream ? { body, duplex: 'half' } : { body: JSON.stringify(body) }
     const request = new Request(`http://phat.example${routePath(path, params, query)}`, {
       method,
       headers: { ...this.headers, ...headers },
       ...sent,
     })
-    const response: Response = await (await import(/* @vite-ignore */ file))[method](request, { params: Promise.resolve(params) })
+    const response = await handlers[name](request, { params: Promise.resolve(params) })
     for (const set of response.headers.getSetCookie()) {
       const [cookie = '', value] = set.split(/[=;]/)
       if (value) this.cookies.set(cookie, value)

@@ -1,11 +1,13 @@
 import { beforeAll, expect, test } from 'vitest'
 import type { TemplateSummary } from '@/app/_schemas'
+import { handlers } from '@/app/_server/api/handlers'
 import { brickRoles } from '@/app/_workflows/brick-roles'
 import { filterTemplates } from '@/app/_workflows/filter-templates'
 import { costWords } from '@/app/_workflows/template-cost'
-import { GET } from '@/app/api/v1/templates/route'
 import { shelf } from '@/engine/server'
 import { ask, useTestDatabase } from '../test-api'
+
+const { listTemplates: GET } = handlers
 
 let templates: TemplateSummary[]
 beforeAll(async () => {

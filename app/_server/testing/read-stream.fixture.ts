@@ -1,7 +1,8 @@
 import type { Run } from '@/app/_schemas'
-import { GET as events } from '@/app/api/v1/runs/[id]/events/route'
-import { GET as getRun } from '@/app/api/v1/runs/[id]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { ask } from '../test-api'
+
+const { runEvents: events, getRun } = handlers
 
 /** One event as a stream carried it. */
 export interface Streamed {

@@ -1,7 +1,9 @@
 import { expect } from 'vitest'
-import { POST as openSession } from '@/app/api/v1/owner-session/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { type SignIn, signInMessage } from '@/engine/core'
 import type { Installation } from '@/engine/runtime/testing/installation.fixture'
+
+const { openOwnerSession: openSession } = handlers
 
 interface Signer {
   key: `0x${string}`

@@ -1,13 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Deployment, Problem } from '@/app/_schemas'
-import { POST as send } from '@/app/api/v1/deployments/[id]/hook/route'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { deployGraph, feedGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { foreignMessage, messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fixture'
 import { database } from '../database'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
 import { flushArrivals } from './message-log'
+
+const { sendMessage: send, getDeployment } = handlers
 
 let installation: Installation
 let id: `0x${string}`

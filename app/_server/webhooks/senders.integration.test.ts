@@ -1,8 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Problem, ReceivedMessage } from '@/app/_schemas'
-import { POST as send } from '@/app/api/v1/deployments/[id]/hook/route'
-import { GET as list, POST as sendTest } from '@/app/api/v1/deployments/[id]/messages/route'
-import { GET as getDeployment } from '@/app/api/v1/deployments/[id]/route'
+import { handlers } from '@/app/_server/api/handlers'
 import type { Delivery } from '@/bricks/kit'
 import { deployGraph, type Installation, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { KNOWN_SENDERS, messageOf, senderSecret } from '@/engine/runtime/testing/sender-messages.fixture'
@@ -10,6 +8,8 @@ import { messageGraph, signedMessage } from '@/engine/runtime/testing/webhook.fi
 import { ask } from '../test-api'
 import { serveInstallation, testKey } from '../testing/installed.fixture'
 import { signInAs } from '../testing/sign-in.fixture'
+
+const { sendMessage: send, listMessages: list, sendTestMessage: sendTest, getDeployment } = handlers
 
 let installation: Installation
 beforeAll(async () => {

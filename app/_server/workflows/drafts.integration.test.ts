@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { DraftResponse } from '@/app/_schemas'
-import { POST } from '@/app/api/v1/drafts/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { readTemplates } from '@/engine/cli/draft-templates'
 import { emptyGraph } from '@/engine/core'
 import { readTemplateFiles } from '../templates/template-files'
 import { ask, useTestDatabase } from '../test-api'
+
+const { makeDraft: POST } = handlers
 
 let database: Awaited<ReturnType<typeof useTestDatabase>>
 beforeAll(async () => {

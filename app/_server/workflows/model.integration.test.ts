@@ -1,12 +1,13 @@
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { DraftResponse } from '@/app/_schemas'
-import { POST } from '@/app/api/v1/drafts/route'
-import { DELETE, GET, PUT } from '@/app/api/v1/model/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { type Loopback, startLoopback } from '@/engine/adapters/http/loopback.fixture'
 import type { Installation } from '@/engine/runtime/testing/installation.fixture'
 import { ask } from '../test-api'
 import { serveInstallation } from '../testing/installed.fixture'
+
+const { makeDraft: POST, deleteModel: DELETE, getModel: GET, saveModel: PUT } = handlers
 
 const KEY = 'sk-pl4nted9f8e7d6c5b4a'
 const POLISH = 'powiadom gdy eter spadnie poniżej 2000, slack'

@@ -1,17 +1,25 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Outline, Problem, SavedWorkflow, Workflow, WorkflowSummary } from '@/app/_schemas'
-import { GET as getShare } from '@/app/api/v1/shares/[cid]/route'
-import { POST as share } from '@/app/api/v1/shares/route'
-import { GET as outlineOfTemplate } from '@/app/api/v1/templates/[slug]/outline/route'
-import { GET as outline } from '@/app/api/v1/workflows/[id]/outline/route'
-import { POST as restore } from '@/app/api/v1/workflows/[id]/restore/route'
-import { PUT as label, GET as revisionOf } from '@/app/api/v1/workflows/[id]/revisions/[n]/route'
-import { GET as revisions } from '@/app/api/v1/workflows/[id]/revisions/route'
-import { GET as get, PUT as put, DELETE as remove } from '@/app/api/v1/workflows/[id]/route'
-import { POST as create, GET as list } from '@/app/api/v1/workflows/route'
+import { handlers } from '@/app/_server/api/handlers'
 import { emptyGraph, type Graph } from '@/engine/core'
 import { MAX_BODY_BYTES } from '../http/body'
 import { ask, useTestDatabase } from '../test-api'
+
+const {
+  getShare,
+  shareGraph: share,
+  outlineTemplate: outlineOfTemplate,
+  outlineWorkflow: outline,
+  restoreWorkflow: restore,
+  labelRevision: label,
+  getRevision: revisionOf,
+  listRevisions: revisions,
+  getWorkflow: get,
+  saveWorkflow: put,
+  deleteWorkflow: remove,
+  createWorkflow: create,
+  listWorkflows: list,
+} = handlers
 
 let database: Awaited<ReturnType<typeof useTestDatabase>>
 beforeAll(async () => {

@@ -1,12 +1,10 @@
 import type { Metadata } from 'next'
 import { headers } from 'next/headers'
 import { Suspense } from 'react'
-import { LARGE } from '../../_editor/canvas/draw'
+import type { Graph } from '@/engine/core'
 import { StillOverview } from '../../_editor/canvas/overview/still-overview'
 import { OpenEditor } from '../../_editor/open-editor'
-import { catalogue } from '../../_server/catalogue'
-import { workflowToShow } from '../../_server/workflows/workflows'
-import { sketches } from '../sketches'
+import { loadServer } from '../../_server/load-server'
 
 export const metadata: Metadata = { title: 'Workflow' }
 
@@ -19,11 +17,12 @@ export default async function WorkflowPage({
 }) {
   const { id } = await params
   const { deploy } = await searchParams
+  const { listSketches, workflowToShow } = await loadServer()
   // It travels while the page’s code does.
   const workflow = workflowToShow(id, { headers: await headers() })
   return (
     <OpenEditor
-      sketches={sketches}
+      sketches={listSketches()}
       id={id}
       deploy={deploy === '1'}
       brought={workflow.then((found) => JSON.stringify(found))}
@@ -37,7 +36,8 @@ export default async function WorkflowPage({
 }
 
 /** What a large workflow looks like, until the editor has come. */
-async function Still({ workflow }: { workflow: ReturnType<typeof workflowToShow> }) {
+async function Still({ workflow }: { workflow: Promise<{ graph: Graph } | undefined> }) {
   const found = await workflow
-  return found && found.graph.nodes.length > LARGE ? <StillOverview graph={found.graph} catalogue={catalogue} /> : null
+  const picture = found && (await loadServer()).largeGraphPicture(found.graph)
+  return picture ? <StillOverview {...picture} /> : null
 }

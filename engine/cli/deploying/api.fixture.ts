@@ -2,6 +2,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { operations } from '@/app/_schemas'
+import { serveApi as route } from '@/app/_server/api/router'
+import { matchPath } from '@/app/_server/routing/match-path'
 
 /** Sees each operation’s request body, and may replace its reply. A result of undefined cuts the connection. */
 export type Interceptor = (operation: string, reply: () => Promise<Response>, body: string) => Promise<Response | undefined>
@@ -12,16 +14,13 @@ export async function serveApi(intercept: Interceptor) {
     const { method = 'GET', headers } = incoming
     const url = new URL(incoming.url ?? '', `http://${headers.host}`)
     const body = await text(incoming)
-    for (const [name, operation] of Object.entries(operations)) {
-      const match = new RegExp(`^/api/v1/${operation.path.replace(/\{(\w+)\}/g, '(?<$1>[^/]+)')}$`).exec(url.pathname)
-      if (!match || operation.method !== method) continue
-      const file = new URL(`../../../app/api/v1/${operation.path.replace(/\{(\w+)\}/g, '[$1]')}/route.ts`, import.meta.url)
-      const route = await import(/* @vite-ignore */ decodeURIComponent(file.pathname))
-      const request = new Request(url, { method, ...(body && { body, headers: { 'content-type': 'application/json' } }) })
-      const reply = await intercept(name, () => route[method](request, { params: Promise.resolve({ ...match.groups }) }), body)
-      return reply ? outgoing.writeHead(reply.status).end(await reply.text()) : outgoing.destroy()
-    }
-    return outgoing.writeHead(404).end()
+    const segments = url.pathname.replace('/api/v1/', '').split('/')
+    const path = matchPath(segments)?.path
+    const [name] = Object.entries(operations).find(([, operation]) => operation.path === path && operation.method === method) ?? []
+    if (name === undefined) return outgoing.writeHead(404).end()
+    const request = new Request(url, { method, ...(body && { body, headers: { 'content-type': 'application/json' } }) })
+    const reply = await intercept(name, () => route(request, segments), body)
+    return reply ? outgoing.writeHead(reply.status).end(await reply.text()) : outgoing.destroy()
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const address = server.address()

@@ -1,7 +1,5 @@
 import type { Metadata } from 'next'
-import { bricks } from '@/bricks'
-import type { Brick } from '@/bricks/kit'
-import { describeBrick } from '@/engine/core'
+import { loadServer } from '@/app/_server/load-server'
 import { BrickList } from '../../../_brick-docs/brick-list'
 import { brickDocsTexts as texts } from '../../../_brick-docs/texts'
 import { PageBody } from '../../../_ui/page-body'
@@ -9,12 +7,18 @@ import { PageHeader } from '../../../_ui/page-header'
 
 export const metadata: Metadata = { title: texts.title, description: texts.lead }
 
-const cards = bricks.map((brick: Brick) => {
-  const { id, kind, title, summary, outputs } = describeBrick(brick)
-  return { id, kind, title, summary, icon: brick.icon, outputs: Object.values(outputs) }
-})
+export const dynamic = 'force-dynamic'
 
-export default function Page() {
+export default async function Page() {
+  const { bricks } = await (await loadServer()).listBricks()
+  const cards = bricks.map(({ id, kind, title, summary, icon, outputs }) => ({
+    id,
+    kind,
+    title,
+    summary,
+    icon,
+    outputs: Object.values(outputs ?? {}),
+  }))
   return (
     <PageBody>
       <PageHeader crumbs={[{ label: texts.docs, href: '/docs' }, { label: texts.title }]} title={texts.title} text={texts.lead} />

@@ -1,13 +1,9 @@
 import type { Metadata } from 'next'
 import { headers } from 'next/headers'
 import { Suspense } from 'react'
-import { checkForm } from '../../../_form/check-form'
-import { graphOfTemplate } from '../../../_form/fill-template'
 import { FormPage } from '../../../_form/form-page'
 import { formTexts } from '../../../_form/texts'
-import type { InitialCheck } from '../../../_form/use-form-check'
-import { catalogue } from '../../../_server/catalogue'
-import { templateToShow } from '../../../_server/templates/template-to-show'
+import { loadServer } from '../../../_server/load-server'
 import { PageSkeleton } from '../../../_ui/skeleton'
 
 export const metadata: Metadata = { title: formTexts.title }
@@ -21,11 +17,8 @@ export default async function Page({ params }: { params: Promise<{ slug: string 
   )
 }
 
-/** Checks the template’s defaults here, so that the form and its first dry run do not wait for the compiler to load. */
 async function CheckedForm({ slug }: { slug: string }) {
-  const source = await templateToShow(slug, { headers: await headers() })
-  if (!source) return <FormPage slug={slug} />
-  const template = graphOfTemplate(source)
-  const initial: InitialCheck = { template, check: checkForm(template, template, catalogue, source.isPublished) }
-  return <FormPage slug={slug} initialJson={JSON.stringify(initial)} />
+  const request = { headers: await headers() }
+  const initial = await (await loadServer()).checkTemplate(slug, request)
+  return initial ? <FormPage slug={slug} initialJson={JSON.stringify(initial)} /> : <FormPage slug={slug} />
 }

@@ -1,8 +1,6 @@
 import type { Metadata } from 'next'
 import { notFound } from 'next/navigation'
-import { getBrick } from '@/app/_server/docs/bricks'
-import { brickSample } from '@/app/_server/dry-runs/brick-sample'
-import { bricks } from '@/bricks'
+import { loadServer } from '@/app/_server/load-server'
 import { BrickFacts } from '../../../../_brick-docs/brick-facts'
 import { Failures } from '../../../../_brick-docs/failures'
 import { GraphFileFacts } from '../../../../_brick-docs/graph-file-facts'
@@ -18,22 +16,21 @@ interface Props {
   params: Promise<{ id: string }>
 }
 
-/** Every brick's page is made once: what it says changes only with the installation. */
-export const generateStaticParams = () => bricks.map(({ id }) => ({ id }))
-export const dynamicParams = false
-
-export async function generateMetadata({ params }: Props): Promise<Metadata> {
+async function findBrick({ params }: Props) {
   const { id } = await params
-  const brick = bricks.find((candidate) => candidate.id === id)
+  return (await loadServer()).bricks.find((brick) => brick.id === id)
+}
+
+export async function generateMetadata(props: Props): Promise<Metadata> {
+  const brick = await findBrick(props)
   return brick ? { title: brick.title, description: brick.summary } : {}
 }
 
-export default async function Page({ params }: Props) {
-  const { id } = await params
-  const definition = bricks.find((brick) => brick.id === id)
-  if (!definition) notFound()
+export default async function Page(props: Props) {
+  const definition = (await findBrick(props)) ?? notFound()
+  const { brickSample, getBrick } = await loadServer()
   const sample = await brickSample(definition)
-  const brick = await getBrick({ params: { id }, query: undefined, body: undefined })
+  const brick = await getBrick({ params: { id: definition.id }, query: undefined, body: undefined })
   return (
     <PageBody facts={<BrickFacts brick={brick} />}>
       <PageHeader

@@ -1,0 +1,41 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { renderToStaticMarkup } from 'react-dom/server'
+import { expect, it } from 'vitest'
+import { bricks } from '@/bricks'
+import { catalogueOf, type Graph, type Group, parseGraphText } from '@/engine/core'
+import { compileGraph } from '../../state/compiled'
+import { FaceDrafter } from '../faces'
+import { StillOverview } from './still-overview'
+import { likelyFaces, stillPictureOf } from './still-picture'
+
+const catalogue = catalogueOf(bricks)
+const folder = path.resolve(import.meta.dirname, '../../../../public/templates')
+const templates = readdirSync(folder).map((file): Graph => {
+  const parsed = parseGraphText(readFileSync(path.join(folder, file), 'utf8'))
+  if (!parsed.ok) throw new Error(`${file} is no graph.`)
+  return parsed.graph
+})
+
+it('takes bricks for what the compiler will say of them', () => {
+  for (const graph of templates) {
+    // Further bricks of a kind are given the size of the first.
+    const sized = new Set(graph.nodes.map(({ brick }) => graph.nodes.find((node) => node.brick === brick)?.id))
+    const look = (faces: ReturnType<typeof likelyFaces>) =>
+      [...faces].map(([id, { zone, width, height }]) => ({ id, zone, ...(sized.has(id) && { width, height }) }))
+    const drawn = new FaceDrafter(catalogue).facesOf(graph, compileGraph(graph, catalogue), false)
+    expect(look(likelyFaces(graph, catalogue)), graph.name).toEqual(look(drawn))
+  }
+})
+
+it('draws every brick that no folded group hides', () => {
+  const [graph] = templates
+  if (!graph) throw new Error('There is no template.')
+  const blocks = (shown: Graph) =>
+    renderToStaticMarkup(<StillOverview {...stillPictureOf(shown, catalogue)} />).match(/M\S+ \S+?h\d+v\d+h-\d+z/g)?.length ?? 0
+  const [first = '', second = ''] = graph.nodes.map(({ id }) => id)
+  const folded: Group = { id: 'g', name: 'Folded', colour: 'grey', nodes: [first, second], collapsed: true }
+  const every = blocks(graph)
+  expect(every).toBeGreaterThanOrEqual(graph.nodes.length)
+  expect(blocks({ ...graph, meta: { ...graph.meta, groups: [folded] } })).toBeLessThan(every)
+})

@@ -1,0 +1,126 @@
+import { type Catalogue, findBrick, type Graph, type Wire } from '@/engine/core'
+import { glyphShapeOf } from '../../../_marks/glyph-shape'
+import { withCustomBricks } from '../../catalogue/custom'
+import { type Face, type FacePort, faceOf } from '../../edit/face'
+import { boundsOf, type Point } from '../../edit/geometry'
+import { groupBoxes } from '../../edit/group-frame'
+import { notesOf } from '../../edit/parts'
+import { usedPorts } from '../../edit/used-ports'
+import { zonesOf } from '../../edit/zones'
+import { extentOf } from '../fitted'
+import { hiddenBy } from '../parts-of'
+import { commandsOf, type DrawCommand } from './commands'
+import { type Scene, type SceneWire, tokenOf } from './scene'
+
+/** What the canvas is taken to measure, px: it decides only how fine the drawing is. */
+const FRAME = { width: 900, height: 700 }
+
+/** An SVG picture as plain data. */
+export interface StillPicture {
+  viewBox: string
+  paths: { d: string; fill: string; stroke: string; strokeWidth: number; opacity: number }[]
+}
+
+/**
+ * Draws a large graph about as its overview will first show it, at the same place. The server does this, so that it is seen before any code
+ * has loaded. It compiles nothing, which would delay that code.
+ */
+export function stillPictureOf(graph: Graph, catalogue: Catalogue): StillPicture {
+  const faces = likelyFaces(graph, withCustomBricks(catalogue, graph))
+  const groups = groupBoxes(graph, faces)
+  const hidden = hiddenBy(groups)
+  const zones = zonesOf(graph, faces, hidden)
+  const scene = { zones, ...partsOf(graph, faces, hidden) }
+  const notes = notesOf(graph).map(({ position, size }) => ({ ...position, ...size }))
+  const { x, y, width, height } = extentOf([...scene.bricks, ...groups.map(({ box }) => box), ...notes], zones)
+  const zoom = Math.min(FRAME.width / width, FRAME.height / height)
+  const view = { x: -x * zoom, y: -y * zoom, zoom, width: width * zoom, height: height * zoom }
+  return { viewBox: `${x} ${y} ${width} ${height}`, paths: commandsOf(scene, view).flatMap(svgPathsOf) }
+}
+
+/** How bricks look that were not compiled: each as the first of its kind, and agreed upon from the first agree brick on. */
+export function likelyFaces(graph: Graph, catalogue: Catalogue): Map<string, Face> {
+  const used = usedPorts(graph.wires)
+  const first = new Map<string, Face>()
+  const faces = new Map<string, Face>()
+  for (const node of graph.nodes) {
+    const kind = `${node.brick}/${node.version}`
+    const face = first.get(kind) ?? faceOf(node, findBrick(catalogue, node.brick, node.version), undefined, used(node.id), false)
+    first.set(kind, face)
+    faces.set(node.id, face)
+  }
+  const next = new Map<string, Wire[]>()
+  for (const wire of graph.wires) next.set(wire.from.node, [...(next.get(wire.from.node) ?? []), wire])
+  const agreed = [...faces].flatMap(([id, { zone }]) => (zone === 'agreed' ? [id] : []))
+  for (const id of agreed)
+    for (const { to } of next.get(id) ?? []) {
+      const face = faces.get(to.node)
+      if (face?.zone !== 'worker') continue
+      faces.set(to.node, { ...face, zone: 'agreed' })
+      agreed.push(to.node)
+    }
+  return faces
+}
+
+function partsOf(graph: Graph, faces: ReadonlyMap<string, Face>, hidden: ReadonlySet<string>): Pick<Scene, 'bricks' | 'wires'> {
+  const places = new Map(graph.nodes.map(({ id, position }) => [id, position]))
+  const portAt = (node: string, port: string, sides: readonly FacePort['side'][]) => {
+    const place = hidden.has(node) ? undefined : places.get(node)
+    const found = faces.get(node)?.ports.find(({ id, side }) => id === port && sides.includes(side))
+    return place && found && { x: place.x + found.x, y: place.y + found.y, type: found.type }
+  }
+  return {
+    bricks: graph.nodes.flatMap(({ id, position, disabled = false }) => {
+      const face = faces.get(id)
+      if (!face || hidden.has(id)) return []
+      const { title, width, height } = face
+      return [{ id, ...position, width, height, title, disabled, selected: false, worst: undefined, ran: undefined, found: undefined }]
+    }),
+    wires: graph.wires.flatMap(({ from, to }): SceneWire[] => {
+      const start = portAt(from.node, from.port, ['right', 'bottom'])
+      const end = portAt(to.node, to.port, ['left', 'top'])
+      if (!start || !end) return []
+      const points = start.type === 'signal' ? acrossY(start, end) : acrossX(start, end)
+      const box = boundsOf(points.map(({ x, y }) => ({ x, y, width: 0, height: 0 }))) ?? { ...start, width: 0, height: 0 }
+      return [{ id: '', points, colour: tokenOf(glyphShapeOf(start.type).colour), selected: false, faint: false, ...box }]
+    }),
+  }
+}
+
+const acrossX = (from: Point, to: Point): Point[] => {
+  const x = Math.round((from.x + to.x) / 2)
+  return [from, { x, y: from.y }, { x, y: to.y }, to]
+}
+
+const acrossY = (from: Point, to: Point): Point[] => {
+  const y = Math.round((from.y + to.y) / 2)
+  return [from, { x: from.x, y }, { x: to.x, y }, to]
+}
+
+/** Titles are left out: they come with the overview itself. */
+function svgPathsOf(command: DrawCommand): StillPicture['paths'] {
+  if (command.op === 'text') return []
+  const { stroke, path, line, alpha, fill } = strokeOf(command)
+  return [
+    { d: path.join(''), fill: fill === undefined ? 'none' : `var(${fill})`, stroke: `var(${stroke})`, strokeWidth: line, opacity: alpha },
+  ]
+}
+
+function strokeOf(command: Exclude<DrawCommand, { op: 'text' }>) {
+  if (command.op === 'areas') return { ...command, line: 1, alpha: 1, path: command.outlines.map((outline) => `${pathOf(outline)}z`) }
+  if (command.op === 'lines') return { ...command, fill: undefined, path: command.lines.map(pathOf) }
+  return { ...command, path: command.boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}h${-width}z`) }
+}
+
+/** A line through points, in short words: most of its parts are level or upright. */
+function pathOf([start, ...rest]: readonly Point[]): string {
+  if (!start) return ''
+  let path = `M${start.x} ${start.y}`
+  let before = start
+  for (const point of rest) {
+    const [x, y] = [point.x - before.x, point.y - before.y]
+    path += y === 0 ? `h${x}` : x === 0 ? `v${y}` : `l${x} ${y}`
+    before = point
+  }
+  return path
+}

@@ -1,5 +1,0 @@
-import { handle } from '@/app/_server/routing/handle'
-import { routes } from '@/app/_schemas'
-import { surveySubstrateChain } from '@/app/_server/chains/substrate-settings'
-
-export const POST = handle(routes.surveySubstrateChain, surveySubstrateChain)

@@ -1,5 +1,0 @@
-import { handle } from '@/app/_server/routing/handle'
-import { routes } from '@/app/_schemas'
-import { listOperators } from '@/app/_server/network/workers'
-
-export const GET = handle(routes.listOperators, listOperators)

@@ -1,5 +1,0 @@
-import { handle } from '@/app/_server/routing/handle'
-import { routes } from '@/app/_schemas'
-import { resumeAsOperator } from '@/app/_server/operator/stops'
-
-export const POST = handle(routes.resumeAsOperator, resumeAsOperator)

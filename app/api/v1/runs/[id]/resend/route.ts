@@ -1,5 +1,0 @@
-import { handle } from '@/app/_server/routing/handle'
-import { routes } from '@/app/_schemas'
-import { resendReports } from '@/app/_server/runs/run-control'
-
-export const POST = handle(routes.resendReports, resendReports)

@@ -1,5 +1,0 @@
-import { handle } from '@/app/_server/routing/handle'
-import { routes } from '@/app/_schemas'
-import { listRuns } from '@/app/_server/runs/runs'
-
-export const GET = handle(routes.listRuns, listRuns)
