@@ -8,7 +8,7 @@ const root = path.resolve(import.meta.dirname, '..')
 /** The product, installed by npm into a temporary folder. */
 export interface Installed {
   folder: string
-  /** The executable that `npx phat` runs in that folder. */
+  /** The executable that `npx --no-install phat` runs in that folder. */
   phat: string
   remove(): void
 }

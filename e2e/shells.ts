@@ -14,7 +14,7 @@ export interface Typed {
   ended: Promise<number | null>
 }
 
-/** Folders that stand for machines, in each of which `npx phat` is this clone’s. */
+/** Folders that stand for machines, in each of which `npx --no-install phat` is this clone’s. */
 export function openShells() {
   const place = mkdtempSync(path.join(os.tmpdir(), 'phat-shells-'))
   // As root, the database runs as another user, who passes through here.

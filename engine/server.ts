@@ -108,7 +108,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     cachedInstance ??= await store.instance()
     if (cachedInstance) return cachedInstance
     throw new Fault('not_set_up', 'The engine has not been started on this database yet.', {
-      remedy: 'Start it with npx phat start.',
+      remedy: 'Start it with npx --no-install phat start.',
       retry: true,
     })
   }
@@ -191,4 +191,6 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
 }
 
 const engineElsewhereFault = () =>
-  new Fault('engine_elsewhere', 'This process does not run the engine.', { remedy: 'Start it with npx phat start, or phat engine.' })
+  new Fault('engine_elsewhere', 'This process does not run the engine.', {
+    remedy: 'Start it with npx --no-install phat start, or phat engine.',
+  })

@@ -10,7 +10,7 @@ const render = (url: string) => renderToStaticMarkup(<JoinCard url={url} chains=
 
 test('the start command has the installation’s URL and a flag for each chain, and suggests an RPC URL only for the local one', () => {
   expect(render('https://example.com/bricks')).toContain(
-    'npx phat node start --at https://example.com/bricks --rpc eip155:31337=http://127.0.0.1:8545 --rpc eip155:8453=RPC_URL<',
+    'npx --no-install phat node start --at https://example.com/bricks --rpc eip155:31337=http://127.0.0.1:8545 --rpc eip155:8453=RPC_URL<',
   )
 })
 

@@ -16,16 +16,16 @@ export function JoinCard({ url, chains }: { url: string; chains: readonly Served
     <Card title={texts.title} hint={texts.hint} end={<TextLink href="/docs/nodes">{texts.manual}</TextLink>}>
       <ol className="flex list-decimal flex-col gap-3 pl-5 text-ink-2 text-xs">
         <Step text={texts.init}>
-          <CodeBlock wrap label={texts.initLabel} text="npx phat node init" />
+          <CodeBlock wrap label={texts.initLabel} text="npx --no-install phat node init" />
         </Step>
         <Step text={texts.add}>
-          <CodeBlock wrap label={texts.addLabel} text="npx phat operators add NAME ADDRESS" />
+          <CodeBlock wrap label={texts.addLabel} text="npx --no-install phat operators add NAME ADDRESS" />
         </Step>
         <Step text={texts.allow}>
-          <CodeBlock wrap label={texts.allowLabel} text="npx phat node allow OWNER" />
+          <CodeBlock wrap label={texts.allowLabel} text="npx --no-install phat node allow OWNER" />
         </Step>
         <Step text={texts.start}>
-          <CodeBlock wrap label={texts.startLabel} text={`npx phat node start --at ${url} ${rpcFlags.join(' ')}`} />
+          <CodeBlock wrap label={texts.startLabel} text={`npx --no-install phat node start --at ${url} ${rpcFlags.join(' ')}`} />
           {LOOPBACK_HOST.test(new URL(url).hostname) && (
             <p className="text-ink-3">
               {texts.loopback}{' '}

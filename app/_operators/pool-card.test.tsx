@@ -11,7 +11,14 @@ const render = (bondWei: string) =>
 
 test('it names the pool’s chain and whole address, the command that joins it, and what a bond does not prove', () => {
   const html = render('1')
-  for (const text of ['Base (eip155:8453)', address, 'npx phat node join-pool', url, 'What a bond does not prove', 'different people'])
+  for (const text of [
+    'Base (eip155:8453)',
+    address,
+    'npx --no-install phat node join-pool',
+    url,
+    'What a bond does not prove',
+    'different people',
+  ])
     expect(html).toContain(text)
 })
 

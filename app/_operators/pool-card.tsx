@@ -30,7 +30,7 @@ export function PoolCard({ pool, url, chains }: Pick<NodeOperatorList, 'pool'> &
           ]}
         />
         <p>{texts.join}</p>
-        <CodeBlock wrap label={texts.joinLabel} text={`npx phat node join-pool --at ${url} ${rpcFlag(chain, chains)}`} />
+        <CodeBlock wrap label={texts.joinLabel} text={`npx --no-install phat node join-pool --at ${url} ${rpcFlag(chain, chains)}`} />
         <p>{texts.terms}</p>
         <div>
           <h3 className="font-medium text-ink">{texts.limitsTitle}</h3>

@@ -26,7 +26,7 @@ export const operatorsTexts = {
     title: 'Run a node',
     hint: 'on any machine with Node.js; it makes outgoing connections only',
     manual: 'Read the guide',
-    init: 'Create the node’s key, and publish the address that the command prints.',
+    init: 'Install the package phat-bricks. Then create the node’s key, and publish the address that the command prints.',
     initLabel: 'Command that creates a node',
     add: 'Ask an admin to add your name and address on this page, or with this command.',
     addLabel: 'Command that adds an operator',

@@ -12,7 +12,7 @@ export function databaseUrl(): string {
   const url = process.env.DATABASE_URL
   if (url) return url
   throw new Fault('database_down', 'No database is set: DATABASE_URL is empty.', {
-    remedy: 'Start Phat Bricks with npx phat start, or set DATABASE_URL.',
+    remedy: 'Start Phat Bricks with npx --no-install phat start, or set DATABASE_URL.',
     retry: true,
   })
 }

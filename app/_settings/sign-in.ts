@@ -11,7 +11,10 @@ const MINUTE_MS = 60_000
 export async function signIn({ owner, address }: WalletAccount): Promise<void> {
   const { instance, nowMs } = await callApi(routes.getHealth, {})
   if (instance === null)
-    throw new Fault('engine_down', 'The engine has not been started yet.', { remedy: 'Start it with npx phat start.', retry: true })
+    throw new Fault('engine_down', 'The engine has not been started yet.', {
+      remedy: 'Start it with npx --no-install phat start.',
+      retry: true,
+    })
   const expiryMs = Math.ceil((nowMs + STAY_MS) / MINUTE_MS) * MINUTE_MS
   const wanted: SignIn = { instance, owner, expiryMs, text: { version: 5, address } }
   await callApi(routes.openOwnerSession, { body: { signIn: wanted, signature: await signText(owner, signInMessage(wanted)) } })

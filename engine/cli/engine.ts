@@ -128,7 +128,7 @@ async function checkKeysAndDatabase(): Promise<void> {
   const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
   if (!existsSync(path.join(phatDir, 'keys.json')) || existsSync(restoreMarkerPath(phatDir)))
     throw new Fault('vault_missing', `${phatDir} does not contain the engine’s keys and settings.`, {
-      remedy: 'Run “npx phat pack-engine FILE” on the web app’s machine, then “npx phat restore FILE” here.',
+      remedy: 'Run “npx --no-install phat pack-engine FILE” on the web app’s machine, then “npx --no-install phat restore FILE” here.',
     })
   await (await connectOrExplain(settingsFromEnv().databaseUrl)).end()
 }

@@ -32,7 +32,7 @@ export const command: Command = {
       if (values.check) return check(file, await passphrase())
       const { env } = process
       const { manifest, lines } = await restore({ file, env, migrationsDir, passphrase })
-      const phat = `${env.PHAT_DIR ? `PHAT_DIR=${JSON.stringify(env.PHAT_DIR)} ` : ''}npx phat`
+      const phat = `${env.PHAT_DIR ? `PHAT_DIR=${JSON.stringify(env.PHAT_DIR)} ` : ''}npx --no-install phat`
       const next = manifest.database
         ? `Stop the original if it is still running, or both will send messages and write to the same chains. Then run: ${phat} start`
         : `Start the engine with: ${phat} engine`

@@ -40,7 +40,7 @@ export const command: Command = {
     const rpcUrl = withRunningParts(process.env).CHAIN_RPC_URL
     if (!rpcUrl)
       throw new Fault('settings_invalid', 'CHAIN_RPC_URL is not set.', {
-        remedy: 'Run “npx phat start”, or set CHAIN_RPC_URL to a chain’s RPC URL.',
+        remedy: 'Run “npx --no-install phat start”, or set CHAIN_RPC_URL to a chain’s RPC URL.',
       })
     const phatDir = path.resolve(process.env.PHAT_DIR || '.phat')
     const vault = openVault(phatDir)

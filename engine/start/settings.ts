@@ -227,14 +227,16 @@ function readPositiveInt(env: NodeJS.ProcessEnv, name: string, defaultValue: num
 export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSettings {
   const databaseUrl = env.DATABASE_URL
   if (!databaseUrl)
-    throw new Fault('settings_invalid', 'DATABASE_URL is not set.', { remedy: 'Start with npx phat start, or name a Postgres database.' })
+    throw new Fault('settings_invalid', 'DATABASE_URL is not set.', {
+      remedy: 'Start with npx --no-install phat start, or name a Postgres database.',
+    })
   // Without `turbopackIgnore`, Next.js would include in the build every file that this dynamic path could refer to.
   const phatDir = path.resolve(/* turbopackIgnore: true */ env.PHAT_DIR || '.phat')
   const chains = [...readFirstChain(phatDir, parseChainUrl(env.CHAIN_RPC_URL)), ...readChains(phatDir)]
   const [home] = chains
   if (!home) {
     throw new Fault('settings_invalid', 'No chain is set up.', {
-      remedy: 'Start with npx phat start, or set CHAIN_RPC_URL and run phat setup.',
+      remedy: 'Start with npx --no-install phat start, or set CHAIN_RPC_URL and run phat setup.',
     })
   }
   const pool = parsePool(env.PHAT_POOL, home)

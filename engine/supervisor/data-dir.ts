@@ -34,7 +34,7 @@ function ownerOf(folder: string): number | undefined {
   }
 }
 
-const OTHER_FOLDER_HINT = 'or keep data elsewhere with PHAT_DIR=/some/folder npx phat start'
+const OTHER_FOLDER_HINT = 'or keep data elsewhere with PHAT_DIR=/some/folder npx --no-install phat start'
 
 function notWritableError(folder: string, cause: unknown): StartupError {
   const code = errorCode(cause)
@@ -110,7 +110,7 @@ export function lockDataDir(home: string, task?: string) {
       if (holder !== undefined) {
         const where = holder.address === undefined ? '' : ` at ${holder.address}`
         throw new StartupError(
-          `Phat Bricks is already running here${where} (process ${holder.pid}). Use it, stop it with: kill ${holder.pid}\nor run a second one with its own data: PHAT_DIR=.phat2 npx phat start --port 3001`,
+          `Phat Bricks is already running here${where} (process ${holder.pid}). Use it, stop it with: kill ${holder.pid}\nor run a second one with its own data: PHAT_DIR=.phat2 npx --no-install phat start --port 3001`,
         )
       }
       file.remove()

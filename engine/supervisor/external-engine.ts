@@ -19,7 +19,7 @@ export function planLocalServices(home: string, instance: string | null) {
 
 const describeEngines = (count: number) =>
   count === 0
-    ? 'no engine is running, so no workflow runs. Start “npx phat engine” elsewhere; “npx phat pack-engine FILE” packs what it needs'
+    ? 'no engine is running, so no workflow runs. Start “npx --no-install phat engine” elsewhere; “npx --no-install phat pack-engine FILE” packs what it needs'
     : `${count} ${count === 1 ? 'runs' : 'run'} elsewhere`
 
 /** Logs the number of running engines, now and whenever it changes. Returns the current number. */

@@ -32,7 +32,7 @@ const MAKE_TOKEN = 'export PHAT_ACCESS_TOKEN=$(openssl rand -hex 16); echo "$PHA
 function readPort(text: string, ErrorClass: typeof StartupError): number {
   const port = Number(text)
   if (/^\d+$/.test(text) && port <= 65_535) return port
-  throw new ErrorClass(`"${text}" is not a port. Give a number from 0 to 65535, as in: npx phat start --port 3001`)
+  throw new ErrorClass(`"${text}" is not a port. Give a number from 0 to 65535, as in: npx --no-install phat start --port 3001`)
 }
 
 /** The base path is inserted into URLs, JavaScript and regular expressions, so it may hold only characters that none of them escapes. */

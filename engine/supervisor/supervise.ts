@@ -35,7 +35,7 @@ async function chooseWebPort(requested: number, host: string): Promise<number> {
     throw new StartupError(`This machine has no address ${host}. Set HOST to one it has, or leave it unset.`)
   const reason = code === 'EADDRINUSE' ? 'is in use by another program' : `cannot be opened (${code})`
   const suggestion = requested < 1024 ? 3000 : requested + 1
-  throw new StartupError(`Port ${requested} ${reason}. Free it, or choose another one: npx phat start --port ${suggestion}`)
+  throw new StartupError(`Port ${requested} ${reason}. Free it, or choose another one: npx --no-install phat start --port ${suggestion}`)
 }
 
 /**
@@ -158,7 +158,7 @@ export async function supervise(argv: string[], env: Env, root: string): Promise
   /** Starts everything concurrently. Each step awaits only the steps that it depends on. */
   async function startAll() {
     if (existsSync(restoreMarkerPath(options.home)))
-      throw new StartupError(`A restore into ${options.home} was interrupted. Run it again: npx phat restore FILE`)
+      throw new StartupError(`A restore into ${options.home} was interrupted. Run it again: npx --no-install phat restore FILE`)
     const orphans = await registry.stopOrphans()
     if (orphans.length > 0) log('cleaned up', `left by a start that was killed: ${orphans.join(', ')}`)
     const port = await chooseWebPort(options.port, options.host)

@@ -1,4 +1,4 @@
-// npm run build: everything that runs, into dist/, as a package has it. npm start and npx phat build by themselves what they need.
+// npm run build: everything that runs, into dist/, as a package has it. npm start and the phat command build by themselves what they need.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync, writeFileSync } from 'node:fs'

@@ -1,4 +1,4 @@
-// npm's `prepare` script. npm runs it after each install in a clone, before the first `npx phat` there, and before it packs a git URL.
+// npm's `prepare` script. npm runs it after each install in a clone, before npx first runs `phat` there, and before it packs a git URL.
 // Only the last case needs the full build, and only there does npm_package_resolved hold a URL; `npx` sets it to the string "null".
 import path from 'node:path'
 import { providePrismaClient } from '../prisma/client.mjs'

@@ -189,7 +189,9 @@ export async function providePrograms(root, { programs = PROGRAMS, into = 'dist'
     try {
       replace(path.join(own, 'package.json'), Buffer.from('{ "type": "module" }'))
     } catch (cause) {
-      throw new Error(`Cannot write to ${dist}, nor to ${own}. Let the owner of the clone build once: npx phat --version`, { cause })
+      throw new Error(`Cannot write to ${dist}, nor to ${own}. Let the owner of the clone build once: npx --no-install phat --version`, {
+        cause,
+      })
     }
     return providePrograms(root, { programs, into: own, stopEsbuild })
   }

@@ -47,7 +47,10 @@ function createStagingFolder(root) {
     return mkdtempSync(path.join(root, 'prisma/.staging-'))
   } catch (cause) {
     const folder = path.join(root, 'prisma')
-    throw new Error(`Cannot generate the Prisma client in ${folder}. Let the owner of the clone build once: npx phat --version`, { cause })
+    throw new Error(
+      `Cannot generate the Prisma client in ${folder}. Let the owner of the clone build once: npx --no-install phat --version`,
+      { cause },
+    )
   }
 }
 

@@ -42,7 +42,7 @@ export const installationCodes: CodeGroup = {
     engine_down: {
       title: 'The engine is not set up',
       cause: 'The web app is running without the settings that the engine’s setup creates.',
-      remedy: 'Run npx phat start, which sets up whatever is missing.',
+      remedy: 'Run npx --no-install phat start, which sets up whatever is missing.',
     },
     temporal_sdk_missing: {
       title: 'Temporal’s SDK is not installed',
@@ -68,17 +68,17 @@ export const installationCodes: CodeGroup = {
     not_set_up: {
       title: 'The database is not initialised',
       cause: 'No engine has been started with this database yet.',
-      remedy: 'Run npx phat start.',
+      remedy: 'Run npx --no-install phat start.',
     },
     settings_invalid: {
       title: 'Invalid configuration',
       cause: 'A setting is missing, or the settings file has an invalid field. The message names it.',
-      remedy: 'Add the setting or correct the file, and restart. npx phat start sets up whatever is missing.',
+      remedy: 'Add the setting or correct the file, and restart. npx --no-install phat start sets up whatever is missing.',
     },
     vault_missing: {
       title: 'Key file not found',
       cause: 'The data folder has no key file, because the installation has never been started with this folder.',
-      remedy: 'Run npx phat start once to generate the keys, or set PHAT_DIR to the correct folder.',
+      remedy: 'Run npx --no-install phat start once to generate the keys, or set PHAT_DIR to the correct folder.',
     },
     vault_damaged: {
       title: 'The key file is corrupted',
@@ -114,7 +114,7 @@ export const installationCodes: CodeGroup = {
     engine_elsewhere: {
       title: 'This process cannot run the engine',
       cause: 'This process only reads and displays data, but was told to run the engine.',
-      remedy: 'Start the engine with npx phat start or phat engine.',
+      remedy: 'Start the engine with npx --no-install phat start or phat engine.',
     },
     no_file: {
       title: 'File not found or not readable',

@@ -71,8 +71,8 @@ test('the command line: every command and flag, and no other', () => {
   const flagsOf = (text: string) => sorted([...text.matchAll(/(?<![\w-])--?[a-z][a-z-]*/g)].map(([flag]) => flag))
   for (const command of commands) {
     expect(helpOf(command), command).toContain(`phat ${command}`)
-    // The help names one short form alone.
-    const written = flagsOf(codeIn(section(page, command)).join(' ')).filter((flag) => flag !== '--out')
+    // The help names one short form alone, and --no-install is an option of npx.
+    const written = flagsOf(codeIn(section(page, command)).join(' ')).filter((flag) => flag !== '--out' && flag !== '--no-install')
     expect(written, command).toEqual(flagsOf(helpOf(command)))
   }
 })

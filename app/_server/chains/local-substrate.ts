@@ -25,7 +25,7 @@ const notLocal = (chain: string) =>
 /** Calls the supervisor, which runs the chain. */
 async function callSupervisor(method: 'status' | 'start' | 'stop') {
   const url = process.env.SUBSTRATE_CONTROL_URL
-  const remedy = 'Run the web app and the engine together, with npx phat start.'
+  const remedy = 'Run the web app and the engine together, with npx --no-install phat start.'
   if (!url) throw notStarted('The engine runs on another machine, or the web app was started on its own.', remedy)
   try {
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method })

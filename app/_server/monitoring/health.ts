@@ -63,7 +63,7 @@ function chainsOf({ chains, stalls }: Awaited<ReturnType<ReturnType<typeof insta
 function engineOf({ database, engines }: { database: boolean; engines: number }): Part {
   if (engines > 0) return UP
   return database
-    ? down('No engine is running.', 'Start it with npx phat start. Runs that are due in the meantime start when it is back.')
+    ? down('No engine is running.', 'Start it with npx --no-install phat start. Runs that are due in the meantime start when it is back.')
     : down(
         'Engines cannot work while the database is down.',
         'Fix the database first. Runs that are due in the meantime start when it is back.',

@@ -62,7 +62,7 @@ beforeAll(async () => {
   anvil = await startAnvil({ accounts: 0 })
   await fundLocal(anvil.url, deployer)
   chain = connectSampleSender(firstChain(anvil.url, { chainId: 31_337, anchor: deployer, feedFactory: deployer, local: true }))
-  await expect(read()).rejects.toMatchObject({ code: 'samples_missing', remedy: 'Run “npx phat setup”.' })
+  await expect(read()).rejects.toMatchObject({ code: 'samples_missing', remedy: 'Run “npx --no-install phat setup”.' })
   const options = { rpcUrl: anvil.url, deployerKey }
   expect(await deploySampleConsumers(options)).toBeNull()
   // This router’s writer is the samples’ sender, so that the test can answer.

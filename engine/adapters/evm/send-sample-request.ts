@@ -29,7 +29,9 @@ export async function requireSampleConsumers(chain: Chain): Promise<void> {
   if (!local || id !== SAMPLE_CONSUMERS_CHAIN)
     throw new Fault('samples_missing', `${name} has no sample consumers.`, { remedy: 'Use the local chain.' })
   if ((await chain.code(SAMPLE_CONSUMERS.upkeep)) === '0x')
-    throw new Fault('samples_missing', `The sample consumers have not been created on ${name}.`, { remedy: 'Run “npx phat setup”.' })
+    throw new Fault('samples_missing', `The sample consumers have not been created on ${name}.`, {
+      remedy: 'Run “npx --no-install phat setup”.',
+    })
 }
 
 /**

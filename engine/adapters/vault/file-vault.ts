@@ -67,7 +67,7 @@ export function openVault(dir: string, { create = true }: { create?: boolean } =
   const file = path.join(dir, 'keys.json')
   if (!existsSync(file)) {
     if (!create) {
-      throw new Fault('vault_missing', `There are no keys at ${file}.`, { remedy: 'Run npx phat start once to create them.' })
+      throw new Fault('vault_missing', `There are no keys at ${file}.`, { remedy: 'Run npx --no-install phat start once to create them.' })
     }
     mkdirSync(dir, { recursive: true })
     writeKeys(file, generateKeys())

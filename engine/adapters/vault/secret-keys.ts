@@ -56,7 +56,7 @@ export function secretVault(read: ReadSecretKeys): SecretVault {
   const currentKey = () => {
     const [key] = keys()
     if (key) return key
-    throw new Fault('vault_missing', 'There is no key for secrets.', { remedy: 'Run npx phat start once to create one.' })
+    throw new Fault('vault_missing', 'There is no key for secrets.', { remedy: 'Run npx --no-install phat start once to create one.' })
   }
   return {
     seal: (value, place) => seal(value, place, currentKey()),

@@ -35,7 +35,9 @@ export function workerFaultCases(
       await instance()
       const sealed = sealWorkerFaults({ ...faults, sinceMs: clock.nowMs() }, vault)
       if (!sealed)
-        throw new Fault('vault_missing', 'There is no key to sign the setting with.', { remedy: 'Run npx phat start once to create one.' })
+        throw new Fault('vault_missing', 'There is no key to sign the setting with.', {
+          remedy: 'Run npx --no-install phat start once to create one.',
+        })
       await store.saveWorkerFaults(sealed)
     },
   }
