@@ -1,6 +1,4 @@
 import { bytesToHex } from '@noble/hashes/utils.js'
-import assetHubKusama from '@polkadot/types-support/metadata/v15/asset-hub-kusama-hex'
-import assetHub from '@polkadot/types-support/metadata/v15/asset-hub-polkadot-hex'
 import { getDynamicBuilder, getLookupFn } from '@polkadot-api/metadata-builders'
 import { describe, expect, it } from 'vitest'
 import { Fault } from '../fault'
@@ -10,8 +8,9 @@ import { isMessageCall, readCallPayload, writeCallPayload } from './call-payload
 import { encodeCallPayload } from './call-payload.fixture'
 import { checkedCallData } from './call-payload-data'
 import { decodeMetadata, type Metadata } from './metadata'
+import { readPublishedMetadata } from './published-metadata/read.fixture'
 
-const metadata = decodeMetadata(assetHub)
+const metadata = decodeMetadata(readPublishedMetadata('asset-hub-polkadot'))
 const ALICE: Hex = `0x${'a1'.repeat(32)}`
 const transfer = (onBehalfOf?: Hex) =>
   encodeCallPayload(metadata, 'Balances', 'transfer_keep_alive', { dest: { type: 'Id', value: encodeSs58(ALICE) }, value: 5n }, onBehalfOf)
@@ -95,7 +94,7 @@ describe('a call’s payload', () => {
 
 describe('the calls of Asset Hub', () => {
   it('are refused in these pallets, and by these names', () => {
-    const runtime = decodeMetadata(assetHubKusama)
+    const runtime = decodeMetadata(readPublishedMetadata('asset-hub-kusama'))
     const calls = callsOf(runtime)
     const refused = calls.filter((call) => outcome(runtime, writeCallPayload({ ...call, meaning: ALICE, args: '0x' })) === 'call_refused')
     const isWhole = (pallet: string) => calls.every((call) => call.pallet !== pallet || refused.includes(call))

@@ -1,8 +1,10 @@
 import { ApiPromise, HttpProvider } from '@polkadot/api'
-import hex from '@polkadot/types-support/metadata/v15/asset-hub-polkadot-hex'
 import { stringCamelCase, u8aToHex } from '@polkadot/util'
 import { type Json, readNumber } from '../json'
 import { membersOf, type ScaleType, typeAt } from './excerpt-schema'
+import { readPublishedMetadata } from './published-metadata/read.fixture'
+
+const hex = readPublishedMetadata('asset-hub-polkadot')
 
 /** A provider that never connects, since only the type registry is used. */
 class Offline extends HttpProvider {
