@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { build } from 'esbuild'
 import { fastKeccak } from './fast-keccak.mjs'
 import { PROGRAMS } from './programs.mjs'
+import { readNotice } from './read-notice.mjs'
 
-/** @typedef {{ name: string, version?: string, licence: string, texts: string[] }} Notice of one package that the product brings */
+/** @import { Notice } from './read-notice.mjs' */
 
 const PAGE = /(^|\/)(page|layout|route|error|not-found|global-error)\.tsx?$|\.worker\.ts$/
 // Packed as it is, beside what is built of the others.
@@ -12,6 +13,8 @@ const WHOLE = ['next', '@next/env', '@swc/helpers', 'styled-jsx', 'react', 'reac
 // Generated files of the sandbox hold these: a script, and QuickJS.
 const STRIPPER = 'engine/sandbox/build/strip-types.ts'
 const QUICKJS = '@jitl/quickjs-wasmfile-release-sync'
+// Fonts and style sheets that no script imports: next/font names the files, and PostCSS resolves the CSS imports.
+const ASSETS = ['geist', 'tailwindcss']
 
 /** The folders of the packages that a build read. @param {import('esbuild').Metafile} metafile */
 const packagesOf = ({ inputs }) => new Set(Object.keys(inputs).flatMap((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? []))
@@ -39,25 +42,14 @@ async function packagesIn(root, sources) {
     logLevel: 'error',
     metafile: true,
   })
-  return new Set([...packagesOf(metafile), ...[...WHOLE, QUICKJS].map((name) => `node_modules/${name}`)])
-}
-
-/** What a package says of its licence. @param {string} folder @returns {Notice} */
-function readNotice(folder) {
-  const { name, version, license } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))
-  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)([.-]|$)/i.test(file))
-  return {
-    name,
-    version,
-    licence: license ?? 'see below',
-    texts: files.map((file) => readFileSync(path.join(folder, file), 'utf8').trim()),
-  }
+  return new Set([...packagesOf(metafile), ...[...WHOLE, ...ASSETS, QUICKJS].map((name) => `node_modules/${name}`)])
 }
 
 /** What Next.js brings inside it, of others. @param {string} root */
 function packagesInNext(root) {
   const compiled = 'node_modules/next/dist/compiled'
-  const folders = readdirSync(path.join(root, compiled)).map((name) => `${compiled}/${name}`)
+  const list = (/** @type {string} */ folder) => readdirSync(path.join(root, folder)).map((name) => `${folder}/${name}`)
+  const folders = list(compiled).flatMap((folder) => (path.basename(folder).startsWith('@') ? list(folder) : [folder]))
   return folders.filter((folder) => existsSync(path.join(root, folder, 'package.json')))
 }
 
@@ -70,11 +62,14 @@ export async function readNotices(root, sources = sourcesIn(root)) {
 /**
  * The file that goes with the product; equal licences stand once.
  * @param {Notice[]} notices
- * @throws if a package is under the GPL, which the product must not contain
+ * @throws if a package is under the GPL, which the product must not contain, or has no licence text
  */
 export function writeNotices(notices) {
   const copyleft = notices.find(({ licence }) => /^A?GPL/.test(licence) && !licence.includes(' OR '))
   if (copyleft) throw new Error(`${copyleft.name} is under ${copyleft.licence}, so it must not be bundled. Load it at run time instead.`)
+  const withoutText = notices.filter(({ texts }) => texts.length === 0).map(({ name, licence }) => `${name} (${licence})`)
+  if (withoutText.length > 0)
+    throw new Error(`No licence text was found for ${withoutText.join(', ')}. Add the licence's standard text to scripts/build/licences/.`)
   const list = notices.map(({ name, version, licence }) => `${name}${version === undefined ? '' : ` ${version}`}: ${licence}`)
   /** @type {Map<string, string[]>} */
   const texts = new Map()

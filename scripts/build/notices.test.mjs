@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { readNotices, writeNotices } from './notices.mjs'
@@ -17,4 +18,20 @@ test('the local Substrate chain bundles no GPL code, and a build that would fail
   expect(text).not.toContain('connect-known-chains')
   const withSpec = await readNotices(root, ['engine/supervisor/substrate/test-node.fixture.ts'])
   expect(() => writeNotices(withSpec)).toThrow('@substrate/connect-known-chains is under GPL')
+})
+
+test('every package that a style sheet imports or a font comes from is listed with its licence', async () => {
+  const root = path.resolve(import.meta.dirname, '../..')
+  const files = readdirSync(path.join(root, 'app'), { recursive: true, encoding: 'utf8' }).filter((file) => /\.css$|fonts\.ts$/.test(file))
+  const sources = files.map((file) => readFileSync(path.join(root, 'app', file), 'utf8')).join('\n')
+  const names = [...sources.matchAll(/(?:@import ["']|node_modules\/)((?:@[\w-]+\/)?\w[\w.-]*)/g)].map(([, name]) => name)
+  expect(names).toEqual(expect.arrayContaining(['geist', 'tailwindcss']))
+  const text = writeNotices(await readNotices(root, []))
+  for (const name of names) expect(text).toMatch(new RegExp(`^${name} \\d`, 'm'))
+  expect(text).toContain('SIL OPEN FONT LICENSE Version 1.1')
+  expect(text).toContain('Tailwind Labs')
+})
+
+test('a package without a licence text fails the build', () => {
+  expect(() => writeNotices([{ name: 'bare', licence: 'WTFPL', texts: [] }])).toThrow('No licence text was found for bare (WTFPL).')
 })
