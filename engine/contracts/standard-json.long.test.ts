@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import * as z from 'zod'
 import { compileStandardJson, readSource } from './compile'
+import { findStaleFiles } from './generate'
 import { RELEASED_UNITS } from './units'
 
 const inputSchema = z.looseObject({ settings: z.looseObject({}) })
@@ -15,4 +16,9 @@ test.each(RELEASED_UNITS)('the standard JSON input of $name reproduces the bytec
   })
   expect(deployable).not.toEqual([])
   for (const artifact of deployable) expect(artifact).toEqual(JSON.parse(readSource(`artifacts/${artifact.contract}.json`)))
+})
+
+// `npm test` relies on compiled.sha256 instead of compiling.
+test('every generated file is what the sources compile to', () => {
+  expect(findStaleFiles()).toEqual([])
 })
