@@ -60,7 +60,7 @@ const PURE = [
   '@polkadot-api/(substrate-bindings|metadata-builders)',
 ]
 // All of app/ runs in the browser but these, so that a new folder is checked from its first file.
-const BROWSER = { path: '^app/', pathNot: ['^app/(_server|api)/', '/(page|layout)\\.tsx$', '/route\\.ts$', TEST] }
+const BROWSER = { path: '^app/', pathNot: ['^app/_server/', '/(page|layout)\\.tsx$', '/route\\.ts$', TEST] }
 
 /** @param {string[]} names */
 const npm = (names) => `^node_modules/(${names.join('|')})(/|$)`
@@ -185,6 +185,13 @@ module.exports = {
       severity: 'error',
       from: BROWSER,
       to: { path: '^app/_server/|^engine/server[^/]*\\.ts$|^engine/(supervisor|start|node|adapters|runtime|telemetry|cli)/|^prisma/' },
+    },
+    {
+      name: 'server-through-loader',
+      comment: 'Next.js would compile a second copy of whatever a page or route imports from the server.',
+      severity: 'error',
+      from: { path: '^app/.*/(page|layout|route)\\.tsx?$|^app/layout\\.tsx$|^(proxy|instrumentation)\\.ts$', pathNot: '^app/_server/' },
+      to: { path: '^app/_server/|^engine/server[^/]*\\.ts$', pathNot: '^app/_server/load-server\\.ts$' },
     },
     {
       name: 'ui-knows-no-product',

@@ -5,9 +5,8 @@ import { BASE_PATH_PLACEHOLDER } from './scripts/build/base-path/placeholder.mjs
 
 const isDev = process.env.NODE_ENV === 'development'
 
-const replacing = (from: string, to: string) => [
-  { loader: path.join(import.meta.dirname, 'scripts/build/replace-text.cjs'), options: { from, to } },
-]
+const loader = (name: string) => path.join(import.meta.dirname, `scripts/build/${name}.cjs`)
+const replacing = (from: string, to: string) => [{ loader: loader('replace-text'), options: { from, to } }]
 
 const config: NextConfig = {
   // The build brings what it needs to run, and runs without the packages around it.
@@ -16,30 +15,48 @@ const config: NextConfig = {
   basePath: isDev ? (process.env.BASE_PATH ?? '') : BASE_PATH_PLACEHOLDER,
   // All status pages share one prerendered page, which needs no nonce and can therefore be cached.
   rewrites: async () => [{ source: '/status/:slug', destination: '/status' }],
-  // It finds its native code beside itself.
+  // It finds its native code beside itself. Only development compiles the server's code here: see app/_server/load-server.ts.
   serverExternalPackages: ['secp256k1'],
   turbopack: {
     root: import.meta.dirname,
     rules: {
       // zod brings its messages in fifty languages, 39 kB; the app has words of its own.
-      '**/zod/v4/locales/index.js': { loaders: [path.join(import.meta.dirname, 'scripts/build/empty-module.cjs')] },
+      '**/zod/v4/locales/index.js': { loaders: [loader('empty-module')] },
       // It would try whether it may make code of text, which the content security policy forbids and reports.
       '**/zod/v4/core/util.js': { condition: 'browser', loaders: replacing('globalConfig.jitless', 'true') },
-      // The minifier would write the length of the mark as a number.
+      // Each user of the catalogue would otherwise get its own copy of every brick.
+      'index.ts': { condition: { all: ['production', 'browser', { path: /^bricks\/index\.ts$/ }] }, loaders: [loader('bundle-catalogue')] },
+      // The 404 page is the only one that loads code lazily while it is rendered on the server.
+      '*.{ts,tsx}': {
+        condition: {
+          all: [
+            'production',
+            { not: { any: ['browser', 'foreign', { path: /lazy-missing-page\.tsx$/ }] } },
+            { path: /^(app|bricks|engine)\// },
+            { content: /\bimport\('|new Worker\(/ },
+          ],
+        },
+        loaders: [loader('browser-only-imports')],
+      },
+      // The build would write the length of the placeholder as a number.
       '**/next/dist/**/remove-base-path.js': { loaders: replacing('basePath.length', 'decodeURI(basePath).length') },
     },
   },
   // `npm test` checks the types; a start should not wait for them again.
   typescript: { ignoreBuildErrors: true },
   poweredByHeader: false,
-  // A request costs more than a little code that a page has already: half as many files, and no page heavier.
   experimental: {
-    turbopackChunking: { requestCost: 1_000_000, minChunkSize: 200_000 },
+    // Turbopack merges the small chunks of each page and dynamic import into a file of its own, which copies the code that they share.
+    // A chunk over `maxMergeChunkSize`, such as the compiler's, stays one shared file. A lower limit would make pages heavier, because small
+    // files compress badly. The sizes are those of unminified code.
+    turbopackChunking: { requestCost: 1_000_000, minChunkSize: 200_000, maxMergeChunkSize: 40_000 },
+    // With this on, every path of nested dynamic imports gets its own copy of the code at its end.
+    turbopackClientSideNestedAsyncChunking: false,
     // What a build writes for the next one, and for debuggers, takes a third of its time.
     turbopackFileSystemCacheForBuild: false,
     turbopackSourceMaps: isDev,
-    // Turbopack emits many identical server chunks, and would minify each. scripts/build/minify-server.mjs minifies each one once.
-    turbopackMinify: { server: false },
+    // scripts/build/minify.mjs does this afterwards, several times faster.
+    turbopackMinify: false,
     // By default one core stays unused while pages are prerendered, which on a machine with two is half of it.
     ...(availableParallelism() === 2 ? { cpus: 2 } : {}),
     // A route is loaded by its first request. Loading all of them at startup would hold their code in memory for good.

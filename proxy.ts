@@ -5,10 +5,10 @@ import { atBase } from '@/app/_ui/base-path'
 /** Runs before every page and route except those of webhooks and nodes. It checks Host and Origin, and that the sender has signed in. */
 export async function proxy(request: NextRequest): Promise<Response> {
   const { pathname, search } = request.nextUrl
-  const { findRefusal, isMissingPage } = await loadServer()
+  const { findRefusal, isMissingStatusPage } = await loadServer()
   const refusal = await findRefusal({ method: request.method, path: pathname, headers: request.headers })
-  // A status page is one prerendered file for all slugs, and a page of the docs is streamed, so neither can set its own status code.
-  if (refusal === undefined) return NextResponse.next((await isMissingPage(pathname)) ? { status: 404 } : {})
+  // A status page is one prerendered file for all slugs, so it cannot set its own status code.
+  if (refusal === undefined) return NextResponse.next((await isMissingStatusPage(pathname)) ? { status: 404 } : {})
   const isPage = !pathname.startsWith('/api/') && pathname !== '/metrics'
   // Without the database no session is known: the sign-in page says so, and leads on once it is back.
   if (!isPage || (refusal.status !== 401 && refusal.status !== 503)) return refusal

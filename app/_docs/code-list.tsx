@@ -3,14 +3,14 @@ import { Search } from 'lucide-react'
 import { useState } from 'react'
 import { Card } from '../_ui/card'
 import { TextInput } from '../_ui/text-input'
-import { type CodeEntry, codeGroups } from './codes'
+import type { CodeEntry, CodeGroup } from './codes'
 import { filterCodes } from './filter-codes'
 import { docsTexts } from './texts'
 
 const { errors } = docsTexts
 
 /** All explained codes by group, with a filter; each code is an anchor that messages link to. */
-export function CodeList() {
+export function CodeList({ codeGroups }: { codeGroups: readonly CodeGroup[] }) {
   const [query, setQuery] = useState('')
   const groups = filterCodes(codeGroups, query)
   return (

@@ -19,7 +19,7 @@ export function databaseUrl(): string {
 
 const kept = globalThis as { phatDatabase?: { url: string; db: Database } }
 
-/** The database of this process, opened at first use. Bundles load modules more than once, so it is kept on the global object. */
+/** The database of this process, opened at first use. In development, Next.js loads this module more than once, so it is kept on the global object. */
 export function database(): Database {
   const url = databaseUrl()
   if (kept.phatDatabase?.url !== url) {

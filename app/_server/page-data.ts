@@ -1,4 +1,4 @@
-// Plain data that pages derive from the bricks and the compiler, so that Next.js need not compile either for the server.
+// What pages get from the server, through `loadPageData`. Next.js therefore compiles neither the bricks nor the compiler for them.
 import { LARGE } from '@/app/_editor/canvas/draw'
 import { stillPictureOf } from '@/app/_editor/canvas/overview/still-picture'
 import { sketchOf } from '@/app/_editor/catalogue/sketch'
@@ -11,7 +11,14 @@ import type { Asking } from './access/roles'
 import { catalogue } from './catalogue'
 import { templateToShow } from './templates/template-to-show'
 
+export { codeGroups } from '@/app/_docs/codes'
 export { brickRoles } from '@/app/_workflows/brick-roles'
+export { bricks } from '@/bricks'
+export { getBrick, listBricks } from './docs/bricks'
+export { serveDocsIndex } from './docs/docs-index'
+export { readManual } from './docs/manual'
+export { brickSample } from './dry-runs/brick-sample'
+export { workflowToShow } from './workflows/workflows'
 
 /** What the editor shows of every brick before its definition has loaded. */
 export const listSketches = () => bricks.map(sketchOf)

@@ -4,14 +4,17 @@ import http from 'node:http'
 /** Marks this server's responses, so that the page can tell them from those of the app. */
 const HEADER = 'phat-starting'
 
-// The script reloads only once the app answers. A reload between the two servers would end on the browser's error page.
+// The script reloads only once the app answers. A reload between the two servers would end on the browser's or a proxy's error page.
 const SCRIPT = `
 let failures = 0
 async function poll() {
   const status = document.getElementById('status')
   try {
     const response = await fetch(location.href, { cache: 'no-store', redirect: 'manual' })
-    if (!response.headers.has('${HEADER}')) return location.reload()
+    if (!response.headers.has('${HEADER}')) {
+      if (response.status >= 502) throw new Error('A proxy has no server behind it.')
+      return location.reload()
+    }
     failures = 0
     status.textContent = await response.text()
   } catch {

@@ -39,7 +39,6 @@ export async function provideWebBuild(
     } finally {
       progress.stop()
     }
-    status = () => 'done. The other services are still starting.'
   }
 
   function say(message: string) {
@@ -48,7 +47,9 @@ export async function provideWebBuild(
   }
 
   try {
-    return { hasBuilt: await buildIfChanged(root, build, { say }), page: await page }
+    const hasBuilt = await buildIfChanged(root, build, { say })
+    status = () => 'done. The other services are still starting.'
+    return { hasBuilt, page: await page }
   } catch (error) {
     // A stalled build is retried, and then needs the port again.
     await (await page)?.close()

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { buildSync } from 'esbuild'
 import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
 import { removePlaceholder } from './base-path/remove-placeholder.mjs'
-import { minifyServerChunks } from './minify-server.mjs'
+import { minifyBrowserChunks, minifyServerChunks } from './minify.mjs'
 
 // Next.js includes these for optimizing images and fonts on the server, which the app never does.
 const UNUSED = /[\\/]node_modules[\\/](sharp|@img|detect-libc|semver)([\\/]|$)|capsize-font-metrics\.json$/
@@ -38,7 +38,10 @@ export async function assembleWeb(root) {
     const text = readFileSync(path.join(staging, file), 'utf8')
     writeFileSync(path.join(staging, file), text.replaceAll(JSON.stringify(root).slice(1, -1), '.'))
   }
-  await minifyServerChunks(path.join(staging, '.next/server/chunks'))
+  await Promise.all([
+    minifyServerChunks(path.join(staging, '.next/server/chunks')),
+    minifyBrowserChunks(path.join(staging, '.next/static/chunks')),
+  ])
   addHttpPatch(root, staging)
   // This step must be last, because it records byte offsets in the files.
   removePlaceholder(staging)

@@ -1,4 +1,5 @@
 // npm run build: everything that runs, into dist/, as a package has it. npm start and the phat command build by themselves what they need.
+// With --app-only it leaves out what only a package needs: the SDK's types and the licence notices.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync, writeFileSync } from 'node:fs'
@@ -27,9 +28,11 @@ async function buildWeb() {
 await providePrograms(root)
 // Programs that run in this clone may still need those of earlier builds; a package does not.
 if (['prepack', 'prepare'].includes(process.env.npm_lifecycle_event ?? '')) keepOnlyPrograms(root)
-await buildSdk(root)
 await buildIfChanged(root, buildWeb, { say: (line) => console.log(line) })
 if (!isWebBuilt(root)) throw new Error('Sources changed while they were built. Build again.')
-const timeOf = (/** @type {string} */ file) => statSync(path.join(root, 'dist', file), { throwIfNoEntry: false })?.mtimeMs ?? 0
-if (timeOf('NOTICES.txt') < Math.max(timeOf('built.json'), timeOf('web-sources')))
-  writeFileSync(path.join(root, 'dist/NOTICES.txt'), writeNotices(await readNotices(root)))
+if (!process.argv.includes('--app-only')) {
+  await buildSdk(root)
+  const timeOf = (/** @type {string} */ file) => statSync(path.join(root, 'dist', file), { throwIfNoEntry: false })?.mtimeMs ?? 0
+  if (timeOf('NOTICES.txt') < Math.max(timeOf('built.json'), timeOf('web-sources')))
+    writeFileSync(path.join(root, 'dist/NOTICES.txt'), writeNotices(await readNotices(root)))
+}

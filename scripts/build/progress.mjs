@@ -7,7 +7,7 @@ const LATER_STEPS = [
   { name: 'checking routes', marker: 'Collecting page data' },
   { name: 'prerendering pages', marker: 'Generating static pages' },
   { name: 'collecting server files', marker: 'Finalizing page optimization' },
-  { name: 'minifying the server', marker: ASSEMBLING },
+  { name: 'minifying', marker: ASSEMBLING },
 ]
 
 const REDRAW_INTERVAL_MS = 1_000

@@ -21,7 +21,7 @@ test('a log gets a line for each step, and one every 30 seconds', () => {
     'step 2 of 5: checking routes · 45 s',
     'step 3 of 5: prerendering pages · 45 s',
     'step 4 of 5: collecting server files · 45 s',
-    'step 5 of 5: minifying the server · 45 s',
+    'step 5 of 5: minifying · 45 s',
   ])
 })
 

@@ -13,6 +13,8 @@ const SEEN = [
   'app',
   'e2e',
   'scripts/build',
+  'proxy.ts',
+  'instrumentation.ts',
   'next.config.ts',
   'playwright.config.ts',
   'prisma.config.ts',

@@ -75,6 +75,8 @@ test('a new folder falls under the rules by itself', () => {
     'browser-without-server: app/(pages)/new/part.tsx → app/_server/deep.ts',
     'browser-without-server: app/_brand-new/button.ts → app/_server/deep.ts',
     'record-looks-back-only: engine/record/index.ts → engine/dry-run/index.ts',
+    'server-through-loader: app/(pages)/new/page.tsx → app/_server/deep.ts',
+    'server-through-loader: app/(pages)/new/route.ts → app/_server/deep.ts',
     'stage-in-order: engine/brand-new/index.ts → engine/record/index.ts',
     'stage-is-pure: engine/dry-run/index.ts → engine/adapters/left/index.ts',
   ])

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next'
-import { loadServer } from '../../_server/load-server'
+import { loadPageData } from '../../_server/load-server'
 import { TemplatesPage } from '../../_workflows/templates-page'
 import { templateTexts } from '../../_workflows/texts'
 
@@ -8,6 +8,6 @@ export const metadata: Metadata = { title: templateTexts.title, description: tem
 export const dynamic = 'force-dynamic'
 
 export default async function Page() {
-  const { brickRoles } = await loadServer()
+  const { brickRoles } = await loadPageData()
   return <TemplatesPage roles={brickRoles} />
 }

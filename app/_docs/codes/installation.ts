@@ -158,8 +158,9 @@ export const installationCodes: CodeGroup = {
       remedy: 'Compare the two revisions, and choose what to keep. Your changes are not lost.',
     },
     address_unknown: {
-      title: 'Invalid id in the URL',
-      cause: 'The id in the URL does not have a valid format. The link may have been truncated when it was copied.',
+      title: 'Nothing exists at this URL',
+      cause:
+        'The API has no such path, or the id in the URL does not have a valid format. The link may have been truncated when it was copied.',
       remedy: 'Copy the link again, or find the item in its list.',
     },
     workflow_unknown: {

@@ -1,10 +1,11 @@
 'use client'
 import { useEffect, useState } from 'react'
-import { bricks } from '@/bricks'
+import type { Brick } from '@/bricks/kit'
 import { type Diagnostic, decodeShare, expandGraph, type Graph, isCustom, type ParsedGraph } from '@/engine/core'
 import { ButtonLink } from '../../_ui/button-link'
 import { ErrorState } from '../../_ui/error-state'
 import { lazyComponent } from '../../_ui/lazy-component'
+import { loadCode, tellMissingCode } from '../../_ui/load-code'
 import { MAIN_ID } from '../../_ui/skip-link'
 import { TopBar } from '../../_ui/top-bar'
 import { asBrickFile } from '../custom/library/as-brick-file'
@@ -13,13 +14,14 @@ import { EditorSkeleton } from '../editor-skeleton'
 import { createEditorStore, type EditorStore } from '../state/store'
 import { editorTexts } from '../texts'
 import { Preview } from './preview'
-import { ReachPanel } from './reach/reach-panel'
 import { readStored } from './read-import'
 
 const BrickPreview = lazyComponent(() => import('./brick-preview').then(({ BrickPreview }) => BrickPreview), {
   rare: true,
   meanwhile: <EditorSkeleton />,
 })
+
+const ReachPanel = lazyComponent(() => import('./reach/reach-panel').then(({ ReachPanel }) => ReachPanel), { rare: true })
 
 type Shown =
   | { state: 'loading' }
@@ -33,7 +35,7 @@ export function SharedPreview({ cid }: { cid?: string }) {
   useEffect(() => {
     let here = true
     let turn = 0
-    const show = (parsed: ParsedGraph) => {
+    const show = ([parsed, { bricks }]: [ParsedGraph, { bricks: readonly Brick[] }]) => {
       if (!here) return
       const file = parsed.ok && asBrickFile(parsed.graph)
       if (file && refuseExpansion(file)) return setShown({ state: 'bad', diagnostic: expandGraph(file).diagnostics[0] })
@@ -44,7 +46,11 @@ export function SharedPreview({ cid }: { cid?: string }) {
           : { state: 'bad', diagnostic: parsed.diagnostics[0] },
       )
     }
-    const read = () => (cid === undefined ? show(decodeShare(location.hash.slice(1))) : void readStored(cid).then(show))
+    const read = () =>
+      void Promise.all([
+        cid === undefined ? decodeShare(location.hash.slice(1)) : readStored(cid),
+        loadCode(() => import('@/bricks')),
+      ]).then(show, () => here && tellMissingCode(read))
     read()
     // Another link pasted into the same tab changes the fragment only.
     addEventListener('hashchange', read)

@@ -14,7 +14,8 @@ export async function arrange(
   graph: Graph,
   { catalogue, compiled, dry }: Pick<EditorState, 'catalogue' | 'compiled' | 'dry'>,
 ): Promise<Map<string, Point>> {
-  elk ??= new ELK({ workerFactory: () => new Worker(new URL('./elk.worker.ts', import.meta.url), { type: 'module' }) })
+  // ELK’s worker is a complete script of 1.6 MB, so it is served as it is and not bundled.
+  elk ??= new ELK({ workerUrl: new URL('../../../node_modules/elkjs/lib/elk-worker.min.js', import.meta.url).href })
   const used = usedPorts(graph.wires)
   const ran = dry.run.state === 'done'
   const faces = new Map(

@@ -7,6 +7,7 @@ import { textOf } from '@/app/_docs/manual/read-page'
 import type { Entry } from '@/app/_docs/search/search-index'
 import { bricks } from '@/bricks'
 import type { Brick } from '@/bricks/kit'
+import { cacheShipped } from '../cache-shipped'
 import { getBrick } from './bricks'
 import { readManualPages } from './manual'
 
@@ -73,11 +74,9 @@ export async function docsIndex(): Promise<Entry[]> {
   ]
 }
 
-let compressedIndex: Uint8Array<ArrayBuffer> | undefined
+const compressIndex = cacheShipped<void, Uint8Array<ArrayBuffer>>(async () => gzipSync(JSON.stringify(await docsIndex())))
 
 /** Serves the entries of the docs search. Next.js compresses only pages, so this is a gzip file, which the browser decompresses. */
 export async function serveDocsIndex(): Promise<Response> {
-  // In development the docs may have been edited since the last request.
-  if (!compressedIndex || process.env.NODE_ENV === 'development') compressedIndex = gzipSync(JSON.stringify(await docsIndex()))
-  return new Response(compressedIndex, { headers: { 'content-type': 'application/gzip', 'cache-control': 'no-cache' } })
+  return new Response(await compressIndex(), { headers: { 'content-type': 'application/gzip', 'cache-control': 'no-cache' } })
 }

@@ -2,16 +2,17 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { hrefOf, type ManualId, manualPages } from '@/app/_docs/manual/pages'
 import { type ManualPage, readPage } from '@/app/_docs/manual/read-page'
+import { cacheShipped } from '../cache-shipped'
 import { readPictures } from './pictures'
 
 const FOLDER = path.join(process.cwd(), 'docs')
 
 /** Reads a page of the manual. The built app has a copy of `docs/`. */
-export async function readManual(id: ManualId): Promise<ManualPage> {
+export const readManual = cacheShipped(async (id: ManualId): Promise<ManualPage> => {
   const markdown = await readFile(path.join(FOLDER, `${id}.md`), 'utf8')
   const pictures = await readPictures(markdown, FOLDER)
   return readPage(markdown, { hrefOf, pictureOf: (name) => pictures.get(name) })
-}
+})
 
 /** Every page, in order. */
 export const readManualPages = () => Promise.all(manualPages.map(async ({ id }) => ({ id, ...(await readManual(id)) })))

@@ -16,7 +16,7 @@ const PNG_HEIGHT_OFFSET = 20
  */
 export async function readPictures(markdown: string, folder: string): Promise<Map<string, Picture>> {
   const links = [...markdown.matchAll(PICTURE_LINK)].flatMap(([, link]) => link ?? [])
-  // Screenshots are taken from the built app, so a missing one must not fail the build. The manual’s link test reports it.
+  // Screenshots are taken from the built app, so a missing one must not fail the page. The manual’s link test reports it.
   const existing = links.filter((link) => existsSync(path.join(folder, link)))
   const entries = existing.map(async (link) => {
     const bytes = await readFile(path.join(folder, link))

@@ -6,21 +6,15 @@ import { fieldText, sampleText } from '@/app/_brick-docs/try-it/sample'
 import { type Brick, inputPorts } from '@/bricks/kit'
 import { compile, dryCommittee, dryRun, type Graph, makeBundle, parseGraphText } from '@/engine/core'
 import { createHttp } from '@/engine/server'
+import { cacheShipped } from '../cache-shipped'
 import { catalogue } from '../catalogue'
 import { offValue } from './off-value'
-
-const samples = new WeakMap<Brick, Promise<Sample>>()
 
 /**
  * What to try a brick with: the settings of its example and the values that reach it there, or made-up ones where the example needs a chain.
  * The example runs once in a process. It ships with the product and reads only the demo market, so it needs no job process.
  */
-export function brickSample(brick: Brick): Promise<Sample> {
-  const sample = samples.get(brick) ?? makeSample(brick)
-  samples.set(brick, sample)
-  sample.catch(() => samples.delete(brick))
-  return sample
-}
+export const brickSample = cacheShipped(makeSample)
 
 async function makeSample(brick: Brick): Promise<Sample> {
   const text = await readFile(path.join(process.cwd(), 'bricks', brick.id, 'example.json'), 'utf8').catch(() => '')

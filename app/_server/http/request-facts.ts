@@ -8,7 +8,7 @@ export interface RequestFacts {
   code?: string
 }
 
-// Bundles load modules more than once.
+// In development, Next.js loads this module more than once.
 const kept = globalThis as { phatRequests?: AsyncLocalStorage<RequestFacts> }
 kept.phatRequests ??= new AsyncLocalStorage()
 

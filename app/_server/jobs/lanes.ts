@@ -9,7 +9,7 @@ const MAX_QUEUED = 256
 
 export type Lane = keyof typeof CONCURRENCY
 
-// The state is global because Next.js may load this module once for each route.
+// The state is global because in development Next.js loads this module more than once.
 const shared: typeof globalThis & { phatJobLanes?: Map<Lane, { running: number; queue: Set<() => void> }> } = globalThis
 
 /**

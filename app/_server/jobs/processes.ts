@@ -11,7 +11,7 @@ const IDLE_TIMEOUT_MS = 300_000
 /** A process that has grown beyond this is not reused, which returns its memory to the system at once. */
 const MAX_REUSED_RSS_BYTES = 400_000_000
 
-// The state is global because Next.js may load this module once for each route.
+// The state is global because in development Next.js loads this module more than once.
 const shared: typeof globalThis & { phatIdleJobProcesses?: Map<ChildProcess, NodeJS.Timeout> } = globalThis
 shared.phatIdleJobProcesses ??= new Map()
 /** The idle processes with their timeouts, the most recently used last. */

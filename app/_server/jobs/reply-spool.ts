@@ -10,7 +10,7 @@ const MAX_DISK_BYTES = 2_000_000_000
 const READ_BYTES = 262_144
 const STALL_TIMEOUT_MS = 300_000
 
-// The state is global because Next.js may load this module once for each route.
+// The state is global because in development Next.js loads this module more than once.
 const shared: typeof globalThis & { phatSpooled?: { bytes: number } } = globalThis
 shared.phatSpooled ??= { bytes: 0 }
 const onDisk = shared.phatSpooled

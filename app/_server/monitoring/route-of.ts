@@ -9,6 +9,7 @@ type Routed = IncomingMessage & { [NEXT]?: { match?: { definition?: { pathname?:
 /** Returns the route of a request, such as `/runs/{id}`. Its path must not be logged, because that of a link is the link's secret. */
 export function routeOf(request: Routed, path: string): string | undefined {
   const apiAt = path.lastIndexOf(API)
-  const match = apiAt < 0 ? undefined : matchPath(path.slice(apiAt + API.length).split('/'))
-  return match ? API + match.path : request[NEXT]?.match?.definition?.pathname?.replace(/\[(\w+)\]/g, '{$1}')
+  if (apiAt < 0) return request[NEXT]?.match?.definition?.pathname?.replace(/\[(\w+)\]/g, '{$1}')
+  const match = matchPath(path.slice(apiAt + API.length).split('/'))
+  return match && API + match.path
 }

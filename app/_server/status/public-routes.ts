@@ -10,7 +10,7 @@ const EVIDENCE_TTL_MS = 60_000
 
 type Snapshot = StatusSnapshot & { json: PublicFile }
 
-// The caches are global because Next.js may load this module once for each route.
+// The caches are global because in development Next.js loads this module more than once.
 const shared: typeof globalThis & { phatStatusCaches?: { status: ShortCache<Snapshot>; evidence: ShortCache<PublicFile> } } = globalThis
 shared.phatStatusCaches ??= {
   status: createShortCache({ ttlMs: STATUS_TTL_MS, maxSize: 1000 }),

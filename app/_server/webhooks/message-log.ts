@@ -26,7 +26,7 @@ interface Log {
   waiting: Map<string, Map<string, Row>>
   timer: NodeJS.Timeout | undefined
 }
-// Bundles load modules more than once, so it is kept on the global object.
+// In development, Next.js loads this module more than once, so it is kept on the global object.
 const kept = globalThis as { phatArrivals?: Log }
 const log = (): Log => {
   kept.phatArrivals ??= { waiting: new Map(), timer: undefined }

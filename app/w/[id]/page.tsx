@@ -4,7 +4,7 @@ import { Suspense } from 'react'
 import type { Graph } from '@/engine/core'
 import { StillOverview } from '../../_editor/canvas/overview/still-overview'
 import { OpenEditor } from '../../_editor/open-editor'
-import { loadServer } from '../../_server/load-server'
+import { loadPageData } from '../../_server/load-server'
 
 export const metadata: Metadata = { title: 'Workflow' }
 
@@ -17,7 +17,7 @@ export default async function WorkflowPage({
 }) {
   const { id } = await params
   const { deploy } = await searchParams
-  const { listSketches, workflowToShow } = await loadServer()
+  const { listSketches, workflowToShow } = await loadPageData()
   // It travels while the page’s code does.
   const workflow = workflowToShow(id, { headers: await headers() })
   return (
@@ -38,6 +38,6 @@ export default async function WorkflowPage({
 /** What a large workflow looks like, until the editor has come. */
 async function Still({ workflow }: { workflow: Promise<{ graph: Graph } | undefined> }) {
   const found = await workflow
-  const picture = found && (await loadServer()).largeGraphPicture(found.graph)
+  const picture = found && (await loadPageData()).largeGraphPicture(found.graph)
   return picture ? <StillOverview {...picture} /> : null
 }

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import { OpenEditor } from '../../_editor/open-editor'
-import { loadServer } from '../../_server/load-server'
+import { loadPageData } from '../../_server/load-server'
 
 export const metadata: Metadata = { title: 'New workflow' }
 
@@ -10,7 +10,7 @@ export default async function NewWorkflowPage({
   searchParams: Promise<{ template?: string | string[]; form?: string | string[]; run?: string | string[] }>
 }) {
   const { template, form, run } = await searchParams
-  const sketches = (await loadServer()).listSketches()
+  const sketches = (await loadPageData()).listSketches()
   if (typeof run === 'string') return <OpenEditor sketches={sketches} run={run} />
   if (typeof template !== 'string') return <OpenEditor sketches={sketches} />
   return <OpenEditor sketches={sketches} template={template} filled={typeof form === 'string' ? form : undefined} />

@@ -3,7 +3,7 @@ import { headers } from 'next/headers'
 import { Suspense } from 'react'
 import { FormPage } from '../../../_form/form-page'
 import { formTexts } from '../../../_form/texts'
-import { loadServer } from '../../../_server/load-server'
+import { loadPageData } from '../../../_server/load-server'
 import { PageSkeleton } from '../../../_ui/skeleton'
 
 export const metadata: Metadata = { title: formTexts.title }
@@ -19,6 +19,6 @@ export default async function Page({ params }: { params: Promise<{ slug: string 
 
 async function CheckedForm({ slug }: { slug: string }) {
   const request = { headers: await headers() }
-  const initial = await (await loadServer()).checkTemplate(slug, request)
+  const initial = await (await loadPageData()).checkTemplate(slug, request)
   return initial ? <FormPage slug={slug} initialJson={JSON.stringify(initial)} /> : <FormPage slug={slug} />
 }

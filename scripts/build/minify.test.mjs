@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { BASE_PATH_PLACEHOLDER } from './base-path/placeholder.mjs'
-import { minifyServerChunks } from './minify-server.mjs'
+import { minifyBrowserChunks, minifyServerChunks } from './minify.mjs'
 
 /** Minifies chunks that each export one expression, and returns their folder. */
 async function minify(expressions) {
@@ -34,4 +34,21 @@ test('a function that becomes an inline script keeps its text, which the content
   const setTheme = '(theme) => {\n  document.body.className = theme\n}'
   const folder = await minify({ 'a.js': `((script) => \`(\${script.toString()})('dark')\`)(${setTheme})` })
   expect(createRequire(path.join(folder, 'runtime.js'))('./a.js')).toEqual([`(${setTheme})('dark')`])
+})
+
+test('a browser’s script computes nothing from the base path until it runs', async () => {
+  const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-chunks-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const file = path.join(folder, 'chunk.js')
+  const source = `(() => {
+    const basePath = ("TURBOPACK compile-time value", "${BASE_PATH_PLACEHOLDER}") || '';
+    globalThis.found = [decodeURI(basePath).length, basePath ? 'below' : 'at the root', basePath + '/docs'];
+  })()`
+  writeFileSync(file, source)
+  await minifyBrowserChunks(folder)
+  const code = readFileSync(file, 'utf8')
+  expect(code.length).toBeLessThan(source.length / 1.5)
+  const run = (basePath) => new Function('globalThis', `${code.replaceAll(BASE_PATH_PLACEHOLDER, basePath)}; return globalThis.found`)({})
+  expect(run('')).toEqual([0, 'at the root', '/docs'])
+  expect(run('/phat')).toEqual([5, 'below', '/phat/docs'])
 })

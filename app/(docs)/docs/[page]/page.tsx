@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import { notFound } from 'next/navigation'
-import { loadServer } from '@/app/_server/load-server'
+import { loadPageData } from '@/app/_server/load-server'
 import { Contents } from '../../../_docs/manual/contents'
 import { MovedSectionRedirect } from '../../../_docs/manual/moved-section-redirect'
 import { manualPages } from '../../../_docs/manual/pages'
@@ -25,7 +25,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function Page(props: Props) {
   const { id } = await find(props)
-  const { title, tokens, sections } = await (await loadServer()).readManual(id)
+  const { title, tokens, sections } = await (await loadPageData()).readManual(id)
   return (
     <div className="mx-auto grid w-full grid-cols-1 gap-x-10 gap-y-4 p-4 md:p-6 xl:grid-cols-[minmax(0,50rem)_12rem] xl:justify-center">
       <PageHeader crumbs={[{ label: docsTexts.title, href: '/docs' }, { label: title }]} title={title} />

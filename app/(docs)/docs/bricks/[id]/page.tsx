@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import { notFound } from 'next/navigation'
-import { loadServer } from '@/app/_server/load-server'
+import { loadPageData } from '@/app/_server/load-server'
 import { BrickFacts } from '../../../../_brick-docs/brick-facts'
 import { Failures } from '../../../../_brick-docs/failures'
 import { GraphFileFacts } from '../../../../_brick-docs/graph-file-facts'
@@ -18,7 +18,7 @@ interface Props {
 
 async function findBrick({ params }: Props) {
   const { id } = await params
-  return (await loadServer()).bricks.find((brick) => brick.id === id)
+  return (await loadPageData()).bricks.find((brick) => brick.id === id)
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
@@ -28,7 +28,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function Page(props: Props) {
   const definition = (await findBrick(props)) ?? notFound()
-  const { brickSample, getBrick } = await loadServer()
+  const { brickSample, getBrick } = await loadPageData()
   const sample = await brickSample(definition)
   const brick = await getBrick({ params: { id: definition.id }, query: undefined, body: undefined })
   return (

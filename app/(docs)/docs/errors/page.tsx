@@ -1,4 +1,5 @@
 import type { Metadata } from 'next'
+import { loadPageData } from '@/app/_server/load-server'
 import { CodeList } from '../../../_docs/code-list'
 import { docsTexts } from '../../../_docs/texts'
 import { PageBody } from '../../../_ui/page-body'
@@ -8,11 +9,14 @@ const { errors, title } = docsTexts
 
 export const metadata: Metadata = { title: errors.title, description: errors.text }
 
-export default function ErrorsPage() {
+export const dynamic = 'force-dynamic'
+
+export default async function ErrorsPage() {
+  const { codeGroups } = await loadPageData()
   return (
     <PageBody>
       <PageHeader crumbs={[{ label: title, href: '/docs' }, { label: errors.title }]} title={errors.title} text={errors.text} />
-      <CodeList />
+      <CodeList codeGroups={codeGroups} />
     </PageBody>
   )
 }

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next'
-import { loadServer } from '@/app/_server/load-server'
+import { loadPageData } from '@/app/_server/load-server'
 import { BrickList } from '../../../_brick-docs/brick-list'
 import { brickDocsTexts as texts } from '../../../_brick-docs/texts'
 import { PageBody } from '../../../_ui/page-body'
@@ -10,7 +10,7 @@ export const metadata: Metadata = { title: texts.title, description: texts.lead 
 export const dynamic = 'force-dynamic'
 
 export default async function Page() {
-  const { bricks } = await (await loadServer()).listBricks()
+  const { bricks } = await (await loadPageData()).listBricks()
   const cards = bricks.map(({ id, kind, title, summary, icon, outputs }) => ({
     id,
     kind,

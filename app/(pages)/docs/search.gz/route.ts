@@ -1,3 +1,0 @@
-import { loadServer } from '@/app/_server/load-server'
-
-export const GET = async (): Promise<Response> => (await loadServer()).serveDocsIndex()
