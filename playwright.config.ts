@@ -12,16 +12,20 @@ const launchOptions = {
   ...(env === undefined ? {} : { env: { ...process.env, ...env } }),
 }
 
+const TOUR = 'readme-tour.spec.ts'
+
 export default defineConfig({
   globalSetup: './e2e/global-setup.ts',
   projects: [
-    // `npm test`: user journeys against one shared instance of this clone's build.
-    { name: 'journeys', testDir: 'e2e/journeys', outputDir: 'test-results/journeys' },
-    // `npm run test:system`: tests that need an install, real time or servers of their own.
+    // `npm test` runs only the README's tour.
+    { name: 'tour', testDir: 'e2e/journeys', testMatch: TOUR, outputDir: 'test-results/tour' },
+    // Tests that need an install, real time or servers of their own. They take longest, so they start first.
     { name: 'system', testDir: 'e2e/system', outputDir: 'test-results/system' },
+    // User journeys against one shared instance of this clone's build.
+    { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, outputDir: 'test-results/journeys' },
   ],
-  // Tests often wait for blocks and processes, so three workers keep two cores busy.
-  workers: 3,
+  // Tests often wait for blocks and processes, so it takes four workers to keep two cores busy.
+  workers: 4,
   // Tests are handed out one by one, so that the workers finish together.
   fullyParallel: true,
   forbidOnly: process.env.CI !== undefined,
@@ -34,6 +38,10 @@ export default defineConfig({
     // Set by the global setup, which runs before the workers that read this.
     ...(process.env.PHAT_E2E_URL === undefined ? {} : { baseURL: process.env.PHAT_E2E_URL }),
     viewport: { width: 1440, height: 900 },
+    // Half the resolution leaves the layout as it is, and a quarter of the pixels to draw.
+    deviceScaleFactor: 0.5,
+    // The server would otherwise compress every script again for each new context, and after `page.route`, which disables the HTTP cache.
+    extraHTTPHeaders: { 'accept-encoding': 'identity' },
     // Without a GPU, every frame of an animation is drawn by the CPU. The main journey turns animations on.
     reducedMotion: 'reduce',
     // Shorter than the test timeout, so that a failure names the action that could not be done.

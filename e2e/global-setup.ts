@@ -12,7 +12,8 @@ const root = path.resolve(import.meta.dirname, '..')
 export default async function setup(): Promise<(() => Promise<void>) | undefined> {
   if (process.env.PHAT_E2E_URL !== undefined) return undefined
   // `phat start` would build too, but a build can take longer than `startInstance` waits.
-  if (process.env.PHAT_E2E_PHAT === undefined) execFileSync('npm', ['run', '--silent', 'build'], { cwd: root, stdio: 'inherit' })
+  if (process.env.PHAT_E2E_PHAT === undefined)
+    execFileSync(process.execPath, ['scripts/build/build.mjs', '--app-only'], { cwd: root, stdio: 'inherit' })
 
   const receiver = await startReceiver()
   const instance = await startInstance({ log: path.join(root, 'test-results/instance.log'), env: { PHAT_ALLOW_HOSTS: receiver.host } })

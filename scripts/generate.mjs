@@ -1,5 +1,5 @@
 // npm run generate: writes the brick catalogue, the generated docs, prisma/functions.sql and the Prisma client.
-// With --check it writes nothing, and fails if the catalogue or the docs are stale. functions.sql needs a database, so an integration test checks it.
+// With --check it writes nothing, and fails if the catalogue or the docs are stale. functions.sql needs a database, so a test checks it.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'

@@ -1,4 +1,4 @@
-// npm run test:long: the *.long.test files, which take minutes, and the unit tests with a random seed for their properties.
+// npm run test:long: the *.long.test files, which take minutes, and the unit and slow tests with a random seed for their properties.
 // Arguments go to Vitest. PHAT_TEST_SEED repeats an earlier run.
 import { spawnSync } from 'node:child_process'
 import { randomInt } from 'node:crypto'

@@ -1,8 +1,9 @@
-// npm test: the checks, the unit and integration tests, the build, and the journeys in a real browser.
-// npm test -- --since REV skips the tests that no change since that revision can affect.
+// Runs the suites that are named, or the fast one. CONTRIBUTING.md describes them.
+//
+//   node scripts/test.mjs [fast] [checks] [slow] [system] [journeys] [--since REV] [--shard 1/2]
 import { parseArgs } from 'node:util'
-import { CHECKS } from './checks/list.mjs'
-import { buildPhase, checkPhase, playwrightPhase, VITEST, vitestPhase } from './test-runner/phases.mjs'
+import { VITEST } from './test-runner/phases.mjs'
+import { planStages, SUITES } from './test-runner/plan.mjs'
 import { finish, runPhases } from './test-runner/run-phases.mjs'
 import { runProgram } from './test-runner/run-program.mjs'
 import { changedSince, touchedBy } from './test-runner/since.mjs'
@@ -19,21 +20,13 @@ async function filtersSince(revision) {
   }
 }
 
-const { since } = parseArgs({ options: { since: { type: 'string' } } }).values
-const filters = since === undefined ? undefined : await filtersSince(since)
-
-// The type check reads .next/types, which the build rewrites, so they share a lane.
-const checks = CHECKS.map(checkPhase)
-const beforeBuild = checks.filter(({ name }) => name === 'types')
-const otherChecks = checks.filter((check) => !beforeBuild.includes(check))
-
-// Integration tests spend much of their time waiting, and the unit tests fill that idle time. They run in one process,
-// because every further process would import and compile the whole code base again.
-const lanes = [
-  [...beforeBuild, buildPhase],
-  [...otherChecks, vitestPhase('integration', filters?.vitest)],
-  [{ ...vitestPhase('unit', filters?.vitest), env: { VITEST_MAX_WORKERS: '1' } }],
-]
-// The journeys run last, by themselves. Linux shares the CPU equally between sessions, and each browser is a session of its own, so on two
-// cores they slow Vitest down tenfold, until its tests time out.
-finish(await runPhases(lanes, [[playwrightPhase('journeys', 'journeys', filters?.playwright)]]))
+const { values, positionals } = parseArgs({ options: { since: { type: 'string' }, shard: { type: 'string' } }, allowPositionals: true })
+const unknown = positionals.find((name) => !SUITES.includes(name))
+if (unknown !== undefined) {
+  console.error(`There is no suite “${unknown}”. The suites are ${SUITES.join(', ')}. To run one file: npx vitest run FILE`)
+  process.exit(2)
+}
+const filters = values.since === undefined ? { vitest: [], playwright: [] } : await filtersSince(values.since)
+const shard = values.shard === undefined ? [] : [`--shard=${values.shard}`]
+const args = { vitest: [...filters.vitest, ...shard], playwright: [...filters.playwright, ...shard] }
+finish(await runPhases(...planStages(positionals.length > 0 ? positionals : ['fast'], args)))

@@ -12,25 +12,86 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  NEXT_TELEMETRY_DISABLED: 1
+
 jobs:
-  test:
+  fast:
+    name: npm test (Node.js ${{ matrix.node }})
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest major version that package.json allows, and that of the container image.
+        node: [20, 24]
     steps:
       - uses: actions/checkout@v4
         with:
-          # A system test installs the package from this repository by its git URL, which needs a complete clone.
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci
+      - run: npm test
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-results-fast-${{ matrix.node }}
+          path: test-results/
+          retention-days: 7
+
+  slower:
+    name: ${{ matrix.suites }} (Node.js ${{ matrix.node }})
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 24]
+        suites: [checks slow, system, journeys --shard 1/2, journeys --shard 2/2]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # A journey installs the package from this repository by its git URL, which needs a complete clone.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          # The oldest major version that package.json allows.
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
-      - run: .ci/run
+      # scripts/test-tools.mjs installs Temporal's server, an IPFS node and an S3 server with micromamba.
+      - if: matrix.suites != 'checks slow'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: npm ci
+      - run: node scripts/test.mjs ${{ matrix.suites }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-results
+          name: test-results-slower-${{ strategy.job-index }}
           path: test-results/
           retention-days: 7
+
+  image:
+    name: Container image
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    env:
+      COMPOSE_FILE: packaging/compose.yaml
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: echo "PHAT_ACCESS_TOKEN=$(openssl rand -hex 16)" >> "$GITHUB_ENV"
+      # This waits for the image's health check, which asks /readyz.
+      - run: docker compose up --build --wait --wait-timeout 360
+      - name: The API and a page respond
+        run: |
+          get() { curl --fail --silent --show-error --header "Authorization: Bearer $PHAT_ACCESS_TOKEN" "http://127.0.0.1:3000/$1"; }
+          get api/v1/templates | grep --count eth-usd-demo
+          get docs/getting-started | grep --count 'Open the URL that it prints'
+      - if: failure()
+        run: docker compose logs

@@ -1,4 +1,3 @@
-import { mkdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { countPlaywright, countVitest } from './count.mjs'
 import { playwrightFailures, vitestFailures } from './failures.mjs'
@@ -10,19 +9,12 @@ import { playwrightTimes, vitestTimes } from './slowest.mjs'
  * @property {import('./count.mjs').Count} count
  * @property {import('./failures.mjs').Failure[]} failures
  * @property {import('./slowest.mjs').FileTime[]} times
- * @typedef {import('./run-program.mjs').Program & { read(outcome: Outcome): Results }} Phase a program, and how to read its results
+ * @typedef {import('./run-program.mjs').Program & { report?: string, read(outcome: Outcome): Results }} Phase
+ * a program, the file that it reports to, and how to read its results
  */
 
 export const VITEST = 'node_modules/vitest/vitest.mjs'
 const RESULTS_FOLDER = path.resolve(import.meta.dirname, '../../test-results')
-
-/** Deletes the report of an earlier run, so that a runner that crashes is not judged by it. @param {string} name @returns {string} its path */
-function resetReport(name) {
-  const report = path.join(RESULTS_FOLDER, `${name}.json`)
-  mkdirSync(RESULTS_FOLDER, { recursive: true })
-  rmSync(report, { force: true })
-  return report
-}
 
 /** A program that counts as one test, and fails by its exit code. @param {import('./run-program.mjs').Program} program @returns {Phase} */
 export const checkPhase = (program) => ({
@@ -34,26 +26,30 @@ export const checkPhase = (program) => ({
   }),
 })
 
-export const buildPhase = checkPhase({ name: 'build', args: ['scripts/build/build.mjs'] })
-
-/** @param {string} project of vitest.config.ts @param {string[]} [args] @returns {Phase} */
-export function vitestPhase(project, args = []) {
-  const report = resetReport(project)
-  const reporters = ['dot', 'json', './scripts/test-runner/progress-reporter.mjs'].map((name) => `--reporter=${name}`)
+/**
+ * @param {string} name @param {string[]} kinds of test files, as in vitest.config.ts @param {number} workers @param {string[]} args
+ * @returns {Phase}
+ */
+export function vitestPhase(name, kinds, workers, args) {
+  const report = path.join(RESULTS_FOLDER, `${kinds.join('-')}.json`)
+  const reporters = ['dot', 'json', './scripts/test-runner/progress-reporter.mjs'].map((one) => `--reporter=${one}`)
   return {
-    name: project,
-    args: [VITEST, 'run', `--project=${project}`, ...reporters, `--outputFile.json=${report}`, ...args],
+    name,
+    args: [VITEST, 'run', ...reporters, `--outputFile.json=${report}`, ...args],
+    env: { PHAT_TEST_KINDS: kinds.join(','), VITEST_MAX_WORKERS: String(workers) },
+    report,
     read: ({ code }) => ({ count: countVitest(report, code), failures: vitestFailures(report), times: vitestTimes(report) }),
   }
 }
 
-/** @param {string} name @param {string} project of playwright.config.ts @param {string[]} [args] @returns {Phase} */
-export function playwrightPhase(name, project, args = []) {
-  const report = resetReport(`${project}-browser`)
+/** @param {string} name @param {string[]} projects of playwright.config.ts @param {string[]} args @returns {Phase} */
+export function playwrightPhase(name, projects, args) {
+  const report = path.join(RESULTS_FOLDER, `${name}.json`)
   return {
     name,
-    args: ['node_modules/@playwright/test/cli.js', 'test', `--project=${project}`, '--reporter=line,json', ...args],
+    args: ['node_modules/@playwright/test/cli.js', 'test', ...projects.map((one) => `--project=${one}`), '--reporter=line,json', ...args],
     env: { PLAYWRIGHT_JSON_OUTPUT_NAME: report, CI: process.env.CI ?? '1' },
+    report,
     read: ({ code }) => ({ count: countPlaywright(report, code), failures: playwrightFailures(report), times: playwrightTimes(report) }),
   }
 }

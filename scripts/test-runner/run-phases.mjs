@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs'
 import path from 'node:path'
 import { providePrismaClient } from '../prisma/client.mjs'
 import { add, formatCount } from './count.mjs'
@@ -8,7 +9,7 @@ import { formatSlowest } from './slowest.mjs'
 /** @typedef {import('./phases.mjs').Phase} Phase @typedef {import('./phases.mjs').Outcome & import('./phases.mjs').Results} Finished */
 
 const PROGRESS_INTERVAL_MS = 15_000
-const SLOWEST_FILES = 20
+const SLOWEST_FILES = 10
 
 /** @param {number} seconds */
 const formatMinutes = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
@@ -30,6 +31,8 @@ export async function runPhases(...stages) {
 
   /** @param {Phase} phase */
   async function runPhase(phase) {
+    // A runner that crashes must not be judged by the report of an earlier run.
+    if (phase.report !== undefined) rmSync(phase.report, { force: true })
     running.set(phase.name, '')
     const outcome = await runProgram(phase, (text) => {
       const progress = [...text.matchAll(/\[(\d+\/\d+)\]/g)].at(-1)?.[1]

@@ -1,0 +1,39 @@
+import { FAST_CHECKS, SLOW_CHECKS, TYPES } from '../checks/list.mjs'
+import { checkPhase, playwrightPhase, vitestPhase } from './phases.mjs'
+
+export const SUITES = ['fast', 'checks', 'slow', 'system', 'journeys']
+
+const BUILD = 'scripts/build/build.mjs'
+const TEMPORAL_TYPES = { name: 'Temporal types', args: ['node_modules/typescript-native/bin/tsc', '--project', 'packaging/temporal'] }
+
+/**
+ * Arranges suites for `runPhases`: stages run in order, the lanes of a stage concurrently, and the phases of a lane in order.
+ * @param {string[]} suites @param {{ vitest: string[], playwright: string[] }} args further arguments of the two runners
+ * @returns {import('./phases.mjs').Phase[][][]}
+ */
+export function planStages(suites, args) {
+  /** @template T @param {string[]} names @param {() => T[]} items @returns {T[]} the items if one of these suites runs */
+  const within = (names, items) => (names.some((name) => suites.includes(name)) ? items() : [])
+
+  const fast = within(['fast'], () => [
+    // The type check reads .next/types, which the build rewrites, so they share a lane.
+    [checkPhase(TYPES), checkPhase({ name: 'build', args: [BUILD, '--app-only'] }), playwrightPhase('tour', ['tour'], args.playwright)],
+    [vitestPhase('unit, integration', ['unit', 'integration'], 2, args.vitest)],
+    FAST_CHECKS.map(checkPhase),
+  ])
+  const preparation = [
+    within(['system', 'journeys'], () => [checkPhase({ name: 'test tools', args: ['scripts/test-prerequisites.mjs'] })]),
+    within(['system', 'journeys'], () => [checkPhase({ name: 'package build', args: [BUILD] })]),
+    within(['checks'], () => SLOW_CHECKS.map(checkPhase)),
+  ]
+  // These tests spend half of their time waiting, so it takes five workers to keep two cores busy.
+  const kinds = ['slow', 'system'].filter((kind) => suites.includes(kind))
+  const slower = within(kinds, () => [
+    [vitestPhase(kinds.join(', '), kinds, 5, args.vitest)],
+    within(['system'], () => [checkPhase(TEMPORAL_TYPES)]),
+  ])
+  // The journeys run last, by themselves. Linux shares the CPU equally between sessions, and each browser is a session of its own, so on two
+  // cores they slow Vitest down tenfold, until its tests time out.
+  const journeys = within(['journeys'], () => [[playwrightPhase('journeys', ['system', 'journeys'], args.playwright)]])
+  return [fast, preparation, slower, journeys]
+}
