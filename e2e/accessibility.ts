@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 
@@ -6,13 +8,15 @@ const WCAG_TAGS = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa']
 const COLOUR_RULES = ['color-contrast', 'link-in-text-block']
 const DIALOG = '[role=dialog]'
 
+const AXE_SOURCE = readFileSync(createRequire(import.meta.resolve('@axe-core/playwright')).resolve('axe-core/axe.min.js'), 'utf8')
+
 type Options = Parameters<AxeBuilder['options']>[0]
 
 async function scan(page: Page, label: string, options: Options, within?: string): Promise<string[]> {
-  // AxeBuilder would send and compile axe's 1.3 MB of source for every scan; once per document is enough.
-  const source = (await page.evaluate(() => 'axe' in window)) ? { axeSource: ';' } : {}
+  // AxeBuilder would send and compile axe's source for every scan; once per document is enough.
+  const axeSource = (await page.evaluate(() => 'axe' in window)) ? ';' : AXE_SOURCE
   // Legacy mode does not open a blank page for each scan. It skips cross-origin frames, of which the app has none.
-  const axe = new AxeBuilder({ page, ...source }).setLegacyMode().options({ ...options, resultTypes: ['violations'] })
+  const axe = new AxeBuilder({ page, axeSource }).setLegacyMode().options({ ...options, resultTypes: ['violations'] })
   const { violations } = await (within === undefined ? axe : axe.include(within)).analyze()
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')

@@ -38,6 +38,15 @@ const pages = [
   '/docs/errors',
 ]
 
+/** Other journeys scan these pages with axe once they have content: the values name their files. */
+const SCANNED_ELSEWHERE: Readonly<Record<string, string>> = {
+  '/chain': 'states.spec.ts',
+  '/network': 'system/network.spec.ts',
+}
+
+/** Tables and the list of errors repeat one kind of entry, and axe's time grows faster than the page. It scans only the first few of each. */
+const REPEATED = 'main :is(tbody > tr:nth-child(n+6), dl > div[id]:nth-child(n+4))'
+
 /** A phone in portrait and in landscape, and a window of 1440 by 900 at 200 % zoom. */
 const SMALL_VIEWPORTS = [
   { width: 390, height: 844 },
@@ -56,11 +65,11 @@ for (const path of new Set([...pages, ...Object.keys(LIMITS_KB)]))
     }
     await expect(page.locator('main')).toBeVisible()
     await expect(page.locator('[aria-busy="true"]')).toHaveCount(0)
-    // The error list repeats one plain-text entry hundreds of times, and axe's time grows faster than the page. It scans three per section.
-    const repeated = path === '/docs/errors' ? page.locator('main dl > div:nth-child(n+4)') : undefined
-    await repeated?.evaluateAll((entries) => entries.map((entry) => entry.toggleAttribute('hidden', true)))
-    expect.soft(await findSeriousViolations(page), 'accessibility').toEqual([])
-    await repeated?.evaluateAll((entries) => entries.map((entry) => entry.toggleAttribute('hidden', false)))
+    if (!(path in SCANNED_ELSEWHERE)) {
+      const hiding = await page.addStyleTag({ content: `${REPEATED} { display: none }` })
+      expect.soft(await findSeriousViolations(page), 'accessibility').toEqual([])
+      await hiding.evaluate((style) => style.remove())
+    }
     for (const size of SMALL_VIEWPORTS) {
       await page.setViewportSize(size)
       const width = () => page.evaluate(() => document.documentElement.scrollWidth)
@@ -96,18 +105,15 @@ test('what is not there says so, with a way out', async ({ page }) => {
   }
 })
 
-test('a connection outlasts those of proxies and programs', async ({ request }) => {
-  expect((await request.get('/api/v1/health')).headers()['keep-alive']).toBe('timeout=75')
+test('a page of the docs that does not exist has the status 404', async ({ request }) => {
+  const statusOf = async (path: string) => (await request.get(`/docs/${path}`)).status()
+  for (const path of ['nowhere', 'README', 'no.md', 'bricks/nothing', 'bricks/no.md']) expect(await statusOf(path), path).toBe(404)
+  for (const path of ['ui', 'errors', 'bricks', 'bricks/cron', 'figures', 'search.gz', 'dry-run.png'])
+    expect(await statusOf(path), path).toBe(200)
 })
 
-test('a page says when the server does not answer, and comes back by a retry', async ({ page }) => {
-  await page.route('**/api/v1/runs*', (route) => route.abort())
-  await page.goto('/runs')
-  const retry = page.getByRole('button', { name: /again|retry/i }).first()
-  await expect(retry).toBeVisible()
-  await page.unroute('**/api/v1/runs*')
-  await retry.click()
-  await expect(retry).toBeHidden()
+test('a connection outlasts those of proxies and programs', async ({ request }) => {
+  expect((await request.get('/api/v1/health')).headers()['keep-alive']).toBe('timeout=75')
 })
 
 test('a pasted workflow keeps its lines, and the position of a syntax error is selected', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { expect, type Page } from '@playwright/test'
+import { expect, type Page, type Route } from '@playwright/test'
 import { findSeriousViolations } from '../accessibility'
 import { settleDemoRun } from '../api.fixture'
 import { searchWorkflows } from './editor.fixture'
@@ -52,61 +52,49 @@ function alterAfter(text: string, place: RegExp): string {
   return text.slice(0, at) + digit + text.slice(at + 1)
 }
 
-for (const { path, api, empty, says, offers } of lists) {
-  test(`${path} shows its shape while it loads`, async ({ page }) => {
-    let answer: () => void = () => {}
-    const held = new Promise<void>((resolve) => {
-      answer = resolve
-    })
-    await page.route(apiOf(api), async (route) => {
-      await held
-      await route.fulfill({ json: empty })
-    })
-    await page.goto(path)
-    await expect(page.locator('main').getByRole('status', { name: 'Loading' }).first()).toBeVisible()
-    answer()
-    await expect(page.getByText(says)).toBeVisible()
-  })
-
-  test(`${path} says what to do where nothing is yet`, async ({ page }) => {
-    await page.route(apiOf(api), (route) => route.fulfill({ json: empty }))
-    await page.goto(path)
-    await expect(page.getByRole('heading', { name: says })).toBeVisible()
+// One page load goes through all states of a list.
+for (const { path, api, empty, says, offers } of lists)
+  test(`${path} shows when it is loading, has failed, is empty and is out of date`, async ({ page }) => {
     const main = page.locator('main')
-    await expect(
-      main
-        .getByRole('link', { name: offers })
-        .or(main.getByRole('button', { name: offers }))
-        .first(),
-    ).toBeEnabled()
-  })
-
-  test(`${path} names a problem with its remedy, and comes back by a retry`, async ({ page }) => {
-    await page.route(apiOf(api), (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', json: problem }))
+    let release: () => void = () => {}
+    const held = new Promise<void>((resolve) => {
+      release = resolve
+    })
+    let respond = (route: Route) => held.then(() => route.fulfill({ status: 503, contentType: 'application/problem+json', json: problem }))
+    await page.route(apiOf(api), (route) => respond(route))
     await page.goto(path)
-    const alert = page.locator('main').getByRole('alert').filter({ hasText: problem.detail })
-    await expect(alert).toContainText(problem.remedy)
-    await expect(alert.getByRole('link', { name: problem.code })).toHaveAttribute('href', '/docs/errors#database_down')
-    await page.unroute(apiOf(api))
-    await alert.getByRole('button', { name: 'Try again' }).click()
-    await expect(alert).toBeHidden()
-  })
 
-  test(`${path} keeps what it knew and says that it is old when the server goes away`, async ({ page }) => {
-    await page.route(apiOf(api), (route) => route.fulfill({ json: empty }))
-    await page.goto(path)
-    await expect(page.getByText(says)).toBeVisible()
-    await page.unroute(apiOf(api))
-    await page.route(apiOf(api), (route) => route.abort())
-    // A page refetches when it becomes visible again.
-    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
-    await expect(page.getByText('This may be out of date.')).toBeVisible()
-    await expect(page.getByText(says)).toBeVisible()
-    await page.unroute(apiOf(api))
-    await page.getByRole('button', { name: 'Try again' }).click()
-    await expect(page.getByText('This may be out of date.')).toBeHidden()
+    await test.step('it shows its shape while it loads', async () => {
+      await expect(main.getByRole('status', { name: 'Loading' }).first()).toBeVisible()
+      release()
+    })
+
+    await test.step('it names a problem with its remedy, and comes back by a retry', async () => {
+      const alert = main.getByRole('alert').filter({ hasText: problem.detail })
+      await expect(alert).toContainText(problem.remedy)
+      await expect(alert.getByRole('link', { name: problem.code })).toHaveAttribute('href', '/docs/errors#database_down')
+      respond = (route) => route.fulfill({ json: empty })
+      await alert.getByRole('button', { name: 'Try again' }).click()
+      await expect(alert).toBeHidden()
+    })
+
+    await test.step('it says what to do where nothing is yet', async () => {
+      await expect(page.getByRole('heading', { name: says })).toBeVisible()
+      const offer = main.getByRole('link', { name: offers }).or(main.getByRole('button', { name: offers }))
+      await expect(offer.first()).toBeEnabled()
+    })
+
+    await test.step('it keeps what it knew, and says that it is old, when the server goes away', async () => {
+      respond = (route) => route.abort()
+      // A page refetches when it becomes visible again.
+      await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')))
+      await expect(page.getByText('This may be out of date.')).toBeVisible()
+      await expect(page.getByText(says)).toBeVisible()
+      await page.unroute(apiOf(api))
+      await page.getByRole('button', { name: 'Try again' }).click()
+      await expect(page.getByText('This may be out of date.')).toBeHidden()
+    })
   })
-}
 
 test('a run is checked by the browser, and one altered byte of a reply shows', async ({ page }) => {
   const { id, reply, evidence } = await settledRun(page)

@@ -55,11 +55,8 @@ export const test = cspTest.extend<object, { workerPage: Page }>({
   workerPage: [
     // `violations` has to be listening before the context is created.
     async ({ browser, violations: _ }, use, { project }) => {
-      const { baseURL = '', userAgent = '', viewport = null, actionTimeout = 0 } = project.use
-      // Half the resolution leaves the layout as it is, and a quarter of the pixels to draw.
-      const context = await browser.newContext({ baseURL, userAgent, viewport, deviceScaleFactor: 0.5 })
-      // `page.route` disables the HTTP cache, and the server would then compress every script again for every page load.
-      await context.setExtraHTTPHeaders({ 'accept-encoding': 'identity' })
+      const { baseURL = '', userAgent = '', viewport = null, deviceScaleFactor = 1, extraHTTPHeaders = {}, actionTimeout = 0 } = project.use
+      const context = await browser.newContext({ baseURL, userAgent, viewport, deviceScaleFactor, extraHTTPHeaders })
       context.setDefaultTimeout(actionTimeout)
       await use(await context.newPage())
       await context.close()

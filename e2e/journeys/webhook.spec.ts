@@ -17,7 +17,7 @@ const TITLES: Readonly<Record<string, string>> = {
 
 /**
  * One sender that signs its messages and one that puts a secret in the URL. Messages of all senders are tested against the same route in
- * `app/_server/webhooks/senders.integration.test.ts`.
+ * `app/_server/webhooks/senders.slow.test.ts`.
  */
 const DEPLOYED_SENDERS = ['github', 'tradingview'] as const
 

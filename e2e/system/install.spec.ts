@@ -14,6 +14,9 @@ import { createProject, WRONG_WIRE_ERROR } from '../typescript-project.fixture'
 
 const root = path.resolve(import.meta.dirname, '../..')
 
+// An installed package is tested with compressed responses, as browsers get them.
+test.use({ extraHTTPHeaders: {} })
+
 /** Starts an installed package, settles a run through its API, and has its web app and its command line verify the run. */
 async function expectRunToSettle(browser: Browser, { phat }: Installed): Promise<void> {
   const instance = await startInstance({ log: test.info().outputPath('instance.log'), phat })

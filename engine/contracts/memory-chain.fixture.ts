@@ -4,6 +4,7 @@ import { SimpleStateManager } from '@ethereumjs/statemanager'
 import { createFeeMarket1559Tx } from '@ethereumjs/tx'
 import { Account, createAddressFromString } from '@ethereumjs/util'
 import { createVM, runTx } from '@ethereumjs/vm'
+import { createKeccak } from 'hash-wasm'
 import secp256k1 from 'secp256k1'
 import {
   type Abi,
@@ -50,6 +51,10 @@ const EVENTS = new Set(ABI.flatMap((item) => (item.type === 'event' ? [toEventSe
 const hex = z.templateLiteral(['0x', z.string()])
 const callParams = z.tuple([z.object({ to: hex, data: hex })], z.unknown())
 
+const hasher = await createKeccak(256)
+/** WebAssembly takes a tenth of the time of the VM’s own Keccak-256. */
+const keccakInWasm = (data: Uint8Array) => hasher.init().update(data).digest('binary')
+
 /** libsecp256k1 is many times faster than the VM’s own `ecrecover`. */
 const ecrecover = (digest: Uint8Array, v: bigint, r: Uint8Array, s: Uint8Array) =>
   secp256k1.ecdsaRecover(concatBytes([r, s]), Number(v - 27n), digest, false).subarray(1)
@@ -58,7 +63,10 @@ const ecrecover = (digest: Uint8Array, v: bigint, r: Uint8Array, s: Uint8Array) 
 export async function createMemoryChain({ chainId = 31_337, hardfork = 'prague' }: { chainId?: number; hardfork?: Hardfork } = {}) {
   const state = new SimpleStateManager()
   const vmFor = (hardfork: Hardfork) =>
-    createVM({ common: createCustomCommon({ chainId }, Mainnet, { hardfork, customCrypto: { ecrecover } }), stateManager: state })
+    createVM({
+      common: createCustomCommon({ chainId }, Mainnet, { hardfork, customCrypto: { ecrecover, keccak256: keccakInWasm } }),
+      stateManager: state,
+    })
   let vm = await vmFor(hardfork)
   let nowS = 1_800_000_000
   const blockNow = () =>

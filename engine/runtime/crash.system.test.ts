@@ -6,7 +6,7 @@ import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
 import { DISPATCHERS, settingsFor } from './testing/dispatchers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
-import { type EngineChild, spawnEngine } from './testing/spawn-engine.fixture'
+import { type EngineChild, LIGHTWEIGHT, spawnEngine } from './testing/spawn-engine.fixture'
 import { defaultTimeouts } from './world'
 
 let installation: Installation | undefined
@@ -21,7 +21,8 @@ afterEach(async () => {
 })
 
 async function start(settings: Installation['settings'], crashAfter?: string): Promise<EngineChild> {
-  const child = await spawnEngine(settings, crashAfter)
+  // The dispatcher does not reach into the workers, so their threads are started only with the built-in one.
+  const child = await spawnEngine(settings, crashAfter, settings.temporal ? LIGHTWEIGHT : {})
   children.push(child)
   return child
 }

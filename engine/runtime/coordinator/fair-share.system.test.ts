@@ -64,7 +64,7 @@ test.each(DISPATCHERS)(
   },
 )
 
-// That the queue shares out by what it is told here, whatever runs take, is held in fair-queue.test.ts.
+// That the queue shares out by what it is told here, whatever runs take, is held in fair-queue.slow.test.ts.
 test.each(DISPATCHERS)('an engine charges a run with the time of all its members (%s)', { timeout: 240_000 }, async (dispatcher) => {
   installation = await openInstallation({ ...(await settingsFor(dispatcher)), faults: { lag: 4 }, lagMs: 300 })
   const charges: Parameters<Claims['leave']>[] = []

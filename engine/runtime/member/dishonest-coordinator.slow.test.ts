@@ -142,7 +142,7 @@ test('an observation of another run is refused, though its member signed it', as
   if (!strange) throw new Error('Nobody observed.')
   const set = [strange, ...agreement.set.slice(1)]
   for (const task of one.tasks)
-    expect(await ask(task, { ...agreement, set, setHash: setHashOf(set) })).toMatch(/of another run|not from a committee/)
+    expect(await ask(task, { ...agreement, set, setHash: setHashOf(set) })).toMatch(/belongs to another run|not from a committee/)
 })
 
 test('a set with one member twice, with too few members, or under another hash is refused', async () => {

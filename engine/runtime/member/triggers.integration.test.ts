@@ -86,12 +86,15 @@ describe('an interval with a spread', () => {
 
   test('is due at one time for every member, which is not that of another deployment, and no member takes another time', async () => {
     const { installation, world } = coordinator
+    const beforeMs = world.clock.nowMs()
     const ids = [await deployGraph(installation, graph(), 4), await deployGraph(installation, graph(), 4)]
     const [one = '0x', two = '0x'] = ids
     const content = bundleOf(graph()).content
-    const dueOf = (id: Hex) => triggerOf(content, world.catalogue, id)?.next(world.clock.nowMs() - 60_000) ?? 0
+    const nextOf = (id: Hex, afterMs: number) => triggerOf(content, world.catalogue, id)?.next(afterMs) ?? 0
+    const dueOf = (id: Hex) => nextOf(id, world.clock.nowMs() - 60_000)
     expect(dueOf(one) % 60_000).not.toBe(dueOf(two) % 60_000)
-    expect((await world.store.deployment(one))?.nextMs).toBe(dueOf(one) + 60_000)
+    // The clock runs, so the due time may have passed during the deployment.
+    expect([nextOf(one, beforeMs), dueOf(one) + 60_000]).toContain((await world.store.deployment(one))?.nextMs)
 
     const dueMs = dueOf(one)
     const tasks = await startRun(one, scheduledKey('interval', dueMs), { scheduledAtMs: dueMs }, dueMs)
