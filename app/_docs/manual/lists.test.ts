@@ -42,17 +42,21 @@ const withSharedHelp = (text: string): string =>
 /** A command’s help, as its source has it: loading them all would take longer than all else here. */
 const helpOf = (command: string) => withSharedHelp(/\bhelp(?::| =) `([^`]+)`/.exec(read(`engine/cli/${command}.ts`))?.[1] ?? '')
 
-test('every page is in the app and in the README, under its own title', () => {
-  const files = readdirSync(path.join(root, 'docs')).filter((file) => file.endsWith('.md') && file !== 'errors.md')
+test('every page is in the app and in the manual’s index, under its own title', () => {
+  const files = readdirSync(path.join(root, 'docs')).filter((file) => file.endsWith('.md') && !['errors.md', 'README.md'].includes(file))
   expect(files.sort()).toEqual(manualPages.map(({ id }) => `${id}.md`).sort())
   for (const { id, title } of manualPages) {
     expect(pageOf(id).startsWith(`# ${title}\n`), id).toBe(true)
-    expect(read('README.md')).toContain(`](docs/${id}.md)`)
+    expect(read('docs/README.md')).toContain(`](${id}.md)`)
   }
 })
 
+test('the README has at most 650 words', () => {
+  expect(read('README.md').trim().split(/\s+/).length).toBeLessThanOrEqual(650)
+})
+
 test('every link leads to a file, and to a heading in it', () => {
-  for (const file of ['README.md', ...manualPages.map(({ id }) => `docs/${id}.md`)])
+  for (const file of ['README.md', 'docs/README.md', ...manualPages.map(({ id }) => `docs/${id}.md`)])
     for (const [, link = ''] of read(file).matchAll(/\]\(([^)\s]+)\)/g)) {
       if (/^https?:/.test(link)) continue
       const [to = '', anchor] = link.split('#')
