@@ -24,8 +24,8 @@ export default defineConfig({
     // User journeys against one shared instance of this clone's build.
     { name: 'journeys', testDir: 'e2e/journeys', testIgnore: TOUR, outputDir: 'test-results/journeys' },
   ],
-  // Tests often wait for blocks and processes, so it takes four workers to keep two cores busy.
-  workers: 4,
+  // Tests often wait for blocks and processes, so three workers keep two cores busy.
+  workers: 3,
   // Tests are handed out one by one, so that the workers finish together.
   fullyParallel: true,
   forbidOnly: process.env.CI !== undefined,

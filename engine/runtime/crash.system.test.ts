@@ -68,50 +68,47 @@ const moments = [
   'settlement.final',
 ]
 
-test.each(DISPATCHERS)(
-  'runs whose engine is killed −9 after each of their steps in turn settle exactly once, without a nonce gap (%s)',
-  {
-    timeout: 600_000,
-  },
-  async (dispatcher) => {
-    installation = await openInstallation(await settingsFor(dispatcher))
-    const { engine, settings, source, owner } = installation
-    // Its due times are a year apart; the cursor is set to the last one.
-    const graph = feedGraph(source.origin, {
-      brick: 'cron',
-      config: { expression: `0 0 ${yesterday.getUTCDate()} ${yesterday.getUTCMonth() + 1} *`, timeZone: 'UTC' },
-    })
-    // A busy machine takes minutes for so many starts, and the reports must outlast them.
-    const terms = { validityMs: 3_600_000 }
-    const before = await start(settings)
-    const scheduled = await deployGraph(installation, graph, 4, terms)
-    const deployment = await deployGraph(installation, feedGraph(source.origin), 4, terms)
-    before.kill('SIGKILL')
-    expect(await before.ended).toBe('SIGKILL')
-    const dueMs = await setDue(settings.databaseUrl, scheduled)
+// Both dispatchers drive a run's steps with the same code. dispatch/temporal.system.test.ts kills engines under Temporal.
+test('runs whose engine is killed −9 after each of their steps in turn settle exactly once, without a nonce gap', {
+  timeout: 600_000,
+}, async () => {
+  installation = await openInstallation()
+  const { engine, settings, source, owner } = installation
+  // Its due times are a year apart; the cursor is set to the last one.
+  const graph = feedGraph(source.origin, {
+    brick: 'cron',
+    config: { expression: `0 0 ${yesterday.getUTCDate()} ${yesterday.getUTCMonth() + 1} *`, timeZone: 'UTC' },
+  })
+  // A busy machine takes minutes for so many starts, and the reports must outlast them.
+  const terms = { validityMs: 3_600_000 }
+  const before = await start(settings)
+  const scheduled = await deployGraph(installation, graph, 4, terms)
+  const deployment = await deployGraph(installation, feedGraph(source.origin), 4, terms)
+  before.kill('SIGKILL')
+  expect(await before.ended).toBe('SIGKILL')
+  const dueMs = await setDue(settings.databaseUrl, scheduled)
 
-    expect(await (await start(settings, 'run.due')).ended).toBe('SIGKILL')
-    const [first] = await engine.listRuns({ deployment: scheduled, limit: 1 })
-    expect(first).toMatchObject({ status: 'due', dueMs, triggerKey: `cron:${dueMs}` })
-    const runs = [first?.id ?? '0x']
-    for (const moment of moments) {
-      runs.push(await pressRun(installation, deployment), await pressRun(installation, deployment))
-      expect({ moment, how: await endOf(await start(settings, moment)) }).toEqual({ moment, how: 'SIGKILL' })
-    }
-    await start(settings)
-    for (const run of runs) {
-      const { run: ended, settlements, events } = await untilEnded(engine, run)
-      expect(ended.status, ended.reason).toBe('settled')
-      expect(settlements).toHaveLength(1)
-      expect(events.map(({ seq }) => seq)).toEqual(events.map((_, index) => index + 1))
-      for (const type of ['committee.ready', 'agreement.reached', 'settlement.signed', 'run.ended'])
-        expect(events.filter((event) => event.type === type)).toHaveLength(1)
-    }
-    expect(await settledOnChain(installation)).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
-    await expectNoGap(installation)
-    expect(owner.nextNonce()).toBe(2 + 2 * moments.length)
-  },
-)
+  expect(await (await start(settings, 'run.due')).ended).toBe('SIGKILL')
+  const [first] = await engine.listRuns({ deployment: scheduled, limit: 1 })
+  expect(first).toMatchObject({ status: 'due', dueMs, triggerKey: `cron:${dueMs}` })
+  const runs = [first?.id ?? '0x']
+  for (const moment of moments) {
+    runs.push(await pressRun(installation, deployment), await pressRun(installation, deployment))
+    expect({ moment, how: await endOf(await start(settings, moment)) }).toEqual({ moment, how: 'SIGKILL' })
+  }
+  await start(settings)
+  for (const run of runs) {
+    const { run: ended, settlements, events } = await untilEnded(engine, run)
+    expect(ended.status, ended.reason).toBe('settled')
+    expect(settlements).toHaveLength(1)
+    expect(events.map(({ seq }) => seq)).toEqual(events.map((_, index) => index + 1))
+    for (const type of ['committee.ready', 'agreement.reached', 'settlement.signed', 'run.ended'])
+      expect(events.filter((event) => event.type === type)).toHaveLength(1)
+  }
+  expect(await settledOnChain(installation)).toEqual(new Map(runs.map((run) => [`${run}/0`, 1])))
+  await expectNoGap(installation)
+  expect(owner.nextNonce()).toBe(2 + 2 * moments.length)
+})
 
 /** How a child ended, or that it lives on when its moment never came. */
 const endOf = ({ ended }: EngineChild) => Promise.race([ended, new Promise<string>((resolve) => setTimeout(resolve, 60_000, 'lives on'))])

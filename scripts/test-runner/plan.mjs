@@ -26,10 +26,10 @@ export function planStages(suites, args) {
     within(['system', 'journeys'], () => [checkPhase({ name: 'package build', args: [BUILD] })]),
     within(['checks'], () => SLOW_CHECKS.map(checkPhase)),
   ]
-  // These tests spend half of their time waiting, so it takes five workers to keep two cores busy.
+  // These tests spend half of their time waiting, so it takes four workers to keep two cores busy. A fifth makes the run slower.
   const kinds = ['slow', 'system'].filter((kind) => suites.includes(kind))
   const slower = within(kinds, () => [
-    [vitestPhase(kinds.join(', '), kinds, 5, args.vitest)],
+    [vitestPhase(kinds.join(', '), kinds, 4, args.vitest)],
     within(['system'], () => [checkPhase(TEMPORAL_TYPES)]),
   ])
   // The journeys run last, by themselves. Linux shares the CPU equally between sessions, and each browser is a session of its own, so on two
