@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { nativeCrypto } from './scripts/test-native-crypto.mjs'
 import { plainExports } from './scripts/test-plain-exports.mjs'
 import { SystemTestsFirst } from './scripts/test-runner/sequencer.mjs'
 
@@ -43,7 +44,7 @@ function chooseProjects(): TestProjectInlineConfiguration[] {
 }
 
 export default defineConfig({
-  plugins: [plainExports],
+  plugins: [plainExports, nativeCrypto],
   resolve: { alias: { '@': path.resolve(import.meta.dirname) } },
   test: {
     projects: chooseProjects(),

@@ -1,5 +1,6 @@
 // Installs what the system tests and the journeys need beyond `npm ci`. This needs the network once; `npm test` needs none of it.
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import path from 'node:path'
 
@@ -9,15 +10,21 @@ const root = path.resolve(import.meta.dirname, '..')
 const PACKAGES = ['packaging/temporal', 'e2e/arweave']
 
 /** @param {string} file @param {string[]} args @param {boolean} [shell] */
-function run(file, args, shell = false) {
-  if (spawnSync(file, args, { cwd: root, stdio: 'inherit', shell }).status !== 0) process.exitCode = 1
+async function run(file, args, shell = false) {
+  const [code] = await once(spawn(file, args, { cwd: root, stdio: 'inherit', shell }), 'close')
+  if (code !== 0) process.exitCode = 1
 }
 
 const modifiedMs = (/** @type {string} */ file) => statSync(path.join(root, file), { throwIfNoEntry: false })?.mtimeMs ?? 0
 
-for (const folder of PACKAGES)
-  if (modifiedMs(`${folder}/node_modules/.package-lock.json`) < modifiedMs(`${folder}/package-lock.json`))
-    run('npm', ['ci', '--prefix', folder, '--loglevel=error'], process.platform === 'win32')
-// Tests would otherwise install Chainlink's consumers on first use, within a timeout.
-run(process.execPath, ['e2e/consumers/build.mjs'])
-run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server'])
+const isOutdated = (/** @type {string} */ folder) =>
+  modifiedMs(`${folder}/node_modules/.package-lock.json`) < modifiedMs(`${folder}/package-lock.json`)
+
+await Promise.all([
+  ...PACKAGES.filter(isOutdated).map((folder) =>
+    run('npm', ['ci', '--prefix', folder, '--loglevel=error', '--no-audit'], process.platform === 'win32'),
+  ),
+  // Tests would otherwise install Chainlink's consumers on first use, within a timeout.
+  run(process.execPath, ['e2e/consumers/build.mjs']),
+  run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server']),
+])

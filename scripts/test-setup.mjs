@@ -1,28 +1,20 @@
-import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync } from 'node:fs'
-import os from 'node:os'
+import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { readPidFile } from '../engine/supervisor/postgres/pid-file'
 import { startPostgres } from '../engine/supervisor/postgres/start-postgres'
 import { isAlive } from '../engine/supervisor/processes'
 import { providePrograms } from './build/programs.mjs'
 import { provideTestPrograms } from './build/test-programs.mjs'
+import { chooseTemporaryParent, TEST_FOLDER_PREFIX } from './test-runner/temporary-folder.mjs'
 
-const PREFIX = 'phat-tests-'
 const root = path.resolve(import.meta.dirname, '..')
 
-/** Tests create and drop hundreds of databases, which is cheaper in memory. Containers often have too little of it in /dev/shm. */
-function chooseParentFolder() {
-  if (!existsSync('/dev/shm')) return os.tmpdir()
-  const { bavail, bsize } = statfsSync('/dev/shm')
-  return bavail * bsize > 4 * 2 ** 30 ? '/dev/shm' : os.tmpdir()
-}
-
-const parent = chooseParentFolder()
+const parent = chooseTemporaryParent()
 
 /** Stops the Postgres servers and removes the folders that killed test runs left behind. */
 function sweep() {
-  for (const name of readdirSync(parent).filter((entry) => entry.startsWith(PREFIX))) {
-    if (isAlive(Number(name.slice(PREFIX.length)))) continue
+  for (const name of readdirSync(parent).filter((entry) => entry.startsWith(TEST_FOLDER_PREFIX))) {
+    if (isAlive(Number(name.slice(TEST_FOLDER_PREFIX.length)))) continue
     const folder = path.join(parent, name)
     try {
       const server = readPidFile(path.join(folder, 'data'))
@@ -41,7 +33,7 @@ export default async function setup() {
   process.env.PHAT_TEST_SETUP_PID = String(process.pid)
   sweep()
   await Promise.all([providePrograms(root), provideTestPrograms(root)])
-  const dir = path.join(parent, `${PREFIX}${process.pid}`)
+  const dir = path.join(parent, `${TEST_FOLDER_PREFIX}${process.pid}`)
   mkdirSync(dir, { mode: 0o711 })
   const settings = { fsync: 'off', synchronous_commit: 'off', full_page_writes: 'off' }
   const server = await startPostgres({ dir, database: 'postgres', settings })

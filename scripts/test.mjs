@@ -7,6 +7,7 @@ import { planStages, SUITES } from './test-runner/plan.mjs'
 import { finish, runPhases } from './test-runner/run-phases.mjs'
 import { runProgram } from './test-runner/run-program.mjs'
 import { changedSince, touchedBy } from './test-runner/since.mjs'
+import { isolateTemporaryFiles } from './test-runner/temporary-folder.mjs'
 
 /** The arguments that limit Vitest and Playwright to the tests that a change can affect. @param {string} revision */
 async function filtersSince(revision) {
@@ -26,6 +27,7 @@ if (unknown !== undefined) {
   console.error(`There is no suite “${unknown}”. The suites are ${SUITES.join(', ')}. To run one file: npx vitest run FILE`)
   process.exit(2)
 }
+isolateTemporaryFiles()
 const filters = values.since === undefined ? { vitest: [], playwright: [] } : await filtersSince(values.since)
 const shard = values.shard === undefined ? [] : [`--shard=${values.shard}`]
 const args = { vitest: [...filters.vitest, ...shard], playwright: [...filters.playwright, ...shard] }

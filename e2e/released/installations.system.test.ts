@@ -1,6 +1,12 @@
+import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { createPublicClient, getAddress, http, parseAbi } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { ChainInfo, Deployment } from '@/app/_schemas'
+import { ANCHOR_ADDRESS } from '@/engine/contracts/addresses.gen'
+import type { Evidence } from '@/engine/core'
+import { PHAT } from '../instance'
 import { testRelease } from './ea396256-tests.fixture'
 import { type Expected, type ReleasedInstallation, type Source, startReleased } from './installation.fixture'
 import { readReleased, releases } from './releases.fixture'
@@ -10,16 +16,25 @@ const SOURCES: Source[] = ['installation.tar.br', 'installation.backup']
 /** The released schedules are due every minute, and a busy machine may miss a due time. */
 const SCHEDULE_TIMEOUT_MS = 240_000
 
+const aggregator = parseAbi(['function latestRoundData() view returns (uint80, int256, uint256, uint256, uint80)'])
+
+/** The parts of an evidence file that members signed or that their signatures depend on. */
+const SIGNED_PARTS = ['format', 'bundle', 'targets', 'state', 'observations', 'agreement', 'reports', 'attestations'] as const
+
 const cases = releases.flatMap((release) =>
   SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
 )
 
 describe.each(cases)('release $commit, started from its $source', ({ commit, folder, source }) => {
   const expected = readReleased<Expected>(folder, 'expected.json')
+  const recorded = readReleased<Evidence>(folder, 'evidence.json')
+  const [target] = Object.values(recorded.targets).flat()
+  if (!target) throw new Error(`The evidence of ${commit} has no target.`)
   let api: ReleasedInstallation
 
   beforeAll(async () => {
-    api = await startReleased(folder, source)
+    // The recorded runs grow older every day, and the installation’s own retention rule would prune their evidence.
+    api = await startReleased(folder, source, { PHAT_KEEP_DETAILS: 'all' })
   }, 300_000)
   afterAll(() => api?.stop())
 
@@ -50,6 +65,28 @@ describe.each(cases)('release $commit, started from its $source', ({ commit, fol
       expect(runs.find((run) => run.id === id)?.amount, id).toBe(amount)
       expect(await api.json(`runs/${id}`), id).toMatchObject({ id, status: 'settled' })
     }
+  })
+
+  test('gains the second anchor beside the first, and its feeds keep their addresses', async () => {
+    const node = createPublicClient({ transport: http(api.chainRpcUrl) })
+    const localChain = async () => (await api.json<{ chains: ChainInfo[] }>('chains')).chains.find(({ id }) => id === target.chain)
+    await expect.poll(async () => (await localChain())?.secondAnchor?.toLowerCase(), { timeout: 90_000 }).toBe(ANCHOR_ADDRESS)
+    expect((await localChain())?.anchor.toLowerCase()).toBe(target.anchor)
+    for (const address of [target.anchor, ANCHOR_ADDRESS]) expect(await node.getCode({ address }), address).toMatch(/^0x.+/)
+    for (const { deployment, address } of [{ deployment: recorded.deployment.id, address: target.receiver }, ...(expected.feeds ?? [])]) {
+      const { targets } = await api.json<Deployment>(`deployments/${deployment}`)
+      expect(targets[0]?.address.toLowerCase(), deployment).toBe(address)
+    }
+    const [roundId] = await node.readContract({ address: getAddress(target.receiver), abi: aggregator, functionName: 'latestRoundData' })
+    expect(roundId).toBeGreaterThan(0n)
+  })
+
+  test('serves the same evidence for a released run, and the command line verifies it', async () => {
+    const served = await api.json<Evidence>(`runs/${recorded.run.id}/evidence`)
+    for (const part of SIGNED_PARTS) expect(served[part], part).toEqual(recorded[part])
+    expect(served.deployment).toEqual(recorded.deployment)
+    const verdict = execFileSync(process.execPath, [PHAT, 'verify', '-'], { input: JSON.stringify(served), encoding: 'utf8' })
+    expect(verdict).toContain('A quorum signed every report')
   })
 
   test('runs its schedules again', async () => {

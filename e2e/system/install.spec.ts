@@ -17,8 +17,8 @@ const root = path.resolve(import.meta.dirname, '../..')
 // An installed package is tested with compressed responses, as browsers get them.
 test.use({ extraHTTPHeaders: {} })
 
-/** Starts an installed package, settles a run through its API, and has its web app and its command line verify the run. */
-async function expectRunToSettle(browser: Browser, { phat }: Installed): Promise<void> {
+/** Starts an installed package, settles a run through its API, has its web app and command line verify the run, and calls `more`. */
+async function expectRunToSettle(browser: Browser, { phat }: Installed, more?: (url: string) => Promise<void>): Promise<void> {
   const instance = await startInstance({ log: test.info().outputPath('instance.log'), phat })
   try {
     const page = await browser.newPage({ baseURL: instance.url })
@@ -30,6 +30,7 @@ async function expectRunToSettle(browser: Browser, { phat }: Installed): Promise
     const { stdout } = await promisify(execFile)(process.execPath, [phat, 'verify', file])
     expect(stdout).toContain('A quorum signed every report')
     await page.close()
+    await more?.(instance.url)
   } finally {
     await instance.stop()
   }
@@ -51,9 +52,9 @@ test.describe('installed from a tarball', () => {
   })
   test.afterAll(() => installed?.remove())
 
-  test('the product starts and settles a run', ({ browser }) => expectRunToSettle(browser, installed))
-
-  test('the manual’s TypeScript workflow passes tsc and Vitest, and deploying it twice deploys once', async () => {
+  test('the product settles a run, and the manual’s TypeScript workflow passes tsc and Vitest and is deployed once', async ({
+    browser,
+  }) => {
     const { folder, phat } = installed
     const project = createProject(folder)
     expect(project.tsc(project.sources)).toEqual({ status: 0, output: '' })
@@ -62,8 +63,7 @@ test.describe('installed from a tarball', () => {
     expect(status, output).toBe(0)
 
     await writeFile(path.join(folder, 'owner.key'), `0x${randomBytes(32).toString('hex')}`, { mode: 0o600 })
-    const { url, stop } = await startInstance({ log: test.info().outputPath('instance.log'), phat })
-    try {
+    await expectRunToSettle(browser, installed, async (url) => {
       // With the demo market as its host, the deployed workflow makes no network request.
       project.write('local.ts', (await readFile(path.join(folder, 'feed.ts'), 'utf8')).replace('api.example.com', 'market.demo.invalid'))
       const args = [phat, 'deploy', 'local.ts', '--url', url, '--key-file', 'owner.key', '--json']
@@ -71,9 +71,7 @@ test.describe('installed from a tarball', () => {
       const first = await deploy()
       expect(first).toMatchObject({ action: 'deploy', deployment: { version: 1 } })
       expect(await deploy()).toMatchObject({ action: 'none', deployment: { id: first.deployment.id, version: 1 } })
-    } finally {
-      await stop()
-    }
+    })
   })
 
   test('the same package serves a second installation under a base path', async ({ browser }, info) => {

@@ -3,11 +3,11 @@ import path from 'node:path'
 const MODULE = /[\\/]@noble[\\/]hashes[\\/](esm[\\/])?sha3\.js$/
 const PLAIN = '?plain'
 
-/** @param {string} file the module whose place it takes */
-const contents = (file) => `
+/** Returns a module with the same exports as noble's sha3.js. @param {string} original the specifier that imports sha3.js itself */
+export const fastKeccakSource = (original) => `
   import { createKeccak } from 'hash-wasm'
-  import { keccak_256 as plain } from './${file}${PLAIN}'
-  export * from './${file}${PLAIN}'
+  import { keccak_256 as plain } from '${original}'
+  export * from '${original}'
   let fast
   createKeccak(256).then((hasher) => { fast = hasher }, () => {})
   export const keccak_256 = Object.assign((data) => (fast && data instanceof Uint8Array ? fast.init().update(data).digest('binary') : plain(data)), plain)`
@@ -26,7 +26,7 @@ export const fastKeccak = {
       sideEffects: false,
     }))
     onLoad({ filter: MODULE }, ({ path: file, suffix }) =>
-      suffix === PLAIN ? undefined : { contents: contents(path.basename(file)), resolveDir: path.dirname(file) },
+      suffix === PLAIN ? undefined : { contents: fastKeccakSource(`./${path.basename(file)}${PLAIN}`), resolveDir: path.dirname(file) },
     )
   },
 }

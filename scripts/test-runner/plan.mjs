@@ -24,7 +24,6 @@ export function planStages(suites, args) {
   const preparation = [
     within(['system', 'journeys'], () => [checkPhase({ name: 'test tools', args: ['scripts/test-prerequisites.mjs'] })]),
     within(['system', 'journeys'], () => [checkPhase({ name: 'package build', args: [BUILD] })]),
-    within(['checks'], () => SLOW_CHECKS.map(checkPhase)),
   ]
   // These tests spend half of their time waiting, so it takes four workers to keep two cores busy. A fifth makes the run slower.
   const kinds = ['slow', 'system'].filter((kind) => suites.includes(kind))
@@ -32,8 +31,12 @@ export function planStages(suites, args) {
     [vitestPhase(kinds.join(', '), kinds, 4, args.vitest)],
     within(['system'], () => [checkPhase(TEMPORAL_TYPES)]),
   ])
-  // The journeys run last, by themselves. Linux shares the CPU equally between sessions, and each browser is a session of its own, so on two
+  // The journeys run last, without Vitest. Linux shares the CPU equally between sessions, and each browser is a session of its own, so on two
   // cores they slow Vitest down tenfold, until its tests time out.
-  const journeys = within(['journeys'], () => [[playwrightPhase('journeys', ['system', 'journeys'], args.playwright)]])
+  const journeys = [
+    within(['journeys'], () => [playwrightPhase('journeys', ['system', 'journeys'], args.playwright)]),
+    // These checks use the core that is idle while Playwright starts its instance.
+    within(['checks'], () => SLOW_CHECKS.map(checkPhase)),
+  ]
   return [fast, preparation, slower, journeys]
 }
