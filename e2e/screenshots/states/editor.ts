@@ -27,7 +27,7 @@ const isPhone = (page: Page): boolean => (page.viewportSize()?.width ?? 0) < 768
 const brickOf = (page: Page, title: string) =>
   (isPhone(page)
     ? page.getByRole('button', { name: new RegExp(`^${title}(?!,)`) })
-    : page.getByRole('group', { name: new RegExp(`^${title},`) })
+    : page.getByRole('group', { name: new RegExp(`^${title}(,|$)`) })
   ).first()
 
 async function dryRun(page: Page): Promise<void> {
