@@ -44,6 +44,8 @@ export const adminTexts = {
     stopped: { paused: 'Paused by an admin', closed: 'Closed by an admin' },
     pausedByBoth: 'Paused by both',
     acts: 'Stop',
+    sortBy: 'Sort by',
+    reverse: { asc: 'Sort in descending order', desc: 'Sort in ascending order' },
     page: (first: number, last: number, total: number) => `${formatCount(first)}–${formatCount(last)} of ${formatCount(total)}`,
     previous: 'Previous',
     next: 'Next',

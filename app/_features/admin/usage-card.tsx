@@ -13,7 +13,8 @@ import { lazyComponent } from '@/app/_ui/lazy-component'
 import type { AdminAction } from './admin-action-dialog'
 import { type Figure, figuresOf } from './figures'
 import { adminTexts } from './texts'
-import { type Sorting, UsageTable } from './usage-table'
+import type { Sorting } from './usage-sorting'
+import { UsageTable } from './usage-table'
 
 const AdminActionDialog = lazyComponent(() => import('./admin-action-dialog').then(({ AdminActionDialog }) => AdminActionDialog), {
   buffersKeys: true,

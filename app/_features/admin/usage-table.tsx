@@ -1,19 +1,19 @@
-import { ArrowDown, ArrowUp } from 'lucide-react'
 import { ownerAddress } from '@/app/_features/deployments/owner-name'
 import { HealthBadge } from '@/app/_features/health/health-badge'
-import type { UsageQuery, UsageRow } from '@/app/_schemas'
+import type { UsageRow } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { HoverPrefetchLink } from '@/app/_ui/controls/hover-prefetch-link'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { shortenId } from '@/app/_ui/format'
+import { useIsPhone } from '@/app/_ui/use-media-query'
 import type { AdminAction } from './admin-action-dialog'
 import type { Figure } from './figures'
 import { adminTexts } from './texts'
+import { SortControls, type Sorting, sortableColumn } from './usage-sorting'
 
 const texts = adminTexts.usage
 
-/** How a list is sorted. */
-export type Sorting = Pick<UsageQuery, 'sort' | 'chain' | 'order'>
+const NAME = { id: 'name', sort: 'name', name: texts.deployment } as const
 
 interface Props {
   rows: readonly UsageRow[]
@@ -24,75 +24,49 @@ interface Props {
   onAction: (order: AdminAction) => void
 }
 
-/** Deployments or owners with their usage. Clicking a column header sorts by it. */
+/** Deployments or owners with their usage. On a phone, each row lists its figures below its name. */
 export function UsageTable({ rows, figures, sorting, onSort, onOwner, onAction }: Props) {
-  const owner: Column<UsageRow> = { id: 'owner', head: texts.owner, cell: (row) => <Owner row={row} onOwner={onOwner} /> }
-  const metricColumns = figures.map(
-    (figure): Column<UsageRow> => ({ ...sortable(figure, sorting, onSort), numeric: true, cell: figure.show }),
+  const isPhone = useIsPhone()
+  const byDeployment = Boolean(rows[0]?.deployment)
+  const owner = { id: 'owner', head: texts.owner, cell: (row: UsageRow) => <Owner row={row} onOwner={onOwner} /> }
+  const running = { id: 'running', head: texts.running, cell: (row: UsageRow) => texts.of(row.running, row.deployments) }
+  const actions = (row: UsageRow) => <RowActions row={row} onAction={onAction} />
+  const table = (columns: Column<UsageRow>[]) => (
+    <Table caption={texts.title} columns={columns} rows={rows} rowKey={(row) => row.deployment?.id ?? row.owner} />
   )
-  const ownerColumns: Column<UsageRow>[] = [
-    owner,
-    { id: 'running', head: texts.running, numeric: true, cell: ({ running, deployments }) => texts.of(running, deployments) },
-    ...metricColumns,
-  ]
-  const deploymentColumns: Column<UsageRow>[] = [
-    {
-      ...sortable({ id: 'name', sort: 'name', name: texts.deployment }, sorting, onSort),
-      className: 'min-w-56',
-      cell: (row) => (
-        <>
-          <Name row={row} />
-          <div className="py-1 sm:hidden">
-            <RowActions row={row} onAction={onAction} />
-          </div>
-        </>
-      ),
-    },
-    { ...owner, wideOnly: true },
-    ...metricColumns,
-    {
-      id: 'acts',
-      head: <span className="sr-only">{texts.acts}</span>,
-      wideOnly: true,
-      cell: (row) => <RowActions row={row} onAction={onAction} />,
-    },
-  ]
-  return (
-    <Table
-      caption={texts.title}
-      columns={rows[0]?.deployment ? deploymentColumns : ownerColumns}
-      rows={rows}
-      rowKey={(row) => row.deployment?.id ?? row.owner}
-    />
-  )
-}
 
-const ORDERS = {
-  asc: { ariaSort: 'ascending', opposite: 'desc', Arrow: ArrowUp },
-  desc: { ariaSort: 'descending', opposite: 'asc', Arrow: ArrowDown },
-} as const
-
-function sortable(
-  { id, name, sort, chain }: Omit<Figure, 'show'>,
-  sorting: Sorting,
-  onSort: Props['onSort'],
-): Omit<Column<UsageRow>, 'cell'> {
-  const activeOrder = sorting.sort === sort && sorting.chain === chain ? ORDERS[sorting.order] : undefined
-  const order = activeOrder?.opposite ?? (sort === 'name' ? 'asc' : 'desc')
-  return {
-    id,
-    sort: activeOrder?.ariaSort ?? 'none',
-    head: (
-      <button
-        type="button"
-        className="inline-flex min-h-6 items-center gap-1 rounded-1 hover:text-ink"
-        onClick={() => onSort({ sort, chain, order })}
-      >
-        {name}
-        {activeOrder && <activeOrder.Arrow size={12} aria-hidden="true" className="text-ink" />}
-      </button>
-    ),
+  if (isPhone) {
+    const details = [byDeployment ? owner : running, ...figures.map(({ id, name, show }) => ({ id, head: name, cell: show }))]
+    const cell = (row: UsageRow) => (
+      <div className="flex flex-col gap-2 py-2">
+        <div>{byDeployment ? <Name row={row} /> : owner.cell(row)}</div>
+        <dl className="grid grid-cols-3 gap-x-3 gap-y-1.5">
+          {details.map((detail) => (
+            <div key={detail.id}>
+              <dt className="text-2xs text-ink-3">{detail.head}</dt>
+              <dd className="figures wrap-anywhere flex min-h-6 items-center">{detail.cell(row)}</dd>
+            </div>
+          ))}
+        </dl>
+        {actions(row)}
+      </div>
+    )
+    return (
+      <>
+        <SortControls keys={byDeployment ? [NAME, ...figures] : figures} sorting={sorting} onSort={onSort} />
+        {table([{ id: 'usage', head: byDeployment ? texts.deployment : texts.owner, cell }])}
+      </>
+    )
   }
+
+  const figureColumns = figures.map((figure) => ({ ...sortableColumn(figure, sorting, onSort), numeric: true, cell: figure.show }))
+  if (!byDeployment) return table([owner, { ...running, numeric: true }, ...figureColumns])
+  return table([
+    { ...sortableColumn(NAME, sorting, onSort), className: 'min-w-56', cell: (row) => <Name row={row} /> },
+    owner,
+    ...figureColumns,
+    { id: 'acts', head: <span className="sr-only">{texts.acts}</span>, cell: actions },
+  ])
 }
 
 function Owner({ row, onOwner }: { row: UsageRow } & Pick<Props, 'onOwner'>) {

@@ -15,7 +15,7 @@ export const operatorStates: readonly State[] = [
     steps: async ({ page }) => {
       await open(page, '/operator')
       await page.getByRole('radio', { name: 'Owners' }).click()
-      await expect(page.getByRole('columnheader', { name: 'Running' })).toBeVisible()
+      await expect(page.getByRole('table', { name: 'Usage' }).getByText('Running', { exact: true }).first()).toBeVisible()
     },
   },
   {
@@ -49,7 +49,7 @@ export const operatorStates: readonly State[] = [
     name: 'deployment-paused-by-operator',
     as: 'owner',
     steps: async ({ page, fixtures }) => {
-      await openChanged(page, `/deployments/${fixtures.deployment}`, 'deployments/0x[0-9a-f]{64}', (reply) => ({
+      await openChanged(page, `/deployments/${fixtures.deployment}?tab=settings`, 'deployments/0x[0-9a-f]{64}', (reply) => ({
         ...reply,
         ...stop('paused'),
       }))
