@@ -124,10 +124,10 @@ function ChainBody({ chain, children, localCard }: { chain: ChainInfo; children:
         />
       )}
       <BlocksCard chain={chain} onTransaction={setHash} />
-      {chain.samples.length > 0 && <SamplesCard chain={chain} />}
-      {localCard}
       <TransactionsCard chain={chain} onTransaction={setHash} />
       <BudgetsCard chain={chain} />
+      {chain.samples.length > 0 && <SamplesCard chain={chain} isFoldable />}
+      {localCard}
       {hash !== undefined && <TransactionSheet chain={chain} hash={hash} onClose={() => setHash(undefined)} />}
     </PageBody>
   )

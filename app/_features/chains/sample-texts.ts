@@ -2,6 +2,9 @@
 export const sampleTexts = {
   title: 'Sample contracts',
   hint: 'Each click sends one transaction.',
+  foldedHint: 'Send a test event or request.',
+  show: 'Show samples',
+  hide: 'Hide samples',
   fields: {
     amount: { label: 'Tokens to mint', first: '1000', optional: false },
     to: { label: 'Recipient', first: '', optional: true },

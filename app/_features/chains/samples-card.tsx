@@ -27,22 +27,30 @@ const findSample = ({ samples }: ChainInfo, event: string) =>
   samples.find(({ abi }) => abi.some((item) => item.startsWith(`event ${event}(`)))
 
 /** The sample contracts that `chain.samples` lists, with the buttons that make them emit an event or send a request. */
-export function SamplesCard({ chain }: { chain: ChainInfo }) {
+export function SamplesCard({ chain, isFoldable = false }: { chain: ChainInfo; isFoldable?: boolean }) {
+  const [isOpen, setOpen] = useState(!isFoldable)
   const forms = FORMS.flatMap((form) => {
     const sample = findSample(chain, form.event)
     return sample ? [{ ...form, sample }] : []
   })
   const hasConsumers = CONSUMER_EVENTS.some((event) => findSample(chain, event))
   if (forms.length === 0 && !hasConsumers) return null
+  const toggle = (
+    <Button size="sm" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      {isOpen ? texts.hide : texts.show}
+    </Button>
+  )
   return (
     <RequireRole least="editor">
-      <Card title={texts.title} hint={texts.hint}>
-        <div className="flex flex-col gap-4">
-          {forms.map((form) => (
-            <SampleForm key={form.event} chain={chain} {...form} />
-          ))}
-          {hasConsumers && <SampleConsumers chain={chain} />}
-        </div>
+      <Card flush title={texts.title} hint={isOpen ? texts.hint : texts.foldedHint} end={isFoldable ? toggle : undefined}>
+        {isOpen && (
+          <div className="flex flex-col gap-4 px-4 pb-4">
+            {forms.map((form) => (
+              <SampleForm key={form.event} chain={chain} {...form} />
+            ))}
+            {hasConsumers && <SampleConsumers chain={chain} />}
+          </div>
+        )}
       </Card>
     </RequireRole>
   )

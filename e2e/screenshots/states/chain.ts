@@ -39,6 +39,14 @@ export const chainStates: readonly State[] = [
     },
   },
   {
+    name: 'chain-samples',
+    steps: async ({ page }) => {
+      await open(page, '/chain')
+      await page.getByRole('button', { name: 'Show samples' }).click()
+      await expect(page.getByRole('button', { name: 'Make upkeep due' })).toBeVisible()
+    },
+  },
+  {
     name: 'chain-transaction',
     steps: async ({ page }) => {
       await open(page, '/chain')
