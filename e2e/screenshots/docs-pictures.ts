@@ -2,7 +2,7 @@ import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { readLabels } from '../doc-labels'
 import { capture, waitUntilIdle, withProduct } from './product'
-import { expect, waitForStressTest } from './shared-steps'
+import { expect, openWorkflowMenu, waitForStressTest } from './shared-steps'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const VIEWPORT = { width: 1440, height: 900 }
@@ -39,6 +39,11 @@ async function followGettingStarted(page: Page): Promise<void> {
   await waitUntilIdle(page)
   await button('New workflow').click()
   await button('Build step by step').click()
+  await openWorkflowMenu(page)
+  await page.getByRole('menuitem', { name: label('Rename…') }).click()
+  await page.getByRole('dialog').getByLabel('Name', { exact: true }).fill('ETH/USD feed')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog')).toHaveCount(0)
   await answer('At set times').waitFor()
   await save(page, 'public/docs/empty-canvas.png')
 
