@@ -49,6 +49,12 @@ it('lets a constant do without a wire to it, not without one from it', () => {
   ])
 })
 
+it('does not call an output unused when it is wired to a brick with invalid settings', () => {
+  const graph = graphOf(...START, ['median.value', 'feed-write.value'])
+  const nodes = graph.nodes.map((node) => (node.id === 'median' ? { ...node, config: { maxDispersion: '1,000' } } : node))
+  expect(compile({ ...graph, nodes }, catalogue).diagnostics).toMatchObject([{ code: 'bad_config', node: 'median' }])
+})
+
 it('asks nothing of a workflow that has no end yet', () => {
   expect(said(...START).diagnostics).toMatchObject([{ code: 'no_settle' }])
 })

@@ -9,6 +9,8 @@ import type { ResolvedNode } from '../resolve'
  */
 export function checkUnused(nodes: readonly ResolvedNode[]): Diagnostic[] {
   if (!nodes.some(({ brick }) => isSinkKind(brick.kind))) return []
+  // A brick with invalid settings has no known inputs, so the outputs that are wired to it would seem unused.
+  if (nodes.some(({ config }) => config === undefined)) return []
   const uses = new Map<string, { port: string; by: ResolvedNode }[]>()
   for (const by of nodes) for (const { node, port } of Object.values(by.from)) uses.set(node, [...(uses.get(node) ?? []), { port, by }])
   return nodes.flatMap((one): Diagnostic[] => {
