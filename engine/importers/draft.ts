@@ -12,6 +12,10 @@ export const questionSchema = z.object({
   choices: z.array(z.object({ label: z.string(), value: z.string() })),
   typed: z.object({ placeholder: z.string() }).optional().meta({ description: 'Present when a free-text answer is accepted.' }),
   problem: z.string().optional().meta({ description: 'Why the given answer was rejected.' }),
+  lookup: z
+    .object({ url: z.string(), fields: z.array(z.string()) })
+    .optional()
+    .meta({ description: 'Present when the answer is a JSON path in the response of `url`. `fields` are words that may name its field.' }),
 })
 
 /**

@@ -1,12 +1,14 @@
 'use client'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { WorkerSquares } from '@/app/_graph/marks/worker-squares'
 import { Button } from '@/app/_ui/controls/button'
 import { Skeleton } from '@/app/_ui/display/skeleton'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import type { DryRunResult } from '@/engine/core'
+import { summarizeDryRun } from '../deploy/checks/summarize-dry-run'
 import { agreedValue, marksOf, outcomeSentence } from '../dry-run/view'
 import { formatAlignedNumber } from '../show/values'
+import { rememberDraftRun } from './last-draft-run'
 import type { LaidOutDraft } from './lay-out-draft'
 import { draftTexts } from './texts'
 import { useDryRun } from './use-dry-run'
@@ -33,6 +35,9 @@ function Run({ laidOut: { graph, held }, onDemo }: { laidOut: LaidOutDraft; onDe
   const outcome = useDryRun(body)
   const running = body !== undefined && !outcome
   const { result, problem } = outcome ?? {}
+  useEffect(() => {
+    if (outcome?.result) rememberDraftRun(graph, summarizeDryRun(outcome.result, outcome.atMs))
+  }, [graph, outcome])
   return (
     <>
       <div role="status" className="flex flex-col gap-2">

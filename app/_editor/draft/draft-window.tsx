@@ -5,7 +5,7 @@ import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
 import { Button } from '@/app/_ui/controls/button'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
-import { type Answers, type Graph, looksLikeJob } from '@/engine/core'
+import { type Answers, type Chip, type Graph, looksLikeJob } from '@/engine/core'
 import { DraftDryRun } from './draft-dry-run'
 import { DraftFrame } from './draft-frame'
 import { DraftPicture } from './draft-picture'
@@ -34,8 +34,11 @@ export function DraftWindow({
   // The question that the user opened stays open until it gets a valid answer.
   const [chosen, setChosen] = useState<{ id: string | undefined; answers: Answers | undefined }>()
   const choose = (id: string | undefined) => setChosen({ id, answers })
+  const isDismissed = chosen !== undefined && chosen.id === undefined
   const activeQuestion =
-    [...questions, ...chips].find((one) => one.id === chosen?.id && (chosen.answers === answers || one.problem)) ?? questions[0]
+    [...questions, ...chips].find((one) => one.id === chosen?.id && (chosen.answers === answers || one.problem)) ??
+    questions[0] ??
+    (isDismissed ? undefined : chips.find(offersSampleReceiver))
   const chip = chips.find((one) => one === activeQuestion)
   const next = activeQuestion && questions.length > 1 ? questions[(questions.indexOf(activeQuestion) + 1) % questions.length] : undefined
   const isJob = draft ? draft.from !== 'sentence' : source.fileName !== undefined || looksLikeJob(source.text)
@@ -124,6 +127,10 @@ export function DraftWindow({
     </DraftFrame>
   )
 }
+
+/** A contract that is still unknown is shown as a question, because the deploy sheet cannot change the function to the Sample receiver’s. */
+const offersSampleReceiver = ({ id, by, choices }: Chip): boolean =>
+  id === 'contract' && by === 'assumed' && choices.some(({ value }) => value === 'sample')
 
 function Failed({ title, problem, onRetry }: { title: string; problem: Problem; onRetry?: (() => void) | undefined }) {
   return <ErrorState className="w-full" title={title} what={problem.detail} remedy={problem.remedy} code={problem.code} onRetry={onRetry} />

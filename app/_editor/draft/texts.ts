@@ -19,6 +19,7 @@ export const draftTexts = {
   question: {
     left: (count: number) => (count === 1 ? 'One question' : `${count} questions`),
     now: (label: string) => `Current: ${label}`,
+    path: (path: string) => `path ${path}`,
     typed: 'Your answer',
     send: 'Answer',
     later: 'Later',

@@ -1,9 +1,10 @@
 'use client'
 import { useEffect, useState } from 'react'
-import { callApi, type Problem, routes, toProblem } from '@/app/_client/api'
+import { type Problem, toProblem } from '@/app/_client/api'
 import type { DraftResponse } from '@/app/_schemas'
 import type { Answers } from '@/engine/core'
 import { type LaidOutDraft, layOutDraft } from './lay-out-draft'
+import { type PathCache, requestDraft } from './request-draft'
 import type { DraftSource } from './source'
 
 interface DraftRequest {
@@ -24,15 +25,16 @@ interface DraftResult {
 export function useDraft(initialSource: DraftSource) {
   const [request, setRequest] = useState<DraftRequest>({ source: initialSource, answers: {} })
   const [result, setResult] = useState<DraftResult>({})
+  const [paths] = useState<PathCache>(() => new Map())
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
-    callApi(routes.makeDraft, { body: { ...request.source, answers: request.answers } }, { signal })
+    requestDraft(request.source, request.answers, paths, signal)
       .then(async (draft) => ({ draft, laidOut: await layOutDraft(draft) }))
       .catch((error: unknown) => ({ problem: toProblem(error) }))
       .then((outcome) => signal.aborted || setResult({ request, ...outcome }))
     return () => controller.abort()
-  }, [request])
+  }, [request, paths])
   const { source, answers, before } = request
   return {
     draft: result.draft,
@@ -46,6 +48,9 @@ export function useDraft(initialSource: DraftSource) {
     undo: before && (() => setRequest(before)),
     retry: () => setRequest({ ...request }),
     /** A new text discards the earlier answers, which would otherwise override it. */
-    rewrite: (next: DraftSource) => setRequest(next.text === source.text ? { ...request } : { source: next, answers: {} }),
+    rewrite(next: DraftSource) {
+      paths.clear()
+      setRequest(next.text === source.text ? { ...request } : { source: next, answers: {} })
+    },
   }
 }

@@ -1,6 +1,7 @@
 'use client'
 import { useShell } from '../commands/use-run'
 import { DeploySheet } from '../deploy'
+import { findDraftRun } from '../draft/last-draft-run'
 import { rename } from '../edit/nodes'
 import { useSaveView } from '../save/save-context'
 import { useEditor, useEditorStore } from '../state/context'
@@ -16,6 +17,12 @@ export function Deploy() {
   const applySettings = useApplySettings()
   const shell = useShell()
   const close = () => store.getState().set({ overlay: undefined })
+  const draftRun = run.state === 'none' ? findDraftRun(graph) : undefined
+  function show() {
+    close()
+    // The editor has no result to show for a draft’s dry run, so it runs its own.
+    if (draftRun) shell.dryRun()
+  }
   return (
     <DeploySheet
       open
@@ -23,8 +30,8 @@ export function Deploy() {
       graph={graph}
       {...(id === undefined ? {} : { workflowId: id })}
       {...(save.state === 'saved' && revision > 0 ? { revision } : {})}
-      lastDryRun={lastDryRunOf(run, graph)}
-      dryRun={{ isRunning: run.state === 'running', start: () => shell.dryRun(), show: close }}
+      lastDryRun={draftRun ?? lastDryRunOf(run, graph)}
+      dryRun={{ isRunning: run.state === 'running', start: () => shell.dryRun(), show }}
       onRename={(name) => {
         const { history, commit } = store.getState()
         commit(rename(history.present, name))

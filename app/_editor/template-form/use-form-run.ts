@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react'
 import type { Graph } from '@/engine/core'
 import type { LastDryRun } from '../deploy'
+import { summarizeDryRun } from '../deploy/checks/summarize-dry-run'
 import { type DryRunInput, useDryRun } from '../draft/use-dry-run'
 import type { Runnable } from './check-form'
 
@@ -35,10 +36,7 @@ export function useFormRun(runnable: Runnable | undefined, { hasLinkValues, mayR
   function lastDryRun(): LastDryRun {
     if (!finished?.result) return { state: 'none' }
     const { result, atMs } = finished
-    if (choice.data === 'sample') return { state: 'sample', atMs }
-    const slots = result.report?.slots ?? []
-    const calls = Object.fromEntries(slots.map(({ node, payload }) => [node, payload]))
-    return { state: result.ok ? 'passed' : 'refused', atMs, ...(slots.length > 0 && { calls }) }
+    return choice.data === 'sample' ? { state: 'sample', atMs } : summarizeDryRun(result, atMs)
   }
 
   return {

@@ -104,3 +104,15 @@ it.each([
     graph: { name: 'The sum of rain_mm at example.com above 40' },
   })
 })
+
+it.each(['rain_mm', 'amount', 'the field rain_mm'])('says where the path of “%s” can be looked up, and then uses the word', (phrase) => {
+  const text = `Every hour, write the sum of ${phrase} from ${URL}`
+  const field = phrase.split(' ').at(-1)
+  const { questions, chips } = draft(text)
+  expect([...questions, ...chips].find(({ id }) => id === 'path').lookup).toEqual({ url: URL, fields: [field] })
+  expect(draft(text, { path: `$.days[*].${field}`, destination: 'feed' })).toMatchObject({ questions: [], notConverted: [] })
+})
+
+it('needs no lookup for a complete path', () => {
+  expect(draft(`write the sum of $.days[*].mm from ${URL} hourly`).chips.filter(({ lookup }) => lookup)).toEqual([])
+})

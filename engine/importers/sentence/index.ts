@@ -50,7 +50,7 @@ export function draftSentence(text: string, { catalogue, answers = {}, filled = 
     const impossible = reading.slots.has('what') && (isOrder || !reading.has('other')) ? reading.free('beyond', 'not') : []
     const notConverted = confirmIgnoredTokens(impossible, interview, reading, sentence)
     const sketch = createSketch(catalogue)
-    const { name, targets } = drawShape({ interview, reading, sketch, sampleReceiver })
+    const { name, targets } = drawShape({ interview, reading, sentence, sketch, sampleReceiver })
     notConverted.push(...reportUnusedTokens(impossible, interview, reading, sentence))
     if (notConverted.length > 0) sketch.note(`Ignored parts of the sentence: ${notConverted.map(({ what }) => what).join(', ')}`)
     const graph = sketch.finish(name, { targets })

@@ -13,6 +13,8 @@ export interface Topic<T> {
   example?: string
   /** The rule for valid values, if the example does not show it. */
   rule?: string
+  /** Where a client can find better offers. */
+  lookup?: Question['lookup']
   /** Parses and validates a value, whether it comes from the rules, the user or a language model. */
   read(text: string): T | undefined
   format(value: T): string
@@ -51,6 +53,16 @@ export class Interview {
   /** Proposes a value. The first proposal for an id wins, unless the user answered otherwise. */
   propose(id: string, value: string, by: Chip['by']): void {
     if (by === 'answer' || !this.known.has(id)) this.known.set(id, { value, by })
+  }
+
+  /** Replaces what the text or a model proposed, because an answer to another topic implies this value. */
+  imply(id: string, value: string): void {
+    this.known.set(id, { value, by: 'assumed' })
+  }
+
+  /** Whether the user has answered a topic, validly or not. */
+  isAnswered(id: string): boolean {
+    return this.answerTo(id).text !== ''
   }
 
   /** Returns the answered or proposed value without validating it. */
@@ -118,10 +130,10 @@ export class Interview {
   }
 }
 
-function questionOf<T>({ id, about = id, text, offers, example, read, format }: Topic<T>): Question {
+function questionOf<T>({ id, about = id, text, offers, example, lookup, read, format }: Topic<T>): Question {
   const choices = [...new Set(offers)].flatMap((value) => {
     const parsed = read(value)
     return parsed === undefined ? [] : [{ label: format(parsed), value }]
   })
-  return { id, about, text, choices, ...(example ? { typed: { placeholder: example } } : {}) }
+  return { id, about, text, choices, ...(example ? { typed: { placeholder: example } } : {}), ...(lookup && { lookup }) }
 }

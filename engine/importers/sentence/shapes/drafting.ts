@@ -7,6 +7,8 @@ import type { Reading } from '../read/reading'
 export interface Drafting {
   interview: Interview
   reading: Reading
+  /** The text that the positions of the tokens refer to. */
+  sentence: string
   sketch: Sketch
   /** The address of the local chain’s Sample receiver, if the installation has one. */
   sampleReceiver?: string | undefined

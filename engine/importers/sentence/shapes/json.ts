@@ -1,9 +1,11 @@
 import { compilePath, Fault } from '../../../../bricks/kit'
+import { normalizeName } from '../../../../bricks/kit/json/json-fields'
 import type { PortRef } from '../../../workflow/graph/graph'
 import type { Sketch } from '../../sketch'
 import { oneOf } from '../ask/interview'
 import { readUrl } from '../ask/typed'
 import { isListPath, mayBeOneNumber } from '../tokens/aggregates'
+import { is } from '../tokens/token'
 import { DEMO_MARKET, type Drafting, type Subject } from './drafting'
 import { price, readPair } from './price'
 
@@ -45,12 +47,15 @@ export function json(drafting: Drafting): Subject {
     interview.propose('pair', url, 'answer')
     return price(drafting)
   }
+  const words = findFieldWords(drafting)
+  const isExact = url === SAMPLE || reading.all('path').some(({ text }) => !/^\w+$/.test(text))
   const path = interview.settle(
     {
       id: 'path',
       text: 'What is the JSON path of the number in the response?',
       offers: ['$.price', '$.value', '$.data.amount'],
       example: '$.data.price',
+      lookup: isExact ? undefined : { url, fields: words.map(({ text }) => text) },
       read: readPath,
       format: (at) => `path ${at}`,
     },
@@ -63,6 +68,7 @@ export function json(drafting: Drafting): Subject {
     .replace(/\[\?[^\]]*\]/g, '')
     .match(/[a-z]\w{0,30}/gi)
     ?.at(-1)
+  for (const { text, tokens } of words) if (field && normalizeName(text) === normalizeName(field)) reading.claim('path', tokens)
   const name = operation === 'one' ? (field ?? 'The value') : `T${aggregateTopic.format(operation).slice(1)} of ${field ?? 'the values'}`
   return {
     name: `${name} at ${new URL(url).hostname.slice(0, 60)}`,
@@ -74,6 +80,16 @@ export function json(drafting: Drafting): Subject {
       return sketch.add('median', {}, { value }).port('value')
     },
   }
+}
+
+/** The words that may name a field of the response. A word can span several tokens, as “rain_mm” does. */
+function findFieldWords({ reading, sentence }: Drafting) {
+  const words = [...sentence.matchAll(/[\p{L}\d_]+/gu)].map(({ 0: text, index }) => ({
+    text,
+    tokens: reading.tokens.filter(({ from, to }) => from >= index && to <= index + text.length),
+  }))
+  const named = words.filter(({ tokens }) => tokens.some((token) => is(token, 'path')))
+  return named.length > 0 ? named : words.filter(({ tokens }) => tokens.some((token) => is(token, 'unknown', 'other', 'price', 'measure')))
 }
 
 /** Adds the bricks that select a number, or that select a list and reduce it with an operation of List. */

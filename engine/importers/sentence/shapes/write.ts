@@ -8,12 +8,14 @@ import type { Branch, Drafting } from './drafting'
 /** Pairs whose price is so small that eight decimals would leave too few significant digits. */
 const LOW_PRICE_PAIRS = /^(?:SHIB|PEPE|BONK)\/|\/(?:BTC|ETH)$/
 
+const SAMPLE_SIGNATURE = 'setPrice(uint256 price)'
+
 /** The function that a contract write calls. */
 export const signatureTopic: Topic<{ signature: string; port?: string }> = {
   id: 'signature',
   text: 'Which function of your contract should be called?',
-  offers: ['setPrice(uint256 price)'],
-  example: 'setPrice(uint256 price)',
+  offers: [SAMPLE_SIGNATURE],
+  example: SAMPLE_SIGNATURE,
   rule: 'Give a function with one integer parameter, such as setPrice(uint256 price), or with none. You can add other parameters in the editor.',
   read(text) {
     const [, name, type, port = 'value'] = /^([a-z_]\w*)\(\s*(?:(u?int\d*)(?:\s+([a-z_]\w*))?)?\s*\)$/i.exec(text) ?? []
@@ -22,6 +24,20 @@ export const signatureTopic: Topic<{ signature: string; port?: string }> = {
   },
   format: ({ signature }) => `call ${signature}`,
 }
+
+/** The contract that is called. `fitsSample` is false if choosing the Sample receiver replaces the function that the sentence names. */
+const contractTopicOf = (sample: string | undefined, fitsSample: boolean): Topic<string> => ({
+  ...addressTopicFields,
+  id: 'contract',
+  text: 'What is the address of the contract?',
+  offers: ['sample', 'later'],
+  read: (text) => (text === 'later' ? text : text === 'sample' ? sample : addressTopicFields.read(text)),
+  format(address) {
+    if (address === 'later') return 'set the address when deploying'
+    if (address !== sample) return `at ${shortAddress(address)}`
+    return fitsSample ? 'at the local chain’s Sample receiver' : 'try it with setPrice on the local Sample receiver'
+  },
+})
 
 /** Adds one write for all branches, with its target if the sentence names one. */
 export function drawWrite(
@@ -40,29 +56,27 @@ export function drawWrite(
     const { id } = sketch.add('feed-write', { decimals: decimals(), description: name.replace('/', ' / ').slice(0, 64) }, inputs('value'))
     return interview.peek('chain') ? { [id]: [{ chain: interview.settle(chainTopic), contract: 'feed' }] } : {}
   }
+  const isLocal = chainTopic.read(interview.peek('chain') ?? CHAINS[0].id) === CHAINS[0].id
+  const stated = interview.peek('signature')
+  const fitsSample = stated === undefined || (signatureTopic.read(stated)?.signature.startsWith('setPrice(uint256 ') ?? false)
+  // The Sample receiver can stand in for the function of a sentence, but never overrides an answer.
+  const sample = isLocal && first?.value && (fitsSample || !interview.isAnswered('signature')) ? sampleReceiver : undefined
+  const contractTopic = contractTopicOf(sample, fitsSample)
+  // The contract comes first, because the Sample receiver decides the function.
+  if (sample && stated === undefined) interview.settle(contractTopic)
+  const isSample = sample !== undefined && interview.peek('contract') === 'sample'
+  if (isSample && (stated === undefined || !fitsSample)) interview.imply('signature', SAMPLE_SIGNATURE)
   const { signature, port } = interview.settle({
     ...signatureTopic,
     read: (text) => [signatureTopic.read(text)].find((call) => (call?.port ? first?.value : run)),
   })
   const { id } = sketch.add('contract-write', { signature, ...(port && { decimalsOf: { [port]: decimals() } }) }, inputs(port))
-  const isLocal = chainTopic.read(interview.peek('chain') ?? CHAINS[0].id) === CHAINS[0].id
-  const sample = isLocal && signature.startsWith('setPrice(uint256 ') ? sampleReceiver : undefined
-  const contract = interview.settle<string>(
-    {
-      ...addressTopicFields,
-      id: 'contract',
-      text: 'What is the address of the contract?',
-      offers: ['sample', 'later'],
-      read: (text) => (text === 'later' ? text : text === 'sample' ? sample : addressTopicFields.read(text)),
-      format: (address) =>
-        address === 'later'
-          ? 'set the address when deploying'
-          : `at ${address === sample ? 'the local chain’s Sample receiver' : shortAddress(address)}`,
-    },
+  const contract = interview.settle(
+    contractTopic,
     // A keeper that names neither function nor contract is asked for both.
     interview.peek('chain') || !(first?.value || reading.slots.has('signature')) ? undefined : 'later',
   )
-  // Someone who had to be asked for the function may have no contract yet.
-  if (sample && interview.by('signature') === 'answer') interview.confirm('contract', 'What is the address of the contract?')
+  // Someone who answered with the Sample receiver’s function may have no contract yet.
+  if (sample && interview.by('signature') === 'answer') interview.confirm('contract', contractTopic.text)
   return contract === 'later' ? {} : { [id]: [{ chain: interview.settle(chainTopic, CHAINS[0].id), contract }] }
 }
