@@ -31,7 +31,9 @@ test('a wallet that appears late is still found, and what was typed before it ca
   await sheet.getByRole('textbox', { name: 'Stake' }).fill('1234')
   await sheet.getByRole('button', { name: 'Connect wallet' }).click()
   await expect(sheet.getByRole('region', { name: 'Text to sign' })).toContainText('Stake: 1234 test PHA')
-  await expect(sheet.getByRole('textbox', { name: 'Stake' })).toBeVisible()
+  await expect(sheet.getByRole('textbox', { name: 'Stake' })).toHaveValue('1234')
+  await sheet.getByRole('heading', { name: 'Advanced' }).click()
+  await expect(sheet.getByRole('heading', { name: 'Advanced' })).toContainText('stake of 1,234 test PHA')
 })
 
 test('a wallet that refuses this page, or is locked, is told apart, and accounts shared later are noticed', async ({ page, context }) => {

@@ -58,9 +58,9 @@ export async function openChanged(
 /** Opens the menu behind the workflow’s name in the editor. */
 export const openWorkflowMenu = (page: Page) => page.getByRole('button', { name: /Workflow menu$/ }).click()
 
-/** Waits until the deploy sheet’s stress test has passed or failed. */
+/** Waits until the deploy sheet’s stress test has a result. */
 export const waitForStressTest = (page: Page) =>
   page
     .getByRole('region', { name: 'Checks' })
-    .getByText(/^Stress test: (passed|failed|incomplete)/)
+    .getByText(/^Stress test: (passed|bad data gets through|no findings)/)
     .waitFor()

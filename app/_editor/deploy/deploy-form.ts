@@ -56,7 +56,8 @@ export interface DeployForm extends SubstrateForm {
 /** The largest committee that the contracts accept. */
 export const MAX_MEMBERS = 31
 const DEFAULT_N = 7
-const DEFAULT_CONFIDENCE = 3
+/** The lowest confidence level that a new deployment accepts. */
+export const DEFAULT_CONFIDENCE = 3
 const DEFAULT_STAKE = '1000'
 const DEFAULT_VALIDITY_MIN = 10
 /** An answer whose callback failed can be sent again only while its report is valid, so the owner needs time to react. */

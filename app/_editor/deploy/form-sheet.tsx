@@ -6,6 +6,7 @@ import { Badge } from '@/app/_ui/display/badge'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Sheet, SheetSection } from '@/app/_ui/overlays/sheet'
+import { useMediaQuery } from '@/app/_ui/use-media-query'
 import { bricks } from '@/bricks'
 import { catalogueOf, type Graph, graphSchema } from '@/engine/core'
 import type { ApplySettings } from '../backtest/backtest-sheet'
@@ -105,6 +106,9 @@ export function FormSheet(props: FormSheetProps) {
     drafts.every(({ chain }) => chains.some(({ id, local }) => id === chain && local)),
   )
   const runBy = <RunBySection {...policy} context={context} directory={deploying.directory} />
+  // In one column, the aside comes last, where the cost would need a scroll.
+  const isOneColumn = useMediaQuery('(width < 48rem)')
+  const costs = <Costs {...deploying} onValidity={(validityMinutes) => isLocked || change({ validityMinutes })} />
   return (
     <Sheet
       open
@@ -135,6 +139,7 @@ export function FormSheet(props: FormSheetProps) {
             onOpenStressTest={props.onOpenStressTest}
             onBacktest={onBacktest && (() => onBacktest(deploying.quoteRequest))}
           />
+          {isOneColumn && costs}
           {upgrade && <LazyRehearsalLine deployment={upgrade.id} graph={graph} terms={deploying.rehearsedTerms} />}
           {quote?.change && (
             <ChangeSection
@@ -157,7 +162,7 @@ export function FormSheet(props: FormSheetProps) {
       }
       aside={
         <>
-          <Costs {...deploying} onValidity={(validityMinutes) => isLocked || change({ validityMinutes })} />
+          {!isOneColumn && costs}
           <SignSection deploying={deploying} name={name} />
         </>
       }

@@ -12,7 +12,7 @@ import { catalogueOf, compile, type DeploymentTerms, deployedName, findBrick, ty
 import type { OfferedChain } from './chain-terms'
 import { type DeployForm, generationFor, initialForm, mayRewindState, readCommittee, readDestinations, readPolicy } from './deploy-form'
 import { draftAct } from './draft-act'
-import { startFirstRun, startsFirstRun } from './first-run'
+import { startFirstRun, startsFirstRun, waitsForSchedule } from './first-run'
 import { operatorTexts } from './operator-texts'
 import { withPlaceholderController } from './substrate/substrate-terms'
 import { deployTexts } from './texts'
@@ -49,7 +49,8 @@ export type DeployPhase =
   | { phase: 'signing' }
   | { phase: 'sending' }
   | { phase: 'failed'; problem: Problem }
-  | { phase: 'done'; id: string; hasFirstRun: boolean }
+  /** `startRun` is set if the owner may start a first run that would otherwise wait for the schedule. */
+  | { phase: 'done'; id: string; hasFirstRun: boolean; startRun: (() => Promise<void>) | undefined }
 
 /** The state of the deploy sheet: the form, its quote, the act to sign, and the signing itself. */
 export function useDeploy(
@@ -120,14 +121,16 @@ export function useDeploy(
         ? await callApi(routes.upgradeDeployment, { params: { id: upgrade.id }, body })
         : await callApi(routes.deploy, { body })
       onDeployed?.()
+      const startRun = () => startFirstRun(draft.act, id, deployedName(named), account.address)
       // The deployment exists whatever happens to this run. If it is refused, as when the schedule was faster, the schedule starts the first.
       const hasFirstRun =
         willStartRun &&
-        (await startFirstRun(draft.act, id, deployedName(named), account.address).then(
+        (await startRun().then(
           () => true,
           () => false,
         ))
-      setStage({ phase: 'done', id, hasFirstRun })
+      const offersRun = !willStartRun && !isScheduledOnly && quote !== undefined && waitsForSchedule(quote)
+      setStage({ phase: 'done', id, hasFirstRun, startRun: offersRun ? startRun : undefined })
       // Closing the sheet cannot withdraw a signature that has been sent, so a toast reports the outcome.
       if (!isOpen.current) toast.ok(upgrade ? deployTexts.doneUpgrade : deployTexts.done)
       void refreshQueries('deployments')

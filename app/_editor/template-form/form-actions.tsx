@@ -54,10 +54,12 @@ export function FormActions({ slug, graph, query, blocked, lastDryRun }: FormAct
   }
 
   return (
-    <div className="flex flex-col gap-2">
-      {problem && <ErrorState title={texts.saveFailed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
-      <div className="flex flex-wrap gap-2">
-        <Button variant="primary" className="max-sm:w-full" busy={deploy.busy} disabledReason={blocked} onClick={() => start(deploy, edit)}>
+    <div className="flex flex-col gap-2 max-md:contents">
+      <div className="flex flex-wrap gap-2 border-line max-md:sticky max-md:bottom-0 max-md:border-t max-md:bg-canvas max-md:py-3">
+        {problem && (
+          <ErrorState className="w-full" title={texts.saveFailed} what={problem.detail} remedy={problem.remedy} code={problem.code} />
+        )}
+        <Button variant="primary" className="max-md:grow" busy={deploy.busy} disabledReason={blocked} onClick={() => start(deploy, edit)}>
           {texts.deploy}
         </Button>
         <Button busy={isLeaving} disabledReason={graph ? undefined : texts.blocked.errors} onClick={() => start(edit, deploy)}>

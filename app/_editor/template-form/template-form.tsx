@@ -66,7 +66,7 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
   }
 
   return (
-    <div className="grid items-start gap-x-6 gap-y-4 md:grid-cols-2">
+    <div className="flex flex-col gap-x-6 gap-y-4 max-md:**:scroll-mb-20 md:grid md:grid-cols-2 md:items-start">
       <section aria-label={texts.settings} className="flex min-w-0 flex-col gap-3 md:rounded-3 md:border md:border-line md:bg-panel md:p-4">
         {hasRejections && <LinkRejections rejected={link.rejected} onDismiss={() => setDismissed(true)} />}
         <LinkChanges parameters={parameters} linked={link.values} values={values} onReset={input.resetLinkValues} />
@@ -84,7 +84,8 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
           </ToneText>
         )}
       </section>
-      <div className="flex min-w-0 flex-col gap-4 md:sticky md:top-16">
+      {/* On phones, the column has no box, so that its actions can stick to the bottom of the screen beside all fields. */}
+      <div className="flex min-w-0 flex-col gap-4 max-md:contents md:sticky md:top-16">
         {/* The minimum height keeps the buttons in place while a run restarts. */}
         <section
           aria-label={texts.dry.title}

@@ -69,6 +69,8 @@ export interface StressResult {
   limited: boolean
   /** True if some cases, a whole source or the age of its data were not tested, so that `safe` holds only for the rest. `notes` says which. */
   incomplete: boolean
+  /** What was not tested, each in a few words. Absent if nothing was left out. */
+  untested?: string[]
   /** True if a written value depends on a single source. */
   oneSource: boolean
   /** What the test could not cover, in full sentences. */

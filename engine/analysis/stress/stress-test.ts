@@ -120,7 +120,7 @@ function whyInconclusive(clean: Run, targets: readonly Target[], gaps: readonly 
 function withSummary(result: Omit<StressResult, 'summary'>, gaps: readonly Gap[] = []): StressResult {
   const { verdict, ...rest } = result
   const untested = gaps.map(({ subject }) => subject)
-  return { verdict, summary: summarizeStress(result, untested), ...rest }
+  return { verdict, summary: summarizeStress(result, untested), ...rest, ...(untested.length > 0 && { untested: [...new Set(untested)] }) }
 }
 
 function findingOf({ target, corruption, field, down }: Case, { node, value, expected }: Extract<Outcome, { kind: 'reached' }>): Finding {

@@ -30,6 +30,11 @@ it('is folded while its settings are valid, and summarizes them', () => {
   expect(html).not.toContain('<input')
 })
 
+it('names the confidence in its summary only if it is not the default', () => {
+  expect(render({ minConfidence: 5 })).toContain('confidence levels 1 to 5')
+  expect(render({ minConfidence: 3 })).not.toContain('confidence')
+})
+
 it('cannot be folded over an error, and holds the settings that are not in view', () => {
   const html = render({}, quoteOf({ owner: { balancePha: 999, stakedPha: 0, known: true } }))
   expect(html).toMatch(/aria-expanded="true" aria-disabled="true".*needs attention/)

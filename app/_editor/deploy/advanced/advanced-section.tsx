@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { TextLink } from '@/app/_ui/controls/text-link'
 import { formatCount } from '@/app/_ui/format'
 import type { SettlementPoint } from '@/engine/core'
-import { type FormContext, generationFor, mayRewindState, readStake } from '../deploy-form'
+import { DEFAULT_CONFIDENCE, type FormContext, generationFor, mayRewindState, readStake } from '../deploy-form'
 import { FeedSettingsSection } from '../sections/feed-settings-section'
 import { CommitteeSection, ConfidenceSection, type PolicyProps, StakeSection } from '../sections/policy-sections'
 import { SubstrateSection } from '../substrate/substrate-section'
@@ -34,6 +34,7 @@ export function AdvancedSection({ context, settlements, revision, ...policy }: A
   const { folded } = splitChainSettings(form, context)
   const values = [
     ...(hasWorkers ? [texts.workerCount(form.n), ...form.regions] : []),
+    ...(hasWorkers && form.minConfidence !== DEFAULT_CONFIDENCE ? [texts.confidenceOf(form.minConfidence)] : []),
     ...(stakePha === undefined ? [] : [texts.stakeOf(formatCount(stakePha))]),
   ]
   return (

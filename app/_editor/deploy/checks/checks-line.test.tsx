@@ -38,9 +38,15 @@ it.each(['POST', 'DELETE'])('waits for a click before it sends a %s request', (m
   expect(html).toContain('Run stress test')
 })
 
-it('says “passed” only of a complete stress test that nothing got through', () => {
-  const statusOf = (result: Partial<StressResult>) => describeStress({ state: 'done', result: result as StressResult }).status
-  expect(statusOf({ verdict: 'safe' })).toBe('passed')
-  expect(statusOf({ verdict: 'safe', incomplete: true })).toBe('incomplete')
-  expect(statusOf({ verdict: 'reached' })).toBe('failed')
+it('says “passed” only of a complete stress test that nothing got through, and otherwise what was found or left out', () => {
+  const statusOf = (result: Partial<StressResult>) => describeStress({ state: 'done', result: result as StressResult }, true)
+  expect(statusOf({ verdict: 'safe' })).toMatchObject({ status: 'passed', note: undefined })
+  expect(statusOf({ verdict: 'safe', incomplete: true, untested: ['old data'] })).toMatchObject({
+    status: 'no findings',
+    note: 'The stress test did not cover old data.',
+  })
+  expect(statusOf({ verdict: 'reached', summary: '2 of 9 corrupted responses reach the chain.' })).toMatchObject({
+    status: 'bad data gets through',
+    note: '2 of 9 corrupted responses reach the chain. Open the stress test to add a guard.',
+  })
 })

@@ -11,7 +11,7 @@ import { unsafeMethodOf } from './unsafe-method'
 
 const catalogue = catalogueOf(bricks)
 
-const TONES = { safe: 'ok', reached: 'bad', inconclusive: 'warn', incomplete: 'warn', 'no-sources': 'neutral' } as const
+const TONES = { safe: 'ok', reached: 'warn', inconclusive: 'warn', incomplete: 'neutral', 'no-sources': 'neutral' } as const
 
 interface StressCheckProps {
   graph: Graph
@@ -42,23 +42,36 @@ export function StressCheck({ graph, onOpen }: StressCheckProps) {
 }
 
 function RunningCheck({ graph, onOpen }: StressCheckProps) {
-  const { tone, status, sentence } = describeStress(useStressTest(graph).test)
-  // A note moves the sections below, so only a failure has one, or a missing result whose reason cannot be opened.
-  const isSpelledOut = tone === 'bad' || (status === texts.stressIs.inconclusive && !onOpen)
+  const { tone, status, sentence, note } = describeStress(useStressTest(graph).test, onOpen !== undefined)
   return (
     <>
       <Check tone={tone} label={texts.stress(status)} title={sentence} onClick={onOpen} />
-      {sentence && isSpelledOut && <CheckNote>{sentence}</CheckNote>}
+      {note && <CheckNote>{note}</CheckNote>}
     </>
   )
 }
 
-/** The state of a stress test in a word, and its outcome in a sentence. */
-export function describeStress(test: StressState): { tone: Tone; status: string; sentence?: string } {
+interface StressStatus {
+  tone: Tone
+  status: string
+  sentence?: string
+  /** What was found or left out. A missing result has a note only if its reason cannot be opened. */
+  note?: string | undefined
+}
+
+/** The state of a stress test in a few words, and its outcome in a sentence. */
+export function describeStress(test: StressState, canOpen: boolean): StressStatus {
   if (test.state === 'running') return { tone: 'run', status: texts.running }
-  if (test.state === 'failed')
-    return { tone: 'warn', status: texts.stressIs.inconclusive, sentence: `${stressTexts.failed}. ${test.problem.detail}` }
-  const { verdict, incomplete, summary } = test.result
+  if (test.state === 'failed') {
+    const sentence = `${stressTexts.failed}. ${test.problem.detail}`
+    return { tone: 'warn', status: texts.stressIs.inconclusive, sentence, note: canOpen ? undefined : sentence }
+  }
+  const { verdict, incomplete, summary, untested } = test.result
   const outcome = verdict === 'safe' && incomplete ? 'incomplete' : verdict
-  return { tone: TONES[outcome], status: texts.stressIs[outcome], sentence: summary }
+  const notes: Partial<Record<typeof outcome, string | undefined>> = {
+    reached: canOpen ? `${summary} ${texts.addGuard}` : summary,
+    incomplete: untested && texts.untested(untested),
+    inconclusive: canOpen ? undefined : summary,
+  }
+  return { tone: TONES[outcome], status: texts.stressIs[outcome], sentence: summary, note: notes[outcome] }
 }

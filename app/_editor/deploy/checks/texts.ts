@@ -22,5 +22,13 @@ export const checkTexts = {
     faults: (time: string) => `The dry run at ${time} used simulated faults.`,
   },
   stressWaits: (method: string) => `The stress test would send this workflow’s ${method} request, so it does not start by itself.`,
-  stressIs: { safe: 'passed', reached: 'failed', inconclusive: 'no result', 'no-sources': 'no sources', incomplete: 'incomplete' },
+  stressIs: {
+    safe: 'passed',
+    reached: 'bad data gets through',
+    inconclusive: 'no result',
+    'no-sources': 'no sources',
+    incomplete: 'no findings',
+  },
+  untested: (subjects: readonly string[]) => `The stress test did not cover ${subjects.join(', or ')}.`,
+  addGuard: 'Open the stress test to add a guard.',
 } as const

@@ -1,17 +1,16 @@
-import { Check, ChevronsUpDown, KeyRound, PenLine, Wallet as WalletIcon } from 'lucide-react'
+import { ChevronsUpDown, KeyRound, PenLine, Wallet as WalletIcon } from 'lucide-react'
 import { AccountDots, entriesOf, THROWAWAY, useLocalMode, useWallet, WalletWait, walletTitle } from '@/app/_features/wallet'
 import { walletTexts } from '@/app/_features/wallet/texts'
 import { Button } from '@/app/_ui/controls/button'
-import { ButtonLink } from '@/app/_ui/controls/button-link'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { shortenId } from '@/app/_ui/format'
 import { ErrorState } from '@/app/_ui/layout/error-state'
 import { Menu } from '@/app/_ui/overlays/menu'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
-import { answerTexts } from '../answer-texts'
 import { SignedText } from '../signed-text'
 import { deployTexts } from '../texts'
 import type { Deploying } from '../use-deploy'
+import { Done } from './done'
 
 /** The text exactly as it will be signed, or what it still needs. Renders nothing until an account is chosen. */
 export function SignSection({ deploying: { account, message, missing, willStartRun }, name }: { deploying: Deploying; name: string }) {
@@ -139,28 +138,5 @@ export function DeployAction({ deploying, upgrade, isTrial, isPending }: DeployA
         </>
       )}
     </>
-  )
-}
-
-interface DoneProps extends Pick<Deploying, 'settlements'> {
-  id: string
-  hasFirstRun: boolean
-  upgrade: boolean
-}
-
-function Done({ id, hasFirstRun, upgrade, settlements }: DoneProps) {
-  return (
-    <div role="status" className="flex flex-col gap-2">
-      <p className="flex items-center gap-2 font-strong text-ok text-sm">
-        <Check size={16} aria-hidden="true" />
-        {upgrade ? deployTexts.doneUpgrade : deployTexts.done}
-      </p>
-      <p className="text-ink-2 text-xs">
-        {hasFirstRun ? deployTexts.doneFirstRun : deployTexts.doneText} {settlements.some(({ answer }) => answer) && answerTexts.done}
-      </p>
-      <ButtonLink variant="primary" size="lg" className="w-full" href={`/deployments/${id}`}>
-        {deployTexts.open}
-      </ButtonLink>
-    </div>
   )
 }

@@ -1,0 +1,37 @@
+import { Check, Play } from 'lucide-react'
+import { useMutation } from '@/app/_client/use-mutation'
+import { Button } from '@/app/_ui/controls/button'
+import { ButtonLink } from '@/app/_ui/controls/button-link'
+import { ErrorState } from '@/app/_ui/layout/error-state'
+import { answerTexts } from '../answer-texts'
+import { deployTexts as texts } from '../texts'
+import type { Deploying, DeployPhase } from '../use-deploy'
+
+type DoneProps = Omit<Extract<DeployPhase, { phase: 'done' }>, 'phase'> & Pick<Deploying, 'settlements'> & { upgrade: boolean }
+
+/** Confirms a deployment and links to it. A first run that may have effects starts only on a click. */
+export function Done({ id, hasFirstRun, startRun, upgrade, settlements }: DoneProps) {
+  const { run, busy, succeeded, problem } = useMutation(async () => startRun?.())
+  const isStarted = hasFirstRun || succeeded
+  return (
+    <div role="status" className="flex flex-col gap-2">
+      <p className="flex items-center gap-2 font-strong text-ok text-sm">
+        <Check size={16} aria-hidden="true" />
+        {upgrade ? texts.doneUpgrade : texts.done}
+      </p>
+      <p className="text-ink-2 text-xs">
+        {isStarted ? texts.doneFirstRun : startRun ? texts.firstRun.offer : texts.doneText}{' '}
+        {settlements.some(({ answer }) => answer) && answerTexts.done}
+      </p>
+      {problem && <ErrorState title={texts.firstRun.failed} what={problem.detail} remedy={problem.remedy} code={problem.code} />}
+      {startRun && !isStarted && (
+        <Button size="lg" className="w-full" icon={<Play size={16} aria-hidden="true" />} busy={busy} onClick={() => run()}>
+          {texts.firstRun.start}
+        </Button>
+      )}
+      <ButtonLink variant="primary" size="lg" className="w-full" href={`/deployments/${id}`}>
+        {texts.open}
+      </ButtonLink>
+    </div>
+  )
+}
