@@ -10,8 +10,9 @@ test('a backtest from the deploy sheet applies the point that is clicked, and re
   await sheet.getByRole('radio', { name: 'Day' }).click()
   await expect(sheet).toContainText('1,440 values, 1,440 runs')
 
+  await sheet.getByRole('button', { name: 'Estimate for a real chain' }).click()
   await sheet.getByLabel('Gas price').fill('2')
-  await sheet.getByLabel('Price of test ETH').fill('3000')
+  await sheet.getByLabel('Coin price').fill('3000')
   await expect(sheet).toContainText('US dollars per month')
   // A transparent layer over the chart takes the click, and picks the nearest point.
   await sheet.locator('[data-setting="1\u00a0% or 1\u00a0h"]').click({ force: true })
@@ -69,5 +70,6 @@ test('an open backtest follows edits from another tab', async ({ page, context }
   await expect(sheet).toContainText('1,440 values, 288 runs')
   // The edit could have changed the writes or their targets, so the new graph is priced.
   await quoted
+  await sheet.getByRole('button', { name: 'Estimate for a real chain' }).click()
   await expect(sheet.getByLabel('Gas price')).not.toHaveValue('')
 })

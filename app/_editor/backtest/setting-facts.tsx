@@ -1,9 +1,13 @@
+import { useRef } from 'react'
+import { flushSync } from 'react-dom'
+import { Button } from '@/app/_ui/controls/button'
 import { Field } from '@/app/_ui/controls/field'
 import { NumberInput } from '@/app/_ui/controls/number-input'
 import { KeyValue } from '@/app/_ui/display/key-value'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { formatCount } from '@/app/_ui/format'
 import { SheetSection } from '@/app/_ui/overlays/sheet'
+import { LOCAL_CHAIN, LOCAL_SUBSTRATE_CHAIN } from '@/bricks/kit/chains/chain-id'
 import { type ChainPrice, formatEstimate, formatGap, formatLength, formatMoment, formatUsd, type MonthlyCost } from '@/engine/core'
 import { type CostUnit, formatCost, type PricedPoint, readPrice, type TypedPrices } from './price-points'
 import { backtestTexts as texts } from './texts'
@@ -50,10 +54,18 @@ interface ChainProps {
   onType: (typed: TypedPrices) => void
 }
 
-/** A month’s cost on one chain, with the prices that it assumes, which the user can change. */
+/** A month’s cost on one chain, with the prices that it assumes, which the user can change. A free local chain has them on request. */
 export function ChainCost({ cost: { name, symbol, writes, gas, coins, usd }, price, typed, onType }: ChainProps) {
   const { chain } = texts
   const hasGas = price.write.gas > 0
+  const isLocal = price.chain === LOCAL_CHAIN || price.chain === LOCAL_SUBSTRATE_CHAIN
+  const isEstimating = isLocal && typed.coinUsd !== undefined
+  const firstField = useRef<HTMLInputElement>(null)
+  // The fields replace the button, so they take its focus.
+  function estimate() {
+    flushSync(() => onType({ coinUsd: '' }))
+    firstField.current?.focus()
+  }
   const field = (key: keyof TypedPrices, label: string, unit: string) => {
     const quoted = price[key]
     const text =
@@ -70,25 +82,41 @@ export function ChainCost({ cost: { name, symbol, writes, gas, coins, usd }, pri
         error={text !== '' && readPrice(text) === null ? texts.badPrice : undefined}
         className="flex-1"
       >
-        <NumberInput value={text} unit={unit} onValueChange={(next) => onType({ ...typed, [key]: next })} />
+        <NumberInput
+          ref={key === (hasGas ? 'gasPriceGwei' : 'coinUsd') ? firstField : null}
+          value={text}
+          unit={unit}
+          onValueChange={(next) => onType({ ...typed, [key]: next })}
+        />
       </Field>
     )
   }
+  const fields = (
+    <>
+      <div className="mt-3 flex gap-3">
+        {hasGas && field('gasPriceGwei', chain.gasPrice, 'gwei')}
+        {field('coinUsd', chain.coinPrice(isLocal ? '' : symbol), 'USD')}
+      </div>
+      {usd === null && <p className="mt-2 text-2xs text-ink-3">{texts.enterPrices}</p>}
+    </>
+  )
   return (
-    <SheetSection title={name} hint={chain.hint}>
+    <SheetSection title={isEstimating ? chain.estimated : name} hint={chain.hint}>
       <Facts
         facts={[
           [chain.writes, formatCount(writes)],
           [chain.gas, hasGas && formatEstimate(gas)],
-          [chain.fees, coins !== null && `${formatEstimate(coins)} ${symbol}`],
+          [chain.fees, coins !== null && !isEstimating && `${formatEstimate(coins)} ${symbol}`],
           [chain.cost, usd !== null && formatUsd(usd)],
         ]}
       />
-      <div className="mt-3 flex gap-3">
-        {hasGas && field('gasPriceGwei', chain.gasPrice, 'gwei')}
-        {field('coinUsd', chain.coinPrice(symbol), 'USD')}
-      </div>
-      {usd === null && <p className="mt-2 text-2xs text-ink-3">{texts.enterPrices}</p>}
+      {isLocal && !isEstimating ? (
+        <Button size="sm" className="mt-3" onClick={estimate}>
+          {chain.estimate}
+        </Button>
+      ) : (
+        fields
+      )}
     </SheetSection>
   )
 }

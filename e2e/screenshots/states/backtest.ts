@@ -34,8 +34,9 @@ export const backtestStates: readonly State[] = [
     name: 'backtest-applied',
     steps: async ({ page }) => {
       const sheet = await openBacktest(page, 'eth-usd-demo')
+      await sheet.getByRole('button', { name: 'Estimate for a real chain' }).click()
       await sheet.getByLabel('Gas price').fill('2')
-      await sheet.getByLabel('Price of test ETH').fill('3000')
+      await sheet.getByLabel('Coin price').fill('3000')
       await sheet.locator('summary', { hasText: 'All 50 settings' }).click()
       await sheet.getByRole('button', { name: /^Apply 0.5\s% or 1\sh/ }).click()
       await sheet.getByRole('radio', { name: 'Worst gap' }).click()
