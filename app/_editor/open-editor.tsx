@@ -65,7 +65,7 @@ export function OpenEditor({
   template,
   filled,
   run,
-  deploy = false,
+  sheet,
 }: {
   /** The metadata of all built-in bricks. */
   brickMetadata: readonly BrickMetadata[]
@@ -78,8 +78,8 @@ export function OpenEditor({
   /** The query string of the template’s form. With it, the template opens with its parameters and these values. */
   filled?: string | undefined
   run?: string
-  /** Opens the deploy sheet over the workflow. */
-  deploy?: boolean
+  /** The sheet to open over the workflow. */
+  sheet?: 'deploy' | 'backtest' | undefined
 }) {
   const [loadState, setLoadState] = useState<LoadState>({ state: 'loading' })
   const [tries, setTries] = useState(0)
@@ -130,7 +130,7 @@ export function OpenEditor({
           (await takePrefetched(prefetched)) ?? (await callApi(routes.getWorkflow, { params: { id } }, { signal: controller.signal }))
         wasDeployed = workflow.deployments.length > 0
         const store = await open(workflow.graph, workflow)
-        if (store && deploy) (await importOnDemand(() => import('./deploy/open-from-link'))).openDeploySheet(store)
+        if (store && sheet) (await importOnDemand(() => import('./deploy/open-from-link'))).openLinkedSheet(store, sheet)
       } else if (template !== undefined) {
         // The template is saved as a workflow on the first edit.
         const found = await callApi(routes.getTemplate, { params: { slug: template } }, { signal: controller.signal })

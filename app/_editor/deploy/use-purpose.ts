@@ -28,11 +28,11 @@ export interface Purpose {
 
 /**
  * Chooses between an upgrade and a new deployment. An upgrade is the default, so that a redeploy keeps its feed unless the owner wants
- * another. With `fixedDeploymentId`, there is no choice.
+ * another. The URL’s `upgrade` parameter preselects a deployment. With `fixedDeploymentId`, there is no choice.
  */
 export function usePurpose(workflowId: string | undefined, fixedDeploymentId?: string): Purpose {
   const account = useWallet((wallet) => wallet.account)
-  const [picked, choose] = useState<string>()
+  const [picked, choose] = useState(() => new URLSearchParams(globalThis.location?.search).get('upgrade') ?? undefined)
   const shouldQuery = fixedDeploymentId === undefined && workflowId !== undefined && account !== null
   const deploymentsQuery = useQuery(
     routes.listDeployments,

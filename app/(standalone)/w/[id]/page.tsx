@@ -13,10 +13,10 @@ export default async function WorkflowPage({
   searchParams,
 }: {
   params: Promise<{ id: string }>
-  searchParams: Promise<{ deploy?: string | string[] }>
+  searchParams: Promise<{ deploy?: string | string[]; backtest?: string | string[] }>
 }) {
   const { id } = await params
-  const { deploy } = await searchParams
+  const { deploy, backtest } = await searchParams
   const { listSketches, workflowToShow } = await loadPageData()
   // The promise is not awaited, so the workflow streams to the browser in parallel with the page’s JavaScript.
   const workflow = workflowToShow(id, { headers: await headers() })
@@ -24,7 +24,7 @@ export default async function WorkflowPage({
     <OpenEditor
       brickMetadata={listSketches()}
       id={id}
-      deploy={deploy === '1'}
+      sheet={deploy === '1' ? 'deploy' : backtest === '1' ? 'backtest' : undefined}
       prefetched={workflow.then((found) => JSON.stringify(found))}
       still={
         <Suspense fallback={null}>

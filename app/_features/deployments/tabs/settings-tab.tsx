@@ -6,6 +6,7 @@ import { Card } from '@/app/_ui/layout/card'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { Details, Permissions, Relayer, Versions } from '../deployment-facts'
 import { MessagesSection } from '../messages/messages-section'
+import { ChangeSection } from './change-section'
 import type { TabProps } from './tab-props'
 
 const rare = { rare: true }
@@ -15,7 +16,7 @@ const StatusPageCard = lazyComponent(() => import('../status-page/status-page-ca
 /** Some sections know only after loading that they have nothing to show, so CSS hides a column that stays empty. */
 const COLUMN = 'has-[>div:empty]:hidden lg:flex-1'
 
-/** What can be changed without a new version, then the terms that the owner signed, and the deployed workflow. */
+/** What can be changed, then the terms that the owner signed, and the deployed workflow. */
 export function SettingsTab({ deployment, chains, substrateChains }: TabProps) {
   const isGuest = useSession()?.kind === 'guest'
   return (
@@ -23,6 +24,7 @@ export function SettingsTab({ deployment, chains, substrateChains }: TabProps) {
       {deployment.operators && <OperatorsCard deployment={deployment} operators={deployment.operators} />}
       <div className="flex gap-4 max-lg:flex-col">
         <Card flush className={COLUMN}>
+          <ChangeSection deployment={deployment} />
           {deployment.status !== 'closed' && deployment.role !== 'viewer' && <MessagesSection id={deployment.id} />}
           {!isGuest && <StatusPageCard deployment={deployment} />}
           {!isGuest && <PublishingSection deployment={deployment} />}
