@@ -26,6 +26,17 @@ test('one failed run is explained with its source, its cause, the next step and 
   expect(show({ status: 'closed', lastFailure })).not.toContain('run failed')
 })
 
+test.each([
+  ['https://me:pw@rain.example/v1/daily_rainfall_totals.json?key=abc#top', 'rain.example/v1/daily_rainfall_totals.json'],
+  ['https://rain.example/{secret:KEY}/today', 'rain.example/…/today'],
+  ['https://rain.example/v2/9f8e7d6c-5b4a-4c3d-8e2f-1a0b9c8d7e6f/today;key=abc', 'rain.example/v2/…/…'],
+  ['https://rain.example/?key=abc', 'rain.example'],
+  ['not a URL', 'rain.example'],
+])('the source %s is named %s', (url, name) => {
+  const nodes = [{ id: 'fetch', config: { url } }, { id: 'select', config: { path: 'mm' } }, { id: 'median' }]
+  expect(show({ lastFailure, graph: { ...graph, nodes } })).toContain(`>${name}</dd>`)
+})
+
 test('no source is named for a failure that names no brick, and each is named for several bricks', () => {
   expect(sourcesBehind('The call reverted: “fetch: locked”.', graph, sources)).toEqual([])
   expect(sourcesBehind(`${NONSENSE} other: It timed out (7 of 7 workers).`, graph, sources)).toEqual(sources)
