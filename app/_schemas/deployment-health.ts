@@ -16,6 +16,7 @@ export const deploymentHealthSchema = z.object({
   lastOutcome: lastOutcomeSchema
     .optional()
     .meta({ description: 'How the last run ended. `state` can be `healthy` before the first run, and after one failed run.' }),
+  isUpgradeUntested: z.boolean().optional().meta({ description: 'True from an upgrade until a run of the new version succeeds.' }),
   /** When the last write was mined that its receiver accepted. */
   lastWriteMs: timeMs.nullable(),
   /** The expected time between two writes; null if the deployment writes only on demand or under a condition. */

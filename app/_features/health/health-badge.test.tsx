@@ -13,3 +13,9 @@ test.each([
   expect(html).toContain(label)
   expect(html.includes('text-ok')).toBe(lastOutcome === 'succeeded')
 })
+
+test('an earlier version’s success does not make an upgraded deployment healthy', () => {
+  const html = renderToStaticMarkup(<HealthBadge health={{ ...health, lastOutcome: 'succeeded', isUpgradeUntested: true }} />)
+  expect(html).toContain('Upgraded, waiting for a run')
+  expect(html).not.toContain('text-ok')
+})

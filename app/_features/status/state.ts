@@ -1,8 +1,8 @@
 import type { PublicFeed, PublicState, PublicStatus } from '@/app/_schemas'
-import { type ShownHealth, shownHealthOf } from '@/engine/core'
+import { HEALTH_BY_OUTCOME, type ShownHealth } from '@/engine/core'
 
 /** A state on the page or the badge. The JSON has only the public states, and `lastOutcome` beside them. */
-export type ShownState = PublicState | ShownHealth
+export type ShownState = PublicState | Exclude<ShownHealth, 'upgraded'>
 
 /** Each state with its name, its colour and its rank. A higher rank is worse, and only `healthy` is green. */
 export const STATES = {
@@ -32,7 +32,8 @@ export const isExpired = ({ asOfMs, expiresMs }: Lifetime, nowMs: number): boole
 
 export const isStale = ({ staleAtMs }: TimedFeed, nowMs: number): boolean => staleAtMs !== null && nowMs >= staleAtMs
 
-const outcomeStateOf = ({ lastOutcome }: Reply): ShownState => shownHealthOf({ state: 'healthy', lastOutcome })
+/** An upgrade does not change the public state, which describes the values that consumers can read. */
+const outcomeStateOf = ({ lastOutcome = 'succeeded' }: Reply): ShownState => HEALTH_BY_OUTCOME[lastOutcome]
 
 /** Returns a feed’s state at `nowMs`, which may be long after the server built the reply. */
 export function feedStateAt(reply: Reply, feed: TimedFeed, nowMs: number): ShownState {

@@ -94,7 +94,8 @@ function Deployed({ workflow: { id, deployments }, isInView }: { workflow: Workf
         {texts.ahead}
       </Badge>
     )
-  return <Badge tone={health?.lastOutcome === 'succeeded' ? 'ok' : 'neutral'}>{texts.running(newest.version)}</Badge>
+  const hasSucceeded = health?.lastOutcome === 'succeeded' && !health.isUpgradeUntested
+  return <Badge tone={hasSucceeded ? 'ok' : 'neutral'}>{texts.running(newest.version)}</Badge>
 }
 
 function Problems({ count }: { count: number }) {

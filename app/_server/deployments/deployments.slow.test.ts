@@ -268,7 +268,10 @@ describe('a deployment', () => {
     }
     const terms = termsFrom(await quoteFor(bob, { graph: cents, deployment: id }))
     await send(upgrade, id, { graph: cents, signed: await signed(bob, { action: 'upgrade', deployment: id, terms }) })
+    const health = async () => (await ask<Deployment>(getDeployment, { params: { id } })).body.health
+    expect(await health()).toMatchObject({ state: 'healthy', lastOutcome: 'succeeded', isUpgradeUntested: true })
     await write()
+    expect(await health()).toMatchObject({ isUpgradeUntested: false })
     const { feeds } = (await ask<FeedValues>(feedValues, { params: { id } })).body
     expect(
       feeds.map(({ node, lines }) => [node, lines.map(({ description, version, values }) => [description, version, values[0]?.amount])]),

@@ -1,5 +1,5 @@
 import { type DeploymentHealth, type DeploymentListQuery, healthStateSchema } from '@/app/_schemas'
-import { lastOutcomeSchema } from '@/engine/core'
+import { type ShownHealth, shownHealthOf } from '@/engine/core'
 
 /** What a deployment is sorted by. */
 export interface Sortable {
@@ -12,11 +12,12 @@ export interface Sortable {
 
 type Sort = DeploymentListQuery['sort']
 
+const OUTCOME_ORDER: readonly ShownHealth[] = ['last_run_failed', 'waiting', 'upgraded', 'healthy']
+
 const collator = new Intl.Collator('en', { numeric: true, sensitivity: 'base' })
 const compare = <Key extends string | number | bigint>(a: Key, b: Key): number => (a < b ? -1 : a > b ? 1 : 0)
 const urgencyOf = ({ health }: Sortable) => healthStateSchema.options.indexOf(health?.state ?? 'closed')
-const outcomeRankOf = ({ health }: Sortable) =>
-  health?.state === 'healthy' ? lastOutcomeSchema.options.indexOf(health.lastOutcome ?? 'succeeded') : 0
+const outcomeRankOf = ({ health }: Sortable) => (health?.state === 'healthy' ? OUTCOME_ORDER.indexOf(shownHealthOf(health)) : 0)
 const lastWriteOf = ({ health }: Sortable) => health?.lastWriteMs ?? 0
 const byCreation = (a: Sortable, b: Sortable) => compare(a.createdMs, b.createdMs) || compare(a.id, b.id)
 

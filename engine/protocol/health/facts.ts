@@ -34,6 +34,8 @@ export interface ActivityFacts {
   lastWrite: { atMs: number; runEndedMs: number | null } | null
   /** Whether a run has delivered a write, has settled, or has agreed that nothing needs doing. */
   hasSucceeded: boolean
+  /** Whether the deployment was upgraded, and no run of its newest version has succeeded yet. */
+  isUpgradeUntested?: boolean
   /** The current streak of failed runs, of any length. */
   failures: { runs: number; sinceMs: number } | null
   openRuns: readonly OpenRun[]

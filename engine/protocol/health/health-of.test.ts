@@ -79,6 +79,8 @@ it.each<[string, string, Partial<HealthFacts>]>([
 
 it.each<[string, Partial<HealthFacts>]>([
   ['healthy', {}],
+  ['upgraded', { isUpgradeUntested: true }],
+  ['last_run_failed', { isUpgradeUntested: true, failures: { runs: 1, sinceMs: NOW - 1000 } }],
   ['waiting', { hasSucceeded: false, lastWrite: null, changedMs: NOW - MINUTE }],
   ['last_run_failed', { failures: { runs: 1, sinceMs: NOW - 1000 } }],
   ['last_run_failed', { hasSucceeded: false, failures: { runs: 1, sinceMs: NOW - 1000 } }],

@@ -34,6 +34,8 @@ export interface DeploymentHealth {
   state: HealthState
   problem: Finding | null
   lastOutcome: LastOutcome
+  /** True from an upgrade until the new version’s first success. A successful `lastOutcome` is an earlier version’s meanwhile. */
+  isUpgradeUntested: boolean
   lastWriteMs: number | null
   /** The expected time between two writes, or null if the deployment promises none. */
   heartbeatMs: number | null
@@ -60,7 +62,7 @@ export function healthOf(facts: HealthFacts, nowMs: number): DeploymentHealth {
   const graceMs = GRACE_MS + Math.max(0, ...facts.chains.map(({ blockTimeMs, writeMs = 0 }) => GRACE_BLOCKS * blockTimeMs + writeMs))
   const { heartbeatMs, writeDueMs } = expectedWrite(facts, nowMs)
   const lastOutcome: LastOutcome = facts.failures ? 'failed' : facts.hasSucceeded ? 'succeeded' : 'none'
-  const base = { lastOutcome, lastWriteMs: facts.lastWrite?.atMs ?? null, heartbeatMs }
+  const base = { lastOutcome, isUpgradeUntested: facts.isUpgradeUntested ?? false, lastWriteMs: facts.lastWrite?.atMs ?? null, heartbeatMs }
   if (facts.status !== 'running') return { ...base, state: facts.status, problem: null, writeDueMs: null, staleSinceMs: null }
   const staleSinceMs = writeDueMs !== null && nowMs > writeDueMs + graceMs ? writeDueMs : null
   const failure = findFailure(facts, nowMs) ?? findThrottling(facts, nowMs)

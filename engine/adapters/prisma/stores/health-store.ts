@@ -55,6 +55,7 @@ const activitySchema = z.array(
     lastWrite: z.object({ atMs: time, runEndedMs: time.nullable() }).nullable(),
     lastGas: z.record(z.string(), z.number()),
     hasSucceeded: z.boolean(),
+    isUpgradeUntested: z.boolean(),
     failures: z.object({ runs: z.int(), sinceMs: time }).nullable(),
     openRuns: z.array(z.object({ phase: z.enum(['agreeing', 'settling', 'finality', 'retrying']), sinceMs: time })),
     nextDueMs: time.nullable(),
@@ -68,22 +69,24 @@ const activitySchema = z.array(
 const spendingSchema = z.array(z.object({ chain: z.string(), deployment: hex, owner: hex.nullable(), wei: z.coerce.bigint() }))
 
 /** The newest run of deployment `d` with a delivered write. Retention keeps settlements and their events. */
-const LAST_WRITE = Prisma.sql`select r.ended_ms, r.gas, coalesce(
+const LAST_WRITE = Prisma.sql`select r.version, r.ended_ms, r.gas, coalesce(
     (select max(at_ms) from event where run_id = r.id and type = 'settlement.included'), r.signed_ms) as at_ms
   from unnest(array['settled', 'partly_settled', 'settling']) as wanted(status) cross join lateral (
-    select run.id, run.created_ms, coalesce(run.retrying_since_ms, run.ended_ms) as ended_ms, s.* from run cross join lateral (
+    select run.id, run.version, run.created_ms, coalesce(run.retrying_since_ms, run.ended_ms) as ended_ms, s.* from run cross join lateral (
       select max(created_ms) as signed_ms, jsonb_object_agg(chain, coalesce(gas_used, 0)) as gas
       from settlement where run_id = run.id and delivered and not superseded) s
     where run.deployment_id = d.id and run.status = wanted.status and s.signed_ms is not null order by run.created_ms desc limit 1) r
   where v.signed_act #> '{act,terms,targets}' <> '{}' order by r.created_ms desc limit 1`
 
 /**
- * Whether a run of deployment `d` has settled, or was skipped after its workers agreed. Runs that were skipped earlier, for example by a
- * gas budget, prove nothing and can be many, so only the newest skipped runs are searched.
+ * Whether a run of deployment `d`, from `version` on, has delivered the write `w`, has settled, or was skipped after its workers agreed.
+ * Runs that were skipped earlier, for example by a gas budget, prove nothing and can be many, so only the newest skipped runs are searched.
  */
-const HAS_SUCCESSFUL_RUN = Prisma.sql`exists (select from run where deployment_id = d.id and status = 'settled') or exists (
-  select from (select id from run where deployment_id = d.id and status = 'skipped' order by created_ms desc limit 100) skipped
-  cross join lateral (select from agreement where run_id = skipped.id limit 1) agreed)`
+const hasSucceededSince = (version: Prisma.Sql) => Prisma.sql`(coalesce(w.version, 0) >= ${version}
+  or coalesce((select version from run where deployment_id = d.id and status = 'settled' order by created_ms desc limit 1), 0) >= ${version}
+  or exists (
+    select from (select id, version from run where deployment_id = d.id and status = 'skipped' order by created_ms desc limit 100) skipped
+    cross join lateral (select from agreement where run_id = skipped.id limit 1) agreed where skipped.version >= ${version}))`
 
 /** The oldest active run of deployment `d` in each phase. */
 const OPEN_RUNS = Prisma.sql`select phase, min("sinceMs") as "sinceMs" from (
@@ -104,7 +107,8 @@ export function createHealthStore(db: Database): HealthStore {
             jsonb_path_query_array(v.signed_act, '$.act.terms.targets.*[*].chain') as "targetChains",
             case when w.at_ms is not null then jsonb_build_object('atMs', w.at_ms, 'runEndedMs', w.ended_ms) end as "lastWrite",
             coalesce(w.gas, '{}') as "lastGas",
-            w.at_ms is not null or ${HAS_SUCCESSFUL_RUN} as "hasSucceeded",
+            ${hasSucceededSince(Prisma.sql`1`)} as "hasSucceeded",
+            d.version > 1 and not ${hasSucceededSince(Prisma.sql`d.version`)} as "isUpgradeUntested",
             (select jsonb_build_object('runs', runs, 'sinceMs', since_ms) from failing where deployment_id = d.id) as failures,
             (select coalesce(jsonb_agg(oldest), '[]') from (${OPEN_RUNS}) oldest) as "openRuns",
             (select jsonb_build_object('code', code, 'atMs', at_ms) from received_message
