@@ -116,7 +116,7 @@ export function PurposeLink({ purpose }: { purpose: TransactionPurpose }) {
   switch (purpose.purpose) {
     case 'settlement':
       return (
-        <span className="flex flex-wrap items-baseline gap-x-1.5">
+        <span className="flex flex-wrap items-baseline gap-x-1.5 gap-y-2">
           <span className="font-medium">{texts.settlement}</span>
           <TextLink href={`/runs/${purpose.run.id}`}>{texts.ofRun(formatCount(purpose.run.number))}</TextLink>
           <TextLink href={`/deployments/${purpose.deployment.id}`} className="font-normal text-ink-2">
