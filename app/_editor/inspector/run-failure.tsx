@@ -10,6 +10,8 @@ import { useEditor } from '../state/context'
 import { dataTexts as texts } from '../texts/data'
 import { FixButtons } from './fix-buttons'
 
+const UNREACHABLE_CODES: readonly string[] = ['http_unreachable', 'too_few_sources']
+
 /** Why a brick failed in the last dry run, with its fixes. It stays after an edit, so that the fields below it do not jump up. */
 export function RunFailure({ node }: { node: string }) {
   const { run, seenBy } = useEditor((state) => state.dry)
@@ -23,6 +25,9 @@ export function RunFailure({ node }: { node: string }) {
   const fault = trace?.fault ?? (shortfall && last.result.reason ? { ...last.result.reason, fixes: [] } : undefined)
   if (!fault) return null
   const stale = staleReason(last.graph, graph, node)
+  // Offline, each request has its own DNS error, whose remedy blames the host name.
+  const isOffline = last.result.sourceErrors?.offline && UNREACHABLE_CODES.includes(fault.code)
+  const { message, remedy } = isOffline ? texts.offline : fault
   const Icon = stale ? History : CircleAlert
   return (
     <section aria-label={texts.failure} className={cx('mx-4 mb-3 rounded-2 px-2.5 pt-1 pb-2 text-xs', stale ? 'bg-hover' : 'bg-bad-soft')}>
@@ -40,8 +45,8 @@ export function RunFailure({ node }: { node: string }) {
           {texts.runAgain}
         </Button>
       </div>
-      <p className="wrap-anywhere">{fault.message.split('\n')[0]}</p>
-      <p className="mt-1 text-ink-2 wrap-anywhere">{fault.remedy}</p>
+      <p className="wrap-anywhere">{message.split('\n')[0]}</p>
+      <p className="mt-1 text-ink-2 wrap-anywhere">{remedy}</p>
       {!stale && <FixButtons fixes={fault.fixes ?? []} className="mt-1.5" />}
     </section>
   )

@@ -68,5 +68,6 @@ export const dataTexts = {
   wrongValue: (type: string) => `This is not a valid value of type ${type}.`,
   runFromHere: 'Run from here',
   failure: 'Failed in the dry run',
+  offline: { message: 'This brick’s sources cannot be reached.', remedy: 'Connect to the internet, and run again.' },
   runAgain: 'Run again',
 } as const

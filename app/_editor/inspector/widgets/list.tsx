@@ -35,7 +35,7 @@ export function ListWidget(props: WidgetProps & { Inner: ComponentType<WidgetPro
                 label={field.schema.items?.names?.[choice] ?? formatName(choice)}
               />
               {items.includes(choice) && seen.notes?.[choice] !== undefined && (
-                <span className="figures min-w-0 truncate text-2xs text-ink-3" title={seen.notes[choice]}>
+                <span className="figures min-w-0 flex-1 truncate text-right text-2xs text-ink-3" title={seen.notes[choice]}>
                   {seen.notes[choice]}
                 </span>
               )}
