@@ -41,7 +41,9 @@ export function ZoneList({ onChoose }: { onChoose: () => void }) {
   const { q } = quorumOf(n)
   const result = run.state === 'done' ? run.result : undefined
   const agreed = result && agreedValue(result)
-  const rows = [...graph.nodes].sort((a, b) => a.position.x - b.position.x || a.position.y - b.position.y)
+  // A trigger is drawn above the brick that it starts, and often a little to its right.
+  const rank = (id: string) => (brickLayouts.get(id)?.kind === 'trigger' ? 0 : 1)
+  const rows = [...graph.nodes].sort((a, b) => rank(a.id) - rank(b.id) || a.position.x - b.position.x || a.position.y - b.position.y)
   return (
     <div className="flex flex-col gap-3 p-4">
       {result && (

@@ -99,6 +99,7 @@ export const editorStates: readonly State[] = [
     steps: async (stage) => {
       await openEditor(stage)
       await brickOf(stage.page, 'Price oracle').click()
+      await expect(stage.page.locator('[data-field]:visible').first()).toBeVisible()
     },
   },
   {
