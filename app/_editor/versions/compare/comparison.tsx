@@ -80,7 +80,10 @@ export function Comparison({ before, after, view, more }: Props) {
       </div>
       <div className={cx('grid min-h-0 min-w-0 flex-1 bg-canvas', panes.length > 1 && 'md:grid-cols-2 max-md:grid-rows-2')}>
         {panes.map(({ name, graph, compiled }, at) => (
-          <div key={`${view} ${name}`} className={cx('relative min-h-0 min-w-0', at > 0 && 'border-line max-md:border-t md:border-l')}>
+          <div
+            key={`${view} ${name}`}
+            className={cx('relative min-h-0 min-w-0', at > 0 && 'border-line-strong max-md:border-t-4 md:border-l-4')}
+          >
             {panes.length > 1 && (
               <p className="absolute top-2 left-3 z-10 rounded-1 border border-line bg-raised px-1.5 font-medium text-2xs text-ink-2">
                 {name}
