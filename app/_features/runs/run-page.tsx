@@ -164,7 +164,7 @@ export function RunBody({
       <section
         className={cx(
           'grid overflow-hidden rounded-3 border border-line bg-panel xl:grid-cols-[15.5rem_minmax(0,1fr)]',
-          run.status !== 'failed' && run.status !== 'partly_settled' && 'max-md:-order-1',
+          !['failed', 'refused', 'partly_settled'].includes(run.status) && 'max-md:-order-1',
         )}
       >
         <div>

@@ -194,7 +194,7 @@ export const runTexts = {
   },
   effects: {
     title: 'Messages and uploads',
-    hint: 'sent by one member after the committee has signed',
+    hint: 'sent by one member',
     states: { pending: 'waiting', retrying: 'retrying', done: 'done', failed: 'given up' },
     nextAttempt: (time: string) => `Next attempt: ${time}`,
     resent: 'The message is being sent again',

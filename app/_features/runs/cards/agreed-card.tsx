@@ -25,6 +25,7 @@ export function AgreedCard({
   const valueText = formatPorts(ports, format)
   const unit = priceUnit(ports) ?? amountFieldName(ports)
   const reason = status.kind === 'ended' || status.kind === 'gapped' ? status.reason : undefined
+  const isExplainedAbove = status.kind === 'ended' && status.end === 'refused'
   return (
     <div className="flex min-w-0 flex-col gap-3 p-4 xl:h-full">
       <p className="flex items-center gap-2 text-ink-3 text-xs">
@@ -40,7 +41,9 @@ export function AgreedCard({
             {valueText}
           </p>
         )}
-        <p className="wrap-anywhere mt-1.5 text-ink-2 text-xs">{capitaliseReason(reason ?? describeProgress(view, hasOperators))}</p>
+        {!isExplainedAbove && (
+          <p className="wrap-anywhere mt-1.5 text-ink-2 text-xs">{capitaliseReason(reason ?? describeProgress(view, hasOperators))}</p>
+        )}
       </div>
       {committee && (
         <WorkerSquares
