@@ -67,3 +67,9 @@ test('a pending handover is not hidden in a tab', () => {
   expect(show({ handovers: [{ state: 'pending' }] })).toMatch(/must keep running.*\?tab=settings/)
   expect(show({ handovers: [{ state: 'current' }] })).toBe('')
 })
+
+test('undeployed changes link to the upgrade, except for a viewer', () => {
+  const workflow = { id: 'w1', revision: 2, ahead: true }
+  expect(show({ workflow })).toContain('deploy=1')
+  expect(show({ workflow, role: 'viewer' })).not.toContain('deploy=1')
+})

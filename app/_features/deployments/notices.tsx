@@ -87,9 +87,16 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
           lead={texts.aheadLead}
           action={
             workflow.deleted ? null : (
-              <ButtonLink size="sm" href={`/w/${workflow.id}`}>
-                {texts.toEditor}
-              </ButtonLink>
+              <>
+                <ButtonLink size="sm" href={`/w/${workflow.id}`}>
+                  {texts.toEditor}
+                </ButtonLink>
+                {editableWorkflowId !== undefined && (
+                  <ButtonLink size="sm" href={`/w/${workflow.id}?upgrade=${deployment.id}&deploy=1`}>
+                    {texts.deployChanges}
+                  </ButtonLink>
+                )}
+              </>
             )
           }
         >

@@ -60,6 +60,7 @@ export const deploymentTexts = {
     upgrade: 'Upgrade bricks',
     healthLead: { failing: 'Failing.', late: 'Late.' },
     aheadLead: 'Undeployed changes.',
+    deployChanges: 'Upgrade',
     toEditor: 'Open in the editor',
     pausedLead: 'Paused.',
     paused: 'No new run starts until the owner resumes the deployment.',

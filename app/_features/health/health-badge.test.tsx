@@ -16,6 +16,6 @@ test.each([
 
 test('an earlier version’s success does not make an upgraded deployment healthy', () => {
   const html = renderToStaticMarkup(<HealthBadge health={{ ...health, lastOutcome: 'succeeded', isUpgradeUntested: true }} />)
-  expect(html).toContain('Upgraded, waiting for a run')
+  expect(html).toContain('Upgrade not run yet')
   expect(html).not.toContain('text-ok')
 })

@@ -17,7 +17,7 @@ const BADGES: Record<ShownHealth, { label: string; tone: Tone }> = {
   late: { label: HEALTH_LABELS.late, tone: 'warn' },
   last_run_failed: { label: 'Last run failed', tone: 'warn' },
   waiting: { label: 'Waiting for first run', tone: 'idle' },
-  upgraded: { label: 'Upgraded, waiting for a run', tone: 'idle' },
+  upgraded: { label: 'Upgrade not run yet', tone: 'idle' },
   healthy: { label: 'Healthy', tone: 'ok' },
   paused: { label: HEALTH_LABELS.paused, tone: 'idle' },
   closed: { label: HEALTH_LABELS.closed, tone: 'neutral' },

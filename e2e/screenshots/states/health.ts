@@ -8,7 +8,8 @@ const DAY = 86_400_000
 
 /** One deployment in each state of health, based on a real one. */
 function mixedHealth(reply: Record<string, unknown>) {
-  const [real]: object[] = Array.isArray(reply.deployments) ? reply.deployments : []
+  const deployments: { lastRun: { status: string } | null }[] = Array.isArray(reply.deployments) ? reply.deployments : []
+  const real = deployments.find(({ lastRun }) => lastRun?.status === 'settled' || lastRun?.status === 'skipped') ?? deployments[0]
   const row = (n: number, name: string, state: string, ageMs: number, problem?: { cause: string; message: string }) => ({
     ...{ ...real, id: `0x${String(n).repeat(64)}`, name, status: state === 'paused' || state === 'closed' ? state : 'running' },
     health: {
