@@ -74,7 +74,7 @@ export function TradeOffChart({ points, unit, selected, onSelect }: Props) {
             </span>
           ))}
           {labelsOf(lines).map(({ text, left, top }) => (
-            <span key={text} className="absolute -mt-5 -ml-2 whitespace-nowrap" style={{ left: `${left}%`, top: `${top}%` }}>
+            <span key={text} className="absolute -mt-5 -translate-x-1/2 whitespace-nowrap" style={{ left: `${left}%`, top: `${top}%` }}>
               {text}
             </span>
           ))}
