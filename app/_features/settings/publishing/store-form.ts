@@ -17,7 +17,7 @@ interface StoreField {
 
 const gateway: StoreField = {
   ...{ name: 'gateway', label: 'Gateway', placeholder: 'https://gateway.example.com', isOptional: true },
-  help: 'Links and the verify command use it. Everyone who can see a publication sees this URL.',
+  help: 'Links and the verify command use it. Everyone who can see an archived file sees this URL.',
 }
 const endpoint = (name: Setting, label: string, placeholder: string): StoreField => ({ name, label, placeholder, isOptional: true })
 
