@@ -62,7 +62,7 @@ export function RetentionForm({ rule, onSaved }: { rule: Rule; onSaved: () => vo
           {texts.manual}
         </TextLink>
       </p>
-      <div className="grid w-full grid-cols-2 gap-3">
+      <div className="grid w-full gap-x-3 sm:grid-cols-2">
         <Field label={texts.days} error={parsedDays === undefined ? texts.daysWrong : undefined}>
           <NumberInput integer placeholder={texts.noLimit} unit={texts.daysUnit} value={days} onValueChange={setDays} />
         </Field>

@@ -32,12 +32,14 @@ export function CodeBlock({
           {button}
         </figcaption>
       )}
-      {title === undefined && copy && <div className="absolute top-1 right-1 rounded-2 bg-field">{button}</div>}
+      {title === undefined && copy && (
+        <div className="absolute top-1 right-1 rounded-2 bg-field pointer-coarse:top-0 pointer-coarse:right-0">{button}</div>
+      )}
       <section
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
         tabIndex={0}
         aria-label={label}
-        className={cx('overflow-x-auto rounded-2 p-3', title === undefined && copy && !small && 'pr-9')}
+        className={cx('overflow-x-auto rounded-2 p-3', title === undefined && copy && !small && 'pr-9 pointer-coarse:pr-11')}
       >
         <pre className={cx('figures leading-normal', small ? 'text-2xs' : 'text-xs', wrap && 'whitespace-pre-wrap break-all')}>{text}</pre>
       </section>
