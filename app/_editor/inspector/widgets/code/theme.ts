@@ -15,6 +15,8 @@ export const theme = [
       border: '1px solid var(--line-strong)',
       borderRadius: 'var(--radius-2)',
     },
+    // The tooltips’ container at the end of the body has this theme too, and a border would make the page scroll.
+    '&:not(.cm-editor)': { border: 'none' },
     '&:hover': { borderColor: 'var(--line-field)' },
     '&.cm-focused': { outline: 'none', borderColor: 'var(--accent)', boxShadow: 'var(--ring-selected)' },
     '&[data-invalid]': { borderColor: 'var(--state-bad)' },
