@@ -57,7 +57,7 @@ export const teamStates: readonly State[] = [
   { name: 'team-members', steps: inTeam('/team', 'Grace') },
   { name: 'team-account', steps: inTeam('/team?tab=account', 'Nightly') },
   { name: 'team-access', steps: inTeam('/team?tab=access', 'Nightly') },
-  { name: 'team-log', steps: inTeam('/team?tab=log', 'Refused') },
+  { name: 'team-log', steps: inTeam('/team?tab=log', 'Denied') },
   { name: 'team-join', steps: inTeam('/join#0', 'Join the team') },
   { name: 'team-link-invalid', steps: inTeam('/link#0', 'This link is not valid') },
   { name: 'workflows-deleted', steps: ({ page }) => open(page, '/workflows/deleted') },
