@@ -8,7 +8,7 @@ import { UsedByList } from './used-by-list'
 const texts = settingsTexts.hostList
 
 const columns: Column<UsedHost>[] = [
-  { id: 'host', head: texts.host, cell: ({ host }) => <Mono className="break-all">{host}</Mono> },
+  { id: 'host', head: texts.host, className: 'max-sm:w-1/2', cell: ({ host }) => <Mono className="break-all">{host}</Mono> },
   { id: 'usedBy', head: settingsTexts.usedBy, cell: ({ usedBy }) => <UsedByList usedBy={usedBy} /> },
 ]
 
