@@ -108,6 +108,7 @@ export function FormSheet(props: FormSheetProps) {
   const runBy = <RunBySection {...policy} context={context} directory={deploying.directory} />
   // In one column, the aside comes last, where the cost would need a scroll.
   const isOneColumn = useMediaQuery('(width < 48rem)')
+  const isTall = useMediaQuery('(height >= 40rem)')
   const costs = <Costs {...deploying} onValidity={(validityMinutes) => isLocked || change({ validityMinutes })} />
   return (
     <Sheet
@@ -166,6 +167,7 @@ export function FormSheet(props: FormSheetProps) {
           <SignSection deploying={deploying} name={name} />
         </>
       }
+      pinsAction={isOneColumn && isTall}
       action={<DeployAction deploying={deploying} upgrade={upgrade !== undefined} isTrial={isTrial} isPending={purpose.waiting} />}
     />
   )

@@ -5,7 +5,8 @@ import { findNumberPaths, matchPaths, type NumberPaths } from './response-paths'
 import type { DraftSource } from './source'
 import { draftTexts } from './texts'
 
-const LOOKUP_TIMEOUT_MS = 8000
+/** It includes starting a job process, which takes seconds on a busy server. */
+const LOOKUP_TIMEOUT_MS = 20_000
 
 /** The paths in the responses that have been read, by URL. A URL that could not be read has none. */
 export type PathCache = Map<string, NumberPaths>

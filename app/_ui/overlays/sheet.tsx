@@ -20,6 +20,7 @@ export function Sheet({
   facts,
   aside,
   action,
+  pinsAction,
 }: {
   open: boolean
   onOpenChange: (open: boolean) => void
@@ -31,6 +32,8 @@ export function Sheet({
   aside?: ReactNode
   /** A sticky footer, for the account and the main button. */
   action?: ReactNode
+  /** For the one-column layout: keeps the action in view while the facts are scrolled. */
+  pinsAction?: boolean
 }) {
   const opener = useRef<Element | null>(null)
   const twoColumns = aside !== undefined || action !== undefined
@@ -61,11 +64,24 @@ export function Sheet({
               <IconButton label={uiTexts.close} icon={<X size={16} aria-hidden="true" />} />
             </Radix.Close>
           </header>
-          <div className="relative flex min-h-0 flex-1 flex-col overflow-y-auto md:flex-row md:overflow-hidden">
+          <div
+            className={cx(
+              'relative flex min-h-0 flex-1 flex-col overflow-y-auto md:flex-row md:overflow-hidden',
+              pinsAction && 'scroll-pb-48',
+            )}
+          >
             <div className="relative min-w-0 flex-1 md:overflow-y-auto">{facts}</div>
             {twoColumns && (
-              <aside className="flex flex-col border-line bg-panel max-md:border-t md:w-92 md:shrink-0 md:border-l">
-                <div className="relative min-h-0 flex-1 md:overflow-y-auto">{aside}</div>
+              <aside
+                className={pinsAction ? 'contents' : 'flex flex-col border-line bg-panel max-md:border-t md:w-92 md:shrink-0 md:border-l'}
+              >
+                <div
+                  className={
+                    pinsAction ? 'relative border-line border-t bg-panel empty:hidden' : 'relative min-h-0 flex-1 md:overflow-y-auto'
+                  }
+                >
+                  {aside}
+                </div>
                 {action !== undefined && (
                   <div className="sticky bottom-0 flex flex-col gap-2 border-line border-t bg-panel p-4 md:px-5">{action}</div>
                 )}
