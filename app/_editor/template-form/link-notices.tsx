@@ -8,6 +8,7 @@ const texts = formTexts.link
 /** Formats a parameter’s value for reading. */
 export function formatParameterValue(value: Json | undefined): string {
   if (value === undefined || value === '') return texts.empty
+  if (Array.isArray(value) && value.length > 0 && value.every((item) => typeof item === 'string')) return value.join(', ')
   return typeof value === 'string' ? value : JSON.stringify(value)
 }
 
