@@ -6,7 +6,7 @@ import type { Acceptance } from '../protocol/attest/acceptance'
 import type { Attestation } from '../protocol/attest/attestation'
 import type { WorkerCard } from '../protocol/committee/committee'
 import type { SealedDraw } from '../protocol/committee/epoch-seal'
-import type { SignedAct } from '../protocol/deploy/act'
+import type { SignedAct, SignedTransfer } from '../protocol/deploy/act'
 import type { ExtrinsicRequest } from '../protocol/polkadot/request'
 import type { ChainId } from './chain'
 import type { SignerSetRecord } from './records/deployments'
@@ -18,7 +18,16 @@ import type { SealedSecret } from './vault'
 export interface MemberTask {
   run: Pick<RunRecord, 'id' | 'triggerKey' | 'input' | 'dueMs' | 'epoch' | 'act'>
   /** What the deployment’s id is derived from. Only a second-generation deployment has `founders`. */
-  deployment: { id: Hex; owner: Hex; nonce: number; founders?: Hex[] }
+  deployment: {
+    id: Hex
+    owner: Hex
+    nonce: number
+    founders?: Hex[]
+    /** The deployment’s origin, which is the installation whose id is in the deployment’s id. The default is the task’s sender. */
+    instance?: string
+    /** The newest transfer. A deployment that has never moved has neither this nor `instance`. */
+    transfer?: SignedTransfer
+  }
   /** The owner’s signed action that set the deployment terms for this run. */
   signedAct: SignedAct
   /** The owner’s newest act on the deployment. Workers refuse the run if this act paused or closed the deployment. */
@@ -159,11 +168,6 @@ export interface Workers {
   /** Returns the member’s signature over the extrinsic that it built from the task. */
   signExtrinsic(task: ExtrinsicTask): Promise<Hex>
   stop(): Promise<void>
-}
-
-/** The coordinator’s interface to operators’ nodes. Each call goes to the node of `task.worker.address`. */
-export interface Nodes extends Pick<Workers, 'observe' | 'attest' | 'signHandover' | 'signExtrinsic'> {
-  accept(task: AcceptTask): Promise<Acceptance>
 }
 
 /**

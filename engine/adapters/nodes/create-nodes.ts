@@ -36,7 +36,7 @@ export interface NodesDeps {
 
 interface Request {
   method: keyof Nodes
-  args: [Pick<MemberTask, 'deployment'> & { worker: { address: Hex } }, ...unknown[]]
+  args: [Partial<Pick<MemberTask, 'deployment'>> & { worker: { address: Hex } }, ...unknown[]]
   timeoutMs: number
   maxAnswerBytes: number
 }
@@ -126,7 +126,16 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
       (await call({ ...defaultLimits, method: 'signHandover', args: [task] }, resultSchemas.signHandover)).result,
     async signExtrinsic(task) {
       const request: Request = { ...defaultLimits, timeoutMs: EXTRINSIC_TIMEOUT_MS, method: 'signExtrinsic', args: [task] }
-      return (await call(request, resultSchemas.signExtrinsic).catch(explainUnknownMethod)).result
+      return (await call(request, resultSchemas.signExtrinsic).catch(explainUnknownMethod('sign for Substrate chains'))).result
+    },
+    async recall(task) {
+      const request: Request = { ...defaultLimits, maxAnswerBytes: MAX_ANSWER_BYTES, method: 'recall', args: [task] }
+      return (await call(request, resultSchemas.recall).catch(explainUnknownMethod('recover deployments'))).result
+    },
+    async attestOutcome(task, agreement) {
+      const timeoutMs = limitsOf(task).timeMs + ANSWER_SLACK_MS
+      const request: Request = { ...defaultLimits, timeoutMs, method: 'attestOutcome', args: [task, agreement] }
+      return (await call(request, resultSchemas.attestOutcome).catch(explainUnknownMethod('recover deployments'))).result
     },
     stop: answers.stop,
   }
@@ -134,15 +143,17 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
 
 const limitsOf = ({ bundleText }: MemberTask) => bundleSchema.pick({ limits: true }).loose().parse(JSON.parse(bundleText)).limits
 
-/** A node whose version predates Substrate support reports only that it cannot parse the task’s method. */
-function explainUnknownMethod(error: unknown): never {
-  const { code, message } = Fault.from(error)
-  if (code !== 'node_task_invalid' || !message.includes(' at method:')) throw error
-  throw new Fault(code, 'The node runs a version of Phat Bricks that cannot sign for Substrate chains.', {
-    remedy: 'Its operator must upgrade Phat Bricks to the installation’s version.',
-    cause: error,
-  })
-}
+/** A node whose version predates a method reports only that it cannot parse the task. */
+const explainUnknownMethod =
+  (ability: string) =>
+  (error: unknown): never => {
+    const { code, message } = Fault.from(error)
+    if (code !== 'node_task_invalid' || !message.includes(' at method:')) throw error
+    throw new Fault(code, `The node runs a version of Phat Bricks that cannot ${ability}.`, {
+      remedy: 'Its operator must upgrade Phat Bricks to the installation’s version.',
+      cause: error,
+    })
+  }
 
 const nodeSilentFault = (message: string): Fault =>
   new Fault('worker_silent', message, { remedy: 'Ask the operator to check “phat node status”.' })

@@ -11,7 +11,6 @@ import { parseJson } from './read-json'
 interface AnswerDeps {
   store: Pick<Store, 'raiseNonce'>
   recover: RecoverSigner
-  instance: string
 }
 
 /** Error codes that only the installation itself may report. A node could use them to hide its refusal, or to blame this machine. */
@@ -27,7 +26,7 @@ export async function readAnswer<Result>(
   deps: AnswerDeps,
   text: string,
   schema: z.ZodType<Result>,
-  deployment: MemberTask['deployment'],
+  deployment: MemberTask['deployment'] | undefined,
 ): Promise<Result> {
   const answer = answerSchema.safeParse(parseJson(text))
   if (!answer.success) throw invalidAnswer('is not a result or a fault in JSON')
@@ -37,19 +36,20 @@ export async function readAnswer<Result>(
     throw invalidAnswer(`is malformed at ${describeIssue(result.error)}`)
   }
   const { fault, newestAct } = answer.data
-  if (newestAct && (await isActOf(deployment, newestAct, deps))) await deps.store.raiseNonce(deployment.owner, newestAct.act.nonce + 1)
+  if (deployment && newestAct && (await isActOf(deployment, newestAct, deps)))
+    await deps.store.raiseNonce(deployment.owner, newestAct.act.nonce + 1)
   const { code, message, remedy, retry } = fault
   throw RESERVED_CODES.includes(code) ? new Fault('task_refused', message, { remedy }) : new Fault(code, message, { remedy, retry })
 }
 
 /**
- * Whether the deployment’s owner signed an act for this deployment and installation. Its expiry is ignored, because the act was applied
- * before it expired.
+ * Whether the deployment’s owner signed an act for this deployment, at any installation that it has been on. Its expiry is ignored, because
+ * the act was applied before it expired.
  */
-async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, { instance, recover }: AnswerDeps): Promise<boolean> {
+async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, { recover }: AnswerDeps): Promise<boolean> {
   const { act } = signed
   if (act.owner !== owner || act.nonce > MAX_NONCE || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id) return false
-  return verifyAct(signed, { instance, recover }).then(
+  return verifyAct(signed, { recover }).then(
     () => true,
     () => false,
   )

@@ -4,7 +4,7 @@ import type { MemberObservation } from '../../interfaces'
 import type { StepTrace } from '../../protocol/evaluate/trace'
 import { exchangeSchema, observationSchema } from '../../protocol/observe/observation'
 import { faultSchema, untrustedText } from './protocol'
-import { acceptanceSchema, attestationSchema, jsonValue } from './task-schemas'
+import { acceptanceSchema, attestationSchema, jsonValue, recalledDeploymentSchema } from './task-schemas'
 
 const MAX_STEPS = 2_000
 const MAX_LIST_LENGTH = 10_000
@@ -49,4 +49,6 @@ export const resultSchemas = {
   accept: acceptanceSchema,
   signHandover: hexSchema(65),
   signExtrinsic: hexSchema(65),
+  recall: z.object({ deployments: z.array(recalledDeploymentSchema).max(100), next: hexSchema(32).nullable() }),
+  attestOutcome: z.array(attestationSchema).max(1),
 }

@@ -1,10 +1,11 @@
 import * as z from 'zod'
 import type { Value } from '../../../bricks/kit'
 import { hexSchema } from '../../../bricks/kit/chains/hex'
-import type { AcceptTask, ExtrinsicTask, HandoverTask, MemberTask } from '../../interfaces'
+import type { AcceptTask, ExtrinsicTask, HandoverTask, MemberTask, RecallTask } from '../../interfaces'
 import type { Agreement } from '../../protocol/agree/agreement'
 import { sealedDrawSchema } from '../../protocol/committee/epoch-seal'
-import { deploymentIdSchema, foundersSchema, ownerKeySchema, signedActSchema } from '../../protocol/deploy/act'
+import { deploymentIdSchema, foundersSchema, ownerKeySchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
+import { signedRecoveryRequestSchema } from '../../protocol/deploy/recovery-request'
 import { observationSchema, settledReadSchema } from '../../protocol/observe/observation'
 import { deploymentAccountSchema, extrinsicRequestSchema } from '../../protocol/polkadot/request'
 
@@ -29,7 +30,15 @@ const worker = z.object({
   operator: z.string().exactOptional(),
 })
 
-const deployment = z.object({ id: deploymentIdSchema, owner: ownerKeySchema, nonce: count, founders: foundersSchema.exactOptional() })
+const instance = signedTransferSchema.shape.act.shape.instance
+const deployment = z.object({
+  id: deploymentIdSchema,
+  owner: ownerKeySchema,
+  nonce: count,
+  founders: foundersSchema.exactOptional(),
+  instance: instance.exactOptional(),
+  transfer: signedTransferSchema.exactOptional(),
+})
 
 const target = z.object({
   chain: z.string(),
@@ -53,7 +62,7 @@ const stateWitness = z.object({
   attestations: z.array(attestationSchema),
 })
 
-const memberTask: z.ZodType<MemberTask> = z.object({
+const memberTask = z.object({
   run: z.object({ id: hash, triggerKey: z.string(), input: jsonValue, dueMs: z.int(), epoch: z.int(), act: signedActSchema.nullable() }),
   deployment,
   signedAct: signedActSchema,
@@ -74,7 +83,7 @@ const memberTask: z.ZodType<MemberTask> = z.object({
   secrets: z.array(z.never()),
   faults: z.null(),
   worker,
-})
+}) satisfies z.ZodType<MemberTask>
 
 const agreement: z.ZodType<Agreement> = z.object({
   run: hash,
@@ -108,6 +117,23 @@ const extrinsicTask: z.ZodType<ExtrinsicTask> = z.object({
   worker: z.object({ index: z.int(), address }),
 })
 
+const recallTask: z.ZodType<RecallTask> = z.union([
+  z.object({ request: signedRecoveryRequestSchema, after: deploymentIdSchema.exactOptional(), worker: z.object({ address }) }),
+  z.object({ deployment, signedAct: signedActSchema, newestAct: signedActSchema, worker: z.object({ address }) }),
+])
+
+/** What a node returns of a deployment. Its parts are those of the tasks that the node has served. */
+export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newestAct: true, bundleText: true }).extend({
+  deployment: deployment.extend({ instance }),
+  runAct: signedActSchema.nullable(),
+  lastRunMs: count.max(8_640_000_000_000_000).nullable(),
+  accounts: z.record(z.string().max(64), deploymentAccountSchema),
+  state: memberTask.shape.state.nullable(),
+  proposals: z
+    .array(memberTask.pick({ run: true, signedAct: true, bundleText: true, prepared: true, state: true }).extend({ agreement }))
+    .max(64),
+})
+
 const id = z.string()
 
 /** A task as a node receives it: a method of `Nodes` with its arguments. */
@@ -117,5 +143,7 @@ export const nodeTaskSchema = z.discriminatedUnion('method', [
   z.object({ id, method: z.literal('accept'), args: z.tuple([acceptTask]) }),
   z.object({ id, method: z.literal('signHandover'), args: z.tuple([handoverTask]) }),
   z.object({ id, method: z.literal('signExtrinsic'), args: z.tuple([extrinsicTask]) }),
+  z.object({ id, method: z.literal('recall'), args: z.tuple([recallTask]) }),
+  z.object({ id, method: z.literal('attestOutcome'), args: z.tuple([memberTask, agreement]) }),
 ])
 export type NodeTask = z.output<typeof nodeTaskSchema>

@@ -108,11 +108,25 @@ const common = {
   expiryMs: z.int().min(0).max(8_640_000_000_000_000),
 }
 
+/** Moves a deployment with named operators to the installation `instance`. It sets no terms, and counts as the deployment’s newest act. */
+export const transferActSchema = z.strictObject({
+  action: z.literal('transfer'),
+  ...common,
+  text: actTextSchema,
+  deployment: deploymentIdSchema,
+  /** 1 for the deployment’s first transfer, then one more each time. */
+  move: z.int().min(1).max(2_000_000_000),
+  /** The deploy or upgrade act that stays in force. See `termsActRef`. */
+  termsAct: z.strictObject({ nonce: z.int().min(0), hash: hexSchema(32) }),
+  status: z.enum(['running', 'paused']),
+})
+
 /** An action that an owner signs. `deploy` starts a deployment, `upgrade` gives it a new version, and the others only refer to it. */
 export const ownerActSchema = z.discriminatedUnion('action', [
   z.strictObject({ action: z.literal('deploy'), ...common, founders: foundersSchema.exactOptional(), terms: deploymentTermsSchema }),
   z.strictObject({ action: z.literal('upgrade'), ...common, deployment: deploymentIdSchema, terms: deploymentTermsSchema }),
   z.strictObject({ action: z.enum(['pause', 'resume', 'close', 'run']), ...common, deployment: deploymentIdSchema }),
+  transferActSchema,
 ])
 
 export type OwnerAct = z.output<typeof ownerActSchema>
@@ -127,3 +141,7 @@ export type TermsAct = Extract<OwnerAct, { terms: unknown }>
 /** An act with the owner’s signature over its message (0x-hex). */
 export const signedActSchema = z.strictObject({ act: ownerActSchema, signature: z.string().regex(/^0x[0-9a-f]{128,134}$/) })
 export type SignedAct = z.output<typeof signedActSchema>
+
+export const signedTransferSchema = signedActSchema.extend({ act: transferActSchema })
+export type TransferAct = z.output<typeof transferActSchema>
+export type SignedTransfer = z.output<typeof signedTransferSchema>

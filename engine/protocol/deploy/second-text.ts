@@ -1,6 +1,6 @@
 import { Fault } from '../../../bricks/kit'
 import { ownEntryOf } from '../../workflow/graph/of-node'
-import type { ActText, CommitteePolicy, DeploymentTerms, OwnerAct } from './act'
+import type { ActText, CommitteePolicy, DeploymentTerms, OwnerAct, TransferAct } from './act'
 import { asciiName } from './ascii-name'
 import { ownerKeyOf } from './owner-key'
 import { quorumOf } from './quorum'
@@ -14,6 +14,7 @@ const ACTION_TITLES: Record<OwnerAct['action'], string> = {
   resume: 'resume a deployment',
   close: 'close a deployment, stake returned',
   run: 'run a deployment now',
+  transfer: 'move a deployment to this installation',
 }
 
 const MINUTE_MS = 60_000
@@ -32,12 +33,14 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     `Phat Bricks: ${ACTION_TITLES[act.action]}`,
     exact.length === 0 ? `Workflow: ${short}` : `Workflow, roughly: ${short}`,
     ...(terms ? places(terms.targets) : []),
+    ...(act.action === 'transfer' ? ['Its operators will serve no other installation'] : []),
     `Good until: ${formatTime(act.expiryMs)}`,
     `Account: ${ownAddress(act.owner, address)}`,
     '',
     ...exact.map((piece) => `Exact name: ${piece}`),
     ...('deployment' in act ? ['Deployment:', act.deployment.slice(0, 34), act.deployment.slice(34)] : []),
     ...(terms ? termLines(terms) : []),
+    ...(act.action === 'transfer' ? transferLines(act) : []),
     `Act number: ${act.nonce}`,
     `Installation: ${oneLine('Installation', act.instance)}`,
   ].join('\n')
@@ -101,6 +104,14 @@ function termLines(terms: DeploymentTerms): string[] {
     validityLine(validityMs),
   ]
 }
+
+const transferLines = ({ move, status, termsAct: { nonce, hash } }: TransferAct): string[] => [
+  `Move number: ${move}`,
+  `Status after the move: ${status}`,
+  `It keeps the terms of act ${nonce}, whose hash is:`,
+  hash.slice(0, 34),
+  hash.slice(34),
+]
 
 /** The lines that describe a committee of simulated workers. */
 export function policyLines({ n: size, minConfidence: worst, regions = [] }: CommitteePolicy): string[] {

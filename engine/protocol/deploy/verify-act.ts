@@ -31,7 +31,13 @@ export const textBytes = (text: string): Uint8Array => utf8ToBytes(`<Bytes>${tex
  * nonce.
  * @throws {Fault} `act_foreign`, `act_expired`, `bad_signature` (no signature of any kind of key), `act_altered` (not over this act).
  */
-export async function verifyAct({ act, signature }: SignedAct, { instance, nowMs, recover }: ActContext = {}): Promise<void> {
+export async function verifyAct({ act, signature }: SignedAct, context: ActContext = {}): Promise<void> {
+  checkContext(act, context)
+  await verifyText(actMessage(act), signature, act.owner, context.recover)
+}
+
+/** Checks the installation and the expiry of something that an owner signed. @throws {Fault} `act_foreign`, `act_expired`. */
+export function checkContext(act: Pick<OwnerAct, 'instance' | 'expiryMs'>, { instance, nowMs }: ActContext): void {
   if (instance !== undefined && act.instance !== instance)
     throw new Fault('act_foreign', `This was signed for the installation ${act.instance}, and this is ${instance}.`, {
       remedy: 'Open the deploy sheet here and sign again.',
@@ -44,7 +50,6 @@ export async function verifyAct({ act, signature }: SignedAct, { instance, nowMs
     throw new Fault('act_expired', 'The signature would be valid for more than an hour.', {
       remedy: 'Check the clock of the machine that signed, and sign with an earlier expiry.',
     })
-  await verifyText(actMessage(act), signature, act.owner, recover)
 }
 
 /** Checks that an owner signed exactly this text. @throws {Fault} `bad_signature`, `act_altered`. */

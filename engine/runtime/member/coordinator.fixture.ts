@@ -80,6 +80,8 @@ export async function openCoordinator(): Promise<TestCoordinator> {
       observe: async (task) => nodeOf(task).observe(task),
       attest: async (task, agreement) => nodeOf(task).attest(task, agreement),
       accept: async (task) => nodeOf(task).accept(task),
+      recall: async (task) => nodeOf(task).recall(task),
+      attestOutcome: async (task, agreement) => nodeOf(task).attestOutcome(task, agreement),
       signHandover: async (task) => nodeOf(task).signHandover(task),
       signExtrinsic: async (task) => nodeOf(task).signExtrinsic(task),
     },

@@ -1,0 +1,66 @@
+import type { Hex } from 'viem'
+import type { Agreement } from '../protocol/agree/agreement'
+import type { Acceptance } from '../protocol/attest/acceptance'
+import type { Attestation } from '../protocol/attest/attestation'
+import type { SignedAct } from '../protocol/deploy/act'
+import type { SignedRecoveryRequest } from '../protocol/deploy/recovery-request'
+import type { DeploymentAccount } from '../protocol/polkadot/request'
+import type { AcceptTask, MemberTask, StateProof, Workers } from './workers'
+
+/** Asks a node for one page of an owner’s deployments, in the order of their ids and without their states. Any installation may send it. */
+export interface OwnerRecallTask {
+  request: SignedRecoveryRequest
+  /** The `next` of the previous page. */
+  after?: Hex
+  worker: { address: Hex }
+}
+
+/**
+ * Asks a node for one deployment with its state. Only the deployment’s home may send it. The node first records `deployment.transfer` and
+ * `newestAct`, so a result also confirms a transfer, a pause or a close. Acts that are older than the node’s are not an error.
+ */
+export interface DeploymentRecallTask extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct'> {
+  worker: { address: Hex }
+}
+
+export type RecallTask = OwnerRecallTask | DeploymentRecallTask
+
+/** The attest request of a run that changes the state, with the state that it started from. */
+export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' | 'bundleText' | 'prepared' | 'state'> {
+  agreement: Agreement
+}
+
+/** What a node keeps of a deployment. The receiver must verify all of it. */
+export interface RecalledDeployment extends Pick<MemberTask, 'signedAct' | 'newestAct' | 'bundleText'> {
+  /** It always has its origin, and the newest transfer if there is one. */
+  deployment: MemberTask['deployment'] & { instance: string }
+  /** The act of the manual run with the highest nonce. */
+  runAct: SignedAct | null
+  /** The due time of a recent run, in Unix ms. It is up to a minute behind the last one. */
+  lastRunMs: number | null
+  /** The deployment’s account on each Substrate chain. */
+  accounts: Record<string, DeploymentAccount>
+  /** The newest state that a quorum has signed. Null if there is none, and in the result of an `OwnerRecallTask`. */
+  state: StateProof | null
+  /** The newest proposals that the node has attested and that start from `state` or after a `stateFrom`, oldest first. */
+  proposals: RecalledProposal[]
+}
+
+/** A node’s answer to a `RecallTask`. `deployments` is empty if the node keeps no version of them. */
+export interface RecallResult {
+  deployments: RecalledDeployment[]
+  /** The `after` of the next page, or null on the last page. */
+  next: Hex | null
+}
+
+/** The coordinator’s interface to operators’ nodes. Each call goes to the node of `task.worker.address`. */
+export interface Nodes extends Pick<Workers, 'observe' | 'attest' | 'signHandover' | 'signExtrinsic'> {
+  accept(task: AcceptTask): Promise<Acceptance>
+  /** @throws {Fault} `deployment_moved`; `node_task_invalid` from a node whose version cannot recall. */
+  recall(task: RecallTask): Promise<RecallResult>
+  /**
+   * Signs only the outcome slot of a run of any age, which proves its state and delivers nothing. The task’s `signedAct` and `run.act` are
+   * the run’s own, and may be older than the deployment’s transfer.
+   */
+  attestOutcome(task: MemberTask, agreement: Agreement): Promise<Attestation[]>
+}
