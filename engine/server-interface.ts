@@ -25,6 +25,7 @@ import type { DeployRequest } from './runtime/use-cases/deploy'
 import type { ModelCases } from './runtime/use-cases/model'
 import type { OperatorCases } from './runtime/use-cases/operators'
 import type { PublishingCases } from './runtime/use-cases/publishing'
+import type { RecoveryCases } from './runtime/use-cases/recovery/recovery-cases'
 import type { resendEffect } from './runtime/use-cases/resend-effect'
 import type { RetentionCases } from './runtime/use-cases/retention-settings'
 import type { SecretCases } from './runtime/use-cases/secrets'
@@ -49,6 +50,7 @@ export interface Engine
     ChainUseCases,
     SubstrateUseCases,
     OperatorCases,
+    RecoveryCases,
     SampleUseCases {
   readonly settings: EngineSettings
   /** The options that make `createHttp` obey the per-host rate limits that all processes of the database share. */

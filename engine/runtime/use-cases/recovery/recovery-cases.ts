@@ -1,0 +1,49 @@
+import type { Hex } from 'viem'
+import type { DeploymentTerms, SignedAct, SignedTransfer, TransferAct } from '../../../protocol/deploy/act'
+import type { SignedRecoveryRequest } from '../../../protocol/deploy/recovery-request'
+
+/** A deployment that nodes keep, and that needs a transfer to run on this installation. */
+export interface RecoverableDeployment extends Pick<TransferAct, 'move' | 'termsAct' | 'status'> {
+  id: Hex
+  /** The name that the transfer’s text must have. */
+  name: string
+  /** The deploy or upgrade act that stays in force, from which a signer can compute `termsAct` itself. */
+  signedAct: SignedAct
+  terms: DeploymentTerms
+  /** The id of the installation that the nodes serve it for now. */
+  home: string
+  /** Whether this installation has an outdated copy of it, as after a restore. */
+  existsHere: boolean
+  /** The due time of a recent run, in Unix ms. */
+  lastRunMs: number | null
+  /** The names of its operators whose nodes did not answer. */
+  missingOperators: string[]
+  /** Why a transfer would be refused now, for example because too few operators answered or a secret is missing. */
+  problem: { code: string; message: string; remedy: string } | null
+}
+
+/** What the operators’ nodes know of an owner’s deployments. */
+export interface RecoveryList {
+  /** Closed deployments are left out, and so are those that are here and up to date. */
+  deployments: RecoverableDeployment[]
+  /** The nonce of the first transfer. Each further one takes the next. */
+  nextNonce: number
+  /** Every operator of this installation. `problem` says why its node did not answer, and is null if it did. */
+  operators: { name: string; address: Hex; problem: string | null }[]
+}
+
+/** The use cases that bring deployments back from their operators’ nodes. */
+export interface RecoveryCases {
+  /**
+   * Asks all operators for an owner’s deployments, and raises the owner’s next nonce above every act that they have seen.
+   * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_unfit`, `bad_signature`.
+   */
+  findRecoverable(request: SignedRecoveryRequest): Promise<RecoveryList>
+  /**
+   * Moves a deployment to this installation. It returns once a quorum of the operators has recorded the transfer, and can be repeated with
+   * the same transfer if that fails. `request` is the one that listed the deployment.
+   * @throws {Fault} those of `findRecoverable`, a deployment’s `problem`, `deployment_unknown`, `act_replayed`, `operators_not_ready`,
+   * `stake_short`.
+   */
+  acceptTransfer(input: { request: SignedRecoveryRequest; signed: SignedTransfer }): Promise<{ deployment: Hex; version: number }>
+}
