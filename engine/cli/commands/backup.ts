@@ -7,7 +7,8 @@ export const command: Command = {
   help: `Usage: phat backup FILE [--passphrase-file FILE] [--replace] [--incomplete]
 
 Writes the database, the keys and the local chain to one file, encrypted with a passphrase. The installation can keep running.
-Use the same data folder (PHAT_DIR) and environment variables as for “phat start”.
+Use the same data folder (PHAT_DIR) as for “phat start”. Settings are those of its last start. Keys, DATABASE_URL and CHAIN_RPC_URL
+are not stored there, so set those that it was started with; the command fails if one is missing.
 
   --passphrase-file FILE  read the passphrase from its first line (default: PHAT_PASSPHRASE, or a prompt)
   --replace               replace an existing backup of that name, once the new one is complete

@@ -2,7 +2,6 @@ import path from 'node:path'
 import { Fault } from '../../../bricks/kit/fault'
 import { openSnapshot } from '../../adapters/prisma/queries/snapshot'
 import { withLocalServiceUrls } from '../../cli/local-parts'
-import { INSTALLATION_VARIABLES, pickVariables } from '../start/saved-env'
 import { copyChain } from '../supervisor/chain/copy'
 import { findLockHolder } from '../supervisor/data-dir'
 import { copySubstrate } from '../supervisor/substrate/files'
@@ -24,7 +23,7 @@ export const backUp = (request: ArchiveRequest, migrationsDir: string): Promise<
 
 async function write(
   file: string,
-  { home, instance, databaseUrl, seal, unset }: Source,
+  { home, instance, databaseUrl, seal, unset, variables, warnings }: Source,
   { env, incomplete }: ArchiveRequest,
   migrationsDir: string,
 ) {
@@ -52,7 +51,7 @@ async function write(
       format: FORMAT,
       instance,
       madeAt,
-      variables: pickVariables(env, INSTALLATION_VARIABLES),
+      variables,
       database: snapshot.layout,
       terms: snapshot.facts.terms,
       lacks,
@@ -65,7 +64,7 @@ async function write(
         for await (const entry of tableEntries(name, text)) if (name !== NODE_TASKS) yield summary.count(entry)
     }
     await writeEncryptedArchive(file, seal, entries())
-    return summary.lines(manifest)
+    return [...summary.lines(manifest), ...warnings]
   } finally {
     await snapshot.close()
   }

@@ -7,7 +7,8 @@ import { startLoopback } from '../../adapters/http/loopback.fixture'
 import { keyIdOf, signerOf } from '../../adapters/vault'
 import { EXIT } from '../../cli/command'
 import { recordEngineVariables, recordVariables } from '../supervisor/required-variables'
-import { ask, backUpTo, original, seal } from './backup.fixture'
+import { ask, backUpTo, migrationsDir, original, seal } from './backup.fixture'
+import { inspectBackup } from './inspect'
 
 const [key, older] = ['ab'.repeat(32), 'cd'.repeat(32)]
 
@@ -39,6 +40,20 @@ test.each([
   await expect(backUpTo(file, env, true)).rejects.toThrow(`started with ${name}`)
   await backUpTo(file, env, true, true)
   expect(check(file)).toMatchObject({ status: EXIT.refused, stdout: expect.stringContaining(lack) })
+})
+
+test('a backup has the settings of the last start, whatever the shell has, and no key is written to the data folder', async () => {
+  const { at, file, env } = await original()
+  const variables = async () => (await inspectBackup(file, seal.passphrase, migrationsDir)).manifest.variables
+  const shell = { ...env, PHAT_SECRETS_KEY: key, PHAT_KEEP_DETAILS: '9 runs' }
+  expect((await backUpTo(file, shell)).join()).toContain('were taken from this shell')
+  expect(await variables()).toEqual({ PHAT_SECRETS_KEY: key, PHAT_KEEP_DETAILS: '9 runs' })
+
+  recordVariables(env.PHAT_DIR, { PHAT_SECRETS_KEY: key, PHAT_OWNER_RUNS: '5', PHAT_ALLOW_HOSTS: '127.0.0.1:1' })
+  recordEngineVariables(env.PHAT_DIR, { PHAT_SECRETS_KEY: key, PHAT_ALLOW_HOSTS: '127.0.0.1:5001' })
+  expect((await backUpTo(file, shell, true)).join()).toContain('PHAT_KEEP_DETAILS was ignored')
+  expect(await variables()).toEqual({ PHAT_SECRETS_KEY: key, PHAT_OWNER_RUNS: '5', PHAT_ALLOW_HOSTS: '127.0.0.1:5001' })
+  expect(readFileSync(at('old/started-with.json'), 'utf8')).not.toContain(key)
 })
 
 test('a backup on an engine’s machine says that it lacks the local chain', async () => {

@@ -25,17 +25,18 @@ async function checkIsPack(file: string, passphrase: string) {
     throw new Fault('backup_refused', `${file} is a backup, and a pack holds no database.`, { remedy: 'Name another file.' })
 }
 
-async function write(file: string, { home, instance, databaseUrl, seal }: Source, env: NodeJS.ProcessEnv) {
+async function write(file: string, source: Source, env: NodeJS.ProcessEnv) {
+  const { home, instance, databaseUrl, seal, warnings } = source
   const addresses = {
     DATABASE_URL: databaseUrl,
     WORKERS_DATABASE_URL: env.WORKERS_DATABASE_URL || (await workersUrlIn(home, databaseUrl)),
     CHAIN_RPC_URL: withLocalServiceUrls(env).CHAIN_RPC_URL,
   }
-  const variables = pickVariables({ ...env, ...addresses }, [...DATABASE_VARIABLES, ...INSTALLATION_VARIABLES])
+  const variables = pickVariables({ ...source.variables, ...addresses }, [...DATABASE_VARIABLES, ...INSTALLATION_VARIABLES])
   const manifest: Manifest = { format: FORMAT, instance, madeAt: new Date().toISOString(), variables, database: null }
   const summary = createArchiveSummary()
   await writeEncryptedArchive(file, seal, [manifestEntry(manifest), ...settingsEntries(home).map(summary.count)])
-  return [...summary.lines(manifest), ...sshTunnelHint(Object.values(addresses))]
+  return [...summary.lines(manifest), ...warnings, ...sshTunnelHint(Object.values(addresses))]
 }
 
 function sshTunnelHint(addresses: readonly (string | undefined)[]): string[] {

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Fault } from '../../../bricks/kit/fault'
+import { listDeploymentsOnNodes } from '../../adapters/prisma/queries/deployments-on-nodes'
 import { beginRestore } from '../../adapters/prisma/queries/load-snapshot'
 import type { Layout } from '../../adapters/prisma/queries/snapshot'
 import { recordRestore } from '../../adapters/vault'
@@ -10,6 +11,7 @@ import { TOKEN_UNSET } from '../supervisor/warnings'
 import { FOLDER_FILES, MANIFEST, readManifest, tableOf } from './contents'
 import { type InspectedBackup, inspectBackup } from './inspect'
 import { withLockedFolder } from './lock-folder'
+import { recoveryHint } from './recovery-hint'
 import { readEncryptedArchive } from './sealed-file'
 import { instanceIn } from './source'
 
@@ -46,7 +48,9 @@ export async function restore({ file, env, migrationsDir, passphrase: askPassphr
     if (database === null) writeFiles()
     else {
       if (!env.DATABASE_URL) writeRestoreMarker()
-      await load({ file, passphrase, home, backup, database, writeFiles }, env.DATABASE_URL || (await startDatabase()))
+      const databaseUrl = env.DATABASE_URL || (await startDatabase())
+      await load({ file, passphrase, home, backup, database, writeFiles }, databaseUrl)
+      backup.lines.push(...recoveryHint(await listDeploymentsOnNodes(databaseUrl)))
       recordRestore(home, { fromMs: Date.parse(madeAt), toMs: Date.now(), terms })
     }
     rmSync(restoreMarkerPath(home))

@@ -5,8 +5,9 @@ import { connectOrExplain } from '../../adapters/prisma/open-connection'
 import { appliedNames } from '../../adapters/prisma/schema/check-database'
 import { readDatabaseOccupancy } from '../../adapters/prisma/schema/database-occupancy'
 import { openVault } from '../../adapters/vault'
+import { KEY_VARIABLES, pickVariables, SETTING_VARIABLES } from '../start/saved-env'
 import { restoreMarkerPath } from '../supervisor/data-dir'
-import { missingVariables } from '../supervisor/required-variables'
+import { missingVariables, recordedSettings } from '../supervisor/required-variables'
 import { SETTINGS_FILES } from './contents'
 import { withDatabaseOf } from './lock-folder'
 import type { EncryptionOptions, Entry } from './sealed-file'
@@ -30,6 +31,10 @@ export interface Source {
   seal: EncryptionOptions
   /** The variables that the installation was started with, but that are not set for this command. */
   unset: string[]
+  /** The installation’s variables: the settings of its last start, and the keys in this command’s environment. */
+  variables: Record<string, string>
+  /** Lines to print if the settings may not be those that the caller expects. */
+  warnings: string[]
 }
 
 const refused = (message: string, remedy: string) => new Fault('backup_refused', message, { remedy })
@@ -48,9 +53,25 @@ export async function withSource<T>({ env, incomplete, seal: askSeal }: ArchiveR
         `The keys in ${home} belong to ${instance}, but the database belongs to ${owner ?? 'no installation'}.`,
         'Set PHAT_DIR and DATABASE_URL as the installation has them, and let its first start finish.',
       )
-    return work({ home, instance, databaseUrl, seal, unset })
+    return work({ home, instance, databaseUrl, seal, unset, ...readVariables(home, env) })
   }
   return withDatabaseOf(home, env, { task: 'backup', refuse: refused }, runWithDatabase)
+}
+
+function readVariables(home: string, env: NodeJS.ProcessEnv): Pick<Source, 'variables' | 'warnings'> {
+  const given = pickVariables(env, SETTING_VARIABLES)
+  const recorded = recordedSettings(home)
+  const variables = { ...pickVariables(env, KEY_VARIABLES), ...(recorded ?? given) }
+  if (!recorded)
+    return {
+      variables,
+      warnings: [
+        'Warning: settings such as PHAT_ALLOW_HOSTS were taken from this shell, because this version has not yet started in the data folder.',
+      ],
+    }
+  const ignored = Object.keys(given).filter((name) => given[name] !== recorded[name])
+  const warning = `Warning: this shell’s ${ignored.join(', ')} was ignored. The file has the settings of the installation’s last start.`
+  return { variables, warnings: ignored.length > 0 ? [warning] : [] }
 }
 
 function checkFolder(home: string, env: NodeJS.ProcessEnv, missing: readonly string[]) {

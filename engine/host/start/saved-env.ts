@@ -2,11 +2,15 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { Fault } from '../../../bricks/kit/fault'
 
-/** The environment variables that belong to the installation rather than the machine, and so move with a backup. */
-export const INSTALLATION_VARIABLES = [
-  ...['CHAIN_RPC_URL', 'PHAT_SECRETS_KEY', 'PHAT_RELAYER_KEY', 'PHAT_RELAYER_SIGNER', 'PHAT_RELAYER_ADDRESS'],
+/** The installation’s variables that locate its chain and keys. Their values may be secret. */
+export const KEY_VARIABLES = ['CHAIN_RPC_URL', 'PHAT_SECRETS_KEY', 'PHAT_RELAYER_KEY', 'PHAT_RELAYER_SIGNER', 'PHAT_RELAYER_ADDRESS']
+/** The installation’s variables that hold no secret. Each start writes their values to the data folder. */
+export const SETTING_VARIABLES = [
   ...['PHAT_KEEP_DETAILS', 'PHAT_ALLOW_HOSTS', 'PHAT_WORKER_FAULTS', 'PHAT_POOL', 'PHAT_IGNORE_BODY_ERRORS'],
+  ...['PHAT_HOST_RATE', 'PHAT_DEPLOYMENT_RUNS', 'PHAT_OWNER_RUNS', 'PHAT_MAX_BACKLOG', 'PHAT_RUNS_AT_ONCE', 'PHAT_NETWORK_BLOCK_MS'],
 ]
+/** The environment variables that belong to the installation rather than the machine, and so move with a backup. */
+export const INSTALLATION_VARIABLES = [...KEY_VARIABLES, ...SETTING_VARIABLES]
 /** The environment variables that point to the database. */
 export const DATABASE_VARIABLES = ['DATABASE_URL', 'WORKERS_DATABASE_URL']
 
