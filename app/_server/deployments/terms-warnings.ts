@@ -94,7 +94,7 @@ function settingWarnings(
     warnings.push({
       code: 'no_controller',
       chain: id,
-      message: `The ${hasFeed ? 'feed' : 'router'} on ${name} has no controller. If this installation or the committee’s keys are lost, nobody can ever write to it again.`,
+      message: `The ${hasFeed ? 'feed' : 'router'} on ${name} has no controller. If ${operatorsOf(terms) ? 'too many of its operators leave or lose their keys' : 'this installation or the committee’s keys are lost'}, nobody can ever write to it again.`,
       remedy: `Adding one later changes the address, so name it now: in the deploy sheet, in terms.chains, or with --controller ${id}=ADDRESS. To do without, pass --controller ${id}=none.`,
       ...(!local && { needsConfirmation: true }),
     })

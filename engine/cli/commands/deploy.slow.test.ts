@@ -113,6 +113,16 @@ test('warns about a history or a controller that is left open, and not about one
   expect(chosen).toMatchObject({ code: 0, text: expect.not.stringMatching(/no_controller|short_history/) })
 })
 
+test('--state-from signs a new version of an unchanged workflow, and is not inherited', async () => {
+  expect(await deploy('--state-from', 'empty')).toMatchObject({ code: 3, fault: { code: 'act_unfit' } })
+  const { id } = (await deploy()).deployment
+  expect(await phat(...deployArgs(), '--state-from', 'last')).toMatchObject({ code: 2 })
+  expect(await deploy('--state-from', '7')).toMatchObject({ code: 3, fault: { message: expect.stringContaining('has version 0') } })
+  expect(await deploy('--state-from', 'stored')).toMatchObject({ action: 'upgrade', changes: [{ subject: 'state', after: 'empty' }] })
+  expect((await client.getDeployment({ params: { id } })).versions[0]).toMatchObject({ signed: { act: { terms: { stateFrom: 0 } } } })
+  expect(await deploy()).toMatchObject({ action: 'none' })
+})
+
 test('--set fills parameters, and --name gives one file a second deployment', async () => {
   const parameter = { name: 'decimals', label: 'Decimals', type: 'number', default: 8 } as const
   graph = withReusables(graph, { parameters: [{ ...parameter, settings: [{ node: 'write', path: ['decimals'] }] }] })

@@ -63,6 +63,7 @@ Terms. An upgrade keeps those that you leave out:
   --validity MINUTES             how long a report is valid (default: 10, or 60 for answers)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
   --history CHAIN=full|last16    the rounds that feeds store (default: last16, with a warning)
+  --state-from stored|empty|N    let the state go back once, as a last resort; the workflow may repeat what it has done
 
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.`,
   async run(args) {

@@ -19,6 +19,7 @@ export const TERMS_OPTIONS = {
   validity: stringOption,
   controller: repeatedOption,
   history: repeatedOption,
+  'state-from': stringOption,
 } as const
 
 type Values = { [Name in keyof typeof TERMS_OPTIONS]?: (typeof TERMS_OPTIONS)[Name] extends typeof repeatedOption ? string[] : string }
@@ -38,6 +39,8 @@ export interface TermsOverrides {
   controllers: Map<string, `0x${string}`>
   /** By chain. */
   keepsAll: Map<string, boolean>
+  /** The version that the workflow’s state may go back to. `stored` is the installation’s newest one, which the quote names. */
+  stateFrom: number | 'stored' | undefined
 }
 
 /** @throws {UsageError} */
@@ -59,7 +62,15 @@ export function readTermsOverrides(values: Values): TermsOverrides {
     keepsAll: byChain(values.history, '--history CHAIN=full or CHAIN=last16', (text, chain) =>
       traitsOf(chain).hasFeedHistory && ['full', 'last16'].includes(text) ? text === 'full' : undefined,
     ),
+    stateFrom: readStateFrom(values['state-from']),
   }
+}
+
+function readStateFrom(text: string | undefined): TermsOverrides['stateFrom'] {
+  if (text === undefined || text === 'stored') return text
+  if (text === 'empty') return 0
+  if (/^\d{1,9}$/.test(text)) return Number(text)
+  throw new UsageError('--state-from takes stored, empty or the version of a state.')
 }
 
 /** Splits `NAME=VALUE` at its first “=”. @throws {UsageError} that shows `form`. */

@@ -48,12 +48,12 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
     client.listChains(),
   ])
   const running = deployment && (await runningVersion(deployment))
-  const terms = buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains })
-  const changes = listChanges(running, { name, bundle, terms })
-  const plan = { deployment, signature: running?.signature, terms, changes }
-  if (changes.length === 0) return { ...plan, warnings: [], act: undefined }
+  const built = buildTerms({ graph, bundle, owner, choices, running: running?.terms, chains })
+  const changes = listChanges(running, { name, bundle, terms: built })
+  const plan = { deployment, signature: running?.signature, terms: built, changes }
+  if (changes.length === 0 && choices.stateFrom === undefined) return { ...plan, warnings: [], act: undefined }
 
-  const { bundleId, stakePha, ...quoted } = terms
+  const { bundleId, stakePha, ...quoted } = built
   const quote = await client.quote({ body: { graph, ...quoted, owner, ...(deployment && { deployment: deployment.id }) } })
   if (quote.bundleId !== bundleId)
     throw new Fault('bundle_differs', `The workflow compiles to ${bundleId} here, but to ${quote.bundleId} on the installation.`, {
@@ -64,6 +64,10 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
     throw new Fault('stake_short', `The stake needs ${stakePha} test PHA, and ${freePha} are available.`, {
       remedy: 'Set a lower --stake, or close a deployment to get its stake back.',
     })
+  const stateFrom = resolveStateFrom(choices, quote.stateVersion)
+  const terms = stateFrom === undefined ? built : { ...built, stateFrom }
+  if (stateFrom !== undefined)
+    changes.push({ kind: 'term', subject: 'state', before: null, after: stateFrom === 0 ? 'empty' : `back to version ${stateFrom}` })
   const isSecondGeneration = generationOf(terms) === 2
   const common = { text: { version: isSecondGeneration ? 3 : 2, name, address }, instance: quote.instance, owner, ...next, terms }
   // Founders, whose keys authorise a deployment’s first signer set on a chain, can register any keys. Named operators are therefore their
@@ -80,7 +84,21 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
       remedy: 'Check the options, and use the same version of phat-bricks as the installation.',
     })
   }
-  return { ...plan, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
+  return { ...plan, terms, warnings: quote.warnings.filter((warning) => !isChosen(warning, choices)), act: act.data }
+}
+
+/** `stored` is the quote’s state version, which only an upgrade on the second generation has. @throws {Fault} `act_unfit`. */
+function resolveStateFrom({ stateFrom }: TermsOverrides, stored: number | null): number | undefined {
+  if (stateFrom === undefined) return undefined
+  if (stored === null)
+    throw new Fault('act_unfit', '--state-from applies only to an existing deployment on the second generation of contracts.', {
+      remedy: 'Remove --state-from. If the deployment’s installation was lost, run “phat recover” first.',
+    })
+  if (stateFrom === 'stored') return stored
+  if (stateFrom === 0 || stateFrom === stored) return stateFrom
+  throw new Fault('act_unfit', `The state cannot continue from version ${stateFrom}: the installation has version ${stored}.`, {
+    remedy: 'Pass --state-from stored, or --state-from empty.',
+  })
 }
 
 /**
