@@ -2,7 +2,7 @@ import type { Hex } from 'viem'
 import type { Agreement } from '../protocol/agree/agreement'
 import type { Acceptance } from '../protocol/attest/acceptance'
 import type { Attestation } from '../protocol/attest/attestation'
-import type { SignedAct } from '../protocol/deploy/act'
+import type { SignedAct, SignedTransfer } from '../protocol/deploy/act'
 import type { SignedRecoveryRequest } from '../protocol/deploy/recovery-request'
 import type { DeploymentAccount } from '../protocol/polkadot/request'
 import type { AcceptTask, MemberTask, StateProof, Workers } from './workers'
@@ -51,6 +51,42 @@ export interface RecallResult {
   deployments: RecalledDeployment[]
   /** The `after` of the next page, or null on the last page. */
   next: Hex | null
+}
+
+/** The content of each kind of record that a node keeps so that its deployments can outlive their installation. */
+export interface RecoveryContent {
+  version: Pick<RecalledDeployment, 'deployment' | 'signedAct' | 'bundleText'>
+  transfer: SignedTransfer
+  account: DeploymentAccount
+  state: StateProof
+  /** Its bundle is in the `version` record of its terms. */
+  proposal: Omit<RecalledProposal, 'bundleText'>
+  run: { dueMs: number }
+  runAct: SignedAct
+}
+
+export interface RecoveryRecord<Kind extends keyof RecoveryContent> {
+  /** Orders a deployment’s records of one kind. A higher rank is newer. */
+  rank: readonly [major: number, minor: number]
+  /** A version’s owner, an account’s chain or a proposal’s run. Other records have none. */
+  name?: string
+  content: RecoveryContent[Kind]
+}
+
+/** The part of the journal that only nodes use. */
+export interface RecoveryJournal {
+  /** Stores a record unless there is one with its kind, rank and name. */
+  keep<Kind extends keyof RecoveryContent>(
+    deployment: Hex,
+    worker: Hex,
+    kind: Kind,
+    record: RecoveryRecord<Kind>,
+    atMs: number,
+  ): Promise<void>
+  /** Returns up to `limit` records, newest first. */
+  kept<Kind extends keyof RecoveryContent>(deployment: Hex, worker: Hex, kind: Kind, limit: number): Promise<RecoveryRecord<Kind>[]>
+  /** Returns the ids of an owner’s deployments that have a `version` record and follow `after`, in ascending order. */
+  deploymentsOf(owner: Hex, worker: Hex, after: Hex, limit: number): Promise<Hex[]>
 }
 
 /** The coordinator’s interface to operators’ nodes. Each call goes to the node of `task.worker.address`. */

@@ -34,7 +34,7 @@ async function connectTo(respond: (request: IncomingMessage, response: ServerRes
     ...change,
   })
   onTestFinished(() => node.stop().then(server.close))
-  return { server, clock, statuses }
+  return { server, clock, statuses, node }
 }
 
 test.each<[string, (response: ServerResponse) => unknown, string]>([
@@ -52,6 +52,24 @@ test.each<[string, (response: ServerResponse) => unknown, string]>([
   })
   expect(server.asked).toEqual(['/phat/api/v1/nodes/poll'])
   expect(handle).not.toHaveBeenCalled()
+})
+
+test('the node asks for the id of another installation at its URL, and a refresh ends its open poll', async () => {
+  const polls: Poll[] = []
+  const { clock, node, statuses } = await connectTo(async (request, response) => {
+    const poll = (await json(request)) as Poll
+    polls.push(poll)
+    const mismatch = { code: 'node_instance_mismatch', detail: 'Another.', remedy: 'Check.', retry: false }
+    if (poll.instance === 'phat-1') response.writeHead(409).end(JSON.stringify(mismatch))
+    else if (!poll.wait) response.end(reply([], 'phat-2'))
+  })
+  await until(() => statuses[0])
+  await clock.advance(250)
+  await until(() => polls.length === 4)
+  node.refresh()
+  await until(() => polls.length === 5)
+  expect(polls.map(({ instance }) => instance)).toEqual(['phat-1', null, 'phat-2', 'phat-2', 'phat-2'])
+  expect(statuses).toMatchObject([{ isConnected: false }, { isConnected: true, instance: 'phat-2' }])
 })
 
 test('failed polls are retried with exponential backoff, up to 8 s', async () => {

@@ -43,11 +43,12 @@ export interface NodeStatus {
 export interface NodeConnection {
   /** The installation’s URL, with its base path. */
   at: string
-  /** The id of the installation that the node serves. The default is that of the first reply. */
+  /** The id that the installation is expected to have. The node asks for the id if it has none, or if another installation answers. */
   instance?: string | undefined
   signer: Signer
   clock: Clock
-  about(): NodeAbout
+  /** Describes the node to the installation with this id, which is undefined while the node asks for it. */
+  about(instance: string | undefined): NodeAbout
   handle(task: NodeTask, reply: { instance: string }): Promise<NodeAnswer>
   onStatus(status: NodeStatus): void
 }
@@ -57,6 +58,8 @@ export interface NodeConnection {
  * `stop` resolves when the running tasks have ended; the installation sends unanswered ones again.
  */
 export function connectNode({ at, instance: pinnedInstance, signer, clock, about, handle, onStatus }: NodeConnection): {
+  /** Ends the open poll, so that the installation gets the node’s new description at once. */
+  refresh(): void
   stop(): Promise<void>
 } {
   const stopping = new AbortController()
@@ -68,6 +71,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
   const running = new Set<Promise<void>>()
   let instance = pinnedInstance
   let lastPollMs = 0
+  let openPoll = new AbortController()
 
   function startQueued() {
     while (running.size < MAX_RUNNING_TASKS && !signal.aborted) {
@@ -116,11 +120,25 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     const heldBytes = [...unansweredTasks.values()].reduce((sum, bytes) => sum + bytes, 0)
     const limit = heldBytes > MAX_HELD_BYTES ? 0 : Math.min(MAX_TASKS_PER_POLL, MAX_HELD_TASKS - unansweredTasks.size)
     const have = [...unansweredTasks.keys()]
-    const request: Poll = { protocol: NODE_PROTOCOL, instance: instance ?? null, have, limit, wait: wait && limit > 0, about: about() }
+    const request: Poll = {
+      protocol: NODE_PROTOCOL,
+      instance: instance ?? null,
+      have,
+      limit,
+      wait: wait && limit > 0,
+      about: about(instance),
+    }
     // Poll timestamps must strictly increase, even after the clock was set back, because the installation rejects replays.
     const nowMs = Math.round(clock.nowMs())
     lastPollMs = lastPollMs >= nowMs && lastPollMs < nowMs + MAX_CLOCK_OFFSET_MS ? lastPollMs + 1 : nowMs
-    const posted = await postSigned({ at, path: 'poll', body: JSON.stringify(request), timeMs: lastPollMs, signer, signal })
+    const posted = await postSigned({
+      at,
+      path: 'poll',
+      body: JSON.stringify(request),
+      timeMs: lastPollMs,
+      signer,
+      signal: openPoll.signal,
+    })
     if (!posted.ok && posted.minTimeMs !== undefined) lastPollMs = posted.minTimeMs
     if (posted.ok && (pollReplySchema.safeParse(posted.json).data?.tasks.length ?? 0) > limit)
       return { ok: false, fault: invalidReply('The installation sent more tasks than the node requested.') }
@@ -131,6 +149,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     const startedMs = clock.monotonicMs()
     const posted = await post(wait)
     if (!posted.ok) {
+      if (posted.fault.code === 'node_instance_mismatch') instance = undefined
       const offset = posted.nowMs === undefined ? {} : { clockOffsetMs: Math.round(clock.nowMs() - posted.nowMs) }
       return { isConnected: false, ...offset, fault: posted.fault.toJSON() }
     }
@@ -157,8 +176,10 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     let failures = 0
     // The first poll of a connection does not wait, so that the operator sees at once that it works.
     for (let isConnected = false; !signal.aborted; ) {
+      openPoll = new AbortController()
       const status: NodeStatus = await poll(isConnected).catch((error) => ({ isConnected: false, fault: Fault.from(error).toJSON() }))
       if (signal.aborted) return
+      if (openPoll.signal.aborted && !status.isConnected) continue
       isConnected = status.isConnected
       onStatus(status)
       startQueued()
@@ -169,8 +190,10 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
 
   const polling = keepPolling()
   return {
+    refresh: () => openPoll.abort(),
     async stop() {
       stopping.abort()
+      openPoll.abort()
       await Promise.all([polling, ...running])
     },
   }

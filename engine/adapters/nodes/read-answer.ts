@@ -11,6 +11,7 @@ import { parseJson } from './read-json'
 interface AnswerDeps {
   store: Pick<Store, 'raiseNonce'>
   recover: RecoverSigner
+  instance: string
 }
 
 /** Error codes that only the installation itself may report. A node could use them to hide its refusal, or to blame this machine. */
@@ -43,13 +44,13 @@ export async function readAnswer<Result>(
 }
 
 /**
- * Whether the deployment’s owner signed an act for this deployment, at any installation that it has been on. Its expiry is ignored, because
- * the act was applied before it expired.
+ * Whether the deployment’s owner signed an act for this deployment and installation. Its expiry is ignored, because the act was applied
+ * before it expired.
  */
-async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, { recover }: AnswerDeps): Promise<boolean> {
+async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, { instance, recover }: AnswerDeps): Promise<boolean> {
   const { act } = signed
   if (act.owner !== owner || act.nonce > MAX_NONCE || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id) return false
-  return verifyAct(signed, { recover }).then(
+  return verifyAct(signed, { instance, recover }).then(
     () => true,
     () => false,
   )

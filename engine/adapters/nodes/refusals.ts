@@ -50,7 +50,7 @@ export const otherInstance = (expected: string, actual: string): Refusal =>
     'node_instance_mismatch',
     409,
     `The node serves the installation ${expected}, and this is ${actual}.`,
-    'Check --at. To serve another installation, create a new node with a new key.',
+    'Check --at. A current node then connects as a guest, so that owners can recover their deployments. Upgrade an older node.',
   )
 
 export const unsupportedProtocol = (protocol: number): Refusal =>

@@ -1,5 +1,5 @@
 import type { Hex } from 'viem'
-import type { Journal, MemberObservation, StateLogEntry } from '../../interfaces/workers'
+import type { Journal, MemberObservation, RecoveryJournal, StateLogEntry } from '../../interfaces'
 import type { Attestation } from '../../protocol/attest/attestation'
 import { signedActSchema } from '../../protocol/deploy/act'
 import { groupCommit } from './group-commit'
@@ -31,7 +31,7 @@ const orderOf = ({ run, worker }: JournalRequest): string => run + worker
  * Implements the workers’ `Journal` in the `workers` schema, through a database role that may only select and insert. Writes of different
  * members are batched by group commit.
  */
-export function createJournal(workersUrl: string, connections = 2): Journal {
+export function createJournal(workersUrl: string, connections = 2): Journal & RecoveryJournal {
   const sql = openSql(workersUrl, connections)
   const callBatch = async <Result>(sqlFunction: 'observe_all' | 'sign_all', requests: readonly JournalRequest[]): Promise<Result[]> => {
     const [row] = await sql.ask<{ said: Result[] }>(sqlFunction, `select workers.${sqlFunction}($1::jsonb) as said`, [
@@ -139,6 +139,32 @@ export function createJournal(workersUrl: string, connections = 2): Journal {
         [deployment, holder, mark.seq, JSON.stringify(mark), atMs],
       )
       return rows.length > 0
+    },
+    async keep(deployment, worker, kind, { rank, name = '', content }, atMs) {
+      await sql.ask(
+        'keep_record',
+        `insert into workers.recovery_record (worker, kind, deployment, major, minor, name, content, created_ms)
+         values ($1, $2, $3, $4, $5, $6, $7, $8) on conflict do nothing`,
+        [worker, kind, deployment, ...rank, name, JSON.stringify(content), atMs],
+      )
+    },
+    async kept(deployment, worker, kind, limit) {
+      const rows = await sql.ask<{ major: string; minor: string; name: string; content: string }>(
+        'kept_records',
+        `select major, minor, name, content from workers.recovery_record where worker = $1 and kind = $2 and deployment = $3
+         order by major desc, minor desc, created_ms desc limit $4`,
+        [worker, kind, deployment, limit],
+      )
+      return rows.map(({ major, minor, name, content }) => ({ rank: [Number(major), Number(minor)], name, content: JSON.parse(content) }))
+    },
+    async deploymentsOf(owner, worker, after, limit) {
+      const rows = await sql.ask<{ deployment: string }>(
+        'kept_deployments',
+        `select distinct deployment from workers.recovery_record where worker = $1 and kind = 'version' and name = $2 and deployment > $3
+         order by deployment limit $4`,
+        [worker, owner, after, limit],
+      )
+      return rows.map(({ deployment }) => toHex(deployment))
     },
     close: sql.close,
   }

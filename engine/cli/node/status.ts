@@ -1,4 +1,5 @@
 import { openFolder } from '../../host/node/folder'
+import { GUEST_NOTE } from '../../host/node/installations'
 import { type NodeStatus, readStatus } from '../../host/node/status'
 import { addressOf, ownerKeyOf } from '../../protocol/deploy/owner-key'
 import { EXIT } from '../command'
@@ -55,9 +56,10 @@ function describeStatus(status: NodeStatus): string {
     .join('\n')
 }
 
-function describeConnection({ connection: { isConnected, contactMs, clockOffsetMs, fault }, isRunning }: NodeStatus): string[] {
+function describeConnection({ connection: { isConnected, isGuest, contactMs, clockOffsetMs, fault }, isRunning }: NodeStatus): string[] {
   const contact = contactMs === undefined ? '' : `, last contact ${time(contactMs)}`
   const lines = [row('Connection', `${isConnected ? 'connected' : 'not connected'}${contact}`)]
+  if (isConnected && isGuest) lines.push(row('', GUEST_NOTE))
   if (fault && isRunning) lines.push(row('', explain(fault)))
   if (clockOffsetMs === undefined) return lines
   const advice = Math.abs(clockOffsetMs) > NOTABLE_OFFSET_MS ? '. Check both clocks, for example with NTP' : ''

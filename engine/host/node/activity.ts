@@ -25,6 +25,9 @@ const activitySchema = z.object({
   connection: z
     .object({
       isConnected: z.boolean(),
+      /** The id of the installation that last responded, and whether the node is only its guest. */
+      instance: z.string().optional(),
+      isGuest: z.boolean().optional(),
       /** When the installation last responded. */
       contactMs: z.number().optional(),
       clockOffsetMs: z.number().optional(),

@@ -10,6 +10,8 @@ import { type Redact, redactFault } from './redact'
 export interface TaskContext {
   member: Nodes
   address: Hex
+  /** Whether the task comes from an installation that the node does not know. */
+  isGuest?: boolean
   journal: Pick<Journal, 'newestAct'>
   clock: Clock
   activity: ActivityLog
@@ -28,11 +30,12 @@ const PRIVATE_CODES = ['internal', 'database_down', 'database_refused', 'setting
 export async function handleTask(request: NodeTask, context: TaskContext): Promise<NodeAnswer> {
   const { clock, activity, redact, warn } = context
   const [task] = request.args
+  const deployment = 'deployment' in task ? task.deployment.id : `owner ${task.request.request.owner}`
   const startMs = clock.monotonicMs()
   const summary = () => ({
     atMs: clock.nowMs(),
     method: request.method,
-    deployment: task.deployment.id,
+    deployment,
     run: 'run' in task ? task.run.id : undefined,
     tookMs: Math.round(clock.monotonicMs() - startMs),
   })
@@ -42,21 +45,24 @@ export async function handleTask(request: NodeTask, context: TaskContext): Promi
     context.checkDisk()
     const result = await callMember(request, context.member)
     activity.answered(summary())
-    const { text } = task.signedAct.act
-    if (text) activity.nameDeployment(task.deployment.id, text.name)
+    if ('signedAct' in task && task.signedAct.act.text) activity.nameDeployment(task.deployment.id, task.signedAct.act.text.name)
     return { result }
   } catch (error) {
     const fault = redactFault(error, redact)
     activity.refused({ ...summary(), fault })
-    warn(`Refused ${request.method} for ${task.deployment.id} (${fault.code}): ${fault.message} ${fault.remedy}`)
+    warn(`Refused ${request.method} for ${deployment} (${fault.code}): ${fault.message} ${fault.remedy}`)
+    if (context.isGuest || !('deployment' in task)) return { fault: toPublic(fault) }
     const taskActs = 'newestAct' in task ? [task.signedAct, task.newestAct] : [task.signedAct]
     const newest = await context.journal.newestAct(task.deployment.id, context.address).catch(() => null)
     return { fault: toPublic(fault), ...(newest && isMissingFrom(taskActs, newest) ? { newestAct: newest } : {}) }
   }
 }
 
-/** Handovers and extrinsics cannot be slashed, and owners need them to replace this node. An extrinsic only delivers what a quorum attested. */
-const isExemptFromJournalRisk = ({ method }: NodeTask): boolean => method === 'signHandover' || method === 'signExtrinsic'
+/**
+ * Handovers and extrinsics cannot be slashed, and owners need them to replace this node. An extrinsic only delivers what a quorum attested,
+ * and a recall signs nothing.
+ */
+const isExemptFromJournalRisk = ({ method }: NodeTask): boolean => ['signHandover', 'signExtrinsic', 'recall'].includes(method)
 
 function callMember({ method, args }: NodeTask, member: Nodes): Promise<unknown> {
   switch (method) {
@@ -64,6 +70,10 @@ function callMember({ method, args }: NodeTask, member: Nodes): Promise<unknown>
       return member.observe(...args)
     case 'attest':
       return member.attest(...args)
+    case 'attestOutcome':
+      return member.attestOutcome(...args)
+    case 'recall':
+      return member.recall(...args)
     case 'accept':
       return member.accept(...args)
     case 'signHandover':

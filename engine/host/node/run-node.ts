@@ -8,6 +8,7 @@ import { createJournal } from '../../adapters/prisma/journal'
 import { createStore } from '../../adapters/prisma/store'
 import { recoverSigner } from '../../adapters/vault/keys'
 import type { Clock, NodeAbout, Nodes } from '../../interfaces'
+import { createLruCache } from '../../runtime/async/lru-cache'
 import { startPruning } from '../../runtime/maintenance/retention'
 import { createNodeMember } from '../../runtime/member/create-members'
 import type { NodeHost } from '../../runtime/member/deps'
@@ -25,13 +26,14 @@ import { checkDiskSpace } from './disk-space'
 import type { NodeFolder } from './folder'
 import { handleTask } from './handle-task'
 import { findJournalRisk } from './incomplete-journal'
+import { GUEST_NOTE, openInstallations } from './installations'
 import { rateLimitLog } from './limit-log'
 import { followPolicy, type Policy } from './policy'
 import { watchBond } from './pool/watch-bond'
 import { createRedact, withRedactedChainErrors } from './redact'
 import { createRequestLimiter } from './request-limits'
 import { type NodeSecret, readSecrets } from './secrets'
-import { type NodeSettings, requireInstallation, saveSettings } from './settings'
+import { type NodeSettings, requireInstallation } from './settings'
 import { watchChains } from './watch-chains'
 
 /** The protocol’s limit for the lists of owners and secrets. */
@@ -88,20 +90,10 @@ export async function runNode({ folder, settings, database, chains, allow, clock
   const http = withRedactedChainErrors(withChainReads(baseHttp, { nodes: chains.readable, clock, fetch: chains.fetch }), redact)
   const journal = createJournal(database.url)
   const store = createStore(database.url, { connections: 1 })
-  let { instance } = settings
+  const installations = openInstallations(folder, settings)
   let wasConnected = false
 
-  /** The id is saved before the first task runs. From then on, the connection refuses replies with another one. */
-  function pinInstance(found: string): void {
-    if (instance !== undefined) return
-    saveSettings(folder, { ...settings, instance: found })
-    instance = found
-  }
-
-  const node: NodeHost = {
-    get instance() {
-      return instance ?? ''
-    },
+  const node: Omit<NodeHost, 'instance' | 'isGuest' | 'adoptInstallation'> = {
     signer,
     journalSinceMs,
     async admit(admission) {
@@ -116,17 +108,24 @@ export async function runNode({ folder, settings, database, chains, allow, clock
     secretsOf: (owner) => readSecrets(paths.secrets).filter((secret) => secret.owner === owner),
     limitRequests: createRequestLimiter(paths.requests, policy, clock),
   }
-  const deps = { http, cache: createHttpCache(clock.nowMs), chains: chains.chains, clock, journal, recover: recoverSigner, node }
-  const baseMember = createNodeMember({ ...deps, substrateChains: chains.substrateChains, bricksOf: async () => catalogue })
-  const member: Nodes = {
-    ...baseMember,
+  const deps = { http, cache: createHttpCache(clock.nowMs), chains: chains.chains, clock, journal, recover: recoverSigner }
+
+  /** Each installation gets its own member, so that a running task keeps its sender when another installation answers at the URL. */
+  function createMember(instance: string): Nodes {
+    const isGuest = () => !installations.isKnown(instance)
+    const adoptInstallation = () => void (installations.adopt(instance) && connection.refresh())
+    const base = createNodeMember({
+      ...{ ...deps, substrateChains: chains.substrateChains, bricksOf: async () => catalogue },
+      node: { ...node, instance, isGuest, adoptInstallation },
+    })
     // The chain is surveyed first to get its whole genesis hash, which an extrinsic’s signature covers. A chain’s id holds only half of it.
-    signExtrinsic: (task) => chains.surveySubstrate(task.request.chain).then(() => baseMember.signExtrinsic(task)),
+    return { ...base, signExtrinsic: (task) => chains.surveySubstrate(task.request.chain).then(() => base.signExtrinsic(task)) }
   }
+  const members = createLruCache<Nodes>(1)
   const journalDir = readFallbackDir(paths.postgres) ?? paths.postgres
   const journalRisk = () => findJournalRisk(folder, journalSinceMs, policy())
   const checkDisk = () => checkDiskSpace(journalDir)
-  const context = { member, address: signer.address, journal, clock, activity, redact, warn, journalRisk, checkDisk }
+  const context = { address: signer.address, journal, clock, activity, redact, warn, journalRisk, checkDisk }
 
   /** Runs a step of the connection that needs the folder. A failure there must not end the connection. */
   function tryOrWarn<T>(step: () => T): T | undefined {
@@ -140,20 +139,27 @@ export async function runNode({ folder, settings, database, chains, allow, clock
   }
 
   function onStatus({ isConnected, instance: found, clockOffsetMs, fault }: NodeStatus): void {
-    if (found !== undefined) tryOrWarn(() => pinInstance(found))
+    const isGuest = isConnected && !installations.isKnown(found)
+    if (isGuest) warn(`${found} is another installation. ${GUEST_NOTE}`)
     if (isConnected && !wasConnected) log('notice', `Connected to ${at} (${found}).`)
     if (fault) warn(`Not connected (${fault.code}): ${fault.message} ${fault.remedy}`)
     wasConnected = isConnected
     activity.update(({ connection }) => ({
-      connection: { isConnected, fault, clockOffsetMs, contactMs: isConnected ? clock.nowMs() : connection.contactMs },
+      connection: {
+        ...{ isConnected, isGuest, fault, clockOffsetMs },
+        instance: found ?? connection.instance,
+        contactMs: isConnected ? clock.nowMs() : connection.contactMs,
+      },
     }))
   }
 
   /**
    * Describes the node to its installation. A node that refuses every run reports that it admits no owner, so that nobody chooses it for a
-   * committee.
+   * committee. A guest reports no owners and no secrets either.
    */
-  function about() {
+  function about(instance: string | undefined) {
+    if (instance !== undefined) tryOrWarn(() => installations.pin(instance))
+    if (!installations.isKnown(instance)) return describeNode(catalogue, Object.keys(settings.rpc), { owners: [] }, [])
     const risk = tryOrWarn(journalRisk)
     if (risk) warn(`${risk.message} ${risk.remedy}`)
     const secrets = tryOrWarn(() => readSecrets(paths.secrets)) ?? []
@@ -163,11 +169,13 @@ export async function runNode({ folder, settings, database, chains, allow, clock
   const loops = [...watchChains(chains, context), startPruning({ store, clock, log: warn, retention: { days: null, runs: null } })]
   if (journalSinceMs > 0) loops.push(watchBond(folder, settings, clock))
   const connection = connectNode({
-    ...{ at, instance, signer, clock, onStatus, about },
-    async handle(task, reply) {
-      tryOrWarn(() => pinInstance(reply.instance))
-      return handleTask(task, context)
-    },
+    ...{ at, signer, clock, onStatus, about },
+    handle: (task, { instance }) =>
+      handleTask(task, {
+        ...context,
+        member: members.once(instance, () => createMember(instance)),
+        isGuest: !installations.isKnown(instance),
+      }),
   })
   return {
     async stop() {

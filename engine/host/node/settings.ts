@@ -11,6 +11,8 @@ const settingsSchema = z.strictObject({
   at: httpUrl.optional(),
   /** The id of the installation, pinned at first contact. */
   instance: z.string().optional(),
+  /** The ids of further installations, to which owners have transferred deployments of this node. */
+  adopted: z.array(z.string()).optional(),
   /** RPC URLs by chain, in failover order. They often contain API keys. */
   rpc: z.record(z.string().regex(/^(?:eip155:[1-9]\d*|polkadot:[0-9a-f]{32})$/), z.array(httpUrl).min(1)).default({}),
 })

@@ -39,7 +39,7 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
     isRunning: pid !== null,
     pid,
     at: at ?? null,
-    instance: instance ?? null,
+    instance: connection.instance ?? instance ?? null,
     connection: { ...connection, isConnected: pid !== null && connection.isConnected && isFresh },
     chains: Object.entries(rpc).map(([id, urls]) => ({ id, urls: urls.length, ...chains[id] })),
     policy,

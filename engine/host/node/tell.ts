@@ -4,7 +4,7 @@ import { systemClock } from '../../adapters/clock/system-clock'
 import { createJournal } from '../../adapters/prisma/journal'
 import { recoverSigner } from '../../adapters/vault/keys'
 import { type OwnerAct, type SignedAct, signedActSchema } from '../../protocol/deploy/act'
-import { notifyNodeOfAct } from '../../runtime/member/check-acts'
+import { notifyNodeOfAct } from '../../runtime/member/recovery/notify'
 import type { NodeFolder } from './folder'
 import { withJournalUrl } from './journal-url'
 import { readSettings } from './settings'
@@ -47,7 +47,7 @@ export async function recordActsInJournal(folder: NodeFolder, acts: readonly Sig
     })
   return withJournalUrl(folder, { command: 'tell', migrationsDir }, async (url) => {
     const journal = createJournal(url, 1)
-    const deps = { journal, clock: systemClock, recover: recoverSigner, node: { instance, signer: folder.signer } }
+    const deps = { journal, clock: systemClock, recover: recoverSigner, node: { signer: folder.signer } }
     try {
       const recorded: RecordedAct[] = []
       for (const signed of acts)

@@ -33,7 +33,7 @@ export function secondText(act: OwnerAct, { name, address }: ActText): string {
     `Phat Bricks: ${ACTION_TITLES[act.action]}`,
     exact.length === 0 ? `Workflow: ${short}` : `Workflow, roughly: ${short}`,
     ...(terms ? places(terms.targets) : []),
-    ...(act.action === 'transfer' ? ['Its operators will serve no other installation'] : []),
+    ...(act.action === 'transfer' ? ['No other installation can run it afterwards'] : []),
     `Good until: ${formatTime(act.expiryMs)}`,
     `Account: ${ownAddress(act.owner, address)}`,
     '',

@@ -2,6 +2,7 @@ import type { RetentionStore } from '../../adapters/prisma/store'
 import type { Clock, RetentionRule } from '../../interfaces'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeDeps } from '../deps'
+import { MAX_KEPT_PROPOSALS } from '../member/recovery/keep'
 
 /** Each batch touches a few hundred rows, so that a transaction waiting for one of their locks is barely delayed. */
 const RUNS_PER_BATCH = 20
@@ -50,7 +51,8 @@ export function startPruning({ store, clock, log, retention }: Pick<RuntimeDeps,
 export async function pruneJournal(store: RetentionStore, nowMs: number): Promise<number> {
   const observations = await store.pruneJournalObservations(nowMs - KEEP_OBSERVATIONS_MS, OBSERVATIONS_PER_BATCH)
   const signatures = await store.pruneJournalSignatures(nowMs - KEEP_SIGNATURES_MS, SIGNATURES_PER_BATCH)
-  return observations + signatures + (await store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH))
+  const records = await store.pruneRecoveryRecords(MAX_KEPT_PROPOSALS, SIGNATURES_PER_BATCH)
+  return observations + signatures + records + (await store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH))
 }
 
 /**

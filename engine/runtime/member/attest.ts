@@ -15,6 +15,7 @@ import { injectedFaultOf } from './fault-injection'
 import { signerFor } from './identity'
 import { checkObservationAge } from './journal-age'
 import { simulatedCrashFault } from './observe'
+import { keepProposal, keepRun } from './recovery/keep'
 import { CHECK_CLOCKS, refuse } from './refuse'
 import { advanceStateLog } from './state-log'
 
@@ -47,9 +48,22 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
     const runContext = { deployment: task.deployment.id, run: run.id, bundle: bundle.digest, setHash: agreement.setHash }
     return [...signed, equivocate(outcome, runContext, sign)].map((one) => ({ ...one, run: run.id, worker: worker.address }))
   }
-  // The journal stores which set was signed before any signature is returned, so a crash cannot lead to signing a second set. `bound` is
-  // the hash of the set that was signed first, and `standing` holds the stored signatures.
-  const { bound, standing } = await deps.journal.sign(run.id, worker.address, agreement.setHash, signed, nowMs)
+  const standing = await signOnce(task, agreement, signed, deps)
+  if ('node' in deps) await keepRun(task, deps).then(() => keepProposal(task, evaluated, deps))
+  return standing
+}
+
+/**
+ * Stores signatures in the journal, and returns those that it holds for the run. The journal records which set was signed before any
+ * signature is returned, so a crash cannot lead to signing a second set. @throws {Fault} `bound_elsewhere`.
+ */
+export async function signOnce(
+  { run, worker }: MemberTask,
+  agreement: Agreement,
+  signed: readonly Pick<Attestation, 'slot' | 'digest' | 'signature'>[],
+  deps: MemberDeps,
+): Promise<Attestation[]> {
+  const { bound, standing } = await deps.journal.sign(run.id, worker.address, agreement.setHash, signed, deps.clock.nowMs())
   crashAfter('worker.signed')
   if (bound === agreement.setHash) return standing
   throw new Fault('bound_elsewhere', `The worker has already signed another set of observations for this run, ${bound}.`, {

@@ -18,7 +18,7 @@ export async function checkState({ state, deployment, prepared, signedAct }: Mem
   const { proof } = state
   if (!proof) throw refuse('The state comes without signatures.')
   const { run, kind, effects, attestations } = proof
-  const terms = await verifyTerms(proof.signedAct, deployment, deps)
+  const terms = await verifyTerms(proof.signedAct, deployment, deps, true)
   if (proof.signedAct.act.nonce > signedAct.act.nonce) throw refuse('The state was signed under newer terms than this run’s.')
   const members = new Set(await committeeOfState(proof, terms, deployment.id, deps))
   const termsNonce = termsNonceOf(proof.signedAct.act)

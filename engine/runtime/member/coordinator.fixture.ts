@@ -9,7 +9,7 @@ import { openVault, recoverSigner } from '../../adapters/vault'
 import { signerOf } from '../../adapters/vault/keys'
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { openChains, openSubstrateChains } from '../../host/start/open-chains'
-import type { Journal, Nodes, Workers } from '../../interfaces'
+import type { Journal, Nodes, RecoveryJournal, Workers } from '../../interfaces'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { defaultTimeouts, type RuntimeDeps } from '../deps'
 import { type Installation, openInstallation } from '../testing/installation.fixture'
@@ -32,7 +32,7 @@ export interface TestCoordinator {
   startNode(operator: TestOperator, change?: Partial<NodeHost>): Nodes
   stopNode(operator: TestOperator): void
   /** The journal of those nodes. Its rows are keyed by each node’s address. */
-  nodeJournal: Journal
+  nodeJournal: Journal & RecoveryJournal
   /** Moves the wall clock of the coordinator, the members and the chain ahead. */
   pass(ms: number): Promise<void>
   close(): Promise<void>
@@ -102,7 +102,7 @@ export async function openCoordinator(): Promise<TestCoordinator> {
     nodeJournal,
     startNode({ key, address }, change) {
       const node: NodeHost = {
-        ...{ instance: vault.instance, signer: signerOf(key), journalSinceMs: 0 },
+        ...{ instance: vault.instance, signer: signerOf(key), journalSinceMs: 0, isGuest: () => false, adoptInstallation: () => {} },
         ...{ admit: async () => {}, secretsOf: () => [], limitRequests: (same) => same, ...change },
       }
       // A copy of the journal’s interface has none of the caches that belong to the original.

@@ -4,6 +4,9 @@ import { attestAsMember } from './attest'
 import type { NodeDeps, SimulatedDeps } from './deps'
 import { observeAsMember } from './observe'
 import { performAsMember } from './perform'
+import { attestOutcomeAsNode } from './recovery/attest-outcome'
+import { serveHome } from './recovery/home'
+import { recallAsNode } from './recovery/recall'
 import { signExtrinsicAsMember } from './sign-extrinsic'
 import { acceptAsOperator, signHandoverAsMember } from './sign-handover'
 import { signSetAsMember } from './sign-set'
@@ -22,13 +25,15 @@ export function createMembers(deps: SimulatedDeps): Omit<Workers, 'stop'> {
   }
 }
 
-/** Creates the one member that an operator’s node runs. It refuses a task for any other address. */
+/** Creates the member that an operator’s node runs. It refuses a task for any other address, or from outside the deployment’s home. */
 export function createNodeMember(deps: NodeDeps): Nodes {
   return {
-    observe: (task) => observeAsMember(task, deps),
-    attest: (task, agreement) => attestAsMember(task, agreement, deps),
-    signExtrinsic: (task) => signExtrinsicAsMember(task, deps),
-    accept: (task) => acceptAsOperator(task, deps),
-    signHandover: (task) => signHandoverAsMember(task, deps),
+    observe: (task) => serveHome(task, deps, () => observeAsMember(task, deps)),
+    attest: (task, agreement) => serveHome(task, deps, () => attestAsMember(task, agreement, deps)),
+    attestOutcome: (task, agreement) => serveHome(task, deps, () => attestOutcomeAsNode(task, agreement, deps), true),
+    signExtrinsic: (task) => serveHome(task, deps, () => signExtrinsicAsMember(task, deps)),
+    accept: (task) => serveHome(task, deps, () => acceptAsOperator(task, deps)),
+    signHandover: (task) => serveHome(task, deps, () => signHandoverAsMember(task, deps)),
+    recall: (task) => recallAsNode(task, deps),
   }
 }

@@ -9,6 +9,7 @@ import type {
   Journal,
   MemberTask,
   RecoverSigner,
+  RecoveryJournal,
   Signer,
   SubstrateChain,
   Vault,
@@ -57,8 +58,12 @@ export interface Admission {
 
 /** What only an operator’s node has: one key, a policy, and secrets of its own. */
 export interface NodeHost {
-  /** The id of the installation that this node serves. */
+  /** The id of the installation that sends this member’s tasks. A node creates another member when its installation changes. */
   instance: string
+  /** Whether the node has neither pinned that installation nor recorded a transfer to it. */
+  isGuest(): boolean
+  /** Remembers that installation, after an owner has transferred a deployment to it. */
+  adoptInstallation(): void
   signer: Signer
   /** When the journal began, in Unix ms, if the key may have signed before that. Otherwise 0. */
   journalSinceMs: number
@@ -73,6 +78,7 @@ export interface NodeHost {
 /** The dependencies of the one member that an operator’s node runs. */
 export interface NodeDeps extends SharedDeps {
   node: NodeHost
+  journal: Journal & RecoveryJournal
 }
 
 /** The dependencies of member code. */

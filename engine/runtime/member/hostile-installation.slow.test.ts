@@ -1,20 +1,23 @@
 import type { Hex } from 'viem'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { openVault } from '../../adapters/vault'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
 import type { HandoverTask, MemberTask, Nodes, Signer } from '../../interfaces'
 import { operatorCards } from '../../protocol/committee/committee'
+import { recoveryRequestMessage } from '../../protocol/deploy/recovery-request'
 import { encodeSettle } from '../../protocol/settle/encode'
 import { chainOf } from '../deps'
+import { pruneJournal } from '../maintenance/retention'
 import { loadVersion } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { chooseDeadline, encodeRegistration, registrationDigest } from '../signer-sets/registration'
 import { bundleOf, deployGraph, feedGraph, pressRun, termsOf } from '../testing/installation.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
-import { notifyNodeOfAct } from './check-acts'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
-import { runOnce, upgradeTo } from './counter.fixture'
+import { counterGraph, runOnce, upgradeTo } from './counter.fixture'
 import { drawnRun, observeRun, tasksOf } from './drive.fixture'
+import { notifyNodeOfAct } from './recovery/notify'
+import { movedTask } from './recovery/transfer.fixture'
 
 // The tests are an installation that has the database and every key of keys.json. The nodes are the real member code.
 const CHAIN = 'eip155:31337'
@@ -128,7 +131,7 @@ describe('a node', () => {
     const next = await taskOf(id)
     await expect(node.observe({ ...next, signedAct: twin, newestAct: twin })).rejects.toThrow('same number')
 
-    const host = { instance: task.signedAct.act.instance, signer: operators[0] }
+    const host = { signer: operators[0] }
     await notifyNodeOfAct(installation.owner.act('pause', id), { ...deps, journal: coordinator.nodeJournal, node: host })
     await expect(node.observe(next)).rejects.toThrow('newer action')
   })
@@ -187,5 +190,90 @@ describe('a node', () => {
     expect(await node.signHandover(older)).toMatch(/^0x/)
     expect(await node.signHandover(task)).toMatch(/^0x/)
     await refusal(older).toThrow('newer terms')
+  })
+})
+
+describe('a node that another installation talks to', () => {
+  const MOVED = { code: 'deployment_moved' }
+  const nodeAt = (instance: string, change = {}) => {
+    onTestFinished(() => void coordinator.startNode(operators[0]))
+    return coordinator.startNode(operators[0], { instance, ...change })
+  }
+  const moved = (task: MemberTask, instance: string, change = {}) => movedTask(coordinator, task, instance, change)
+  const servedTask = async () => taskOf(await deploy()).then((task) => node.observe(task).then(() => task))
+
+  test('as a guest, lists deployments only at their owner’s request, and serves only one that was transferred', async () => {
+    const { owner } = coordinator.installation
+    const task = await servedTask()
+    const adoptInstallation = vi.fn()
+    const guest = nodeAt('new', { isGuest: () => true, adoptInstallation })
+    const list = (change = {}) => {
+      const request = { instance: 'new', owner: owner.key, address: owner.key, expiryMs: Date.now() + 60_000 }
+      const signature = owner.signText(recoveryRequestMessage({ ...request, ...change }))
+      return guest.recall({ request: { request: { ...request, ...change }, signature }, worker: task.worker })
+    }
+    const { signedAct, bundleText, run } = task
+    expect((await list()).deployments).toContainEqual(
+      expect.objectContaining({ signedAct, bundleText, runAct: run.act, lastRunMs: run.dueMs }),
+    )
+    for (const change of [{ instance: 'other' }, { expiryMs: 1 }, { owner: task.worker.address, address: task.worker.address }])
+      await expect(list(change)).rejects.toMatchObject({ code: expect.stringMatching(/^act_/) })
+    await expect(guest.recall(task)).rejects.toMatchObject(MOVED)
+    await expect(guest.recall(moved(await taskOf(await deploy()), 'new'))).rejects.toMatchObject(MOVED)
+    expect(adoptInstallation).not.toHaveBeenCalled()
+    await guest.observe(moved(task, 'new'))
+    expect(adoptInstallation).toHaveBeenCalled()
+  })
+
+  test('records no transfer that is forged, for another installation, too old or against its policy', async () => {
+    const task = await servedTask()
+    const real = moved(task, 'new')
+    const forged = { ...real.deployment.transfer, signature: task.signedAct.signature }
+    await expect(nodeAt('new').recall({ ...real, deployment: { ...real.deployment, transfer: forged } })).rejects.toThrow('does not match')
+    const untransferred = { ...task, deployment: { ...real.deployment, transfer: undefined } }
+    const changes = [{ instance: 'other' }, { nonce: task.run.act.act.nonce }, { termsAct: { nonce: 0, hash: task.run.id } }]
+    for (const hostile of [untransferred, ...changes.map((change) => moved(task, 'new', change))])
+      await expect(nodeAt('new').recall(hostile)).rejects.toMatchObject(MOVED)
+    await expect(nodeAt('new', { admit: () => Promise.reject(new Error('Policy')) }).recall(real)).rejects.toThrow('Policy')
+    await node.observe(task)
+  })
+
+  test('gives a former home nothing, not even for a task in progress or a withheld transfer', async () => {
+    const task = await servedTask()
+    const [first, second] = [moved(task, 'new'), moved(task, 'newer', { move: 2, nonce: 9_000, status: 'paused' })]
+    const home = task.signedAct.act.instance
+    await expect(nodeAt(home, { admit: () => nodeAt('new').recall(first) }).observe(task)).rejects.toMatchObject(MOVED)
+    const pause = coordinator.installation.owner.sign({ ...task.run.act.act, action: 'pause', nonce: 10_000 })
+    for (const method of ['observe', 'attest', 'attestOutcome', 'accept', 'signHandover', 'signExtrinsic', 'recall'])
+      await expect(node[method]({ ...task, newestAct: pause })).rejects.toMatchObject(MOVED)
+    for (const change of [{ nonce: 9_500 }, { move: 5, nonce: first.newestAct.act.nonce - 1 }])
+      await expect(node.recall(moved(task, home, change))).rejects.toMatchObject(MOVED)
+    await expect(nodeAt('new').observe({ ...first, newestAct: pause })).rejects.toMatchObject(MOVED)
+    await expect(nodeAt('new').observe({ ...first, run: task.run })).rejects.toMatchObject(MOVED)
+    await expect(nodeAt('newer').observe(second)).rejects.toThrow('paused')
+    await expect(nodeAt('new').observe(first)).rejects.toThrow('in move 2')
+  })
+
+  test('shows the newest state, and signs only the outcome of the run that follows it', async () => {
+    const { installation, deps } = coordinator
+    const id = await deployGraph(installation, counterGraph(coordinator), 4, secondGeneration(operators))
+    const attest = vi.spyOn(deps.nodes, 'attest')
+    for (const _ of [1, 2, 3]) await runOnce(coordinator, id)
+    const [old, , last] = attest.mock.calls.filter(
+      ([{ worker, deployment }]) => deployment.id === id && worker.address === operators[0].address,
+    )
+    await pruneJournal(deps.store, 0)
+    expect(await coordinator.nodeJournal.kept(id, operators[0].address, 'proposal', 9)).toHaveLength(1)
+    const task = moved(last[0], 'new')
+    const later = nodeAt('new')
+    const [{ state, proposals }] = (await later.recall(task)).deployments
+    expect([state.version, ...proposals.map(({ run }) => run.id)]).toEqual([2, task.run.id])
+    const [{ agreement, ...proposal }] = proposals
+    vi.spyOn(coordinator.clock, 'nowMs').mockReturnValue(Date.now() + 30 * 86_400_000)
+    onTestFinished(() => void vi.restoreAllMocks())
+    expect(await later.attestOutcome({ ...task, ...proposal }, agreement)).toMatchObject([{ slot: -1, run: task.run.id }])
+    await expect(
+      later.attestOutcome({ ...task, ...old[0], deployment: task.deployment, newestAct: task.newestAct }, old[1]),
+    ).rejects.toThrow('older than')
   })
 })

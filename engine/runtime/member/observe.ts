@@ -20,6 +20,7 @@ import { finishTogether } from './finish-together'
 import { signerFor } from './identity'
 import { createIdentityMemo } from './identity-memo'
 import { openSecrets } from './open-secrets'
+import { keepRun } from './recovery/keep'
 import { refuse } from './refuse'
 import { advanceStateLog } from './state-log'
 import { withTimeLimit } from './time-limit'
@@ -38,6 +39,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   if (fault?.kind === 'crash') throw simulatedCrashFault()
   await checkActs(task, deps)
   await advanceStateLog(task, verified, deps)
+  if ('node' in deps) await keepRun(task, deps)
   if (trigger.watch) await checkSighting(task, trigger.watch, deps)
   const settled = await readSettled(bundle, prepared, run.dueMs, deps)
   const key = `${run.id}/${worker.address}`

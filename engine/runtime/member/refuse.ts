@@ -11,6 +11,10 @@ export const CHECK_CLOCKS = 'Check that the clocks of the engines and workers ar
  */
 export const refuse = (message: string, remedy = BROKEN_COORDINATOR): Fault => new Fault('task_refused', message, { remedy })
 
+/** Builds the refusal of a task from an installation that is not the deployment’s home, or that lacks its newest transfer. */
+export const movedRefusal = (message: string): Fault =>
+  new Fault('deployment_moved', message, { remedy: 'To continue the deployment on this installation, its owner runs “phat recover” here.' })
+
 /** Builds the refusal of a task on a chain that this worker cannot read. */
 export const missingChainRefusal = (chain: string): Fault =>
   refuse(`This worker has no RPC URL for ${chain}.`, `Its operator must start the node with --rpc ${chain}=URL.`)

@@ -16,6 +16,7 @@ import { checkDeadline, registrationDigest } from '../signer-sets/registration'
 import { checkNewestTerms } from './check-acts'
 import type { MemberDeps, NodeDeps } from './deps'
 import { signerFor } from './identity'
+import { keepVersion } from './recovery/keep'
 import { missingChainRefusal, refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
 
@@ -34,6 +35,7 @@ export async function acceptAsOperator({ deployment, signedAct, bundleText, work
   if (missing) throw missingChainRefusal(missing)
   resolveTargets(bundle.content, terms, deployment.id, deps.chains)
   await checkNewestTerms(deployment.id, signer.address, signedAct, deps)
+  await keepVersion({ deployment, signedAct, bundleText }, deps)
   const atMs = deps.clock.nowMs()
   return { operator: signer.address, atMs, signature: signer.sign(acceptanceDigest(deployment.id, terms, atMs)) }
 }

@@ -42,7 +42,8 @@ export async function advanceStateLog(task: MemberTask, verified: VerifiedTask, 
   await checks(deps).once(key, () => append(task, position, deliveries, deps))
 }
 
-function positionOf({ state, signedAct }: MemberTask, { terms }: VerifiedTask): Position {
+/** Returns the place of a task’s state in the order of states. @throws {Fault} `task_refused`. */
+export function positionOf({ state, signedAct }: MemberTask, { terms }: VerifiedTask): Position {
   const { version, values, proof } = state
   const identity = { version, stateHash: stateHash(version, values) }
   const signedTermsNonce = (version > 0 && proof && termsNonceOf(proof.signedAct.act)) || 0
@@ -53,17 +54,23 @@ function positionOf({ state, signedAct }: MemberTask, { terms }: VerifiedTask): 
   return { ...identity, termsNonce: nonce, isReset: true }
 }
 
+/** Returns 0 if a state is that of the log’s last entry, and a positive number if it is newer. @throws {Fault} `task_refused` otherwise. */
+export function compareWithLog(position: Omit<Position, 'isReset'>, last: StateLogEntry | null): number {
+  if (!last) return 1
+  const order = position.termsNonce - last.termsNonce || position.version - last.version
+  if (order < 0) throw refuse(`The state is older than one that this worker has already used, version ${last.version}.`, ROLLBACK_REMEDY)
+  // Two runs from one state leave two states of the next version. Switching between them would undo what one of the runs did.
+  if (order === 0 && position.stateHash !== last.stateHash)
+    throw refuse(`This worker has already used another state of version ${last.version}.`, ROLLBACK_REMEDY)
+  return order
+}
+
 async function append(task: MemberTask, { isReset, ...position }: Position, deliveries: SignedDelivery[], deps: MemberDeps) {
   const { journal, clock } = deps
   const holder = 'node' in deps ? deps.node.signer.address : ALL_SIMULATED_WORKERS
   for (;;) {
     const last = await journal.latestStateEntry(task.deployment.id, holder)
-    const order = last ? position.termsNonce - last.termsNonce || position.version - last.version : 1
-    if (last && order < 0)
-      throw refuse(`The state is older than one that this worker has already used, version ${last.version}.`, ROLLBACK_REMEDY)
-    // Two runs from one state leave two states of the next version. Switching between them would undo what one of the runs did.
-    if (last && order === 0 && position.stateHash !== last.stateHash)
-      throw refuse(`This worker has already used another state of version ${last.version}.`, ROLLBACK_REMEDY)
+    const order = compareWithLog(position, last)
     const isNewReset = isReset && order > 0
     // A reset is only recorded once it has consequences. If its runs fail, the owner’s next version can still use the earlier state.
     if (isNewReset && deliveries.length === 0) return

@@ -53,6 +53,8 @@ export interface VerifyTolerances {
   graceMs?: number
   /** Accepts any delivery multiplier. Only for a step that signs no report. */
   ignoresGas?: boolean
+  /** Accepts acts that were signed for one of the deployment’s former installations. Only for a step that signs no report. */
+  isPast?: boolean
 }
 
 /**
@@ -62,11 +64,11 @@ export interface VerifyTolerances {
 export async function verifyTask(
   task: MemberTask,
   deps: MemberDeps,
-  { graceMs = 0, ignoresGas = false }: VerifyTolerances = {},
+  { graceMs = 0, ignoresGas = false, isPast = false }: VerifyTolerances = {},
 ): Promise<VerifiedTask> {
   const { worker, prepared } = task
   checkTime(task, OLDEST_DUE_MS + graceMs, deps)
-  const verified = await memoizeVerification(sharedParts(task, deps), () => verifyShared(task, deps))
+  const verified = await memoizeVerification([...sharedParts(task, deps), isPast], () => verifyShared(task, deps, isPast))
   if (verified.hasOtherGas && !ignoresGas)
     throw refuse('The chain’s setting “Gas multiplier” was changed during this run.', 'The next run uses the new value.')
   if (!prepared.committee.members.some(({ index, address }) => index === worker.index && address === worker.address))
@@ -76,9 +78,9 @@ export async function verifyTask(
   return verified
 }
 
-async function verifyShared(task: MemberTask, deps: MemberDeps): Promise<VerifiedTask> {
+async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean): Promise<VerifiedTask> {
   const { run, deployment, prepared } = task
-  const terms = await verifyTerms(task.signedAct, deployment, deps)
+  const terms = await verifyTerms(task.signedAct, deployment, deps, isPast)
   const read = () => readBundle(task.bundleText, terms.bundleId)
   // Any key can sign a bundle, and a node has not applied its policy yet, so large ones must not fill its memory.
   const isCached = !('node' in deps) || task.bundleText.length <= MAX_CACHED_BUNDLE_LENGTH
@@ -86,7 +88,7 @@ async function verifyShared(task: MemberTask, deps: MemberDeps): Promise<Verifie
   if ('node' in deps) await deps.node.admit({ deployment, terms, bundle })
   if (run.id !== runIdOf(deployment.id, run.triggerKey)) throw refuse('The run’s id is not that of its trigger.')
   const catalogue = await memoizeCatalogue([bundle, deps], () => deps.bricksOf(bundle))
-  const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps)
+  const trigger = await verifyTrigger(task, { bundle, catalogue, terms }, deps, isPast)
   if (run.epoch !== epochOf(run.dueMs)) throw refuse('The run’s epoch is not that of its trigger’s time.')
   await checkCommittee(task, terms, deps)
 
@@ -115,6 +117,7 @@ async function verifyTrigger(
   { run, deployment }: MemberTask,
   { bundle, catalogue, terms }: Pick<VerifiedTask, 'bundle' | 'catalogue' | 'terms'>,
   deps: MemberDeps,
+  isPast: boolean,
 ): Promise<Trigger> {
   const trigger = triggerOf(bundle.content, catalogue, deployment.id, requestContractOf(bundle.content, terms, deployment.id))
   if (!trigger || (trigger.witness === 'refetched' && !trigger.watch)) throw refuse('This worker does not know how to check the trigger.')
@@ -127,7 +130,7 @@ async function verifyTrigger(
   const remainingMs = act.expiryMs - run.dueMs
   if (act.action !== 'run') throw refuse('The signed action did not request this run.')
   if (remainingMs < 0 || remainingMs > MAX_ACT_LIFE_MS) throw refuse('The signed action was not valid at the run’s time.')
-  await verifyOwner(act, run.act, deployment, deps)
+  await verifyOwner(act, run.act, deployment, deps, isPast)
   return trigger
 }
 

@@ -5,13 +5,14 @@ import { hashRoster } from '../../protocol/committee/roster-tree'
 import { type DeploymentTerms, type OwnerAct, ownerKeySchema, type SignedAct } from '../../protocol/deploy/act'
 import { type DeploymentOrigin, deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { generationOf } from '../../protocol/deploy/terms'
+import { isKeptBy } from '../../protocol/deploy/transfer'
 import { verifyAct } from '../../protocol/deploy/verify-act'
 import { rosterOf } from '../../simulator/roster'
 import { createLruCache } from '../async/lru-cache'
 import type { MemberDeps, SimulatedDeps } from './deps'
 import { instanceOf } from './identity'
 import { createIdentityMemo } from './identity-memo'
-import { refuse } from './refuse'
+import { movedRefusal, refuse } from './refuse'
 
 /** The inputs of a committee draw, as the coordinator claims them. They are untrusted until `checkSeal` has passed. */
 interface ClaimedEpoch {
@@ -42,27 +43,56 @@ const deploymentIds = createLruCache<string>(5_000)
 const draws = createLruCache<number[]>(5_000)
 
 /** Verifies a deploy or upgrade act and returns the terms in it. Successful signature checks are cached, because they are slow. */
-export async function verifyTerms(signed: SignedAct, deployment: MemberTask['deployment'], deps: MemberDeps): Promise<DeploymentTerms> {
+export async function verifyTerms(
+  signed: SignedAct,
+  deployment: MemberTask['deployment'],
+  deps: MemberDeps,
+  isPast = false,
+): Promise<DeploymentTerms> {
   const { act } = signed
   if (act.action !== 'deploy' && act.action !== 'upgrade') throw refuse('This signed action sets no terms.')
-  await verifyOwner(act, signed, deployment, deps)
+  await verifyOwner(act, signed, deployment, deps, isPast)
   if (generationOf(act.terms) !== (deployment.founders ? 2 : 1))
     throw refuse('The terms are for another generation of contracts than the deployment.')
   return act.terms
 }
 
-/** Verifies that an act is about this deployment and is signed by the deployment’s owner. */
-export const verifyOwner = (act: OwnerAct, signed: SignedAct, deployment: MemberTask['deployment'], deps: MemberDeps): Promise<void> =>
-  memoizeOwnerCheck([signed, act, deployment, deps], () => checkOwner(act, signed, deployment, deps))
+/**
+ * Verifies that an act is about this deployment, and is signed by the deployment’s owner for this installation. If the deployment has moved
+ * here, the terms that its transfer keeps may be signed for a former installation, and so may the act of an earlier run (`isPast`).
+ */
+export const verifyOwner = (
+  act: OwnerAct,
+  signed: SignedAct,
+  deployment: MemberTask['deployment'],
+  deps: MemberDeps,
+  isPast = false,
+): Promise<void> => memoizeOwnerCheck([signed, act, deployment, deps, isPast], () => checkOwner(act, signed, deployment, deps, isPast))
 
-async function checkOwner(act: OwnerAct, signed: SignedAct, deployment: MemberTask['deployment'], deps: MemberDeps) {
-  const { id, owner, nonce, founders } = deployment
-  const instance = instanceOf(deps)
-  await acts.once(`${instance}/${canonicalJson(signed)}`, () => verifyAct(signed, { instance, recover: deps.recover }))
+async function checkOwner(act: OwnerAct, signed: SignedAct, deployment: MemberTask['deployment'], deps: MemberDeps, isPast: boolean) {
+  const home = instanceOf(deps)
+  const { transfer, instance: origin = home } = deployment
+  if ((transfer?.act.instance ?? origin) !== home) throw movedRefusal('The deployment belongs to another installation.')
+  if (act.action === 'transfer' && canonicalJson(act) !== canonicalJson(transfer?.act ?? null))
+    throw movedRefusal('The task’s newest action is not the transfer that the task carries.')
+  if (transfer && act.instance !== home && !isPast && !isKeptBy(transfer.act, act))
+    throw movedRefusal(`The action was signed for the installation ${act.instance}, which the deployment has left.`)
+  if (transfer) await checkSignature(transfer, { ...deployment, instance: origin }, home, deps)
+  await checkSignature(signed, { ...deployment, instance: origin }, transfer ? act.instance : home, deps)
+}
+
+async function checkSignature(
+  signed: SignedAct,
+  deployment: MemberTask['deployment'] & DeploymentOrigin,
+  instance: string,
+  { recover }: MemberDeps,
+) {
+  const { act } = signed
+  const { id, owner } = deployment
+  await acts.once(`${instance}/${canonicalJson(signed)}`, () => verifyAct(signed, { instance, recover }))
   // The deployment id is derived from the owner and the nonce of the deploy act, so no other owner’s act can match it.
-  const derivedId = idOf({ instance, owner, nonce, founders })
   const actDeploymentId = act.action === 'deploy' ? idOf(act) : act.deployment
-  if (derivedId !== id || actDeploymentId !== id || act.owner !== owner)
+  if (idOf(deployment) !== id || actDeploymentId !== id || act.owner !== owner)
     throw refuse('The action was not signed by the owner of this deployment.')
 }
 

@@ -40,8 +40,8 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   },
   node_instance_mismatch: {
     title: 'The node serves another installation',
-    cause: 'A node serves the installation that it first connected to, and its URL now leads to a different one.',
-    remedy: 'Check --at. To serve another installation, create a new node with a new key.',
+    cause: 'The node’s URL now leads to a different installation.',
+    remedy: 'Check --at. A current node then connects as a guest, so that owners can recover their deployments. Upgrade an older node.',
   },
   node_protocol_unsupported: {
     title: 'The node’s protocol version is not supported',

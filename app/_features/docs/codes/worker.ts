@@ -22,6 +22,12 @@ export const workerCodes: CodeGroup = {
         'The committee signed a call that has not been delivered. Anyone can deliver it until it expires, so the committee signs nothing that could repeat it.',
       remedy: 'Fix the cause that the earlier run names, or wait until its report has expired and a later block is final.',
     },
+    state_unavailable: {
+      title: 'Too few operators have confirmed the state',
+      cause:
+        'After a transfer or a restore, the newest state of a workflow is on its operators’ nodes. No run starts until a quorum of them has returned or signed it.',
+      remedy: 'Ask the operators that the message names to check “phat node status”. The next run tries again.',
+    },
     node_owner_refused: {
       title: 'The node does not admit this owner',
       cause: 'A node serves only the owners that its operator has admitted in policy.json.',
@@ -126,6 +132,11 @@ export const workerCodes: CodeGroup = {
       title: 'The worker signed another observation set',
       cause: 'A worker signs only one set of observations for each run, and this one has already signed a different set.',
       remedy: 'Propose the set that was proposed first. The other workers may still form a quorum.',
+    },
+    deployment_moved: {
+      title: 'The deployment belongs to another installation',
+      cause: 'A node serves a deployment only for the installation that its owner last transferred it to, and only with that transfer.',
+      remedy: 'To continue the deployment on this installation, its owner runs “phat recover” here.',
     },
     vouched_elsewhere: {
       title: 'The worker approved another committee',

@@ -30,6 +30,11 @@ export interface RetentionStore {
   pruneJournalSignatures(beforeMs: number, limit: number): Promise<number>
   /** Prunes up to `limit` entries of the workers’ state logs that are older than `beforeMs`. The newest entry of each log is kept. */
   pruneStateMarks(beforeMs: number, limit: number): Promise<number>
+  /**
+   * Deletes a node’s superseded recovery records. The newest of each kind and chain remain, with up to `proposals` proposals that start from
+   * the newest state, and the versions that those need.
+   */
+  pruneRecoveryRecords(proposals: number, limit: number): Promise<number>
   /** Pins a run so that it is never pruned, or unpins it. Returns `cleared` if its details have already been pruned. */
   pinRun(run: Hex, pinned: boolean): Promise<'done' | 'cleared' | 'unknown'>
   storageFigures(rule: RetentionRule, nowMs: number): Promise<StorageFigures>
@@ -78,6 +83,18 @@ export function createRetentionStore(db: Database): RetentionStore {
         select deployment, holder, seq from workers.state_mark m where created_ms < ${beforeMs}
           and exists (select from workers.state_mark newer where newer.deployment = m.deployment and newer.holder = m.holder and newer.seq > m.seq)
         order by created_ms limit ${limit} for update skip locked)`,
+    pruneRecoveryRecords: (proposals, limit) => db.$executeRaw`delete from workers.recovery_record where ctid in (
+        select id from (
+          select ctid as id, worker, deployment, kind, major, minor, row_number() over (
+            partition by worker, deployment, kind, case when kind = 'account' then name end order by major desc, minor desc, created_ms desc
+          ) as place from workers.recovery_record) r
+        where case kind
+          when 'proposal' then place > ${proposals} or exists (select from workers.recovery_record s
+            where (s.worker, s.kind, s.deployment) = (r.worker, 'state', r.deployment) and (s.major, s.minor) > (r.major, r.minor))
+          when 'version' then place > 1 and not exists (select from workers.recovery_record p
+            where (p.worker, p.kind, p.deployment) = (r.worker, 'proposal', r.deployment) and p.major <= r.major)
+          else place > 1 end
+        limit ${limit})`,
     async pinRun(id, pinned) {
       const { count } = await db.run.updateMany({ where: { id, clearedMs: null }, data: { pinned } })
       if (count > 0) return 'done'

@@ -1,0 +1,36 @@
+import type { MemberTask } from '../../../interfaces'
+import type { Agreement } from '../../../protocol/agree/agreement'
+import { type Attestation, OUTCOME_SLOT } from '../../../protocol/attest/attestation'
+import { isStateful } from '../../runs/state'
+import { signOnce } from '../attest'
+import { checkNewestTerms } from '../check-acts'
+import type { NodeDeps } from '../deps'
+import { evaluateProposal } from '../evaluate-proposal'
+import { checkObservationAge } from '../journal-age'
+import { refuse } from '../refuse'
+import { compareWithLog, positionOf } from '../state-log'
+import { verifyTerms } from '../verify-terms'
+
+/**
+ * Signs only the outcome of a stateful run of any age. That proves the state which the run has left to an installation that has lost the
+ * run’s attestations, and it delivers nothing.
+ * @throws {Fault} `task_refused`, `deployment_moved`, `bound_elsewhere`.
+ */
+export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement, deps: NodeDeps): Promise<Attestation[]> {
+  const { deployment, signedAct } = task
+  const { signer, journalSinceMs } = deps.node
+  const evaluated = await evaluateProposal(task, proposal, deps, { graceMs: Number.POSITIVE_INFINITY, isPast: true })
+  const { agreement, outcome, catalogue, bundle } = evaluated
+  if (!isStateful(catalogue, bundle)) throw refuse('The workflow has no state to prove.')
+  checkObservationAge(agreement, journalSinceMs)
+  // Observations do not include the terms. Old ones under newer terms would give an old state a rank above the current one.
+  const position = positionOf(task, evaluated)
+  const order = compareWithLog(position, await deps.journal.latestStateEntry(deployment.id, signer.address))
+  // For the same reason, a `stateFrom` that has not taken effect counts only while its terms are in force.
+  if (position.isReset && order > 0) {
+    await verifyTerms(signedAct, deployment, deps)
+    await checkNewestTerms(deployment.id, signer.address, signedAct, deps)
+  }
+  const signed = { slot: OUTCOME_SLOT, digest: outcome.outcomeDigest, signature: signer.sign(outcome.outcomeDigest) }
+  return (await signOnce(task, agreement, [signed], deps)).filter(({ slot }) => slot === OUTCOME_SLOT)
+}

@@ -1,0 +1,74 @@
+/** Writes what a node keeps so that its deployments can outlive their installation. Callers pass only what they have verified. */
+
+import { canonicalJson } from '../../../../bricks/kit'
+import type { AcceptTask, MemberTask, RecoveryContent, RecoveryRecord } from '../../../interfaces'
+import type { Agreement } from '../../../protocol/agree/agreement'
+import { createLruCachePerDeps } from '../../async/lru-cache'
+import { isStateful } from '../../runs/state'
+import type { NodeDeps } from '../deps'
+import { positionOf } from '../state-log'
+import type { VerifiedTask } from '../verify-task'
+
+/**
+ * How many proposals from one state are kept. A member attests no further run from a state once a run that consumes it has been delivered,
+ * so that run is among the newest.
+ */
+export const MAX_KEPT_PROPOSALS = 16
+/** A limit for reading all of a deployment’s versions or accounts, of which pruning leaves only a few. */
+export const MAX_RECORDS = 100
+const MINUTE_MS = 60_000
+
+const writes = createLruCachePerDeps<Promise<void>>(5_000)
+
+function keep<Kind extends keyof RecoveryContent>(
+  { deployment: { id } }: Pick<MemberTask, 'deployment'>,
+  kind: Kind,
+  record: RecoveryRecord<Kind>,
+  { journal, clock, node }: NodeDeps,
+): Promise<void> {
+  const write = () => journal.keep(id, node.signer.address, kind, record, clock.nowMs())
+  return writes(journal).once(`${id}/${kind}/${record.rank}/${record.name}`, write)
+}
+
+/** Keeps a deployment’s origin, terms and bundle. */
+export function keepVersion(task: Omit<AcceptTask, 'worker'>, deps: NodeDeps): Promise<void> {
+  const { signedAct, bundleText } = task
+  const { transfer: _, instance = deps.node.instance, ...origin } = task.deployment
+  const content = { deployment: { ...origin, instance }, signedAct, bundleText }
+  return keep(task, 'version', { rank: [signedAct.act.nonce, 0], name: origin.owner, content }, deps)
+}
+
+/** Keeps what a run’s task shows of its deployment. Call it after the state log has accepted the task’s state. */
+export async function keepRun(task: MemberTask, deps: NodeDeps): Promise<void> {
+  const { run, state } = task
+  await Promise.all([
+    keepVersion(task, deps),
+    keepAccounts(task, deps),
+    keep(task, 'run', { rank: [Math.floor(run.dueMs / MINUTE_MS), 0], content: { dueMs: run.dueMs } }, deps),
+    run.act && keep(task, 'runAct', { rank: [run.act.act.nonce, 0], content: run.act }, deps),
+    state.version > 0 &&
+      state.proof &&
+      keep(task, 'state', { rank: [state.proof.signedAct.act.nonce, state.version], content: state }, deps),
+  ])
+}
+
+async function keepAccounts(task: MemberTask, deps: NodeDeps) {
+  const accounts = Object.entries(task.prepared.accounts ?? {}).filter(([chain]) => isTarget(task, chain))
+  if (accounts.length === 0) return
+  const kept = await deps.journal.kept(task.deployment.id, deps.node.signer.address, 'account', MAX_RECORDS)
+  for (const [name, content] of accounts)
+    if (canonicalJson(kept.find((record) => record.name === name)?.content ?? null) !== canonicalJson(content))
+      await keep(task, 'account', { rank: [(kept[0]?.rank[0] ?? 0) + 1, 0], name, content }, deps)
+}
+
+const isTarget = ({ prepared }: MemberTask, chain: string): boolean =>
+  Object.values(prepared.targets).some((targets) => targets.some((target) => target.chain === chain))
+
+/** Keeps the attest request of a stateful run, from which another installation can compute the next state. */
+export async function keepProposal(task: MemberTask, evaluated: VerifiedTask & { agreement: Agreement }, deps: NodeDeps): Promise<void> {
+  if (!isStateful(evaluated.catalogue, evaluated.bundle)) return
+  const { run, signedAct, prepared, state } = task
+  const { termsNonce, version } = positionOf(task, evaluated)
+  const content = { run, signedAct, prepared, state, agreement: evaluated.agreement }
+  await keep(task, 'proposal', { rank: [termsNonce, version], name: run.id, content }, deps)
+}

@@ -1,0 +1,87 @@
+import type { Hex } from 'viem'
+import type { DeploymentRecallTask, OwnerRecallTask, RecalledDeployment, RecallResult, RecallTask } from '../../../interfaces'
+import { verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
+import { bindNonce, verifyNewestAct } from '../check-acts'
+import type { NodeDeps } from '../deps'
+import { signerFor } from '../identity'
+import { verifyTerms } from '../verify-terms'
+import { newestTransfer, serveHome } from './home'
+import { MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
+
+const PAGE_SIZE = 50
+/** A list ends with the item that exceeds this length as JSON, which keeps an answer within the protocol’s limit. */
+const MAX_LIST_LENGTH = 4_000_000
+
+/** Handles a recall request as a node. @throws {Fault} `deployment_moved`, `task_refused`, and those of `verifyRecoveryRequest`. */
+export const recallAsNode = (task: RecallTask, deps: NodeDeps): Promise<RecallResult> =>
+  'request' in task ? listDeployments(task, deps) : serveHome(task, deps, () => recallDeployment(task, deps))
+
+async function listDeployments({ request, after = '0x', worker }: OwnerRecallTask, deps: NodeDeps): Promise<RecallResult> {
+  const { journal, clock, recover, node } = deps
+  const { address } = signerFor(worker, deps)
+  await verifyRecoveryRequest(request, { instance: node.instance, nowMs: clock.nowMs(), recover })
+  const deployments: RecalledDeployment[] = []
+  let length = 0
+  for (const id of await journal.deploymentsOf(request.request.owner, address, after, PAGE_SIZE)) {
+    const found = await readDeployment(id, deps)
+    if (!found) continue
+    deployments.push(found)
+    length += JSON.stringify(found).length
+    if (deployments.length === PAGE_SIZE || length > MAX_LIST_LENGTH) return { deployments, next: id }
+  }
+  return { deployments, next: null }
+}
+
+async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Promise<RecallResult> {
+  const { deployment, signedAct, newestAct } = task
+  const { address } = deps.node.signer
+  await deps.node.admit({ deployment, terms: await verifyTerms(signedAct, deployment, deps) })
+  await verifyNewestAct(task, deps)
+  for (const signed of [signedAct, newestAct]) await bindNonce(deployment.id, address, signed, deps)
+  const terms = Math.max(signedAct.act.nonce, 'terms' in newestAct.act ? newestAct.act.nonce : 0)
+  await deps.journal.see(deployment.id, address, { act: Math.max(newestAct.act.nonce, terms), terms }, deps.clock.nowMs())
+  const found = await readDeployment(deployment.id, deps)
+  return { deployments: found ? [{ ...found, ...(await readState(deployment.id, deps)) }] : [], next: null }
+}
+
+async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployment | undefined> {
+  const { journal } = deps
+  const { address } = deps.node.signer
+  const [[version], newestAct, transfer, [runAct], [run], accounts] = await Promise.all([
+    journal.kept(id, address, 'version', 1),
+    journal.newestAct(id, address),
+    newestTransfer(id, deps),
+    journal.kept(id, address, 'runAct', 1),
+    journal.kept(id, address, 'run', 1),
+    journal.kept(id, address, 'account', MAX_RECORDS),
+  ])
+  if (!version || !newestAct) return undefined
+  return {
+    ...version.content,
+    deployment: { ...version.content.deployment, ...(transfer && { transfer }) },
+    newestAct,
+    runAct: runAct?.content ?? null,
+    lastRunMs: run?.content.dueMs ?? null,
+    accounts: Object.fromEntries(accounts.toReversed().map(({ name, content }) => [name, content])),
+    state: null,
+    proposals: [],
+  }
+}
+
+async function readState(id: Hex, { journal, node }: NodeDeps): Promise<Pick<RecalledDeployment, 'state' | 'proposals'>> {
+  const { address } = node.signer
+  // The state is read last, because pruning deletes a proposal only after a newer state has been stored.
+  const kept = await journal.kept(id, address, 'proposal', MAX_KEPT_PROPOSALS)
+  const versions = kept.length > 0 ? await journal.kept(id, address, 'version', MAX_RECORDS) : []
+  const [state] = await journal.kept(id, address, 'state', 1)
+  const proposals: RecalledDeployment['proposals'] = []
+  let length = 0
+  for (const { rank, content } of kept) {
+    if (length > MAX_LIST_LENGTH || (state && (rank[0] - state.rank[0] || rank[1] - state.rank[1]) < 0)) break
+    const version = versions.find(({ rank: [nonce] }) => nonce === content.signedAct.act.nonce)
+    if (!version) continue
+    proposals.unshift({ ...content, bundleText: version.content.bundleText })
+    length += JSON.stringify(proposals[0]).length
+  }
+  return { state: state?.content ?? null, proposals }
+}
