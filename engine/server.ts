@@ -6,6 +6,7 @@ import { Fault } from '../bricks/kit'
 import { systemClock } from './adapters/clock/system-clock'
 import { createEvmChain, withChainReads } from './adapters/evm'
 import { createHttp, hostRateOf, shareHostLimits } from './adapters/http'
+import { createNodes } from './adapters/nodes/create-nodes'
 import { createNodeEndpoint } from './adapters/nodes/endpoint'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
@@ -48,6 +49,7 @@ import { operatorCases } from './runtime/use-cases/operators'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { publishingCases } from './runtime/use-cases/publishing'
 import { loadRecordedRun } from './runtime/use-cases/recorded-run'
+import { announceAct, createRecoveryCases } from './runtime/use-cases/recovery/create-recovery-cases'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
@@ -119,6 +121,8 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const pool = openPool(cases, settings.pool, logOnce(warn))
   const operators = operatorCases(cases, pool)
   const nodeEndpoint = createNodeEndpoint({ ...cases, pool })
+  const operatorNodes = createNodes({ store, clock, recover: recoverSigner, log: warn })
+  const recoveryDeps = { ...cases, known, runs, nodes: operatorNodes }
   return {
     settings,
     chains,
@@ -135,7 +139,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
       const ending = running
       running = undefined
       await (await ending?.catch(() => undefined))?.stop()
-      await Promise.all([runEventListener.close(), known.close(), followed.close(), nodeEndpoint.close()])
+      await Promise.all([runEventListener.close(), known.close(), followed.close(), nodeEndpoint.close(), operatorNodes.stop()])
       closeHostLimits()
       await store.close()
     },
@@ -144,7 +148,11 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     serveNode: nodeEndpoint.serve,
     deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
-    act: (signed) => act({ ...cases, known, runs }, signed),
+    async act(signed) {
+      const result = await act({ ...cases, known, runs }, signed)
+      if (!result.run) void announceAct(recoveryDeps, result.deployment)
+      return result
+    },
     applyAdminOrder: (id, order) => applyAdminOrder({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
     deliver: (id, message) => deliverWebhook({ ...cases, gate, runs, known }, id, message),
@@ -183,6 +191,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     ...modelCases(cases, vault, () => createHttp({ clock, allow: isHostAllowed, ...hostLimits })),
     ...budgetCases(cases),
     ...operators,
+    ...createRecoveryCases(recoveryDeps),
     ...createSampleUseCases(store),
     ...workerFaultCases(cases, vault, settings.workerFaults),
     ...createChainUseCases({ first: settings.chains[0], store, vault, clock, followed, nodes }),

@@ -29,8 +29,6 @@ export interface NodesDeps {
   store: Pick<Store, 'openNodeTask' | 'nodeTaskStates' | 'pruneNodeRecords' | 'listen' | 'raiseNonce'>
   clock: Clock
   recover: RecoverSigner
-  /** The installation’s id. */
-  instance: string
   log(message: string): void
 }
 

@@ -60,7 +60,7 @@ export async function openTransport() {
     },
     /** Opens an engine’s side, until the test ends. */
     openNodes() {
-      const nodes = createNodes({ store, clock, recover: recoverSigner, instance: INSTANCE, log: () => {} })
+      const nodes = createNodes({ store, clock, recover: recoverSigner, log: () => {} })
       onTestFinished(nodes.stop)
       return nodes
     },

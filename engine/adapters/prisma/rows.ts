@@ -1,6 +1,7 @@
+import * as z from 'zod'
 import type { Deployment, DeploymentVersion, Run, Settlement, TriggerCursor, Tx } from '../../../prisma/client/client'
 import type { DeploymentRecord, RunRecord, SettlementRecord, TxRecord, VersionRecord } from '../../interfaces'
-import { foundersSchema, signedActSchema } from '../../protocol/deploy/act'
+import { foundersSchema, signedActSchema, signedTransferSchema } from '../../protocol/deploy/act'
 import { anyJson } from '../../protocol/observe/storable'
 import { deploymentStatusSchema, operatorStopSchema, runStatusSchema, settlementStatusSchema } from '../../protocol/record/statuses'
 import { hex, preparedSchema, reportFromJson } from './column-schemas'
@@ -39,6 +40,8 @@ export function toRun(row: Run): RunRecord {
   }
 }
 
+const originSchema = z.object({ instance: z.string(), nonce: z.int() })
+
 /** Converts a row of `deployment` and its schedule cursor to a `DeploymentRecord`. */
 export function toDeployment(row: Deployment & { cursor: TriggerCursor | null }): DeploymentRecord {
   const next = row.status === 'running' ? (row.cursor?.nextMs ?? null) : null
@@ -47,6 +50,7 @@ export function toDeployment(row: Deployment & { cursor: TriggerCursor | null })
     owner: toHex(row.ownerKey),
     nonce: row.nonce,
     ...(row.founders === null ? {} : { founders: foundersSchema.parse(row.founders) }),
+    ...(row.transfer === null ? {} : { ...originSchema.parse(row.origin), transfer: signedTransferSchema.parse(row.transfer) }),
     name: row.name,
     workflowId: row.workflowId,
     status: deploymentStatusSchema.parse(row.status),

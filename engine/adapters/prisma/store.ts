@@ -22,6 +22,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createNetworkStore, type NetworkStore } from './stores/network-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
+import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
 import { createRunStore, type RunStore } from './stores/run-store'
@@ -64,6 +65,7 @@ export interface Store
     DispatchStore,
     ScheduleStore,
     ChainTriggerStore,
+    RecoveredStateStore,
     RelayStore,
     SecretStore,
     RetentionStore,
@@ -135,6 +137,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createDispatchStore(databaseUrl, sql),
     ...createScheduleStore(db),
     ...createChainTriggerStore(db),
+    ...createRecoveredStateStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db, sql),
     ...createRetentionStore(db),

@@ -97,7 +97,7 @@ export async function startEngine(
   const http = createHttp({ clock, demoMarket, turns, hostRate: hostRateOf(settings.requestsPerHost), allow: ssrfExemptionFor(allow) })
   const httpForChains = ({ readable }: KnownChains) => withChainReads(http, { nodes: readable, clock, fetch: nodes.fetch })
   let chainHttp = httpForChains(atStart)
-  const operatorNodes = createNodes({ store, clock, log, recover: recoverSigner, instance: vault.instance })
+  const operatorNodes = createNodes({ store, clock, log, recover: recoverSigner })
   const close = () => Promise.allSettled([workers.stop(), operatorNodes.stop(), http.close(), watcher.close()]).finally(closeHostLimits)
   try {
     // Every thread must be ready before the first run, because a thread starts slowly and members have a deadline. A starting thread only

@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
-import type { SignedAct } from '../../protocol/deploy/act'
+import type { SignedAct, SignedTransfer } from '../../protocol/deploy/act'
+import type { DeploymentAccount } from '../../protocol/polkadot/request'
 import type { AdminStop, DeploymentStatus, SetStatus } from '../../protocol/record/statuses'
 import type { Graph } from '../../workflow/graph/graph'
 
@@ -33,10 +34,13 @@ export interface OpenIncident extends Incident {
 export interface DeploymentRecord {
   id: Hex
   owner: Hex
-  /** The nonce of the owner’s act that created the deployment. */
+  /** The nonce of the owner’s act that created the deployment, which may have been on another installation. */
   nonce: number
   /** Present for a deployment on the second generation of contracts. */
   founders?: Hex[]
+  /** The installation that created the deployment. It is present once the deployment has been transferred, and so is `transfer`. */
+  instance?: string
+  transfer?: SignedTransfer
   name: string
   workflowId: string | null
   status: DeploymentStatus
@@ -90,6 +94,8 @@ export interface ActChange {
     stakePha: number
     /** The new version, if the act creates one. `drawing` is the graph as it was in the editor. */
     version?: { n: number; bundleId: string; bundleText: string; revision: number | null; drawing: Graph | undefined }
+    /** What a transfer brings from the nodes. `signedAct` sets the terms of `version`, and `accounts` are by Substrate chain. */
+    recalled?: { instance: string; nonce: number; founders: Hex[]; signedAct: SignedAct; accounts: Record<string, DeploymentAccount> }
     /** The chain and the trigger brick that start the new version’s runs, if it has a chain trigger. */
     wokenBy?: { chain: string; brick: string } | null
     /** The next scheduled time, or null for none. */

@@ -162,7 +162,11 @@ const firstGenerationSchema = z.strictObject({
 /** Format 3 is for deployments on the second generation of contracts that write to EVM chains alone, and only for them. */
 const secondGenerationSchema = firstGenerationSchema.extend({
   format: z.literal('phat.evidence/3'),
-  deployment: deploymentSchema.extend({ founders: foundersSchema }),
+  deployment: deploymentSchema.extend({
+    founders: foundersSchema,
+    /** The installation that the id is derived from. It is present only if `signedAct` was signed for another one, after a transfer. */
+    instance: z.string().exactOptional(),
+  }),
   committee: z.discriminatedUnion('kind', [
     drawnCommitteeSchema.extend({ kind: z.literal('drawn') }),
     z.strictObject({ kind: z.literal('operators'), members: z.array(operatorSchema).min(1) }),

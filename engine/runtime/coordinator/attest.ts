@@ -11,6 +11,7 @@ import type { NewRunEvent } from '../../protocol/record/events'
 import { monotonicClock } from '../async/monotonic-clock'
 import type { RuntimeDeps } from '../deps'
 import { digestsOf } from '../member/attest'
+import { invalidateCatchUp } from '../recovery/catch-up'
 import { endRun, joinSentences } from '../runs/finish'
 import type { AttestedRun, PreparedRun, SharedTask } from '../runs/load'
 import { agreementOf, outcomeOf } from '../runs/outcome'
@@ -75,6 +76,7 @@ export async function attest(deps: RuntimeDeps, loaded: PreparedRun, task: Share
     const attested = [...stored, ...attestations]
     const change = { attestations, events: [...responses.answers.flatMap(receivedEvents), ...responses.refusals.flatMap(refusalEvent)] }
     if (signed.size + responses.answers.length >= committee.q) return await conclude(deps, loaded, task, outcome, attested, change)
+    invalidateCatchUp(deps, run.deploymentId)
     const ageMs = resumedMs - agreement.nowMs
     const why =
       !isFresh && ageMs > terms.validityMs

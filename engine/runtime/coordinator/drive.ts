@@ -1,5 +1,7 @@
 import type { RunRecord } from '../../interfaces'
+import { isKeptBy, isPausing } from '../../protocol/deploy/transfer'
 import type { RuntimeDeps } from '../deps'
+import { invalidateCatchUp } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { findBudgetSkipReason } from '../runs/budget'
 import { endRun } from '../runs/finish'
@@ -61,6 +63,8 @@ async function runUntilAttested(deps: RuntimeDeps, loaded: LoadedRun): Promise<A
   }
   if (status === 'due') deps.watcher?.took('wait', deps.clock.nowMs() - loaded.run.createdMs)
   const agreed = status === 'attesting' ? prepared : await timed(deps, 'observe', () => observe(deps, prepared, task))
+  // Nodes may have refused the state, so the next run asks them for theirs.
+  if (!agreed) invalidateCatchUp(deps, loaded.deployment.id)
   return agreed && timed(deps, 'attest', () => attest(deps, agreed, task, status !== 'attesting'))
 }
 
@@ -73,6 +77,8 @@ async function timed<Result>({ watcher, clock }: RuntimeDeps, phase: 'observe' |
 
 /** Returns the reason to skip a run if the owner paused, closed or updated the deployment after it became due. Members would refuse it. */
 function whySuperseded({ newestAct: { act }, signedAct }: SharedTask): string | undefined {
-  if (act.action === 'pause' || act.action === 'close') return `The owner ${act.action}d the deployment before this run started.`
-  return 'terms' in act && act.nonce !== signedAct.act.nonce ? 'The deployment was upgraded before this run started.' : undefined
+  if (act.action === 'close') return 'The owner closed the deployment before this run started.'
+  if (isPausing(act)) return 'The owner paused the deployment before this run started.'
+  const isUpgraded = act.action === 'transfer' ? !isKeptBy(act, signedAct.act) : 'terms' in act && act.nonce !== signedAct.act.nonce
+  return isUpgraded ? 'The deployment was upgraded before this run started.' : undefined
 }

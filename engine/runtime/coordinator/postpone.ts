@@ -10,9 +10,10 @@ const WAITING = 'The run waits until'
 const MINING_RETRY_MS = 2_000
 /** Each attempt makes several RPC requests, and may request signatures from every node. */
 const RETRY_MS = 5_000
-/** What a run waits for, by fault code, and how much longer than one validity period. Both need blocks to become final. */
+/** What a run waits for, by fault code, and how much longer than one validity period. Blocks take time to become final. */
 const WAITS: Record<string, { awaited: string; extraMs: number }> = {
   state_reserved: { awaited: 'an earlier run’s call is delivered or has expired', extraMs: 3_600_000 },
+  state_unavailable: { awaited: 'its operators have confirmed the state', extraMs: 0 },
   account_opening: { awaited: 'its account is open', extraMs: 600_000 },
 }
 const UNSIGNED_REMEDY =
@@ -37,7 +38,7 @@ export async function endOrPostpone(deps: RuntimeDeps, loaded: LoadedRun, fault:
   const nowMs = deps.clock.nowMs()
   if (code === 'run_overtaken') return endRun(deps, run, 'skipped', { reason: message, code, remedy })
   const { awaited, extraMs } = WAITS[code] ?? { awaited: 'its operators are registered on chain', extraMs: 0 }
-  const isOutdated = code === 'state_reserved' && nowMs + RETRY_MS >= lastStartMs(deps, loaded)
+  const isOutdated = (code === 'state_reserved' || code === 'state_unavailable') && nowMs + RETRY_MS >= lastStartMs(deps, loaded)
   const mayWait = retry && !isOutdated && nowMs <= run.createdMs + terms.validityMs + extraMs
   if (code === 'set_unvouched' && !(mayWait && fault instanceof TransientShortfall))
     return endRun(deps, run, 'refused', { reason: message, code, remedy: UNSIGNED_REMEDY })

@@ -1,41 +1,41 @@
-import type { Hex } from 'viem'
-import { Fault } from '../../../bricks/kit'
-import type { SignedDelivery } from '../../interfaces'
+import type { StateSnapshot } from '../../interfaces'
 import { generationOf, operatorsOf } from '../../protocol/deploy/terms'
 import { findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
-import { destinationOf } from '../destinations'
+import { finalResultOf } from '../destinations/final-result'
+import { catchUpState } from '../recovery/catch-up'
 import { advanceRun } from '../runs/advance'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
-import { isPrepared, type LoadedVersion, loadRun, loadVersion } from '../runs/load'
+import { isPrepared, type LoadedVersion, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults } from '../runs/slot-results'
-import { isStateful, preventsRepeats, reservesState, type StateLocation, statesOf, tracksWritesOnly } from '../runs/state'
-import { type TargetReader, targetReaderOf } from '../runs/target-reader'
+import { isStateful, preventsRepeats, reservesState, type StateLocation, statesOf, tracksWritesOnly, writerOf } from '../runs/state'
+import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
 
 /**
  * Chooses the state that a deployment’s next run starts from: the newest one, or the empty one after a reset.
- * @throws {Fault} `state_reserved`.
+ * @throws {Fault} `state_reserved`, `state_unavailable`.
  */
 export async function startingState(deps: RuntimeDeps, loaded: LoadedVersion): Promise<StateLocation> {
   const { store, catalogue } = deps
   const { deployment, bundle, terms, version } = loaded
   if (!isStateful(catalogue, bundle)) return { stateVersion: 0 }
+  if (operatorsOf(terms)) await catchUpState(deps, loaded)
   let newest = await store.state(deployment.id)
   // Members also remember the reports of an earlier version, whatever this one does.
   const mayHaveDelivered = version.n > 1 || (bundle.content.settlements.length > 0 && !tracksWritesOnly(catalogue, bundle))
   if (mayHaveDelivered) {
-    await reconcileUndeliveredRun(deps, loaded, newest.run)
+    await reconcileUndeliveredRun(deps, loaded, newest)
     // A run that was retried may also have ended meanwhile.
     newest = await store.state(deployment.id)
   }
-  const writer = generationOf(terms) === 2 && newest.run ? await store.run(newest.run) : null
+  const writer = generationOf(terms) === 2 ? await writerOf(deps, deployment.id, newest) : null
   if (!writer) return { stateVersion: newest.version }
   // Nodes cannot verify what simulated workers signed, so the state is also reset when a deployment changes over to operators.
-  const switchesToOperators = operatorsOf(terms) && !operatorsOf((await loadVersion(deps, deployment.id, writer.version)).terms)
-  const isReset = switchesToOperators || (terms.stateFrom === 0 && writer.version < version.n)
-  const stateOffset = isReset ? newest.version : (writer.prepared?.stateOffset ?? 0)
+  const switchesToOperators = operatorsOf(terms) && !writer.hasOperators
+  const isReset = switchesToOperators || (terms.stateFrom === 0 && writer.termsNonce < version.signedAct.act.nonce)
+  const stateOffset = isReset ? newest.version : writer.stateOffset
   return { stateVersion: newest.version - stateOffset, ...(stateOffset === 0 ? {} : { stateOffset }) }
 }
 
@@ -45,13 +45,17 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedVersion): P
  * state is stored.
  * @throws {Fault} `state_reserved`.
  */
-async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion, newestWriter: Hex | null): Promise<void> {
+async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion, newest: StateSnapshot): Promise<void> {
+  const newestWriter = newest.run
   const id = await deps.store.lastUndeliveredRun(loaded.deployment.id, newestWriter)
   if (!id) return
   const earlier = await loadRun(deps, id, ['failed', 'cancelled', 'settling', 'partly_settled'])
   // That run has just been completed.
   if (!earlier || !isPrepared(earlier)) return
   const { run } = earlier
+  // A state from the nodes has superseded this run’s, and its writer may have no row that would end the search.
+  const isEarlier = run.prepared.stateVersion + (run.prepared.stateOffset ?? 0) < newest.version
+  if (isEarlier && id !== newestWriter && (await deps.store.recoveredState(run.deploymentId, newest.version))) return
   const hasState = !tracksWritesOnly(deps.catalogue, earlier.bundle)
   // A version that adds Perform once must also wait for the calls of the version without it.
   const isGuardNew = preventsRepeats(deps.catalogue, loaded.bundle) && !preventsRepeats(deps.catalogue, earlier.bundle)
@@ -84,21 +88,4 @@ async function reconcileUndeliveredRun(deps: RuntimeDeps, loaded: LoadedVersion,
   // The wake-up makes the engine record the delivery on the run.
   const change = { ...statesOf(outcome, run.prepared), wakeMs: deps.clock.nowMs() }
   await advanceRun(deps, { run: id, from: [...ATTESTED_STATUSES, 'cancelled'], ...change })
-}
-
-/** Whether a call was delivered, once that can no longer change. Until then it returns the chain’s error, or an empty text. */
-async function finalResultOf(
-  deps: RuntimeDeps,
-  reader: TargetReader,
-  runRef: { deployment: Hex; run: Hex },
-  delivery: SignedDelivery,
-): Promise<boolean | string> {
-  try {
-    // Once the expiry is final, so is any delivery. The head is asked then, because the next RPC node may be behind.
-    if (await destinationOf(delivery.chain).confirmExpiry(deps, runRef.run, delivery)) return await reader.isDelivered(runRef, delivery)
-    return (await reader.isDeliveryFinal(runRef, delivery)) || ''
-  } catch (error) {
-    if (!(error instanceof Fault)) throw error
-    return `${error.message} If that chain is gone for good, reset the state in a new version, or have an admin remove the chain.`
-  }
 }

@@ -10,6 +10,7 @@ import type { RuntimeDeps } from '../deps'
 
 /** One version of a deployment with its parsed bundle and terms. Versions are immutable. */
 export interface LoadedVersion {
+  /** It lacks the newest transfer, which can change. Tasks for nodes take it from `deploymentOfTask`. */
   deployment: MemberTask['deployment']
   version: VersionRecord
   bundle: Bundle
@@ -41,14 +42,23 @@ export const loadVersion = ({ store }: Pick<RuntimeDeps, 'store'>, deployment: H
     if (!found) throw new Error(`Deployment ${deployment} has no version ${n}.`)
     const { act } = found.version.signedAct
     if (!('terms' in act)) throw new Error(`Version ${n} of ${deployment} was made by an act without terms.`)
-    const { id, owner, nonce, founders } = found.deployment
+    const { id, owner, nonce, founders, instance } = found.deployment
     return {
-      deployment: { id, owner, nonce, ...(founders ? { founders } : {}) },
+      deployment: { id, owner, nonce, ...(founders ? { founders } : {}), ...(instance ? { instance } : {}) },
       version: found.version,
       bundle: readBundle(found.version.bundleText, found.version.bundleId),
       terms: act.terms,
     }
   })
+
+/** Returns a deployment as tasks carry it: with its origin and its newest transfer, if it has been transferred. */
+export const deploymentOfTask = async (
+  { store }: Pick<RuntimeDeps, 'store'>,
+  { deployment, terms }: Pick<LoadedVersion, 'deployment' | 'terms'>,
+): Promise<MemberTask['deployment']> => {
+  const transferred = 'operators' in terms.committee ? await store.transferOf(deployment.id) : null
+  return transferred ? { ...deployment, ...transferred } : deployment
+}
 
 /** Loads a run with its version. Returns null if the run does not exist or its status is not in `states`. */
 export async function loadRun(deps: RuntimeDeps, id: Hex, states: readonly RunRecord['status'][]): Promise<LoadedRun | null> {

@@ -8,7 +8,7 @@ import type { Bundle } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
-import type { PreparedRun } from './load'
+import { loadVersion, type PreparedRun } from './load'
 
 /** Locates a run’s state: the version that members sign, and the offset to add to get the version of its database row. */
 export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
@@ -89,4 +89,41 @@ export function statesOf({ state, stateVersion }: Outcome, location: StateLocati
   const version = stateVersion + (location?.stateOffset ?? 0)
   const states = Object.entries(state).map(([step, value]) => ({ step, version, value: anyJson.parse(value) }))
   return states.length > 0 ? { states } : {}
+}
+
+/** Who signed a stored snapshot. `stateOffset` is the difference between its row and its signed version. */
+export interface StateWriter {
+  termsNonce: number
+  hasOperators: boolean
+  stateOffset: number
+  /** Whether the snapshot came from nodes, not from a run of this database. */
+  isRecovered: boolean
+}
+
+/** Returns who signed a snapshot as `store.state` returned it, or null for the empty state. */
+export async function writerOf(
+  { store }: Pick<RuntimeDeps, 'store'>,
+  deployment: Hex,
+  { version, run }: StateSnapshot,
+): Promise<StateWriter | null> {
+  if (!run) return null
+  const [writer, recovered] = await Promise.all([store.run(run), store.recoveredState(deployment, version)])
+  if (recovered)
+    return {
+      termsNonce: recovered.proof.signedAct.act.nonce,
+      hasOperators: true,
+      stateOffset: version - recovered.version,
+      isRecovered: true,
+    }
+  if (!writer) return null
+  const {
+    terms,
+    version: { signedAct },
+  } = await loadVersion({ store }, deployment, writer.version)
+  return {
+    termsNonce: signedAct.act.nonce,
+    hasOperators: 'operators' in terms.committee,
+    stateOffset: writer.prepared?.stateOffset ?? 0,
+    isRecovered: false,
+  }
 }

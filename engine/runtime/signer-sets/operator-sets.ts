@@ -10,8 +10,9 @@ import { epochOf } from '../../protocol/schedule/due'
 import { firstGasToCover } from '../../protocol/settle/gas'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import type { RuntimeDeps } from '../deps'
-import type { LoadedVersion } from '../runs/load'
+import { deploymentOfTask, type LoadedVersion } from '../runs/load'
 import { collectAuthority, collectQuorum, signAsRegistrars } from './collect-quorum'
+import { foundingOperators } from './founders'
 import { findWorkers, readSetAddresses, requireRegisteredSet } from './lost-sets'
 import { currentVersion, signerSetHash } from './registered-sets'
 import { chooseDeadline, encodeRegistration, registrationDigest } from './registration'
@@ -104,8 +105,9 @@ async function requireNewest({ store }: RuntimeDeps, { deployment, version }: Lo
 
 /** Collects the new operators’ acceptances, and then the signatures of the set `outgoingVersion`, or of the founders if that is 0. */
 async function encodeOperatorSet(deps: RuntimeDeps, chain: Chain, loaded: LoadedVersion, outgoingVersion: number, outgoingHash?: Hex) {
-  const { deployment, terms, version } = loaded
-  const [acceptances, deadlineMs, outgoing] = await Promise.all([
+  const { terms, version } = loaded
+  const [deployment, acceptances, deadlineMs, outgoing] = await Promise.all([
+    deploymentOfTask(deps, loaded),
     collectAcceptances(deps, loaded),
     chooseDeadline(chain, deps.clock),
     findOutgoing(deps, chain, loaded, outgoingVersion, outgoingHash),
@@ -123,8 +125,10 @@ async function encodeOperatorSet(deps: RuntimeDeps, chain: Chain, loaded: Loaded
 }
 
 /** Requests the acceptance of a version’s terms from its operators, and returns a quorum. @throws {Fault} `set_unvouched`. */
-export function collectAcceptances({ nodes, recover, clock }: RuntimeDeps, loaded: LoadedVersion): Promise<Acceptance[]> {
-  const { deployment, terms } = loaded
+export async function collectAcceptances(deps: RuntimeDeps, loaded: LoadedVersion): Promise<Acceptance[]> {
+  const { nodes, recover, clock } = deps
+  const { terms } = loaded
+  const deployment = await deploymentOfTask(deps, loaded)
   const { signedAct, bundleText } = loaded.version
   return collectQuorum(membersOf(loaded), 'operators accepted the terms', async (worker) => {
     const { atMs, signature } = await nodes.accept({ deployment, signedAct, bundleText, worker })
@@ -146,9 +150,8 @@ async function findOutgoing(
   hash: Hex | undefined,
 ): Promise<readonly Member[] | 'registrars'> {
   const setKey = setKeyOf(chain, loaded)
-  // The versions are listed newest first, so the last list is that of the founders. It is empty if they are the registrars.
   const lists = (await deps.store.versions(setKey.deploymentId)).map(({ signedAct: { act } }) => ('terms' in act ? membersOf(act) : []))
-  const founders = lists.at(-1) ?? []
+  const founders = await foundingOperators(deps, loaded.deployment)
   if (version === 0) return founders.length > 0 ? founders : 'registrars'
   const stored = (await deps.store.signerSets({ ...setKey, upTo: MAX_SET_VERSION })).map(({ members }) => members)
   const known = [...lists, ...stored].find((members) => members.length > 0 && signerSetHash({ members }) === hash)

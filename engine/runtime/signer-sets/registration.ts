@@ -39,7 +39,7 @@ export function encodeRegistration(
   if (deadlineMs === undefined) return encodeRegisterSet({ ...call, deployment, version: BigInt(version) })
   const handover = { ...call, deadlineMs: BigInt(deadlineMs) }
   if (version > 1) return encodeHandOver(deployment, handover)
-  return encodeOpen(deploymentSaltOf({ ...loaded.deployment, instance: loaded.version.signedAct.act.instance }), handover)
+  return encodeOpen(deploymentSaltOf({ instance: loaded.version.signedAct.act.instance, ...loaded.deployment }), handover)
 }
 
 /** The anchor compares a deadline with the block’s time, which on a development chain may be days ahead. */

@@ -13,6 +13,7 @@ import type { RuntimeDeps } from '../deps'
 import { type LoadedVersion, loadVersion, type PreparedRun } from '../runs/load'
 import { drawForEpoch } from '../signer-sets/draw'
 import { sealEpoch } from '../signer-sets/epoch'
+import { foundingOperators } from '../signer-sets/founders'
 import type { ChainView } from './view'
 
 /** A committee that an account is to be handed to. */
@@ -44,14 +45,15 @@ async function workersAt(deps: RuntimeDeps, indexes: readonly number[]): Promise
   )
 }
 
-/** Returns a deployment’s founders: the operators of its first version, or else this installation’s registrars. */
+/** Returns a deployment’s founders: operators, or else this installation’s registrars. */
 export async function foundersOf(deps: RuntimeDeps, id: Hex): Promise<AccountCommittee> {
-  const { deployment, terms } = await loadVersion(deps, id, 1)
-  const operators = operatorsOf(terms)
+  const { deployment } = await loadVersion(deps, id, 1)
+  const operators = await foundingOperators(deps, deployment)
   const registrars = deps.registrars.filter(({ address }) => deployment.founders?.includes(address))
-  const members = operators
-    ? await withKeys(deps, operatorCards(operators))
-    : registrars.map((signer) => ({ index: -1, address: signer.address, key: publicKeyOf(signer) }))
+  const members =
+    operators.length > 0
+      ? await withKeys(deps, operators)
+      : registrars.map((signer) => ({ index: -1, address: signer.address, key: publicKeyOf(signer) }))
   return { members, version: 0, epoch: 0 }
 }
 

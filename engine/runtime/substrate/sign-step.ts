@@ -7,7 +7,7 @@ import type { ProposalPlan, Signatory } from '../../protocol/polkadot/records'
 import type { ExtrinsicStep } from '../../protocol/polkadot/request'
 import { callOfStep } from '../../protocol/polkadot/step-call'
 import type { RuntimeDeps } from '../deps'
-import { loadVersion } from '../runs/load'
+import { deploymentOfTask, loadVersion } from '../runs/load'
 import { drawForEpoch, loadSeal } from '../signer-sets/draw'
 import { keysOf } from './committees'
 import { sendExtrinsic } from './send-extrinsic'
@@ -48,7 +48,9 @@ export async function sendStep(
 }
 
 async function taskOf(deps: RuntimeDeps, { deploymentId, plan }: StepOrigin): Promise<Omit<ExtrinsicTask, 'request' | 'worker'>> {
-  const { deployment, version, terms } = await loadVersion(deps, deploymentId, plan.version)
+  const loaded = await loadVersion(deps, deploymentId, plan.version)
+  const { version, terms } = loaded
+  const deployment = await deploymentOfTask(deps, loaded)
   const { signedAct } = version
   const task = { deployment, signedAct, newestAct: (await deps.store.newestAct(deploymentId)) ?? signedAct, acceptances: plan.acceptances }
   if (!plan.next || plan.next.randomness === '0x') return task

@@ -26,6 +26,10 @@ export async function act(deps: ActDeps, signed: SignedAct): Promise<ActResult> 
   if ('terms' in ownerAct)
     throw new Fault('act_unfit', 'This signed action sets terms.', { remedy: 'Send it as a deployment, with its bundle.' })
   const { action } = ownerAct
+  if (action === 'transfer')
+    throw new Fault('act_unfit', 'This signed action moves a deployment.', {
+      remedy: 'Send it with the request that listed the deployment.',
+    })
   if (action === 'run') return startManualRun(deps, signed, ownerAct)
   const seen = await loadOwnedDeployment(deps, ownerAct)
   const { id, name, stakePha, version } = seen

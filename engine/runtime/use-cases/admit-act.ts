@@ -64,16 +64,17 @@ export async function commitAct({ store, known }: ActDeps, change: ActChange): P
       remedy: 'Reload the page to see the current state, and sign again.',
     })
   }
-  if (outcome === 'short') {
-    const { balancePha } = await store.owner(act.owner)
-    throw new Fault('stake_short', `The stake needs ${-change.balancePha} test PHA, and ${balancePha} are available.`, {
-      remedy: 'Stake less, or close a deployment to get its stake back.',
-    })
-  }
+  if (outcome === 'short') throw stakeShortFault(-change.balancePha, (await store.owner(act.owner)).balancePha)
   // Invalidate this process’s cache. The store notifies the other processes.
   known.forget(change.deployment.id)
   return outcome === 'applied'
 }
+
+/** Builds the fault for a stake that exceeds the owner’s balance. */
+export const stakeShortFault = (neededPha: number, balancePha: number): Fault =>
+  new Fault('stake_short', `The stake needs ${neededPha} test PHA, and ${balancePha} are available.`, {
+    remedy: 'Stake less, or close a deployment to get its stake back.',
+  })
 
 /** Builds the fault for an act whose nonce has already been used. */
 export const actReplayedFault = ({ nonce }: OwnerAct): Fault =>

@@ -83,7 +83,8 @@ export async function deploy(
   return (await commitAct(deps, change)) ? { deployment: id, version } : deploy(deps, request)
 }
 
-async function checkTerms(deps: CaseDeps, bundle: Bundle, terms: DeploymentTerms, deployment: Hex) {
+/** Checks that this installation has the bricks, chains and workers that terms need. */
+export async function checkTerms(deps: CaseDeps, bundle: Bundle, terms: DeploymentTerms, deployment: Hex): Promise<void> {
   checkBricks(bundle, deps.catalogue)
   const nodes = new Set(bundle.content.settlements.map(({ node }) => node))
   const unknownTarget = Object.keys(terms.targets).find((node) => !nodes.has(node))

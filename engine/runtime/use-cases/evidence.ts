@@ -90,7 +90,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const rpcUrls = [...deps.chains.values(), ...deps.substrateChains.values()].flatMap(({ settings }) => settings.rpcUrls)
   const reason = hideNodeHosts(run.reason, rpcUrls)
   const end = runEndSchema.safeParse(run.status)
-  const { founders } = deployment
+  const { founders, instance = act.instance } = deployment
   const isFormat1 = drawn?.draw === undefined && observations.every(({ body }) => body.bundle === undefined)
   const parts = {
     format: founders ? 'phat.evidence/3' : isFormat1 ? 'phat.evidence/1' : 'phat.evidence/2',
@@ -103,6 +103,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
       version: versionRecord.n,
       signedAct: versionRecord.signedAct,
       ...(founders ? { founders } : {}),
+      ...(instance === act.instance ? {} : { instance }),
     },
     run: { id: runId, number, triggerKey, dueMs, input, act: run.act, end: end.success ? end.data : null, reason },
     committee: operators ? { kind: 'operators', members: operators } : { ...drawn, ...(founders ? { kind: 'drawn' } : {}) },

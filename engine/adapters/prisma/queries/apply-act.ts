@@ -1,5 +1,6 @@
 import * as z from 'zod'
-import type { ActChange } from '../../../interfaces'
+import type { AccountKey, ActChange } from '../../../interfaces'
+import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { type Database, Prisma, type Transaction } from '../client'
 import { deploymentUnchanged } from '../optimistic-check'
 import { resetChainCursor, updateChainCursorForVersion } from '../stores/chain-trigger-store'
@@ -51,7 +52,7 @@ async function applyIn(tx: Transaction, { signed, message, atMs, balancePha, see
 async function saveDeployment(
   tx: Transaction,
   { signed, seen, atMs }: Pick<ActChange, 'signed' | 'seen' | 'atMs'>,
-  { id, name, workflowId, status, operatorStop, stakePha, version, nextMs }: ActChange['deployment'],
+  { id, name, workflowId, status, operatorStop, stakePha, version, recalled, nextMs }: ActChange['deployment'],
 ) {
   const { owner, nonce } = signed.act
   if (version) {
@@ -70,6 +71,7 @@ async function saveDeployment(
     actNonce: nonce,
     updatedMs: atMs,
     ...(version ? { version: version.n } : {}),
+    ...(recalled ? { origin: { instance: recalled.instance, nonce: recalled.nonce }, transfer: signed } : {}),
   }
   await tx.deployment.upsert({
     where: { id },
@@ -79,7 +81,7 @@ async function saveDeployment(
       id,
       ownerKey: owner,
       nonce,
-      founders: (signed.act.action === 'deploy' && signed.act.founders) || Prisma.DbNull,
+      founders: (signed.act.action === 'deploy' ? signed.act.founders : recalled?.founders) ?? Prisma.DbNull,
       name: name ?? 'Untitled',
       workflowId: workflowId ?? null,
       version: 1,
@@ -88,13 +90,21 @@ async function saveDeployment(
   })
   if (version) {
     const { n, bundleId, revision, drawing } = version
-    await tx.deploymentVersion.create({ data: { deploymentId: id, n, bundleCid: bundleId, signedAct: signed, revision, createdMs: atMs } })
+    const signedAct = recalled?.signedAct ?? signed
+    await tx.deploymentVersion.create({ data: { deploymentId: id, n, bundleCid: bundleId, signedAct, revision, createdMs: atMs } })
     if (drawing) await tx.drawing.create({ data: { deploymentId: id, n, text: JSON.stringify(drawing) } })
   }
+  for (const [chain, account] of Object.entries(recalled?.accounts ?? {})) await saveAccount(tx, { chain, deploymentId: id }, account)
   await tx.triggerCursor.upsert({
     where: { deploymentId: id },
     // A trigger’s saved state belongs to one version, so a new version resets it.
     update: { lastMs: atMs, nextMs, ...(version ? { wakeState: Prisma.DbNull, wakeMs: null } : {}) },
     create: { deploymentId: id, lastMs: atMs, nextMs },
   })
+}
+
+/** Stores an existing Substrate account with its deployment, before the engine could open a second one. The engine then reads its committee. */
+async function saveAccount(tx: Transaction, key: AccountKey, { collection, ...pure }: DeploymentAccount) {
+  const data = { status: 'opening', address: pure.address, origin: pure, collection, version: 0, problem: null }
+  await tx.substrateAccount.upsert({ where: { chain_deploymentId: key }, update: data, create: { ...key, ...data } })
 }

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { canonicalJson, Fault } from '../../../../bricks/kit'
 import type { Epoch } from '../../../../prisma/client/client'
 import type { ActChange, DeploymentRecord, EpochSeal, SignerSetRecord, StopChange, VersionRecord } from '../../../interfaces'
-import { type OwnerAct, ownerActSchema, type SignedAct, signedActSchema } from '../../../protocol/deploy/act'
+import { type OwnerAct, ownerActSchema, type SignedAct, signedActSchema, signedTransferSchema } from '../../../protocol/deploy/act'
 import { setStatusSchema } from '../../../protocol/record/statuses'
 import type { Database, Transaction } from '../client'
 import { hex } from '../column-schemas'
@@ -19,6 +19,8 @@ export interface DeploymentVersion {
   deployment: DeploymentRecord
   version: VersionRecord
 }
+
+type Transferred = Required<Pick<DeploymentRecord, 'instance' | 'transfer'>>
 
 /** An owner’s balance of test PHA, and the amount locked as stake. */
 export interface OwnerAccount {
@@ -52,6 +54,8 @@ export interface DeploymentStore extends RunStarts {
   version(id: Hex, n: number): Promise<DeploymentVersion | null>
   /** Returns the owner’s newest act on a deployment, with its signature. Acts that only start a run do not count. */
   newestAct(id: Hex): Promise<SignedAct | null>
+  /** Returns a deployment’s origin and its newest transfer, or null if it has never been transferred. */
+  transferOf(id: Hex): Promise<Transferred | null>
   /** Returns the act for which an owner used a nonce. */
   act(owner: Hex, nonce: number): Promise<OwnerAct | null>
   /**
@@ -82,7 +86,7 @@ export interface DeploymentStore extends RunStarts {
   signerSets(at: { chain: string; anchor: Hex; deploymentId: Hex; upTo: number }): Promise<SignerSetRecord[]>
   /** Stores a set that was read from the chain. It replaces the stored sets of that version and later ones. */
   saveRegisteredSet(set: Omit<SignerSetRecord, 'status'>, atMs: number): Promise<void>
-  /** Returns the newest version of each deployment that is not closed, has been upgraded, and names operators. */
+  /** Returns the newest version of each deployment that is not closed, has been upgraded or transferred, and names operators. */
   upgradedOperatorDeployments(): Promise<{ id: Hex; version: number }[]>
   /** Makes an owner’s next nonce at least `nextNonce`, because a node has seen an act that this database lacks. */
   raiseNonce(owner: Hex, nextNonce: number): Promise<void>
@@ -155,6 +159,7 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       }
     },
     async raiseNonce(key, minNonce) {
+      await db.owner.createMany({ data: [{ key, balancePha: startingBalancePha, createdMs: Date.now() }], skipDuplicates: true })
       await db.owner.updateMany({ where: { key, minNonce: { lt: minNonce } }, data: { minNonce } })
     },
     applyAct: (change) => applyAct(db, change),
@@ -181,6 +186,14 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       return row && { deployment: toDeployment(row.deployment), version: toVersion(row) }
     },
     newestAct,
+    async transferOf(id) {
+      const [row] = await sql.ask<{ instance: string; transfer: unknown }>(
+        'transfer_of',
+        `select origin->>'instance' as instance, transfer from deployment where id = $1 and transfer is not null`,
+        [id],
+      )
+      return row ? { instance: row.instance, transfer: signedTransferSchema.parse(row.transfer) } : null
+    },
     async act(ownerKey, nonce) {
       const row = await db.ownerAct.findUnique({ where: { ownerKey_nonce: { ownerKey, nonce } } })
       return row && ownerActSchema.parse(row.act)
@@ -244,7 +257,8 @@ export function createDeploymentStore(db: Database, sql: Sql): DeploymentStore {
       const rows = await sql.ask<{ id: string; version: number }>(
         'upgraded_operator_deployments',
         `select d.id, d.version from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
-         where d.founders is not null and d.version > 1 and d.status <> 'closed' and v.signed_act #> '{act,terms,committee,operators}' is not null`,
+         where d.founders is not null and (d.version > 1 or d.transfer is not null) and d.status <> 'closed'
+           and v.signed_act #> '{act,terms,committee,operators}' is not null`,
         [],
       )
       return rows.map(({ id, version }) => ({ id: toHex(id), version }))

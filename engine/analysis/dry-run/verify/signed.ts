@@ -29,7 +29,9 @@ export async function checkOwner({ evidence, bundle }: Replay): Promise<string> 
   if (isSecondGeneration(evidence) && act.action === 'deploy')
     assertEqual('deployment.founders', evidence.deployment.founders, act.founders)
   assertEqual('deployment.owner', deployment.owner, act.owner)
-  assertEqual('deployment.id', deployment.id, deploymentIdOf({ ...deployment, instance: act.instance }))
+  // An upgrade of a transferred deployment is signed for its new installation, and the id keeps the first one.
+  const origin = act.action === 'deploy' ? { ...deployment, instance: act.instance } : { instance: act.instance, ...deployment }
+  assertEqual('deployment.id', deployment.id, deploymentIdOf(origin))
   if (act.action === 'deploy') assertEqual('deployment.nonce', deployment.nonce, act.nonce)
   else assertEqual('deployment.signedAct.act.deployment', act.deployment, deployment.id)
   assertEqual('deployment.signedAct.act.terms.bundleId', act.terms.bundleId, bundle.id)

@@ -11,6 +11,7 @@ import type { BundleContent } from '../../../workflow/bundle/bundle'
 import { ownEntryOf } from '../../../workflow/graph/of-node'
 import { lowerAddress } from '../../relayer/relay'
 import { loadVersion } from '../../runs/load'
+import { writerOf } from '../../runs/state'
 import { unknownChainFault } from '../../runs/targets'
 import type { CaseDeps } from '../deps'
 import { checkAnswerTerms } from './check-answers'
@@ -37,13 +38,12 @@ export async function hasAnchorV2(chain: Chain): Promise<boolean> {
 
 /** Returns the signed version of a deployment’s newest state, which terms may name as `stateFrom`. */
 export async function newestStateVersion({ store }: Pick<CaseDeps, 'store'>, deployment: Hex): Promise<number> {
-  const { version, run } = await store.state(deployment)
-  const [writer, record] = await Promise.all([run && store.run(run), store.deployment(deployment)])
-  if (!writer || !record) return version
-  const hasOperators = async (n: number) => operatorsOf((await loadVersion({ store }, deployment, n)).terms) !== undefined
+  const newest = await store.state(deployment)
+  const [writer, record] = await Promise.all([writerOf({ store }, deployment, newest), store.deployment(deployment)])
+  if (!writer || !record) return newest.version
   // Operators start from the empty state, not from what simulated workers left.
-  if ((await hasOperators(record.version)) && !(await hasOperators(writer.version))) return 0
-  return version - (writer.prepared?.stateOffset ?? 0)
+  if (!writer.hasOperators && operatorsOf((await loadVersion({ store }, deployment, record.version)).terms)) return 0
+  return newest.version - writer.stateOffset
 }
 
 /**
@@ -56,15 +56,20 @@ export async function checkContracts(deps: CaseDeps, act: TermsAct, content: Bun
   if (generationOf(terms) === 1) return
   if (act.action === 'deploy' && !operatorsOf(terms) && canonicalJson(act.founders ?? []) !== canonicalJson(await deps.store.registrars()))
     throw invalidActFault('The founders are not this installation’s gatekeepers.', 'Copy the founders from the reply of POST quotes.')
-  for (const chain of Object.keys(terms.chains ?? {}).flatMap((id) => deps.chains.get(id) ?? [])) {
+  await checkAnchors(deps, terms)
+  await checkInheritedFeeds(deps, content, terms)
+  checkSubstrateTerms(deps, content, terms)
+  await checkAnswerTerms(deps, content, terms, existing ? await loadVersion(deps, existing.id, existing.version) : undefined)
+}
+
+/** Checks that each EVM chain of second-generation terms has the v2 anchor contract. @throws {Fault} `anchor_missing`, `chain_unreachable`. */
+export async function checkAnchors({ chains }: Pick<CaseDeps, 'chains'>, terms: DeploymentTerms): Promise<void> {
+  for (const chain of Object.keys(terms.chains ?? {}).flatMap((id) => chains.get(id) ?? [])) {
     if (await hasAnchorV2(chain)) continue
     throw new Fault('anchor_missing', `${chain.settings.name} does not have the second generation of contracts.`, {
       remedy: 'Ask an admin to deploy it from the chain’s settings, or use the first generation, which has no operators.',
     })
   }
-  await checkInheritedFeeds(deps, content, terms)
-  checkSubstrateTerms(deps, content, terms)
-  await checkAnswerTerms(deps, content, terms, existing ? await loadVersion(deps, existing.id, existing.version) : undefined)
 }
 
 /**

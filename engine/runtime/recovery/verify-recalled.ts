@@ -1,0 +1,76 @@
+import type { Hex } from 'viem'
+import type { MemberTask, RecoverSigner, StateProof, StateWitness } from '../../interfaces'
+import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
+import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
+import { quorumOf } from '../../protocol/committee/committee'
+import type { SignedAct } from '../../protocol/deploy/act'
+import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
+import { operatorsOf } from '../../protocol/deploy/terms'
+import { verifyAct } from '../../protocol/deploy/verify-act'
+import { stateHash } from '../../protocol/observe/witness'
+
+/** Nonces are stored as 32-bit integers. */
+const MAX_NONCE = 2 ** 31 - 2
+
+/** What the checks of one deployment’s recalled data need. */
+export interface RecallContext {
+  deployment: Pick<MemberTask['deployment'], 'id' | 'owner'>
+  recover: RecoverSigner
+}
+
+/** A state that a quorum of operators has signed. */
+export type ProvedState = StateProof & { run: Hex; proof: StateWitness }
+
+/** Whether the owner signed an act for this deployment, at any installation and at any time. */
+export async function isOwnersAct({ deployment, recover }: RecallContext, signed: SignedAct): Promise<boolean> {
+  const { act } = signed
+  const id = act.action === 'deploy' ? deploymentIdOf(act) : act.deployment
+  if (act.owner !== deployment.owner || id !== deployment.id || act.nonce > MAX_NONCE) return false
+  return verifyAct(signed, { recover }).then(
+    () => true,
+    () => false,
+  )
+}
+
+/** Returns a state with only the verified parts of its proof, or null unless a quorum of the operators in its terms has signed it. */
+export async function verifyState(context: RecallContext, { version, values, proof }: StateProof): Promise<ProvedState | null> {
+  if (!proof) return null
+  const { run, kind, signedAct } = proof
+  const operators = 'terms' in signedAct.act && operatorsOf(signedAct.act.terms)
+  if (!operators || kind === 'fail' || !(await isOwnersAct(context, signedAct))) return null
+  const outcome = {
+    ...{ deployment: context.deployment.id, run, kind, termsNonce: signedAct.act.nonce },
+    ...{ stateVersion: version, stateHash: stateHash(version, values) },
+  }
+  // The digest has the hash of the effects only if some were due.
+  for (const effects of new Set([null, proof.effects])) {
+    const digest = outcomeDigestOf({ ...outcome, ...(effects && { effects }) })
+    const attestations = operators.flatMap(({ address: worker }) => {
+      const signature = proof.attestations.find((one) => one.slot === OUTCOME_SLOT && one.worker === worker)?.signature
+      return signature && context.recover(digest, signature) === worker ? [{ run, worker, slot: OUTCOME_SLOT, digest, signature }] : []
+    })
+    if (attestations.length >= quorumOf(operators.length).q)
+      return { version, values, run, proof: { run, signedAct, kind, effects, attestations, ...NO_DRAW } }
+  }
+  return null
+}
+
+/** The fields of a proof that only a drawn committee needs. */
+export const NO_DRAW = { epoch: 0, randomness: '0x', epochBlock: '0', draw: null } as const
+
+/** Returns the nonce of the terms under which a state was signed, or −1 for the empty state. With the version, it orders all states. */
+export const termsNonceOfState = ({ proof }: StateProof): number => proof?.signedAct.act.nonce ?? -1
+
+/** Orders states from old to new. */
+export const compareStates = (a: StateProof, b: StateProof): number => termsNonceOfState(a) - termsNonceOfState(b) || a.version - b.version
+
+/** Whether two states have the same version and values. */
+export const isSameState = (a: StateProof, b: StateProof): boolean => stateHash(a.version, a.values) === stateHash(b.version, b.values)
+
+/** Groups what nodes have reported by `keyOf`, with the most reported first. Each node counts once for each key. */
+export function countReports<Item>(byNode: readonly (readonly Item[])[], keyOf: (item: Item) => string): { item: Item; count: number }[] {
+  const reports = byNode.flatMap((items) => [...new Map(items.map((item) => [keyOf(item), item]))])
+  const counts = new Map<string, { item: Item; count: number }>()
+  for (const [key, item] of reports) counts.set(key, { item, count: (counts.get(key)?.count ?? 0) + 1 })
+  return [...counts.values()].sort((a, b) => b.count - a.count)
+}

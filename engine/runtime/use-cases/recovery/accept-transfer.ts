@@ -1,0 +1,104 @@
+import type { Hex } from 'viem'
+import { canonicalJson, Fault } from '../../../../bricks/kit'
+import { operatorCards } from '../../../protocol/committee/committee'
+import type { SignedTransfer } from '../../../protocol/deploy/act'
+import { actMessage } from '../../../protocol/deploy/message'
+import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
+import { actHash, isKeptBy } from '../../../protocol/deploy/transfer'
+import { readCollectionOwner } from '../../../protocol/polkadot/account-state'
+import { isFoundedBy } from '../../../protocol/polkadot/accounts'
+import type { DeploymentAccount } from '../../../protocol/polkadot/request'
+import { triggerOf } from '../../../protocol/schedule/due'
+import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { askOperators, describeShortfall } from '../../recovery/ask-operators'
+import { countReports } from '../../recovery/verify-recalled'
+import { stoppedByAdmin } from '../../runs/admin-stop'
+import { type ActDeps, checkName, commitAct, stakeShortFault } from '../admit-act'
+import { checkAnchors, checkSubstrateTerms } from '../checks/check-contracts'
+import { checkSecrets } from '../checks/check-secrets'
+import { checkTerms } from '../deploy'
+import type { CaseDeps } from '../deps'
+import type { TransferPlan } from './plan-transfer'
+import type { RecallDeps } from './recall-owner'
+
+const OPERATORS_REMEDY = 'An admin adds operators with “phat operators add”. Their nodes must connect to this installation’s URL.'
+
+/** Checks that a deployment could run here. It comes before the nodes are told, because they then stop serving the former home. */
+export async function checkTransfer(deps: CaseDeps, { offer, termsAct, bundleText, existing }: TransferPlan): Promise<void> {
+  const { terms, missingOperators } = offer
+  const { n, q } = quorumOfTerms(terms)
+  if (n - missingOperators.length < q) {
+    const message = `${q} of ${n} operators must answer, and these did not: ${missingOperators.join(', ')}.`
+    throw new Fault('operators_not_ready', message, { remedy: OPERATORS_REMEDY })
+  }
+  if (existing?.operatorStop) throw stoppedByAdmin(existing.operatorStop)
+  const bundle = readBundle(bundleText, terms.bundleId)
+  await checkTerms(deps, bundle, terms, offer.id)
+  await checkAnchors(deps, terms)
+  checkSubstrateTerms(deps, bundle.content, terms)
+  await checkSecrets(deps, bundle, termsAct)
+  const { balancePha } = await deps.store.owner(termsAct.owner)
+  const neededPha = terms.stakePha - (existing?.stakePha ?? 0)
+  if (neededPha > balancePha) throw stakeShortFault(neededPha, balancePha)
+}
+
+/** Has a quorum of operators record a verified transfer, and then stores it. Returns null if the deployment has changed here meanwhile. */
+export async function applyTransfer(
+  deps: ActDeps & RecallDeps,
+  plan: TransferPlan,
+  signed: SignedTransfer,
+): Promise<{ deployment: Hex; version: number } | null> {
+  const { offer, deployment, bundleText, existing, hasVersion } = plan
+  const { id, name, terms, signedAct } = offer
+  checkSignedTransfer(plan, signed)
+  await checkTransfer(deps, plan)
+  const accounts = await verifyAccounts(deps, plan)
+
+  const task = { deployment: { ...deployment, transfer: signed }, signedAct, newestAct: signed }
+  const members = operatorCards(operatorsOf(terms) ?? [])
+  const responses = await askOperators(deps.clock, members, ({ address }) => deps.nodes.recall({ ...task, worker: { address } }))
+  if (responses.results.length < quorumOfTerms(terms).q)
+    throw new Fault('operators_not_ready', describeShortfall(responses, members.length, 'recorded the transfer'), {
+      remedy: 'Ask those operators to check “phat node status”, and then recover the deployment again.',
+    })
+
+  const atMs = deps.clock.nowMs()
+  const bundle = readBundle(bundleText, terms.bundleId)
+  const trigger = triggerOf(bundle.content, deps.catalogue, id)
+  const n = (existing?.version ?? 0) + (hasVersion ? 0 : 1)
+  const isApplied = await commitAct(deps, {
+    ...{ signed, atMs, seen: existing, message: actMessage(signed.act), balancePha: (existing?.stakePha ?? 0) - terms.stakePha },
+    deployment: {
+      ...{ id, name, status: signed.act.status, operatorStop: null, stakePha: terms.stakePha },
+      ...(hasVersion ? {} : { version: { n, bundleId: bundle.id, bundleText, revision: null, drawing: undefined } }),
+      recalled: { instance: deployment.instance, nonce: deployment.nonce, founders: deployment.founders ?? [], signedAct, accounts },
+      wokenBy: trigger?.watch ?? null,
+      nextMs: trigger?.next(atMs) ?? null,
+    },
+  })
+  return isApplied ? { deployment: id, version: n } : null
+}
+
+function checkSignedTransfer({ offer, deployment, termsAct, highestNonce }: TransferPlan, { act }: SignedTransfer) {
+  checkName(act, offer.name)
+  // Some nodes have recorded this very transfer if an earlier attempt found no quorum.
+  const isRepeated = deployment.transfer !== undefined && actHash(deployment.transfer.act) === actHash(act)
+  const isNext = isRepeated ? act.nonce === highestNonce : act.move === offer.move && act.nonce > highestNonce
+  if (isNext && isKeptBy(act, termsAct)) return
+  throw new Fault('act_replayed', 'The nodes know a newer signed action or other terms than this transfer does.', {
+    remedy: 'List the deployments again, and sign a new transfer.',
+  })
+}
+
+/** Returns the reported Substrate accounts that the founders created and that own their collection, the most reported on each chain. */
+async function verifyAccounts({ substrateChains }: CaseDeps, { deployment, answers }: TransferPlan) {
+  const accounts: Record<string, DeploymentAccount> = {}
+  for (const [id, chain] of substrateChains) {
+    const reported = answers.map(({ accounts: byChain }) => (byChain[id] ? [byChain[id]] : []))
+    for (const { item } of countReports(reported, (account) => canonicalJson(account))) {
+      if (accounts[id] || !isFoundedBy(item, deployment)) continue
+      if ((await readCollectionOwner(chain, item.collection, (await chain.final()).hash)) === item.address) accounts[id] = item
+    }
+  }
+  return accounts
+}
