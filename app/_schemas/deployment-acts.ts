@@ -1,7 +1,7 @@
 import * as z from 'zod'
-import { signedActSchema } from '@/engine/core'
+import { signedActSchema, signedRecoveryRequestSchema, signedTransferSchema, transferActSchema } from '@/engine/core'
 import { deploymentStatusSchema } from '@/engine/protocol/record/statuses'
-import { graphInput, hex32, workflowId } from './ids'
+import { evmAddress, graphInput, hex32, timeMs, workflowId } from './ids'
 import { deploymentWarningSchema } from './quotes'
 
 /** `POST deployments` and `POST deployments/{id}/versions`. The server compiles `graph` again and requires the signed bundle id. */
@@ -22,3 +22,32 @@ export const deployedSchema = z.object({
 })
 export const actedSchema = z.object({ id: hex32, status: deploymentStatusSchema })
 export const ranSchema = z.object({ id: hex32, runId: hex32 })
+
+/** A deployment that nodes keep, and that needs a transfer to run on this installation. */
+const recoverableSchema = transferActSchema
+  .pick({ move: true, termsAct: true, status: true })
+  .strip()
+  .extend({
+    id: hex32,
+    name: z.string(),
+    signedAct: signedActSchema.meta({ description: 'The deploy or upgrade action that stays in force.' }),
+    home: z.string().meta({ description: 'The id of the installation that the nodes serve it for now.' }),
+    existsHere: z.boolean().meta({ description: 'Whether this installation has an outdated copy of it, as after a restore.' }),
+    lastRunMs: timeMs.nullable(),
+    missingOperators: z.array(z.string()).meta({ description: 'The names of its operators whose nodes did not answer.' }),
+    problem: z
+      .object({ code: z.string(), message: z.string(), remedy: z.string() })
+      .nullable()
+      .meta({ description: 'Why a transfer would be refused now.' }),
+  })
+export type Recoverable = z.output<typeof recoverableSchema>
+
+/** The reply of `POST recoverable-deployments`. An operator’s `problem` says why its node did not answer. */
+export const recoveryListSchema = z.object({
+  deployments: z.array(recoverableSchema),
+  operators: z.array(z.object({ name: z.string(), address: evmAddress, problem: z.string().nullable() })),
+})
+export type RecoveryList = z.output<typeof recoveryListSchema>
+
+/** `POST deployments/{id}/transfer`. `recovery` is the signed request that listed the deployment. */
+export const transferRequestSchema = z.object({ recovery: signedRecoveryRequestSchema, signed: signedTransferSchema })

@@ -17,6 +17,10 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./commands/verify') },
   deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./commands/deploy') },
   deployments: { summary: 'List, pause or resume the deployments of an installation', load: () => import('./commands/deployments') },
+  recover: {
+    summary: 'Recover deployments from their operators’ nodes, after a loss or a restore',
+    load: () => import('./commands/recover'),
+  },
   runs: { summary: 'List, show or follow the runs of an installation', load: () => import('./commands/runs') },
   offences: { summary: 'List the workers that misbehaved in a run, with proofs', load: () => import('./commands/offences') },
   mcp: { summary: 'Serve tools for an assistant, over the Model Context Protocol', load: () => import('./commands/mcp') },

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { OwnerAct } from '@/engine/core'
+import { type OwnerAct, signedRecoveryRequestSchema } from '@/engine/core'
 import * as allow from '../access'
 import * as acts from '../deployment-acts'
 import { deploymentStatisticsSchema } from '../deployment-health'
@@ -122,6 +122,25 @@ export const deploymentRoutes = {
   pauseDeployment: act('pause', 'Pause deployment', 'Pauses a deployment. Runs in progress finish.'),
   resumeDeployment: act('resume', 'Resume deployment', 'Resumes a paused deployment.', ['operator_stopped']),
   closeDeployment: act('close', 'Close deployment', 'Closes a deployment permanently and returns its stake.'),
+  findRecoverableDeployments: defineRoute('POST', 'recoverable-deployments', {
+    tag: 'Deployments',
+    summary: 'Asks the operators’ nodes for an owner’s deployments that are missing or outdated here. Signed by the owner.',
+    body: signedRecoveryRequestSchema,
+    reply: acts.recoveryListSchema,
+    problems: signatureProblems.filter((code) => code !== 'act_replayed'),
+    access: allow.editors,
+    audit: { title: 'Find deployments on nodes', describe: ({ body }) => ({ detail: `signed by ${body.request.owner}` }) },
+  }),
+  transferDeployment: defineRoute('POST', 'deployments/{id}/transfer', {
+    tag: 'Deployments',
+    summary: 'Moves a deployment from its operators’ nodes to this installation, with its addresses and state. Signed by the owner.',
+    params: deployments.deploymentParams,
+    body: acts.transferRequestSchema,
+    reply: acts.deployedSchema.omit({ warnings: true }),
+    problems: [...signatureProblems, 'deployment_unknown', 'operators_not_ready', 'stake_short', 'chain_unknown', 'secret_missing'],
+    access: allow.editors,
+    audit: { title: 'Recover deployment', describe: (call, { id }) => ({ ...describeSigner(call), subject: `deployment:${id}` }) },
+  }),
   runDeployment: defineRoute('POST', 'deployments/{id}/runs', {
     tag: 'Deployments',
     summary: 'Starts one run now. Signed by the owner.',

@@ -47,6 +47,22 @@ export async function runDeployment({
   return { id, runId: run }
 }
 
+/** Lists the deployments that an owner can recover from the operators’ nodes. */
+export const findRecoverableDeployments = ({
+  body,
+}: RouteCall<typeof routes.findRecoverableDeployments>): Promise<RouteReply<typeof routes.findRecoverableDeployments>> =>
+  installation().findRecoverable(body)
+
+/** Moves a deployment to this installation. */
+export async function transferDeployment({
+  params: { id },
+  body: { recovery, signed },
+}: RouteCall<typeof routes.transferDeployment>): Promise<RouteReply<typeof routes.transferDeployment>> {
+  requireAction(signed.act, 'transfer', id)
+  const { version } = await installation().acceptTransfer({ request: recovery, signed })
+  return { id, version }
+}
+
 async function perform({ params: { id }, body }: ActCall, action: OwnerAct['action'], status: ActReply['status']): Promise<ActReply> {
   await send(body.signed, action, id)
   return { id, status }

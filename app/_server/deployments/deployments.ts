@@ -27,7 +27,9 @@ export async function getDeployment({
   const [summary] = await summarize(db, [row])
   if (!summary) throw new Error(`Deployment ${id} has no summary.`)
   const newest = newestVersionOf(row)
-  const { terms, instance } = newest.act
+  const { terms } = newest.act
+  // The terms of a recovered deployment were signed for its former installation, and further acts are signed for this one.
+  const { instance } = row.transfer ? signedActSchema.parse(row.transfer).act : newest.act
   const { content, text } = readBundle(newest.text, newest.bundleId)
   const { workflow } = row
   const { chains, substrateChains } = installation()

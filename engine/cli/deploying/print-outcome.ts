@@ -62,17 +62,19 @@ export function printOutcome({ plan, deployment, name, owner, url, diagnostics, 
   const unchanged = `No changes: “${name}” is at version ${deployment?.version}.`
   const lines = [action === 'none' ? unchanged : isDryRun ? 'Dry run: nothing was signed or changed.' : done]
   if (summary && (action === 'none' || !isDryRun)) {
-    lines.push(summary.url)
-    for (const { node, chain, kind, address, forwarder, key } of summary.targets) {
-      const detail = key ? `, key ${key}` : kind === 'contract' ? `, called by ${forwarder}` : ''
-      lines.push(`${node}: ${kind} on ${chain} at ${address ?? 'an account that is being opened'}${detail}`)
-    }
+    lines.push(summary.url, ...summary.targets.map(formatTarget))
   }
   console.log(lines.map(oneLine).join('\n'))
 }
 
+/** A target as one line. */
+export function formatTarget({ node, chain, kind, address, forwarder, key }: ReturnType<typeof targetsOf>[number]): string {
+  const detail = key ? `, key ${key}` : kind === 'contract' ? `, called by ${forwarder}` : ''
+  return `${node}: ${kind} on ${chain} at ${address ?? 'an account that is being opened'}${detail}`
+}
+
 /** On a Substrate chain, `address` is the deployment’s account and `key` is the feed’s attribute. */
-const targetsOf = ({ targets, substrateTargets, substrateAccounts }: Deployment) => [
+export const targetsOf = ({ targets, substrateTargets, substrateAccounts }: Deployment) => [
   ...targets.map(({ node, chain, feed, address, forwarder }) => ({
     node,
     chain,

@@ -6,7 +6,7 @@ import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import type { OwnerAct, SignedAct } from '../../protocol/deploy/act'
 import { type OwnerKey, ownerKeyOf } from '../../protocol/deploy/owner-key'
-import { actBytes } from '../../protocol/deploy/verify-act'
+import { actBytes, textBytes } from '../../protocol/deploy/verify-act'
 import { UsageError } from '../command'
 import { readSecretFile } from '../secret-file'
 import { promptHidden } from '../terminal/prompt-hidden'
@@ -19,6 +19,7 @@ export interface Signer {
   /** The address as a wallet shows it. */
   address: string
   sign(act: OwnerAct): SignedAct
+  signText(text: string): string
 }
 
 const keyTypeSchema = z.enum(['sr25519', 'ed25519', 'ecdsa', 'ethereum'])
@@ -57,6 +58,7 @@ export async function readKey(values: { [Name in keyof typeof KEY_OPTIONS]?: str
     owner: ownerKeyOf(pair.address),
     address: pair.address,
     sign: (act) => ({ act, signature: u8aToHex(pair.sign(actBytes(act))) }),
+    signText: (message) => u8aToHex(pair.sign(textBytes(message))),
   }
 }
 

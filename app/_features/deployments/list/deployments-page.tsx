@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { routes } from '@/app/_client/api'
 import { QueryView } from '@/app/_client/query-view'
 import { useQuery } from '@/app/_client/use-query'
+import { useHasRole } from '@/app/_client/use-session'
 import { DispatcherBanner } from '@/app/_features/runs/dispatcher-banner'
 import { GhostBricks } from '@/app/_graph/marks/ghost-bricks'
 import type { DeploymentSummary } from '@/app/_schemas'
@@ -23,6 +24,7 @@ import { useDeploymentList } from './use-deployment-list'
 import { useSelection } from './use-selection'
 
 const PauseDialog = lazyComponent(() => import('./pause-dialog').then(({ PauseDialog }) => PauseDialog), { rare: true })
+const RecoverDialog = lazyComponent(() => import('./recover-dialog').then(({ RecoverDialog }) => RecoverDialog), { rare: true })
 
 const MORE_ROWS = 150
 
@@ -74,6 +76,7 @@ export function DeploymentsPage() {
           </Button>
         </div>
       )}
+      {query.state === 'ready' && <RecoverEntry />}
       {selected.length > 0 && (
         <div className="sticky bottom-4 flex gap-2 self-center rounded-3 border border-line bg-raised p-2 shadow-2">
           <Button variant="primary" icon={<Pause size={14} aria-hidden="true" />} onClick={() => setPausing(selected)}>
@@ -86,6 +89,22 @@ export function DeploymentsPage() {
       )}
       {pausing && <PauseDialog deployments={pausing} onClose={() => setPausing(undefined)} />}
     </PageBody>
+  )
+}
+
+/** Only an installation with operators has nodes to recover from, so others do not show the button. */
+function RecoverEntry() {
+  const mayRecover = useHasRole('editor')
+  const query = useQuery(routes.listNodeOperators, {})
+  const [isOpen, setOpen] = useState(false)
+  if (!mayRecover || query.state !== 'ready' || query.data.operators.length === 0) return null
+  return (
+    <div className="self-center">
+      <Button variant="ghost" size="sm" onClick={() => setOpen(true)}>
+        {listTexts.recover}
+      </Button>
+      {isOpen && <RecoverDialog onClose={() => setOpen(false)} />}
+    </div>
   )
 }
 

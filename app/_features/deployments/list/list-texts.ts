@@ -18,6 +18,7 @@ export const listTexts = {
   clearSelection: 'Clear selection',
   shown: (shown: number, total: number) => `${formatCount(shown)} of ${formatCount(total)}`,
   more: 'Show more',
+  recover: 'Recover from nodes…',
   noMatch: 'No deployments match these filters.',
   clearFilters: 'Clear filters',
   noWrite: 'No write yet',

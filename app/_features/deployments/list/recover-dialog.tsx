@@ -1,0 +1,105 @@
+'use client'
+import { useState } from 'react'
+import { FormDialog } from '@/app/_client/form-dialog'
+import { AccountButton, useWallet } from '@/app/_features/wallet'
+import type { Recoverable } from '@/app/_schemas'
+import { Button } from '@/app/_ui/controls/button'
+import { TimeAgo } from '@/app/_ui/display/time-ago'
+import { ToneText } from '@/app/_ui/display/tone-text'
+import { toast } from '@/app/_ui/overlays/toast'
+import { recoverTexts as texts } from './recover-texts'
+import { useRecovery } from './use-recovery'
+
+/** Finds the wallet’s deployments on the operators’ nodes, and signs them over to this installation. */
+export function RecoverDialog({ onClose }: { onClose: () => void }) {
+  const { account } = useWallet()
+  const [skipped, setSkipped] = useState<readonly string[]>([])
+  const { results, mutation, ...recovery } = useRecovery((count) => {
+    toast.ok(texts.done(count))
+    if (count === deployments.length) onClose()
+  })
+  const list = recovery.list?.owner === account?.owner ? recovery.list : undefined
+  const deployments: Recoverable[] = list?.deployments ?? []
+  // A failed transfer may have used up its move number, so it is only offered again by a new search.
+  const isOpen = ({ id, problem }: Recoverable) => !problem && !(id in results)
+  const chosen = deployments.filter((one) => isOpen(one) && !skipped.includes(one.id))
+  const missing = list?.operators.filter(({ problem }) => problem !== null) ?? []
+
+  return (
+    <FormDialog
+      title={texts.title}
+      text={texts.explanation}
+      mutation={mutation}
+      failed={texts.notListed}
+      submit={{
+        label: chosen.length > 0 ? texts.recover(chosen.length) : list ? texts.findAgain : texts.find,
+        disabledReason: account ? undefined : texts.noAccount,
+      }}
+      secondary={
+        <Button variant="ghost" onClick={onClose}>
+          {texts.close}
+        </Button>
+      }
+      onSubmit={() => account && mutation.run(account, chosen)}
+      onClose={onClose}
+    >
+      <div>
+        <AccountButton />
+      </div>
+      <p role="status" className="text-ink-2 text-sm">
+        {!list
+          ? texts.findHelp
+          : deployments.length > 0
+            ? texts.recoverHelp
+            : missing.length < list.operators.length
+              ? texts.nothing
+              : texts.noAnswer}
+      </p>
+      {deployments.length > 0 && (
+        <ul aria-label={texts.list} className="border-line border-b text-xs">
+          {deployments.map((one) => {
+            const { id, name, status, lastRunMs } = one
+            const problem = results[id] ?? one.problem
+            return (
+              <li key={id} className="flex flex-wrap justify-between gap-x-4 border-line border-t py-1.5">
+                <label className="wrap-anywhere flex items-center gap-2 font-medium">
+                  <input
+                    type="checkbox"
+                    className="size-3.5 shrink-0 accent-accent pointer-coarse:size-5"
+                    disabled={mutation.busy || !isOpen(one)}
+                    checked={chosen.includes(one)}
+                    onChange={({ target }) => setSkipped(target.checked ? skipped.filter((other) => other !== id) : [...skipped, id])}
+                  />
+                  {name}
+                </label>
+                {results[id] === null ? (
+                  <ToneText tone="ok">{texts.recovered}</ToneText>
+                ) : (
+                  <span className="text-ink-3">
+                    {status === 'paused' && texts.paused}
+                    {lastRunMs !== null && (
+                      <>
+                        {texts.lastRun}
+                        <TimeAgo atMs={lastRunMs} />
+                      </>
+                    )}
+                  </span>
+                )}
+                {problem && (
+                  <span role="alert" className="wrap-anywhere basis-full text-warn">
+                    {problem.message} {problem.remedy}
+                  </span>
+                )}
+              </li>
+            )
+          })}
+        </ul>
+      )}
+      {missing.map(({ address, name, problem }) => (
+        <p key={address} className="wrap-anywhere text-ink-3 text-xs">
+          {texts.missing(name, problem ?? '')}
+        </p>
+      ))}
+    </FormDialog>
+  )
+}

@@ -1,0 +1,24 @@
+import { formatCount } from '@/app/_ui/format'
+
+/** The texts of the dialog that recovers deployments from their nodes. */
+export const recoverTexts = {
+  title: 'Recover from nodes',
+  explanation:
+    'If an installation was lost, or restored from a backup, your deployments with named operators can continue here with the same addresses and state.',
+  findHelp: 'Your first signature only lets the nodes list them.',
+  recoverHelp: 'You sign once for each deployment. Its operators then serve no other installation.',
+  find: 'Sign and find deployments',
+  findAgain: 'Search again',
+  recover: (count: number) => `Sign and recover ${formatCount(count)}`,
+  noAccount: 'Connect the owner’s wallet first.',
+  notListed: 'The nodes were not asked',
+  list: 'Deployments on nodes',
+  nothing: 'The nodes have no deployment of this account that is missing or outdated here.',
+  noAnswer: 'No node answered. Each operator must start their node with this installation’s URL.',
+  missing: (name: string, problem: string) => `The list may be incomplete without ${name}. ${problem}`,
+  paused: 'Paused. ',
+  lastRun: 'Last run ',
+  recovered: 'Recovered',
+  done: (count: number) => `Recovered ${formatCount(count)} ${count === 1 ? 'deployment' : 'deployments'}`,
+  close: 'Close',
+} as const

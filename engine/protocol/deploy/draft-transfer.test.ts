@@ -1,0 +1,42 @@
+import { type Hex, keccak256, zeroAddress } from 'viem'
+import { expect, test } from 'vitest'
+import { addressOfKey, signDigest } from '../observe/signature'
+import { ownerActSchema } from './act'
+import { deploymentIdOf } from './deployment-id'
+import { draftTransfer } from './draft-transfer'
+import { isKeptBy } from './transfer'
+import { actBytes } from './verify-act'
+
+const secret = new Uint8Array(32).fill(7)
+const owner = addressOfKey(secret)
+const operator: Hex = `0x${'11'.repeat(20)}`
+const terms = {
+  bundleId: `bafkrei${'a'.repeat(52)}`,
+  targets: { feed: [{ chain: 'eip155:1', contract: 'feed' }] },
+  committee: { operators: [{ name: 'Ada', address: operator }] },
+  chains: { 'eip155:1': { controller: zeroAddress } },
+  stakePha: 1,
+  validityMs: 60_000,
+}
+const common = { text: { version: 3, name: 'Feed', address: owner }, instance: 'phat-old', owner, nonce: 0, expiryMs: 0 }
+const act = ownerActSchema.parse({ action: 'deploy', ...common, founders: [operator], terms })
+const signedAct = { act, signature: signDigest(keccak256(actBytes(act)), secret) }
+const offer = { id: deploymentIdOf(act), name: 'Feed', move: 1, status: 'paused', signedAct } as const
+const request = { instance: 'phat-new', owner, address: owner, expiryMs: 0 }
+const next = { nonce: 5, expiryMs: 60_000 }
+
+test('a transfer keeps the act that the owner signed', async () => {
+  const transfer = await draftTransfer(offer, request, next)
+  expect(transfer).toMatchObject({ instance: 'phat-new', deployment: offer.id, nonce: 5, move: 1, status: 'paused' })
+  expect(isKeptBy(transfer, act)).toBe(true)
+})
+
+test.each([
+  ['another deployment', { id: `0x${'22'.repeat(32)}` }],
+  ['another name', { name: 'Test feed' }],
+  ['other terms', { signedAct: { ...signedAct, act: { ...act, terms: { ...terms, stakePha: 2 } } } }],
+  ['no act', { signedAct: null }],
+  ['an invalid move', { move: 0 }],
+])('an offer with %s is refused', async (_, change) => {
+  await expect(draftTransfer({ ...offer, ...change }, request, next)).rejects.toMatchObject({ code: 'reply_unexpected' })
+})
