@@ -65,8 +65,10 @@ function checkOperators(operators: RecoveryList['operators']): void {
 }
 
 function printList(deployments: RecoveryList['deployments'], owner: string): void {
-  if (deployments.length === 0)
-    return console.log(`Nothing to recover: the nodes have no deployment of ${owner} that is missing or outdated here.`)
+  if (deployments.length === 0) {
+    console.log(`Nothing to recover: the nodes have no deployment of ${owner} that is missing or outdated here.`)
+    return
+  }
   printTable([
     ['ID', 'STATUS', 'LAST RUN (UTC)', 'HERE', 'NAME'],
     ...deployments.map(({ id, status, lastRunMs, existsHere, name }) => [
