@@ -12,7 +12,7 @@ const transfer = {
 
 test('the text of a transfer shows every field, and never changes', () => {
   expect(actMessage(ownerActSchema.parse(transfer))).toBe(`Phat Bricks: move a deployment to this installation
-Workflow: ETH/USD
+Workflow: "ETH/USD"
 No other installation can run it afterwards
 Good until: 2027-01-15 08:00 UTC
 Account: ${owner}

@@ -242,7 +242,7 @@ describe('a node that another installation talks to', () => {
     const task = await servedTask()
     const [first, second] = [moved(task, 'new'), moved(task, 'newer', { move: 2, nonce: 9_000, status: 'paused' })]
     const home = task.signedAct.act.instance
-    await expect(nodeAt(home, { admit: () => nodeAt('new').recall(first) }).observe(task)).rejects.toMatchObject(MOVED)
+    await expect(nodeAt(home, { admit: () => nodeAt('new').recall(first) }).accept(task)).rejects.toMatchObject(MOVED)
     const pause = coordinator.installation.owner.sign({ ...task.run.act.act, action: 'pause', nonce: 10_000 })
     for (const method of ['observe', 'attest', 'attestOutcome', 'accept', 'signHandover', 'signExtrinsic', 'recall'])
       await expect(node[method]({ ...task, newestAct: pause })).rejects.toMatchObject(MOVED)
@@ -271,6 +271,8 @@ describe('a node that another installation talks to', () => {
     const [{ agreement, ...proposal }] = proposals
     vi.spyOn(coordinator.clock, 'nowMs').mockReturnValue(Date.now() + 30 * 86_400_000)
     onTestFinished(() => void vi.restoreAllMocks())
+    const worker = task.prepared.committee.members[1]
+    await expect(later.attestOutcome({ ...task, ...proposal, worker }, agreement)).rejects.toThrow('not this worker’s address')
     expect(await later.attestOutcome({ ...task, ...proposal }, agreement)).toMatchObject([{ slot: -1, run: task.run.id }])
     await expect(
       later.attestOutcome({ ...task, ...old[0], deployment: task.deployment, newestAct: task.newestAct }, old[1]),

@@ -10,9 +10,8 @@ export const instanceOf = (deps: MemberDeps): string => ('node' in deps ? deps.n
  * Returns the key of the member that a task names. The journal is keyed by address, so a task that paired this key with another address
  * could make it sign twice. @throws {Fault} `task_refused`.
  */
-export function signerFor(worker: Pick<WorkerCard, 'address'> & Partial<Pick<WorkerCard, 'index'>>, deps: MemberDeps): Signer {
-  const { index = -1 } = worker
-  const signer = 'node' in deps ? deps.node.signer : isOperator({ index }) ? undefined : deps.vault.worker(index)
+export function signerFor(worker: Pick<WorkerCard, 'index' | 'address'>, deps: MemberDeps): Signer {
+  const signer = 'node' in deps ? deps.node.signer : isOperator(worker) ? undefined : deps.vault.worker(worker.index)
   if (signer?.address === worker.address) return signer
   throw refuse(`The task is for ${worker.address}, which is not this worker’s address.`)
 }

@@ -6,6 +6,7 @@ import { signOnce } from '../attest'
 import { checkNewestTerms } from '../check-acts'
 import type { NodeDeps } from '../deps'
 import { evaluateProposal } from '../evaluate-proposal'
+import { signerFor } from '../identity'
 import { checkObservationAge } from '../journal-age'
 import { refuse } from '../refuse'
 import { compareWithLog, positionOf } from '../state-log'
@@ -18,11 +19,11 @@ import { verifyTerms } from '../verify-terms'
  */
 export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement, deps: NodeDeps): Promise<Attestation[]> {
   const { deployment, signedAct } = task
-  const { signer, journalSinceMs } = deps.node
+  const signer = signerFor(task.worker, deps)
   const evaluated = await evaluateProposal(task, proposal, deps, { graceMs: Number.POSITIVE_INFINITY, isPast: true })
   const { agreement, outcome, catalogue, bundle } = evaluated
   if (!isStateful(catalogue, bundle)) throw refuse('The workflow has no state to prove.')
-  checkObservationAge(agreement, journalSinceMs)
+  checkObservationAge(agreement, deps.node.journalSinceMs)
   // Observations do not include the terms. Old ones under newer terms would give an old state a rank above the current one.
   const position = positionOf(task, evaluated)
   const order = compareWithLog(position, await deps.journal.latestStateEntry(deployment.id, signer.address))

@@ -8,14 +8,13 @@ import { operatorsOf } from '../../../protocol/deploy/terms'
 import { isKeptBy } from '../../../protocol/deploy/transfer'
 import { bindNonce } from '../check-acts'
 import type { NodeDeps } from '../deps'
-import { signerFor } from '../identity'
 import { movedRefusal, refuse } from '../refuse'
 import { verifyTerms } from '../verify-terms'
 
 /** What reading and writing a node’s journal depends on. */
 export type JournalDeps = Pick<NodeDeps, 'journal' | 'clock'> & { node: { signer: { address: Hex } } }
 
-type HomeTask = Pick<MemberTask, 'deployment' | 'signedAct'> & Partial<Pick<MemberTask, 'newestAct'>> & { worker: { address: Hex } }
+type HomeTask = Pick<MemberTask, 'deployment' | 'signedAct'> & Partial<Pick<MemberTask, 'newestAct'>>
 
 /** It is never cached, because `phat node tell` writes from another process. */
 export const newestTransfer = async (deployment: Hex, { journal, node }: JournalDeps): Promise<SignedTransfer | undefined> =>
@@ -31,7 +30,7 @@ const isSameTransfer = (a: SignedTransfer | undefined, b: SignedTransfer | undef
  */
 export async function serveHome<Result>(task: HomeTask, deps: NodeDeps, work: () => Promise<Result>, isPast = false): Promise<Result> {
   const { id, transfer } = task.deployment
-  const { address } = signerFor(task.worker, deps)
+  const { address } = deps.node.signer
   if (deps.node.isGuest() && !(transfer && (await deps.journal.newestAct(id, address))))
     throw movedRefusal('The node serves another installation, and the deployment has not been transferred to this one.')
   if (transfer) await acceptTransfer(task, transfer, deps, isPast)

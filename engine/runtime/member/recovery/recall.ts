@@ -3,7 +3,6 @@ import type { DeploymentRecallTask, OwnerRecallTask, RecalledDeployment, RecallR
 import { verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
 import { bindNonce, verifyNewestAct } from '../check-acts'
 import type { NodeDeps } from '../deps'
-import { signerFor } from '../identity'
 import { verifyTerms } from '../verify-terms'
 import { newestTransfer, serveHome } from './home'
 import { MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
@@ -16,9 +15,9 @@ const MAX_LIST_LENGTH = 4_000_000
 export const recallAsNode = (task: RecallTask, deps: NodeDeps): Promise<RecallResult> =>
   'request' in task ? listDeployments(task, deps) : serveHome(task, deps, () => recallDeployment(task, deps))
 
-async function listDeployments({ request, after = '0x', worker }: OwnerRecallTask, deps: NodeDeps): Promise<RecallResult> {
+async function listDeployments({ request, after = '0x' }: OwnerRecallTask, deps: NodeDeps): Promise<RecallResult> {
   const { journal, clock, recover, node } = deps
-  const { address } = signerFor(worker, deps)
+  const { address } = node.signer
   await verifyRecoveryRequest(request, { instance: node.instance, nowMs: clock.nowMs(), recover })
   const deployments: RecalledDeployment[] = []
   let length = 0
