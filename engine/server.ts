@@ -8,6 +8,7 @@ import { createEvmChain, withChainReads } from './adapters/evm'
 import { createHttp, hostRateOf, shareHostLimits } from './adapters/http'
 import { createNodes } from './adapters/nodes/create-nodes'
 import { createNodeEndpoint } from './adapters/nodes/endpoint'
+import { afterCommit } from './adapters/prisma/shared-transaction'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
 import { secretsOf } from './adapters/vault/secret-keys'
@@ -36,6 +37,7 @@ import { budgetCases } from './runtime/use-cases/budgets'
 import { cancelRun } from './runtime/use-cases/cancel'
 import { newestStateVersion } from './runtime/use-cases/checks/check-contracts'
 import { checkPrivateHosts } from './runtime/use-cases/checks/check-reach'
+import { readNodeLoads } from './runtime/use-cases/checks/node-load'
 import { deliverWebhook } from './runtime/use-cases/deliver-webhook'
 import { deploy } from './runtime/use-cases/deploy'
 import { createDeploymentCache } from './runtime/use-cases/deployment-cache'
@@ -148,9 +150,10 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     serveNode: nodeEndpoint.serve,
     deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
+    readNodeLoads: (planned) => readNodeLoads(cases, planned),
     async act(signed) {
       const result = await act({ ...cases, known, runs }, signed)
-      if (!result.run) void announceAct(recoveryDeps, result.deployment)
+      if (!result.run) afterCommit(() => void announceAct(recoveryDeps, result.deployment))
       return result
     },
     applyAdminOrder: (id, order) => applyAdminOrder({ ...cases, known }, id, order),

@@ -17,8 +17,8 @@ export interface AuditRule<Call = unknown, Reply = unknown> {
   describe?(call: Call, reply: Reply, context: AuditContext): AuditDetails | Promise<AuditDetails>
   /** The operation can repeat every few seconds, so its repetitions share one entry. */
   isFrequent?: true
-  /** The action is a transaction on a chain, which the database cannot roll back. Its entry is written afterwards. */
-  isOnChain?: true
+  /** The action happens on a chain or on nodes, which the database cannot roll back. It gets no transaction, and its entry comes afterwards. */
+  isExternal?: true
 }
 
 /** Records the whole request body, so it only suits settings without secrets. */

@@ -50,7 +50,7 @@ export const chainRoutes = {
     audit: {
       title: 'Emit sample event',
       isFrequent: true,
-      isOnChain: true,
+      isExternal: true,
       describe: (call) => ({ ...describeBody(call), name: call.params.chain }),
     },
   }),

@@ -129,7 +129,11 @@ export const deploymentRoutes = {
     reply: acts.recoveryListSchema,
     problems: signatureProblems.filter((code) => code !== 'act_replayed'),
     access: allow.editors,
-    audit: { title: 'Find deployments on nodes', describe: ({ body }) => ({ detail: `signed by ${body.request.owner}` }) },
+    audit: {
+      title: 'Find deployments on nodes',
+      isExternal: true,
+      describe: ({ body }) => ({ detail: `signed by ${body.request.owner}` }),
+    },
   }),
   transferDeployment: defineRoute('POST', 'deployments/{id}/transfer', {
     tag: 'Deployments',
@@ -139,7 +143,11 @@ export const deploymentRoutes = {
     reply: acts.deployedSchema.omit({ warnings: true }),
     problems: [...signatureProblems, 'deployment_unknown', 'operators_not_ready', 'stake_short', 'chain_unknown', 'secret_missing'],
     access: allow.editors,
-    audit: { title: 'Recover deployment', describe: (call, { id }) => ({ ...describeSigner(call), subject: `deployment:${id}` }) },
+    audit: {
+      title: 'Recover deployment',
+      isExternal: true,
+      describe: (call, { id }) => ({ ...describeSigner(call), subject: `deployment:${id}` }),
+    },
   }),
   runDeployment: defineRoute('POST', 'deployments/{id}/runs', {
     tag: 'Deployments',

@@ -18,7 +18,7 @@ export const sampleRoutes = {
     audit: {
       title: 'Send sample request',
       isFrequent: true,
-      isOnChain: true,
+      isExternal: true,
       describe: ({ params, body }) => ({ name: params.chain, detail: body.kind }),
     },
   }),
@@ -41,7 +41,7 @@ export const sampleRoutes = {
     audit: {
       title: 'Change sample consumer',
       isFrequent: true,
-      isOnChain: true,
+      isExternal: true,
       describe: ({ params, body }) => ({ name: params.chain, detail: `${params.kind}, callback ${body.isFailing ? 'fails' : 'succeeds'}` }),
     },
   }),

@@ -37,7 +37,7 @@ export async function withAuditEntry<Result>(attempt: AuditedRequest, call: unkn
     const details = await audit.describe?.(call, reply, { signedInOwner: () => findSignedInOwner(attempt.request) })
     await writeEntry(attempt, audit, details ?? {}, null)
   }
-  if (audit.isOnChain) {
+  if (audit.isExternal) {
     const reply = await perform()
     await record(reply).catch((error: unknown) => logLostEntry(attempt, error))
     return reply
