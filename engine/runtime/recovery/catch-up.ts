@@ -51,7 +51,6 @@ export async function catchUpState(deps: RuntimeDeps, loaded: LoadedVersion): Pr
   for (const signed of recalled.flatMap(({ runAct }) => runAct ?? []))
     if (await isOwnersAct({ deployment, recover: deps.recover }, signed)) await store.raiseNonce(deployment.owner, signed.act.nonce + 1)
   if (await storeNewestState(deps, loaded, sender, recalled)) caughtUp(store).set(deployment.id, key)
-  else await catchUpState(deps, loaded)
 }
 
 /** A node whose version cannot recall has kept nothing. */
@@ -60,7 +59,7 @@ function nullIfOldNode(error: unknown): null {
   throw error
 }
 
-/** Returns false if another state was stored meanwhile. */
+/** Returns false if another process has stored a state meanwhile. The run then starts from that one. */
 async function storeNewestState(deps: RuntimeDeps, loaded: LoadedVersion, sender: Sender, recalled: readonly RecalledDeployment[]) {
   const { store, recover } = deps
   const { deployment, signedAct } = sender
