@@ -34,7 +34,7 @@ export interface NodesDeps {
 
 interface Request {
   method: keyof Nodes
-  args: [Partial<Pick<MemberTask, 'deployment'>> & { worker: { address: Hex } }, ...unknown[]]
+  args: [Partial<Pick<MemberTask, 'deployment' | 'signedAct'>> & { worker: { address: Hex } }, ...unknown[]]
   timeoutMs: number
   maxAnswerBytes: number
 }
@@ -87,17 +87,17 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
 
   async function call<Result>(request: Request, schema: z.ZodType<Result>): Promise<{ result: Result; ageMs: number }> {
     prune()
-    const [{ worker, deployment }] = request.args
+    const [task] = request.args
     const args = JSON.stringify(request.args)
     // A node would reject the whole reply that held such a task, and with it the tasks of other runs.
     if (Buffer.byteLength(args) > MAX_TASK_BYTES || isTooDeep(args, MAX_TASK_DEPTH)) throw taskTooLarge()
     // An engine that takes a run over reads it from jsonb, which orders keys differently.
     const content = canonicalJson(JSON.parse(args))
-    const id = createHash('sha256').update(`${worker.address}\n${request.method}\n`).update(content).digest('hex').slice(0, 40)
+    const id = createHash('sha256').update(`${task.worker.address}\n${request.method}\n`).update(content).digest('hex').slice(0, 40)
     const answering = pending.get(id) ?? awaitAnswer(id, args, request).finally(() => pending.delete(id))
     pending.set(id, answering)
     const { text, atMs } = await answering
-    return { result: await readAnswer(deps, text, schema, deployment), ageMs: Math.max(0, Math.round(clock.nowMs() - atMs)) }
+    return { result: await readAnswer(deps, text, schema, task), ageMs: Math.max(0, Math.round(clock.nowMs() - atMs)) }
   }
 
   const defaultLimits = { timeoutMs: ANSWER_SLACK_MS, maxAnswerBytes: BASE_ANSWER_BYTES }

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import type { MemberTask, RecoverSigner } from '../../interfaces'
 import type { SignedAct } from '../../protocol/deploy/act'
 import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
-import { verifyAct } from '../../protocol/deploy/verify-act'
+import { type ActContext, verifyAct } from '../../protocol/deploy/verify-act'
 import type { Store } from '../prisma/store'
 import { answerSchema, describeIssue } from './protocol'
 import { parseJson } from './read-json'
@@ -11,7 +11,6 @@ import { parseJson } from './read-json'
 interface AnswerDeps {
   store: Pick<Store, 'raiseNonce'>
   recover: RecoverSigner
-  instance: string
 }
 
 /** Error codes that only the installation itself may report. A node could use them to hide its refusal, or to blame this machine. */
@@ -27,7 +26,7 @@ export async function readAnswer<Result>(
   deps: AnswerDeps,
   text: string,
   schema: z.ZodType<Result>,
-  deployment: MemberTask['deployment'] | undefined,
+  { deployment, signedAct }: Partial<Pick<MemberTask, 'deployment' | 'signedAct'>>,
 ): Promise<Result> {
   const answer = answerSchema.safeParse(parseJson(text))
   if (!answer.success) throw invalidAnswer('is not a result or a fault in JSON')
@@ -37,7 +36,8 @@ export async function readAnswer<Result>(
     throw invalidAnswer(`is malformed at ${describeIssue(result.error)}`)
   }
   const { fault, newestAct } = answer.data
-  if (deployment && newestAct && (await isActOf(deployment, newestAct, deps)))
+  const instance = (deployment?.transfer ?? signedAct)?.act.instance
+  if (deployment && instance && newestAct && (await isActOf(deployment, newestAct, { instance, recover: deps.recover })))
     await deps.store.raiseNonce(deployment.owner, newestAct.act.nonce + 1)
   const { code, message, remedy, retry } = fault
   throw RESERVED_CODES.includes(code) ? new Fault('task_refused', message, { remedy }) : new Fault(code, message, { remedy, retry })
@@ -47,10 +47,10 @@ export async function readAnswer<Result>(
  * Whether the deployment’s owner signed an act for this deployment and installation. Its expiry is ignored, because the act was applied
  * before it expired.
  */
-async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, { instance, recover }: AnswerDeps): Promise<boolean> {
+async function isActOf({ id, owner }: MemberTask['deployment'], signed: SignedAct, context: ActContext): Promise<boolean> {
   const { act } = signed
   if (act.owner !== owner || act.nonce > MAX_NONCE || (act.action === 'deploy' ? deploymentIdOf(act) : act.deployment) !== id) return false
-  return verifyAct(signed, { instance, recover }).then(
+  return verifyAct(signed, context).then(
     () => true,
     () => false,
   )
