@@ -11,6 +11,7 @@ import type { SubstrateUseCases } from './host/start/chains/substrate-use-cases'
 import type { EngineSettings } from './host/start/settings'
 import type { Chain, Http, InstanceRecord, OffenceRecord, SubstrateChain, WallClock } from './interfaces'
 import type { SignedAct } from './protocol/deploy/act'
+import type { NodeLoad } from './protocol/deploy/operator-needs'
 import type { DeploymentHealth } from './protocol/health/health-of'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
@@ -20,6 +21,7 @@ import type { ActResult } from './runtime/use-cases/act'
 import type { AdminOrder, AdminOrderResult } from './runtime/use-cases/admin-stop'
 import type { AlertCases } from './runtime/use-cases/alerts'
 import type { BudgetCases } from './runtime/use-cases/budgets'
+import type { PlannedVersion } from './runtime/use-cases/checks/node-load'
 import type { IncomingWebhook, WebhookResult } from './runtime/use-cases/deliver-webhook'
 import type { DeployRequest } from './runtime/use-cases/deploy'
 import type { ModelCases } from './runtime/use-cases/model'
@@ -80,6 +82,8 @@ export interface Engine
   deploy(request: DeployRequest): Promise<{ deployment: Hex; version: number }>
   /** Rejects a bundle with a source address that workers are not allowed to reach. @throws {Fault} `http_refused_address`. */
   checkPrivateHosts(bundle: Pick<Bundle, 'content'>): void
+  /** Returns a function that estimates the daily requests of an operator’s node, if it also ran a planned version. */
+  readNodeLoads(planned: PlannedVersion): Promise<(operator: Hex) => NodeLoad>
   act(signed: SignedAct): Promise<ActResult>
   /** Lets an admin pause or close a deployment without its owner’s key, or lift such a pause. */
   applyAdminOrder(deployment: Hex, order: AdminOrder): Promise<AdminOrderResult>

@@ -21,6 +21,10 @@ export const nodeOperatorSchema = z.object({
       owners: z.union([z.literal('any'), z.array(hexBytes)]),
       families: z.array(z.string()).exactOptional().meta({ description: 'The chain families that it supports. Only `evm` if absent.' }),
       refusedCalls: z.array(z.string()).exactOptional().meta({ description: 'The Substrate pallets and calls that it refuses.' }),
+      requestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for each owner.' }),
+      totalRequestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for all owners together.' }),
+      allowedHosts: z.array(z.string()).exactOptional().meta({ description: 'The private addresses that workflows may reach on it.' }),
+      refusedHosts: z.array(z.string()).exactOptional().meta({ description: 'The hosts that it refuses, with their subdomains.' }),
     })
     .nullable()
     .meta({ description: 'What its node says about itself. Nothing verifies it.' }),

@@ -2,29 +2,16 @@ import type { HostLoad } from '@/app/_schemas'
 import { publishedLimit } from '@/bricks/kit/exchanges'
 import type { BundleContent } from '@/engine/core'
 import { type Catalogue, findBrick, mostRunsOf } from '@/engine/core'
-import { triggerOf } from '@/engine/server'
+import { runsPerDayOf, triggerOf } from '@/engine/server'
 
-const DAY_MS = 86_400_000
 const MINUTE_MS = 60_000
 const MINUTES_A_DAY = 1_440
-/** Only this many ticks of a schedule are counted, and the rest is extrapolated. */
-const COUNTED_TICKS = 2_000
 
 /** Returns how often a bundle’s trigger starts a run. `runsPerDay` is null for a trigger without a schedule. */
 export function scheduleOf(content: BundleContent, catalogue: Catalogue, nowMs: number): { runsPerDay: number | null; words: string } {
   const step = content.plan.steps.find(({ part }) => part === 'trigger')
   const words = (step && findBrick(catalogue, step.brick, step.version)?.words?.(step.config)) ?? step?.brick ?? ''
-  const trigger = triggerOf(content, catalogue)
-  let lastMs = trigger?.next(nowMs) ?? null
-  // How often a polling trigger fires cannot be predicted.
-  if (!trigger || trigger.wake || lastMs === null) return { runsPerDay: null, words }
-  let ticks = 1
-  for (let next = trigger.next(lastMs); next !== null && next < nowMs + DAY_MS; next = trigger.next(next)) {
-    lastMs = next
-    ticks++
-    if (ticks === COUNTED_TICKS) return { runsPerDay: Math.round((ticks * DAY_MS) / (lastMs - nowMs)), words }
-  }
-  return { runsPerDay: lastMs < nowMs + DAY_MS ? ticks : DAY_MS / (lastMs - nowMs), words }
+  return { runsPerDay: runsPerDayOf(triggerOf(content, catalogue), nowMs), words }
 }
 
 /** Returns a polling trigger’s requests per minute, by host. One machine makes them, whether or not a run starts. */

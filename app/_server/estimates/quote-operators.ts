@@ -1,6 +1,6 @@
 import type { Quote } from '@/app/_schemas'
 import { type BundleContent, type OwnerKey, operatorsOf } from '@/engine/core'
-import { missingCapabilities, operatorNeeds } from '@/engine/server'
+import { exceededLimit, missingCapabilities, operatorNeeds } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { withPresence } from '../deployments/operator-views'
 import { installation } from '../installation'
@@ -10,16 +10,37 @@ import type { QuotedTerms } from './check-quoted-terms'
  * Lists the operators that terms name and then all others that the installation knows, with what each lacks to run a bundle. Policies and
  * secrets are per owner, so they are checked only if an owner is given.
  */
-export async function quoteOperators(content: BundleContent, terms: QuotedTerms, owner: OwnerKey | undefined): Promise<Quote['operators']> {
+export async function quoteOperators(
+  planned: { content: BundleContent; owner: OwnerKey | undefined; deployment: OwnerKey | undefined },
+  terms: QuotedTerms,
+): Promise<Pick<Quote, 'operators' | 'warnings'>> {
+  const { content, owner } = planned
   const operatorsByAddress = new Map((await installation().listOperators()).map((operator) => [operator.address, operator]))
   const named = new Map((operatorsOf(terms) ?? []).map((operator) => [operator.address, operator]))
   const needs = operatorNeeds(content, terms, owner ?? '0x', catalogue)
-  return [...named.values(), ...[...operatorsByAddress.values()].filter(({ address }) => !named.has(address))].map((operator) => {
-    const record = operatorsByAddress.get(operator.address)
-    const about = record?.about ?? null
-    const lacks = owner
-      ? missingCapabilities(about, needs)
-      : missingCapabilities(about && { ...about, owners: 'any' }, { ...needs, secrets: [] })
-    return { ...withPresence(operator, record), isNamed: named.has(operator.address), lacks }
-  })
+  const loadOf = operatorsByAddress.size > 0 ? await installation().readNodeLoads(planned) : undefined
+  const mayExceed: string[] = []
+  const operators = [...named.values(), ...[...operatorsByAddress.values()].filter(({ address }) => !named.has(address))].map(
+    (operator) => {
+      const record = operatorsByAddress.get(operator.address)
+      const about = record?.about ?? null
+      const load = loadOf?.(operator.address)
+      const lacks = owner
+        ? missingCapabilities(about, needs, load)
+        : missingCapabilities(about && { ...about, owners: 'any' }, { ...needs, secrets: [] }, load)
+      const isNamed = named.has(operator.address)
+      const exceeded = isNamed && lacks.length === 0 && about && load && exceededLimit(about, load, 'most')
+      if (exceeded)
+        mayExceed.push(
+          `${operator.name} has a ${exceeded.setting} of ${exceeded.limit}, and ${exceeded.whose} schedules may need ${exceeded.requests}.`,
+        )
+      return { ...withPresence(operator, record), isNamed, lacks }
+    },
+  )
+  const warning = {
+    code: 'node_request_limit',
+    message: `Nodes may reach their daily request limit, and then refuse runs until 00:00 UTC. ${mayExceed.join(' ')}`,
+    remedy: 'Run less often, or ask those operators to raise the limit in policy.json.',
+  }
+  return { operators, warnings: mayExceed.length > 0 ? [warning] : [] }
 }

@@ -72,16 +72,17 @@ export async function quote(
   const founders = generation === 2 && !before ? (named?.map(({ address }) => address) ?? (await engine.registrars())) : undefined
   const known = deployment ?? (owner ? deploymentIdOf({ instance, owner: owner.key, nonce: owner.nextNonce, founders }) : null)
   const evm = evmPartOf(content, terms)
-  const [views, { chains }, substrateChains, othersPha, operators, stateVersion, chainFacts] = await Promise.all([
+  const [views, { chains }, substrateChains, othersPha, nodes, stateVersion, chainFacts] = await Promise.all([
     viewTargets(evm.content, evm.terms, known ?? ZERO_KEY, engine.chains),
     listChains(PRICE_MS),
     // A quote without Substrate targets does not wait for any Substrate node.
     [terms.targets, running?.terms.targets].some(hasSubstrateTarget) ? listSubstrateChains() : [],
     stakeOfOthers(deployment),
-    generation === 2 ? quoteOperators(content, terms, owner?.key) : [],
+    generation === 2 ? quoteOperators({ content, owner: owner?.key, deployment }, terms) : { operators: [], warnings: [] },
     generation === 2 && deployment !== undefined ? engine.newestStateVersion(deployment) : null,
     readChainFacts(terms),
   ])
+  const { operators } = nodes
   const versions = running && {
     old: { content: running.bundle.content, ...running.terms },
     next: { content, ...terms },
@@ -184,6 +185,7 @@ export async function quote(
       ...feedWarnings(feeds, views, generation),
       ...resourceWarnings(hosts, costs),
       ...webhookLimitWarnings(webhook?.delivery.perMinute(webhook.config), engine.settings.runLimits),
+      ...nodes.warnings,
       ...(named ? operatorWarnings(operators, before !== null && !operatorsOf(before.act.terms)) : []),
     ],
   }

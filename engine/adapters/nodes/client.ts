@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { backoffDelayMs, Fault, type FaultData } from '../../../bricks/kit'
 import type { Clock, NodeAbout, Signer } from '../../interfaces'
 import type { SignedAct } from '../../protocol/deploy/act'
+import { appendCheckpoint, type Checkpoints } from './checkpoint'
 import { invalidReply, type PostResult, postSigned } from './post-signed'
 import {
   describeIssue,
@@ -51,13 +52,14 @@ export interface NodeConnection {
   about(instance: string | undefined): NodeAbout
   handle(task: NodeTask, reply: { instance: string }): Promise<NodeAnswer>
   onStatus(status: NodeStatus): void
+  checkpoints?: Checkpoints
 }
 
 /**
  * Polls an installation for tasks, runs them concurrently and sends their answers. It retries every failure with exponential backoff.
  * `stop` resolves when the running tasks have ended; the installation sends unanswered ones again.
  */
-export function connectNode({ at, instance: pinnedInstance, signer, clock, about, handle, onStatus }: NodeConnection): {
+export function connectNode({ at, instance: pinnedInstance, signer, clock, about, handle, onStatus, checkpoints }: NodeConnection): {
   /** Ends the open poll, so that the installation gets the node’s new description at once. */
   refresh(): void
   stop(): Promise<void>
@@ -71,6 +73,7 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
   const running = new Set<Promise<void>>()
   let instance = pinnedInstance
   let lastPollMs = 0
+  let takesCheckpoints = false
   let openPoll = new AbortController()
 
   function startQueued() {
@@ -89,7 +92,9 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     try {
       const parsed = nodeTaskSchema.safeParse(task)
       if (!parsed.success) throw invalidTask(describeIssue(parsed.error))
-      const body = encodeAnswer(task.id, await handle(parsed.data, { instance: from }))
+      const answer = await handle(parsed.data, { instance: from })
+      const text = encodeAnswer(task.id, answer)
+      const body = checkpoints && takesCheckpoints && 'result' in answer ? appendCheckpoint(text, await checkpoints.issue()) : text
       if (Buffer.byteLength(body) > MAX_ANSWER_BYTES) throw answerTooLarge()
       return body
     } catch (error) {
@@ -162,6 +167,8 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
     }
     if (reply.instance !== instance) throw invalidReply(`The reply is from the installation ${reply.instance}, not from ${instance}.`)
     const clockOffsetMs = Math.round(clock.nowMs() - reply.nowMs)
+    takesCheckpoints = reply.checkpoint !== undefined
+    if (reply.checkpoint) await checkpoints?.compare(reply.checkpoint)
     const queued = queue.length
     for (const task of reply.tasks) {
       if (unansweredTasks.has(task.id)) continue

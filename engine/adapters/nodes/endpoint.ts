@@ -4,6 +4,7 @@ import type { InstanceRecord, RecoverSigner } from '../../interfaces'
 import { OFFLINE_AFTER_MS } from '../../protocol/health/operator-uptime'
 import type { Store } from '../prisma/store'
 import { type AdmissionDeps, createAdmission } from './admission'
+import { splitCheckpoint } from './checkpoint'
 import { createNodeQuota, type QuotaUse } from './node-quota'
 import { shareNotifications } from './notifications'
 import {
@@ -55,7 +56,7 @@ export interface NodeEndpoint {
 }
 
 interface EndpointDeps extends AdmissionDeps {
-  store: AdmissionDeps['store'] & Pick<Store, 'listen' | 'recordPoll' | 'openNodeTasks' | 'answerNodeTask'>
+  store: AdmissionDeps['store'] & Pick<Store, 'listen' | 'recordPoll' | 'saveCheckpoint' | 'openNodeTasks' | 'answerNodeTask'>
   recover: RecoverSigner
   instance(): Promise<InstanceRecord>
 }
@@ -116,20 +117,23 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     const { address, publicKey, timeMs, quota } = verified
     const request = parsePoll(verified.text)
     const { id: instance } = await deps.instance()
-    const reply = (tasks: readonly string[]) =>
-      `{"instance":${JSON.stringify(instance)},"nowMs":${Math.round(clock.nowMs())},"tasks":[${tasks.join(',')}]}`
+    const reply = (tasks: readonly string[], checkpoint = 'null') =>
+      `{"instance":${JSON.stringify(instance)},"nowMs":${Math.round(clock.nowMs())},"checkpoint":${checkpoint},"tasks":[${tasks.join(',')}]}`
     if (request.instance === null) return reply([])
     if (request.instance !== instance) throw refusals.otherInstance(request.instance, instance)
     const record = { address, publicKey, about: request.about, signedMs: timeMs, atMs: clock.nowMs(), maxGapMs: OFFLINE_AFTER_MS }
-    const lastMs = await quota.inTurn(() => store.recordPoll(record))
-    if (lastMs === null) {
+    const last = await quota.inTurn(() => store.recordPoll(record))
+    if (last === null) {
       admission.forget(address)
       throw refusals.unknownNode(address)
     }
-    if (lastMs >= timeMs) throw refusals.replayed(lastMs + 1)
+    if (last.signedMs >= timeMs) throw refusals.replayed(last.signedMs + 1)
     const tasks = await awaitTasks(verified, request)
     // The arguments are JSON already, and may be large.
-    return reply(tasks.map(({ id, method, args }) => `{"id":"${id}","method":"${method}","args":${args}}`))
+    return reply(
+      tasks.map(({ id, method, args }) => `{"id":"${id}","method":"${method}","args":${args}}`),
+      last.checkpoint,
+    )
   }
 
   async function awaitTasks({ address, quota, signal }: Verified, { have, limit, wait }: Poll) {
@@ -162,14 +166,18 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
    * A duplicate answer, or an answer to a deleted task or to another operator’s task, is ignored and gets the usual reply, so retries are
    * harmless.
    */
-  async function answer({ address, text, quota }: Verified): Promise<string> {
+  async function answer({ address, text: body, quota }: Verified): Promise<string> {
+    const { text, checkpoint } = splitCheckpoint(body)
     const [, id, kind] = ANSWER_START.exec(text.slice(0, 200)) ?? []
     if (!id) throw refusals.malformed('An answer must start with the task’s id, followed by a result or a fault.')
     const bytes = Buffer.byteLength(text)
     const isMalformed = bytes <= MAX_PARSED_ANSWER_BYTES && !answerSchema.safeParse(parseJson(text)).success
     if (isMalformed || text.includes('\0')) throw refusals.malformed('The answer is not a result or a fault in JSON.')
     const stored = { operator: address, id, text, isFault: kind === 'fault', atMs: clock.nowMs() }
-    const maxBytes = await quota.inTurn(() => store.answerNodeTask(stored))
+    const maxBytes = await quota.inTurn(async () => {
+      if (checkpoint) await store.saveCheckpoint(address, checkpoint)
+      return store.answerNodeTask(stored)
+    })
     if (maxBytes !== null && bytes > maxBytes) throw refusals.tooLarge('answer', maxBytes)
     return '{}'
   }

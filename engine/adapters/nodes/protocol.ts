@@ -7,6 +7,7 @@ import { hexSchema } from '../../../bricks/kit/chains/hex'
 import type { NodeAbout } from '../../interfaces'
 import { ownerKeySchema, signedActSchema } from '../../protocol/deploy/act'
 import { hashOf } from '../../protocol/observe/witness'
+import { checkpointSchema } from './checkpoint'
 
 /**
  * The protocol version that this program’s node uses. An installation also supports the previous version, so it is upgraded before its
@@ -28,6 +29,9 @@ export const MAX_TASK_BYTES = 16_000_000
 export const MAX_TASKS_PER_POLL = 32
 /** The number of tasks that a node may have received and not yet answered. */
 export const MAX_HELD_TASKS = 512
+/** The limits for each list of hosts that a node reports. */
+export const MAX_REPORTED_HOSTS = 100
+export const MAX_HOST_LENGTH = 260
 
 /** The two requests of a node, below `/api/v1/nodes/`. */
 export type NodePath = 'poll' | 'answer'
@@ -67,16 +71,22 @@ export const faultSchema = z.object({
 
 const printable = (maxLength: number) => z.string().regex(new RegExp(`^[ -~]{1,${maxLength}}$`))
 
+const hostsSchema = z.array(printable(MAX_HOST_LENGTH)).max(MAX_REPORTED_HOSTS)
+
 const aboutSchema: z.ZodType<NodeAbout> = z.object({
   program: printable(80),
   bricks: z
     .record(printable(80), z.array(z.int().min(1)).max(100))
     .refine((bricks) => Object.keys(bricks).length <= 2_000, 'List at most 2,000 bricks.'),
   chains: z.array(printable(80)).max(200),
-  secrets: z.array(z.object({ owner: ownerKeySchema, name: printable(100), hosts: z.array(printable(260)).max(100) })).max(1_000),
+  secrets: z.array(z.object({ owner: ownerKeySchema, name: printable(100), hosts: hostsSchema })).max(1_000),
   owners: z.union([z.literal('any'), z.array(ownerKeySchema).max(1_000)]),
   families: z.array(printable(40)).max(20).exactOptional(),
   refusedCalls: z.array(printable(130)).max(1_000).exactOptional(),
+  requestsPerDay: z.int().min(0).exactOptional(),
+  totalRequestsPerDay: z.int().min(0).exactOptional(),
+  allowedHosts: hostsSchema.exactOptional(),
+  refusedHosts: hostsSchema.exactOptional(),
 })
 
 /** A task’s id is the hash of its content and a random suffix, which changes whenever the task is opened again. */
@@ -105,6 +115,8 @@ export type Poll = z.output<typeof pollSchema>
 export const pollReplySchema = z.object({
   instance: instanceSchema,
   nowMs: z.int(),
+  /** The node’s highest checkpoint. An installation that leaves the field out rejects answers that have one. */
+  checkpoint: checkpointSchema.nullish(),
   tasks: z.array(z.looseObject({ id: taskIdSchema })).max(MAX_TASKS_PER_POLL),
 })
 

@@ -20,12 +20,14 @@ const SUBCOMMANDS: Record<string, () => Promise<Run>> = {
 export const command: Command = {
   help: `Usage: phat node COMMAND [--dir FOLDER]
 
-Runs one committee member on your own machine, with your own key, RPC nodes and API keys. It makes outgoing connections only.
+Runs one committee member on your own machine, with your own key, RPC nodes and API keys. It needs no open port.
 
   init [--key [FILE]]                    create the node’s key and print its address; --key reads an existing key instead
   start [--at URL] [--rpc eip155:N=URL]  serve the installation at URL; both options are remembered, and --rpc can be repeated
                                          for a Substrate chain, use --rpc polkadot:ID=URL, where ID is its genesis hash
-  status [--json]                        show the connection, chains, deployments, answers and refusals
+        [--monitor [HOST:]PORT|off]      serve /healthz, /readyz and /metrics, on 127.0.0.1 unless HOST is given; remembered
+  status [--json] [--check]              show the connection, chains, deployments, answers and refusals
+                                         with --check, exit with 1 if the node is stopped or not ready
   allow OWNER [--terms HASH]             admit an owner’s deployments; with --terms, only the versions that you have pinned
   secret set NAME --owner OWNER --host HOST
                                          store an API key, read from standard input or a prompt
@@ -42,7 +44,7 @@ The open pool. Without --yes, a command only shows what it would send. Each take
 
 Environment:
   PHAT_NODE_DIR     the node’s folder, unless --dir names one (default: .phat-node)
-  PHAT_ALLOW_HOSTS  private addresses that workflows may reach, such as 127.0.0.1:8080 (default: none)
+  PHAT_ALLOW_HOSTS  private addresses that workflows may reach, such as 127.0.0.1:8080; remembered until it is set to empty
   PHAT_LOG_FORMAT   text, or json for one object per line (default: text)`,
   async run([name, ...args]) {
     const load = name !== undefined && Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined

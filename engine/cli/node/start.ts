@@ -10,17 +10,17 @@ import { lockFolder } from '../../host/node/lock'
 import { readPolicy } from '../../host/node/policy'
 import { runNode } from '../../host/node/run-node'
 import { readSecrets } from '../../host/node/secrets'
-import { type NodeSettings, readSettings, requireInstallation, saveSettings, withFlags } from '../../host/node/settings'
-import { allowedAddresses } from '../../host/start/allowed-addresses'
+import { type NodeSettings, readSettings, requireInstallation, saveSettings, withFlags, withStartOptions } from '../../host/node/settings'
 import { readFallbackDir } from '../../host/supervisor/postgres/fallback-dir'
 import { checkLogSettings, log, warn } from '../../host/telemetry/log'
+import type { ProbeServer } from '../../host/telemetry/probe-server'
 import { EXIT } from '../command'
 import { stopSignal } from '../terminal/stop-signal'
 import { CONNECTION_OPTIONS, migrationsDir, parseNodeArgs } from './options'
 
 /** `phat node start`: runs until it is told to stop. */
 export async function start(args: string[]): Promise<number> {
-  const { values, dir } = parseNodeArgs(args, CONNECTION_OPTIONS)
+  const { values, dir } = parseNodeArgs(args, { ...CONNECTION_OPTIONS, monitor: { type: 'string' } })
   // The title replaces the arguments in the process list, where every user could read the API keys in `--rpc`.
   process.title = 'phat node start'
   // On a machine with much memory, V8 by default lets the heap grow to four times its live size before collecting garbage.
@@ -28,23 +28,27 @@ export async function start(args: string[]): Promise<number> {
   checkLogSettings()
   const folder = openFolder(dir)
   const lock = lockFolder(folder, 'start')
+  let monitor: ProbeServer | undefined
   try {
-    const settings = withFlags(readSettings(folder), values)
+    const settings = withStartOptions(withFlags(readSettings(folder), values), values.monitor, process.env)
     const at = requireInstallation(settings)
-    const allow = allowedAddresses()
     const { owners } = readPolicy(folder.paths.policy)
     readSecrets(folder.paths.secrets)
     const chains = openNodeChains(settings.rpc)
     if (values.rpc) await chains.checkChainIds()
+    if (settings.monitor) monitor = await (await import('../../host/node/monitor')).openMonitor(folder, settings.monitor, systemClock)
     saveSettings(folder, settings)
     const stopped = stopSignal()
     const database = await startNodeDatabase(folder, migrationsDir, systemClock.nowMs)
     try {
       lock.announce(database.port)
       log('notice', `The node ${folder.signer.address} is running, and connects to ${at}.`)
+      if (monitor) log('notice', `It serves /healthz, /readyz and /metrics at ${monitor.url}.`)
+      if (settings.allowedHosts)
+        log('notice', `Workflows may reach ${settings.allowedHosts.join(', ')}. An empty PHAT_ALLOW_HOSTS revokes that.`)
       if (owners.length === 0) warn('Its policy admits no owner yet. Run: phat node allow OWNER')
       warnAboutSetup(folder, settings, at)
-      const node = await runNode({ folder, settings, database, chains, allow, clock: systemClock })
+      const node = await runNode({ folder, settings, database, chains, clock: systemClock })
       const hasCrashed = await Promise.race([stopped.then(() => false), database.exited.then(() => true)])
       if (!hasCrashed) log('notice', 'The node is stopping. Signal it again to exit immediately; its journal is safe either way.')
       await node.stop()
@@ -56,6 +60,7 @@ export async function start(args: string[]): Promise<number> {
       await database.stop()
     }
   } finally {
+    monitor?.close()
     lock.release()
   }
   // Idle connections of libraries would hold the process for a while.

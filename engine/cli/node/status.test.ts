@@ -13,7 +13,8 @@ async function printed(...args: string[]): Promise<string> {
 
 test('the status of a node that has never run says what is missing, and reports an invalid policy', async () => {
   const { paths, signer } = initFolder(scratchDir())
-  expect(await printed('--dir', paths.dir)).toMatch(/not running.*--at URL.*--rpc eip155:N=URL.*phat node allow OWNER/s)
+  expect(await printed('--dir', paths.dir)).toMatch(/^Status +STOPPED.*not running.*--at URL.*--rpc eip155:N=URL.*phat node allow OWNER/s)
+  expect(await main(['node', 'status', '--check', '--dir', paths.dir])).toBe(1)
   writeFileSync(paths.policy, '{"owners": 1}')
   const expected = { address: signer.address, isRunning: false, policy: null, problems: [{ code: 'node_policy_invalid' }] }
   expect(JSON.parse(await printed('--dir', paths.dir, '--json'))).toMatchObject(expected)

@@ -11,10 +11,10 @@ const NOTABLE_OFFSET_MS = 5_000
 
 /** `phat node status` */
 export async function status(args: string[]): Promise<number> {
-  const { values, dir } = parseNodeArgs(args, { json: { type: 'boolean' } })
+  const { values, dir } = parseNodeArgs(args, { json: { type: 'boolean' }, check: { type: 'boolean' } })
   const found = readStatus(openFolder(dir), Date.now())
   console.log(values.json ? JSON.stringify({ ok: true, ...found }) : describeStatus(found))
-  return EXIT.ok
+  return values.check && found.notReady.length > 0 ? EXIT.different : EXIT.ok
 }
 
 const time = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`
@@ -32,6 +32,7 @@ const task = ({ atMs, method, deployment, run }: NodeStatus['answers'][number]) 
 function describeStatus(status: NodeStatus): string {
   const { address, dir, pid, at, instance, pool, journalSinceMs, problems, answers, refusals } = status
   return [
+    row('Status', describeReadiness(status)),
     row('Address', address),
     row('Folder', dir),
     row('Process', pid === null ? 'not running' : `running (${pid})`),
@@ -39,8 +40,11 @@ function describeStatus(status: NodeStatus): string {
     ...describeConnection(status),
     ...(status.chains.length > 0 ? status.chains.map(describeChain) : [row('Chain', 'none yet: start with --rpc eip155:N=URL')]),
     ...describePolicy(status),
+    ...(status.allowedHosts.length > 0 ? [row('Private hosts', status.allowedHosts.join(', '))] : []),
+    ...(status.monitor ? [row('Monitor', `port ${status.monitor.port} of ${status.monitor.host}`)] : []),
     ...(pool?.hasBond ? [row('Pool', `${pool.chain}:${pool.address}`)] : []),
     ...(journalSinceMs > 0 ? [row('Journal', `began ${time(journalSinceMs)}; earlier runs are refused`)] : []),
+    ...(status.rolledBackMs === journalSinceMs ? [row('', 'It was restored from an older copy, or a second node used this key.')] : []),
     ...problems.map((fault) => row('Problem', explain(fault))),
     ...section('Deployments', describeDeployments(status)),
     ...section(
@@ -54,6 +58,11 @@ function describeStatus(status: NodeStatus): string {
   ]
     .map(oneLine)
     .join('\n')
+}
+
+function describeReadiness({ isRunning, notReady }: NodeStatus): string {
+  if (!isRunning) return 'STOPPED: the node signs nothing, and the details below are from its last run. Start it with “phat node start”.'
+  return notReady.length === 0 ? 'ready' : `NOT READY: ${notReady.join(', ')}`
 }
 
 function describeConnection({ connection: { isConnected, isGuest, contactMs, clockOffsetMs, fault }, isRunning }: NodeStatus): string[] {

@@ -11,6 +11,7 @@ const MAX_TASKS = 10
 const MAX_NAMES = 100
 const MAX_NAME_LENGTH = 260
 const SAVE_DELAY_MS = 200
+const NO_TASKS = { answered: 0, refused: 0 }
 
 const faultSchema = z.object({ code: z.string(), message: z.string(), remedy: z.string() })
 const taskSchema = z.object({
@@ -35,6 +36,10 @@ const activitySchema = z.object({
     })
     .default({ isConnected: false }),
   journalSinceMs: z.number().default(0),
+  /** When the node last noticed that its journal had been rolled back. */
+  rolledBackMs: z.number().optional(),
+  /** The numbers of tasks since the node started. */
+  tasks: z.object({ answered: z.number(), refused: z.number() }).default(NO_TASKS),
   /** The outcome of each chain’s survey. */
   chains: z
     .record(z.string(), z.object({ finality: z.string().optional(), blockTimeMs: z.number().optional(), fault: faultSchema.optional() }))
@@ -72,7 +77,7 @@ const shorten = (names: readonly string[]): string[] => names.slice(0, MAX_NAMES
 /** Records a running node’s activity in `file`, where `phat node status` reads it. */
 export function openActivity(file: string) {
   const saved = openJsonFile(file)
-  let activity: Activity = { ...readActivity(file), connection: { isConnected: false }, chains: {} }
+  let activity: Activity = { ...readActivity(file), connection: { isConnected: false }, chains: {}, tasks: NO_TASKS }
   let timer: NodeJS.Timeout | undefined
 
   function flush() {
@@ -102,8 +107,16 @@ export function openActivity(file: string) {
     },
     nameDeployment: (id: Hex, name: string) =>
       update(({ deployments }) => ({ deployments: deployments.map((one) => (one.id === id ? { ...one, name } : one)) })),
-    answered: (task: Activity['answers'][number]) => update(({ answers }) => ({ answers: [task, ...answers].slice(0, MAX_TASKS) })),
-    refused: (task: Activity['refusals'][number]) => update(({ refusals }) => ({ refusals: [task, ...refusals].slice(0, MAX_TASKS) })),
+    answered: (task: Activity['answers'][number]) =>
+      update(({ answers, tasks }) => ({
+        answers: [task, ...answers].slice(0, MAX_TASKS),
+        tasks: { ...tasks, answered: tasks.answered + 1 },
+      })),
+    refused: (task: Activity['refusals'][number]) =>
+      update(({ refusals, tasks }) => ({
+        refusals: [task, ...refusals].slice(0, MAX_TASKS),
+        tasks: { ...tasks, refused: tasks.refused + 1 },
+      })),
   }
 }
 

@@ -1,5 +1,5 @@
 import { Fault } from '../../../bricks/kit'
-import { callsIn, isCallRefused } from '../../protocol/deploy/operator-needs'
+import { callsIn, isCallRefused, isHostRefused } from '../../protocol/deploy/operator-needs'
 import { addressOf } from '../../protocol/deploy/owner-key'
 import { termsHash } from '../../protocol/deploy/terms'
 import type { Admission } from '../../runtime/member/deps'
@@ -32,7 +32,7 @@ export function checkAdmission(policy: Policy, { deployment: { owner }, terms, b
 export function checkHost({ refusedHosts }: Policy, url: string): void {
   if (!URL.canParse(url)) return
   const host = normalizeHostname(new URL(url))
-  if (!refusedHosts.some((refused) => host === refused || host.endsWith(`.${refused}`))) return
+  if (!isHostRefused(host, refusedHosts)) return
   throw new Fault('node_host_refused', `The node’s policy refuses the host ${host}.`, {
     remedy: 'Use another source, or ask the operator to remove the host from refusedHosts in policy.json.',
   })

@@ -24,10 +24,7 @@ const SMALL_SERVER = {
 }
 
 /** A node’s running Postgres. */
-export interface NodeDatabase extends Pick<Postgres, 'url' | 'port' | 'exited' | 'stop'> {
-  /** When the journal (the node’s record of what it has signed) began, if the key may have signed before that. Otherwise 0. */
-  journalSinceMs: number
-}
+export type NodeDatabase = Pick<Postgres, 'url' | 'port' | 'exited' | 'stop'>
 
 /**
  * Starts the folder’s Postgres and migrates it. The server is stopped even if this process is killed. Call it while holding the lock.
@@ -46,7 +43,8 @@ export async function startNodeDatabase(folder: NodeFolder, migrationsDir: strin
     const { url, port, pid, exited } = postgres
     onPid(pid)
     await applyMigrations(url, { migrationsDir })
-    return { url, port, exited, stop, journalSinceMs: await ensureJournalStart(url, folder, nowMs()) }
+    await ensureJournalStart(url, folder, nowMs())
+    return { url, port, exited, stop }
   } catch (cause) {
     await stop()
     throw new Fault('node_journal_down', `The node’s database did not start. ${errorMessage(cause)}`, {
@@ -56,7 +54,10 @@ export async function startNodeDatabase(folder: NodeFolder, migrationsDir: strin
   }
 }
 
-/** Reads when this key’s journal began. The time is stored in the journal’s database, so that one cannot be lost without the other. */
+/**
+ * Reads when this key’s journal began, if the key may have signed before that, and otherwise 0. The time is stored in the journal’s
+ * database, so that one cannot be lost without the other.
+ */
 export async function ensureJournalStart(url: string, folder: NodeFolder, nowMs: number): Promise<number> {
   const { paths, signer } = folder
   const isUnused = isKeyUnused(folder)
@@ -64,6 +65,7 @@ export async function ensureJournalStart(url: string, folder: NodeFolder, nowMs:
   try {
     await client.query('create schema if not exists node')
     await client.query('create table if not exists node.journal (address text primary key, since_ms bigint not null)')
+    await client.query('alter table node.journal add column if not exists position bigint not null default 0')
     await client.query('insert into node.journal values ($1, $2) on conflict do nothing', [signer.address, isUnused ? 0 : nowMs])
     const { rows } = await client.query<{ since_ms: string }>('select since_ms from node.journal where address = $1', [signer.address])
     if (existsSync(paths.unusedKey)) rmSync(paths.unusedKey)

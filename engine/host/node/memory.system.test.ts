@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -111,6 +112,22 @@ test('a node refuses an installation that lacks an act, as after a restore, and 
   const store = createStore(settings.databaseUrl, { connections: 1 })
   expect(await store.owner(owner.key).finally(store.close)).toMatchObject({ nextNonce: 1_001 })
   while (owner.nextNonce() < 1_000);
+})
+
+test('a node whose folder was restored from an older copy notices, and refuses runs that its key may have signed', async () => {
+  const { dir } = node.folder.paths
+  expect(node.status().journalSinceMs).toBe(0)
+  await node.stop()
+  execFileSync('cp', ['-a', dir, `${dir}.copy`])
+  await node.start()
+  expect(await runOnce()).toMatchObject({ status: 'settled' })
+  await node.stop()
+  rmSync(dir, { recursive: true })
+  renameSync(`${dir}.copy`, dir)
+  await node.start()
+  expect(node.log()).toContain('restored from an older copy')
+  expect(await runOnce()).toMatchObject({ status: 'refused', reason: expect.stringContaining('The node of Solo reported an error.') })
+  await lastRefusal().toMatchObject({ message: expect.stringContaining('may have signed this run before') })
 })
 
 test('a node whose database was deleted refuses runs that its key may have signed', async () => {

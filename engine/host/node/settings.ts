@@ -1,10 +1,16 @@
 import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { substrateChainId } from '../../../bricks/kit/chains/chain-id'
+import { allowedAddresses } from '../start/allowed-addresses'
 import { readPrivateJson, writePrivateJson } from './files'
 import type { NodeFolder } from './folder'
 
 const httpUrl = z.url({ protocol: /^https?$/ })
+
+const monitorSchema = z.strictObject({ host: z.string().min(1), port: z.int().min(0).max(65_535) })
+
+/** The address at which a node serves its probes and metrics. */
+export type MonitorAddress = z.output<typeof monitorSchema>
 
 const settingsSchema = z.strictObject({
   /** The installation’s URL (the value of `--at`), without a trailing slash. */
@@ -15,6 +21,9 @@ const settingsSchema = z.strictObject({
   adopted: z.array(z.string()).optional(),
   /** RPC URLs by chain, in failover order. They often contain API keys. */
   rpc: z.record(z.string().regex(/^(?:eip155:[1-9]\d*|polkadot:[0-9a-f]{32})$/), z.array(httpUrl).min(1)).default({}),
+  /** The private `host:port` addresses that workflows may reach despite the SSRF guard: the last value of `PHAT_ALLOW_HOSTS`. */
+  allowedHosts: z.array(z.string().regex(/^[!-~]+:\d+$/)).optional(),
+  monitor: monitorSchema.optional(),
 })
 
 /** What a node remembers between starts. */
@@ -49,6 +58,29 @@ export function withFlags(settings: NodeSettings, { at, rpc = [] }: ConnectionFl
   }
   const chains = Object.entries({ ...settings.rpc, ...Object.fromEntries(given) }).filter(([, urls]) => urls.length > 0)
   return { ...settings, ...(at === undefined ? {} : { at: parseInstallationUrl(at) }), rpc: Object.fromEntries(chains) }
+}
+
+/**
+ * Applies `--monitor` and `PHAT_ALLOW_HOSTS` to remembered settings. `off` and an empty variable remove theirs.
+ * @throws {Fault} `settings_invalid`.
+ */
+export function withStartOptions(settings: NodeSettings, monitor: string | undefined, env: NodeJS.ProcessEnv): NodeSettings {
+  const allowedHosts = env.PHAT_ALLOW_HOSTS === undefined ? settings.allowedHosts : allowedAddresses(env)
+  return {
+    ...settings,
+    allowedHosts: allowedHosts?.length ? allowedHosts : undefined,
+    monitor: monitor === undefined ? settings.monitor : parseMonitor(monitor),
+  }
+}
+
+function parseMonitor(text: string): MonitorAddress | undefined {
+  if (text === 'off') return undefined
+  const [, ipv6, host, port] = /^(?:(?:\[([\da-f:.]+)\]|([\w.-]+)):)?(\d+)$/i.exec(text) ?? []
+  const parsed = monitorSchema.safeParse({ host: ipv6 ?? host ?? '127.0.0.1', port: Number(port) })
+  if (parsed.success) return parsed.data
+  throw new Fault('settings_invalid', '--monitor is not a port, or an address with a port.', {
+    remedy: 'Write it as --monitor 9464, --monitor 10.0.0.5:9464 or --monitor off.',
+  })
 }
 
 const SUBSTRATE_FLAG_HINT =

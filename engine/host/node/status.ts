@@ -1,5 +1,8 @@
 import { Fault, type FaultData } from '../../../bricks/kit'
+import { MAX_SKEW_MS } from '../../protocol/agree/observation-times'
+import { readFallbackDir } from '../supervisor/postgres/fallback-dir'
 import { readActivity } from './activity'
+import { checkDiskSpace } from './disk-space'
 import type { NodeFolder } from './folder'
 import { findJournalRisk } from './incomplete-journal'
 import { findHolder } from './lock'
@@ -15,7 +18,7 @@ const STALE_AFTER_MS = 70_000
 /** Gathers a node’s status from its folder alone, so it works whether or not the node is running. It holds no URL of an RPC node and no secret. */
 export function readStatus(folder: NodeFolder, nowMs: number) {
   const { paths, signer } = folder
-  const { at, instance, rpc } = readSettings(folder)
+  const { at, instance, rpc, allowedHosts = [], monitor = null } = readSettings(folder)
   const holder = findHolder(folder)
   const pid = holder?.command === 'start' ? holder.pid : null
   const { connection, chains, ...activity } = readActivity(paths.activity)
@@ -32,18 +35,31 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
   const pool = attempt(() => readJoinedPool(folder))
   const risk = policy && problems.length === 0 && findJournalRisk(folder, activity.journalSinceMs, policy)
   if (risk) problems.push(risk.toJSON())
-  const isFresh = nowMs - (connection.contactMs ?? 0) < STALE_AFTER_MS
+  if (holder?.databasePort !== undefined) attempt(() => checkDiskSpace(readFallbackDir(paths.postgres) ?? paths.postgres))
+  const secrets = attempt(() => listSecrets(paths.secrets)) ?? []
+  const isConnected = pid !== null && connection.isConnected && nowMs - (connection.contactMs ?? 0) < STALE_AFTER_MS
+  const failedChecks = {
+    'not connected': !isConnected,
+    'only a guest': isConnected && connection.isGuest,
+    'wrong clock': Math.abs(connection.clockOffsetMs ?? 0) >= MAX_SKEW_MS,
+    ...Object.fromEntries(Object.keys(rpc).map((id) => [`cannot read ${id}`, chains[id]?.fault])),
+    ...Object.fromEntries(problems.map(({ code }) => [code, true])),
+  }
   return {
     address: signer.address,
     dir: paths.dir,
     isRunning: pid !== null,
+    /** The reasons why the node cannot serve all of its runs. It is empty if the node is ready. */
+    notReady: pid === null ? ['stopped'] : Object.entries(failedChecks).flatMap(([reason, hasFailed]) => (hasFailed ? reason : [])),
     pid,
     at: at ?? null,
     instance: connection.instance ?? instance ?? null,
-    connection: { ...connection, isConnected: pid !== null && connection.isConnected && isFresh },
+    connection: { ...connection, isConnected },
     chains: Object.entries(rpc).map(([id, urls]) => ({ id, urls: urls.length, ...chains[id] })),
     policy,
-    secrets: attempt(() => listSecrets(paths.secrets)) ?? [],
+    allowedHosts,
+    monitor,
+    secrets,
     pool,
     requestsToday: readRequestCounts(paths.requests, nowMs),
     ...activity,

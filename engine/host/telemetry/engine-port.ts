@@ -1,7 +1,6 @@
-import { once } from 'node:events'
-import { createServer, type IncomingMessage } from 'node:http'
-import { Fault } from '../../../bricks/kit'
+import type { IncomingMessage } from 'node:http'
 import type { EngineMetrics } from './engine-metrics'
+import { openProbeServer, type ProbeReply, type ProbeServer } from './probe-server'
 import type { Readiness } from './readiness'
 import { singleFlight } from './single-flight'
 
@@ -13,18 +12,16 @@ export interface MonitoredEngine {
   metrics: Pick<EngineMetrics, 'contentType' | 'read'>
 }
 
-type Reply = [status: number, body: string, type?: string]
-
-function formatReadiness({ isReady, dispatcher }: Readiness): Reply {
+function formatReadiness({ isReady, dispatcher }: Readiness): ProbeReply {
   const details = dispatcher ? `${dispatcher.problem} ${dispatcher.remedy}\n` : ''
   return [isReady ? 200 : 503, `${isReady ? 'ready' : 'not ready'}\n${details}`, 'text/plain; charset=utf-8']
 }
 
 /** Serves an engine’s probes and metrics. @throws {Fault} `settings_invalid` if it cannot listen. */
-export async function openEnginePort(engine: MonitoredEngine, host: string, port: string): Promise<{ url: string; close(): void }> {
+export function openEnginePort(engine: MonitoredEngine, host: string, port: string): Promise<ProbeServer> {
   const metrics = singleFlight(engine.metrics.read)
 
-  async function respond({ url = '', socket }: IncomingMessage): Promise<Reply> {
+  async function respond({ url = '', socket }: IncomingMessage): Promise<ProbeReply> {
     switch (url.split('?')[0]) {
       case '/healthz':
         return [200, 'ok\n']
@@ -42,23 +39,6 @@ export async function openEnginePort(engine: MonitoredEngine, host: string, port
     }
   }
 
-  const server = createServer(async (request, response) => {
-    const failed = (error: unknown): Reply => [503, JSON.stringify(Fault.from(error)), 'application/json']
-    const [status, body, type = 'text/plain'] = await respond(request).catch(failed)
-    response.writeHead(status, { 'content-type': type, 'cache-control': 'no-store' }).end(body)
-  })
-  try {
-    await once(server.listen(Number(port), host), 'listening')
-  } catch (cause) {
-    const code = cause instanceof Error && 'code' in cause ? cause.code : cause
-    throw new Fault('settings_invalid', `The engine cannot listen on port ${port} of ${host}: ${code}.`, {
-      remedy: 'Set ENGINE_PORT to a free port and ENGINE_HOST to an address of this machine, or leave them unset.',
-      cause,
-    })
-  }
-  const address = server.address()
-  return {
-    url: `http://${host.includes(':') ? `[${host}]` : host}:${typeof address === 'object' ? address?.port : port}`,
-    close: () => server.close().closeAllConnections(),
-  }
+  const remedy = 'Set ENGINE_PORT to a free port and ENGINE_HOST to an address of this machine, or leave them unset.'
+  return openProbeServer(respond, { host, port, subject: 'The engine', remedy })
 }

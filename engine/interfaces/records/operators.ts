@@ -15,6 +15,13 @@ export interface NodeAbout {
   families?: string[]
   /** The Substrate pallets and calls that its policy refuses. */
   refusedCalls?: string[]
+  /** Its policy’s daily request limits, for each owner and for all together. Older nodes report neither these nor the hosts. */
+  requestsPerDay?: number
+  totalRequestsPerDay?: number
+  /** The private `host:port` addresses that its workflows may reach. */
+  allowedHosts?: string[]
+  /** The hosts that its policy refuses, with their subdomains. */
+  refusedHosts?: string[]
 }
 
 /** An operator whose node may connect to this installation. */

@@ -21,7 +21,7 @@ const content = {
       step('notify', { url: 'https://hooks.example/{secret:ALERTS}' }),
     ],
   },
-  permissions: { chainsRead: ['eip155:1'] },
+  permissions: { hosts: ['prices.example'], chainsRead: ['eip155:1'] },
 } as BundleContent
 const needs = operatorNeeds(content, { targets: { write: [{ chain: 'eip155:10', contract: 'feed' }] } }, owner, catalogue)
 
@@ -42,9 +42,30 @@ test('a node needs the chains that are read and written, and a secret of this ow
   expect(missingCapabilities({ ...about, secrets: [{ ...secret, hosts: [] }] }, needs)).toEqual(['the secret PRICES for prices.example'])
 })
 
+test('a node must allow the private hosts of the sources and refuse no host, unless it is too old to report them', () => {
+  const steps = [step('http-fetch', { url: 'http://127.0.0.1:4241/' }), { ...step('notify', { url: 'http://127.0.0.1:9/' }), part: 'tail' }]
+  const permissions = { hosts: ['127.0.0.1:4241', 'api.prices.example:8443'], chainsRead: [] }
+  const local = operatorNeeds({ plan: { steps }, permissions } as unknown as BundleContent, { targets: {} }, owner, catalogue)
+  const released = { program: '1', bricks: { 'http-fetch': [1], notify: [1] }, chains: [], owners: [owner], secrets: [] }
+  expect(missingCapabilities(released, local)).toEqual([])
+  expect(missingCapabilities({ ...released, allowedHosts: ['127.0.0.1:4241'], refusedHosts: ['ices.example'] }, local)).toEqual([])
+  expect(missingCapabilities({ ...released, allowedHosts: [], refusedHosts: ['prices.example'] }, local)).toEqual([
+    'a policy that allows the host api.prices.example:8443',
+    '127.0.0.1:4241 in its PHAT_ALLOW_HOSTS',
+  ])
+})
+
 test('for a Substrate chain, a node needs a version that supports it, an RPC URL, and a policy that allows the calls', () => {
   const chain = `polkadot:${'45'.repeat(16)}`
-  const substrate = { owner, bricks: [], chains: [chain], calls: ['Balances.transfer_keep_alive'], secrets: [] }
+  const substrate = {
+    owner,
+    bricks: [],
+    chains: [chain],
+    calls: ['Balances.transfer_keep_alive'],
+    secrets: [],
+    hosts: [],
+    privateHosts: [],
+  }
   const released = { program: '1', bricks: {}, chains: [], owners: [owner], secrets: [] }
   const current = { ...released, families: ['evm', 'substrate'] }
   expect(missingCapabilities(released, substrate)).toEqual([expect.stringContaining('an upgrade'), `an RPC URL for ${chain}`])

@@ -1,8 +1,10 @@
+import { isPrivateHost } from '../../../bricks/kit'
 import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { NodeAbout } from '../../interfaces'
 import type { BundleContent } from '../../workflow/bundle/bundle'
 import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs'
-import type { Catalogue } from '../../workflow/compile/resolve'
+import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
+import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
 
 /** What a node must have to serve a deployment. */
@@ -13,6 +15,16 @@ export interface OperatorNeeds {
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
   secrets: SecretNeed[]
+  /** All hosts that the workflow names, none of which its policy may refuse. */
+  hosts: string[]
+  /** The private hosts that the node itself requests. Triggers and effects stay with the installation. */
+  privateHosts: string[]
+}
+
+/** The lower and upper estimates of a node’s requests a day once it runs a planned version: for that owner, and for all owners. */
+export interface NodeLoad extends Record<'owner' | 'total', { least: number; most: number }> {
+  /** How much the planned version adds to the lower estimates. An upgrade may add nothing, or less than nothing. */
+  added: number
 }
 
 /** Returns what each operator’s node needs to run a bundle under the given terms. */
@@ -24,12 +36,17 @@ export function operatorNeeds(
 ): OperatorNeeds {
   const bricks = new Map(content.plan.steps.map(({ brick, version }) => [`${brick}@${version}`, { id: brick, version }]))
   const written = Object.values(targets).flatMap((list) => list.map(({ chain }) => chain))
+  const requested = content.plan.steps.flatMap(({ part, brick, version, config }) =>
+    part === 'head' ? (findBrick(catalogue, brick, version)?.permissions?.(config).hosts ?? []) : [],
+  )
   return {
     owner,
     bricks: [...bricks.values()],
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
     calls: callsIn({}, content),
     secrets: secretNeeds(content, catalogue, 'nodes'),
+    hosts: content.permissions.hosts,
+    privateHosts: [...new Set(requested.filter(isPrivateHost))],
   }
 }
 
@@ -47,15 +64,31 @@ export function isCallRefused(call: string, refusedCalls: readonly string[] = []
   return refusedCalls.some((refused) => refused === '*' || `${normalize(call)}.`.startsWith(`${normalize(refused)}.`))
 }
 
+/** Whether a policy’s `refusedHosts` cover a host name, as itself or as a subdomain. */
+export const isHostRefused = (hostname: string, refusedHosts: readonly string[] = []): boolean =>
+  refusedHosts.some((refused) => hostname === refused || hostname.endsWith(`.${refused}`))
+
+/** Returns the first daily request limit of a node that an estimate of its load exceeds. */
+export function exceededLimit({ requestsPerDay, totalRequestsPerDay }: NodeAbout, load: NodeLoad, estimate: 'least' | 'most') {
+  const limits = [
+    { setting: 'requestsPerDay', whose: 'this owner’s', limit: requestsPerDay, requests: load.owner[estimate] },
+    { setting: 'totalRequestsPerDay', whose: 'all owners’', limit: totalRequestsPerDay, requests: load.total[estimate] },
+  ]
+  return limits.find(({ limit, requests }) => limit !== undefined && requests > limit)
+}
+
 /**
  * Lists what a node lacks according to its own report, as phrases that complete “It lacks …”. `about` is null if the node has never
- * connected.
+ * connected. A request limit counts only if the version adds to the `load`, so that an owner who is over it can still upgrade.
  *
  * @example
  * missingCapabilities(about, needs) // => ['an RPC URL for eip155:1', 'the secret API_KEY']
  */
-export function missingCapabilities(about: NodeAbout | null, { owner, bricks, chains, calls, secrets }: OperatorNeeds): string[] {
+export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeeds, load?: NodeLoad): string[] {
   if (!about) return ['a node that has connected']
+  const { owner, bricks, chains, calls, secrets, hosts, privateHosts } = needs
+  const { allowedHosts, refusedHosts } = about
+  const exceeded = load && load.added > 0 && exceededLimit(about, load, 'least')
   const versions = new Map(Object.entries(about.bricks))
   const missingChains = chains.filter((chain) => !about.chains.includes(chain))
   const isOutdated = !about.families?.includes('substrate') && missingChains.some((chain) => familyOf(chain) === 'substrate')
@@ -67,6 +100,13 @@ export function missingCapabilities(about: NodeAbout | null, { owner, bricks, ch
       .map(({ id, version }) => `version ${version} of the brick ${id}`),
     ...missingChains.map((chain) => `an RPC URL for ${chain}`),
     ...calls.filter((call) => isCallRefused(call, about.refusedCalls)).map((call) => `a policy that allows the call ${call}`),
+    ...hosts
+      .filter((host) => isHostRefused(host.replace(/\.*(:\d+)?$/, ''), refusedHosts))
+      .map((host) => `a policy that allows the host ${host}`),
+    ...privateHosts.filter((host) => allowedHosts && !isHostAllowed(host, allowedHosts)).map((host) => `${host} in its PHAT_ALLOW_HOSTS`),
+    ...(exceeded
+      ? [`a ${exceeded.setting} of at least ${exceeded.requests} for ${exceeded.whose} schedules (it has ${exceeded.limit})`]
+      : []),
     ...secrets.flatMap(({ name, hosts }) => {
       const secret = about.secrets.find((one) => one.owner === owner && one.name === name)
       if (!secret) return [`the secret ${name}`]

@@ -1,12 +1,14 @@
 import type { QuorumPolicy } from '../../../bricks/kit'
 import type { Agreement, Shortfall } from '../../protocol/agree/agreement'
 import { commonCause, headlineOf, type WorkerFailure } from '../../protocol/agree/common-cause'
+import type { WorkerCard } from '../../protocol/committee/committee'
 import { eventDataSchemas, type NewRunEvent } from '../../protocol/record/events'
 import { CHECK_CLOCKS } from '../member/refuse'
 import { type EndReason, joinSentences } from '../runs/finish'
 import {
   countPendingMembers,
   describeAbsentOperators,
+  describeFailedOperators,
   describePendingMembers,
   type MemberResponses,
   memberFailures,
@@ -34,6 +36,8 @@ export interface Refusal {
   shortfall: Shortfall
   /** For each member that gave an observation, the reasons why it holds no value. */
   failures: readonly (readonly WorkerFailure[])[]
+  /** The members that have such a reason. */
+  withoutValue?: readonly WorkerCard[]
   responses: PendingMembers & Pick<MemberResponses<unknown>, 'refusals' | 'transientErrors'>
   policy: QuorumPolicy
   /** Whether this machine, not a data source, delayed the members that are still working. */
@@ -46,7 +50,8 @@ export interface Refusal {
  * Explains why the members reached no agreement. A failure that more than f of them share comes first. The code is `machine_slow` if this
  * machine was the bottleneck and the members that responded too late could have completed the quorum.
  */
-export function whyRefused({ shortfall, failures, responses, policy, isHostOverloaded, gapMs }: Refusal): EndReason & { code: string } {
+export function whyRefused(refusal: Refusal): EndReason & { code: string } {
+  const { shortfall, failures, withoutValue, responses, policy, isHostOverloaded, gapMs } = refusal
   const { code, need, got } = shortfall
   const cause = commonCause([...failures, ...memberFailures(responses)], policy)
   const pending = countPendingMembers(responses)
@@ -54,7 +59,13 @@ export function whyRefused({ shortfall, failures, responses, policy, isHostOverl
   const headline = headlineOf(cause, shortfall.message, policy)
   const isExplained = headline === cause?.message
   const absent = describeAbsentOperators(responses)
-  const reason = joinSentences([headline, absent, pending > 0 && !isExplained ? describePendingMembers(responses, isHostOverloaded) : ''])
+  const failed = describeFailedOperators(responses, withoutValue)
+  const reason = joinSentences([
+    headline,
+    failed,
+    absent,
+    pending > 0 && !isExplained ? describePendingMembers(responses, isHostOverloaded) : '',
+  ])
   if (isHostOverloaded && got + pending >= need) return { reason, code: 'machine_slow', remedy: slowRemedy }
   return { reason, code, remedy: cause?.remedy ?? (absent && !isDisagreement(shortfall) ? OPERATOR_REMEDY : remedyOf(shortfall)) }
 }

@@ -132,10 +132,25 @@ export const memberFailures = ({
 
 /** Names the operators whose nodes did not respond. Returns an empty text if there are none. */
 export function describeAbsentOperators({ refusals }: Pick<MemberResponses<unknown>, 'refusals'>): string {
-  const names = refusals.flatMap(({ worker, fault }) => (fault.code === 'worker_silent' ? (worker.operator ?? []) : [])).sort()
-  if (names.length === 0) return ''
-  return `The ${names.length === 1 ? 'node' : 'nodes'} of ${new Intl.ListFormat('en-GB').format(names)} did not respond.`
+  const names = refusals.flatMap(({ worker, fault }) => (fault.code === 'worker_silent' ? (worker.operator ?? []) : []))
+  return names.length === 0 ? '' : `${nodesOf(names)} did not respond.`
 }
+
+/**
+ * Names the operators whose nodes refused, are being retried, or are among `withoutValue`. It quotes no fault, because one node alone could
+ * choose that text. Returns an empty text if there are none.
+ */
+export function describeFailedOperators(
+  { refusals, transientErrors }: Pick<MemberResponses<unknown>, 'refusals' | 'transientErrors'>,
+  withoutValue: readonly WorkerCard[] = [],
+): string {
+  const refusing = [...refusals, ...transientErrors].flatMap(({ worker, fault }) => (fault.code === 'worker_silent' ? [] : worker))
+  const names = [...refusing, ...withoutValue].flatMap(({ operator }) => operator ?? [])
+  return names.length === 0 ? '' : `${nodesOf(names)} reported an error.`
+}
+
+const nodesOf = (names: readonly string[]): string =>
+  `The ${names.length === 1 ? 'node' : 'nodes'} of ${new Intl.ListFormat('en-GB').format(names.toSorted())}`
 
 /** The remedy shown when too few operators responded. */
 export const OPERATOR_REMEDY = 'Ask those operators to check “phat node status”. If one has left, replace it while a quorum still runs.'

@@ -20,6 +20,7 @@ import {
   askMembers,
   countPendingMembers,
   describeAbsentOperators,
+  describeFailedOperators,
   describePendingMembers,
   type MemberRefusal,
   type MemberResponse,
@@ -156,6 +157,7 @@ function explainShortfall(
   const reason = joinSentences([
     cause?.message ?? '',
     count,
+    describeFailedOperators(responses),
     describeAbsentOperators(responses),
     isPending ? describePendingMembers(responses, isHostOverloaded) : '',
   ])

@@ -67,10 +67,10 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
   const times = { window, createdMs: run.createdMs, askedMs }
   const setInput = { bundle, catalogue: deps.catalogue, run: run.id, policy: { n, f, q }, basis, ...times }
 
-  async function listFailures(): Promise<WorkerFailure[][]> {
+  async function listFailures(): Promise<Map<string, WorkerFailure[]>> {
     const earlier = stored.length > 0 ? await deps.store.observationRecords(run.id) : []
     const records = [...earlier.filter(({ body }) => received.has(body.worker)), ...responses.answers.map(({ answer }) => answer)]
-    return records.map(({ trace }) => headFailures(bundle.content.plan.steps, trace))
+    return new Map(records.map(({ body, trace }) => [body.worker, headFailures(bundle.content.plan.steps, trace)]))
   }
 
   /** Names the failure for which members agreed that there is no value. The tail cannot know it. */
@@ -79,7 +79,7 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
     // The tail repeats the steps that follow from the trigger alone, and names their failures itself.
     const derived = new Set(derivedSteps(bundle.content.plan.steps, deps.catalogue).map(({ id }) => id))
     const isRootFailure = ({ node = '', fault }: WorkerFailure) => fault.code !== 'skipped' && !derived.has(node)
-    const failures = (await listFailures()).map((own) => own.filter(isRootFailure))
+    const failures = [...(await listFailures()).values()].map((own) => own.filter(isRootFailure))
     return commonCause(failures, committee)?.message ?? ''
   }
 
@@ -91,8 +91,10 @@ export async function observe(deps: RuntimeDeps, loaded: PreparedRun, task: Shar
     // `isHostOverloaded` means that this machine is overloaded. Members abort the workflow’s head at its time limit, so a slow data source cannot
     // explain a member that is still working after that limit.
     const isHostOverloaded = !hasOperators && responses.working > 0 && atMs - deadlineMs > bundle.content.limits.timeMs + TIME_SLACK_MS
-    const failures = await listFailures()
-    const why = whyRefused({ shortfall, failures, responses, policy: committee, isHostOverloaded, gapMs })
+    const failuresOf = await listFailures()
+    const failures = [...failuresOf.values()]
+    const withoutValue = committee.members.filter(({ address }) => failuresOf.get(address)?.length)
+    const why = whyRefused({ shortfall, failures, withoutValue, responses, policy: committee, isHostOverloaded, gapMs })
     const events = [
       ...responses.transientErrors.flatMap(observationRejectedEvent),
       agreementRefusedEvent({ ...shortfall, message: why.reason }),

@@ -22,6 +22,15 @@ test('a refused run has the failure that more than f workers share as its reason
   expect(failing(2).reason).toBe('1 of 7 workers had a value.')
 })
 
+test('the reason names the operators whose nodes failed, apart from those that were silent', () => {
+  const card = (operator: string) => ({ index: -1, address: '0x01', city: '', region: '', stakePha: 0, confidence: 0, operator }) as const
+  const refusing = (name: string, code: string) => ({ worker: card(name), fault: new Fault(code, 'No.', { remedy: '' }), atMs: 0 })
+  const responses = { ...refusal.responses, refusals: [refusing('West', 'node_request_limit'), refusing('North', 'worker_silent')] }
+  expect(whyRefused({ ...refusal, responses, withoutValue: [card('East')] }).reason).toBe(
+    '1 of 7 workers had a value. The nodes of East and West reported an error. The node of North did not respond.',
+  )
+})
+
 test('the error of members that are still being retried is the reason too, unless only f of them have it', () => {
   const noBlock = new Fault('block_missing', 'Far chain has no block 0.', { remedy: 'Check the node.', retry: true })
   const worker = { index: 0, address: '0x01', city: 'Oslo', region: 'europe', stakePha: 1, confidence: 1 } as const

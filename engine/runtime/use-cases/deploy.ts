@@ -55,7 +55,7 @@ export async function deploy(
   checkBeacon(bundle.content, act.terms, deps.catalogue)
   checkPrivateHosts(bundle, deps.catalogue, deps.isHostAllowed)
   await checkSecrets(deps, bundle, act)
-  await checkOperators(deps, bundle.content, act.terms, act.owner)
+  await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms)
 
   const nowMs = deps.clock.nowMs()
   const version = (before?.version ?? 0) + 1

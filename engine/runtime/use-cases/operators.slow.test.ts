@@ -137,6 +137,35 @@ test('deploying is refused while more than f operators lack something, and the o
   await close((await web.deploy({ signed: nonce.mock.results[0]?.value, bundleText: bundleOf(graph).text, name: graph.name })).deployment)
 })
 
+test('a node’s request limit must cover all of the owner’s running schedules, but never stops an upgrade that adds nothing', async () => {
+  const { owner } = coordinator.installation
+  const [small] = testOperators('Small')
+  await (await add(small, { requestsPerDay: 3 })).stop()
+  const plain = counterGraph(coordinator)
+  const every = (hours: number): Graph => ({
+    ...plain,
+    nodes: plain.nodes.map((node, at) =>
+      at === 0 ? { ...node, brick: 'interval', version: 1, config: { everyMs: hours * 3_600_000 } } : node,
+    ),
+  })
+  const first = await deploy(every(12), [small])
+  const signing = vi.spyOn(owner, 'deploy')
+  await expect(deploy(every(12), [small])).rejects.toThrow(
+    'Small lacks a requestsPerDay of at least 4 for this owner’s schedules (it has 3).',
+  )
+  const refused = signing.mock.results.at(-1)?.value
+  await (await connect(small, { requestsPerDay: 4 })).stop()
+  const second = await web.deploy({ signed: refused, bundleText: bundleOf(every(12)).text, name: plain.name })
+  await (await connect(small, { requestsPerDay: 1 })).stop()
+  const slower = bundleOf(every(24))
+  const signed = owner.upgrade(first, { ...termsOf(slower, 4), ...secondGeneration([small]) })
+  await web.deploy({ signed, bundleText: slower.text, name: plain.name })
+  await web.act(owner.act('pause', second.deployment))
+  const loadOf = await web.readNodeLoads({ content: slower.content, owner: '0x01' })
+  expect(loadOf(small.address)).toMatchObject({ owner: { least: 1 }, total: { least: 2 } })
+  for (const id of [first, second.deployment]) await close(id)
+})
+
 test('a name must be free and fit into a signed text', async () => {
   const [one, other] = testOperators('One', 'Other')
   await web.addOperator({ ...one, name: 'Acme' })

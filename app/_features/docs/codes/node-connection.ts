@@ -11,7 +11,7 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   operators_not_ready: {
     title: 'Too few operators can run the deployment',
     cause:
-      'More operators than the committee tolerates are unknown to this installation, have never connected, or lack a secret, a brick version, an RPC URL or the owner in their policy. The message lists them.',
+      'More operators than the committee tolerates are unknown to this installation, have never connected, or lack a secret, a brick version, an RPC URL, an allowed host, a high enough request limit or the owner in their policy. The message lists them.',
     remedy:
       'Ask those operators to add what their nodes lack, or name others. An admin adds an operator on the Operators page or with phat operators add.',
   },

@@ -38,7 +38,7 @@ export interface OperatorStore extends NodeTaskStore {
   deleteOperator(address: Hex): Promise<void>
   /**
    * Records a poll, unless its signed time is not after that of the last one. The time since the last poll counts as uptime if it is at most
-   * `maxGapMs`. Returns the signed time of the last poll before, or null if the operator is unknown.
+   * `maxGapMs`. Returns the signed time of the last poll before and the node’s checkpoint as JSON, or null if the operator is unknown.
    */
   recordPoll(poll: {
     address: Hex
@@ -47,7 +47,11 @@ export interface OperatorStore extends NodeTaskStore {
     signedMs: number
     atMs: number
     maxGapMs: number
-  }): Promise<number | null>
+  }): Promise<{ signedMs: number; checkpoint: string } | null>
+  /** Stores a node’s checkpoint, unless the stored one has a position that is at least as high. */
+  saveCheckpoint(address: Hex, checkpoint: { position: number }): Promise<void>
+  /** Returns the running and paused deployments whose newest terms name operators. */
+  deploymentsOnOperators(): Promise<{ id: Hex; owner: Hex; bundleId: string; operators: Hex[]; isRunning: boolean }[]>
   /** Returns for how long a node was online on each UTC day. Days count from 1970. */
   operatorUptime(address: Hex): Promise<{ day: number; onlineMs: number }[]>
   /** Returns the deployments that name or named an operator: the live ones first, and then the newest. */
@@ -74,6 +78,10 @@ const operatorSchema = z.object({
       owners: z.union([z.literal('any'), z.array(hex)]),
       families: z.array(z.string()).exactOptional(),
       refusedCalls: z.array(z.string()).exactOptional(),
+      requestsPerDay: z.int().exactOptional(),
+      totalRequestsPerDay: z.int().exactOptional(),
+      allowedHosts: z.array(z.string()).exactOptional(),
+      refusedHosts: z.array(z.string()).exactOptional(),
     })
     .nullable(),
 })
@@ -83,7 +91,7 @@ const runsSchema = z.tuple([z.object({ asked: z.int(), responded: z.int(), agree
 // Records a poll. A stored `signed_ms` more than two minutes ahead means that this machine’s clock was set back, so it is ignored instead
 // of locking the node out.
 const POLL_SQL = `with before as (
-    select address, seen_ms, case when signed_ms < $4::bigint + 120000 then signed_ms else 0 end as signed_ms
+    select address, seen_ms, checkpoint, case when signed_ms < $4::bigint + 120000 then signed_ms else 0 end as signed_ms
     from operator where address = $1 for no key update),
   polled as (
     update operator o set about = $2::jsonb, signed_ms = $3, seen_ms = $4, first_seen_ms = coalesce(o.first_seen_ms, $4),
@@ -92,7 +100,16 @@ const POLL_SQL = `with before as (
   counted as (
     insert into operator_uptime as u (address, day, online_ms) select $1, $4 / 86400000, gap_ms from polled where gap_ms between 1 and $5
     on conflict (address, day) do update set online_ms = least(u.online_ms + excluded.online_ms, 86400000))
-  select signed_ms from before`
+  select signed_ms, coalesce(checkpoint::text, 'null') as checkpoint from before`
+
+// The commit does not wait for the disk, because every answer has a checkpoint, and a crash loses only those of the last moment.
+const CHECKPOINT_SQL = `update operator set checkpoint = $2::jsonb from set_config('synchronous_commit', 'off', true)
+  where address = $1 and coalesce((checkpoint->>'position')::bigint, 0) < $3`
+
+const ON_OPERATORS_SQL = `select d.id, d.owner_key as owner, v.bundle_cid as "bundleId", d.status = 'running' as "isRunning",
+    jsonb_path_query_array(v.signed_act, '$.act.terms.committee.operators[*].address') as operators
+  from deployment d join deployment_version v on v.deployment_id = d.id and v.n = d.version
+  where d.status <> 'closed' and d.founders is not null and v.signed_act->'act'->'terms'->'committee' ? 'operators'`
 
 /** Implements `OperatorStore` in Postgres. */
 export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
@@ -117,9 +134,13 @@ export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
   },
   async recordPoll({ address, publicKey, about, signedMs, atMs, maxGapMs }) {
     const values = [address, JSON.stringify(about), signedMs, Math.round(atMs), maxGapMs, publicKey ?? null]
-    const [row] = await sql.ask<{ signed_ms: bigint }>('record_poll', POLL_SQL, values)
-    return row ? Number(row.signed_ms) : null
+    const [row] = await sql.ask<{ signed_ms: bigint; checkpoint: string }>('record_poll', POLL_SQL, values)
+    return row ? { signedMs: Number(row.signed_ms), checkpoint: row.checkpoint } : null
   },
+  async saveCheckpoint(address, checkpoint) {
+    await sql.ask('save_checkpoint', CHECKPOINT_SQL, [address, JSON.stringify(checkpoint), checkpoint.position])
+  },
+  deploymentsOnOperators: () => sql.ask('deployments_on_operators', ON_OPERATORS_SQL, []),
   operatorUptime: (address) => db.operatorUptime.findMany({ where: { address }, select: { day: true, onlineMs: true } }),
   async operatorDeployments(address, limit) {
     const member = JSON.stringify([{ address }])

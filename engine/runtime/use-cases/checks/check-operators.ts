@@ -3,9 +3,9 @@ import { Fault } from '../../../../bricks/kit'
 import type { DeploymentTerms } from '../../../protocol/deploy/act'
 import { missingCapabilities, operatorNeeds } from '../../../protocol/deploy/operator-needs'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
-import type { BundleContent } from '../../../workflow/bundle/bundle'
 import type { CaseDeps } from '../deps'
 import type { OperatorCases } from '../operators'
+import { type PlannedVersion, readNodeLoads } from './node-load'
 
 /**
  * Checks that a quorum of the named operators could run a deployment, by the capabilities that their nodes last reported. A node need not
@@ -13,19 +13,19 @@ import type { OperatorCases } from '../operators'
  * @throws {Fault} `operators_not_ready`.
  */
 export async function checkOperators(
-  deps: Pick<CaseDeps, 'catalogue'> & Pick<OperatorCases, 'listOperators'>,
-  content: BundleContent,
+  deps: Pick<CaseDeps, 'catalogue' | 'store' | 'clock'> & Pick<OperatorCases, 'listOperators'>,
+  planned: PlannedVersion & { owner: Hex },
   terms: DeploymentTerms,
-  owner: Hex,
 ): Promise<void> {
   const namedOperators = operatorsOf(terms)
   if (!namedOperators) return
   const known = new Map((await deps.listOperators()).map(({ address, about }) => [address, about]))
-  const needs = operatorNeeds(content, terms, owner, deps.catalogue)
+  const needs = operatorNeeds(planned.content, terms, planned.owner, deps.catalogue)
+  const loadOf = await readNodeLoads(deps, planned)
   const problems = namedOperators.flatMap(({ name, address }) => {
     const about = known.get(address)
     if (about === undefined) return [`${name} is not an operator of this installation.`]
-    const missing = missingCapabilities(about, needs)
+    const missing = missingCapabilities(about, needs, loadOf(address))
     return missing.length > 0 ? [`${name} lacks ${new Intl.ListFormat('en-GB').format(missing)}.`] : []
   })
   const { n, f } = quorumOfTerms(terms)

@@ -22,7 +22,7 @@ export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonl
         },
       ]
     return [...new Set(hosts)]
-      .filter((host) => isPrivateHost(host) && !isAllowed(host, allowedHosts))
+      .filter((host) => isPrivateHost(host) && !isHostAllowed(host, allowedHosts))
       .map((host) => {
         const path = Object.entries(config ?? {}).find(([, value]) => typeof value === 'string' && containsHost(value, host))?.[0]
         return {
@@ -36,7 +36,7 @@ export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonl
   })
 
 /** Whether a private host is allowed. A host without a port is allowed if port 80 or 443 is. */
-function isAllowed(host: string, allowedHosts: readonly string[]): boolean {
+export function isHostAllowed(host: string, allowedHosts: readonly string[]): boolean {
   const [, name = '', port] = /^\[?(.*?)\]?(?::(\d+))?$/.exec(host.toLowerCase()) ?? []
   return (port === undefined ? [80, 443] : [port]).some((one) => allowedHosts.includes(`${name}:${one}`))
 }
