@@ -111,6 +111,22 @@ test('terms that could not be deployed are rejected', async () => {
   expect(codes).toEqual(['act_unfit', 'act_unfit', 'act_unfit', 'target_no_feed'])
 })
 
+test('a schedule is compared with each node’s request limit', async () => {
+  const { address } = operators[1]
+  const { about } = await database().operator.findUniqueOrThrow({ where: { address } })
+  const limitTo = (requestsPerDay: number) =>
+    database().operator.update({
+      where: { address },
+      data: { about: { ...Object(about), bricks: { ...Object(about).bricks, interval: [1] }, requestsPerDay } },
+    })
+  const nodes = graph.nodes.map((node, at) => (at === 0 ? { ...node, brick: 'interval', version: 1, config: { everyMs: 15_000 } } : node))
+  const lacks = async () => (await quote({ graph: { ...graph, nodes }, ...secondGeneration([operators[1]]) })).operators[0]?.lacks
+  await limitTo(20)
+  expect(await lacks()).toEqual(['a requestsPerDay of at least 5760 for this owner’s schedules (it has 20)'])
+  await limitTo(5_760)
+  expect(await lacks()).toEqual([])
+})
+
 test('a deployment writes the quoted feed, and an upgrade warns where its address changes', async () => {
   const { id, feed, forwarder, quoted } = await sign(secondGeneration())
   expect(codesOf(quoted)).toEqual(['short_history'])

@@ -20,6 +20,7 @@ import { initFolder, openFolder } from './folder'
 import { openNodeHub, runBy } from './installation.fixture'
 import type { TestNode } from './node-process.fixture'
 import { allowOwner } from './policy'
+import { saveSettings, withStartOptions } from './settings'
 
 const PATIENT = { timeout: 180_000, interval: 100 }
 const API_KEY = 'a-provider-key-0123456789'
@@ -41,6 +42,7 @@ beforeAll(async () => {
   const down = await startLoopback(() => {})
   await down.close()
   node = await hub.add('Solo', { rpc: { [LOCAL_CHAIN]: installation.anvil.url, 'eip155:1': `${down.origin}/${API_KEY}` } })
+  saveSettings(node.folder, withStartOptions({ rpc: {} }, '0', {}))
   await node.start()
   deployment = await deploy()
 }, 600_000)
@@ -57,6 +59,14 @@ test('a node serves although one of its RPC URLs is down, and shows that URL now
   expect(output).toContain(`hosts    ${installation.source.host}`)
   expect(JSON.stringify([output, node.log(), node.status(), await installation.engine.listOperators()])).not.toContain(API_KEY)
   expect(node.status()).toMatchObject({ journalSinceMs: 0, instance: installation.owner.act('run', deployment).act.instance })
+})
+
+test('a node serves its probes, and reports its limit and its hosts', async () => {
+  const url = /metrics at (\S+)\./.exec(node.log())?.[1]
+  await expect.poll(() => fetch(`${url}/readyz`).then((response) => response.text()), PATIENT).toBe('not ready: cannot read eip155:1\n')
+  expect(await (await fetch(`${url}/metrics`)).text()).toContain('phat_node_chain_up{chain="eip155:31337"} 1')
+  const [operator] = await installation.engine.listOperators()
+  expect(operator?.about).toMatchObject({ requestsPerDay: 100_000, allowedHosts: [installation.source.host], refusedHosts: [] })
 })
 
 test('a second start in the same folder is refused', async () => {

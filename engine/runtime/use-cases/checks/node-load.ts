@@ -23,7 +23,7 @@ export interface PlannedVersion {
  * Estimates the requests that a bundle’s schedule costs each node on its busiest UTC day of the next week, without retries. `least` counts
  * each source once, and `most` also counts full loops and all RPC calls that a chain read may make. A node counts at least one for a run.
  */
-export function dailyRequestsOf(content: BundleContent, catalogue: Catalogue, nowMs: number): { least: number; most: number } {
+function dailyRequestsOf(content: BundleContent, catalogue: Catalogue, nowMs: number): { least: number; most: number } {
   const { steps } = content.plan
   const perRun = { least: 0, most: 0 }
   for (const step of steps.filter(({ part }) => part === 'head')) {
@@ -33,10 +33,21 @@ export function dailyRequestsOf(content: BundleContent, catalogue: Catalogue, no
     perRun.least += hosts.length + chainsRead.length
     perRun.most += mostRunsOf(step, steps, catalogue) * Math.max(most, hosts.length + chainsRead.length)
   }
-  const trigger = triggerOf(content, catalogue)
-  const days = Array.from({ length: DAYS_A_WEEK }, (_, day) => (Math.floor(nowMs / DAY_MS) + day) * DAY_MS - 1)
-  const runs = Math.ceil(Math.max(...days.map((fromMs) => runsPerDayOf(trigger, fromMs) ?? 0)))
+  const runs = busiestDayOf(content, catalogue, Math.floor(nowMs / DAY_MS))
   return { least: runs * Math.max(1, perRun.least), most: runs * Math.max(1, perRun.most) }
+}
+
+/** Counting a cron schedule in a time zone takes up to half a second, so bundles with the same trigger share the result. */
+const busiestDays = createLruCachePerDeps<number>(10_000)
+
+/** Returns the most runs that a bundle’s schedule starts on one UTC day, in the week from `firstDay`. Days count from 1970. */
+function busiestDayOf(content: BundleContent, catalogue: Catalogue, firstDay: number): number {
+  const step = content.plan.steps.find(({ part }) => part === 'trigger')
+  return busiestDays(catalogue).once(JSON.stringify([step?.brick, step?.version, step?.config, firstDay]), () => {
+    const trigger = triggerOf(content, catalogue)
+    const days = Array.from({ length: DAYS_A_WEEK }, (_, day) => runsPerDayOf(trigger, (firstDay + day) * DAY_MS - 1) ?? 0)
+    return Math.ceil(Math.max(...days))
+  })
 }
 
 const estimates = createLruCachePerDeps<Promise<{ least: number; most: number }>>(10_000)
