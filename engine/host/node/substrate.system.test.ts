@@ -1,14 +1,17 @@
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { type Hex, zeroAddress } from 'viem'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { LOCAL_SUBSTRATE_CHAIN } from '../../../bricks/kit/chains/chain-id'
 import { excerptOf } from '../../../bricks/kit/substrate/excerpt'
+import { serveNodes } from '../../adapters/nodes/serve-nodes.fixture'
 import { createSubstrateChain } from '../../adapters/substrate'
 import { signerOf } from '../../adapters/vault'
 import { feedAbi } from '../../contracts/abi.gen'
 import type { SubstrateChain } from '../../interfaces'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { draftTransfer } from '../../protocol/deploy/draft-transfer'
+import { recoveryRequestMessage } from '../../protocol/deploy/recovery-request'
 import { readFeedValue, readProxies } from '../../protocol/polkadot/account-state'
 import { accountOfKey, multisigAccount, publicKeyOf } from '../../protocol/polkadot/accounts'
 import {
@@ -143,4 +146,38 @@ test('four operators’ nodes write a feed on both chain families, and it keeps 
   const signed = installation.owner.upgrade(deployment, { ...termsOf(bundle, 4), ...termsFor(next) })
   await installation.engine.deploy({ signed, bundleText: bundle.text, name: graph.name })
   expect((await settle(deployment, 9n, next)).target).toEqual(first.target)
+  nodes = next
+}, 900_000)
+
+test('a new installation writes to the same Substrate account, although one of its founders has left', async () => {
+  const former = installation
+  const { address } = (await former.engine.getEvidence((await former.engine.listRuns({ deployment, limit: 1 }))[0].id)).accounts[
+    LOCAL_SUBSTRATE_CHAIN
+  ]
+  engine.kill('SIGKILL')
+  const next = await openInstallation({ chains: former.settings.chains, substrateChains: [substrate.settings] })
+  const server = await serveNodes(next.engine)
+  onTestFinished(async () => {
+    engine.kill('SIGKILL')
+    installation = former
+    await server.close()
+    await next.close()
+  })
+  engine = await spawnEngine(next.settings, undefined, LIGHTWEIGHT)
+  for (const node of nodes) await next.engine.addOperator(node)
+  await Promise.all(nodes.map((node) => node.stop().then(() => node.start({ flags: ['--at', server.origin] }))))
+
+  const { owner } = former
+  const here = { instance: (await next.engine.instance()).id, owner: owner.key, expiryMs: Date.now() + 900_000 }
+  const unsigned = { ...here, address: owner.key }
+  const request = { request: unsigned, signature: owner.signText(recoveryRequestMessage(unsigned)) }
+  const offer = (await next.engine.findRecoverable(request)).deployments.find(({ id }) => id === deployment)
+  const act = await draftTransfer(offer, unsigned, { ...here, nonce: owner.nextNonce() })
+  await next.engine.acceptTransfer({ request, signed: { act, signature: owner.sign(act).signature } })
+  installation = {
+    ...former,
+    engine: next.engine,
+    owner: { ...owner, act: (...args) => owner.sign({ ...owner.act(...args).act, ...here }) },
+  }
+  expect((await settle(deployment, 11n, nodes)).target.anchor).toBe(address)
 }, 900_000)
