@@ -100,6 +100,10 @@ export type PublicFeed = z.output<typeof publicFeedSchema>
 
 const publicIncidentSchema = z.object({
   kind: z.enum(['runs_failed', 'feed_stale', 'chain', 'gas_budget', 'trigger', 'source', 'message', 'stopped', 'other']),
+  component: z
+    .enum(['engine', 'committee'])
+    .optional()
+    .meta({ description: 'Refines the kind `other`: no engine was running, or the committee had no member to spare.' }),
   startedMs: timeMs,
   endedMs: timeMs.nullable(),
   failedRuns: z.int().nullable(),

@@ -26,6 +26,7 @@ const HEADLINES: Readonly<Record<string, string>> = {
   feed_stopped: texts.staleLead,
   chain_stalled: texts.stalledLead,
   effect_retrying: texts.retryingLead,
+  committee_degraded: texts.committeeLead,
 }
 const TRIGGER_HEADLINES: Readonly<Record<string, string>> = {
   beacon_unavailable: texts.beaconLead,

@@ -70,6 +70,7 @@ export const deploymentTexts = {
     beaconLead: 'The random beacon cannot be read.',
     contractLead: 'The contract is missing.',
     notFollowedLead: 'The trigger cannot read its chain.',
+    committeeLead: 'No operator to spare.',
     retryingLead: 'Not delivered yet.',
     stalledLead: 'A chain is stalled.',
     missedLead: 'Runs were missed.',

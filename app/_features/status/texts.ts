@@ -64,8 +64,10 @@ export const statusTexts = {
       source: 'A data source was unavailable',
       message: 'A message or an upload was delayed',
       stopped: 'An admin stopped the deployment',
+      engine: 'No engine was running',
+      committee: 'No operator to spare',
       other: 'The deployment had a problem',
-    } satisfies Record<PublicIncident['kind'], string>,
+    } satisfies Record<PublicIncident['kind'] | NonNullable<PublicIncident['component']>, string>,
   },
   committee: {
     title: 'Committee',

@@ -5,6 +5,7 @@ import { readBundle } from '@/engine/core'
 import { MAX_SAMPLE_GAP_MS } from '@/engine/server'
 import { type Database, database } from '../database'
 import { findDeployment } from './deployments'
+import { findOngoingOutage } from './engine-outage'
 import { currentDay, DAY_MS, isSpentInWindow, WINDOW_DAYS } from './gas-spent'
 import { findSourceStatistics } from './source-statistics'
 
@@ -19,11 +20,13 @@ export async function getDeploymentStatistics({ params: { id } }: RouteCall<type
   const db = database()
   const deployment = await findDeployment(db, id)
   const { content } = readBundle(deployment.bundle.text, deployment.bundle.cid)
-  const [days, sources, incidents] = await Promise.all([
+  const [days, sources, outage, stored] = await Promise.all([
     findDays(db, deployment),
     findSourceStatistics(db, deployment, content),
+    findOngoingOutage(db, deployment),
     db.incident.findMany({ where: { deploymentId: id }, orderBy: { startedMs: 'desc' }, take: MAX_INCIDENTS }),
   ])
+  const incidents = [...outage, ...stored].slice(0, MAX_INCIDENTS)
   return {
     days,
     sources,
@@ -42,7 +45,8 @@ export async function findDays(
 ): Promise<DeploymentStatistics['days']> {
   const nowMs = Date.now()
   const today = currentDay()
-  const [uptime, spent] = await Promise.all([
+  const [[outage], uptime, spent] = await Promise.all([
+    findOngoingOutage(db, { status, updatedMs }),
     db.uptimeDay.findMany({ where: { deploymentId: id, day: { lte: today } }, orderBy: { day: 'desc' }, take: WINDOW_DAYS }),
     db.$queryRaw`select day, chain, wei::text from spent_day where ${isSpentInWindow(today)} and deployment_id = ${id}`.then(
       spentSchema.parse,
@@ -50,7 +54,7 @@ export async function findDays(
   ])
   // While no engine runs, nothing records the outage. It is added here until an engine is back to record it.
   const sampledMs = uptime[0] && status === 'running' ? Math.max(Number(uptime[0].sampledMs), Number(updatedMs)) : nowMs
-  const outageFromMs = nowMs - sampledMs > MAX_SAMPLE_GAP_MS ? sampledMs : nowMs
+  const outageFromMs = nowMs - sampledMs > MAX_SAMPLE_GAP_MS ? sampledMs : Number(outage?.startedMs ?? nowMs)
   const byChain = (rows: typeof spent) => Object.fromEntries(rows.map(({ chain, wei }) => [chain, wei]))
   return Array.from({ length: WINDOW_DAYS }, (_, index) => {
     const day = today - WINDOW_DAYS + 1 + index

@@ -4,6 +4,7 @@ import { GET as metrics } from '@/app/(probes)/metrics/route'
 import { GET as readyz } from '@/app/(probes)/readyz/route'
 import { createEngineMetrics } from '@/engine/host/telemetry/engine-metrics'
 import { deployGraph, feedGraph, type Installation, pressRun, untilEnded } from '@/engine/runtime/testing/installation.fixture'
+import { database } from '../database'
 import { serveInstallation } from '../testing/installed.fixture'
 
 const patient = { timeout: 30_000 }
@@ -44,8 +45,16 @@ test('metrics follow runs from the queue to their ends, name none, and are those
   const seen = await scrape()
   for (const name of ['settlement_gas_total', 'fees_coins_total', 'relayer_balance_coins'])
     expect(seen[`phat_${name}${CHAIN}`]).toBeGreaterThan(0)
-  const all = Object.keys(seen).join('\n')
-  expect(all).not.toMatch(/0x|A feed/)
+  expect(Object.keys(seen).join('\n')).not.toMatch(/0x|A feed/)
+
+  const operator = (name: string, source: string, seenMs: number) => ({ name, address: `0x${name}`, source, seenMs, createdMs: 0 })
+  await database().operator.createMany({ data: [operator('a', 'added', Date.now()), operator('b', 'added', 1), operator('c', 'pool', 1)] })
+  const operatorsUp = async () => Object.entries(await scrape()).filter(([name]) => name.startsWith('phat_operator_up'))
+  await expect.poll(operatorsUp, patient).toEqual([
+    ['phat_operator_up{operator="a",address="0xa"}', 1],
+    ['phat_operator_up{operator="b",address="0xb"}', 0],
+  ])
+  const all = Object.keys(await scrape()).join('\n')
   const namesIn = (text: string) => new Set(text.match(/\bphat_\w+/g)?.map((name) => name.replace(/_(bucket|sum|count)$/, '')))
   const manual = readFileSync(new URL('../../../docs/monitoring.md', import.meta.url), 'utf8')
   const engineMetrics = createEngineMetrics({ readiness: async () => ({ isReady: true, dispatcher: null }), backlog: async () => 0 })

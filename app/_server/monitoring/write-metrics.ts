@@ -1,4 +1,5 @@
 import { Counter, Gauge, Registry } from 'prom-client'
+import { isOnline } from '@/engine/protocol/health/operator-uptime'
 import { deploymentStatusSchema, runEndSchema, runStatusSchema } from '@/engine/protocol/record/statuses'
 import type { Engine } from '@/engine/server'
 import packageJson from '@/package.json'
@@ -31,7 +32,7 @@ export function writeMetrics(metricsData: MetricsData): Promise<string> {
   const registry = new Registry()
   for (const [name, help, given] of [
     ...componentMetrics(metricsData),
-    ...(tallies ? [...runMetrics(tallies, nowMs), ...chainMetrics(tallies, chains, nowMs)] : []),
+    ...(tallies ? [...runMetrics(tallies, nowMs), ...operatorMetrics(tallies, nowMs), ...chainMetrics(tallies, chains, nowMs)] : []),
   ]) {
     const samples: Sample[] = typeof given === 'number' ? [[{}, given]] : given
     if (!samples[0]) continue
@@ -93,6 +94,17 @@ function runMetrics(
       'Deployments that rejected a webhook message with 429 in the last two minutes.',
       throttled.map(({ code, count }): Sample => [{ code }, count]),
     ],
+  ]
+}
+
+function operatorMetrics({ operators, degraded }: EngineResult<'tallies'>, nowMs: number): Metric[] {
+  const each = (value: (operator: (typeof operators)[number]) => number) =>
+    operators.map((one): Sample => [{ operator: one.name, address: one.address }, value(one)])
+  return [
+    ['phat_committees_degraded', 'Running deployments whose committee has no member to spare.', degraded],
+    ['phat_operator_up', '1 while the operator’s node is connected.', each((one) => (isOnline(one, nowMs) ? 1 : 0))],
+    ['phat_operator_deployments', 'Running deployments that name the operator.', each((one) => one.deployments)],
+    ['phat_operator_deployments_missed', 'Deployments whose last three runs the operator missed.', each((one) => one.missedDeployments)],
   ]
 }
 

@@ -33,10 +33,11 @@ export async function loadStatus({ deploymentId, evidenceVersion }: PublishedPag
   await waitForChains()
   const deployment = deploymentSchema.parse(await getDeployment({ params: { id }, query: undefined, body: undefined }))
   const { health, status, updatedMs } = deployment
+  const row = { id, status, updatedMs: BigInt(updatedMs) }
   const bundleIds = deployment.versions.map(({ bundleId }) => bundleId)
   const [days, incidents, privateReason, accounts] = await Promise.all([
-    findDays(db, { id, status, updatedMs: BigInt(updatedMs) }),
-    findPublicIncidents(db, id),
+    findDays(db, row),
+    findPublicIncidents(db, row),
     findPrivateReason(db, bundleIds),
     findAccounts(db, id),
   ])

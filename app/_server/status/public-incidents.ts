@@ -1,5 +1,6 @@
 import type { PublicIncident } from '@/app/_schemas'
 import type { Database } from '../database'
+import { findOngoingOutage } from '../deployments/engine-outage'
 
 const MAX_PUBLIC_INCIDENTS = 20
 
@@ -14,19 +15,29 @@ const KINDS = new Map<string, PublicIncident['kind']>([
   ['operator_stopped', 'stopped'],
 ])
 
+const COMPONENTS = new Map<string, PublicIncident['component']>([
+  ['engine_outage', 'engine'],
+  ['committee_degraded', 'committee'],
+])
+
 /**
  * Lists the ongoing incidents, then those that ended last. An incident’s cause and subject are never read, because they can quote responses,
  * URLs, secret names and node hosts. Its error code is reduced to a fixed kind, because it can reveal how a private source failed.
  */
-export async function findPublicIncidents(db: Database, deploymentId: string): Promise<PublicIncident[]> {
+export async function findPublicIncidents(
+  db: Database,
+  deployment: { id: string; status: string; updatedMs: bigint },
+): Promise<PublicIncident[]> {
+  const outage = await findOngoingOutage(db, deployment)
   const rows = await db.incident.findMany({
-    where: { deploymentId },
+    where: { deploymentId: deployment.id },
     select: { kind: true, startedMs: true, endedMs: true, runs: true },
     orderBy: [{ endedMs: { sort: 'desc', nulls: 'first' } }, { startedMs: 'desc' }],
-    take: MAX_PUBLIC_INCIDENTS,
+    take: MAX_PUBLIC_INCIDENTS - outage.length,
   })
-  return rows.map(({ kind, startedMs, endedMs, runs }) => ({
+  return [...outage, ...rows].map(({ kind, startedMs, endedMs, runs }) => ({
     kind: runs === null ? (KINDS.get(kind) ?? 'other') : 'runs_failed',
+    component: runs === null ? COMPONENTS.get(kind) : undefined,
     startedMs: Number(startedMs),
     endedMs: endedMs === null ? null : Number(endedMs),
     failedRuns: runs,

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { verifyStatus } from '@/app/_features/status/verify/verify-status'
 import { type PublicStatus, publicStatusSchema } from '@/app/_schemas'
 import { openSnapshot } from '@/engine/adapters/prisma/queries/snapshot'
+import { createStore } from '@/engine/adapters/prisma/store'
 import type { Graph } from '@/engine/core'
 import { bundleOf, deployGraph, feedGraph, pressRun, termsOf, untilEnded } from '@/engine/runtime/testing/installation.fixture'
 import { senderKey } from '@/engine/runtime/testing/webhook.fixture'
@@ -204,5 +205,27 @@ describe('a feed', () => {
     const page = await publish(plain)
     await (await team.engine.start()).stop()
     expect(await read(page)).toMatchObject({ state: 'failing', problem: 'No engine is running, so no run starts.' })
+  })
+
+  test('has an incident and downtime during an engine outage and after it, unless it is paused', async () => {
+    const [id, paused] = [
+      await deployGraph(team, feedGraph(team.source.origin), 4),
+      await deployGraph(team, feedGraph(team.source.origin), 4),
+    ]
+    await team.engine.act(team.owner.act('pause', paused))
+    const startedMs = Date.now() - 60_000
+    await database().deployment.updateMany({ where: { id: { in: [id, paused] } }, data: { updatedMs: 1 } })
+    await database().engineHeartbeat.updateMany({ data: { seenMs: startedMs } })
+    const outageOf = async (deployment: Hex) => {
+      const { incidents, days } = await read(await publish(deployment))
+      return { incidents, isDown: days.reduce((sum, { downMs }) => sum + downMs, 0) >= 60_000 }
+    }
+    const incident = { kind: 'other', component: 'engine', startedMs, failedRuns: null }
+    expect(await outageOf(id)).toEqual({ incidents: [{ ...incident, endedMs: null }], isDown: true })
+    expect(await outageOf(paused)).toEqual({ incidents: [], isDown: false })
+    const store = createStore(team.settings.databaseUrl, { connections: 1 })
+    await store.recordHeartbeat(Date.now()).finally(store.close)
+    expect(await outageOf(id)).toEqual({ incidents: [{ ...incident, endedMs: expect.any(Number) }], isDown: true })
+    expect(await outageOf(paused)).toEqual({ incidents: [], isDown: false })
   })
 })

@@ -36,6 +36,7 @@ import { createWorkerRecordStore, type WorkerRecordStore } from './stores/worker
 
 export type { DatabaseProblem } from './health-check'
 export type { Claims } from './queries/claim-runs'
+export type { CommitteeMember } from './queries/committee-members'
 export type * from './queries/start-runs'
 export type * from './stores/alert-store'
 export type * from './stores/budget-store'

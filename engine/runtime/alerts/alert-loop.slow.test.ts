@@ -21,6 +21,7 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { graphSchema } from '../../workflow/graph/graph'
+import { sampleUptime } from '../health/sample-uptime'
 import { skippedRun } from '../runs/new-run'
 import { bundleOf, feedGraph } from '../testing/installation.fixture'
 import { alertCases } from '../use-cases/alerts'
@@ -282,6 +283,86 @@ test('an owner is told once of each thing that an admin does', async () => {
   ])
   await look(8 * 24 * 60)
   expect([told.length, await store.alerts(id)]).toEqual([1, []])
+})
+
+/** Gives the deployment operators, and returns a function that lets a minute pass in which all but the named ones poll. */
+async function useOperators(...names: string[]) {
+  const operators = names.map((name, index) => ({ name, address: numberToHex(index + 1, { size: 20 }) }))
+  await cases().putDestination(owner, null, { channel: 'webhook', url: hook.origin })
+  await client.query(`delete from notice; update deployment set founders = '[]'`)
+  await client.query('update deployment_version set signed_act = $1', [{ act: { terms: { committee: { operators } } } }])
+  for (const operator of operators) await store.saveOperator({ ...operator, source: 'added' }, nowMs)
+  return async (scanner: ReturnType<typeof createAlertScanner>, ...offline: string[]) => {
+    nowMs += MINUTE
+    await client.query('update operator set seen_ms = $1 where name <> all($2)', [nowMs, offline])
+    await scanner.fullScan()
+  }
+}
+
+test('a committee without a spare member is reported once, and restarts neither raise nor end the alert', async () => {
+  const minute = await useOperators('North', 'East', 'South', 'West')
+  const scanner = createAlertScanner(deps)
+  for (const offline of [['North', 'East', 'South', 'West'], [], ['North'], ['East'], ['West']]) await minute(scanner, ...offline)
+  expect(told).toEqual([])
+  await minute(scanner, 'West')
+  const text = 'Operators available: 3 of 4. A run needs 3, so one more failure stops the deployment. West is offline.'
+  expect(messages()).toEqual([expect.stringContaining(text)])
+  expect(await store.tallies(nowMs, 5)).toMatchObject({ degraded: 1 })
+
+  const restarted = createAlertScanner(deps)
+  await minute(restarted, 'East', 'West')
+  expect(await store.alerts(id)).toMatchObject([{ state: 'told', text: expect.stringContaining('succeed. East and West are offline.') }])
+  await end('refused')
+  await minute(restarted)
+  expect(told).toHaveLength(1)
+  await end('settled')
+  await minute(restarted)
+  expect(messages().slice(1)).toEqual([expect.stringContaining('a member to spare again')])
+  expect((await client.query('select (ended_ms - started_ms)::int as ms from incident')).rows).toEqual([{ ms: 3 * MINUTE }])
+})
+
+test.each([
+  [1, 1],
+  [2, 1],
+  [3, 1],
+  [7, 2],
+])('a committee of %i is reported once %i of its members are missing', async (n, limit) => {
+  const names = Array.from({ length: n }, (_, index) => `Operator ${index}`)
+  const minute = await useOperators(...names)
+  const scanner = createAlertScanner(deps)
+  for (const missing of [limit - 1, limit - 1, limit]) await minute(scanner, ...names.slice(0, missing))
+  expect(told).toEqual([])
+  await minute(scanner, ...names.slice(0, limit))
+  expect(told).toHaveLength(1)
+})
+
+test('an engine outage is one incident and counts as downtime, unless it is short or the deployment is paused', async () => {
+  const startMs = nowMs
+  const beatAfter = async (...gapsMs: number[]) => {
+    for (const gapMs of gapsMs) {
+      nowMs += gapMs
+      await Promise.all([store.recordHeartbeat(nowMs), store.recordHeartbeat(nowMs)])
+    }
+  }
+  await sampleUptime(deps)
+  await beatAfter(10_000, 30_000)
+  // An engine whose clock is behind must not make the next heartbeat look late.
+  await store.recordHeartbeat(nowMs - 25_000)
+  await beatAfter(10_000, 45_000, 10_000)
+  await look(0)
+  await client.query(`update deployment set status = 'paused'`)
+  await beatAfter(10 * MINUTE)
+  await client.query(`update deployment set status = 'running', updated_ms = $1`, [nowMs + MINUTE])
+  await beatAfter(3 * MINUTE)
+  const { rows } = await client.query(
+    'select kind, (started_ms - $1)::int as "from", (ended_ms - $1)::int as "to" from incident order by 2',
+    [startMs],
+  )
+  expect(rows).toEqual([
+    { kind: 'engine_outage', from: 50_000, to: 95_000 },
+    { kind: 'engine_outage', from: 765_000, to: 885_000 },
+  ])
+  expect((await client.query('select sum(down_ms)::int as ms from uptime_day')).rows).toEqual([{ ms: 165_000 }])
 })
 
 /** The deployment follows a chain, and what an engine writes down of that. */

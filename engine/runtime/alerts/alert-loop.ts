@@ -12,6 +12,7 @@ import { isTestAlert } from './destinations'
 import { recipientsOf, recordFailedAlert } from './failed-alert'
 import { incidentOf, MIN_FAILING } from './find-incidents'
 import { type Addressee, findAlertDestination, type Message, type MessengerDeps, sendNotification } from './messenger'
+import { watchCommittees } from './watch-committees'
 import { watchSources } from './watch-sources'
 import { watchSubstrate } from './watch-substrate'
 
@@ -76,6 +77,7 @@ export function createAlertScanner(deps: AlertDeps) {
   const { store, clock } = deps
   const sources = watchSources(deps)
   const scanSubstrate = watchSubstrate(deps)
+  const scanCommittees = watchCommittees(deps)
 
   /** Returns the incidents that concern a whole deployment. */
   async function findOwnIncidents(watched: readonly WatchedDeployment[]): Promise<OpenIncident[]> {
@@ -185,6 +187,7 @@ export function createAlertScanner(deps: AlertDeps) {
       const open = [
         ...(await findOwnIncidents(watched)),
         ...(await findSourceIncidents(watched, alerts)),
+        ...(await scanCommittees(watched, alerts)),
         ...[...onSubstrate, ...(await chainIncidents(store, nowMs))].filter(({ deploymentId }) => running.has(deploymentId)),
       ]
       const unique = [...new Map(open.map((incident) => [keyOf(incident), incident])).values()]

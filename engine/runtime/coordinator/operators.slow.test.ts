@@ -4,6 +4,7 @@ import { Fault } from '../../../bricks/kit'
 import { signerOf } from '../../adapters/vault/keys'
 import { acceptanceDigest } from '../../protocol/attest/acceptance'
 import { signObservation } from '../../protocol/observe/witness'
+import { watchCommittees } from '../alerts/watch-committees'
 import { openCoordinator, type TestCoordinator } from '../member/coordinator.fixture'
 import { runOnce } from '../member/counter.fixture'
 import { settleRun } from '../member/drive.fixture'
@@ -46,6 +47,31 @@ test.each([
   expect((await store.events(run.id, 0)).filter(({ type }) => type === 'observation.rejected')).toMatchObject([
     { data: { worker: faulty.address, reason: expect.stringContaining(reason) } },
   ])
+})
+
+const refuse = () => Promise.reject(new Fault('task_refused', 'The node refuses.', { remedy: 'Ask its operator.' }))
+
+test.each<[string, () => unknown]>([
+  ['refuses to observe', () => vi.spyOn(coordinator.startNode(operators[0]), 'observe').mockImplementation(refuse)],
+  ['refuses to attest', () => vi.spyOn(coordinator.startNode(operators[0]), 'attest').mockImplementation(refuse)],
+  ['is silent', () => coordinator.stopNode(operators[0])],
+  ['cannot reach the source', () => coordinator.startNode(operators[0], { limitRequests: (http) => ({ ...http, request: refuse }) })],
+])('a connected node that %s is missing from its committee after three runs, until it takes part again', async (_, breakNode) => {
+  const id = await deploy()
+  const { store } = coordinator.deps
+  // At this time, every node counts as connected.
+  const scan = watchCommittees({ store, clock: { nowMs: () => 0 } })
+  const textsAfterRun = async () => {
+    expect(await runOnce(coordinator, id)).toMatchObject({ status: 'settled' })
+    await scan([{ id, failing: null }], [])
+    return (await scan([{ id, failing: null }], [])).map(({ text }) => text)
+  }
+  breakNode()
+  expect([await textsAfterRun(), await textsAfterRun()]).toEqual([[], []])
+  expect(await textsAfterRun()).toEqual([expect.stringContaining(`deployment. ${operators[0].name} is connected, but`)])
+  expect((await store.tallies(0, 5)).operators.filter((one) => one.missedDeployments > 0)).toMatchObject([{ address: faulty.address }])
+  coordinator.startNode(operators[0])
+  expect(await textsAfterRun()).toEqual([])
 })
 
 test('a node that is the first to accept, with a stale time, does not block the registration', async () => {

@@ -18,6 +18,18 @@ export const runCodes: CodeGroup = {
       cause: 'The feed has not been updated for longer than the workflow’s schedule and heartbeat allow.',
       remedy: 'Check the latest runs. The engine may be stopped, the chain unreachable, or the relayer out of funds.',
     },
+    committee_degraded: {
+      title: 'The committee has no member to spare',
+      cause:
+        'So many operators are missing that at most a quorum is left. An operator is missing if its node is offline, or if it refused, did not answer in time or had no value in the last three runs.',
+      remedy:
+        'A run’s page shows each operator’s error. Ask the missing operators to check “phat node status”. If one has left, replace it while a quorum still runs.',
+    },
+    engine_outage: {
+      title: 'No engine was running',
+      cause: 'For more than 30 seconds, every engine was stopped, hung or unable to write to the database. No run started in that time.',
+      remedy: 'An admin finds the cause in engine.log. Run the installation as a service that restarts it, or run a second engine.',
+    },
     trigger_behind: {
       title: 'The trigger has fallen behind',
       cause: 'A trigger that polls a price has not completed a check for more than ten minutes, so it starts no runs.',

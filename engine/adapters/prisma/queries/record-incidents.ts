@@ -1,6 +1,6 @@
 import type { Hex } from 'viem'
 import type { OpenIncident } from '../../../interfaces'
-import { type Database, Prisma } from '../client'
+import { type Database, Prisma, type Transaction } from '../client'
 
 /** The number of ended incidents that are kept for each deployment. */
 const MAX_PAST_INCIDENTS = 100
@@ -29,9 +29,17 @@ export async function recordIncidents(db: Database, open: readonly OpenIncident[
       on conflict (deployment_id, subject, started_ms) do update
         set kind = excluded.kind, cause = excluded.cause, runs = excluded.runs, last_run_id = excluded.last_run_id, ended_ms = null
         where (kept.cause, kept.runs) is distinct from (excluded.cause, excluded.runs) or kept.ended_ms is not null`
-  if (ended.length > 0)
+  await pruneIncidents(
+    db,
+    ended.map(({ id }) => id),
+  )
+}
+
+/** Deletes the oldest ended incidents of these deployments beyond the limit. */
+export async function pruneIncidents(db: Transaction, ids: readonly string[]): Promise<void> {
+  if (ids.length > 0)
     await db.$executeRaw`delete from incident i using (
         select deployment_id, subject, started_ms, row_number() over (partition by deployment_id order by ended_ms desc) as age
-        from incident where ended_ms is not null and deployment_id = any(${ended.map(({ id }) => id)})) old
+        from incident where ended_ms is not null and deployment_id = any(${ids})) old
       where old.age > ${MAX_PAST_INCIDENTS} and (i.deployment_id, i.subject, i.started_ms) = (old.deployment_id, old.subject, old.started_ms)`
 }

@@ -7,6 +7,7 @@ import { type Exchange, exchangeSchema } from '../../../protocol/observe/observa
 import { type AdminStop, operatorStopSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { hex, recipientProgressSchema } from '../column-schemas'
+import { type CommitteeMember, readCommitteeMembers } from '../queries/committee-members'
 import { recordIncidents } from '../queries/record-incidents'
 import { toHex } from '../rows'
 
@@ -81,6 +82,10 @@ export interface AlertStore {
   changedStreaks(defaultThreshold: number): Promise<Hex[]>
   /** Adds `open` to the history of incidents, and ends all others. With `ids`, it only ends incidents that concern one of these deployments as a whole. */
   recordIncidents(open: readonly OpenIncident[], nowMs: number, ids?: readonly Hex[]): Promise<void>
+  /** Returns the operators of every running deployment, with how many of its newest `runs` runs each has missed. */
+  committeeMembers(runs: number): Promise<CommitteeMember[]>
+  /** Stores the figures that metrics report about operators. Operators that are not listed get 0. */
+  saveOperatorCounts(counts: readonly { address: Hex; deployments: number; missedDeployments: number }[]): Promise<void>
   alertSettings(owner: Hex): Promise<AlertSetting[]>
   /** Changes the given fields of a channel’s settings. */
   saveAlertSetting(owner: Hex, setting: Pick<AlertSetting, 'channel'> & Partial<AlertSetting>): Promise<void>
@@ -172,6 +177,14 @@ export function createAlertStore(db: Database): AlertStore {
       return idsSchema.parse(rows).map(({ id }) => id)
     },
     recordIncidents: (open, nowMs, ids) => recordIncidents(db, open, nowMs, ids),
+    committeeMembers: (runs) => readCommitteeMembers(db, runs),
+    async saveOperatorCounts(counts) {
+      await db.$executeRaw`update operator o set deployments = n.deployments, missed_deployments = n.missed from (
+          select address, coalesce(c.deployments, 0) as deployments, coalesce(c."missedDeployments", 0) as missed from operator
+          left join jsonb_to_recordset(${JSON.stringify(counts)}::jsonb) as c(address text, deployments int, "missedDeployments" int)
+            using (address)) n
+        where o.address = n.address and (o.deployments, o.missed_deployments) <> (n.deployments, n.missed)`
+    },
     alertSettings: (owner) => db.alertSetting.findMany({ where: { owner }, omit: { owner: true } }),
     async saveAlertSetting(owner, setting) {
       const where = { owner_channel: { owner, channel: setting.channel } }

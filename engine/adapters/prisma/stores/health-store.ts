@@ -5,6 +5,7 @@ import { THROTTLING_CODES, UNREAD_KEY_SUFFIX } from '../../../protocol/health/th
 import { deploymentStatusSchema } from '../../../protocol/record/statuses'
 import { type Database, Prisma } from '../client'
 import { hex } from '../column-schemas'
+import { recordHeartbeat, uptimeStatements } from '../queries/record-uptime'
 
 /** A deployment with its recorded activity. */
 export interface DeploymentActivity extends ActivityFacts {
@@ -36,11 +37,9 @@ export interface HealthStore {
    * `maxGapMs` is downtime.
    */
   recordUptime(samples: readonly { id: string; isUp: boolean }[], nowMs: number, maxGapMs: number): Promise<void>
+  /** Records that an engine runs. After an outage, it gives every running deployment an incident and the downtime. */
+  recordHeartbeat(nowMs: number): Promise<void>
 }
-
-const DAY_MS = 86_400_000
-/** At most this many days of one outage are recorded. */
-const MAX_SPAN_DAYS = 31
 
 const time = z.coerce.number()
 
@@ -129,27 +128,8 @@ export function createHealthStore(db: Database): HealthStore {
       )
     },
     async recordUptime(samples, nowMs, maxGapMs) {
-      const today = Math.floor(nowMs / DAY_MS)
-      const firstDay = today - MAX_SPAN_DAYS
-      await db.$transaction([
-        db.$queryRaw`select pg_advisory_xact_lock(hashtextextended('uptime', 0))::text`,
-        // `least` keeps a span from being negative after the clock was set back. A span that crosses midnight is split between its days.
-        db.$executeRaw`with span as (
-            select s.id, s.is_up, ${nowMs}::bigint as to_ms, least(${nowMs}::bigint, greatest(d.updated_ms, coalesce(
-              (select sampled_ms from uptime_day where deployment_id = s.id and day <= ${today}::int order by day desc limit 1),
-              ${nowMs}::bigint))) as from_ms
-            from unnest(${samples.map(({ id }) => id)}::text[], ${samples.map(({ isUp }) => isUp)}::boolean[]) as s(id, is_up)
-            join deployment d on d.id = s.id
-          ), part as (
-            select id, day, to_ms, is_up and to_ms - from_ms <= ${maxGapMs}::bigint as is_up,
-              least(to_ms, (day + 1) * ${DAY_MS}::bigint) - greatest(from_ms, day * ${DAY_MS}::bigint) as ms
-            from span, generate_series(greatest(from_ms / ${DAY_MS}::bigint, ${firstDay}::bigint), ${today}::bigint) as day
-          )
-          insert into uptime_day as kept (deployment_id, day, up_ms, down_ms, sampled_ms)
-            select id, day, ms * is_up::int, ms * (not is_up)::int, to_ms from part
-          on conflict (deployment_id, day) do update
-            set up_ms = kept.up_ms + excluded.up_ms, down_ms = kept.down_ms + excluded.down_ms, sampled_ms = excluded.sampled_ms`,
-      ])
+      await db.$transaction(uptimeStatements(db, samples, nowMs, maxGapMs))
     },
+    recordHeartbeat: (nowMs) => recordHeartbeat(db, nowMs),
   }
 }

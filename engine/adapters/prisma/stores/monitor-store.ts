@@ -16,6 +16,10 @@ export interface MetricsSnapshot {
   deployments: { status: string; count: number }[]
   /** The number of running deployments whose latest runs all failed. */
   failing: number
+  /** The number of running deployments whose committee of operators has no member to spare. */
+  degraded: number
+  /** The operators that an admin added or that a running deployment names, with the counts of the last alert scan. */
+  operators: { address: Hex; name: string; seenMs: number | null; deployments: number; missedDeployments: number }[]
   /** The number of deployments that recently rejected a webhook message for a rate limit or a full backlog, by error code. */
   throttled: { code: string; count: number }[]
   /** Cumulative spending by chain. These counters never decrease. */
@@ -45,6 +49,8 @@ export interface MonitorStore {
 }
 
 const TIMEOUT_MS = 3_000
+/** Anybody can join an open pool, so the number of label values needs a limit. The operators with the most deployments are kept. */
+const MAX_OPERATORS = 200
 
 const jsonArray = (rows: string) => `(select coalesce(json_agg(found), '[]') from (${rows}) found)`
 
@@ -57,6 +63,10 @@ const METRICS_SQL = `select
     from trigger_cursor c join deployment d on d.id = c.deployment_id where d.status = 'running' and c.next_ms <= $1) as overdue,
   ${jsonArray('select status, count(*) from deployment group by 1')} as deployments,
   (select count(*)::int from failing f join deployment d on d.id = f.deployment_id where d.status = 'running' and f.runs >= $2) as failing,
+  (select count(*)::int from incident i join deployment d on d.id = i.deployment_id
+    where i.ended_ms is null and i.kind = 'committee_degraded' and d.status = 'running') as degraded,
+  ${jsonArray(`select address, name, seen_ms as "seenMs", deployments, missed_deployments as "missedDeployments" from operator
+    where source = 'added' or deployments > 0 order by deployments desc, address limit ${MAX_OPERATORS}`)} as operators,
   ${jsonArray(`select code, (select count(distinct deployment_id) from received_message m where m.code = wanted.code and at_ms > $3) as count
     from unnest($4::text[]) as wanted(code)`)} as throttled,
   ${jsonArray('select chain, settlements_ever as settlements, gas_ever as gas, wei_ever as wei from spending')} as spent,

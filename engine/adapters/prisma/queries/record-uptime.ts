@@ -1,0 +1,59 @@
+import { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from '../../../protocol/health/engine-outage'
+import type { Database, Transaction } from '../client'
+import { pruneIncidents } from './record-incidents'
+
+const DAY_MS = 86_400_000
+/** At most this many days of one outage are recorded. */
+const MAX_SPAN_DAYS = 31
+/** A heartbeat from an engine whose clock is ahead is kept. One that is further ahead than this means that the clock was set back. */
+const MAX_SKEW_MS = 600_000
+
+type Samples = readonly { id: string; isUp: boolean }[]
+
+/** Implements `HealthStore.recordUptime`. With `sinceMs`, the spans begin no earlier, and a deployment needs no previous sample. */
+export const uptimeStatements = (db: Transaction, samples: Samples, nowMs: number, maxGapMs: number, sinceMs: number | null = null) => {
+  const today = Math.floor(nowMs / DAY_MS)
+  const firstDay = today - MAX_SPAN_DAYS
+  return [
+    db.$queryRaw`select pg_advisory_xact_lock(hashtextextended('uptime', 0))::text`,
+    // `least` keeps a span from being negative after the clock was set back. A span that crosses midnight is split between its days.
+    db.$executeRaw`with span as (
+        select s.id, s.is_up, ${nowMs}::bigint as to_ms, least(${nowMs}::bigint, greatest(d.updated_ms, coalesce(greatest(
+          (select sampled_ms from uptime_day where deployment_id = s.id and day <= ${today}::int order by day desc limit 1),
+          ${sinceMs}::bigint), ${nowMs}::bigint))) as from_ms
+        from unnest(${samples.map(({ id }) => id)}::text[], ${samples.map(({ isUp }) => isUp)}::boolean[]) as s(id, is_up)
+        join deployment d on d.id = s.id
+      ), part as (
+        select id, day, to_ms, is_up and to_ms - from_ms <= ${maxGapMs}::bigint as is_up,
+          least(to_ms, (day + 1) * ${DAY_MS}::bigint) - greatest(from_ms, day * ${DAY_MS}::bigint) as ms
+        from span, generate_series(greatest(from_ms / ${DAY_MS}::bigint, ${firstDay}::bigint), ${today}::bigint) as day
+      )
+      insert into uptime_day as kept (deployment_id, day, up_ms, down_ms, sampled_ms)
+        select id, day, ms * is_up::int, ms * (not is_up)::int, to_ms from part
+      on conflict (deployment_id, day) do update
+        set up_ms = kept.up_ms + excluded.up_ms, down_ms = kept.down_ms + excluded.down_ms, sampled_ms = excluded.sampled_ms`,
+  ]
+}
+
+/** Implements `HealthStore.recordHeartbeat`. Without an outage, it is one statement. */
+export async function recordHeartbeat(db: Database, nowMs: number): Promise<void> {
+  const limitMs = nowMs - MIN_ENGINE_OUTAGE_MS
+  const stored = await db.$executeRaw`insert into engine_heartbeat as kept (id, seen_ms) values (1, ${nowMs})
+    on conflict (id) do update set seen_ms = case when kept.seen_ms between ${nowMs} and ${nowMs + MAX_SKEW_MS} then kept.seen_ms else ${nowMs} end
+    where kept.seen_ms >= ${limitMs}`
+  if (stored > 0) return
+  await db.$transaction(async (tx) => {
+    // Of several engines that start together, only the first finds the old heartbeat.
+    const [last] = await tx.$queryRaw<{ ms: bigint }[]>`select seen_ms as ms from engine_heartbeat where seen_ms < ${limitMs} for update`
+    if (!last) return
+    const { subject, code, cause } = ENGINE_OUTAGE
+    const affected = await tx.$queryRaw<{ id: string }[]>`insert into incident (deployment_id, subject, kind, cause, started_ms, ended_ms)
+      select id, ${subject}, ${code}, ${cause}, greatest(updated_ms, ${last.ms}), ${nowMs} from deployment
+      where status = 'running' and updated_ms < ${limitMs} on conflict do nothing returning deployment_id as id`
+    const ids = affected.map(({ id }) => id)
+    const samples = ids.map((id) => ({ id, isUp: false }))
+    for (const statement of uptimeStatements(tx, samples, nowMs, 0, Number(last.ms))) await statement
+    await pruneIncidents(tx, ids)
+    await tx.$executeRaw`update engine_heartbeat set seen_ms = ${nowMs}`
+  })
+}
