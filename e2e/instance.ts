@@ -81,7 +81,7 @@ export async function startInstance({ home, log, env = {}, phat = PHAT }: StartO
     url,
     pid: child.pid ?? Number.NaN,
     home: folder,
-    chainRpcUrl: chainOf(folder),
+    chainRpcUrl: env.CHAIN_RPC_URL ?? chainOf(folder),
     async stop() {
       child.kill('SIGTERM')
       await ended

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import { createPublicClient, http, parseAbi } from 'viem'
+import { type Anvil, startAnvil } from '@/engine/adapters/evm'
 import type { Graph } from '@/engine/core'
 import { openFolder } from '@/engine/host/node/folder'
 import { createTestNode, type TestNode, type TestNodeOptions } from '@/engine/host/node/node-process.fixture'
@@ -10,6 +11,7 @@ import { callApi } from '../api.fixture'
 import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
 import { installTestWallet } from '../wallet/install-test-wallet'
+import { recoverDeployments } from './recovery.fixture'
 
 const CHAIN = 'eip155:31337'
 /** The address of the test wallet’s account. */
@@ -17,16 +19,21 @@ const OWNER = '5GrwvaEF5zXb26Fz9rcQpDWS57CtERHpNehXCPcNoHGKutQY'
 const CONTROLLER = `0x${'11'.repeat(20)}`
 const feedAbi = parseAbi(['function latestRound() view returns (uint256)'])
 
+let anvil: Anvil
 let instance: Instance
 const nodes: TestNode[] = []
 
 test.beforeAll(async () => {
-  instance = await startInstance({ log: path.resolve(import.meta.dirname, '../../test-results/operators.log') })
+  // The chain is external, so that it outlives the installation.
+  anvil = await startAnvil({ blockTimeSeconds: 1, mixedMining: true })
+  const log = path.resolve(import.meta.dirname, '../../test-results/operators.log')
+  instance = await startInstance({ log, env: { CHAIN_RPC_URL: anvil.url } })
 })
 
 test.afterAll(async () => {
   await Promise.all(nodes.map((node) => node.close()))
   await instance?.stop()
+  await anvil?.stop()
 })
 
 function createNode(name: string, options: Partial<TestNodeOptions> = {}): TestNode {
@@ -78,7 +85,9 @@ async function expectCommittee(page: Page, members: readonly TestNode[]): Promis
   for (const { name, address } of members) await expect(links.filter({ hasText: name })).toHaveAttribute('href', `/operators/${address}`)
 }
 
-test('a feed changes over to four operators and replaces one from the pool, at one address', async ({ browser }) => {
+test('a feed changes over to four operators, replaces one from the pool and outlives its installation, at one address', async ({
+  browser,
+}) => {
   const context = await browser.newContext({ baseURL: instance.url })
   await installTestWallet(context)
   const page = await context.newPage()
@@ -120,10 +129,10 @@ test('a feed changes over to four operators and replaces one from the pool, at o
   const deployment = new URL(page.url()).pathname
   const readAddress = async () => (await callApi(page.request, deployment.slice(1))).targets[0].address
   const feed = { address: await readAddress(), abi: feedAbi }
+  const readRound = () => createPublicClient({ transport: http(anvil.url) }).readContract({ ...feed, functionName: 'latestRound' })
   async function expectRound(round: bigint) {
     expect(await readAddress()).toBe(feed.address)
-    const chain = createPublicClient({ transport: http(instance.chainRpcUrl) })
-    expect(await chain.readContract({ ...feed, functionName: 'latestRound' })).toBe(round)
+    expect(await readRound()).toBe(round)
   }
 
   await test.step('the simulated workers write the first round', async () => {
@@ -198,5 +207,8 @@ test('a feed changes over to four operators and replaces one from the pool, at o
     await expect(card('Agreement')).toContainText(/Runs requested\s*2\s*Responded\s*[12]\s*Agreed\s*[12]/)
     await expect(card('Deployments').getByRole('link')).toHaveAttribute('href', deployment)
   })
+
+  await recoverDeployments({ instance, nodes: [...staying, stranger], page, walletDeployment: deployment })
+  expect(await readRound()).toBe(4n)
   await context.close()
 })

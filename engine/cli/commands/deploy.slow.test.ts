@@ -123,6 +123,17 @@ test('--state-from signs a new version of an unchanged workflow, and is not inhe
   expect(await deploy()).toMatchObject({ action: 'none' })
 })
 
+test('recover fails if no node answers, and reports each deployment that it could not recover', async () => {
+  const recover = (...args: string[]) => phat('recover', '--key-file', keyFile, '--json', ...args)
+  expect(await recover('--all')).toMatchObject({ code: 3, fault: { code: 'operators_not_ready' } })
+  const { id } = (await deploy()).deployment
+  const operators = [{ name: 'Ada', address: `0x${'11'.repeat(20)}`, problem: null }]
+  intercept = async (name, reply) => (name === 'findRecoverableDeployments' ? Response.json({ deployments: [], operators }) : reply())
+  expect(await recover('--all')).toMatchObject({ code: 0, results: [] })
+  const results = [{ outcome: 'failed', problem: { code: 'deployment_unknown' } }, { outcome: 'current' }]
+  expect(await recover(`0x${'22'.repeat(32)}`, id)).toMatchObject({ code: 3, ok: false, results })
+})
+
 test('--set fills parameters, and --name gives one file a second deployment', async () => {
   const parameter = { name: 'decimals', label: 'Decimals', type: 'number', default: 8 } as const
   graph = withReusables(graph, { parameters: [{ ...parameter, settings: [{ node: 'write', path: ['decimals'] }] }] })
