@@ -1,4 +1,4 @@
-import { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from '@/engine/protocol/health/engine-outage'
+import { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from '@/engine/server'
 import type { Database } from '../database'
 
 /** Returns the engine outage that affects a deployment now, if any, like a row of `incident`. An engine stores that row when it is back. */

@@ -1,7 +1,6 @@
 import { Counter, Gauge, Registry } from 'prom-client'
-import { isOnline } from '@/engine/protocol/health/operator-uptime'
 import { deploymentStatusSchema, runEndSchema, runStatusSchema } from '@/engine/protocol/record/statuses'
-import type { Engine } from '@/engine/server'
+import { type Engine, isOnline } from '@/engine/server'
 import packageJson from '@/package.json'
 import type { DiskSpace } from './disk-space'
 
