@@ -29,14 +29,12 @@ export interface NodesDeps {
   store: Pick<Store, 'openNodeTask' | 'nodeTaskStates' | 'pruneNodeRecords' | 'listen' | 'raiseNonce'>
   clock: Clock
   recover: RecoverSigner
-  /** The installation’s id. */
-  instance: string
   log(message: string): void
 }
 
 interface Request {
   method: keyof Nodes
-  args: [Pick<MemberTask, 'deployment'> & { worker: { address: Hex } }, ...unknown[]]
+  args: [Partial<Pick<MemberTask, 'deployment' | 'signedAct'>> & { worker: { address: Hex } }, ...unknown[]]
   timeoutMs: number
   maxAnswerBytes: number
 }
@@ -89,17 +87,17 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
 
   async function call<Result>(request: Request, schema: z.ZodType<Result>): Promise<{ result: Result; ageMs: number }> {
     prune()
-    const [{ worker, deployment }] = request.args
+    const [task] = request.args
     const args = JSON.stringify(request.args)
     // A node would reject the whole reply that held such a task, and with it the tasks of other runs.
     if (Buffer.byteLength(args) > MAX_TASK_BYTES || isTooDeep(args, MAX_TASK_DEPTH)) throw taskTooLarge()
     // An engine that takes a run over reads it from jsonb, which orders keys differently.
     const content = canonicalJson(JSON.parse(args))
-    const id = createHash('sha256').update(`${worker.address}\n${request.method}\n`).update(content).digest('hex').slice(0, 40)
+    const id = createHash('sha256').update(`${task.worker.address}\n${request.method}\n`).update(content).digest('hex').slice(0, 40)
     const answering = pending.get(id) ?? awaitAnswer(id, args, request).finally(() => pending.delete(id))
     pending.set(id, answering)
     const { text, atMs } = await answering
-    return { result: await readAnswer(deps, text, schema, deployment), ageMs: Math.max(0, Math.round(clock.nowMs() - atMs)) }
+    return { result: await readAnswer(deps, text, schema, task), ageMs: Math.max(0, Math.round(clock.nowMs() - atMs)) }
   }
 
   const defaultLimits = { timeoutMs: ANSWER_SLACK_MS, maxAnswerBytes: BASE_ANSWER_BYTES }
@@ -126,7 +124,16 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
       (await call({ ...defaultLimits, method: 'signHandover', args: [task] }, resultSchemas.signHandover)).result,
     async signExtrinsic(task) {
       const request: Request = { ...defaultLimits, timeoutMs: EXTRINSIC_TIMEOUT_MS, method: 'signExtrinsic', args: [task] }
-      return (await call(request, resultSchemas.signExtrinsic).catch(explainUnknownMethod)).result
+      return (await call(request, resultSchemas.signExtrinsic).catch(explainUnknownMethod('sign for Substrate chains'))).result
+    },
+    async recall(task) {
+      const request: Request = { ...defaultLimits, maxAnswerBytes: MAX_ANSWER_BYTES, method: 'recall', args: [task] }
+      return (await call(request, resultSchemas.recall).catch(explainUnknownMethod('recover deployments'))).result
+    },
+    async attestOutcome(task, agreement) {
+      const timeoutMs = limitsOf(task).timeMs + ANSWER_SLACK_MS
+      const request: Request = { ...defaultLimits, timeoutMs, method: 'attestOutcome', args: [task, agreement] }
+      return (await call(request, resultSchemas.attestOutcome).catch(explainUnknownMethod('recover deployments'))).result
     },
     stop: answers.stop,
   }
@@ -134,15 +141,17 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
 
 const limitsOf = ({ bundleText }: MemberTask) => bundleSchema.pick({ limits: true }).loose().parse(JSON.parse(bundleText)).limits
 
-/** A node whose version predates Substrate support reports only that it cannot parse the task’s method. */
-function explainUnknownMethod(error: unknown): never {
-  const { code, message } = Fault.from(error)
-  if (code !== 'node_task_invalid' || !message.includes(' at method:')) throw error
-  throw new Fault(code, 'The node runs a version of Phat Bricks that cannot sign for Substrate chains.', {
-    remedy: 'Its operator must upgrade Phat Bricks to the installation’s version.',
-    cause: error,
-  })
-}
+/** A node whose version predates a method reports only that it cannot parse the task. */
+const explainUnknownMethod =
+  (ability: string) =>
+  (error: unknown): never => {
+    const { code, message } = Fault.from(error)
+    if (code !== 'node_task_invalid' || !message.includes(' at method:')) throw error
+    throw new Fault(code, `The node runs a version of Phat Bricks that cannot ${ability}.`, {
+      remedy: 'Its operator must upgrade Phat Bricks to the installation’s version.',
+      cause: error,
+    })
+  }
 
 const nodeSilentFault = (message: string): Fault =>
   new Fault('worker_silent', message, { remedy: 'Ask the operator to check “phat node status”.' })

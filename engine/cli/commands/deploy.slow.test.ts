@@ -113,6 +113,27 @@ test('warns about a history or a controller that is left open, and not about one
   expect(chosen).toMatchObject({ code: 0, text: expect.not.stringMatching(/no_controller|short_history/) })
 })
 
+test('--state-from signs a new version of an unchanged workflow, and is not inherited', async () => {
+  expect(await deploy('--state-from', 'empty')).toMatchObject({ code: 3, fault: { code: 'act_unfit' } })
+  const { id } = (await deploy()).deployment
+  expect(await phat(...deployArgs(), '--state-from', 'last')).toMatchObject({ code: 2 })
+  expect(await deploy('--state-from', '7')).toMatchObject({ code: 3, fault: { message: expect.stringContaining('has version 0') } })
+  expect(await deploy('--state-from', 'stored')).toMatchObject({ action: 'upgrade', changes: [{ subject: 'state', after: 'empty' }] })
+  expect((await client.getDeployment({ params: { id } })).versions[0]).toMatchObject({ signed: { act: { terms: { stateFrom: 0 } } } })
+  expect(await deploy()).toMatchObject({ action: 'none' })
+})
+
+test('recover fails if no node answers, and reports each deployment that it could not recover', async () => {
+  const recover = (...args: string[]) => phat('recover', '--key-file', keyFile, '--json', ...args)
+  expect(await recover('--all')).toMatchObject({ code: 3, fault: { code: 'operators_not_ready' } })
+  const { id } = (await deploy()).deployment
+  const operators = [{ name: 'Ada', address: `0x${'11'.repeat(20)}`, problem: null }]
+  intercept = async (name, reply) => (name === 'findRecoverableDeployments' ? Response.json({ deployments: [], operators }) : reply())
+  expect(await recover('--all')).toMatchObject({ code: 0, results: [] })
+  const results = [{ outcome: 'failed', problem: { code: 'deployment_unknown' } }, { outcome: 'current' }]
+  expect(await recover(`0x${'22'.repeat(32)}`, id)).toMatchObject({ code: 3, ok: false, results })
+})
+
 test('--set fills parameters, and --name gives one file a second deployment', async () => {
   const parameter = { name: 'decimals', label: 'Decimals', type: 'number', default: 8 } as const
   graph = withReusables(graph, { parameters: [{ ...parameter, settings: [{ node: 'write', path: ['decimals'] }] }] })
