@@ -64,6 +64,8 @@ export interface RuntimeDeps {
   retention?: RetentionRule | undefined
   /** The maximum number of concurrent runs, above which the scheduler delays due runs. The default is 500. */
   runsAtOnce?: number | undefined
+  /** The limit of requests per second to one host, from which the scheduler derives its jitter. The default is 100. */
+  hostRate?: number | undefined
   /** Returns why this process is overloaded, or undefined if it is not. */
   overload?(): Overload | undefined
   /** When this process last broadcast each pending transaction, by hash, in monotonic ms. */

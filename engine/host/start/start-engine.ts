@@ -114,6 +114,7 @@ export async function startEngine(
         timeouts,
         retention,
         runsAtOnce,
+        hostRate: settings.requestsPerHost,
         overload: watchOverload([() => performance.eventLoopUtilization().active, workers.activeMs], () => longestWaitMs(turns)),
         chains,
         substrateChains,

@@ -15,8 +15,8 @@ const USUAL_WINDOW_MS = 20_000
 const maxMs = 60_000
 
 /**
- * Returns a run’s start delay in ms (deterministic jitter) when `dueCount` runs are due at once, so that sources and workers do not get all
- * requests at the same moment. Each deployment has a fixed position in a window that grows with their number. A single run has no delay.
+ * Returns a run’s start delay in ms (deterministic jitter) when `dueCount` runs compete for a source (see `contentionOf`), so that it does
+ * not get all requests at once. Each deployment has a fixed position in a window that grows with their number. A single run has no delay.
  * The window is at most 20 s and a quarter of the schedule’s period, or, if hundreds are due, a minute and half of the period.
  */
 export function startDelay(deployment: string, dueCount: number, periodMs: number): number {

@@ -1,6 +1,7 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
+import { type BundleRequests, bundleRequests } from '../../protocol/schedule/contention'
 import { runsSequentially, type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { BundleStep } from '../../workflow/bundle/bundle'
@@ -13,6 +14,7 @@ export interface BundleStart {
   exclusive: boolean
   /** How long a webhook caller waits for the run’s response, in ms; 0 if no brick responds to the caller. */
   answerMs: number
+  requests: BundleRequests
   /** Returns the trigger as configured for one deployment, or null if this installation lacks its brick. A request trigger needs `terms`. */
   triggerFor(deployment: Hex, terms?: Pick<DeploymentTerms, 'chains'>): Trigger | null
 }
@@ -30,6 +32,7 @@ export function readBundleStart(bundleText: string, bundleId: string, catalogue:
   return {
     answerMs: Math.max(0, ...waits),
     exclusive: runsSequentially(content, catalogue),
+    requests: bundleRequests(content, catalogue),
     triggerFor: (deployment, terms = {}) =>
       triggerOf({ plan }, catalogue, deployment, requestContractOf({ settlements }, terms, deployment)),
   }

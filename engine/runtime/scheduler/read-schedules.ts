@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { Fault } from '../../../bricks/kit'
 import type { DueCursor } from '../../adapters/prisma/store'
+import type { BundleRequests } from '../../protocol/schedule/contention'
 import type { Trigger } from '../../protocol/schedule/due'
 import { inBatches } from '../async/in-batches'
 import { createLruCachePerDeps } from '../async/lru-cache'
@@ -8,7 +9,7 @@ import type { RuntimeDeps } from '../deps'
 import { type BundleStart, readBundleStart, requireTrigger } from '../runs/bundle-start'
 
 /** The dependencies of the scheduler. */
-export type ScheduleDeps = Pick<RuntimeDeps, 'store' | 'clock' | 'catalogue' | 'log' | 'runsAtOnce'>
+export type ScheduleDeps = Pick<RuntimeDeps, 'store' | 'clock' | 'catalogue' | 'log' | 'runsAtOnce' | 'hostRate' | 'chains'>
 
 /** How long `readSchedules` may block the event loop before it yields. */
 const TIME_SLICE_MS = 20
@@ -25,6 +26,7 @@ export interface ScheduledDeployment {
   trigger: Trigger
   /** Whether the deployment’s runs must not overlap. */
   exclusive: boolean
+  requests: BundleRequests
 }
 
 /**
@@ -49,8 +51,8 @@ export async function readSchedules<T>(
       }
       const { deployment, bundleId } = cursor
       try {
-        const { exclusive, triggerFor } = await startOf(deps, bundleId)
-        found.push(compute({ cursor, exclusive, trigger: requireTrigger(triggerFor(deployment)) }))
+        const { exclusive, requests, triggerFor } = await startOf(deps, bundleId)
+        found.push(compute({ cursor, exclusive, requests, trigger: requireTrigger(triggerFor(deployment)) }))
       } catch (error) {
         deps.log(`The schedule of ${deployment} cannot be read: ${Fault.from(error).message}`, { deployment })
       }

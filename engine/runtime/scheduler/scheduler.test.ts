@@ -18,7 +18,7 @@ function idle() {
 test('an idle schedule asks the database every few seconds, at once when told, and looks for what a clock that went back has left', async () => {
   const { due, movedAfter, store } = idle()
   const clock = createManualClock(Date.UTC(2026, 5, 1, 12))
-  const ticking = startScheduler({ store, clock, catalogue: catalogueOf([]), log: () => {}, http: {} as Http })
+  const ticking = startScheduler({ store, clock, catalogue: catalogueOf([]), chains: new Map(), log: () => {}, http: {} as Http })
   await clock.advance(20_000)
   expect(due.mock.calls.length).toBeLessThanOrEqual(5)
   expect(movedAfter).toHaveBeenCalledTimes(1)
@@ -43,6 +43,7 @@ test('what came due while the machine slept was missed, and what comes due while
     version: 1,
     bundleId: bundle.id,
     stakePha: 1,
+    members: 7,
     startTag: 0,
     isBusy: false,
     lastMs: 0,
@@ -52,7 +53,7 @@ test('what came due while the machine slept was missed, and what comes due while
   let nextMs = noon + 60_000
   const started: (string | undefined)[] = []
   const due = vi.fn(async () => ({
-    cursors: nextMs <= clock.nowMs() ? [{ ...at, nextMs }] : [],
+    cursors: nextMs <= clock.nowMs() ? [{ ...at, targetChains: [], nextMs }] : [],
     nextMs: null,
     underWay: 0,
   }))
@@ -70,6 +71,7 @@ test('what came due while the machine slept was missed, and what comes due while
     store: store as Store,
     clock,
     catalogue: catalogueOf(bricks),
+    chains: new Map(),
     log: () => {},
     http: {} as Http,
   })

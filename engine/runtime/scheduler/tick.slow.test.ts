@@ -1,8 +1,10 @@
 import { beforeEach, expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
+import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
 import { systemClock } from '../../adapters/clock/system-clock'
 import { createStore, type Store } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
+import type { Chain } from '../../interfaces'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { previousRunActive } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
@@ -23,6 +25,7 @@ const deps = (own = store) => ({
   store: own,
   clock: { ...systemClock, nowMs: () => nowMs },
   catalogue: catalogueOf(bricks),
+  chains: new Map(),
   log: (line: string) => said.push(line),
 })
 
@@ -82,6 +85,25 @@ test('runs that are due together start a few seconds apart, but for an owner who
     [true, undefined],
     [true, undefined],
   ])
+})
+
+test('jitter follows the load on a host and on a remote chain', async () => {
+  await deployMany(database.url, { name: 'crowd', count: 100, trigger: cron, nextMs: noon })
+  async function longestDelay(hostRate: number, local: boolean) {
+    const starts: number[] = []
+    const watched: Store = {
+      ...store,
+      async moveCursors(moves) {
+        starts.push(...moves.map(({ runs }) => runs[0]?.wakeMs ?? noon))
+        return []
+      },
+    }
+    await tick({ ...deps(watched), hostRate, chains: new Map([[LOCAL_CHAIN, { settings: { local } } as Chain]]) })
+    return Math.max(...starts) - noon
+  }
+  expect(await longestDelay(100, true)).toBeGreaterThan(14_000)
+  expect(await longestDelay(100_000, true)).toBeLessThan(100)
+  expect(await longestDelay(100_000, false)).toBeGreaterThan(14_000)
 })
 
 test('processes share what is due, and none of it is started twice', async () => {

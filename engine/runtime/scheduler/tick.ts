@@ -2,12 +2,12 @@ import type { Hex } from 'viem'
 import type { Value } from '../../../bricks/kit'
 import type { CursorMove, Store } from '../../adapters/prisma/store'
 import { scheduledKey, type Trigger } from '../../protocol/schedule/due'
-import { startDelay } from '../../protocol/schedule/start-delay'
 import { isCatchUp, turnOf } from '../../protocol/schedule/turn'
 import { inBatches } from '../async/in-batches'
 import { crashAfter } from '../runs/crash-point'
 import { newRun, previousRunActive, skippedRun } from '../runs/new-run'
-import { type DueDeployment, periodOf, selectRunsToStart } from './capacity'
+import { type DueDeployment, selectRunsToStart } from './capacity'
+import { startDelays } from './jitter'
 import { missedNote, missedRunReason } from './missed-runs'
 import { readSchedules, type ScheduleDeps } from './read-schedules'
 
@@ -45,7 +45,7 @@ export async function tick(
   const { cursors, dueDeployments, nextMs, underWay } = await loadDue(deps, nowMs, sinceMs)
   const candidates = dueDeployments.filter(startsRun)
   const starting = selectRunsToStart(deps, candidates, underWay)
-  const staggeredCount = [...starting].filter(({ trigger }) => !trigger.punctual).length
+  const delays = startDelays(deps, starting)
   const waiting = candidates.filter((entry) => !starting.has(entry))
   const handled = dueDeployments.filter((entry) => starting.has(entry) || (!startsRun(entry) && !waitsForPreviousRun(entry)))
 
@@ -58,7 +58,7 @@ export async function tick(
     )
   }
   for (const batch of inBatches(handled)) {
-    const moves = batch.map((entry) => moveOf(entry, nowMs, staggeredCount))
+    const moves = batch.map((entry) => moveOf(entry, nowMs, delays.get(entry)))
     const moved = new Set(await deps.store.moveCursors(moves, nowMs))
     if (cursors.length === MAX_BATCH_SIZE && moved.size > 0) times.push(nowMs + 1)
     for (const { deployment, nextMs: after } of moves) times.push(moved.has(deployment) ? after : nowMs + RETRY_MS)
@@ -85,7 +85,7 @@ async function loadDue(
   )
   let moved = 0
   for (const batch of inBatches(dueDeployments.filter(({ turn }) => turn.lost === 'crowded'))) {
-    const moves = batch.map((entry) => moveOf(entry, nowMs, 0))
+    const moves = batch.map((entry) => moveOf(entry, nowMs))
     moved += (await deps.store.moveCursors(moves, nowMs)).length
   }
   return moved > 0 ? loadDue(deps, nowMs, sinceMs) : { ...due, dueDeployments }
@@ -124,7 +124,7 @@ const wakeOf = ({ cursor, trigger, exclusive, turn }: DueDeployment): DueWake =>
   state: cursor.wakeState,
 })
 
-function moveOf(entry: DueDeployment, nowMs: number, staggeredCount: number): CursorMove {
+function moveOf(entry: DueDeployment, nowMs: number, delayMs = 0): CursorMove {
   const { cursor, trigger, exclusive, turn } = entry
   const { deployment, version } = cursor
   const { dueMs, nextMs, lost } = turn
@@ -134,7 +134,6 @@ function moveOf(entry: DueDeployment, nowMs: number, staggeredCount: number): Cu
   const start = { deployment, version, triggerKey, input: trigger.input(dueMs), dueMs, atMs: nowMs }
   // A deployment that missed a due time for lack of capacity keeps its waiting time, and with it its priority.
   if (lost) return { ...move, waitsMs: lost === 'crowded' ? cursor.waitsMs : null, runs: [skippedRun(start, missedRunReason(lost, turn))] }
-  const delayMs = trigger.punctual ? 0 : startDelay(deployment, staggeredCount, periodOf(entry))
   const run = newRun({ ...start, exclusive, reason: missedNote(turn), delayMs })
   // If another run is active, the skipped run is stored instead. A catch-up run has no such fallback, so it waits.
   return { ...move, runs: exclusive && !isCatchUp(trigger, turn) ? [run, skippedRun(start, previousRunActive)] : [run] }

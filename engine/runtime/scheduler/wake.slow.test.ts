@@ -17,7 +17,7 @@ let store: Store
 let http: ReturnType<typeof createHttp>
 let nowMs = Date.now()
 const clock = { ...systemClock, nowMs: () => nowMs }
-const deps = () => ({ store, clock, http, catalogue: catalogueOf(bricks), log: () => {} })
+const deps = () => ({ store, clock, http, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} })
 
 beforeAll(async () => {
   installation = await openInstallation()

@@ -180,7 +180,7 @@ test('due times missed while nothing ran become one run, which says how many the
   await client.query('update trigger_cursor set next_ms = $1 where deployment_id = $2', [lastMs - 3 * hour, deployment])
   await client.end()
   const store = createStore(settings.databaseUrl)
-  const deps = { store, clock: systemClock, catalogue: catalogueOf(bricks), log: () => {} }
+  const deps = { store, clock: systemClock, catalogue: catalogueOf(bricks), chains: new Map(), log: () => {} }
   await Promise.all([tick(deps), tick(deps), tick(deps)])
   const runs = await engine.listRuns({ deployment, limit: 10 })
   expect(runs).toMatchObject([

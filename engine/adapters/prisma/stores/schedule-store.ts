@@ -13,6 +13,10 @@ export interface DueCursor {
   version: number
   bundleId: string
   stakePha: number
+  /** The size of the drawn committee, or null for named operators. */
+  members: number | null
+  /** The chain of each target. */
+  targetChains: string[]
   /** The deployment’s start tag in the fair queue (start-time fair queueing). The smallest tag is served first. */
   startTag: number
   /** Whether a run of the deployment has not ended. */
@@ -70,6 +74,8 @@ const cursorsSchema = z.array(
     version: z.int(),
     bundleId: z.string(),
     stakePha: z.int(),
+    members: z.int().nullable(),
+    targetChains: z.array(z.string()),
     startTag: z.number(),
     isBusy: z.boolean(),
     lastMs: z.int(),
@@ -86,6 +92,8 @@ const movedSchema = z.array(z.object({ deployment: hex }))
 const cursors = (where: Prisma.Sql, limit: number) => Prisma.sql`
   (select coalesce(jsonb_agg(found), '[]') from (
     select d.id as deployment, d.version, v.bundle_cid as "bundleId", d.stake_pha as "stakePha",
+      v.signed_act #> '{act,terms,committee,n}' as members,
+      jsonb_path_query_array(v.signed_act, '$.act.terms.targets.*[*].chain') as "targetChains",
       greatest(0, (select max(start) from fair_turn where finish > 0), (select finish from fair_turn f where f.deployment_id = d.id)) as "startTag",
       has_active_run(d.id) as "isBusy",
       c.last_ms as "lastMs", c.next_ms as "nextMs", c.waits_ms as "waitsMs", c.wake_state as "wakeState"
