@@ -64,6 +64,16 @@ async function measureScheduled(dueMs: number): Promise<Burst> {
   return measure(dueMs, DEPLOYMENTS)
 }
 
+async function deploy(count: number, trigger?: Parameters<typeof fixture.feedGraph>[1]): Promise<Hex[]> {
+  const graph = fixture.feedGraph(source.origin, trigger)
+  const ids: Hex[] = []
+  while (ids.length < count) {
+    const length = Math.min(20, count - ids.length)
+    ids.push(...(await Promise.all(Array.from({ length }, () => fixture.deployGraph(installation, graph, MEMBERS, { stakePha: 10 })))))
+  }
+  return ids
+}
+
 function pressRuns(deployments: readonly Hex[], count: number): Promise<Burst> {
   const acts = Array.from({ length: count }, (_, i) => owner.act('run', deployments[i % deployments.length] ?? '0x'))
   return measure(Date.now(), count, async () => {
@@ -90,15 +100,17 @@ async function createMissingFeeds(untilMs: number) {
   }
 }
 
+process.once(
+  'SIGTERM',
+  () =>
+    void database
+      .end()
+      .then(installation.close)
+      .finally(() => process.exit(1)),
+)
 try {
   await database.connect()
   await engine.start()
-  const deploy = (count: number, trigger?: Parameters<typeof fixture.feedGraph>[1]) =>
-    Promise.all(
-      Array.from({ length: count }, () =>
-        fixture.deployGraph(installation, fixture.feedGraph(source.origin, trigger), MEMBERS, { stakePha: 10 }),
-      ),
-    )
   const expression = `${[firstMs, ...laterMs].map((ms) => new Date(ms).getUTCMinutes()).join(',')} * * * *`
   await deploy(DEPLOYMENTS, { brick: 'cron', config: { expression, timeZone: 'UTC', punctual } })
   const manual = await deploy(MANUAL_DEPLOYMENTS)

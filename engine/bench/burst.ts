@@ -35,14 +35,15 @@ const periodMs = Math.max(2, players.length) * MINUTE_MS
 const dueTimes = [firstMs, ...Array.from({ length: LATER_ROUNDS }, (_, round) => firstMs + (round + 2) * periodMs)]
 
 console.log(`This takes about ${Math.round((firstMs + (LATER_ROUNDS + 2) * periodMs - Date.now()) / MINUTE_MS)} minutes.`)
+const failed = new AbortController()
 const results = await Promise.all(
   players.map(async ({ rate, root }, place) => {
     const args = [`${FOLDER}/rounds.js`, rate, ...dueTimes.map((ms) => ms + place * MINUTE_MS)].map(String)
-    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root })
+    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, signal: failed.signal })
     const rounds: BurstRounds = JSON.parse(stdout.trim().split('\n').at(-1) ?? '')
     return { rate, rounds }
   }),
-)
+).finally(() => failed.abort())
 
 /** Returns a figure’s median over the later rounds. */
 const median = (figure: (round: BurstRounds['later'][number]) => number) => (own: BurstRounds) => quantile(own.later.map(figure), 0.5)
