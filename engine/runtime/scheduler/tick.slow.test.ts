@@ -2,13 +2,14 @@ import { beforeEach, expect, test } from 'vitest'
 import { bricks } from '../../../bricks'
 import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
 import { systemClock } from '../../adapters/clock/system-clock'
+import { connect } from '../../adapters/prisma/connect'
 import { createStore, type Store } from '../../adapters/prisma/store'
 import { createTestDatabase, type TestDatabase } from '../../adapters/prisma/test-database'
 import type { Chain } from '../../interfaces'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { previousRunActive } from '../runs/new-run'
 import { deployMany } from '../testing/deploy-many.fixture'
-import { feedGraph, guardedGraph } from '../testing/installation.fixture'
+import { bundleOf, feedGraph, guardedGraph, termsOf } from '../testing/installation.fixture'
 import { repairCursors } from './repair-cursors'
 import { tick } from './tick'
 
@@ -89,6 +90,10 @@ test('runs that are due together start a few seconds apart, but for an owner who
 
 test('jitter follows the load on a host and on a remote chain', async () => {
   await deployMany(database.url, { name: 'crowd', count: 100, trigger: cron, nextMs: noon })
+  const client = await connect(database.url)
+  const terms = termsOf(bundleOf(feedGraph('http://127.0.0.1:1', cron)), 7)
+  await client.query('update deployment_version set signed_act = $1', [{ act: { terms } }])
+  await client.end()
   async function longestDelay(hostRate: number, local: boolean) {
     const starts: number[] = []
     const watched: Store = {

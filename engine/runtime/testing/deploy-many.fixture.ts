@@ -1,7 +1,7 @@
 import { type Hex, keccak256, stringToHex } from 'viem'
 import { connect } from '../../adapters/prisma/connect'
 import type { Graph } from '../../workflow/graph/graph'
-import { bundleOf, feedGraph, termsOf } from './installation.fixture'
+import { bundleOf, feedGraph } from './installation.fixture'
 
 /** Deployments of one graph that are due at the same time. */
 export interface Many {
@@ -15,8 +15,8 @@ export interface Many {
 }
 
 /**
- * Inserts deployments directly into the database, as if just signed and never run, and returns their ids in order. Their acts hold only terms,
- * with a committee of seven, so they only suit tests of the scheduler.
+ * Inserts deployments directly into the database, as if just signed and never run, and returns their ids in order. Their acts are empty, so
+ * they only suit tests of the scheduler.
  */
 export async function deployMany(
   databaseUrl: string,
@@ -38,11 +38,7 @@ export async function deployMany(
        select id, $1, n - 1, $1, 'running', $3, 1, 0, 0 from unnest($2::text[]) with ordinality as given(id, n)`,
       [name, ids, stakePha],
     )
-    await client.query(`insert into deployment_version select id, 1, $2, $3, null, 0 from unnest($1::text[]) id`, [
-      ids,
-      bundle.id,
-      { act: { terms: termsOf(bundle, 7) } },
-    ])
+    await client.query(`insert into deployment_version select id, 1, $2, '{}', null, 0 from unnest($1::text[]) id`, [ids, bundle.id])
     await client.query('insert into trigger_cursor (deployment_id, last_ms, next_ms) select id, 0, $2 from unnest($1::text[]) id', [
       ids,
       nextMs,
