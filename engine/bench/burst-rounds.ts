@@ -100,14 +100,8 @@ async function createMissingFeeds(untilMs: number) {
   }
 }
 
-process.once(
-  'SIGTERM',
-  () =>
-    void database
-      .end()
-      .then(installation.close)
-      .finally(() => process.exit(1)),
-)
+// The benchmark stops its Postgres right after this signal, so only the chain is left to stop.
+process.once('SIGTERM', () => void installation.anvil.stop().finally(() => process.exit(1)))
 try {
   await database.connect()
   await engine.start()
