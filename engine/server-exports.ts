@@ -1,6 +1,8 @@
 /** The engine’s exports for server code, other than `openEngine`. Import them from engine/server.ts. */
 
 export { createHttp } from './adapters/http'
+export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/retention/read-packed'
+export { unknownRun } from './adapters/prisma/retention/unknown-run'
 export type { AlertRecord, SecretRecord } from './adapters/prisma/store'
 export {
   anchorAbi,

@@ -485,6 +485,15 @@ BEGIN
   RETURN EXISTS (SELECT FROM "run" WHERE "deployment_id" = deployment AND "ended_ms" IS NULL AND "retrying_since_ms" IS NULL);
 END $function$;
 
+-- Defined in 20261229051000_deleted_runs
+CREATE OR REPLACE FUNCTION public.is_dated_trigger(trigger_key text, due_ms bigint)
+ RETURNS boolean
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT starts_with(trigger_key, 'act:') OR trigger_key = split_part(trigger_key, ':', 1) || ':' || due_ms::text
+$function$;
+
 -- Defined in 20261227010000_indexed_claims
 CREATE OR REPLACE FUNCTION public.is_unclaimed(run_id text)
  RETURNS boolean
@@ -859,7 +868,7 @@ EXCEPTION WHEN SQLSTATE 'PH001' THEN
   RETURN jsonb_build_object('taken', place);
 END $function$;
 
--- Defined in 20261225070200_usage, 20261227070000_lighter_settlements
+-- Defined in 20261225070200_usage, 20261227070000_lighter_settlements, 20261229050000_packed_runs
 CREATE OR REPLACE FUNCTION public.run_bytes(run_key text)
  RETURNS bigint
  LANGUAGE plpgsql
@@ -875,6 +884,8 @@ BEGIN
     UNION ALL SELECT 520 + pg_column_size("body") + pg_column_size("exchanges") + pg_column_size("trace") FROM "observation" WHERE "run_id" = run_key
     UNION ALL SELECT 300 + pg_column_size("agreement") FROM "agreement" WHERE "run_id" = run_key
     UNION ALL SELECT 530 FROM "attestation" WHERE "run_id" = run_key
+    -- The settlement's estimate below includes the row of a transaction, which takes about as much as the overhead of this row.
+    UNION ALL SELECT COALESCE(pg_column_size("details"), 0) + pg_column_size("kept") FROM "packed_run" WHERE "run_id" = run_key
     -- The nonce and its transaction hold the calldata, and an older settlement has a third copy.
     UNION ALL SELECT 2000 + pg_column_size(s."report") + 3 * pg_column_size(s."data") + COALESCE((
         SELECT 2 * pg_column_size(n."data") FROM "nonce" n
@@ -898,6 +909,16 @@ BEGIN
   END IF;
   UPDATE "sighting" SET "input" = NULL WHERE "deployment_id" = seen->>'deployment' AND "key" = seen->>'key';
   RETURN true;
+END $function$;
+
+-- Defined in 20261229051000_deleted_runs
+CREATE OR REPLACE FUNCTION public.skip_deleted_run()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+  RETURN CASE WHEN NOT EXISTS (SELECT FROM "deleted_run" WHERE "id" = NEW."id") THEN NEW END;
 END $function$;
 
 -- Defined in 20261221005500_fair_queue
@@ -1400,6 +1421,9 @@ CREATE TRIGGER run_queue_deployment AFTER INSERT ON public.run FOR EACH ROW WHEN
 
 -- Defined in 20261226031048_failed_deliveries
 CREATE TRIGGER run_recount AFTER UPDATE ON public.run FOR EACH ROW WHEN ((((old.ended_ms IS NULL) <> (new.ended_ms IS NULL)) AND (('settling'::text = old.status) OR ('settling'::text = new.status)))) EXECUTE FUNCTION recount_run();
+
+-- Defined in 20261229051000_deleted_runs
+CREATE TRIGGER run_skip_deleted BEFORE INSERT ON public.run FOR EACH ROW WHEN ((NOT is_dated_trigger(new.trigger_key, new.due_ms))) EXECUTE FUNCTION skip_deleted_run();
 
 -- Defined in 20261226041454_recount_writes
 CREATE TRIGGER settlement_recount AFTER UPDATE ON public.settlement FOR EACH ROW WHEN (((old.status = ANY (ARRAY['included'::text, 'final'::text])) OR (new.status = ANY (ARRAY['included'::text, 'final'::text])))) EXECUTE FUNCTION recount_write();

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { MIN_DETAIL_DAYS } from '@/engine/core'
+import { MIN_DELETE_DAYS, MIN_DETAIL_DAYS } from '@/engine/core'
 import { hex32 } from './ids'
 
 const days = z.int().min(MIN_DETAIL_DAYS, `Keep details for at least ${MIN_DETAIL_DAYS} days.`).max(9_999)
@@ -9,6 +9,12 @@ const runs = z.int().min(1).max(999_999_999)
 export const retentionRuleSchema = z.object({
   days: days.nullable().meta({ description: 'Days since the run ended.' }),
   runs: runs.nullable().meta({ description: 'The newest runs of each deployment.' }),
+  deleteAfterDays: z
+    .int()
+    .min(MIN_DELETE_DAYS, `Keep runs for at least ${MIN_DELETE_DAYS} days.`)
+    .max(9_999)
+    .optional()
+    .meta({ description: 'Deletes whole runs this many days after they ended. Without it, no run is deleted.' }),
 })
 export type RetentionRule = z.output<typeof retentionRuleSchema>
 

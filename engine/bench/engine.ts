@@ -1,6 +1,5 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import path from 'node:path'
-import { createInterface } from 'node:readline'
+import { type Player, startPlayer } from './player'
 import { print, quantile } from './print'
 import type { Idle, Round } from './rounds'
 
@@ -18,35 +17,6 @@ const IDLE_SECONDS = 60
 const here = path.resolve(import.meta.dirname, '../..')
 const beside = process.env.PHAT_BENCH_BESIDE
 
-/** An installation that runs rounds. */
-interface Player {
-  child: ChildProcess
-  ask<Answer>(what: string): Promise<Answer>
-}
-
-/** Starts the version in a folder. Each version runs its own `rounds.ts`, built like its programs. */
-async function start(root: string): Promise<Player> {
-  const build = "await (await import('./scripts/build/test-programs.mjs')).provideBenchPrograms(process.cwd())"
-  execFileSync(process.execPath, ['--input-type=module', '-e', build], { cwd: root, stdio: 'inherit' })
-  const child = spawn(process.execPath, ['.cache/bench/programs/rounds.js'], { cwd: root, stdio: ['pipe', 'pipe', 'inherit'] })
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
-  const answer = async () => {
-    for (;;) {
-      const { value, done } = await lines.next()
-      if (done) throw new Error(`The engine of ${root} ended.`)
-      if (value.startsWith('{')) return JSON.parse(value)
-    }
-  }
-  await answer()
-  return {
-    child,
-    ask(what) {
-      child.stdin.write(`${what}\n`)
-      return answer()
-    },
-  }
-}
-
 /** One version’s measurements over all its turns. */
 interface Turns {
   singles: Round[]
@@ -54,7 +24,7 @@ interface Turns {
   idle: Idle
 }
 
-const players = [await start(here), ...(beside ? [await start(beside)] : [])]
+const players = [await startPlayer(here), ...(beside ? [await startPlayer(beside)] : [])]
 const turns = players.map((): Turns => ({ singles: [], rounds: [], idle: { commits: 0, core: 0 } }))
 const inTurns = async (play: (player: Player, own: Turns) => Promise<void>) => {
   for (const [place, player] of players.entries()) await play(player, turns[place] as Turns)

@@ -40,7 +40,8 @@ test('the card shows how large the database is, what a month adds, and what is c
 })
 
 test('a rule that a variable sets is shown and cannot be changed', () => {
-  const html = render({ fixed: true, rule: { days: 30, runs: 1000 } })
+  const html = render({ fixed: true, rule: { days: 30, runs: 1000, deleteAfterDays: 90 } })
+  expect(html).toContain('deleted after 90 days')
   expect(html).toContain('30 days')
   expect(html).toContain('1,000')
   expect(html).toContain('PHAT_KEEP_DETAILS')

@@ -38,6 +38,7 @@ export function Storage({ retention: { rule, fixed, storage }, onSaved }: { rete
         {fixed ? (
           <div className="text-xs">
             <p className="font-medium text-sm">{texts.rule(rule)}</p>
+            {rule.deleteAfterDays && <p className="font-medium text-sm">{texts.deletes(rule.deleteAfterDays)}</p>}
             <p className="mt-1 text-ink-2">{texts.fixed}</p>
           </div>
         ) : (

@@ -1,5 +1,5 @@
 import { formatCount } from '@/app/_ui/format'
-import { MIN_DETAIL_DAYS } from '@/engine/core'
+import { MIN_DELETE_DAYS, MIN_DETAIL_DAYS } from '@/engine/core'
 
 /** The texts of the settings page. A no-break space precedes each unit. */
 export const settingsTexts = {
@@ -78,13 +78,21 @@ export const settingsTexts = {
     hint: 'shared by all users of this installation',
     manual: 'What is kept',
     failed: 'The storage figures did not load',
-    lead: 'A run that exceeds either limit loses its evidence, and keeps its result.',
+    lead: 'A run past a limit on details loses its evidence, and keeps its result.',
     days: 'Keep details for',
     daysUnit: 'days',
     daysWrong: `A whole number, ${MIN_DETAIL_DAYS} or more.`,
     newest: 'Per deployment',
     runsUnit: 'newest runs',
     runsWrong: 'A whole number, 1 or more.',
+    deleteAfter: 'Delete runs after',
+    deleteWrong: `A whole number, ${MIN_DELETE_DAYS} or more.`,
+    never: 'never',
+    deleteTitle: (days: string) => `Delete runs after ${days} days?`,
+    deleteText: 'Older runs disappear from lists and charts, and cannot be restored. Totals and pinned runs are kept.',
+    alsoClears: (runs: string) => `The details of ${runs} runs are also pruned.`,
+    delete: 'Delete runs',
+    deletes: (days: number) => `Runs are deleted after ${formatCount(days)}\u00a0days.`,
     noLimit: 'no limit',
     same: 'These are the current settings.',
     save: 'Save',

@@ -14,6 +14,7 @@ import {
   signedActSchema,
   withoutPins,
 } from '@/engine/core'
+import { unknownRun } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { type Database, database } from '../database'
 import { deploymentUnknown, withTerms } from '../queries/deployment-rows'
@@ -34,7 +35,7 @@ export async function getVersionDrawing({ params: { id, n } }: RouteCall<typeof 
 export async function getRunDrawing({ params: { id } }: RouteCall<typeof routes.getRunDrawing>): Promise<Drawing> {
   const db = database()
   const run = await db.run.findUnique({ where: { id }, select: { deploymentId: true, version: true } })
-  if (!run) throw new Fault('run_unknown', `Run ${id} was not found.`, { remedy: 'Check the id against the list of runs.' })
+  if (!run) throw await unknownRun(database(), id)
   return present(await findVersionGraph(db, run.deploymentId, run.version))
 }
 

@@ -1,5 +1,6 @@
 import { type Publication, publicationSchema } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { unknownRun } from '@/engine/server'
 import { Prisma, type Publication as Row } from '@/prisma/client/client'
 import { database } from '../database'
 import type { Call, Reply } from '../http/use-case'
@@ -25,7 +26,7 @@ export async function listRunPublications({ params: { id } }: Pick<Call<'listRun
     where: { id },
     select: { deploymentId: true, endedMs: true, deployment: { select: { ownerKey: true } } },
   })
-  if (!run) throw new Fault('run_unknown', `There is no run ${id}.`, { remedy: 'Check the deployment’s list of runs.' })
+  if (!run) throw await unknownRun(database(), id)
   const rows = await db.publication.findMany({ where: { deploymentId: run.deploymentId, subject: id }, orderBy: { updatedMs: 'desc' } })
   return { hasStore: await hasStore(run.deployment.ownerKey), publications: rows.map((row) => present(row, run.endedMs)) }
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { runParams } from '@/app/_schemas'
-import { Fault } from '@/bricks/kit'
 import type { RunEvent } from '@/engine/core'
+import { unknownRun } from '@/engine/server'
 import { authorize } from '../access/authorize'
 import { callerOf, clearCachedCaller } from '../access/caller'
 import { withoutNodeHosts } from '../access/node-hosts'
@@ -34,8 +34,7 @@ export async function streamRun(request: Request, context: RouteContext): Promis
   const { id } = parse(runParams, await context.params, 'address')
   const after = request.headers.get('last-event-id') ?? new URL(request.url).searchParams.get('after') ?? '0'
   const afterSeq = parse(afterSchema, after, 'Last-Event-ID')
-  if ((await database().run.count({ where: { id } })) === 0)
-    throw new Fault('run_unknown', `There is no run ${id} here.`, { remedy: 'Look for it in the list of runs.' })
+  if ((await database().run.count({ where: { id } })) === 0) throw await unknownRun(database(), id)
   endStreamsOnShutdown()
   const controller = new AbortController()
   const leave = () => {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import * as z from 'zod'
 import { type Run, routes } from '@/app/_schemas'
 import { Fault } from '@/bricks/kit'
+import { readPacked } from '@/engine/server'
 import { redactReply } from '../access/redact'
 import { database } from '../database'
 import type { JobNamed } from '../jobs/protocol'
@@ -36,7 +37,9 @@ export async function* writeRunReply({ run: id, withTraces, callerHeaders }: Job
 }
 
 async function readTrace(runId: string, worker: string) {
-  const row = await database().observation.findUnique({ where: { runId_worker: { runId, worker } }, select: { trace: true } })
+  const row =
+    (await database().observation.findUnique({ where: { runId_worker: { runId, worker } }, select: { trace: true } })) ??
+    (await readPacked(database(), runId)).observations.find((one) => one.worker === worker)
   if (row) return storedJson.parse(row.trace)
   throw new Fault('details_cleared', 'The details of this run were pruned while they were being read.', {
     remedy: 'Request the run again to get what is kept of it.',

@@ -10,7 +10,8 @@ const LARGE_EVIDENCE_BYTES = 2_000_000
 const resultSchema = z.tuple([z.object({ exceeds: z.boolean() })])
 
 /** Whether the reply of `GET runs/{id}` is too large for the web process to build. */
-export const isLargeReply = (db: Database, run: string, withTraces: boolean): Promise<boolean> =>
+export const isLargeReply = async (db: Database, run: string, withTraces: boolean): Promise<boolean> =>
+  (await db.packedRun.count({ where: { runId: run, textBytes: { gt: MAX_INLINE_BYTES } } })) > 0 ||
   exceeds(
     db,
     MAX_INLINE_BYTES,
@@ -24,7 +25,7 @@ export const isLargeReply = (db: Database, run: string, withTraces: boolean): Pr
 /** Whether the requests and replies that a run’s workers recorded make its evidence large. */
 export const hasLargeEvidence = (db: Database, run: string): Promise<boolean> => hasRecordingOver(db, run, LARGE_EVIDENCE_BYTES)
 
-/** Whether the requests and replies that a run’s workers recorded are larger than `maxBytes` as JSON. */
+/** Whether the requests and replies that a run’s workers recorded are larger than `maxBytes` as JSON. A packed run has under 2 MB. */
 export const hasRecordingOver = (db: Database, run: string, maxBytes: number): Promise<boolean> =>
   exceeds(db, maxBytes, Prisma.sql`select exchanges as value from observation where run_id = ${run}`)
 

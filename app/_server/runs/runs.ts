@@ -11,8 +11,9 @@ import {
   type routes,
   settlementStatusSchema,
 } from '@/app/_schemas'
-import { Fault, type Hex, readSettings } from '@/bricks/kit'
+import { type Hex, readSettings } from '@/bricks/kit'
 import { findBrick, foldFailedDeliveries, missingReports, parseRunEvent, readBundle, signedActSchema } from '@/engine/core'
+import { mergeAttestations, mergeEvents, readPacked, unknownRun } from '@/engine/server'
 import type { Effect } from '@/prisma/client/client'
 import { hiddenDeployments } from '../access/hidden'
 import { catalogue } from '../catalogue'
@@ -89,20 +90,24 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     include: {
       ...withName,
       agreement: true,
-      events: { orderBy: { seq: 'asc' } },
+      events: true,
       observations: { omit: { exchanges: true, trace: !withTraces }, orderBy: { worker: 'asc' } },
-      attestations: { orderBy: [{ slot: 'asc' }, { worker: 'asc' }] },
+      attestations: true,
       settlements: { orderBy: { slot: 'asc' } },
       effects: { orderBy: { step: 'asc' } },
     },
   })
-  if (!run) throw new Fault('run_unknown', `There is no run ${id} here.`, { remedy: 'Look for it in the list of runs.' })
+  if (!run) throw await unknownRun(database(), id)
   const version = await db.deploymentVersion.findUniqueOrThrow({
     where: { deploymentId_n: { deploymentId: run.deploymentId, n: run.version } },
     include: { bundle: true },
   })
   const { act } = signedActSchema.parse(version.signedAct)
-  const events = run.events.flatMap(({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [])
+  const packed = await readPacked(db, id)
+  const observations = packed.observations.length > 0 ? packed.observations : run.observations
+  const events = mergeEvents(run.events, packed).flatMap(
+    ({ seq, type, data, atMs }) => parseRunEvent({ seq, runId: id, at: Number(atMs), type, data }) ?? [],
+  )
   const trigger = await findChainTrigger(db, version)
   const sighting = await viewSighting(trigger, run)
   return {
@@ -125,7 +130,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     signed: z.json().parse(version.signedAct),
     graph: (await findVersionGraph(db, run.deploymentId, run.version)).graph,
     events,
-    observations: run.observations.map(({ worker, body, signature, hash, receivedMs, trace }) => ({
+    observations: observations.map(({ worker, body, signature, hash, receivedMs, trace }) => ({
       worker,
       body: z.json().parse(body),
       signature,
@@ -133,8 +138,10 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
       receivedMs: Number(receivedMs),
       trace: withTraces ? z.json().parse(trace) : null,
     })),
-    agreement: run.agreement ? z.json().parse(run.agreement.agreement) : null,
-    attestations: run.attestations.map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
+    agreement: run.agreement ? z.json().parse(packed.agreement ?? run.agreement.agreement) : null,
+    attestations: mergeAttestations(run.attestations, packed)
+      .sort((a, b) => a.slot - b.slot)
+      .map(({ worker, slot, digest, signature }) => ({ worker, slot, digest, signature })),
     settlements: run.settlements.map((row) => ({
       slot: row.slot,
       chain: row.chain,

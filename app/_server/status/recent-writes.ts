@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { decodeWrite, matchesTime } from '@/app/_features/status/feed-write'
 import { evmAddress, type FeedProof, feedProofSchema, hex32, hexBytes } from '@/app/_schemas'
+import { mergeAttestations, readPacked } from '@/engine/server'
 import type { Database } from '../database'
 import { findRuns } from '../queries/run-rows'
 import type { ListedFeed } from './public-feeds'
@@ -52,7 +53,7 @@ export async function loadProof(db: Database, { run: runId, slot, number, payloa
       where: { runId_slot: { runId, slot } },
       select: { anchor: true, report: true, run: { select: { prepared: true } } },
     }),
-    db.attestation.findMany({ where: { runId, slot }, select: { signature: true }, orderBy: { worker: 'asc' } }),
+    db.attestation.findMany({ where: { runId, slot }, select: { worker: true, slot: true, signature: true } }),
   ])
   if (!settlement?.run.prepared) return null
   return feedProofSchema.parse({
@@ -61,6 +62,8 @@ export async function loadProof(db: Database, { run: runId, slot, number, payloa
     payload,
     report: settlement.report,
     members: preparedSchema.parse(settlement.run.prepared).committee.members.map(({ address }) => address),
-    signatures: attestations.map(({ signature }) => signature),
+    signatures: mergeAttestations(attestations, await readPacked(db, runId))
+      .filter((one) => one.slot === slot)
+      .map(({ signature }) => signature),
   })
 }

@@ -38,6 +38,8 @@ test.each([
   ['PHAT_KEEP_DETAILS', '1 day'],
   ['PHAT_KEEP_DETAILS', '30 days,'],
   ['PHAT_KEEP_DETAILS', '0 runs'],
+  ['PHAT_KEEP_DETAILS', '30 days, delete after 9 days'],
+  ['PHAT_KEEP_DETAILS', '1 day, delete after 90 days'],
   ['PHAT_DEPLOYMENT_RUNS', '0'],
   ['PHAT_OWNER_RUNS', '1.5'],
   ['PHAT_MAX_BACKLOG', '0'],
@@ -85,6 +87,8 @@ test.each([
   ['30 days', { days: 30, runs: null }],
   ['1000 runs', { days: null, runs: 1000 }],
   ['30 days, 1000 runs', { days: 30, runs: 1000 }],
+  ['30 days, 1000 runs, delete after 90 days', { days: 30, runs: 1000, deleteAfterDays: 90 }],
+  ['delete after 10 days', { days: null, runs: null, deleteAfterDays: 10 }],
 ])('PHAT_KEEP_DETAILS may be “%s”', (text, retention) => {
   expect(settingsFromEnv({ ...set, PHAT_KEEP_DETAILS: text })).toMatchObject({ retention })
 })

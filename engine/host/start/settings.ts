@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { Fault } from '../../../bricks/kit'
 import { type TemporalSettings, temporalSettingsFromEnv } from '../../adapters/temporal/settings'
 import type { ChainId, ChainSettings, RetentionRule, SubstrateSettings } from '../../interfaces'
+import { MIN_DELETE_DAYS } from '../../protocol/record/min-delete-days'
 import { MIN_DETAIL_DAYS } from '../../protocol/record/min-detail-days'
 import { defaultTimeouts, type Timeouts } from '../../runtime/deps'
 import { DEFAULT_NETWORK_BLOCK_MS } from '../../runtime/simulator/pace'
@@ -197,14 +198,19 @@ function parseHostRate(text: string): number {
   throw new Fault('settings_invalid', `PHAT_HOST_RATE is “${text}”.`, { remedy: 'Set it to requests a second, such as 20.' })
 }
 
-/** Parses `PHAT_KEEP_DETAILS`: `30 days`, `1000 runs`, `30 days, 1000 runs` or `all`. @throws {Fault} `settings_invalid`. */
-function parseRetention(text: string): RetentionRule {
+/**
+ * Parses `PHAT_KEEP_DETAILS`: `30 days`, `1000 runs`, `30 days, 1000 runs` or `all`, optionally followed by `, delete after 90 days`.
+ * @throws {Fault} `settings_invalid`.
+ */
+function parseRetention(setting: string): RetentionRule {
+  const [, text = setting, deleteDays] = /^(?:(.+), )?delete after ([1-9]\d{0,3}) days$/.exec(setting)?.map((part) => part ?? 'all') ?? []
   const [, days, runs] = /^(?:([1-9]\d{0,3}) days?)?(?:, )?(?:([1-9]\d{0,8}) runs?)?$/.exec(text) ?? []
   const limit = (count: string | undefined) => (count === undefined ? null : Number(count))
-  if (text === 'all' || ((days ?? runs) !== undefined && Number(days ?? MIN_DETAIL_DAYS) >= MIN_DETAIL_DAYS))
-    return { days: limit(days), runs: limit(runs) }
-  throw new Fault('settings_invalid', `PHAT_KEEP_DETAILS is “${text}”.`, {
-    remedy: `Write it as “30 days” (at least ${MIN_DETAIL_DAYS}), “1000 runs”, “30 days, 1000 runs”, or “all”.`,
+  const isValid = text === 'all' || ((days ?? runs) !== undefined && Number(days ?? MIN_DETAIL_DAYS) >= MIN_DETAIL_DAYS)
+  if (isValid && Number(deleteDays ?? MIN_DELETE_DAYS) >= MIN_DELETE_DAYS)
+    return { days: limit(days), runs: limit(runs), ...(deleteDays ? { deleteAfterDays: Number(deleteDays) } : {}) }
+  throw new Fault('settings_invalid', `PHAT_KEEP_DETAILS is “${setting}”.`, {
+    remedy: `Write it as “30 days” (at least ${MIN_DETAIL_DAYS}), “1000 runs”, “30 days, 1000 runs”, or “all”. To delete whole runs, add “, delete after 90 days” (at least ${MIN_DELETE_DAYS}).`,
   })
 }
 

@@ -18,6 +18,8 @@ export interface RetentionRule {
   days: number | null
   /** The number of newest runs of each deployment that keep their details. */
   runs: number | null
+  /** The number of days after its end at which a run is deleted altogether. Without it, no run is deleted. */
+  deleteAfterDays?: number | undefined
 }
 
 /** The database’s disk usage. Sizes are in bytes. Sizes and counts are estimates where exact figures would need a full scan. */

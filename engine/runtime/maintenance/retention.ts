@@ -1,10 +1,12 @@
-import type { RetentionStore } from '../../adapters/prisma/store'
+import type { RetentionStore, Store } from '../../adapters/prisma/store'
 import type { Clock, RetentionRule } from '../../interfaces'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeDeps } from '../deps'
 
 /** Each batch touches a few hundred rows, so that a transaction waiting for one of their locks is barely delayed. */
 const RUNS_PER_BATCH = 20
+/** Packing and deleting plan many statements, which larger batches share. They lock only runs that nothing else uses any more. */
+const OLD_RUNS_PER_BATCH = 100
 const OBSERVATIONS_PER_BATCH = 300
 const SIGNATURES_PER_BATCH = 300
 /** A worker’s own copy of an observation is kept this long. The coordinator never requests it again for an older run. */
@@ -23,27 +25,37 @@ const STEADY_CLOCK_MS = 3_600_000
 /** A larger change of the wall clock counts as a jump. Routine corrections, such as NTP’s, are smaller. */
 const CLOCK_JUMP_MS = 60_000
 
-/** Whether a retention rule keeps every run. */
+/** Whether a retention rule keeps the details of every run that it does not delete. */
 export const keepsAll = ({ days, runs }: RetentionRule): boolean => days === null && runs === null
 
 /**
- * Prunes old data in small batches until stopped: the details of runs that the retention rule no longer keeps, the workers’ own copies of
- * observations and signatures, and usage figures. `retention`, which comes from the environment, overrides the rule that an admin stored.
+ * Packs older runs and prunes old data in small batches until stopped. `retention`, which comes from the environment, overrides the rule
+ * that an admin stored.
  */
 export function startPruning({ store, clock, log, retention }: Pick<RuntimeDeps, 'store' | 'clock' | 'log' | 'retention'>): PollLoop {
   const isClockSteady = watchClockJumps(clock)
   const onError = (message: string) => log(`Pruning old runs: ${message}`)
   return startPollLoop({ clock, onError, initialDelayMs: INTERVAL_MS, retryMs: INTERVAL_MS }, async () => {
-    if (!isClockSteady()) return INTERVAL_MS
-    const rule = retention ?? (await store.retention())
     const nowMs = clock.nowMs()
     const startMs = clock.monotonicMs()
-    const journalRows = await pruneJournal(store, nowMs)
-    const runs = keepsAll(rule) ? 0 : await store.pruneRuns(rule, nowMs, RUNS_PER_BATCH)
-    if (runs < RUNS_PER_BATCH) await store.pruneUsage(nowMs - KEEP_USAGE_MS)
+    const pruned = isClockSteady() ? await pruneBatch(store, retention ?? (await store.retention()), nowMs) : 0
+    // Packing loses nothing, so it needs no steady clock. A partial batch waits for the next interval, to keep batches large.
+    const isPacking = (await store.packRuns(nowMs, OLD_RUNS_PER_BATCH)) === OLD_RUNS_PER_BATCH
     // The delay grows with the duration of the batch, so pruning backs off while the database is busy.
-    return journalRows + runs === 0 ? INTERVAL_MS : Math.max(MIN_BATCH_DELAY_MS, 3 * (clock.monotonicMs() - startMs))
+    return pruned === 0 && !isPacking ? INTERVAL_MS : Math.max(MIN_BATCH_DELAY_MS, 3 * (clock.monotonicMs() - startMs))
   })
+}
+
+/**
+ * Prunes one batch of each kind: the runs and details that the rule no longer keeps, the workers’ own copies of observations and
+ * signatures, and usage figures. Returns 0 if nothing was left.
+ */
+export async function pruneBatch(store: Store, rule: RetentionRule, nowMs: number): Promise<number> {
+  const deleted = rule.deleteAfterDays ? await store.deleteRuns(rule.deleteAfterDays, nowMs, OLD_RUNS_PER_BATCH) : 0
+  const journalRows = await pruneJournal(store, nowMs)
+  const runs = keepsAll(rule) ? 0 : await store.pruneRuns(rule, nowMs, RUNS_PER_BATCH)
+  if (runs < RUNS_PER_BATCH) await store.pruneUsage(nowMs - KEEP_USAGE_MS)
+  return deleted + journalRows + runs
 }
 
 /** Prunes one batch of what the workers’ journal no longer needs, and returns the number of rows. */

@@ -3,10 +3,11 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { Fault, type Value } from '../../../bricks/kit'
 import type { MemberTask } from '../../interfaces'
 import { runIdOf } from '../../protocol/observe/witness'
+import { MIN_DELETE_DAYS } from '../../protocol/record/min-delete-days'
 import { deliveryKey, epochOf, scheduledKey, triggerOf } from '../../protocol/schedule/due'
 import { judgeEvidence } from '../../simulator/offences/judge-evidence'
 import { newRun } from '../runs/new-run'
-import { bundleOf, deployGraph, feedGraph } from '../testing/installation.fixture'
+import { bundleOf, deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
 import { foreignMessage, messageGraph, signedMessage, started } from '../testing/webhook.fixture'
 import { openCoordinator, type TestCoordinator } from './coordinator.fixture'
 import { observeRun, settleRun, tasksOf } from './drive.fixture'
@@ -118,6 +119,14 @@ test('no member takes a due time of long ago: the coordinator may not choose amo
   const task = first(await startRun(deployment, now.triggerKey, now.input, now.dueMs))
   await expect(observe(task)).resolves.toBeDefined()
   await expect(observe(claiming(task, at(8 * 86_400_000)))).rejects.toThrow(/too long ago/)
+})
+
+test('no simulated member takes a manual run that is old enough for retention to have deleted its journal rows', async () => {
+  const { installation, deps } = coordinator
+  const deployment = await deployGraph(installation, feedGraph(installation.source.origin), 4)
+  const task = first(await tasksOf(deps, await pressRun(installation, deployment)))
+  await expect(observeLate(task, 7 * 86_400_000)).resolves.toBeDefined()
+  await expect(observeLate(task, (MIN_DELETE_DAYS - 1) * 86_400_000)).rejects.toThrow(/requested more than/)
 })
 
 test('a wake-up is taken at any time of its grid within ten minutes, and at no other', async () => {

@@ -5,7 +5,7 @@ import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
 import { runIdOf } from '../../protocol/observe/witness'
 import { isFoundedBy } from '../../protocol/polkadot/accounts'
-import { epochOf, explainInvalidTrigger, OLDEST_DUE_MS, type Trigger, triggerOf } from '../../protocol/schedule/due'
+import { epochMs, epochOf, explainInvalidTrigger, OLDEST_DUE_MS, type Trigger, triggerOf } from '../../protocol/schedule/due'
 import { requestContractOf } from '../../protocol/settle/request-contract'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
@@ -22,6 +22,7 @@ import { verifyOwner, verifyTerms } from './verify-terms'
 
 /** How far a run’s due time may be ahead of the worker’s clock. */
 const MAX_CLOCK_SKEW_MS = 30_000
+const OLDEST_MANUAL_MS = OLDEST_DUE_MS + epochMs
 
 /**
  * The result of verifying a task. The owner signed `bundle` and `terms`, while `catalogue` and `trigger` are derived from the bundle.
@@ -132,9 +133,12 @@ async function verifyTrigger(
 }
 
 /** Refuses a run that is due in the future by this worker’s clock, or, unless it is a manual run, was due more than `maxAgeMs` ago. */
-function checkTime({ run }: MemberTask, maxAgeMs: number, { clock }: MemberDeps) {
-  const lateMs = clock.nowMs() - run.dueMs
+function checkTime({ run }: MemberTask, maxAgeMs: number, deps: MemberDeps) {
+  const lateMs = deps.clock.nowMs() - run.dueMs
   if (lateMs < -MAX_CLOCK_SKEW_MS) throw refuse('The run is due in the future.', CHECK_CLOCKS)
+  // Retention may delete the journal rows of simulated workers, after which only its age prevents the repeat of a manual run.
+  if (run.act !== null && !('node' in deps) && lateMs > OLDEST_MANUAL_MS)
+    throw refuse(`The run was requested more than ${formatDuration(OLDEST_MANUAL_MS)} ago.`, 'Start a new run.')
   if (run.act === null && lateMs > maxAgeMs)
     throw refuse(
       `The run was due too long ago: its trigger allows a delay of ${formatDuration(maxAgeMs)}.`,

@@ -86,6 +86,8 @@ async function reopen(deps: RuntimeDeps, record: NonceRecord) {
   if (record.purpose === 'settlement') {
     const settlement = await deps.store.settlementByNonce(record.chain, record.address, record.nonce)
     if (settlement) await reopenSettlement(deps, settlement)
+    // The run is active again by now, so it cannot be packed after this.
+    await deps.store.restoreTransactions(record.ref.split('/')[0] ?? '')
   }
   await deps.store.markNonce({ ...record, status: 'open', txHash: null, blockNumber: null, blockHash: null })
 }

@@ -63,8 +63,9 @@ export async function deliverWebhook(deps: GatewayDeps, id: Hex, incoming: Incom
   const receipt = { ...delivery.receipt(message), ...(answerMs > 0 ? { answerMs } : {}) }
   if (outcome !== 'exists') return { run, repeated: false, skipped: outcome === 'skipped', receipt }
   const existingRun = await store.run(run)
-  if (!existingRun) throw limitFault ?? new Error(`Run ${run} exists and is not found.`)
-  return { run, repeated: true, skipped: existingRun.status === 'skipped', receipt }
+  if (!existingRun && limitFault) throw limitFault
+  // A run that exists but has no row was deleted by retention, which keeps its id.
+  return { run, repeated: true, skipped: existingRun?.status === 'skipped', receipt }
 }
 
 /** Checks that a deployment is running and has a webhook trigger. @throws {Fault} `deployment_unknown`, `not_running`, `no_hook`. */

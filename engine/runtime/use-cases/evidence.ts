@@ -22,7 +22,6 @@ import { readBundle } from '../../workflow/bundle/make-bundle'
 import { loadState } from '../runs/state'
 import { drawForEpoch } from '../signer-sets/draw'
 import type { CaseDeps } from './deps'
-import { runUnknown } from './own-run'
 import { detailsCleared } from './retention-settings'
 
 /** Builds the fault for a run that will never have evidence. */
@@ -42,7 +41,7 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
   const { store } = deps
   const run = await store.run(id)
   const version = run && (await store.version(run.deploymentId, run.version))
-  if (!run || !version) throw runUnknown(id)
+  if (!run || !version) throw await store.unknownRun(id)
   if (run.clearedMs !== null) throw detailsCleared(run)
   const { prepared } = run
   if (!prepared && run.endedMs !== null) throw endedWithoutCommittee()

@@ -4,7 +4,7 @@ import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
 import type { RetentionRule, RunRecord, StorageFigures } from '../../interfaces'
 import type { CaseDeps } from './deps'
-import { loadOwnedRun, runUnknown } from './own-run'
+import { loadOwnedRun } from './own-run'
 
 /** The current retention rule and the database’s storage use. */
 export interface RetentionView {
@@ -43,7 +43,7 @@ export function retentionCases(
     const done = await store.pinRun(id, pinned)
     const run = done === 'done' ? null : await store.run(id)
     if (run) throw detailsCleared(run)
-    if (done !== 'done') throw runUnknown(id)
+    if (done !== 'done') throw await store.unknownRun(id)
   }
   return {
     async viewRetention(preview) {

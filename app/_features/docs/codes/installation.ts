@@ -207,7 +207,7 @@ export const installationCodes: CodeGroup = {
     ...nodeConnectionCodes,
     run_unknown: {
       title: 'Run not found',
-      cause: 'This installation has no run with the id in the URL.',
+      cause: 'This installation has no run with the id in the URL, or its retention setting has deleted the run.',
       remedy: 'Look for it in the list of runs.',
     },
     document_unknown: {

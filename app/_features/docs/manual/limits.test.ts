@@ -102,7 +102,7 @@ const DEFINITIONS: Record<string, [file: string, before: string]> = {
   'attempts of an upload to the archive': ['engine/runtime/publishing/publish-loop.ts', 'maxTries:'],
   'delay between attempts of an upload to the archive': ['engine/runtime/publishing/publish-loop.ts', 'maxBackoffMs:'],
   'uploads to a deployment’s archive that are waiting or have failed': ['prisma/functions.sql', 'max_backlog CONSTANT INT :='],
-  'time that a queued upload exempts its run from pruning': ['engine/adapters/prisma/stores/retention-store.ts', 'PUBLICATION_HOLD_MS ='],
+  'time that a queued upload exempts its run from pruning': ['engine/adapters/prisma/retention/prunable-runs.ts', 'PUBLICATION_HOLD_MS ='],
   'concurrent uploads to archives per engine, one per owner': ['engine/runtime/publishing/publish-loop.ts', 'MAX_CONCURRENT_UPLOADS ='],
   'archived bundles listed for a deployment': ['app/_server/publishing/publications.ts', 'MAX_LISTED_BUNDLES ='],
   'time that a cache may reuse a status page’s response': ['app/_server/status/public-reply.ts', 'MAX_AGE_MS ='],

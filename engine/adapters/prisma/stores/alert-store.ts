@@ -8,6 +8,7 @@ import { type AdminStop, operatorStopSchema } from '../../../protocol/record/sta
 import { type Database, Prisma } from '../client'
 import { hex, recipientProgressSchema } from '../column-schemas'
 import { recordIncidents } from '../queries/record-incidents'
+import { readPacked } from '../retention/read-packed'
 import { toHex } from '../rows'
 
 /** The settings of an alert channel that are not secret. `channel` is the name of the secret that holds its credentials. */
@@ -202,12 +203,19 @@ export function createAlertStore(db: Database): AlertStore {
       )
     },
     async recordedExchanges(deploymentId, apartMs) {
-      const newestBefore = (endedMs: number) =>
-        db.run.findFirst({
-          where: { deploymentId, endedMs: { lte: endedMs }, clearedMs: null, observations: { some: {} } },
-          select: { endedMs: true, observations: { select: { exchanges: true } } },
+      const newestBefore = async (endedMs: number) => {
+        const run = await db.run.findFirst({
+          where: {
+            deploymentId,
+            endedMs: { lte: endedMs },
+            clearedMs: null,
+            OR: [{ observations: { some: {} } }, { packed: { slots: { isEmpty: false } } }],
+          },
+          select: { id: true, endedMs: true, observations: { select: { exchanges: true }, orderBy: { worker: 'asc' } } },
           orderBy: { createdMs: 'desc' },
         })
+        return run?.observations.length === 0 ? { ...run, observations: (await readPacked(db, run.id)).observations } : run
+      }
       const newest = await newestBefore(Number.MAX_SAFE_INTEGER)
       const earlier = newest && (await newestBefore(Number(newest.endedMs) - apartMs))
       return [newest, earlier].flatMap((run) =>

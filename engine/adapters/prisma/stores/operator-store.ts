@@ -140,11 +140,12 @@ export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
     return deploymentsSchema.parse(rows)
   },
   async operatorRuns(address, deployments, limit) {
-    // Pruned runs have no `prepared`, and are left out. So are cancelled runs, which are not their members’ fault.
+    // Pruned runs have no `prepared`, and are left out. So are packed runs, and cancelled runs, which are not their members’ fault.
     const rows = await db.$queryRaw`with newest as (
         select r.id from unnest(${deployments}::text[]) as d(id), lateral (
           select id, created_ms, status, prepared from run where deployment_id = d.id order by number desc limit ${limit}) r
         where r.status not in ('due', 'observing', 'cancelled') and r.prepared->'committee'->'members' @> ${JSON.stringify([{ address }])}::jsonb
+          and not exists (select from packed_run where run_id = r.id)
         order by r.created_ms desc limit ${limit})
       select count(*)::int as asked, count(o.worker)::int as responded,
         (count(*) filter (where a.agreement->'set' @> ${JSON.stringify([{ body: { worker: address } }])}::jsonb

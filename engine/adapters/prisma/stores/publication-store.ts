@@ -137,7 +137,8 @@ export function createPublicationStore(db: Database): PublicationStore {
       await db.publication.deleteMany({ where: { owner, uri: '' } })
     },
     async recordingBytes(run) {
-      const rows = await db.$queryRaw`select coalesce(sum(octet_length(value::text)), 0) as bytes from (
+      const rows = await db.$queryRaw`select coalesce(sum(octet_length(value::text)), 0)
+          + coalesce((select text_bytes from packed_run where run_id = ${run}), 0) as bytes from (
         select input as value from run where id = ${run} union all select exchanges from observation where run_id = ${run}) as recorded`
       return sizeSchema.parse(rows)[0].bytes
     },

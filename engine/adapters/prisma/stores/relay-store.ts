@@ -7,6 +7,7 @@ import type { Database } from '../client'
 import { groupCommit } from '../group-commit'
 import { closeNonceGap } from '../queries/close-nonce-gap'
 import { createReserve } from '../queries/reserve-nonces'
+import { restoreTransactions } from '../retention/read-packed'
 import { fromTx, toHex, toHexOrNull, toSettlement } from '../rows'
 import type { Sql } from '../sql'
 
@@ -19,6 +20,7 @@ export interface NonceRecord {
   ref: string
   status: NonceStatus
   to: Hex
+  /** `0x` while the nonce is mined and its run is packed. */
   data: Hex
   txHash: Hex | null
   blockNumber: bigint | null
@@ -61,6 +63,8 @@ export interface RelayStore {
   markNonce(at: NonceUpdate): Promise<void>
   transactions(chain: string, address: Hex, nonces: readonly number[]): Promise<TxRecord[]>
   addTransaction(tx: TxRecord, atMs: number): Promise<void>
+  /** Copies the transactions and calldata of a packed run back to their tables, so that they can be sent again. */
+  restoreTransactions(run: string): Promise<void>
   settlements(run: Hex): Promise<SettlementRecord[]>
   settlementByNonce(chain: string, account: Hex, nonce: number): Promise<SettlementRecord | null>
   /** Abandons the unmined settlement that uses a nonce, by setting its expiry to `atMs`. */
@@ -181,6 +185,7 @@ export function createRelayStore(db: Database, sql: Sql): RelayStore {
     async addTransaction(tx, atMs) {
       await db.tx.createMany({ data: [fromTx(tx, atMs)], skipDuplicates: true })
     },
+    restoreTransactions: (run) => restoreTransactions(db, run),
     async settlements(run) {
       return (await db.settlement.findMany({ where: { runId: run }, orderBy: { slot: 'asc' } })).map(toSettlement)
     },

@@ -1,16 +1,29 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
+import type { Fault } from '../../../../bricks/kit'
 import type { RetentionRule, StorageFigures } from '../../../interfaces'
-import { type Database, Prisma, type Transaction } from '../client'
-import { isPrunable, MIN_PRUNE_AGE_MS } from '../queries/prunable-runs'
-import { storageFigures } from '../queries/storage-figures'
+import type { Database, Transaction } from '../client'
+import { deleteRuns } from '../retention/delete-runs'
+import { packRuns } from '../retention/pack-runs'
+import { isKeptEvent, isNeeded, isPrunable } from '../retention/prunable-runs'
+import { storageFigures } from '../retention/storage-figures'
+import { unknownRun } from '../retention/unknown-run'
 import { withUsageBytesAdjusted } from './usage-store'
 
-/** Stores the retention policy, and prunes the details of old runs. */
+/** Stores the retention policy, and packs, prunes and deletes old runs. */
 export interface RetentionStore {
   /** Returns the rule that the admin has set. */
   retention(): Promise<RetentionRule>
   saveRetention(rule: RetentionRule): Promise<void>
+  /**
+   * Compresses the rows of up to `limit` older runs into one row each, in one transaction. The store reads them as before. It leaves
+   * the `newest` runs of each deployment, by default 100. Returns the number of runs that it has considered.
+   */
+  packRuns(nowMs: number, limit: number, newest?: number): Promise<number>
+  /** Deletes up to `limit` runs that ended over `days` ago, with their journal rows, in one transaction. Returns the number deleted. */
+  deleteRuns(days: number, nowMs: number, limit: number): Promise<number>
+  /** Explains why there is no run with this id, and says so if retention has or may have deleted it. */
+  unknownRun(id: Hex): Promise<Fault>
   /**
    * Prunes the details of up to `limit` runs that are past the rule’s limits, in one transaction. A run’s result, reason and settlements
    * are kept. Returns the number of runs pruned, which is also 0 while another process is pruning.
@@ -35,35 +48,25 @@ export interface RetentionStore {
   storageFigures(rule: RetentionRule, nowMs: number): Promise<StorageFigures>
 }
 
-/** How long a publication that is waiting or has failed exempts its run from pruning, from when it was queued. */
-const PUBLICATION_HOLD_MS = 7 * 86_400_000
-
 const idsSchema = z.array(z.object({ id: z.string() }))
 const lockSchema = z.array(z.object({ held: z.boolean() })).length(1)
-
-/**
- * SQL condition: state snapshot `s` of deployment `d` is still needed, because a run may start from it, is using it, or may be reopened and
- * use it again. The run that produced such a snapshot must not be pruned: members accept a snapshot only with that run’s attestations.
- */
-const isStateInUse = (nowMs: number) => Prisma.sql`(
-  s.version >= (select newest.version from state newest where newest.deployment_id = d.id order by newest.version desc limit 1) - 1
-  or exists (select from state after join run maker on maker.id = after.run_id
-    where after.deployment_id = d.id and after.version = s.version + 1 and maker.ended_ms >= ${nowMs - MIN_PRUNE_AGE_MS})
-  or exists (select from run begun where begun.deployment_id = d.id and (begun.ended_ms is null or begun.wake_ms is not null)
-    and (begun.prepared->>'stateVersion')::int + coalesce((begun.prepared->>'stateOffset')::int, 0) = s.version))`
 
 /** Implements `RetentionStore` in Postgres: this is where old runs are pruned. `isPrunable` defines which runs qualify. */
 export function createRetentionStore(db: Database): RetentionStore {
   return {
     async retention() {
-      const row = await db.instance.findFirst({ select: { keepDays: true, keepRuns: true } })
-      return { days: row?.keepDays ?? null, runs: row?.keepRuns ?? null }
+      const row = await db.instance.findFirst({ select: { keepDays: true, keepRuns: true, deleteAfterDays: true } })
+      const deleteAfterDays = row?.deleteAfterDays
+      return { days: row?.keepDays ?? null, runs: row?.keepRuns ?? null, ...(deleteAfterDays ? { deleteAfterDays } : {}) }
     },
-    async saveRetention({ days, runs }) {
-      await db.instance.updateMany({ data: { keepDays: days, keepRuns: runs } })
+    async saveRetention({ days, runs, deleteAfterDays = null }) {
+      await db.instance.updateMany({ data: { keepDays: days, keepRuns: runs, deleteAfterDays } })
     },
+    packRuns: (nowMs, limit, newest) => withRetentionLock(db, (tx) => packRuns(tx, nowMs, limit, newest)),
+    deleteRuns: (days, nowMs, limit) => withRetentionLock(db, (tx) => deleteRuns(tx, nowMs - days * 86_400_000, nowMs, limit)),
+    unknownRun: (id) => unknownRun(db, id),
     pruneRuns: (rule, nowMs, limit) =>
-      db.$transaction(async (tx) => {
+      withRetentionLock(db, async (tx) => {
         const ids = await lockPrunableRuns(tx, rule, nowMs, limit)
         if (ids.length > 0) await withUsageBytesAdjusted(tx, ids, () => pruneDetails(tx, ids, nowMs))
         return ids.length
@@ -87,16 +90,20 @@ export function createRetentionStore(db: Database): RetentionStore {
   }
 }
 
-/** Selects and locks the runs to prune. Returns none while another process holds the advisory lock for pruning. */
+/** Runs one batch in a transaction. Does nothing and returns 0 while another process is packing, pruning or deleting runs. */
+const withRetentionLock = (db: Database, batch: (tx: Transaction) => Promise<number>): Promise<number> =>
+  db.$transaction(async (tx) => {
+    // Compiling these statements would take longer than running them, and a table’s statistics may still call it empty.
+    const [lock] = lockSchema.parse(
+      await tx.$queryRaw`select pg_try_advisory_xact_lock(hashtextextended('retention', 0)) as held,
+        set_config('jit', 'off', true) as jit, set_config('enable_seqscan', 'off', true) as seqscan`,
+    )
+    return lock?.held ? batch(tx) : 0
+  })
+
 async function lockPrunableRuns(tx: Transaction, rule: RetentionRule, nowMs: number, limit: number): Promise<string[]> {
-  const [lock] = lockSchema.parse(await tx.$queryRaw`select pg_try_advisory_xact_lock(hashtextextended('retention', 0)) as held`)
-  if (!lock?.held) return []
   const rows = await tx.$queryRaw`select gone.id from deployment d cross join lateral (
-      select r.id from run r
-      where ${isPrunable(rule, nowMs)} and r.wake_ms is null
-        and not exists (select from state s where s.deployment_id = d.id and s.run_id = r.id and ${isStateInUse(nowMs)})
-        and not exists (select from publication p where p.deployment_id = d.id and p.subject = r.id and p.uri = ''
-          and p.queued_ms > ${nowMs - PUBLICATION_HOLD_MS})
+      select r.id from run r where ${isPrunable(rule, nowMs)} and r.wake_ms is null and not ${isNeeded(nowMs)}
       order by r.ended_ms limit ${limit} for update of r skip locked
     ) as gone limit ${limit}`
   return idsSchema.parse(rows).map(({ id }) => id)
@@ -107,7 +114,8 @@ async function pruneDetails(tx: Transaction, ids: readonly string[], nowMs: numb
   // effects.
   await tx.$executeRaw`with observations as (delete from observation where run_id = any(${ids})),
       attestations as (delete from attestation where run_id = any(${ids})),
-      events as (delete from event where run_id = any(${ids}) and type !~ '^(settlement|effect)[.]' and type <> 'run.ended'),
+      events as (delete from event e where run_id = any(${ids}) and not ${isKeptEvent}),
+      packs as (update packed_run set details = null, text_bytes = 0 where run_id = any(${ids})),
       agreements as (update agreement set agreement = agreement - '{set,judgements,left}'::text[] where run_id = any(${ids}))
     update run set cleared_ms = ${nowMs}, input = 'null', act = null, prepared = null where id = any(${ids})`
 }

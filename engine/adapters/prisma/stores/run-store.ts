@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
 import * as z from 'zod'
 import type { RecipientProgress } from '../../../../bricks/kit'
-import type { Run } from '../../../../prisma/client/client'
+import type { Attestation as AttestationRow, Run } from '../../../../prisma/client/client'
 import type { NewRun, ObservationRecord, RunChange, RunRecord, StateSnapshot } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import type { Attestation } from '../../../protocol/attest/attestation'
@@ -13,6 +13,7 @@ import { type EffectStatus, effectStatusSchema } from '../../../protocol/record/
 import type { Database, Transaction } from '../client'
 import { agreementRest, recipientProgressSchema } from '../column-schemas'
 import { groupCommit } from '../group-commit'
+import { mergeAttestations, mergeEvents, readPacked } from '../retention/read-packed'
 import { RUN_COLUMNS, toHex, toHexOrNull, toRun } from '../rows'
 import type { Sql } from '../sql'
 
@@ -84,6 +85,7 @@ const runEventSchema = z.object({
   data: z.unknown(),
 })
 const isRunEvent = (event: unknown): event is RunEvent => runEventSchema.safeParse(event).success
+const hasSet = (agreement: unknown) => typeof agreement === 'object' && agreement !== null && 'set' in agreement
 const isTrace = (value: unknown): value is Record<string, StepTrace> => typeof value === 'object' && value !== null
 
 /**
@@ -118,6 +120,8 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     },
     orderOf: (id) => id,
   })
+  /** A run’s observations are either all in rows or all packed. */
+  const orPacked = async <Row>(run: Hex, rows: Row[]) => (rows.length > 0 ? rows : (await readPacked(db, run)).observations)
   return {
     advance,
     run,
@@ -141,7 +145,13 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         orderBy: { seq: 'asc' },
         ...(limit === undefined ? {} : { take: limit }),
       })
-      return rows.map(({ runId, seq, type, data, atMs }) => ({ seq, runId, at: Number(atMs), type, data })).filter(isRunEvent)
+      // Packing never takes a run’s last event, so packed events show as a gap in the numbers.
+      const hasGap = (rows.at(-1)?.seq ?? afterSeq) !== afterSeq + rows.length
+      return (hasGap ? mergeEvents(rows, await readPacked(db, run)) : rows)
+        .map(({ runId, seq, type, data, atMs }) => ({ seq, runId, at: Number(atMs), type, data }))
+        .filter(isRunEvent)
+        .filter(({ seq }) => seq > afterSeq)
+        .slice(0, limit)
     },
     async observations(run) {
       const rows = await db.observation.findMany({
@@ -149,11 +159,11 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         select: { body: true, signature: true },
         orderBy: { worker: 'asc' },
       })
-      return rows.map((row) => observationSchema.parse(row))
+      return (await orPacked(run, rows)).map(({ body, signature }) => observationSchema.parse({ body, signature }))
     },
     async observationRecords(run) {
       const rows = await db.observation.findMany({ where: { runId: run }, orderBy: { worker: 'asc' } })
-      return rows.map(({ body, signature, hash, exchanges, trace }) => ({
+      return (await orPacked(run, rows)).map(({ body, signature, hash, exchanges, trace }) => ({
         ...observationSchema.parse({ body, signature }),
         hash: toHex(hash),
         exchanges: z.array(exchangeSchema).parse(exchanges),
@@ -166,24 +176,33 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
         select: { body: true, signature: true, exchanges: true },
         orderBy: { worker: 'asc' },
       })
-      return rows.map(({ exchanges, ...observation }) => ({
-        ...observationSchema.parse(observation),
+      return (await orPacked(run, rows)).map(({ body, signature, exchanges }) => ({
+        ...observationSchema.parse({ body, signature }),
         exchanges: z.array(exchangeSchema).parse(exchanges),
       }))
     },
     async agreement(run) {
       const row = await db.agreement.findUnique({ where: { runId: run } })
-      return row && agreementSchema.parse(row.agreement)
+      return row && agreementSchema.parse(hasSet(row.agreement) ? row.agreement : (await readPacked(db, run)).agreement)
     },
     async attestations(run) {
-      const rows = await db.attestation.findMany({ where: { runId: run }, orderBy: [{ worker: 'asc' }, { slot: 'asc' }] })
-      return rows.map(({ worker, slot, digest, signature }) => ({
-        run,
-        worker: toHex(worker),
-        slot,
-        digest: toHex(digest),
-        signature: toHex(signature),
-      }))
+      // A null row stands for the run’s pack, so that a run without one costs no second query.
+      const found = await sql.ask<Pick<AttestationRow, 'worker' | 'slot' | 'digest' | 'signature'>>(
+        'attestations',
+        `select worker, slot, digest, signature from attestation where run_id = $1
+         union all select null, null, null, null from packed_run where run_id = $1 order by worker, slot`,
+        [run],
+      )
+      const rows = found.filter(({ worker }) => worker !== null)
+      return (rows.length < found.length ? mergeAttestations(rows, await readPacked(db, run)) : rows).map(
+        ({ worker, slot, digest, signature }) => ({
+          run,
+          worker: toHex(worker),
+          slot,
+          digest: toHex(digest),
+          signature: toHex(signature),
+        }),
+      )
     },
     async effects(run) {
       const rows = await db.effect.findMany({ where: { runId: run }, orderBy: { step: 'asc' } })
@@ -220,7 +239,11 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
       return row ? toHex(row.id) : null
     },
     async hasNewerAttestation({ deploymentId, number }, slot) {
-      const where = { deploymentId, number: { gt: number }, attestations: { some: { slot } } }
+      const where = {
+        deploymentId,
+        number: { gt: number },
+        OR: [{ attestations: { some: { slot } } }, { packed: { slots: { has: slot } } }],
+      }
       return (await db.run.findFirst({ where, select: { number: true } })) !== null
     },
     async hasNewerRunInProgress({ deploymentId, number }) {

@@ -34,7 +34,7 @@ export function createUsageStore(db: Database): UsageStore {
 const lockUsage = (tx: Transaction) => tx.$queryRaw`select pg_advisory_xact_lock(hashtextextended('usage', 0))::text`
 
 /** Runs `change`, which alters the stored size of the given runs, and adjusts `usage.bytes` for those runs that are already counted. */
-export async function withUsageBytesAdjusted(tx: Transaction, ids: readonly string[], change: () => Promise<void>): Promise<void> {
+export async function withUsageBytesAdjusted(tx: Transaction, ids: readonly string[], change: () => Promise<unknown>): Promise<void> {
   const add = (sign: number) => tx.$executeRaw`with r as materialized (select id, deployment_id, number from run where id = any(${ids}))
     update usage set bytes = usage.bytes + ${sign}::int * sized.bytes
     from (select r.deployment_id, sum(run_bytes(r.id)) as bytes from r join usage u on u.deployment_id = r.deployment_id

@@ -20,13 +20,16 @@ export async function storageFigures(db: Database, rule: RetentionRule, nowMs: n
     db.$queryRaw`select pg_database_size(current_database()) as database,
         sum(pg_total_relation_size(oid)) filter (where is_detail) as details, sum(greatest(reltuples, 0)) filter (where is_detail) as rows,
         sum(pg_total_relation_size(oid)) filter (where not is_detail) as others
-      from (select oid, reltuples, oid in ('observation'::regclass, 'event'::regclass, 'agreement'::regclass, 'attestation'::regclass) as is_detail
+      from (select oid, reltuples, oid in ('observation'::regclass, 'event'::regclass, 'agreement'::regclass, 'attestation'::regclass,
+          'packed_run'::regclass) as is_detail
         from pg_class where relkind = 'r' and relnamespace in ('public'::regnamespace, 'workers'::regnamespace)) as tables`.then((rows) =>
       sizesSchema.parse(rows),
     ),
     countRuns(db, rule, nowMs),
     estimateRunsPerDay(db, nowMs),
-    db.$queryRaw`select coalesce(avg(bytes), 0) as bytes
+    db.$queryRaw`select coalesce((
+        select avg(pg_column_size(p.details)) from (select deployment_id, packed from usage where packed > 0 limit 50) as u
+          join run r on (r.deployment_id, r.number) = (u.deployment_id, u.packed) join packed_run p on p.run_id = r.id), avg(bytes), 0) as bytes
       from (select id from run order by created_ms desc limit 50) as newest
       cross join lateral (select sum(size) as bytes from (
         select pg_column_size(o) as size from observation o where o.run_id = newest.id
@@ -49,12 +52,12 @@ export async function storageFigures(db: Database, rule: RetentionRule, nowMs: n
   }
 }
 
-/** Counts all runs and prunable runs by subtracting run numbers, which have no gaps and follow time within a deployment. */
+/** Counts all runs and prunable runs by subtracting run numbers, which follow time within a deployment. */
 async function countRuns(db: Database, rule: RetentionRule, nowMs: number) {
   const over = (order: Prisma.Sql) =>
     Prisma.sql`(select r.number from run r where ${isPrunable(rule, nowMs)} order by r.ended_ms ${order} limit 1)`
   return runsSchema.parse(
-    await db.$queryRaw`select coalesce(sum(newest), 0) as all, coalesce(sum(abs(last_over - first_over) + 1), 0) as over
+    await db.$queryRaw`select coalesce(sum(newest), 0) - (select coalesce(sum(deleted), 0) from usage) as all, coalesce(sum(abs(last_over - first_over) + 1), 0) as over
       from (select (select r.number from run r where r.deployment_id = d.id order by r.number desc limit 1) as newest,
           ${over(Prisma.sql`desc`)} as last_over, ${over(Prisma.sql`asc`)} as first_over
         from deployment d) as numbers`,
