@@ -99,16 +99,12 @@ interface Ended {
   included: number
 }
 
-async function untilEnded(runs: readonly Hex[], everyMs: number): Promise<void> {
+async function untilSettled(runs: readonly Hex[], everyMs: number): Promise<Ended[]> {
   for (const until = Date.now() + TIMEOUT_MS; ; await sleep(everyMs)) {
     const [count] = await ask<{ n: number }>('select count(*)::int as n from run where ended_ms is null')
     if (count?.n === 0) break
     if (Date.now() > until) throw new Error(`${count?.n} of ${runs.length} runs did not end within ${TIMEOUT_MS / 1000} s.`)
   }
-}
-
-async function untilSettled(runs: readonly Hex[], everyMs: number): Promise<Ended[]> {
-  await untilEnded(runs, everyMs)
   const ended = await ask<Ended>(
     `select status, reason, created_ms::float as from, ended_ms::float as to,
        (select min(at_ms)::float from event where run_id = run.id and type = 'settlement.included') as included
@@ -171,7 +167,6 @@ console.log('{"ready":true}')
 for await (const line of createInterface({ input: process.stdin })) {
   const [what, count] = line.split(' ')
   if (what === 'round') console.log(JSON.stringify(await round(Number(count))))
-  else if (what === 'load') await untilEnded(await sign(Number(count))(), 200).then(() => console.log('{}'))
   else if (what === 'idle') console.log(JSON.stringify(await idle(Number(count))))
   else break
 }

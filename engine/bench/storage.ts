@@ -1,5 +1,5 @@
-// The bytes that a run adds to the database, beside the version in PHAT_BENCH_BESIDE, and the database’s size over 20,000 runs of which
-// retention deletes the older ones. All runs are real, as in the benchmark `engine`. Only retention gets an injected clock. Linux only.
+// The bytes that a real run adds to the database, beside the version in PHAT_BENCH_BESIDE. Then the database’s size over 20,000 more runs
+// with an injected clock, while retention deletes the older ones. Those are copies of the real runs’ rows after packing. Linux only.
 import { once } from 'node:events'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -9,6 +9,7 @@ import { createStore } from '../adapters/prisma/store'
 import { testDatabaseServer } from '../adapters/prisma/test-database'
 import { MIN_DELETE_DAYS } from '../protocol/record/min-delete-days'
 import { pruneBatch } from '../runtime/maintenance/retention'
+import { prepareRunCopies } from './copy-runs'
 import { startPlayer } from './player'
 import { print, whole } from './print'
 import type { Round } from './rounds'
@@ -17,10 +18,7 @@ const WARM_UP = 100
 const MEASURED = 500
 /** So many measured runs start at once. With more, the source may time out on a busy machine. */
 const STEP = 25
-const ROUND = 1_000
-const LONG_RUNS = Number(process.env.RUNS ?? 20_000)
-/** Retention’s clock is set so that it keeps the runs of this many rounds. */
-const KEPT_ROUNDS = 3
+const COPIED = 20_000
 const DAY_MS = 86_400_000
 
 type Sizes = Map<string, number>
@@ -46,7 +44,6 @@ async function open(root: string, isPacking: boolean) {
   return {
     store,
     client,
-    ask: player.ask,
     /** Settles runs and packs all of them. Returns the processor time of a run, and of packing one, in ms. */
     async settle(count: number) {
       let runMs = 0
@@ -108,27 +105,22 @@ try {
     if (Math.max(bytes, other?.later.get(table) ?? 0) > 100) compare(`… in ${table}`, bytes, other?.later.get(table))
   print('processor time to pack a run', `${own.packMs.toFixed(1)} ms`, `the run took the engine and Postgres ${own.runMs.toFixed(1)} ms`)
 
-  const endsMs: number[] = []
+  const { client, store } = version
+  const [startMs, perDay] = [Date.now(), Number((await client.query('select from run')).rowCount)]
+  const addDay = await prepareRunCopies(client)
   const sizes: Sizes[] = []
-  for (let done = ROUND; done <= LONG_RUNS; done += ROUND) {
-    await version.ask(`load ${ROUND}`)
-    endsMs.push(Date.now())
-    while (!(await version.store.countUsage()));
-    while (await version.store.packRuns(Date.now(), 100));
-    const nowMs = (endsMs.at(-1 - KEPT_ROUNDS) ?? 0) + MIN_DELETE_DAYS * DAY_MS
-    while (await pruneBatch(version.store, { days: null, runs: null, deleteAfterDays: MIN_DELETE_DAYS }, nowMs));
-    sizes.push(await version.sizes('vacuum analyze'))
-    print(`all tables after ${whole(done)} more runs`, `${(total(sizes.at(-1) ?? new Map()) / 1e6).toFixed(1)} MB`)
+  for (let day = 1; (day - 1) * perDay < COPIED; day++) {
+    await addDay()
+    while (!(await store.countUsage()));
+    while (await pruneBatch(store, { days: null, runs: null, deleteAfterDays: MIN_DELETE_DAYS }, startMs + day * DAY_MS));
+    const today = await version.sizes('vacuum analyze')
+    sizes.push(today)
+    if (day % 3 === 1) print(`all tables on day ${day}, ${whole(day * perDay)} runs`, `${(total(today) / 1e6).toFixed(1)} MB`)
   }
-  const { rows: ends } = await version.client.query('select status, sum(runs) as runs from end_count group by 1')
-  for (const { status, runs } of ends) print(`runs ${status} in all`, whole(Number(runs)))
-  const lastRounds = Math.floor(sizes.length / 4)
-  const [from, to] = [sizes.at(-1 - lastRounds), sizes.at(-1)]
-  if (from && to && lastRounds > 0) {
-    const grown = growth(from, to, lastRounds * ROUND)
-    print(`growth a run over the last ${whole(lastRounds * ROUND)}`, `${whole(total(grown))} B`)
-    for (const [table, bytes] of grown) if (bytes > 20) print(`… in ${table}`, `${whole(bytes)} B`)
-  }
+  const lastRuns = MIN_DELETE_DAYS * perDay
+  const grown = growth(sizes.at(-1 - MIN_DELETE_DAYS) ?? new Map(), sizes.at(-1) ?? new Map(), lastRuns)
+  print(`growth a run over the last ${whole(lastRuns)}`, `${whole(total(grown))} B`)
+  for (const [table, bytes] of grown) if (bytes > 0) print(`… in ${table}`, `${whole(bytes)} B`)
 } finally {
   await version.close()
 }

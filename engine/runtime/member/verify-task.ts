@@ -132,7 +132,7 @@ async function verifyTrigger(
   return trigger
 }
 
-/** Refuses a run that is due in the future by this worker’s clock, or, unless it is a manual run, was due more than `maxAgeMs` ago. */
+/** Refuses a run that is due in the future by this worker’s clock, or was due too long ago. `maxAgeMs` does not apply to manual runs. */
 function checkTime({ run }: MemberTask, maxAgeMs: number, deps: MemberDeps) {
   const lateMs = deps.clock.nowMs() - run.dueMs
   if (lateMs < -MAX_CLOCK_SKEW_MS) throw refuse('The run is due in the future.', CHECK_CLOCKS)

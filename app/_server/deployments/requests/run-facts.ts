@@ -59,7 +59,8 @@ export async function findRunFacts(db: Database, ids: readonly Hex[], contract: 
         r.status = 'cancelled' or exists (select 1 from agreement where run_id = r.id) as "isDecided",
         (select jsonb_agg(jsonb_build_object('seq', seq, 'type', type, 'data', data, 'at', at_ms) order by seq) from event
           where run_id = r.id and r.status in ('failed', 'partly_settled') and type ~ '^(settlement[.]|run[.](ended|reopened))') as events,
-        array(select data->>'hash' from event where run_id = r.id and type in ('settlement.signed', 'settlement.broadcast')) as "sentHashes",
+        array(select data->>'hash' from event where run_id = r.id and type in ('settlement.signed', 'settlement.broadcast')
+          union select tx_hash from settlement where run_id = r.id and tx_hash is not null) as "sentHashes",
         (select (data->>'nowMs')::float8 + (v.signed_act#>>'{act,terms,validityMs}')::float8 from event
           where run_id = r.id and r.status in ('failed', 'partly_settled') and type = 'agreement.reached' limit 1) as "validUntilMs"
       from run r join deployment_version v on v.deployment_id = r.deployment_id and v.n = r.version where r.id = any(${ids}::text[])`,

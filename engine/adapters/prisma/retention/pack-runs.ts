@@ -1,24 +1,21 @@
-import { promisify } from 'node:util'
-import { brotliCompress, constants } from 'node:zlib'
 import * as z from 'zod'
 import { Prisma, type Transaction } from '../client'
 import { withUsageBytesAdjusted } from '../stores/usage-store'
+import { compress } from './compression'
 import { isCounted, isKeptEvent, MIN_PRUNE_AGE_MS } from './prunable-runs'
 
 /** The newest runs of each deployment stay in rows, because source and operator statistics query them in SQL. */
-export const UNPACKED_RUNS = 100
+const UNPACKED_RUNS = 100
 /** A larger run stays in rows, which Postgres compresses one by one, because a reader of a packed run parses all of it. */
 const MAX_TEXT_BYTES = 2_000_000
 /** Rules out most larger runs without reading their values. */
 const MAX_STORED_BYTES = 1_000_000
+/** Bounds the memory that uncompressed runs take. */
+const RUNS_PER_READ = 20
 
-/** Brotli’s window holds a whole run, so a response that every member recorded is stored once. */
-const compress = (text: string) =>
-  promisify(brotliCompress)(text, { params: { [constants.BROTLI_PARAM_QUALITY]: 4, [constants.BROTLI_PARAM_SIZE_HINT]: text.length } })
-
-/** SQL condition: no query searches for event `e` of an older run. A broadcast only adds a hash if its fee was raised. */
-const isPackedEvent = Prisma.sql`(not ${isKeptEvent} or e.type = 'settlement.final' or e.type = 'settlement.broadcast'
-  and exists (select from event signed where signed.run_id = e.run_id and signed.type = 'settlement.signed' and signed.data->'hash' = e.data->'hash'))`
+/** SQL condition: no query searches for event `e` of an older run. They search for hashes that its settlements do not have. */
+const isPackedEvent = Prisma.sql`(not ${isKeptEvent} or e.type = 'settlement.final' or e.type in ('settlement.signed', 'settlement.broadcast')
+  and exists (select from settlement where run_id = e.run_id and tx_hash = e.data->>'hash'))`
 
 /** The mined nonces `n` of the settlements `s`. */
 const MINED_NONCES = Prisma.sql`settlement s join nonce n on (n.chain, n.address, n.nonce, n.status) = (s.chain, s.account, s.nonce, 'mined')`
@@ -38,20 +35,20 @@ export async function packRuns(tx: Transaction, nowMs: number, limit: number, ne
       where u.counted - ${newest}::int > u.packed and not next.is_blocked limit ${limit}`,
   )
   if (candidates.length === 0) return 0
-  const texts = await lockAndSerialize(
+  const locked = await lockPackable(
     tx,
     candidates.map(({ id }) => id),
   )
-  const packs = await Promise.all(
-    texts.map(async ({ id, details, kept, slots }) => ({
-      ...{ runId: id, slots, textBytes: Buffer.byteLength(details) },
-      details: await compress(details),
-      kept: await compress(kept),
-    })),
-  )
-  const ids = packs.map(({ runId }) => runId)
+  const packs: { id: string; details: string; kept: string; size: number; slots: number[] }[] = []
+  const encode = async (text: string) => (await compress(text)).toString('base64')
+  for (let from = 0; from < locked.length; from += RUNS_PER_READ)
+    for (const { id, details, kept, slots } of await serialize(tx, locked.slice(from, from + RUNS_PER_READ)))
+      packs.push({ id, slots, size: Buffer.byteLength(details), details: await encode(details), kept: await encode(kept) })
+  const ids = packs.map(({ id }) => id)
   await withUsageBytesAdjusted(tx, ids, async () => {
-    await tx.packedRun.createMany({ data: packs })
+    await tx.$executeRaw`insert into packed_run (run_id, details, kept, text_bytes, slots)
+      select id, decode(details, 'base64'), decode(kept, 'base64'), size, slots
+      from json_to_recordset(${JSON.stringify(packs)}::json) as pack(id text, details text, kept text, size int, slots int[])`
     await deletePackedRows(tx, ids)
   })
   await tx.$executeRaw`update usage set packed = reached.number from (
@@ -60,15 +57,19 @@ export async function packRuns(tx: Transaction, nowMs: number, limit: number, ne
   return candidates.length
 }
 
-/** Postgres writes the JSON and this process never parses it, so every value is later read exactly as it would be from its row. */
-async function lockAndSerialize(tx: Transaction, candidates: readonly string[]) {
-  // Runs that may have undelivered reports stay in rows, because resending and the search for such runs query their details.
+/** Runs that may have undelivered reports stay in rows, because resending and the search for such runs query their details. */
+async function lockPackable(tx: Transaction, candidates: readonly string[]): Promise<string[]> {
   const locked = z.array(z.object({ id: z.string() })).parse(
     await tx.$queryRaw`select r.id from run r join usage u on u.deployment_id = r.deployment_id
       where r.id = any(${candidates}) and r.status in ('settled', 'skipped', 'refused') and r.prepared is not null and ${isCounted}
         and (select coalesce(sum(pg_column_size(body) + pg_column_size(exchanges) + pg_column_size(trace)), 0) from observation
           where run_id = r.id) <= ${MAX_STORED_BYTES} order by r.id collate "C" for update of r`,
   )
+  return locked.map(({ id }) => id)
+}
+
+/** Postgres writes the JSON and this process never parses it, so every value is later read exactly as it would be from its row. */
+async function serialize(tx: Transaction, ids: readonly string[]) {
   return textsSchema.parse(
     await tx.$queryRaw`select * from (select r.id,
         json_build_object(
@@ -83,7 +84,7 @@ async function lockAndSerialize(tx: Transaction, candidates: readonly string[]) 
           'transactions', array(select t from ${MINED_NONCES} join tx t on (t.chain, t.address, t.nonce) = (n.chain, n.address, n.nonce)
             where s.run_id = r.id))::text as kept,
         array(select distinct slot from attestation where run_id = r.id) as slots
-      from unnest(${locked.map(({ id }) => id)}::text[]) as r(id) offset 0) as texts where octet_length(details) <= ${MAX_TEXT_BYTES}`,
+      from unnest(${ids}::text[]) as r(id) offset 0) as texts where octet_length(details) <= ${MAX_TEXT_BYTES}`,
   )
 }
 

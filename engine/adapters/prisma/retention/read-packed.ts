@@ -1,10 +1,7 @@
-import { promisify } from 'node:util'
-import { brotliDecompress } from 'node:zlib'
 import * as z from 'zod'
 import type { Agreement, Attestation, Event, Observation } from '../../../../prisma/client/client'
 import type { Transaction } from '../client'
-
-const decompress = async (bytes: Uint8Array) => (await promisify(brotliDecompress)(bytes)).toString()
+import { decompress } from './compression'
 
 /** These values came from jsonb columns, so they need no check. */
 const json = z.custom<Event['data']>()
