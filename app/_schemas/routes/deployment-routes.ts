@@ -142,7 +142,7 @@ export const deploymentRoutes = {
     body: acts.transferRequestSchema,
     reply: acts.deployedSchema.omit({ warnings: true }),
     problems: [...signatureProblems, 'deployment_unknown', 'operators_not_ready', 'stake_short', 'chain_unknown', 'secret_missing'],
-    access: allow.editors,
+    access: allow.deployment.editors,
     audit: {
       title: 'Recover deployment',
       isExternal: true,
