@@ -1,5 +1,5 @@
 /**
- * Rollback detection for a node’s journal. Every result carries a checkpoint: the journal’s position, signed by the node. The installation
+ * Rollback detection for a node’s journal. Every result about a deployment carries a checkpoint: the journal’s position, signed by the node. The installation
  * returns the highest one with each poll, and a node whose journal is behind it was restored from an older copy.
  */
 

@@ -94,7 +94,9 @@ export function connectNode({ at, instance: pinnedInstance, signer, clock, about
       if (!parsed.success) throw invalidTask(describeIssue(parsed.error))
       const answer = await handle(parsed.data, { instance: from })
       const text = encodeAnswer(task.id, answer)
-      const body = checkpoints && takesCheckpoints && 'result' in answer ? appendCheckpoint(text, await checkpoints.issue()) : text
+      // A list of an owner’s deployments changes nothing in the journal. It is all that a guest serves, so a guest cannot move the position.
+      const isJournaled = 'result' in answer && 'deployment' in parsed.data.args[0]
+      const body = checkpoints && takesCheckpoints && isJournaled ? appendCheckpoint(text, await checkpoints.issue()) : text
       if (Buffer.byteLength(body) > MAX_ANSWER_BYTES) throw answerTooLarge()
       return body
     } catch (error) {

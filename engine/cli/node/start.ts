@@ -3,6 +3,7 @@ import path from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Fault } from '../../../bricks/kit'
 import { systemClock } from '../../adapters/clock/system-clock'
+import { openActivity } from '../../host/node/activity'
 import { openNodeChains } from '../../host/node/chains'
 import { startNodeDatabase } from '../../host/node/database'
 import { type NodeFolder, openFolder } from '../../host/node/folder'
@@ -36,6 +37,8 @@ export async function start(args: string[]): Promise<number> {
     readSecrets(folder.paths.secrets)
     const chains = openNodeChains(settings.rpc)
     if (values.rpc) await chains.checkChainIds()
+    // Opening the activity file clears the previous process’s connection, for which this one would count as ready while it starts.
+    openActivity(folder.paths.activity)
     if (settings.monitor) monitor = await (await import('../../host/node/monitor')).openMonitor(folder, settings.monitor, systemClock)
     saveSettings(folder, settings)
     const stopped = stopSignal()

@@ -31,12 +31,24 @@ test('concurrent answers, a crash, a clock change and forged checkpoints raise n
   const folder = initFolder(scratchDir())
   const before = await start(folder, () => 9_000_000)
   const issued = await Promise.all(Array.from({ length: 20 }, () => before.issue().then((one) => before.compare(one).then(() => one))))
-  expect(new Set(issued.map(({ position }) => position)).size).toBe(20)
+  expect(new Set(issued.map(({ position }) => position))).toEqual(new Set([1]))
   const after = await start(folder)
   const other = await start(initFolder(scratchDir()))
   for (let count = 0; count < 30; count++) await after.compare(await other.issue())
   for (const one of issued) await Promise.all([after.compare(one), after.compare({ ...one, position: 99 })])
-  expect([before.sinceMs(), after.sinceMs(), (await after.issue()).position]).toEqual([0, 0, 21])
+  expect([before.sinceMs(), after.sinceMs(), (await after.issue()).position]).toEqual([0, 0, 2])
+})
+
+test('a result never shares a commit that has begun, and a failed commit hides its cause and blocks no later one', async () => {
+  const folder = initFolder(scratchDir())
+  const node = await start(folder)
+  const begun = node.issue()
+  await Promise.resolve()
+  expect((await Promise.all([begun, node.issue(), node.issue()])).map(({ position }) => position)).toEqual([1, 2, 2])
+  await loseJournal(folder.signer)
+  await expect(node.issue()).rejects.toMatchObject({ code: 'node_failed', message: 'The node could not write to its journal.' })
+  await ensureJournalStart(transport.databaseUrl, folder, 0)
+  await expect(node.issue()).resolves.toHaveProperty('signature')
 })
 
 test('a lost journal takes over the position without beginning again, and notices a later rollback once', async () => {

@@ -1,3 +1,4 @@
+import { Fault } from '../../../bricks/kit'
 import type { Checkpoint, Checkpoints } from '../../adapters/nodes/checkpoint'
 import { openSql } from '../../adapters/prisma/sql'
 import { recoverSigner } from '../../adapters/vault/keys'
@@ -5,6 +6,14 @@ import type { Signer, WallClock } from '../../interfaces'
 import { hashOf } from '../../protocol/observe/witness'
 
 const digestOf = ({ position, atMs }: Omit<Checkpoint, 'signature'>) => hashOf('phat.checkpoint/1', { position, atMs })
+
+/** The installation receives this fault, so it does not quote the database’s error. */
+const notCommitted = (cause: unknown): Fault =>
+  new Fault('node_failed', 'The node could not write to its journal.', {
+    remedy: 'Its operator should check the node’s disk and database.',
+    retry: true,
+    cause,
+  })
 
 /** The checkpoints of a running node. */
 export interface JournalCheckpoints extends Checkpoints {
@@ -29,6 +38,8 @@ export async function openCheckpoints({ url, signer, clock, onRollback }: Checkp
   const sql = openSql(url, 1)
   let position = 0
   let sinceMs = 0
+  let lastCommit: Promise<unknown> = Promise.resolve()
+  let nextCommit: Promise<Checkpoint> | undefined
 
   /** Runs a statement on the key’s row, and returns the row’s position. */
   async function query(name: string, statement: string, ...values: number[]): Promise<number> {
@@ -39,13 +50,24 @@ export async function openCheckpoints({ url, signer, clock, onRollback }: Checkp
     return Number(row.position)
   }
 
+  async function advance(): Promise<Checkpoint> {
+    const statement = 'update node.journal set position = position + 1 where address = $1 returning position, since_ms'
+    const fields = { position: await query('advance_position', statement), atMs: Math.round(clock.nowMs()) }
+    return { ...fields, signature: signer.sign(digestOf(fields)) }
+  }
+
   await query('read_position', 'select position, since_ms from node.journal where address = $1')
   return {
     sinceMs: () => sinceMs,
-    async issue() {
-      const advance = 'update node.journal set position = position + 1 where address = $1 returning position, since_ms'
-      const fields = { position: await query('advance_position', advance), atMs: Math.round(clock.nowMs()) }
-      return { ...fields, signature: signer.sign(digestOf(fields)) }
+    // Group commit: results share the next commit, but never one that has begun, because that may precede their writes to the journal.
+    issue() {
+      if (nextCommit) return nextCommit
+      nextCommit = lastCommit.then(() => {
+        nextCommit = undefined
+        return advance().catch((cause) => Promise.reject(notCommitted(cause)))
+      })
+      lastCommit = nextCommit.catch(() => {})
+      return nextCommit
     },
     async compare(checkpoint) {
       if (checkpoint.position <= position || recoverSigner(digestOf(checkpoint), checkpoint.signature) !== signer.address) return
