@@ -5,7 +5,7 @@ import type { RuntimeDeps } from './deps'
 import { watchDestinations } from './destinations'
 import { startDispatcher } from './dispatch/dispatcher'
 import type { DispatcherProblem } from './dispatch/problems'
-import { startHeartbeat, startUptimeSampler } from './health/sample-uptime'
+import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
 import { invalidateBudgets } from './runs/budget'
@@ -54,7 +54,6 @@ export async function runEngine(
   const pruning = startPruning(deps)
   const usageCounter = startUsageCounter(deps)
   const uptimeSampler = startUptimeSampler(deps)
-  const heartbeat = startHeartbeat(deps)
   const handovers = startHandoverLoop(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
@@ -84,7 +83,6 @@ export async function runEngine(
         pruning.stop(),
         usageCounter.stop(),
         uptimeSampler.stop(),
-        heartbeat.stop(),
         handovers.stop(),
         dispatcher.stop(),
       ])

@@ -224,7 +224,7 @@ describe('a feed', () => {
     expect(await outageOf(id)).toEqual({ incidents: [{ ...incident, endedMs: null }], isDown: true })
     expect(await outageOf(paused)).toEqual({ incidents: [], isDown: false })
     const store = createStore(team.settings.databaseUrl, { connections: 1 })
-    await store.recordHeartbeat(Date.now()).finally(store.close)
+    await store.recordHeartbeat(() => false).finally(store.close)
     expect(await outageOf(id)).toEqual({ incidents: [{ ...incident, endedMs: expect.any(Number) }], isDown: true })
     expect(await outageOf(paused)).toEqual({ incidents: [], isDown: false })
   })

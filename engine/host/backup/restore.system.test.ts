@@ -45,14 +45,16 @@ test('every row, sequence and rule comes back under a role without special right
   for (const name of ['file', 'new/keys.json', 'new/variables.json']) expect(statSync(at(name)).mode & 0o077, name).toBe(0)
 })
 
-test('what is written while a backup reads is in none of its tables', async () => {
+test('a backup has neither what is written while it reads, nor the engines’ heartbeat', async () => {
   const { url } = await original()
+  await ask(url, 'insert into engine_heartbeat values (1, 0)')
   const snapshot = await openSnapshot(url, migrationsDir)
   await ask(url, 'delete from instance')
   const filled = new Set<string>()
   for (const { name, text } of snapshot.tables()) for await (const _ of text) filled.add(name)
   await snapshot.close()
   expect(filled).toContain('instance')
+  expect(filled).not.toContain('engine_heartbeat')
 })
 
 test.each(releases)('the stopped installation of release $commit is backed up, restored and brought up to date', async ({ folder }) => {

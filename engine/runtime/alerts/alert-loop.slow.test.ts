@@ -21,7 +21,7 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { catalogueOf } from '../../workflow/compile/resolve'
 import { graphSchema } from '../../workflow/graph/graph'
-import { sampleUptime } from '../health/sample-uptime'
+import { createHeartbeat } from '../health/sample-uptime'
 import { skippedRun } from '../runs/new-run'
 import { bundleOf, feedGraph } from '../testing/installation.fixture'
 import { alertCases } from '../use-cases/alerts'
@@ -336,33 +336,32 @@ test.each([
   expect(told).toHaveLength(1)
 })
 
-test('an engine outage is one incident and counts as downtime, unless it is short or the deployment is paused', async () => {
-  const startMs = nowMs
-  const beatAfter = async (...gapsMs: number[]) => {
-    for (const gapMs of gapsMs) {
-      nowMs += gapMs
-      await Promise.all([store.recordHeartbeat(nowMs), store.recordHeartbeat(nowMs)])
-    }
+test('an engine outage is one incident and counts as downtime, but a clock step, a wrong clock or a pause is none', async () => {
+  let monotonicMs = 0
+  const engine = (offsetMs = 0) =>
+    createHeartbeat({ store, clock: { ...systemClock, nowMs: () => Date.now() + offsetMs, monotonicMs: () => monotonicMs } })
+  /** Makes the stored heartbeat older, and returns the outages after the engines’ next heartbeats. */
+  async function outagesAfter(gapMs: number, ...engines: (() => Promise<void>)[]) {
+    await client.query('delete from incident; delete from uptime_day')
+    await client.query('update engine_heartbeat set seen_ms = seen_ms - $1', [gapMs])
+    await Promise.all(engines.map((beat) => beat()))
+    const { rows } = await client.query(`select ((ended_ms - started_ms) / 60000)::int as minutes,
+      (select sum(down_ms) from uptime_day) = ended_ms - started_ms as "isDowntime" from incident where kind = 'engine_outage'`)
+    return rows
   }
-  await sampleUptime(deps)
-  await beatAfter(10_000, 30_000)
-  // An engine whose clock is behind must not make the next heartbeat look late.
-  await store.recordHeartbeat(nowMs - 25_000)
-  await beatAfter(10_000, 45_000, 10_000)
-  await look(0)
+  await client.query('update deployment set updated_ms = 0')
+  const running = engine()
+  expect(await outagesAfter(0, running), 'the first start').toEqual([])
+  expect(await outagesAfter(10_000, engine()), 'a quick restart').toEqual([])
+  expect(await outagesAfter(0, engine(60 * MINUTE), engine(-60 * MINUTE)), 'engines with wrong clocks').toEqual([])
+  expect(await outagesAfter(60 * MINUTE, running), 'a clock step').toEqual([])
+  expect(await outagesAfter(2 * MINUTE, engine(), engine()), 'a kill').toEqual([{ minutes: 2, isDowntime: true }])
+  monotonicMs += 3 * MINUTE
+  expect(await outagesAfter(3 * MINUTE, running), 'a hang').toEqual([{ minutes: 3, isDowntime: true }])
+  await client.query('update deployment set updated_ms = $1', [Date.now() - MINUTE])
+  expect(await outagesAfter(5 * MINUTE, engine()), 'a resume meanwhile').toEqual([{ minutes: 1, isDowntime: true }])
   await client.query(`update deployment set status = 'paused'`)
-  await beatAfter(10 * MINUTE)
-  await client.query(`update deployment set status = 'running', updated_ms = $1`, [nowMs + MINUTE])
-  await beatAfter(3 * MINUTE)
-  const { rows } = await client.query(
-    'select kind, (started_ms - $1)::int as "from", (ended_ms - $1)::int as "to" from incident order by 2',
-    [startMs],
-  )
-  expect(rows).toEqual([
-    { kind: 'engine_outage', from: 50_000, to: 95_000 },
-    { kind: 'engine_outage', from: 765_000, to: 885_000 },
-  ])
-  expect((await client.query('select sum(down_ms)::int as ms from uptime_day')).rows).toEqual([{ ms: 165_000 }])
+  expect(await outagesAfter(5 * MINUTE, engine()), 'a pause').toEqual([])
 })
 
 /** The deployment follows a chain, and what an engine writes down of that. */

@@ -1,4 +1,4 @@
-import { ENGINE_HEARTBEAT_MS } from '../../protocol/health/engine-outage'
+import { ENGINE_HEARTBEAT_MS, MIN_ENGINE_OUTAGE_MS } from '../../protocol/health/engine-outage'
 import { type PollLoop, startPollLoop } from '../async/poll-loop'
 import type { RuntimeDeps } from '../deps'
 import { assessDeployments, type HealthDeps } from './assess-deployments'
@@ -10,23 +10,37 @@ const INITIAL_DELAY_MS = 20_000
 export const MAX_SAMPLE_GAP_MS = 150_000
 
 /** Adds the time since the previous sample to the uptime or the downtime of every running deployment. */
-export async function sampleUptime(deps: HealthDeps): Promise<void> {
-  // An outage that has just ended is recorded first, or this sample could count it as uptime.
-  await deps.store.recordHeartbeat(deps.clock.nowMs())
+async function sampleUptime(deps: HealthDeps): Promise<void> {
   const samples = [...(await assessDeployments(deps))].map(([id, { state }]) => ({ id, isUp: state === 'healthy' }))
   if (samples.length > 0) await deps.store.recordUptime(samples, deps.clock.nowMs(), MAX_SAMPLE_GAP_MS)
 }
 
-/** Samples uptime once a minute until stopped. Several engines may do so, because each sample only covers the time since the last. */
-export function startUptimeSampler(deps: HealthDeps & Pick<RuntimeDeps, 'log'>): PollLoop {
-  const onError = (message: string) => deps.log(`Sampling uptime: ${message}`)
-  return startPollLoop({ clock: deps.clock, onError, initialDelayMs: INITIAL_DELAY_MS, retryMs: INITIAL_DELAY_MS }, () =>
-    sampleUptime(deps).then(() => INTERVAL_MS),
-  )
+/** Returns a function that stores this engine’s heartbeat. The monotonic clock tells an outage from a step of the system clock. */
+export function createHeartbeat({ store, clock }: Pick<RuntimeDeps, 'store' | 'clock'>): () => Promise<void> {
+  let lastMs = Number.NEGATIVE_INFINITY
+  return async () => {
+    const beganMs = clock.monotonicMs()
+    await store.recordHeartbeat(() => clock.monotonicMs() - lastMs <= MIN_ENGINE_OUTAGE_MS)
+    lastMs = Math.max(lastMs, beganMs)
+  }
 }
 
-/** Stores the engine’s heartbeat until stopped. It has a loop of its own, so that a slow uptime sample does not look like an outage. */
-export function startHeartbeat({ store, clock, log }: Pick<RuntimeDeps, 'store' | 'clock' | 'log'>): PollLoop {
-  const onError = (message: string) => log(`Storing the engine’s heartbeat: ${message}`)
-  return startPollLoop({ clock, onError }, () => store.recordHeartbeat(clock.nowMs()).then(() => ENGINE_HEARTBEAT_MS))
+/**
+ * Stores the engine’s heartbeat, and samples uptime once a minute, until stopped. Several engines may do so, because each sample only covers
+ * the time since the last. The heartbeat has a loop of its own, so that a slow sample does not look like an outage.
+ */
+export function startUptimeSampler(deps: HealthDeps & Pick<RuntimeDeps, 'store' | 'clock' | 'log'>): Pick<PollLoop, 'stop'> {
+  const { clock, log } = deps
+  const beat = createHeartbeat(deps)
+  const heartbeat = startPollLoop({ clock, onError: (message) => log(`Storing the engine’s heartbeat: ${message}`) }, () =>
+    beat().then(() => ENGINE_HEARTBEAT_MS),
+  )
+  const onError = (message: string) => log(`Sampling uptime: ${message}`)
+  const sampler = startPollLoop({ clock, onError, initialDelayMs: INITIAL_DELAY_MS, retryMs: INITIAL_DELAY_MS }, async () => {
+    // An outage that has just ended is recorded first, or this sample could count it as uptime.
+    await beat()
+    await sampleUptime(deps)
+    return INTERVAL_MS
+  })
+  return { stop: async () => void (await Promise.all([heartbeat.stop(), sampler.stop()])) }
 }

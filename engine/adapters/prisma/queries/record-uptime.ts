@@ -1,12 +1,10 @@
 import { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from '../../../protocol/health/engine-outage'
-import type { Database, Transaction } from '../client'
+import { type Database, Prisma, type Transaction } from '../client'
 import { pruneIncidents } from './record-incidents'
 
 const DAY_MS = 86_400_000
 /** At most this many days of one outage are recorded. */
 const MAX_SPAN_DAYS = 31
-/** A heartbeat from an engine whose clock is ahead is kept. One that is further ahead than this means that the clock was set back. */
-const MAX_SKEW_MS = 600_000
 
 type Samples = readonly { id: string; isUp: boolean }[]
 
@@ -35,25 +33,31 @@ export const uptimeStatements = (db: Transaction, samples: Samples, nowMs: numbe
   ]
 }
 
+/** Heartbeats use the database’s clock, because the clocks of several engines may differ. */
+const NOW_MS = Prisma.sql`(extract(epoch from clock_timestamp()) * 1000)::bigint`
+
 /** Implements `HealthStore.recordHeartbeat`. Without an outage, it is one statement. */
-export async function recordHeartbeat(db: Database, nowMs: number): Promise<void> {
-  const limitMs = nowMs - MIN_ENGINE_OUTAGE_MS
-  const stored = await db.$executeRaw`insert into engine_heartbeat as kept (id, seen_ms) values (1, ${nowMs})
-    on conflict (id) do update set seen_ms = case when kept.seen_ms between ${nowMs} and ${nowMs + MAX_SKEW_MS} then kept.seen_ms else ${nowMs} end
-    where kept.seen_ms >= ${limitMs}`
+export async function recordHeartbeat(db: Database, wasRunning: () => boolean): Promise<void> {
+  const stored = await db.$executeRaw`insert into engine_heartbeat as kept (id, seen_ms) values (1, ${NOW_MS})
+    on conflict (id) do update set seen_ms = excluded.seen_ms where kept.seen_ms >= excluded.seen_ms - ${MIN_ENGINE_OUTAGE_MS}::bigint`
   if (stored > 0) return
   await db.$transaction(async (tx) => {
     // Of several engines that start together, only the first finds the old heartbeat.
-    const [last] = await tx.$queryRaw<{ ms: bigint }[]>`select seen_ms as ms from engine_heartbeat where seen_ms < ${limitMs} for update`
-    if (!last) return
-    const { subject, code, cause } = ENGINE_OUTAGE
-    const affected = await tx.$queryRaw<{ id: string }[]>`insert into incident (deployment_id, subject, kind, cause, started_ms, ended_ms)
-      select id, ${subject}, ${code}, ${cause}, greatest(updated_ms, ${last.ms}), ${nowMs} from deployment
-      where status = 'running' and updated_ms < ${limitMs} on conflict do nothing returning deployment_id as id`
-    const ids = affected.map(({ id }) => id)
-    const samples = ids.map((id) => ({ id, isUp: false }))
-    for (const statement of uptimeStatements(tx, samples, nowMs, 0, Number(last.ms))) await statement
-    await pruneIncidents(tx, ids)
-    await tx.$executeRaw`update engine_heartbeat set seen_ms = ${nowMs}`
+    const [gap] = await tx.$queryRaw<{ fromMs: bigint; toMs: bigint }[]>`select seen_ms as "fromMs", ${NOW_MS} as "toMs"
+      from engine_heartbeat where seen_ms < ${NOW_MS} - ${MIN_ENGINE_OUTAGE_MS}::bigint for update`
+    if (!gap) return
+    if (!wasRunning()) await recordOutage(tx, Number(gap.fromMs), Number(gap.toMs))
+    await tx.$executeRaw`update engine_heartbeat set seen_ms = ${NOW_MS}`
   })
+}
+
+async function recordOutage(tx: Transaction, fromMs: number, toMs: number): Promise<void> {
+  const { subject, code, cause } = ENGINE_OUTAGE
+  const affected = await tx.$queryRaw<{ id: string }[]>`insert into incident (deployment_id, subject, kind, cause, started_ms, ended_ms)
+    select id, ${subject}, ${code}, ${cause}, greatest(updated_ms, ${fromMs}), ${toMs} from deployment
+    where status = 'running' and updated_ms < ${toMs - MIN_ENGINE_OUTAGE_MS} on conflict do nothing returning deployment_id as id`
+  const ids = affected.map(({ id }) => id)
+  const samples = ids.map((id) => ({ id, isUp: false }))
+  for (const statement of uptimeStatements(tx, samples, toMs, 0, fromMs)) await statement
+  await pruneIncidents(tx, ids)
 }

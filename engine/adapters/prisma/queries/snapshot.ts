@@ -6,8 +6,11 @@ import { createdNames } from '../schema/migration-objects'
 import { columnList, listRelations, prepareForCopy, type Relation } from '../schema/tables'
 import { readFacts, type SnapshotFacts } from './snapshot-facts'
 
-/** Tables that are backed up without rows. An engine stores its tasks for nodes again, and rate limits are outdated within seconds. */
-const TRANSIENT_TABLES = ['node_task', 'host_limit']
+/**
+ * Tables that are backed up without rows. An engine stores its tasks for nodes again, rate limits are outdated within seconds, and an old
+ * heartbeat would turn the backup’s age into an engine outage.
+ */
+const TRANSIENT_TABLES = ['node_task', 'host_limit', 'engine_heartbeat']
 
 /** The structure of a database: its applied migrations, its tables’ columns and its sequences’ values. */
 export interface Layout {

@@ -37,8 +37,11 @@ export interface HealthStore {
    * `maxGapMs` is downtime.
    */
   recordUptime(samples: readonly { id: string; isUp: boolean }[], nowMs: number, maxGapMs: number): Promise<void>
-  /** Records that an engine runs. After an outage, it gives every running deployment an incident and the downtime. */
-  recordHeartbeat(nowMs: number): Promise<void>
+  /**
+   * Records that an engine runs. After an outage, it gives every running deployment an incident and the downtime. If `wasRunning` says that
+   * the caller has just stored a heartbeat, a long gap means that the clock was set forward, and is no outage.
+   */
+  recordHeartbeat(wasRunning: () => boolean): Promise<void>
 }
 
 const time = z.coerce.number()
@@ -134,6 +137,6 @@ export function createHealthStore(db: Database): HealthStore {
     async recordUptime(samples, nowMs, maxGapMs) {
       await db.$transaction(uptimeStatements(db, samples, nowMs, maxGapMs))
     },
-    recordHeartbeat: (nowMs) => recordHeartbeat(db, nowMs),
+    recordHeartbeat: (wasRunning) => recordHeartbeat(db, wasRunning),
   }
 }
