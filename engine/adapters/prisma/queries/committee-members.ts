@@ -21,6 +21,8 @@ export type CommitteeMember = z.output<typeof memberSchema>
 
 /** Implements `AlertStore.committeeMembers`. */
 export async function readCommitteeMembers(db: Database, runs: number): Promise<CommitteeMember[]> {
+  // Most installations have no operator, and need not read the terms of every deployment.
+  if (!(await db.operator.findFirst({ select: { address: true } }))) return []
   // Postgres overestimates the lateral joins, and would spend longer compiling the query than running it.
   const [, rows] = await db.$transaction([
     db.$queryRaw`select set_config('jit', 'off', true)`,
