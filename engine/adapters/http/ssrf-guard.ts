@@ -46,5 +46,6 @@ export function guardedConnector(allow: Exemption, resolve: Resolve = resolveByD
 
 const refusedAddress = (host: string, address: string): Fault =>
   new Fault('http_refused_address', `${host}${host === address ? '' : ` (${address})`} is not on the public internet.`, {
-    remedy: 'Use a public address. Workers can reach a private host only if an admin lists it in PHAT_ALLOW_HOSTS.',
+    remedy:
+      'Use a public address. Workers can reach a private host only if an admin (for a node, its operator) lists it in PHAT_ALLOW_HOSTS.',
   })

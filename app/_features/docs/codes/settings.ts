@@ -142,7 +142,7 @@ export const settingsCodes: CodeGroup = {
       cause:
         'The URL points to the worker’s own machine or network, such as localhost or 192.168.0.4. Workers connect only to public addresses and to hosts that an admin has allowed.',
       remedy:
-        'Use a public URL, or ask an admin to add the host and port to the environment variable PHAT_ALLOW_HOSTS, as in PHAT_ALLOW_HOSTS=127.0.0.1:8080, and restart. The warning is not shown for an allowed host.',
+        'Use a public URL, or ask an admin (for nodes, their operators) to add the host and port to the environment variable PHAT_ALLOW_HOSTS, as in PHAT_ALLOW_HOSTS=127.0.0.1:8080, and restart. The warning is not shown for a host that the installation allows.',
     },
     insecure_url: {
       title: 'Unencrypted HTTP',

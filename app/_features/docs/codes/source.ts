@@ -130,7 +130,7 @@ export const sourceCodes: CodeGroup = {
       title: 'Private address blocked (SSRF protection)',
       cause:
         'The URL resolves to a private, local or reserved IP address. Workers connect only to public addresses and to hosts that an admin has allowed.',
-      remedy: 'Use a public URL, or ask an admin to add the host and port to PHAT_ALLOW_HOSTS and restart.',
+      remedy: 'Use a public URL, or ask an admin (for nodes, their operators) to add the host and port to PHAT_ALLOW_HOSTS and restart.',
     },
     http_scheme: {
       title: 'Invalid URL or scheme',

@@ -30,7 +30,7 @@ export const checkHosts = (nodes: readonly ResolvedNode[], allowedHosts: readonl
           code: 'inner_host',
           node: node.id,
           ...(path === undefined ? {} : { path }),
-          message: `${host} is a private address, which workers cannot reach. Use a public URL, or ask an admin to add it to PHAT_ALLOW_HOSTS.`,
+          message: `${host} is a private address. Use a public URL, or ask an admin (for nodes, their operators) to add it to PHAT_ALLOW_HOSTS.`,
         }
       })
   })
