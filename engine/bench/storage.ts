@@ -1,4 +1,4 @@
-// The bytes that a real run adds to the database, beside the version in PHAT_BENCH_BESIDE. Then the database’s size over 20,000 more runs
+// The bytes that a real run adds to the database, beside the version in PHAT_BENCH_BESIDE. Then the database’s size over 40,000 more runs
 // with an injected clock, while retention deletes the older ones. Those are copies of the real runs’ rows after packing. Linux only.
 import { once } from 'node:events'
 import path from 'node:path'
@@ -18,7 +18,7 @@ const WARM_UP = 100
 const MEASURED = 500
 /** So many measured runs start at once. With more, the source may time out on a busy machine. */
 const STEP = 25
-const COPIED = 20_000
+const COPIED = 40_000
 const DAY_MS = 86_400_000
 
 type Sizes = Map<string, number>
@@ -65,6 +65,13 @@ async function open(root: string, isPacking: boolean) {
         where relkind = 'r' and relnamespace in ('public'::regnamespace, 'workers'::regnamespace)`)
       return new Map(rows.map(({ name, bytes }) => [name, bytes]))
     },
+    /** Returns the number of rows in each table, which shows growth that the reuse of free space would hide. */
+    async rows(tables: Iterable<string>): Promise<Sizes> {
+      const { rows } = await client.query(
+        [...tables].map((name) => `select '${name}' as name, count(*)::int from ${name}`).join(' union all '),
+      )
+      return new Map(rows.map(({ name, count }) => [name, count]))
+    },
     async close() {
       await Promise.all([client.end(), store.close()])
       player.child.stdin?.end()
@@ -109,18 +116,28 @@ try {
   const [startMs, perDay] = [Date.now(), Number((await client.query('select from run')).rowCount)]
   const addDay = await prepareRunCopies(client)
   const sizes: Sizes[] = []
+  const rows: Sizes[] = []
   for (let day = 1; (day - 1) * perDay < COPIED; day++) {
     await addDay()
     while (!(await store.countUsage()));
     while (await pruneBatch(store, { days: null, runs: null, deleteAfterDays: MIN_DELETE_DAYS }, startMs + day * DAY_MS));
     const today = await version.sizes('vacuum analyze')
     sizes.push(today)
-    if (day % 3 === 1) print(`all tables on day ${day}, ${whole(day * perDay)} runs`, `${(total(today) / 1e6).toFixed(1)} MB`)
+    const counts = await version.rows(today.keys())
+    rows.push(counts)
+    if (day % 3 === 1)
+      print(
+        `all tables on day ${day}, ${whole(day * perDay)} runs`,
+        `${(total(today) / 1e6).toFixed(1)} MB`,
+        `${whole(total(counts))} rows`,
+      )
   }
   const lastRuns = MIN_DELETE_DAYS * perDay
   const grown = growth(sizes.at(-1 - MIN_DELETE_DAYS) ?? new Map(), sizes.at(-1) ?? new Map(), lastRuns)
   print(`growth a run over the last ${whole(lastRuns)}`, `${whole(total(grown))} B`)
   for (const [table, bytes] of grown) if (bytes > 0) print(`… in ${table}`, `${whole(bytes)} B`)
+  for (const [table, added] of growth(rows.at(-1 - MIN_DELETE_DAYS) ?? new Map(), rows.at(-1) ?? new Map(), 1))
+    if (added > 0) print(`rows added to ${table}`, whole(added))
 } finally {
   await version.close()
 }

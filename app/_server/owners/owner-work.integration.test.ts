@@ -36,4 +36,8 @@ test('an owner’s work has the time of its workers though no run ever waited, a
   const timesOf = (type: string) => events.filter((event) => event.type === type).map(({ at }) => at)
   const workerMs = 4 * (Math.max(...timesOf('attestation.received')) - Math.min(...timesOf('committee.ready')))
   expect(await work()).toMatchObject({ deployments: 1, running: 1, settled: 1, failed: 1, workerMs, writes: [{ values: 1 }] })
+
+  await store.countUsage()
+  expect(await store.deleteRuns(10, nowMs + 11 * 86_400_000, 20)).toBe(1)
+  expect(await work()).toMatchObject({ settled: 1, failed: 1 })
 }, 180_000)

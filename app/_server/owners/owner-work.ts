@@ -7,6 +7,7 @@ import { database } from '../database'
 const SAMPLED_RUNS = 20
 
 const runsSchema = z.array(z.object({ status: z.string(), runs: z.int(), workerMs: z.number() }))
+const failedSchema = z.tuple([z.object({ runs: z.int() })])
 const writesSchema = z.array(z.object({ chain: z.string(), values: z.int(), gas: z.string(), wei: z.string() }))
 
 /**
@@ -32,7 +33,9 @@ export async function getOwnerWork({
         join deployment_version v on v.deployment_id = d.id and v.n = r.version) usual
       where owner_key = ${owner} group by t.status`,
     // The stored totals lack runs that failed before agreement.
-    db.run.count({ where: { status: 'failed', deployment: { ownerKey: owner } } }),
+    db.$queryRaw`select coalesce(sum((select count(*) from run where deployment_id = d.id and status = 'failed')
+        + coalesce(u.deleted_failed, 0)), 0)::int as runs
+      from deployment d left join usage u on u.deployment_id = d.id where owner_key = ${owner}`,
     db.$queryRaw`select chain, sum("values")::int as values, sum(gas)::text as gas, sum(wei)::text as wei
       from deployment d join write_tally w on w.deployment_id = d.id where owner_key = ${owner} group by chain order by chain`,
   ])
@@ -47,7 +50,7 @@ export async function getOwnerWork({
     settled: count('settled', 'partly_settled'),
     skipped: count('skipped'),
     refused: count('refused'),
-    failed,
+    failed: failedSchema.parse(failed)[0].runs,
     workerMs: Math.round(runs.reduce((sum, row) => sum + row.workerMs, 0)),
     writes: writesSchema.parse(writes),
   }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { connect } from '../../adapters/prisma/connect'
 import { addSettledRuns } from '../../adapters/prisma/settled-runs.fixture'
 import { createStore } from '../../adapters/prisma/store'
@@ -36,8 +36,13 @@ test('runs are pruned after 30 days or as an admin sets; an environment variable
     const signatures = async () => (await client.query('select from workers.attestation')).rowCount
     expect(await signatures()).toBe(2)
     await store.saveRetention({ days: null, runs: 10 })
-    await clock.advance(2 * MINUTE_MS)
+    // A burst of runs holds back every batch, but not for ever.
+    const waitingRuns = vi.spyOn(store, 'countWaitingRuns').mockResolvedValue(20)
+    await clock.advance(4 * MINUTE_MS)
+    expect(await whole()).toBe(30)
+    await clock.advance(3 * MINUTE_MS)
     expect(await whole()).toBe(10)
+    waitingRuns.mockRestore()
     await clearing.stop()
 
     await store.saveRetention({ days: 5, runs: null })

@@ -14,13 +14,18 @@ const SIGNATURES_PER_BATCH = 300
 const KEEP_OBSERVATIONS_MS = 86_400_000
 /**
  * How long a worker’s copy of its signatures is kept. Reports are valid for a day at most, and workers refuse to sign expired ones, so
- * older signatures are never requested again.
+ * older signatures of reports are never requested again.
  */
 const KEEP_SIGNATURES_MS = 2 * 86_400_000
 /** How long usage figures are kept. The Admin page shows one month at most. */
 const KEEP_USAGE_MS = 31 * 86_400_000
 const INTERVAL_MS = 60_000
 const MIN_BATCH_DELAY_MS = 50
+/** So many waiting runs are a burst, which batches must not compete with. */
+const BURST_RUNS = 20
+const BURST_POLL_MS = 1_000
+/** Batches wait no longer than this for a burst to end, so that the database of an engine that is always busy stays bounded. */
+const MAX_YIELD_MS = 300_000
 /** Pruning starts only after the wall clock has run without a jump for this long. */
 const STEADY_CLOCK_MS = 3_600_000
 /** A larger change of the wall clock counts as a jump. Routine corrections, such as NTP’s, are smaller. */
@@ -35,8 +40,10 @@ export const keepsAll = ({ days, runs }: RetentionRule): boolean => days === nul
  */
 export function startPruning({ store, clock, log, retention }: Pick<RuntimeDeps, 'store' | 'clock' | 'log' | 'retention'>): PollLoop {
   const isClockSteady = watchClockJumps(clock)
+  const shouldYield = watchBursts(store, clock)
   const onError = (message: string) => log(`Pruning old runs: ${message}`)
   return startPollLoop({ clock, onError, initialDelayMs: INTERVAL_MS, retryMs: INTERVAL_MS }, async () => {
+    if (await shouldYield()) return BURST_POLL_MS
     const nowMs = clock.nowMs()
     const startMs = clock.monotonicMs()
     const pruned = isClockSteady() ? await pruneBatch(store, retention ?? (await store.retention()), nowMs) : 0
@@ -65,6 +72,16 @@ export async function pruneJournal(store: RetentionStore, nowMs: number): Promis
   const signatures = await store.pruneJournalSignatures(nowMs - KEEP_SIGNATURES_MS, SIGNATURES_PER_BATCH)
   const records = await store.pruneRecoveryRecords(MAX_KEPT_PROPOSALS, SIGNATURES_PER_BATCH)
   return observations + signatures + records + (await store.pruneStateMarks(nowMs - KEEP_OBSERVATIONS_MS, SIGNATURES_PER_BATCH))
+}
+
+/** Returns a check that a burst of runs is waiting, and has been for less than `MAX_YIELD_MS`. */
+function watchBursts(store: RetentionStore, clock: Clock): () => Promise<boolean> {
+  let sinceMs: number | undefined
+  return async () => {
+    const isBurst = (await store.countWaitingRuns(clock.nowMs() - INTERVAL_MS, BURST_RUNS)) === BURST_RUNS
+    sinceMs = isBurst ? (sinceMs ?? clock.monotonicMs()) : undefined
+    return sinceMs !== undefined && clock.monotonicMs() - sinceMs < MAX_YIELD_MS
+  }
 }
 
 /**

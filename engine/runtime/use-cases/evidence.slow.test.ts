@@ -1,5 +1,5 @@
 import { encodeAbiParameters, type Hex, parseAbiParameters } from 'viem'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { bricks } from '../../../bricks'
 import { verifyEvidence } from '../../analysis/dry-run/verify-evidence'
 import { hashOf } from '../../protocol/observe/witness'
@@ -14,6 +14,7 @@ import { settleRun } from '../member/drive.fixture'
 import { judgeRuns } from '../simulator/judge-runs'
 import { deployGraph, feedGraph, pressRun } from '../testing/installation.fixture'
 import { secondGeneration, testOperators } from '../testing/second-generation.fixture'
+import { collectEvidence } from './evidence'
 
 const catalogue = catalogueOf(bricks)
 const four = testOperators('North', 'East', 'South', 'West')
@@ -120,4 +121,16 @@ test('a run that is refused before it has a committee has no evidence, and waiti
   expect(run.status).toBe('refused')
   await expect(coordinator.installation.engine.getEvidence(run.id)).rejects.toMatchObject({ code: 'no_evidence', retry: false })
   expect(await judgeAll()).toEqual([])
+})
+
+test('a run that is pruned while its evidence is read yields no partial evidence', async () => {
+  const { deps, installation } = coordinator
+  const { id } = await runOnce(coordinator, await deployGraph(installation, feedGraph(installation.source.origin), 4))
+  const prunedMs = Date.now() + 31 * 86_400_000
+  vi.spyOn(deps.store, 'recordings').mockImplementationOnce(async () => {
+    while (await deps.store.pruneRuns({ days: 30, runs: null }, prunedMs, 20));
+    return []
+  })
+  const instance = async () => (await deps.store.instance()) ?? expect.unreachable()
+  await expect(collectEvidence({ ...deps, instance }, id)).rejects.toMatchObject({ code: 'details_cleared' })
 })

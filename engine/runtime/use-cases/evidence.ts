@@ -39,10 +39,9 @@ export const buildEvidence = async (deps: CaseDeps, id: Hex): Promise<Evidence> 
 /** Collects a run’s evidence with a content hash of zeros. Hashing is slow for a large run, so a caller may seal it in another thread. */
 export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence> {
   const { store } = deps
-  const run = await store.run(id)
-  const version = run && (await store.version(run.deploymentId, run.version))
-  if (!run || !version) throw await store.unknownRun(id)
-  if (run.clearedMs !== null) throw detailsCleared(run)
+  const run = await loadWholeRun(deps, id)
+  const version = await store.version(run.deploymentId, run.version)
+  if (!version) throw await store.unknownRun(id)
   const { prepared } = run
   if (!prepared && run.endedMs !== null) throw endedWithoutCommittee()
   if (!prepared) {
@@ -64,6 +63,8 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     skippedSettlements(deps, id),
     loadState(store, deployment.id, prepared),
   ])
+  // Details that were pruned or deleted in the meantime must not be taken for complete ones.
+  await loadWholeRun(deps, id)
   const bundle = readBundle(versionRecord.bundleText, versionRecord.bundleId)
   const snapshot = { version: state.version, values: state.values }
   const outcome =
@@ -139,6 +140,14 @@ export async function collectEvidence(deps: CaseDeps, id: Hex): Promise<Evidence
     ),
   }
   return evidenceSchema.parse({ ...parts, contentHash: `0x${'00'.repeat(32)}` })
+}
+
+/** @throws {Fault} `run_unknown`, `details_cleared`. */
+async function loadWholeRun({ store }: CaseDeps, id: Hex) {
+  const run = await store.run(id)
+  if (!run) throw await store.unknownRun(id)
+  if (run.clearedMs !== null) throw detailsCleared(run)
+  return run
 }
 
 /** Lists the reports that another transaction delivered, or made unnecessary: a feed write before a restore, or another answer. */

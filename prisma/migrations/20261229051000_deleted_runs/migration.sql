@@ -1,6 +1,6 @@
 -- No installation deletes runs until its admin sets "delete_after_days".
 ALTER TABLE "instance" ADD COLUMN "delete_after_days" INTEGER, ADD COLUMN "deleted_until_ms" BIGINT;
-ALTER TABLE "usage" ADD COLUMN "deleted" INTEGER NOT NULL DEFAULT 0;
+ALTER TABLE "usage" ADD COLUMN "deleted" INTEGER NOT NULL DEFAULT 0, ADD COLUMN "deleted_failed" INTEGER NOT NULL DEFAULT 0;
 
 CREATE TABLE "deleted_run" (
     "id" TEXT NOT NULL,

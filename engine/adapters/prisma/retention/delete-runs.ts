@@ -13,13 +13,14 @@ const LAST_STATE_MAKER = Prisma.sql`(select (select number from run where id = s
 
 /**
  * SQL condition: run `r` of deployment `d`, with usage row `u`, may be deleted. The newest run stays because the next one’s number follows
- * from it. A run whose reports may be undelivered stays until a later run has settled and, if there is a state, has replaced it.
+ * from it. A run whose reports may be undelivered stays until a later run has settled and, if there is a state, has replaced it. Nothing can
+ * use those reports once the run is pruned, but a partly settled run may still hold the last write.
  */
 const isDeletable = (beforeMs: number, nowMs: number) => Prisma.sql`
   r.deployment_id = d.id and r.created_ms < ${beforeMs} and r.ended_ms < ${beforeMs} and not r.pinned and r.number < u.counted
   and r.number is distinct from ${LAST_SETTLED}
   and (r.status in ('settled', 'skipped', 'refused') or r.number < ${LAST_SETTLED} and r.number < coalesce(${LAST_STATE_MAKER}, r.number + 1)
-    or not exists (select from agreement where run_id = r.id))
+    or r.cleared_ms is not null and r.status <> 'partly_settled' or not exists (select from agreement where run_id = r.id))
   and ${isCounted} and not ${isNeeded(nowMs)}
   and not exists (select from settlement s join nonce n on (n.chain, n.address, n.nonce) = (s.chain, s.account, s.nonce)
     where s.run_id = r.id and n.status = 'open')`
@@ -62,7 +63,7 @@ const deleteRows = (tx: Transaction, ids: readonly string[]) => tx.$executeRaw`
     effects as (delete from effect where run_id = any(${ids})),
     packs as (delete from packed_run where run_id = any(${ids})),
     settlements as (delete from settlement where run_id = any(${ids}) returning run_id, chain),
-    runs as (delete from run where id = any(${ids}) returning id, deployment_id, trigger_key, due_ms, ended_ms),
+    runs as (delete from run where id = any(${ids}) returning id, deployment_id, trigger_key, due_ms, ended_ms, status),
     nonces as (delete from nonce where ctid = any(array(select n.ctid from settlements s cross join lateral (
         select ctid from nonce where chain = s.chain and purpose = 'settlement' and ref >= s.run_id and ref < s.run_id || 'z'
           and starts_with(ref, s.run_id) and status <> 'open' offset 0) as n)) returning chain, address, nonce),
@@ -74,13 +75,15 @@ const deleteRows = (tx: Transaction, ids: readonly string[]) => tx.$executeRaw`
     observed as (delete from workers.observation where run = any(${ids})),
     signed as (delete from workers.attestation where run = any(${ids})),
     bound as (delete from workers.worker_bind where run = any(array(select id from runs where is_dated_trigger(trigger_key, due_ms)))),
-    counts as (update usage u set deleted = u.deleted + gone.runs
-      from (select deployment_id, count(*) as runs from runs group by 1) as gone where u.deployment_id = gone.deployment_id)
+    counts as (update usage u set deleted = u.deleted + gone.runs, deleted_failed = u.deleted_failed + gone.failed
+      from (select deployment_id, count(*) as runs, count(*) filter (where status = 'failed') as failed from runs group by 1) as gone
+      where u.deployment_id = gone.deployment_id)
   update instance set deleted_until_ms = greatest(deleted_until_ms, (select max(ended_ms) from runs))`
 
 /**
  * Deletes the states of deleted runs, except those that a remaining run started from, which its evidence includes. Runs created after
- * `beforeMs` start from the newest state made before it or from a later one, so only the older runs have to be searched.
+ * `beforeMs` start from the newest state made before it or from a later one, so only the older runs have to be searched. A recovered state
+ * has no run that dates it, so it stays, with the state that it replaced.
  */
 const deleteUnusedStates = (tx: Transaction, deployments: readonly string[], beforeMs: number) => tx.$executeRaw`
   delete from state where ctid = any(array(select unused.ctid from unnest(${deployments}::text[]) as d(id) cross join lateral (
@@ -89,5 +92,6 @@ const deleteUnusedStates = (tx: Transaction, deployments: readonly string[], bef
         (select version from state where deployment_id = d.id
           and (select coalesce(ended_ms >= ${beforeMs}, true) from run where id = state.run_id) order by version limit 1),
         (select max(version) from state where deployment_id = d.id)) - 2
+      and not exists (select from state where deployment_id = d.id and version in (s.version, s.version + 1) and recovered is not null)
       and version not in (select (prepared->>'stateVersion')::int + coalesce((prepared->>'stateOffset')::int, 0) from run
         where deployment_id = d.id and created_ms < ${beforeMs} and prepared->>'stateVersion' is not null) offset 0) as unused))`

@@ -62,6 +62,7 @@ async function lockPackable(tx: Transaction, candidates: readonly string[]): Pro
   const locked = z.array(z.object({ id: z.string() })).parse(
     await tx.$queryRaw`select r.id from run r join usage u on u.deployment_id = r.deployment_id
       where r.id = any(${candidates}) and r.status in ('settled', 'skipped', 'refused') and r.prepared is not null and ${isCounted}
+        and not exists (select from packed_run where run_id = r.id)
         and (select coalesce(sum(pg_column_size(body) + pg_column_size(exchanges) + pg_column_size(trace)), 0) from observation
           where run_id = r.id) <= ${MAX_STORED_BYTES} order by r.id collate "C" for update of r`,
   )

@@ -9,6 +9,9 @@ const day = 86_400_000
 const nowMs = Date.UTC(2026, 0, 1)
 const addRuns = (name: string, count: number, stepMs?: number) => addSettledRuns(client, { name, count, nowMs, stepMs })
 
+const WAITING_SESSIONS = `select count(*) as n from pg_locks waiting where not granted
+  and pid in (select pid from pg_locks where database = (select oid from pg_database where datname = current_database()))`
+
 let database: TestDatabase
 let store: Store
 let client: Client
@@ -56,6 +59,7 @@ test('a run that is let go keeps its result, reason, times, agreed value, settle
   })
   const { rows } = await client.query('select agreement from agreement where run_id = $1', [run])
   expect(rows).toEqual([{ agreement: { values: { agree: { value: '1.5' } } } }])
+  expect(await store.agreement(run)).toBeNull()
   expect(await numbers('select seq as n from event where run_id = $1 order by seq', [run])).toEqual([4, 5])
   expect(await numbers('select count(*) as n from settlement where run_id = $1 and payload = $2', [run, '0xfeed'])).toEqual([1])
   expect(await numbers('select count(*) as n from observation')).toEqual([8])
@@ -177,6 +181,51 @@ test('runs are not deleted while they are active, uncounted, or undelivered with
   expect((await store.storageFigures({ days: null, runs: null }, nowMs)).runs).toBe(5)
 })
 
+test('a deployment that never settles loses its failed runs once they are pruned', async () => {
+  await addRuns('feed', 4, 20 * day)
+  await client.query(
+    `update run set status = case number when 2 then 'partly_settled' else 'failed' end; update agreement set judged = true`,
+  )
+  await store.countUsage()
+  expect(await store.deleteRuns(10, nowMs, 20)).toBe(0)
+  await clearAll({ days: 30, runs: null })
+  await store.deleteRuns(10, nowMs, 20)
+  expect(await numbers('select number as n from run order by 1')).toEqual([2, 4])
+})
+
+test('a state that a recent run started from outlives its own run, also when recovered states follow it', async () => {
+  const feed = await addRuns('feed', 3, 8 * day)
+  await client.query(`update run set prepared = '{"stateVersion": 2}' where number = 3; update agreement set judged = true`)
+  await client.query(
+    `insert into state select $1, 'count', n, '1', coalesce((select id from run where number = n and n <= 2), 'elsewhere'),
+      case when n > 2 then '{}'::jsonb end from generate_series(1, 6) n`,
+    [feed],
+  )
+  await store.countUsage()
+  expect(await store.deleteRuns(10, nowMs, 20)).toBe(2)
+  expect(await numbers('select version as n from state order by 1')).toEqual([2, 3, 4, 5, 6])
+})
+
+test('a repeat of a message that arrives while its run is being deleted starts no run', async () => {
+  const feed = await addRuns('feed', 2, 20 * day)
+  await client.query('update agreement set judged = true')
+  await store.countUsage()
+  const repeat = { run: await runId(feed, 1), deployment: feed, version: 1, triggerKey: '1', input: {}, dueMs: nowMs, epoch: 1 }
+  const other = await connect(database.url)
+  const untilWaiting = (count: number) => expect.poll(() => numbers(WAITING_SESSIONS), { timeout: 30_000 }).toEqual([count])
+  // The deletion stops at its last update, where it holds its locks and has committed nothing.
+  await client.query('begin; lock table instance')
+  const deleting = store.deleteRuns(10, nowMs, 20)
+  await untilWaiting(1)
+  expect(await store.packRuns(nowMs, 20, 0)).toBe(0)
+  const creating = other.query('select create_run($1) as outcome', [{ ...repeat, status: 'due', atMs: nowMs, events: [] }])
+  const pinning = store.pinRun(repeat.run, true)
+  await untilWaiting(3)
+  await client.query('commit')
+  expect([await deleting, (await creating).rows, await pinning]).toEqual([1, [{ outcome: 'exists' }], 'unknown'])
+  await other.end()
+})
+
 test('packing waits at a recent run that is still active, and leaves undelivered and very large runs in their rows', async () => {
   const feed = await addRuns('feed', 106, 1_000)
   await client.query(`update run set status = 'failed' where number = 2`)
@@ -189,4 +238,7 @@ test('packing waits at a recent run that is still active, and leaves undelivered
   expect(await packed()).toEqual([1, 4])
   expect(await store.packRuns(nowMs + 3 * day, 20)).toBe(2)
   expect(await packed()).toEqual([1, 4, 6])
+  await client.query('update usage set packed = 0')
+  expect(await store.packRuns(nowMs + 3 * day, 20)).toBe(6)
+  expect(await store.events(await runId(feed, 1), 0)).toHaveLength(5)
 })

@@ -22,11 +22,13 @@ export interface RetentionStore {
   packRuns(nowMs: number, limit: number, newest?: number): Promise<number>
   /** Deletes up to `limit` runs that ended over `days` ago, with their journal rows, in one transaction. Returns the number deleted. */
   deleteRuns(days: number, nowMs: number, limit: number): Promise<number>
+  /** Counts the runs that were created after `sinceMs` and have not started yet, up to `limit`. */
+  countWaitingRuns(sinceMs: number, limit: number): Promise<number>
   /** Explains why there is no run with this id, and says so if retention has or may have deleted it. */
   unknownRun(id: Hex): Promise<Fault>
   /**
    * Prunes the details of up to `limit` runs that are past the rule’s limits, in one transaction. A run’s result, reason and settlements
-   * are kept. Returns the number of runs pruned, which is also 0 while another process is pruning.
+   * are kept. Returns the number of runs pruned, which is also 0 while another process runs a batch.
    */
   pruneRuns(rule: RetentionRule, nowMs: number, limit: number): Promise<number>
   /**
@@ -69,6 +71,7 @@ export function createRetentionStore(db: Database): RetentionStore {
     },
     packRuns: (nowMs, limit, newest) => withRetentionLock(db, (tx) => packRuns(tx, nowMs, limit, newest)),
     deleteRuns: (days, nowMs, limit) => withRetentionLock(db, (tx) => deleteRuns(tx, nowMs - days * 86_400_000, nowMs, limit)),
+    countWaitingRuns: (sinceMs, limit) => db.run.count({ where: { status: 'due', createdMs: { gt: sinceMs } }, take: limit }),
     unknownRun: (id) => unknownRun(db, id),
     pruneRuns: (rule, nowMs, limit) =>
       withRetentionLock(db, async (tx) => {

@@ -47,6 +47,7 @@ export interface RunStore {
   observationRecords(run: Hex): Promise<ObservationRecord[]>
   /** Returns a run’s signed observations with their exchanges, but without their traces, which are several times as large. */
   recordings(run: Hex): Promise<(Observation & Pick<ObservationRecord, 'exchanges'>)[]>
+  /** Returns null if the run has no agreement, or has been pruned. */
   agreement(run: Hex): Promise<Agreement | null>
   attestations(run: Hex): Promise<Attestation[]>
   effects(run: Hex): Promise<EffectRecord[]>
@@ -183,7 +184,8 @@ export function createRunStore(db: Database, sql: Sql): RunStore {
     },
     async agreement(run) {
       const row = await db.agreement.findUnique({ where: { runId: run } })
-      return row && agreementSchema.parse(hasSet(row.agreement) ? row.agreement : (await readPacked(db, run)).agreement)
+      const whole = row && (hasSet(row.agreement) ? row.agreement : (await readPacked(db, run)).agreement)
+      return whole === null ? null : agreementSchema.parse(whole)
     },
     async attestations(run) {
       // A null row stands for the run’s pack, so that a run without one costs no second query.
