@@ -148,7 +148,11 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     registrars: () => store.registrars(),
     newestStateVersion: (id) => newestStateVersion(cases, id),
     serveNode: nodeEndpoint.serve,
-    deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
+    async deploy(request) {
+      const result = await deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request)
+      if (result.version > 1) afterCommit(() => void announceAct(recoveryDeps, result.deployment))
+      return result
+    },
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
     readNodeLoads: (planned) => readNodeLoads(cases, planned),
     async act(signed) {

@@ -20,13 +20,16 @@ export interface OwnerRecallTask {
  * `newestAct`, so a result also confirms a transfer, a pause or a close. Acts that are older than the node’s are not an error.
  */
 export interface DeploymentRecallTask extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct'> {
+  /** The bundle of `signedAct`, which the node then keeps even if that version has never run. */
+  bundleText?: string
   worker: { address: Hex }
 }
 
 export type RecallTask = OwnerRecallTask | DeploymentRecallTask
 
 /** The attest request of a run that changes the state, with the state that it started from. */
-export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' | 'bundleText' | 'prepared' | 'state'> {
+export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' | 'bundleText' | 'state'> {
+  targets: MemberTask['prepared']['targets']
   agreement: Agreement
 }
 
@@ -34,6 +37,8 @@ export interface RecalledProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 export interface RecalledDeployment extends Pick<MemberTask, 'signedAct' | 'newestAct' | 'bundleText'> {
   /** It always has its origin, and the newest transfer if there is one. */
   deployment: MemberTask['deployment'] & { instance: string }
+  /** The newest pause, resume or transfer. It decides the status, which an upgrade does not change. */
+  statusAct: SignedAct | null
   /** The act of the manual run with the highest nonce. */
   runAct: SignedAct | null
   /** The due time of a recent run, in Unix ms. It is up to a minute behind the last one. */

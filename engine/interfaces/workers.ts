@@ -231,8 +231,8 @@ export interface Journal {
   vouch(setKey: SignerSetKey, worker: Hex, signersHash: Hex, atMs: number): Promise<Hex>
   /** Stores an owner’s act unless the worker has one with that nonce, and returns the stored one. */
   storeAct(deployment: Hex, worker: Hex, signed: SignedAct, atMs: number): Promise<SignedAct>
-  /** Returns the act with the highest nonce that `storeAct` has stored, or null. */
-  newestAct(deployment: Hex, worker: Hex): Promise<SignedAct | null>
+  /** Returns the act with the highest nonce that `storeAct` has stored, or null. With `actions`, only those count. */
+  newestAct(deployment: Hex, worker: Hex, actions?: readonly SignedAct['act']['action'][]): Promise<SignedAct | null>
   /** Returns the newest entry of a state log, or null. `holder` is a node’s address, or `0x` for all simulated workers together. */
   latestStateEntry(deployment: Hex, holder: Hex): Promise<StateLogEntry | null>
   /** Appends to a state log by compare-and-swap. Returns false if it already has an entry with this `seq`. */

@@ -127,7 +127,7 @@ export const deploymentRoutes = {
     summary: 'Asks the operators’ nodes for an owner’s deployments that are missing or outdated here. Signed by the owner.',
     body: signedRecoveryRequestSchema,
     reply: acts.recoveryListSchema,
-    problems: signatureProblems.filter((code) => code !== 'act_replayed'),
+    problems: [...signatureProblems.filter((code) => code !== 'act_replayed'), 'recovery_busy'],
     access: allow.editors,
     audit: {
       title: 'Find deployments on nodes',
@@ -141,7 +141,16 @@ export const deploymentRoutes = {
     params: deployments.deploymentParams,
     body: acts.transferRequestSchema,
     reply: acts.deployedSchema.omit({ warnings: true }),
-    problems: [...signatureProblems, 'deployment_unknown', 'operators_not_ready', 'stake_short', 'chain_unknown', 'secret_missing'],
+    problems: [
+      ...signatureProblems,
+      'deployment_unknown',
+      'not_running',
+      'operators_not_ready',
+      'stake_short',
+      'chain_unknown',
+      'secret_missing',
+      'recovery_busy',
+    ],
     access: allow.deployment.editors,
     audit: {
       title: 'Recover deployment',

@@ -133,6 +133,7 @@ export const statuses: Readonly<Record<string, number>> = {
   secret_host: 422,
   secret_sealed: 409,
   dry_runs_busy: 429,
+  recovery_busy: 429,
   job_too_large: 422,
   client_left: 499,
   job_crashed: 500,

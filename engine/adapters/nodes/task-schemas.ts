@@ -119,18 +119,25 @@ const extrinsicTask: z.ZodType<ExtrinsicTask> = z.object({
 
 const recallTask: z.ZodType<RecallTask> = z.union([
   z.object({ request: signedRecoveryRequestSchema, after: deploymentIdSchema.exactOptional(), worker: z.object({ address }) }),
-  z.object({ deployment, signedAct: signedActSchema, newestAct: signedActSchema, worker: z.object({ address }) }),
+  memberTask
+    .pick({ deployment: true, signedAct: true, newestAct: true })
+    .extend({ bundleText: z.string().exactOptional(), worker: z.object({ address }) }),
 ])
 
 /** What a node returns of a deployment. Its parts are those of the tasks that the node has served. */
 export const recalledDeploymentSchema = memberTask.pick({ signedAct: true, newestAct: true, bundleText: true }).extend({
   deployment: deployment.extend({ instance }),
+  statusAct: signedActSchema.nullable(),
   runAct: signedActSchema.nullable(),
   lastRunMs: count.max(8_640_000_000_000_000).nullable(),
   accounts: z.record(z.string().max(64), deploymentAccountSchema),
   state: memberTask.shape.state.nullable(),
   proposals: z
-    .array(memberTask.pick({ run: true, signedAct: true, bundleText: true, prepared: true, state: true }).extend({ agreement }))
+    .array(
+      memberTask
+        .pick({ run: true, signedAct: true, bundleText: true, state: true })
+        .extend({ targets: memberTask.shape.prepared.shape.targets, agreement }),
+    )
     .max(64),
 })
 

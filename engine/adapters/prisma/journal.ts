@@ -115,11 +115,12 @@ export function createJournal(workersUrl: string, connections = 2): Journal & Re
       )
       return signedActSchema.parse(JSON.parse(row?.signed ?? 'null'))
     },
-    async newestAct(deployment, worker) {
+    async newestAct(deployment, worker, actions) {
       const [row] = await sql.ask<{ signed: string }>(
         'newest_stored_act',
-        'select signed from workers.signed_act where deployment = $1 and worker = $2 order by nonce desc limit 1',
-        [deployment, worker],
+        `select signed from workers.signed_act where deployment = $1 and worker = $2
+           and ($3::text[] is null or signed::json->'act'->>'action' = any($3)) order by nonce desc limit 1`,
+        [deployment, worker, actions ?? null],
       )
       return row ? signedActSchema.parse(JSON.parse(row.signed)) : null
     },

@@ -80,7 +80,7 @@ function printList(deployments: RecoveryList['deployments'], owner: string): voi
     ]),
   ])
   for (const { name, problem } of deployments)
-    if (problem) console.error(oneLine(`“${name}” cannot be recovered yet. ${problem.message} ${problem.remedy}`))
+    if (problem) console.error(oneLine(`“${name}” cannot be recovered now. ${problem.message} ${problem.remedy}`))
   console.log('To recover them, run this again with their ids, or with --all. One that has not run for long may have been closed.')
 }
 

@@ -49,7 +49,7 @@ export async function attestAsMember(task: MemberTask, proposal: Agreement, deps
     return [...signed, equivocate(outcome, runContext, sign)].map((one) => ({ ...one, run: run.id, worker: worker.address }))
   }
   const standing = await signOnce(task, agreement, signed, deps)
-  if ('node' in deps) await keepRun(task, deps).then(() => keepProposal(task, evaluated, deps))
+  if ('node' in deps) await keepRun(task, evaluated, deps).then(() => keepProposal(task, evaluated, deps))
   return standing
 }
 

@@ -1,5 +1,5 @@
-import type { MemberTask } from '../../interfaces'
-import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
+import type { MemberTask, StateProof } from '../../interfaces'
+import { type Attestation, OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
 import { quorumOfTerms, termsNonceOf } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
@@ -8,12 +8,15 @@ import type { MemberDeps } from './deps'
 import { refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
 
-/** Verifies that a quorum of the run that wrote the task’s state snapshot has signed it. Version 0 has no signatures and must be empty. */
-export async function checkState({ state, deployment, prepared, signedAct }: MemberTask, deps: MemberDeps): Promise<void> {
+/**
+ * Verifies that a quorum of the run that wrote the task’s state snapshot has signed it. Version 0 has no signatures and must be empty.
+ * Returns the state with only the signatures that count, each under its real signer’s address.
+ */
+export async function checkState({ state, deployment, prepared, signedAct }: MemberTask, deps: MemberDeps): Promise<StateProof> {
   if (state.version !== prepared.stateVersion) throw refuse('The state is not of the version that the run started from.')
   if (state.version === 0) {
     if (Object.keys(state.values).length > 0) throw refuse('State version 0 is not empty.')
-    return
+    return { version: 0, values: {}, run: null, proof: null }
   }
   const { proof } = state
   if (!proof) throw refuse('The state comes without signatures.')
@@ -32,9 +35,13 @@ export async function checkState({ state, deployment, prepared, signedAct }: Mem
   }
   // Accept the outcome digest with or without effects: both commit to this exact state, which is all that is verified here.
   const digests = [outcomeDigestOf(outcome), ...(effects ? [outcomeDigestOf({ ...outcome, effects })] : [])]
-  const signers = attestations.flatMap(({ slot, signature }) =>
-    slot === OUTCOME_SLOT ? digests.flatMap((digest) => deps.recover(digest, signature) ?? []).filter((signer) => members.has(signer)) : [],
-  )
+  const signed = new Map<string, Attestation>()
+  for (const { slot, signature } of attestations)
+    for (const digest of slot === OUTCOME_SLOT ? digests : []) {
+      const worker = deps.recover(digest, signature)
+      if (worker && members.has(worker)) signed.set(worker, { run, worker, slot, digest, signature })
+    }
   const { q } = quorumOfTerms(terms)
-  if (new Set(signers).size < q) throw refuse(`Only ${new Set(signers).size} of ${q} members signed the state.`)
+  if (signed.size < q) throw refuse(`Only ${signed.size} of ${q} members signed the state.`)
+  return { ...state, run, proof: { ...proof, attestations: [...signed.values()] } }
 }

@@ -254,6 +254,17 @@ describe('a node that another installation talks to', () => {
     await expect(nodeAt('new').observe(first)).rejects.toThrow('in move 2')
   })
 
+  test('refuses its home once its operator has told it of a transfer', async () => {
+    const task = await servedTask()
+    const real = moved(task, 'new')
+    const deps = { ...coordinator.deps, journal: coordinator.nodeJournal, node: { signer: operators[0] } }
+    await expect(notifyNodeOfAct({ ...real.newestAct, signature: task.signedAct.signature }, deps)).rejects.toThrow('does not match')
+    for (const _ of [1, 2]) expect(await notifyNodeOfAct(real.newestAct, deps)).toMatchObject({ isNewest: true })
+    expect(await notifyNodeOfAct(task.signedAct, deps)).toMatchObject({ isNewest: false })
+    await expect(node.observe(task)).rejects.toMatchObject(MOVED)
+    await nodeAt('new', { isGuest: () => true }).observe(real)
+  })
+
   test('shows the newest state, and signs only the outcome of the run that follows it', async () => {
     const { installation, deps } = coordinator
     const id = await deployGraph(installation, counterGraph(coordinator), 4, secondGeneration(operators))

@@ -39,7 +39,7 @@ export async function observeAsMember(task: MemberTask, deps: MemberDeps): Promi
   if (fault?.kind === 'crash') throw simulatedCrashFault()
   await checkActs(task, deps)
   await advanceStateLog(task, verified, deps)
-  if ('node' in deps) await keepRun(task, deps)
+  if ('node' in deps) await keepRun(task, verified, deps)
   if (trigger.watch) await checkSighting(task, trigger.watch, deps)
   const settled = await readSettled(bundle, prepared, run.dueMs, deps)
   const key = `${run.id}/${worker.address}`

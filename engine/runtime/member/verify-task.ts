@@ -1,5 +1,5 @@
 import { canonicalJson, formatDuration } from '../../../bricks/kit'
-import type { MemberTask } from '../../interfaces'
+import type { MemberTask, StateProof } from '../../interfaces'
 import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { generationOf } from '../../protocol/deploy/terms'
 import { MAX_ACT_LIFE_MS } from '../../protocol/deploy/verify-act'
@@ -36,6 +36,8 @@ export interface VerifiedTask {
   trigger: Trigger
   /** Whether the `deliveryMultiplier` of the run’s targets differs from their chains’ current setting. */
   hasOtherGas: boolean
+  /** The task’s state, with only the valid signatures in its proof. */
+  state: StateProof
 }
 
 const MAX_CACHED_BUNDLE_LENGTH = 20_000
@@ -102,8 +104,7 @@ async function verifyShared(task: MemberTask, deps: MemberDeps, isPast: boolean)
   const hasOtherGas = canonicalJson(targets) !== canonicalJson(prepared.targets)
   if (hasOtherGas && (generationOf(terms) === 2 || serializeWithoutMultiplier(targets) !== serializeWithoutMultiplier(prepared.targets)))
     throw refuse('The targets are not those that the owner signed.')
-  await checkState(task, deps)
-  return { bundle, catalogue, terms, trigger, hasOtherGas }
+  return { bundle, catalogue, terms, trigger, hasOtherGas, state: await checkState(task, deps) }
 }
 
 /** Serializes targets without `deliveryMultiplier`, the only field that an admin can change while a run on the v1 anchor is in progress. */

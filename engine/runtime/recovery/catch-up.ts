@@ -37,7 +37,7 @@ export async function catchUpState(deps: RuntimeDeps, loaded: LoadedVersion): Pr
   if (caughtUp(store).get(deployment.id) === key) return
   const sender = { deployment, signedAct: version.signedAct, newestAct: (await store.newestAct(deployment.id)) ?? version.signedAct }
   const responses = await askOperators(deps.clock, operatorCards(operatorsOf(terms) ?? []), async ({ address }) => {
-    const result = await deps.nodes.recall({ ...sender, worker: { address } }).catch(nullIfOldNode)
+    const result = await deps.nodes.recall({ ...sender, bundleText: version.bundleText, worker: { address } }).catch(nullIfOldNode)
     return result?.deployments.find((one) => one.deployment.id === deployment.id) ?? []
   })
   const { n, q } = quorumOfTerms(terms)

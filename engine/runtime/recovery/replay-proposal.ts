@@ -28,7 +28,7 @@ export interface ReplayedProposal extends Pick<MemberTask, 'run' | 'signedAct' |
 export async function replayProposal(
   deps: RuntimeDeps,
   deployment: MemberTask['deployment'],
-  { run, signedAct, bundleText, prepared: claimed, state: claimedState, agreement: { set } }: RecalledProposal,
+  { run, signedAct, bundleText, targets: claimed, state: claimedState, agreement: { set } }: RecalledProposal,
   state: StateProof,
 ): Promise<ReplayedProposal | null> {
   const { catalogue, recover } = deps
@@ -53,7 +53,7 @@ export async function replayProposal(
     const { pure, collection } = (await deps.store.substrateAccount({ chain, deploymentId: deployment.id })) ?? {}
     if (pure && typeof collection === 'number') accounts[chain] = { ...pure, collection }
   }
-  const versions = Object.fromEntries(Object.values(claimed.targets).flatMap((list) => list.map((one) => [one.chain, one.setVersion])))
+  const versions = Object.fromEntries(Object.values(claimed).flatMap((list) => list.map((one) => [one.chain, one.setVersion])))
   const targets = resolveTargets(bundle.content, terms, deployment.id, deps.chains, versions, accounts)
   const { agreement } = result
   const outcome = await evaluateTail({

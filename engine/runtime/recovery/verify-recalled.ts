@@ -32,27 +32,27 @@ export async function isOwnersAct({ deployment, recover }: RecallContext, signed
   )
 }
 
-/** Returns a state with only the verified parts of its proof, or null unless a quorum of the operators in its terms has signed it. */
+/**
+ * Returns a state with only the verified parts of its proof, or null unless a quorum of the operators in its terms has signed it. It must
+ * accept every state that `checkState` returns, because nodes refuse to go back from one that they have used.
+ */
 export async function verifyState(context: RecallContext, { version, values, proof }: StateProof): Promise<ProvedState | null> {
   if (!proof) return null
-  const { run, kind, signedAct } = proof
+  const { run, kind, effects, signedAct } = proof
   const operators = 'terms' in signedAct.act && operatorsOf(signedAct.act.terms)
-  if (!operators || kind === 'fail' || !(await isOwnersAct(context, signedAct))) return null
+  if (!operators || !(await isOwnersAct(context, signedAct))) return null
   const outcome = {
     ...{ deployment: context.deployment.id, run, kind, termsNonce: signedAct.act.nonce },
     ...{ stateVersion: version, stateHash: stateHash(version, values) },
   }
-  // The digest has the hash of the effects only if some were due.
-  for (const effects of new Set([null, proof.effects])) {
-    const digest = outcomeDigestOf({ ...outcome, ...(effects && { effects }) })
-    const attestations = operators.flatMap(({ address: worker }) => {
-      const signature = proof.attestations.find((one) => one.slot === OUTCOME_SLOT && one.worker === worker)?.signature
-      return signature && context.recover(digest, signature) === worker ? [{ run, worker, slot: OUTCOME_SLOT, digest, signature }] : []
-    })
-    if (attestations.length >= quorumOf(operators.length).q)
-      return { version, values, run, proof: { run, signedAct, kind, effects, attestations, ...NO_DRAW } }
-  }
-  return null
+  const digests = [outcomeDigestOf(outcome), ...(effects ? [outcomeDigestOf({ ...outcome, effects })] : [])]
+  const attestations = operators.flatMap(({ address: worker }) => {
+    const signature = proof.attestations.find((one) => one.slot === OUTCOME_SLOT && one.worker === worker)?.signature
+    const digest = signature && digests.find((one) => context.recover(one, signature) === worker)
+    return signature && digest ? [{ run, worker, slot: OUTCOME_SLOT, digest, signature }] : []
+  })
+  if (attestations.length < quorumOf(operators.length).q) return null
+  return { version, values, run, proof: { run, signedAct, kind, effects, attestations, ...NO_DRAW } }
 }
 
 /** The fields of a proof that only a drawn committee needs. */

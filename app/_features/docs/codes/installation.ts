@@ -126,6 +126,11 @@ export const installationCodes: CodeGroup = {
       cause: 'A command reads at most 512 MiB from a file or from standard input.',
       remedy: 'Check that this is the right file. Workflow and evidence files are never that large.',
     },
+    recovery_busy: {
+      title: 'Too many searches for deployments on nodes',
+      cause: 'Each search asks every operator, so a web process allows only 30 in a minute.',
+      remedy: 'Try again in the next minute.',
+    },
     dry_runs_busy: {
       title: 'Too many concurrent dry runs',
       cause: 'The server has reached its limit of concurrent dry runs.',

@@ -4,6 +4,7 @@ import { type Attestation, OUTCOME_SLOT } from '../../../protocol/attest/attesta
 import { isStateful } from '../../runs/state'
 import { signOnce } from '../attest'
 import { checkNewestTerms } from '../check-acts'
+import { bindSighting } from '../check-sighting'
 import type { NodeDeps } from '../deps'
 import { evaluateProposal } from '../evaluate-proposal'
 import { signerFor } from '../identity'
@@ -21,7 +22,7 @@ export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement,
   const { deployment, signedAct } = task
   const signer = signerFor(task.worker, deps)
   const evaluated = await evaluateProposal(task, proposal, deps, { graceMs: Number.POSITIVE_INFINITY, isPast: true })
-  const { agreement, outcome, catalogue, bundle } = evaluated
+  const { agreement, outcome, catalogue, bundle, trigger } = evaluated
   if (!isStateful(catalogue, bundle)) throw refuse('The workflow has no state to prove.')
   checkObservationAge(agreement, deps.node.journalSinceMs)
   // Observations do not include the terms. Old ones under newer terms would give an old state a rank above the current one.
@@ -32,6 +33,8 @@ export async function attestOutcomeAsNode(task: MemberTask, proposal: Agreement,
     await verifyTerms(signedAct, deployment, deps)
     await checkNewestTerms(deployment.id, signer.address, signedAct, deps)
   }
+  // An event that a reorg has moved to another block must not be counted in the state twice.
+  if (trigger.watch) await bindSighting(task, trigger.watch, deps)
   const signed = { slot: OUTCOME_SLOT, digest: outcome.outcomeDigest, signature: signer.sign(outcome.outcomeDigest) }
   return (await signOnce(task, agreement, [signed], deps)).filter(({ slot }) => slot === OUTCOME_SLOT)
 }

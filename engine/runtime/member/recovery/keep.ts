@@ -1,9 +1,10 @@
 /** Writes what a node keeps so that its deployments can outlive their installation. Callers pass only what they have verified. */
 
 import { canonicalJson } from '../../../../bricks/kit'
-import type { AcceptTask, MemberTask, RecoveryContent, RecoveryRecord } from '../../../interfaces'
+import type { AcceptTask, MemberTask, RecoveryContent, RecoveryRecord, StateProof } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import { createLruCachePerDeps } from '../../async/lru-cache'
+import { NO_DRAW } from '../../recovery/verify-recalled'
 import { isStateful } from '../../runs/state'
 import type { NodeDeps } from '../deps'
 import { positionOf } from '../state-log'
@@ -39,18 +40,19 @@ export function keepVersion(task: Omit<AcceptTask, 'worker'>, deps: NodeDeps): P
 }
 
 /** Keeps what a run’s task shows of its deployment. Call it after the state log has accepted the task’s state. */
-export async function keepRun(task: MemberTask, deps: NodeDeps): Promise<void> {
-  const { run, state } = task
+export async function keepRun(task: MemberTask, { state }: VerifiedTask, deps: NodeDeps): Promise<void> {
+  const { run } = task
   await Promise.all([
     keepVersion(task, deps),
     keepAccounts(task, deps),
     keep(task, 'run', { rank: [Math.floor(run.dueMs / MINUTE_MS), 0], content: { dueMs: run.dueMs } }, deps),
     run.act && keep(task, 'runAct', { rank: [run.act.act.nonce, 0], content: run.act }, deps),
-    state.version > 0 &&
-      state.proof &&
-      keep(task, 'state', { rank: [state.proof.signedAct.act.nonce, state.version], content: state }, deps),
+    state.proof && keep(task, 'state', { rank: [state.proof.signedAct.act.nonce, state.version], content: withoutDraw(state) }, deps),
   ])
 }
+
+/** Nothing checks a draw’s fields for named operators, so an installation could fill them until the node’s answers are too large to send. */
+const withoutDraw = (state: StateProof): StateProof => ({ ...state, proof: state.proof && { ...state.proof, ...NO_DRAW } })
 
 async function keepAccounts(task: MemberTask, deps: NodeDeps) {
   const accounts = Object.entries(task.prepared.accounts ?? {}).filter(([chain]) => isTarget(task, chain))
@@ -67,8 +69,8 @@ const isTarget = ({ prepared }: MemberTask, chain: string): boolean =>
 /** Keeps the attest request of a stateful run, from which another installation can compute the next state. */
 export async function keepProposal(task: MemberTask, evaluated: VerifiedTask & { agreement: Agreement }, deps: NodeDeps): Promise<void> {
   if (!isStateful(evaluated.catalogue, evaluated.bundle)) return
-  const { run, signedAct, prepared, state } = task
+  const { run, signedAct, prepared } = task
   const { termsNonce, version } = positionOf(task, evaluated)
-  const content = { run, signedAct, prepared, state, agreement: evaluated.agreement }
+  const content = { run, signedAct, targets: prepared.targets, state: withoutDraw(evaluated.state), agreement: evaluated.agreement }
   await keep(task, 'proposal', { rank: [termsNonce, version], name: run.id, content }, deps)
 }

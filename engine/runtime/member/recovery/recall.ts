@@ -1,11 +1,12 @@
 import type { Hex } from 'viem'
 import type { DeploymentRecallTask, OwnerRecallTask, RecalledDeployment, RecallResult, RecallTask } from '../../../interfaces'
 import { verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
+import { readBundle } from '../../../workflow/bundle/make-bundle'
 import { bindNonce, verifyNewestAct } from '../check-acts'
 import type { NodeDeps } from '../deps'
 import { verifyTerms } from '../verify-terms'
 import { newestTransfer, serveHome } from './home'
-import { MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
+import { keepVersion, MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
 
 const PAGE_SIZE = 50
 /** A list ends with the item that exceeds this length as JSON, which keeps an answer within the protocol’s limit. */
@@ -21,24 +22,31 @@ async function listDeployments({ request, after = '0x' }: OwnerRecallTask, deps:
   await verifyRecoveryRequest(request, { instance: node.instance, nowMs: clock.nowMs(), recover })
   const deployments: RecalledDeployment[] = []
   let length = 0
-  for (const id of await journal.deploymentsOf(request.request.owner, address, after, PAGE_SIZE)) {
+  const ids = await journal.deploymentsOf(request.request.owner, address, after, PAGE_SIZE)
+  for (const id of ids) {
     const found = await readDeployment(id, deps)
     if (!found) continue
     deployments.push(found)
     length += JSON.stringify(found).length
-    if (deployments.length === PAGE_SIZE || length > MAX_LIST_LENGTH) return { deployments, next: id }
+    if (length > MAX_LIST_LENGTH) return { deployments, next: id }
   }
-  return { deployments, next: null }
+  return { deployments, next: ids[PAGE_SIZE - 1] ?? null }
 }
 
 async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Promise<RecallResult> {
-  const { deployment, signedAct, newestAct } = task
+  const { deployment, signedAct, newestAct, bundleText } = task
   const { address } = deps.node.signer
-  await deps.node.admit({ deployment, terms: await verifyTerms(signedAct, deployment, deps) })
+  const terms = await verifyTerms(signedAct, deployment, deps)
+  await deps.node.admit({ deployment, terms })
   await verifyNewestAct(task, deps)
   for (const signed of [signedAct, newestAct]) await bindNonce(deployment.id, address, signed, deps)
-  const terms = Math.max(signedAct.act.nonce, 'terms' in newestAct.act ? newestAct.act.nonce : 0)
-  await deps.journal.see(deployment.id, address, { act: Math.max(newestAct.act.nonce, terms), terms }, deps.clock.nowMs())
+  // An upgrade takes effect with its first run, so that runs in progress can finish.
+  if (!('terms' in newestAct.act))
+    await deps.journal.see(deployment.id, address, { act: newestAct.act.nonce, terms: signedAct.act.nonce }, deps.clock.nowMs())
+  if (bundleText !== undefined) {
+    await deps.node.admit({ deployment, terms, bundle: readBundle(bundleText, terms.bundleId) })
+    await keepVersion({ deployment, signedAct, bundleText }, deps)
+  }
   const found = await readDeployment(deployment.id, deps)
   return { deployments: found ? [{ ...found, ...(await readState(deployment.id, deps)) }] : [], next: null }
 }
@@ -46,9 +54,10 @@ async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Pro
 async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployment | undefined> {
   const { journal } = deps
   const { address } = deps.node.signer
-  const [[version], newestAct, transfer, [runAct], [run], accounts] = await Promise.all([
+  const [[version], newestAct, statusAct, transfer, [runAct], [run], accounts] = await Promise.all([
     journal.kept(id, address, 'version', 1),
     journal.newestAct(id, address),
+    journal.newestAct(id, address, ['pause', 'resume', 'transfer']),
     newestTransfer(id, deps),
     journal.kept(id, address, 'runAct', 1),
     journal.kept(id, address, 'run', 1),
@@ -59,6 +68,7 @@ async function readDeployment(id: Hex, deps: NodeDeps): Promise<RecalledDeployme
     ...version.content,
     deployment: { ...version.content.deployment, ...(transfer && { transfer }) },
     newestAct,
+    statusAct,
     runAct: runAct?.content ?? null,
     lastRunMs: run?.content.dueMs ?? null,
     accounts: Object.fromEntries(accounts.toReversed().map(({ name, content }) => [name, content])),

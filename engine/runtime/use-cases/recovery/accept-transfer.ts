@@ -24,7 +24,12 @@ import type { RecallDeps } from './recall-owner'
 const OPERATORS_REMEDY = 'An admin adds operators with “phat operators add”. Their nodes must connect to this installation’s URL.'
 
 /** Checks that a deployment could run here. It comes before the nodes are told, because they then stop serving the former home. */
-export async function checkTransfer(deps: CaseDeps, { offer, termsAct, bundleText, existing }: TransferPlan): Promise<void> {
+export async function checkTransfer(deps: CaseDeps, { offer, termsAct, bundleText, existing, isClosed }: TransferPlan): Promise<void> {
+  // The close is not applied here, because it cannot be undone, and one node could show a close that the owner has signed but never used.
+  if (isClosed)
+    throw new Fault('not_running', 'Its owner has closed it, but it is still open on this installation, and nodes refuse its runs.', {
+      remedy: 'Close it again here, which also returns its stake.',
+    })
   const { terms, missingOperators } = offer
   const { n, q } = quorumOfTerms(terms)
   if (n - missingOperators.length < q) {

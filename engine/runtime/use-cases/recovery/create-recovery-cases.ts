@@ -5,6 +5,7 @@ import { operatorsOf } from '../../../protocol/deploy/terms'
 import { createLruCache } from '../../async/lru-cache'
 import { deploymentOfTask, loadVersion } from '../../runs/load'
 import { type ActDeps, actReplayedFault, admitAct } from '../admit-act'
+import { createMinuteCounts, restOfMinuteMs } from '../limits/minute-counts'
 import { applyTransfer, checkTransfer } from './accept-transfer'
 import { highestNonceOf, planTransfer } from './plan-transfer'
 import { type OwnerRecall, type RecallDeps, recallOwner } from './recall-owner'
@@ -12,17 +13,23 @@ import type { RecoverableDeployment, RecoveryCases } from './recovery-cases'
 
 /** How long transfers use the answers that listed them. Asking again for each would send every bundle once for each deployment. */
 const REUSE_MS = 300_000
+/** A search sends a task to every operator, and any key can sign a request, so a flood would fill the queues that runs need. */
+const MAX_SEARCHES_PER_MINUTE = 30
 
 /** Creates the use cases that bring deployments back from their operators’ nodes. */
 export function createRecoveryCases(deps: ActDeps & RecallDeps): RecoveryCases {
   const { store, clock, recover } = deps
   const recalls = createLruCache<{ recall: OwnerRecall; atMs: number }>(10)
+  const searches = createMinuteCounts()
 
   async function recallWithin(maxAgeMs: number, signed: SignedRecoveryRequest): Promise<OwnerRecall> {
     await verifyRecoveryRequest(signed, { instance: (await deps.instance()).id, nowMs: clock.nowMs(), recover })
     const { owner } = signed.request
     const earlier = recalls.get(owner)
     if (earlier && clock.monotonicMs() - earlier.atMs < maxAgeMs) return earlier.recall
+    const nowMs = clock.nowMs()
+    if (searches.of('all', nowMs) >= MAX_SEARCHES_PER_MINUTE) throw recoveryBusyFault(restOfMinuteMs(nowMs))
+    searches.add('all', nowMs)
     const recall = await recallOwner(deps, signed)
     recalls.set(owner, { recall, atMs: clock.monotonicMs() })
     const highest = [...recall.deployments.values()].reduce((nonce, answers) => Math.max(nonce, highestNonceOf(answers)), -1)
@@ -64,21 +71,29 @@ export function createRecoveryCases(deps: ActDeps & RecallDeps): RecoveryCases {
   }
 }
 
+const recoveryBusyFault = (retryAfterMs: number): Fault =>
+  new Fault('recovery_busy', `The nodes have been searched ${MAX_SEARCHES_PER_MINUTE} times in this minute, which is the rate limit.`, {
+    remedy: 'Try again in the next minute.',
+    retry: true,
+    retryAfterMs,
+  })
+
 function describeProblem(error: unknown): RecoverableDeployment['problem'] {
   if (!(error instanceof Fault)) throw error
   return { code: error.code, message: error.message, remedy: error.remedy }
 }
 
 /**
- * Sends a deployment’s newest act to its operators, who otherwise learn of acts only from runs. A recovery then knows that it was paused
- * or closed. It is best effort, and never rejects.
+ * Sends a deployment’s newest act and version to its operators, who otherwise learn of them only from runs. A recovery then knows that it
+ * was upgraded, paused or closed. It is best effort, and never rejects.
  */
 export async function announceAct(deps: RecallDeps, id: Hex): Promise<void> {
   const announce = async () => {
     const [record, newestAct] = await Promise.all([deps.store.deployment(id), deps.store.newestAct(id)])
     if (!record?.founders || !newestAct) return
     const loaded = await loadVersion(deps, id, record.version)
-    const task = { deployment: await deploymentOfTask(deps, loaded), signedAct: loaded.version.signedAct, newestAct }
+    const { signedAct, bundleText } = loaded.version
+    const task = { deployment: await deploymentOfTask(deps, loaded), signedAct, newestAct, bundleText }
     await Promise.allSettled((operatorsOf(loaded.terms) ?? []).map(({ address }) => deps.nodes.recall({ ...task, worker: { address } })))
   }
   await announce().catch(() => {})

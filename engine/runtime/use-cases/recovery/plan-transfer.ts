@@ -10,13 +10,18 @@ import type { OwnerRecall } from './recall-owner'
 import type { RecoverableDeployment } from './recovery-cases'
 
 /** What a node, or this database, knows of a deployment. */
-type Copy = Pick<RecalledDeployment, 'deployment' | 'signedAct' | 'newestAct' | 'bundleText'>
+type Copy = Pick<RecalledDeployment, 'deployment' | 'signedAct' | 'newestAct' | 'bundleText'> & {
+  /** Whether the deployment was paused after the act with this nonce. */
+  status: { nonce: number; isPaused: boolean } | null
+}
 
 /** A transfer that the owner can sign, with all that it would store. */
 export interface TransferPlan extends Pick<Copy, 'deployment' | 'bundleText'> {
   offer: Omit<RecoverableDeployment, 'problem'>
   termsAct: TermsAct
   existing: DeploymentRecord | null
+  /** Whether the owner has closed the deployment, and this database has lost that. */
+  isClosed: boolean
   /** Whether the terms are already the newest version here. */
   hasVersion: boolean
   /** The transfer’s nonce must be above this. */
@@ -24,11 +29,11 @@ export interface TransferPlan extends Pick<Copy, 'deployment' | 'bundleText'> {
   answers: readonly RecalledDeployment[]
 }
 
-const moveOf = ({ deployment }: Copy): number => deployment.transfer?.act.move ?? 0
+const moveOf = ({ deployment }: Pick<Copy, 'deployment'>): number => deployment.transfer?.act.move ?? 0
 const toleratedBy = ({ signedAct: { act } }: Copy): number => ('terms' in act ? quorumOfTerms(act.terms).f : 0)
 
 /** Returns the highest nonce that any of these copies proves. */
-export const highestNonceOf = (copies: readonly (Copy & Partial<RecalledDeployment>)[]): number =>
+export const highestNonceOf = (copies: readonly (Omit<Copy, 'status'> & Partial<RecalledDeployment>)[]): number =>
   Math.max(
     -1,
     ...copies.flatMap((one) =>
@@ -45,19 +50,20 @@ function newestBy(copies: readonly Copy[], actOf: (copy: Copy) => OwnerAct): Cop
   return counted.sort((a, b) => actOf(b.item).nonce - actOf(a.item).nonce)[0]?.item
 }
 
-/** Combines the nodes’ answers with the database’s copy. Returns null if the deployment is closed, or is here and up to date. */
+/** Combines the nodes’ answers with the database’s copy. Returns null if it is closed and not open here, or is here and up to date. */
 export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex): Promise<TransferPlan | null> {
   const answers = recall.deployments.get(id) ?? []
   const existing = await deps.store.deployment(id)
   if (existing?.status === 'closed') return null
   const own = existing && (await ownCopy(deps, existing))
-  const all = [...(own ? [own] : []), ...answers]
+  const all = [...(own ? [own] : []), ...answers.map(withStatus)]
   // A former home can still get acts signed. They do not count once more nodes than may lie know of a later transfer.
   const copies = all.filter((copy) => answers.filter((other) => moveOf(other) > moveOf(copy)).length <= toleratedBy(copy))
   const withTerms = newestBy(copies, ({ signedAct }) => signedAct.act)
   const newestAct = newestBy(copies, (copy) => copy.newestAct.act)?.newestAct.act
   const [latest] = all.toSorted((a, b) => moveOf(b) - moveOf(a))
-  if (!withTerms || !newestAct || !latest || newestAct.action === 'close' || !('terms' in withTerms.signedAct.act)) return null
+  const isClosed = newestAct?.action === 'close'
+  if (!withTerms || !newestAct || !latest || (isClosed && !existing) || !('terms' in withTerms.signedAct.act)) return null
   const { signedAct, bundleText } = withTerms
   const termsAct = withTerms.signedAct.act
   const hasVersion = own !== null && actHash(own.signedAct.act) === actHash(termsAct)
@@ -68,23 +74,38 @@ export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex)
   const answered = new Set(recall.operators.flatMap(({ address, problem }) => (problem === null ? [address] : [])))
   const runTimes = answers.flatMap(({ lastRunMs }) => lastRunMs ?? []).sort((a, b) => b - a)
   const { transfer, ...deployment } = latest.deployment
-  const isPaused = isPausing(newestAct) || (hasNewestAct && existing?.status === 'paused')
+  const [status] = copies.flatMap((copy) => copy.status ?? []).sort((a, b) => b.nonce - a.nonce)
   const offer = {
     ...{ id, signedAct, terms: termsAct.terms, termsAct: termsActRef(termsAct), move: moveOf(latest) + 1 },
     name: (hasVersion ? existing?.name : termsAct.text?.name) ?? 'Untitled',
-    status: isPaused ? 'paused' : 'running',
+    status: status?.isPaused ? 'paused' : 'running',
     home: transfer?.act.instance ?? deployment.instance,
     existsHere: existing !== null,
     // No signature covers this time, so the latest ones are skipped, as many as nodes may lie.
     lastRunMs: runTimes[toleratedBy(withTerms)] ?? runTimes.at(-1) ?? null,
     missingOperators: (operatorsOf(termsAct.terms) ?? []).flatMap(({ name, address }) => (answered.has(address) ? [] : [name])),
   } as const
-  return { offer, deployment: latest.deployment, bundleText, termsAct, existing, hasVersion, answers, highestNonce: highestNonceOf(all) }
+  return {
+    offer,
+    deployment: latest.deployment,
+    bundleText,
+    termsAct,
+    existing,
+    isClosed,
+    hasVersion,
+    answers,
+    highestNonce: highestNonceOf(all),
+  }
 }
 
-const transferHash = ({ deployment: { transfer } }: Copy) => transfer && actHash(transfer.act)
+const withStatus = (answer: RecalledDeployment): Copy => ({
+  ...answer,
+  status: answer.statusAct && { nonce: answer.statusAct.act.nonce, isPaused: isPausing(answer.statusAct.act) },
+})
 
-async function ownCopy(deps: CaseDeps, { id, version: n, instance, transfer }: DeploymentRecord): Promise<Copy> {
+const transferHash = ({ deployment: { transfer } }: Pick<Copy, 'deployment'>) => transfer && actHash(transfer.act)
+
+async function ownCopy(deps: CaseDeps, { id, version: n, instance, transfer, status }: DeploymentRecord): Promise<Copy> {
   const [{ deployment, version }, newestAct, here] = await Promise.all([
     loadVersion(deps, id, n),
     deps.store.newestAct(id),
@@ -95,6 +116,7 @@ async function ownCopy(deps: CaseDeps, { id, version: n, instance, transfer }: D
     deployment: { ...deployment, instance: instance ?? here.id, ...(transfer && { transfer }) },
     signedAct,
     newestAct: newestAct ?? signedAct,
+    status: { nonce: (newestAct ?? signedAct).act.nonce, isPaused: status === 'paused' },
     bundleText,
   }
 }

@@ -54,7 +54,7 @@ async function readPages(deps: RecallDeps, request: SignedRecoveryRequest, addre
 
 /** Whether the owner signed all acts in a node’s answer, for the home that the answer claims and with that node among the operators. */
 async function isGenuine({ recover }: RecallDeps, owner: Hex, node: Hex, recalled: RecalledDeployment): Promise<boolean> {
-  const { deployment, signedAct, newestAct, runAct, bundleText } = recalled
+  const { deployment, signedAct, newestAct, statusAct, runAct, bundleText } = recalled
   const { act } = signedAct
   if (deployment.owner !== owner || !deployment.founders || deploymentIdOf(deployment) !== deployment.id) return false
   if (!('terms' in act) || !operatorsOf(act.terms)?.some(({ address }) => address === node) || newestAct.act.action === 'run') return false
@@ -62,7 +62,8 @@ async function isGenuine({ recover }: RecallDeps, owner: Hex, node: Hex, recalle
   const isForHome = ({ instance, nonce }: typeof newestAct.act) =>
     transfer ? instance === transfer.instance && nonce >= transfer.nonce : instance === deployment.instance
   if (!isForHome(newestAct.act) || !(isForHome(act) || (transfer && isKeptBy(transfer, act)))) return false
-  for (const signed of [signedAct, newestAct, runAct, deployment.transfer])
+  if (statusAct && !(isForHome(statusAct.act) && ['pause', 'resume', 'transfer'].includes(statusAct.act.action))) return false
+  for (const signed of [signedAct, newestAct, statusAct, runAct, deployment.transfer])
     if (signed && !(await isOwnersAct({ deployment, recover }, signed))) return false
   try {
     readBundle(bundleText, act.terms.bundleId)

@@ -24,7 +24,7 @@ export interface RecoverableDeployment extends Pick<TransferAct, 'move' | 'terms
 
 /** What the operators’ nodes know of an owner’s deployments. */
 export interface RecoveryList {
-  /** Closed deployments are left out, and so are those that are here and up to date. */
+  /** Deployments that are here and up to date are left out. A closed one is listed, with a `problem`, only if it is still open here. */
   deployments: RecoverableDeployment[]
   /** The nonce of the first transfer. Each further one takes the next. */
   nextNonce: number
@@ -36,7 +36,7 @@ export interface RecoveryList {
 export interface RecoveryCases {
   /**
    * Asks all operators for an owner’s deployments, and raises the owner’s next nonce above every act that they have seen.
-   * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_unfit`, `bad_signature`.
+   * @throws {Fault} `act_foreign`, `act_expired`, `act_altered`, `act_unfit`, `bad_signature`, `recovery_busy`.
    */
   findRecoverable(request: SignedRecoveryRequest): Promise<RecoveryList>
   /**

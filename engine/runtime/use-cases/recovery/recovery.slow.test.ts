@@ -1,14 +1,15 @@
 import type { Hex } from 'viem'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { bricks } from '../../../../bricks'
 import { verifyEvidence } from '../../../analysis/dry-run/verify-evidence'
-import type { RecalledDeployment } from '../../../interfaces'
+import type { MemberTask, RecalledDeployment } from '../../../interfaces'
+import { deploymentIdOf } from '../../../protocol/deploy/deployment-id'
 import { catalogueOf } from '../../../workflow/compile/resolve'
 import { driveRun } from '../../coordinator/drive'
 import { openCoordinator, type TestCoordinator } from '../../member/coordinator.fixture'
 import { calling, counterGraph, latestOf, receiverOf, runOnce, upgradeTo } from '../../member/counter.fixture'
 import { observeRun, settleRun, tasksOf } from '../../member/drive.fixture'
-import { createOwner, deployGraph, feedGraph, pressRun, type TestOwner } from '../../testing/installation.fixture'
+import { bundleOf, createOwner, deployGraph, feedGraph, pressRun, type TestOwner, termsOf } from '../../testing/installation.fixture'
 import { ACCEPTING, placeReceiver } from '../../testing/receivers.fixture'
 import { minerOf } from '../../testing/saved-chain.fixture'
 import { secondGeneration, testOperators } from '../../testing/second-generation.fixture'
@@ -16,31 +17,39 @@ import { openHome, type TestBackup, type TestHome } from './installations.fixtur
 
 const operators = testOperators('North', 'East', 'South', 'West')
 const onOperators = secondGeneration(operators)
-const homes: TestHome[] = []
+const homes = new Set<TestHome>()
 let base: TestCoordinator
 let owner: TestOwner
-let first: TestHome
+/** The installation that the owner uses. The others are closed after each test. */
+let home: TestHome
+let owners = 0
 
 async function open(backup?: TestBackup): Promise<TestHome> {
-  const home = await openHome(base, operators, owner, backup)
-  homes.push(home)
+  const opened = await openHome(base, operators, owner, backup)
+  homes.add(opened)
+  return opened
+}
+
+/** Opens the first installation of a new owner. */
+async function start(): Promise<TestHome> {
+  owner = createOwner('recovery', `owner ${++owners}`)
+  home = await open()
   return home
 }
+
+const closeHomes = (kept?: TestHome) => Promise.all([...homes].map((one) => one !== kept && homes.delete(one) && one.close()))
+
 beforeAll(async () => {
   base = await openCoordinator()
 })
-beforeEach(async ({ task }) => {
-  owner = createOwner('recovery', task.name)
-  first = await open()
-})
-afterEach(() => Promise.all(homes.splice(0).map((home) => home.close())))
-afterAll(() => base.close())
+afterEach(() => closeHomes(home))
+afterAll(() => closeHomes().then(() => base.close()))
 
 /** Deploys a counter, and settles its first run. */
 async function deployCounter(isPayout = false): Promise<Hex> {
   const call = isPayout ? calling((await placeReceiver(base.installation, ACCEPTING)).address) : {}
-  const id = await deployGraph(first.installation, counterGraph(base, isPayout), 4, { ...onOperators, ...call })
-  await expectCount(first, id, 1)
+  const id = await deployGraph(home.installation, counterGraph(base, isPayout), 4, { ...onOperators, ...call })
+  await expectCount(home, id, 1)
   return id
 }
 
@@ -52,8 +61,8 @@ async function expectCount(home: TestHome, id: Hex, count: number) {
 
 /** Has the first `signers` nodes attest a run, and sends nothing to the chain. */
 async function attestOnly(run: Hex, signers: number) {
-  const agreement = await first.deps.store.agreement(run)
-  for (const task of (await tasksOf(first.deps, run)).slice(0, signers)) await first.deps.nodes.attest(task, agreement)
+  const agreement = await home.deps.store.agreement(run)
+  for (const task of (await tasksOf(home.deps, run)).slice(0, signers)) await home.deps.nodes.attest(task, agreement)
 }
 
 function lie(home: TestHome, change: (recalled: RecalledDeployment) => RecalledDeployment) {
@@ -63,41 +72,61 @@ function lie(home: TestHome, change: (recalled: RecalledDeployment) => RecalledD
 }
 
 const losses = [
-  ['was observed', 0, false],
-  ['was attested by one node', 1, false],
-  ['was attested by all nodes', 4, false],
-  ['was delivered', 0, true],
-] as const
-const cases = ['transfer', 'restore'].flatMap((way) =>
-  ['counter', 'payout'].flatMap((kind) => losses.map(([phase, signers, isDelivered]) => ({ way, kind, phase, signers, isDelivered }))),
-)
+  { phase: 'was observed', signers: 0, isDelivered: false },
+  { phase: 'was attested by one node', signers: 1, isDelivered: false },
+  { phase: 'was attested by all nodes', signers: 4, isDelivered: false },
+  { phase: 'was delivered', signers: 0, isDelivered: true },
+]
 
-test.each(cases)('after a $way with a node down, a $kind goes on from a run that $phase', async ({ way, kind, signers, isDelivered }) => {
-  const id = await deployCounter(kind === 'payout')
-  const feed = await receiverOf(first, id)
-  const backup = await first.backUp()
-  await expectCount(first, id, 2)
-  const lost = await pressRun(first.installation, id)
-  await observeRun(first, lost)
-  await (isDelivered ? settleRun(first, lost) : attestOnly(lost, signers))
+// The cases share two deployments, and each loses the installation that the previous one has opened.
+describe.each(['transfer', 'restore'])('after a %s with a node down', (way) => {
+  const counts = new Map<Hex, number>()
+  let counter: Hex
+  let payout: Hex
+  let backup: TestBackup | undefined
+  beforeAll(async () => {
+    await start()
+    counter = await deployCounter()
+    payout = await deployCounter(true)
+    if (way === 'restore') backup = await home.backUp()
+    for (const id of [counter, payout]) counts.set(id, 2)
+    for (const id of [counter, payout]) await expectCount(home, id, 2)
+  })
 
-  const next = await open(way === 'restore' ? backup : undefined)
-  next.connected.delete(operators[3].address)
-  if (way === 'restore') expect((await next.list()).deployments).toEqual([])
-  else await next.recover(id)
-  if (kind === 'payout' && signers > 0) {
-    const waiting = await pressRun(next.installation, id)
-    await driveRun(next.deps, await next.deps.store.run(waiting))
-    expect(await next.deps.store.run(waiting)).toMatchObject({ status: 'due', reason: expect.stringContaining(`The call of run ${lost}`) })
-    await next.installation.engine.cancelRun(owner.key, waiting)
-    await base.pass(125_000)
-  }
-  const count = isDelivered ? 4 : 3
-  await expectCount(next, id, count)
-  if (kind === 'counter') expect(await latestOf(next, feed)).toEqual({ round: count, value: count })
+  test.each(losses)('a counter and a payout go on from a run that $phase', async ({ signers, isDelivered }) => {
+    const feed = await receiverOf(home, counter)
+    const lost = new Map<Hex, Hex>()
+    for (const [id, count] of counts) {
+      const run = await pressRun(home.installation, id)
+      await observeRun(home, run)
+      await (isDelivered ? settleRun(home, run) : attestOnly(run, signers))
+      lost.set(id, run)
+      counts.set(id, count + (isDelivered ? 2 : 1))
+    }
+
+    home = await open(backup)
+    const { address } = operators[3]
+    const down = home.connected.get(address)
+    home.connected.delete(address)
+    if (backup) expect((await home.list()).deployments).toEqual([])
+    else for (const id of counts.keys()) await home.recover(id)
+    if (signers > 0) {
+      const waiting = await pressRun(home.installation, payout)
+      await driveRun(home.deps, await home.deps.store.run(waiting))
+      const reason = expect.stringContaining(`The call of run ${lost.get(payout)}`)
+      expect(await home.deps.store.run(waiting)).toMatchObject({ status: 'due', reason })
+      await home.installation.engine.cancelRun(owner.key, waiting)
+    }
+    await expectCount(home, counter, counts.get(counter))
+    expect(await latestOf(home, feed)).toEqual({ round: counts.get(counter), value: counts.get(counter) })
+    if (signers > 0) await base.pass(125_000)
+    await expectCount(home, payout, counts.get(payout))
+    home.connected.set(address, down)
+  })
 })
 
 test('a run that was in progress at the backup, and was delivered afterwards, counts once', async () => {
+  const first = await start()
   const id = await deployCounter(true)
   const lost = await pressRun(first.installation, id)
   await observeRun(first, lost)
@@ -111,6 +140,7 @@ test('a run that was in progress at the backup, and was delivered afterwards, co
 })
 
 test('a transferred deployment is upgraded with evidence that verifies, moves back, and its former home gets no signature', async () => {
+  const first = await start()
   const id = await deployCounter()
   const next = await open()
   await deployGraph(next.installation, counterGraph(base), 4, onOperators)
@@ -132,6 +162,7 @@ test('a transferred deployment is upgraded with evidence that verifies, moves ba
 })
 
 test('a transferred deployment opens a chain with its first installation’s id and its founders', async () => {
+  const first = await start()
   const miner = minerOf(base.installation.anvil.url)
   const snapshot = await miner.snapshot()
   const graph = feedGraph(base.installation.source.origin)
@@ -146,13 +177,27 @@ test('a transferred deployment opens a chain with its first installation’s id 
   expect(await runOnce(next, id)).toMatchObject({ status: 'settled', prepared: { targets: { write: [{ setVersion: 1 }] } } })
 })
 
-test('a paused deployment arrives paused, and a closed one is not offered', async () => {
+test('a deployment that was upgraded while paused arrives paused with its new terms, and a closed one is not offered', async () => {
+  const first = await start()
   const [paused, closed] = [await deployCounter(), await deployCounter()]
+  const backup = await first.backUp()
   await first.installation.engine.act(first.installation.owner.act('pause', paused))
   await first.installation.engine.act(first.installation.owner.act('close', closed))
   await Promise.all([first.announce(paused), first.announce(closed)])
+  await upgradeTo(first, paused, counterGraph(base), onOperators)
+  await first.announce(paused)
+  const offer = { id: paused, status: 'paused', termsAct: expect.objectContaining({ nonce: 6 }), move: 1, problem: null }
+
+  const restored = await open(backup)
+  const problem = expect.objectContaining({ remedy: expect.stringContaining('Close it again') })
+  const listed = [offer, { id: closed, problem }].map((one) => expect.objectContaining(one))
+  expect((await restored.list()).deployments).toEqual(expect.arrayContaining(listed))
+  await expect(restored.recover(closed)).rejects.toMatchObject({ code: 'not_running' })
+  await restored.installation.engine.act(restored.installation.owner.act('close', closed))
+  expect((await restored.list()).deployments).toMatchObject([offer])
+
   const next = await open()
-  expect(await next.list()).toMatchObject({ deployments: [{ id: paused, status: 'paused', move: 1, problem: null }], nextNonce: 6 })
+  expect(await next.list()).toMatchObject({ deployments: [offer], nextNonce: 7 })
   await next.recover(paused)
   await expect(pressRun(next.installation, paused)).rejects.toMatchObject({ code: 'not_running' })
   await next.installation.engine.act(next.installation.owner.act('resume', paused))
@@ -160,6 +205,7 @@ test('a paused deployment arrives paused, and a closed one is not offered', asyn
 })
 
 test('a reset of the state is applied once, also if the database has lost it', async () => {
+  const first = await start()
   const id = await deployCounter()
   await expectCount(first, id, 2)
   const backup = await first.backUp()
@@ -173,6 +219,7 @@ test('a reset of the state is applied once, also if the database has lost it', a
 })
 
 test('nothing moves or runs without a quorum, and a transfer that found none can be sent again', async () => {
+  await start()
   const id = await deployCounter()
   const next = await open()
   const all = new Map(next.connected)
@@ -198,23 +245,70 @@ test('nothing moves or runs without a quorum, and a transfer that found none can
   expect(await settleRun(next, run)).toMatchObject({ status: 'settled', prepared: { stateVersion: 1 } })
 })
 
-test.each<[string, (recalled: RecalledDeployment) => RecalledDeployment]>([
-  ['hides the state', (one) => ({ ...one, state: null, proposals: [] })],
-  ['invents a state', (one) => ({ ...one, state: one.state && { ...one.state, version: 99 } })],
-  ['invents a close', (one) => ({ ...one, newestAct: { ...one.newestAct, act: { ...owner.act('close', one.deployment.id).act } } })],
-  [
-    'drops an observation',
-    (one) => ({
-      ...one,
-      proposals: one.proposals.map((its) => ({ ...its, agreement: { ...its.agreement, set: its.agreement.set.slice(1) } })),
-    }),
-  ],
-])('a node that %s and signs no outcome changes nothing', async (_, change) => {
-  const id = await deployCounter(true)
+test('a former home that mislabels and pads the proofs in its tasks cannot keep the state from the next one', async () => {
+  const first = await start()
+  const id = await deployCounter()
+  const padding = 'ab'.repeat(100_000)
+  const spoil = ({ state, prepared, ...task }: MemberTask): MemberTask => {
+    const attestations = state.proof.attestations.map((one) => ({ ...one, worker: owner.key }))
+    const proof = { ...state.proof, attestations, epochBlock: padding }
+    return { ...task, prepared: { ...prepared, note: padding }, state: { ...state, proof } }
+  }
+  for (const node of first.connected.values()) {
+    const { observe, attest } = node
+    node.observe = (task) => observe(spoil(task))
+    node.attest = (task, agreement) => attest(spoil(task), agreement)
+  }
   await expectCount(first, id, 2)
   const next = await open()
-  lie(next, change)
-  vi.spyOn(next.connected.get(operators[0].address), 'attestOutcome').mockResolvedValue([])
   await next.recover(id)
+  const recall = vi.spyOn(next.deps.nodes, 'recall')
   await expectCount(next, id, 3)
+  expect(JSON.stringify(await recall.mock.results[0].value).length).toBeLessThan(padding.length)
+})
+
+test('a list continues past a node’s first page, and searches are rate limited', async () => {
+  const first = await start()
+  const bundle = bundleOf(feedGraph(base.installation.source.origin))
+  const [{ address }] = operators
+  for (let i = 0; i < 51; i++) {
+    const signedAct = first.installation.owner.deploy({ ...termsOf(bundle, 4), ...secondGeneration([operators[0]]) })
+    const deployment = { id: deploymentIdOf(signedAct.act), owner: owner.key, nonce: signedAct.act.nonce, founders: [address] }
+    await first.deps.nodes.recall({ deployment, signedAct, newestAct: signedAct, bundleText: bundle.text, worker: { address } })
+  }
+  const nowMs = vi.spyOn(base.clock, 'nowMs').mockReturnValue(base.clock.nowMs())
+  onTestFinished(() => nowMs.mockRestore())
+  expect((await first.list()).deployments).toHaveLength(51)
+  first.connected.clear()
+  for (let i = 1; i < 30; i++) await first.list()
+  await expect(first.list()).rejects.toMatchObject({ code: 'recovery_busy' })
+})
+
+describe('a node that', () => {
+  let id: Hex
+  let count = 2
+  beforeAll(async () => {
+    await start()
+    id = await deployCounter(true)
+    await expectCount(home, id, count)
+  })
+
+  test.each<[string, (recalled: RecalledDeployment) => RecalledDeployment]>([
+    ['hides the state', (one) => ({ ...one, state: null, proposals: [] })],
+    ['invents a state', (one) => ({ ...one, state: one.state && { ...one.state, version: 99 } })],
+    ['invents a close', (one) => ({ ...one, newestAct: { ...one.newestAct, act: { ...owner.act('close', one.deployment.id).act } } })],
+    [
+      'drops an observation',
+      (one) => ({
+        ...one,
+        proposals: one.proposals.map((its) => ({ ...its, agreement: { ...its.agreement, set: its.agreement.set.slice(1) } })),
+      }),
+    ],
+  ])('%s and signs no outcome changes nothing', async (_, change) => {
+    home = await open()
+    lie(home, change)
+    vi.spyOn(home.connected.get(operators[0].address), 'attestOutcome').mockResolvedValue([])
+    await home.recover(id)
+    await expectCount(home, id, ++count)
+  })
 })
