@@ -22,6 +22,7 @@ import { type MonitorStore, openMonitorStore } from './stores/monitor-store'
 import { createNetworkStore, type NetworkStore } from './stores/network-store'
 import { createOperatorStore, type OperatorStore } from './stores/operator-store'
 import { createPublicationStore, type PublicationStore } from './stores/publication-store'
+import { createRecoveredStateStore, type RecoveredStateStore } from './stores/recovered-state-store'
 import { createRelayStore, type RelayStore } from './stores/relay-store'
 import { createRetentionStore, type RetentionStore } from './stores/retention-store'
 import { createRunStore, type RunStore } from './stores/run-store'
@@ -35,6 +36,7 @@ import { createWorkerRecordStore, type WorkerRecordStore } from './stores/worker
 
 export type { DatabaseProblem } from './health-check'
 export type { Claims } from './queries/claim-runs'
+export type { CommitteeMember } from './queries/committee-members'
 export type * from './queries/start-runs'
 export type * from './stores/alert-store'
 export type * from './stores/budget-store'
@@ -64,6 +66,7 @@ export interface Store
     DispatchStore,
     ScheduleStore,
     ChainTriggerStore,
+    RecoveredStateStore,
     RelayStore,
     SecretStore,
     RetentionStore,
@@ -135,6 +138,7 @@ export function createStore(databaseUrl: string, { connections = 10 }: { connect
     ...createDispatchStore(databaseUrl, sql),
     ...createScheduleStore(db),
     ...createChainTriggerStore(db),
+    ...createRecoveredStateStore(db),
     ...createRelayStore(db, sql),
     ...createSecretStore(db, sql),
     ...createRetentionStore(db),

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import type { Hex } from 'viem'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -19,6 +20,7 @@ import { initFolder, openFolder } from './folder'
 import { openNodeHub, runBy } from './installation.fixture'
 import type { TestNode } from './node-process.fixture'
 import { allowOwner } from './policy'
+import { saveSettings, withStartOptions } from './settings'
 
 const PATIENT = { timeout: 180_000, interval: 100 }
 const API_KEY = 'a-provider-key-0123456789'
@@ -40,6 +42,7 @@ beforeAll(async () => {
   const down = await startLoopback(() => {})
   await down.close()
   node = await hub.add('Solo', { rpc: { [LOCAL_CHAIN]: installation.anvil.url, 'eip155:1': `${down.origin}/${API_KEY}` } })
+  saveSettings(node.folder, withStartOptions({ rpc: {} }, '0', {}))
   await node.start()
   deployment = await deploy()
 }, 600_000)
@@ -56,6 +59,14 @@ test('a node serves although one of its RPC URLs is down, and shows that URL now
   expect(output).toContain(`hosts    ${installation.source.host}`)
   expect(JSON.stringify([output, node.log(), node.status(), await installation.engine.listOperators()])).not.toContain(API_KEY)
   expect(node.status()).toMatchObject({ journalSinceMs: 0, instance: installation.owner.act('run', deployment).act.instance })
+})
+
+test('a node serves its probes, and reports its limit and its hosts', async () => {
+  const url = /metrics at (\S+)\./.exec(node.log())?.[1]
+  await expect.poll(() => fetch(`${url}/readyz`).then((response) => response.text()), PATIENT).toBe('not ready: cannot read eip155:1\n')
+  expect(await (await fetch(`${url}/metrics`)).text()).toContain('phat_node_chain_up{chain="eip155:31337"} 1')
+  const [operator] = await installation.engine.listOperators()
+  expect(operator?.about).toMatchObject({ requestsPerDay: 100_000, allowedHosts: [installation.source.host], refusedHosts: [] })
 })
 
 test('a second start in the same folder is refused', async () => {
@@ -111,6 +122,22 @@ test('a node refuses an installation that lacks an act, as after a restore, and 
   const store = createStore(settings.databaseUrl, { connections: 1 })
   expect(await store.owner(owner.key).finally(store.close)).toMatchObject({ nextNonce: 1_001 })
   while (owner.nextNonce() < 1_000);
+})
+
+test('a node whose folder was restored from an older copy notices, and refuses runs that its key may have signed', async () => {
+  const { dir } = node.folder.paths
+  expect(node.status().journalSinceMs).toBe(0)
+  await node.stop()
+  execFileSync('cp', ['-a', dir, `${dir}.copy`])
+  await node.start()
+  expect(await runOnce()).toMatchObject({ status: 'settled' })
+  await node.stop()
+  rmSync(dir, { recursive: true })
+  renameSync(`${dir}.copy`, dir)
+  await node.start()
+  expect(node.log()).toContain('restored from an older copy')
+  expect(await runOnce()).toMatchObject({ status: 'refused', reason: expect.stringContaining('The node of Solo reported an error.') })
+  await lastRefusal().toMatchObject({ message: expect.stringContaining('may have signed this run before') })
 })
 
 test('a node whose database was deleted refuses runs that its key may have signed', async () => {

@@ -55,7 +55,7 @@ export async function deploy(
   checkBeacon(bundle.content, act.terms, deps.catalogue)
   checkPrivateHosts(bundle, deps.catalogue, deps.isHostAllowed)
   await checkSecrets(deps, bundle, act)
-  await checkOperators(deps, bundle.content, act.terms, act.owner)
+  await checkOperators(deps, { content: bundle.content, owner: act.owner, deployment: id }, act.terms)
 
   const nowMs = deps.clock.nowMs()
   const version = (before?.version ?? 0) + 1
@@ -83,7 +83,8 @@ export async function deploy(
   return (await commitAct(deps, change)) ? { deployment: id, version } : deploy(deps, request)
 }
 
-async function checkTerms(deps: CaseDeps, bundle: Bundle, terms: DeploymentTerms, deployment: Hex) {
+/** Checks that this installation has the bricks, chains and workers that terms need. */
+export async function checkTerms(deps: CaseDeps, bundle: Bundle, terms: DeploymentTerms, deployment: Hex): Promise<void> {
   checkBricks(bundle, deps.catalogue)
   const nodes = new Set(bundle.content.settlements.map(({ node }) => node))
   const unknownTarget = Object.keys(terms.targets).find((node) => !nodes.has(node))

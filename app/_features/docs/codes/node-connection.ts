@@ -11,7 +11,7 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   operators_not_ready: {
     title: 'Too few operators can run the deployment',
     cause:
-      'More operators than the committee tolerates are unknown to this installation, have never connected, or lack a secret, a brick version, an RPC URL or the owner in their policy. The message lists them.',
+      'More operators than the committee tolerates are unknown to this installation, have never connected, or lack a secret, a brick version, an RPC URL, an allowed host, a high enough request limit or the owner in their policy. The message lists them.',
     remedy:
       'Ask those operators to add what their nodes lack, or name others. An admin adds an operator on the Operators page or with phat operators add.',
   },
@@ -40,8 +40,8 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
   },
   node_instance_mismatch: {
     title: 'The node serves another installation',
-    cause: 'A node serves the installation that it first connected to, and its URL now leads to a different one.',
-    remedy: 'Check --at. To serve another installation, create a new node with a new key.',
+    cause: 'The node’s URL now leads to a different installation.',
+    remedy: 'Check --at. A current node then connects as a guest, so that owners can recover their deployments. Upgrade an older node.',
   },
   node_protocol_unsupported: {
     title: 'The node’s protocol version is not supported',
