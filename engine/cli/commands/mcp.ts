@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { parseArgs } from 'node:util'
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
+import { serveStdio } from '@modelcontextprotocol/server/stdio'
 import { type Command, EXIT } from '../command'
 import { createMcpServer } from '../mcp/server'
 import { connect, REMOTE_OPTIONS } from '../remote'
@@ -16,9 +16,10 @@ Saving and explaining need an installation:
   --token-file FILE  a file with an API token (default: the token in PHAT_TOKEN)`,
   async run(args) {
     const { values } = parseArgs({ args, options: REMOTE_OPTIONS })
-    const server = createMcpServer((values.url ?? process.env.PHAT_URL) ? connect(values) : undefined)
+    const installation = (values.url ?? process.env.PHAT_URL) ? connect(values) : undefined
     const ended = once(process.stdin, 'end')
-    await server.connect(new StdioServerTransport())
+    // The client’s first message selects the revision of the protocol.
+    const server = serveStdio(() => createMcpServer(installation), { onerror: ({ message }) => console.error(message) })
     await ended
     await server.close()
     return EXIT.ok

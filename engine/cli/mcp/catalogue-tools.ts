@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
+import type { McpServer } from '@modelcontextprotocol/server'
 import * as z from 'zod'
 import { describeNearest, Fault } from '../../../bricks/kit'
 import { rankBrick, rankedBy } from '../../../bricks/kit/rank-bricks'

@@ -1,4 +1,4 @@
-import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
+import type { McpServer } from '@modelcontextprotocol/server'
 import * as z from 'zod'
 import { withoutFixes } from '../../sdk/run/compile'
 import { makeBundle } from '../../workflow/bundle/make-bundle'

@@ -2,8 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { Client } from '@modelcontextprotocol/sdk/client/index.js'
-import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
 import { feedGraph, type Installation, untilEnded } from '../../runtime/testing/installation.fixture'
@@ -12,10 +11,10 @@ import { serveApi } from '../deploying/api.fixture'
 import { readKey } from '../deploying/read-key'
 import { nextAction } from '../deploying/signed-action'
 import { main } from '../main'
-import { callTool, DEMO_FEED, wiresOf } from './mcp.fixture'
+import { callTool, createAssistant, DEMO_FEED, wiresOf } from './mcp.fixture'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-mcp-'))
-const assistant = new Client({ name: 'test', version: '1' })
+const assistant = createAssistant()
 const call = (name: string, input?: Record<string, unknown>) => callTool(assistant, name, input)
 let installation: Installation
 let api: Awaited<ReturnType<typeof serveApi>>

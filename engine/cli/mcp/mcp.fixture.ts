@@ -1,21 +1,29 @@
-import { Client } from '@modelcontextprotocol/sdk/client/index.js'
-import { InMemoryTransport } from '@modelcontextprotocol/sdk/inMemory.js'
-import { CallToolResultSchema } from '@modelcontextprotocol/sdk/types.js'
-import type { Installation } from './installation'
+import { Client, InMemoryTransport } from '@modelcontextprotocol/client'
+import { serveStdio } from '@modelcontextprotocol/server/stdio'
 import { createMcpServer } from './server'
 
-/** Connects the MCP SDK’s own client to a server in this process. */
-export async function connectAssistant(installation?: Installation): Promise<Client> {
+/** The current revision of the protocol. It has no `initialize` handshake, so clients ask for it in another way than for the earlier ones. */
+export const CURRENT_REVISION = '2026-07-28'
+
+/** Creates the MCP SDK’s own client, which accepts only one revision of the protocol. */
+export const createAssistant = (revision = CURRENT_REVISION): Client =>
+  new Client(
+    { name: 'test', version: '1' },
+    revision === CURRENT_REVISION ? { versionNegotiation: { mode: { pin: revision } } } : { supportedProtocolVersions: [revision] },
+  )
+
+/** Connects such a client to a server in this process. */
+export async function connectAssistant(revision?: string): Promise<Client> {
   const [near, far] = InMemoryTransport.createLinkedPair()
-  const client = new Client({ name: 'test', version: '1' })
-  await createMcpServer(installation).connect(far)
+  const client = createAssistant(revision)
+  serveStdio(() => createMcpServer(), { transport: far })
   await client.connect(near)
   return client
 }
 
 /** Calls a tool, and returns its JSON with `isError`. */
 export async function callTool(client: Client, name: string, input: Record<string, unknown> = {}) {
-  const { content, isError } = CallToolResultSchema.parse(await client.callTool({ name, arguments: input }))
+  const { content, isError } = await client.callTool({ name, arguments: input })
   const text = content[0]?.type === 'text' ? content[0].text : ''
   return { ...(text.startsWith('{') ? JSON.parse(text) : { message: text }), isError }
 }

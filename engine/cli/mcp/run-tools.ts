@@ -1,4 +1,4 @@
-import type { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
+import type { McpServer } from '@modelcontextprotocol/server'
 import * as z from 'zod'
 import type { RunOptions } from '../../sdk/options'
 import { compile, dryRun, stress } from '../../sdk/run'

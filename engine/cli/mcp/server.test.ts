@@ -1,5 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest'
-import { callTool, connectAssistant, DEMO_FEED, wiresOf } from './mcp.fixture'
+import { CURRENT_REVISION, callTool, connectAssistant, DEMO_FEED, wiresOf } from './mcp.fixture'
 
 const client = await connectAssistant()
 const call = (name, input) => callTool(client, name, input)
@@ -29,6 +29,15 @@ it('lists its tools, none of which deploys, with schemas that need no references
     if (value?.type === 'array') expect(value.items).toHaveProperty('type')
     return value
   })
+})
+
+it.each([CURRENT_REVISION, '2025-11-25', '2025-06-18', '2025-03-26', '2024-11-05'])('serves a client of revision %s', async (revision) => {
+  const pinned = await connectAssistant(revision)
+  expect(pinned.getNegotiatedProtocolVersion()).toBe(revision)
+  expect(pinned.getInstructions()).toContain('You cannot deploy')
+  expect((await pinned.listTools()).tools).toHaveLength(10)
+  expect(await callTool(pinned, 'compile', { workflow: DEMO_FEED })).toMatchObject({ isError: false, ok: true })
+  await pinned.close()
 })
 
 it.each([

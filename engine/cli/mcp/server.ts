@@ -1,4 +1,4 @@
-import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
+import { McpServer } from '@modelcontextprotocol/server'
 import packageJson from '../../../package.json'
 import { registerCatalogueTools } from './catalogue-tools'
 import type { Installation } from './installation'

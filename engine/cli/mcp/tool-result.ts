@@ -1,4 +1,4 @@
-import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js'
+import type { CallToolResult } from '@modelcontextprotocol/server'
 import { Fault } from '../../../bricks/kit'
 import { ApiError } from '../../sdk/client'
 
