@@ -1,5 +1,5 @@
 import type { Json } from './graph'
-import type { Recording } from './results'
+import type { DryRunState, Recording } from './results'
 
 /** An inline reply. `json` is serialised for you; use `body` for other formats, or for numbers that a float would round. */
 export type Reply = { status?: number; headers?: Record<string, string> } & (
@@ -15,10 +15,28 @@ export interface SourceRequest {
   body?: string
 }
 
-/** Where a run gets its data. A request is answered by the first of `replies`, `recording`, and `sample` or `live` that applies. */
+/** A value as a contract returns it: integers in base units, bytes and addresses as hex, several results as a list or by name. */
+type ContractValue = bigint | number | string | boolean | readonly ContractValue[] | { readonly [name: string]: ContractValue }
+
+/** What a contract’s function returns. An `Error` makes it revert. A function gets the call’s arguments, with integers as viem decodes them. */
+export type ContractMock =
+  | ContractValue
+  | Error
+  | { mock(...args: unknown[]): ContractValue | Error | Promise<ContractValue | Error> }['mock']
+
+/**
+ * Where a run gets its data. A request is answered by the first of `replies`, `contracts`, `recording`, and `sample` or `live` that applies.
+ */
 export interface RunOptions {
   /** Replies by URL; a URL without a query matches any query. A function may return undefined to leave a request to the other options. */
   replies?: Record<string, Reply> | ((request: SourceRequest) => Reply | undefined | Promise<Reply | undefined>)
+  /**
+   * Mocks of EVM contracts, by address (`0x…`, or `eip155:1:0x…` for one chain) and by the function’s name or signature.
+   *
+   * @example
+   * { [token]: { totalSupply: 10n ** 24n, balanceOf: (owner) => (owner === vault ? 5n : 0n) } }
+   */
+  contracts?: Record<string, Record<string, ContractMock>>
   /** The `recording` of an earlier dry run. */
   recording?: Recording
   /** Uses the built-in sample replies for the templates’ sources. They were written by a language model, not recorded. */
@@ -35,6 +53,8 @@ type SourceFault = '429' | '451' | 'html' | 'slow' | 'stale'
 
 /** The options of `dryRun`. */
 export interface DryRunOptions extends RunOptions {
+  /** The `state` of the previous run, or the part of it that you write yourself. Defaults to that of a new deployment. */
+  state?: Partial<DryRunState> | undefined
   /** The number of workers, from 1 to 31. Defaults to 7. */
   committee?: number
   /** Determines the workers’ keys, and which of them get a fault. Defaults to `phat`. */

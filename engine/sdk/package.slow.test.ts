@@ -4,6 +4,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createProject, WRONG_WIRE_ERROR } from '../../e2e/typescript-project.fixture'
 import { buildSdk } from '../../scripts/build/sdk.mjs'
+import { SOURCES } from '../cli/project/files'
 import { sampleGraphs } from './graphs.fixture'
 import { toTypeScript } from './to-typescript'
 
@@ -26,6 +27,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 test('the manual’s examples, the code of every template and the type tests pass the strictest tsc', () => {
   const files = new Map(sampleGraphs().map(([name, graph]) => [`${name}.ts`, toTypeScript(graph)]))
   files.set('types.ts', readFileSync(path.join(import.meta.dirname, 'types.fixture.ts'), 'utf8').replace('./index', 'phat-bricks'))
+  files.set('new-project.ts', SOURCES['feed.ts'] ?? '')
   files.set(
     'client.ts',
     `import { compile } from 'phat-bricks'
@@ -49,7 +51,7 @@ test('the manual’s tests have no type error, and pass in Vitest', () => {
   expect(project.tsc(project.tests, { skipLibCheck: true })).toEqual(PASSED)
   const { status, output } = project.vitest(...project.tests)
   expect(status, output).toBe(0)
-  expect(output).toMatch(/Test Files +2 passed/)
+  expect(output).toMatch(/Test Files +3 passed/)
 })
 
 test('CommonJS requires both entry points and resolves deep paths, a Script runs, and the process exits by itself', () => {
@@ -67,6 +69,16 @@ test('CommonJS requires both entry points and resolves deep paths, a Script runs
   )
   expect(project.node('--no-warnings', 'script.cjs')).toEqual({ status: 0, output: '42\n' })
 })
+
+test.each([['compile'], ['dry-run', '--sample'], ['stress'], ['backtest', '--history', 'demo', '--days', '1']])(
+  'phat %s takes a TypeScript module',
+  (command, ...options) => {
+    project.write('keyed.ts', (SOURCES['feed.ts'] ?? '').replace(/\{secret:\w+\}/, 'demo-api-key'))
+    project.write('phat.mjs', "import { main } from 'phat-bricks/dist/phat.js'\nprocess.exitCode = await main(process.argv.slice(2))")
+    const { status, output } = project.node('phat.mjs', command, 'keyed.ts', ...options)
+    expect(status, output).toBe(0)
+  },
+)
 
 test('importing the package loads no brick, compiler, sandbox, network or database code', () => {
   const read = (file: string) => readFileSync(path.join(installed, 'dist', file), 'utf8')

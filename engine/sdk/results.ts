@@ -57,6 +57,14 @@ export interface StepResult {
   fault?: Failure
 }
 
+/** What a deployment keeps between runs, as plain JSON. */
+export interface DryRunState {
+  /** What each stateful brick remembers, by its id in the bundle. The format belongs to the brick. */
+  bricks: Record<string, Json>
+  /** What each feed holds, by the id of its Feed write. `value` is a decimal, and the time is in Unix ms. */
+  feeds: Record<string, { value: string; updatedAtMs: number }>
+}
+
 /** The result of `dryRun`. */
 export interface DryRunResult {
   /**
@@ -80,6 +88,8 @@ export interface DryRunResult {
   workers: { address: string; status: 'inlier' | 'outlier' | 'late' | 'abstained' | 'crashed' | 'equivocated' }[]
   /** One worker’s requests and replies, without injected faults. Pass it as `recording` to repeat the run offline. */
   recording: Recording
+  /** The state after this run, if everything is delivered. Pass it as `state` to the next run. */
+  state: DryRunState
 }
 
 /** A corrupted reply that reaches the chain. */

@@ -19,8 +19,8 @@ function exportedNames(file: string): string[] {
 
 test('phat-bricks exports exactly these values and types', () => {
   const values = 'anyBrick bricks compile customBrick dryRun stress toTypeScript verify workflow'
-  const types = `Brick CompileResult Diagnostic DryRunOptions DryRunResult Graph Input Json Kind Output Parameter Recording Reply RunOptions
-    StressResult Target VerifyResult Workflow WorkflowSource`
+  const types = `Brick CompileResult Diagnostic DryRunOptions DryRunResult DryRunState Graph Input Json Kind Output Parameter Recording
+    Reply RunOptions StressResult Target VerifyResult Workflow WorkflowSource`
   expect(Object.keys(sdk).sort()).toEqual(words(values))
   expect(exportedNames('index.ts')).toEqual(words(`${values} ${types}`))
   expect(Object.keys(sdk.workflow('')).sort()).toEqual(words('add addParameter setTargets toJSON'))

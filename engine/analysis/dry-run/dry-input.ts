@@ -1,7 +1,8 @@
-import type { HttpReply, HttpRequest } from '../../../bricks/kit'
+import type { HttpReply, HttpRequest, Value } from '../../../bricks/kit'
 import type { WallClock } from '../../interfaces/clock'
-import type { ResolvedTarget } from '../../protocol/attest/attestation'
+import type { Outcome, ResolvedTarget } from '../../protocol/attest/attestation'
 import type { WorkerCard } from '../../protocol/committee/committee'
+import type { SettledRead } from '../../protocol/observe/observation'
 import type { Hex } from '../../protocol/observe/witness'
 import type { FaultPlan } from '../../simulator/faults'
 import type { Catalogue } from '../../workflow/compile/resolve'
@@ -38,4 +39,10 @@ export interface DryRunInput extends DryOptions {
   /** Where settle steps would write. Steps without a target in the graph get a placeholder address. */
   targets?: Readonly<Record<string, readonly ResolvedTarget[]>>
   deployment?: Hex
+  /** The state to start from. Defaults to that of the recording, or else to none. */
+  state?: { version: number; values: Record<string, Value> }
+  /** `<settle step>/<target index>` → the value that every member reads from that feed. */
+  settled?: Record<string, SettledRead>
+  /** Called with what the members would sign, if they agree. */
+  onOutcome?: (outcome: Outcome) => void
 }

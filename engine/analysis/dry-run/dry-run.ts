@@ -109,7 +109,7 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
       ? [one.observation]
       : [],
   )
-  const state = recording?.state ?? { version: 0, values: {} }
+  const state = input.state ?? recording?.state ?? { version: 0, values: {} }
   const basis = { inputHash: inputHash(trigger), stateHash: stateHash(state.version, state.values) }
   const votingBundle = withoutFrontier(bundle, ({ id }) => given.pins.has(id) || (only !== undefined && !only.has(id)))
   const verdict = agreeOn({ bundle: votingBundle, catalogue, run, observations: timelyObservations, policy, basis })
@@ -148,6 +148,7 @@ async function runStages(input: DryRunInput): Promise<DryRunResult> {
     tick: input.tick,
     staging: stage.staging,
   })
+  input.onOutcome?.(tail)
   const allSteps = { ...agreedSteps, ...tracesOf(stage.explained(tail.traces)) }
   // An unfinished workflow that has only sources has nothing to agree on or to write. It succeeds if its last bricks have a value.
   const hasNoOutput = tail.kind === 'skip' && Object.keys(agreement.values).length === 0

@@ -16,6 +16,7 @@ import { readWorkflow } from '../read-workflow'
 import type { DryRunResult, Failure, Recording, StepResult } from '../results'
 import { withoutFixes } from './compile'
 import { givenOf, withSources } from './sources'
+import { readState, trackState } from './state'
 
 const MAX_COMMITTEE = 31
 
@@ -27,14 +28,17 @@ export async function dryRunWorkflow(source: WorkflowSource, options: DryRunOpti
     if (!FAULT_KINDS.some((known) => known === kind)) throw new RangeError(`“faults” takes ${FAULT_KINDS.join(', ')}, not “${kind}”.`)
     checkCount(`faults.${kind}`, count, 0, committee)
   }
+  const state = readState(options.state)
   const parsed = readWorkflow(source)
   const built = parsed.ok ? await compileGraph(parsed.graph) : undefined
   if (!parsed.ok || !built?.compiled) {
     const diagnostics = parsed.ok ? (built?.diagnostics ?? []) : parsed.diagnostics
-    const empty = { agreed: {}, steps: {}, writes: [], workers: [], recording: { exchanges: [] } }
+    const empty = { agreed: {}, steps: {}, writes: [], workers: [], recording: { exchanges: [] }, state }
     return { status: 'invalid', reason: failureOf(doesNotCompile(diagnostics)), diagnostics: withoutFixes(diagnostics), ...empty }
   }
+  const tracked = trackState(state, parsed.graph, built.compiled, built.catalogue)
   const input = {
+    ...tracked.input,
     graph: parsed.graph,
     catalogue: built.catalogue,
     members: dryCommittee(seed, committee),
@@ -58,7 +62,7 @@ export async function dryRunWorkflow(source: WorkflowSource, options: DryRunOpti
     const result = await dryRun({ ...input, ...(options.sample && { sample: true }), clock, httpOf: recordedHttp })
     // A worker with an injected fault makes fewer requests.
     const [exchanges = []] = recordings.toSorted((a, b) => b.length - a.length)
-    return toDryRunResult(result, { nowMs, exchanges })
+    return { ...toDryRunResult(result, { nowMs, exchanges }), state: tracked.after() }
   })
 }
 
@@ -91,7 +95,7 @@ const stepOf = ({ state, inputs, outputs, reason, fault }: TraceView): StepResul
   ...(fault && { fault: failureOf(fault) }),
 })
 
-function toDryRunResult(result: EngineResult, recording: Recording): DryRunResult {
+function toDryRunResult(result: EngineResult, recording: Recording): Omit<DryRunResult, 'state'> {
   const { ok, reason, bundleId, diagnostics, agreed, steps, report, observations } = result
   return {
     status: !ok ? 'failed' : reason ? 'skipped' : 'completed',

@@ -6,6 +6,7 @@ import { describeRequest, sampleData } from '../../analysis/dry-run/sample/sampl
 import { secretsFromEnv } from '../../cli/env-secrets'
 import type { WallClock } from '../../interfaces/clock'
 import type { Http } from '../../interfaces/http'
+import { chainOfUrl } from '../../protocol/observe/chain-reads'
 import { exchangeSchema } from '../../protocol/observe/observation'
 import { withSecrets } from '../../protocol/observe/secrets'
 import { answerDemo, DEFAULT_DEMO_SEED, isDemoUrl } from '../../simulator/market'
@@ -13,6 +14,7 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/catalogue'
 import type { Compiled } from '../../workflow/compile/plan'
 import type { DryRunOptions, Reply, RunOptions } from '../options'
+import { mockChain } from './mock-chain'
 
 const recordingSchema = z.looseObject({ nowMs: z.int().optional(), exchanges: z.array(exchangeSchema) })
 
@@ -25,7 +27,7 @@ interface Sources {
 /** Calls `work` with the data sources that the options describe, and closes any connections afterwards. */
 export async function withSources<T>(
   { compiled, catalogue }: { compiled?: Compiled; catalogue: Catalogue },
-  { replies, recording = { exchanges: [] }, sample, live, nowMs }: RunOptions,
+  { replies, contracts, recording = { exchanges: [] }, sample, live, nowMs }: RunOptions,
   work: (sources: Sources) => Promise<T>,
 ): Promise<T> {
   if (sample && live) throw new RangeError('“sample” cannot be combined with “live”. Choose one of them.')
@@ -35,38 +37,44 @@ export async function withSources<T>(
   const fixedMs = nowMs ?? recorded.nowMs ?? (sample ? sampleData.clock.nowMs() : live ? undefined : Date.now())
   const clock = { nowMs: () => fixedMs ?? Date.now() }
 
-  // A brick would report an error of the caller’s function as a failed source, and might fall back to another.
+  const chain = contracts && mockChain(contracts, compiled)
+
+  // A brick would report an error of the caller’s function or mocks as a failed source, and might fall back to another.
   const thrown: unknown[] = []
+  const before = (rest: Http, replyTo: (request: HttpRequest) => Promise<Reply | undefined>): Http => ({
+    async request(request) {
+      const reply = await replyTo(request)
+        .then((given) => given && toHttpReply(given, request, clock.nowMs()))
+        .catch((cause: unknown) => void thrown.push(cause))
+      return reply ?? rest.request(request)
+    },
+  })
   const run = async (last: Http): Promise<T> => {
-    const httpOf = (): Http => {
-      const rest = withRecordedReplies(recorded.exchanges, last, () => {})
-      return {
-        async request(request) {
-          const reply = await inlineReply(replies, request, clock.nowMs()).catch((cause: unknown) => void thrown.push(cause))
-          return reply ?? rest.request(request)
-        },
-      }
-    }
+    const httpOf = (): Http =>
+      before(
+        withRecordedReplies(recorded.exchanges, last, () => {}),
+        async (request) => (await inlineReply(replies, request)) ?? chain?.mocked(request),
+      )
     const result = await work({ clock, httpOf })
     if (thrown.length > 0) throw thrown[0]
     return result
   }
-  if (!live || !compiled) return run(sample ? sampleData.httpOf('') : offline(clock))
+  if (sample) return run(sampleData.httpOf(''))
+  if (!live || !compiled) return run(before(offline(clock), async (request) => chain?.offline(request, clock.nowMs())))
   const { withNetworkAccess } = await import('../../cli/network-access')
   const secrets = secretsFromEnv(makeBundle(compiled).content, catalogue)
   return withNetworkAccess(clock, (http) => run(withSecrets(http, secrets, clock.nowMs)))
 }
 
-async function inlineReply(replies: RunOptions['replies'], request: HttpRequest, nowMs: number): Promise<HttpReply | undefined> {
-  const { method, url, headers, body } = request
-  const reply: Reply | undefined =
-    typeof replies === 'function'
-      ? await replies({ method, url, headers, ...(body !== undefined && { body }) })
-      : (replies?.[url] ?? replies?.[url.replace(/\?.*/s, '')])
-  if (!reply) return undefined
+async function inlineReply(replies: RunOptions['replies'], { method, url, headers, body }: HttpRequest): Promise<Reply | undefined> {
+  if (typeof replies === 'function') return replies({ method, url, headers, ...(body !== undefined && { body }) })
+  return replies?.[url] ?? replies?.[url.replace(/\?.*/s, '')]
+}
+
+function toHttpReply(reply: Reply, request: HttpRequest, nowMs: number): HttpReply {
   const unknownKey = Object.keys(reply).find((key) => !['status', 'headers', 'json', 'body'].includes(key))
   if (unknownKey !== undefined)
-    throw new RangeError(`The reply for ${url} has the key “${unknownKey}”. Put its data under “json” or “body”.`)
+    throw new RangeError(`The reply for ${request.url} has the key “${unknownKey}”. Put its data under “json” or “body”.`)
   const isJson = reply.json !== undefined
   const text = isJson ? JSON.stringify(reply.json) : (reply.body ?? '')
   const given = Object.entries(reply.headers ?? {}).map(([name, value]) => [name.toLowerCase(), value])
@@ -83,8 +91,11 @@ async function inlineReply(replies: RunOptions['replies'], request: HttpRequest,
 const offline = (clock: WallClock): Http => ({
   async request(request) {
     if (isDemoUrl(request.url)) return answerDemo(request, DEFAULT_DEMO_SEED, clock.nowMs())
+    const mock = chainOfUrl(request.url)
+      ? 'Mock an EVM contract’s functions in “contracts” and any other read in “pins”'
+      : `Add ${request.url} to “replies”`
     throw new Fault('not_recorded', `There is no reply for ${describeRequest(request)}, and the network is off.`, {
-      remedy: `Add ${request.url} to “replies”, pass a “recording”, or set “sample” or “live”.`,
+      remedy: `${mock}, pass a “recording”, or set “sample” or “live”.`,
     })
   },
 })
