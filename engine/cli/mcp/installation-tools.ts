@@ -7,6 +7,7 @@ import { compileGraph } from '../compile-graph'
 import { deploymentWarnings } from './deployment-warnings'
 import { explainRun } from './explain-run'
 import { type Installation, requireInstallation } from './installation'
+import { refuseMisspeltSettings } from './misspelt-settings'
 import { toolResult } from './tool-result'
 import { completeWorkflow, workflowInput } from './workflow-input'
 
@@ -46,18 +47,23 @@ export function registerInstallationTools(server: McpServer, installation: Insta
       annotations: { readOnlyHint: false, destructiveHint: false, openWorldHint: false },
     },
     ({ workflow, replaces }) =>
-      toolResult(async () => {
-        const { client, url } = requireInstallation(installation)
-        const graph = await completeWorkflow(workflow, installation)
-        const { compiled, diagnostics } = compile(graph, (await compileGraph(graph)).catalogue, { deploying: true })
-        const { id, revision } = await (replaces
-          ? client.saveWorkflow({ params: { id: replaces.id }, body: { revision: replaces.revision, graph } })
-          : client.createWorkflow({ body: { graph } }))
-        const next = compiled
-          ? { warnings: await deploymentWarnings(client, id, graph, makeBundle(compiled)), deployUrl: `${url}/w/${id}?deploy=1` }
-          : { warning: 'The workflow is saved, but it cannot be deployed until its errors are fixed.' }
-        return { id, revision, editorUrl: `${url}/w/${id}`, ...next, diagnostics: withoutFixes(diagnostics) }
-      }),
+      toolResult(
+        async () => {
+          const { client, url } = requireInstallation(installation)
+          const graph = await completeWorkflow(workflow, installation)
+          const refusal = await refuseMisspeltSettings(graph)
+          if (refusal) return refusal
+          const { compiled, diagnostics } = compile(graph, (await compileGraph(graph)).catalogue, { deploying: true })
+          const { id, revision } = await (replaces
+            ? client.saveWorkflow({ params: { id: replaces.id }, body: { revision: replaces.revision, graph } })
+            : client.createWorkflow({ body: { graph } }))
+          const next = compiled
+            ? { warnings: await deploymentWarnings(client, id, graph, makeBundle(compiled)), deployUrl: `${url}/w/${id}?deploy=1` }
+            : { warning: 'The workflow is saved, but it cannot be deployed until its errors are fixed.' }
+          return { id, revision, editorUrl: `${url}/w/${id}`, ...next, diagnostics: withoutFixes(diagnostics) }
+        },
+        (result) => !('id' in result),
+      ),
   )
 
   server.registerTool(

@@ -5,6 +5,7 @@ import { compile, dryRun, stress } from '../../sdk/run'
 import type { Graph } from '../../workflow/graph/graph'
 import { compileGraph } from '../compile-graph'
 import type { Installation } from './installation'
+import { refuseMisspeltSettings } from './misspelt-settings'
 import { shortenValues, toolResult } from './tool-result'
 import { completeWorkflow, workflowInput } from './workflow-input'
 
@@ -37,7 +38,10 @@ export function registerRunTools(server: McpServer, installation: Installation |
     },
     ({ workflow }) =>
       toolResult(
-        async () => compile(await completeWorkflow(workflow, installation)),
+        async () => {
+          const graph = await completeWorkflow(workflow, installation)
+          return (await refuseMisspeltSettings(graph)) ?? compile(graph)
+        },
         ({ ok }) => !ok,
       ),
   )
@@ -58,7 +62,16 @@ export function registerRunTools(server: McpServer, installation: Installation |
       toolResult(
         async () => {
           const graph = await completeWorkflow(workflow, installation)
-          const { recording: _, workers, steps, agreed, ...result } = await dryRun(graph, { ...(await optionsOf(graph, given)), faults })
+          const refusal = await refuseMisspeltSettings(graph)
+          if (refusal) return { status: 'invalid', ...refusal }
+          const {
+            recording: _,
+            state: _state,
+            workers,
+            steps,
+            agreed,
+            ...result
+          } = await dryRun(graph, { ...(await optionsOf(graph, given)), faults })
           const shown = Object.entries(steps).map(([id, { inputs: _inputs, outputs, ...step }]) => [
             id,
             { ...step, outputs: shortenValues(outputs) },
@@ -87,6 +100,8 @@ export function registerRunTools(server: McpServer, installation: Installation |
       toolResult(
         async () => {
           const graph = await completeWorkflow(workflow, installation)
+          const refusal = await refuseMisspeltSettings(graph)
+          if (refusal) return { verdict: 'inconclusive', ...refusal }
           return { ...(await stress(graph, await optionsOf(graph, given))), ...noteOn(given) }
         },
         ({ verdict }) => verdict === 'inconclusive',

@@ -73,6 +73,14 @@ it('lets a client find bricks, build a feed, correct it and dry-run it', { timeo
   expect(run.workers.filter((status) => status === 'outlier')).toHaveLength(2)
 })
 
+it.each(['compile', 'dry_run', 'stress'])('%s refuses a misspelt setting', async (tool) =>
+  expect(await call(tool, { workflow: apiFeed({ timeoutMS: 1000 }) })).toMatchObject({
+    isError: true,
+    message: expect.stringMatching(/^fetch: .*“timeoutMs”/),
+    diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'unknown_setting', severity: 'error', path: 'timeoutMS' })]),
+  }),
+)
+
 it('fills a template, and names a value that does not fit', async () => {
   const [{ slug }] = (await call('search_templates', { query: 'weather insurance' })).templates
   const { workflow, parameters } = await call('get_template', { slug, values: { latitude: '47.4' } })
