@@ -223,7 +223,7 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '^(\\.next|\\.phat|\\.cache|prisma/client/internal)/' },
+    exclude: { path: '^(\\.next|\\.phat|\\.cache|prisma/client/internal|e2e/solidity/project)/' },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
     enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['import', 'require', 'node', 'default', 'types'] },
