@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { actTextSchema, signedActSchema } from './act'
-import { formatTime, ownAddress } from './second-text'
+import { formatTime } from './format-time'
+import { ownAddress } from './second-text'
 import { signInSchema } from './sign-in'
 import { type ActContext, checkContext, verifyText } from './verify-act'
 

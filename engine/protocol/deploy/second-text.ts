@@ -2,6 +2,7 @@ import { Fault } from '../../../bricks/kit'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { ActText, CommitteePolicy, DeploymentTerms, OwnerAct, TransferAct } from './act'
 import { asciiName } from './ascii-name'
+import { formatTime } from './format-time'
 import { ownerKeyOf } from './owner-key'
 import { quorumOf } from './quorum'
 import { policyOf } from './terms'
@@ -53,9 +54,6 @@ export function ownAddress(owner: string, address: string): string {
     remedy: 'Put the address of the account that signs into the text.',
   })
 }
-
-/** Formats a time, without its seconds if they are zero. */
-export const formatTime = (ms: number): string => new Date(ms).toISOString().replace(/^(.*)T(\d\d:\d\d):00\.000Z$/, '$1 $2 UTC')
 
 /** Returns a machine-generated value unchanged, after checking that it is printable on one line. @throws {Fault} `act_unprintable`. */
 export function oneLine(label: string, value: string): string {

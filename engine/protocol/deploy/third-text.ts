@@ -3,7 +3,8 @@ import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { ActText, ChainTerms, DeploymentTerms, TermsAct } from './act'
 import { asciiName } from './ascii-name'
-import { formatTarget, formatTime, nodeName, oneLine, ownAddress, places, policyLines, validityLine } from './second-text'
+import { formatTime } from './format-time'
+import { formatTarget, nodeName, oneLine, ownAddress, places, policyLines, validityLine } from './second-text'
 import { operatorsOf, quorumOfTerms } from './terms'
 
 const ZERO_ADDRESS = `0x${'00'.repeat(20)}`

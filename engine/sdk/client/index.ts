@@ -1,6 +1,7 @@
 import { ApiError } from './api-error'
 import type { CallArguments, CallOptions } from './call'
 import { LISTS, type Methods, OPERATIONS, type Operations } from './operations.gen'
+import { withOwnerSession } from './owner-session'
 import { isObject } from './read-reply'
 import { type ClientOptions, createTransport, type Input } from './transport'
 
@@ -35,7 +36,7 @@ export interface Client extends Methods {
 export function createClient(options: ClientOptions): Client
 // The overload above gives the methods their generated types; replies are not validated against them.
 export function createClient(options: ClientOptions): object {
-  const send = createTransport(options)
+  const send = withOwnerSession(createTransport(options), options)
 
   async function* paginate(name: ListName, input: Input = {}, call?: CallOptions): AsyncGenerator<unknown, void> {
     const cursors = new Set<string>()

@@ -8,6 +8,13 @@ export interface ClientOptions {
   url: string | URL
   /** An API token or the access token. */
   token?: string | undefined
+  /**
+   * Signs in as this owner, for example to manage secrets. A Polkadot.js keyring pair fits. `sign` returns bytes or 0x-hex.
+   * @example createClient({ url, owner: new Keyring({ type: 'sr25519' }).addFromUri(mnemonic) })
+   */
+  owner?: { address: string; sign(bytes: Uint8Array): Uint8Array | string | Promise<Uint8Array | string> } | undefined
+  /** What the owner’s session may manage. Each scope includes those before it, and the default is the last. */
+  ownerScope?: 'secrets' | 'runs' | 'publishing' | 'status_pages' | undefined
   /** Replaces the global `fetch`. */
   fetch?: ((url: string, init: RequestInit) => Promise<Response>) | undefined
   /** The timeout of each attempt. The default is 60 seconds. */
@@ -22,6 +29,8 @@ export interface Input {
   body?: unknown
 }
 
+export type Send = (operation: string, input?: Input, call?: CallOptions) => Promise<Record<string, unknown>>
+
 const DEFAULT_TIMEOUT_MS = 60_000
 const MAX_RETRY_WAIT_MS = 60_000
 const MAX_REDIRECTS = 5
@@ -29,7 +38,7 @@ const MAX_REDIRECTS = 5
 const MAX_TIMER_MS = 2 ** 31 - 1
 
 /** Returns the function that sends one operation, such as `GET runs/{id}`. @throws {TypeError} for an invalid URL. */
-export function createTransport(options: ClientOptions) {
+export function createTransport(options: ClientOptions): Send {
   const root = apiRoot(options.url)
   const token = options.token?.trim()
   const { fetch: send = (url, init) => fetch(url, init), maxRetries = 2 } = options

@@ -1,0 +1,2 @@
+/** Formats a time, without its seconds if they are zero. */
+export const formatTime = (ms: number): string => new Date(ms).toISOString().replace(/^(.*)T(\d\d:\d\d):00\.000Z$/, '$1 $2 UTC')
