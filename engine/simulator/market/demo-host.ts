@@ -1,5 +1,8 @@
 /** The host that stands for the demo market; `.invalid` never resolves, so no request for it can leave the machine. */
 export const DEMO_HOST = 'market.demo.invalid'
 
+/** The API key of the demo market’s `/private/eth-usd`. It is public, and exists so that secrets can be tried offline. */
+export const DEMO_API_KEY = 'demo-api-key'
+
 /** True for a URL of the demo market. */
 export const isDemoUrl = (url: string): boolean => URL.canParse(url) && new URL(url).hostname === DEMO_HOST

@@ -10,7 +10,8 @@ import { DEFAULT_DEMO_SEED, demoReply } from './reply'
  * `delayMs`, so a caller that has waited must remove that field.
  */
 export async function answerDemo(request: HttpRequest, seed: string, nowMs: number): Promise<HttpReply> {
-  const reply = (await beaconReply(nowMs + (request.delayMs ?? 0), request.url)) ?? demoReply(seed, nowMs, request.url, request.body)
+  const reply =
+    (await beaconReply(nowMs + (request.delayMs ?? 0), request.url)) ?? demoReply(seed, nowMs, request.url, request.body, request.headers)
   return { ...reply, receivedAtMs: nowMs }
 }
 

@@ -103,3 +103,9 @@ describe('its http', () => {
     await expect(request(url)).rejects.toMatchObject({ code: 'http_unreachable' })
   })
 })
+
+it('the private price needs the demo key, or a placeholder of an offline dry run', () => {
+  const statusWith = (headers: Record<string, string>) => demoReply('phat', nowMs, `${base}/private/eth-usd`, undefined, headers).status
+  const statuses = ['demo-api-key', '{secret:KEY}', 'wrong-key'].map((key) => statusWith({ Authorization: `Bearer ${key}` }))
+  expect([...statuses, statusWith({})]).toEqual([200, 200, 401, 401])
+})

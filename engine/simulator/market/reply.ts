@@ -1,3 +1,4 @@
+import { DEMO_API_KEY } from './demo-host'
 import { exchangeReply } from './exchanges'
 import { forecastReply } from './forecast'
 import { arweaveDataReply, gatewayReply, objectReply } from './objects'
@@ -8,6 +9,8 @@ import { type RawReply, weatherReply } from './weather'
 /** The default seed of the demo market. */
 export const DEFAULT_DEMO_SEED = 'phat'
 
+type RequestHeaders = Readonly<Record<string, string>>
+
 /** A reply of the demo market. */
 export interface DemoReply {
   status: number
@@ -17,12 +20,13 @@ export interface DemoReply {
   bytes?: string
 }
 
-/** What the demo market answers: a pure function of seed, time (Unix ms), URL and body. All of it is made up. */
-export function demoReply(seed: string, timeMs: number, url: string, requestBody?: string): DemoReply {
+/** What the demo market answers: a pure function of seed, time (Unix ms), URL, body and headers. All of it is made up. */
+export function demoReply(seed: string, timeMs: number, url: string, requestBody?: string, headers: RequestHeaders = {}): DemoReply {
   const { pathname, searchParams } = new URL(url)
   const [, route = '', ...path] = pathname.split('/')
   const reply =
-    routeReply(route, path[0] ?? '', searchParams, { seed, timeMs, requestBody }) ?? exchangeReply(seed, timeMs, route, path, searchParams)
+    routeReply(route, path[0] ?? '', searchParams, { seed, timeMs, requestBody, headers }) ??
+    exchangeReply(seed, timeMs, route, path, searchParams)
   return {
     status: reply?.status ?? 404,
     headers: { 'content-type': reply?.type ?? 'application/json', 'x-demo': 'made-up data' },
@@ -36,7 +40,7 @@ function routeReply(
   route: string,
   name: string,
   query: URLSearchParams,
-  { seed, timeMs, requestBody }: { seed: string; timeMs: number; requestBody: string | undefined },
+  { seed, timeMs, requestBody, headers }: { seed: string; timeMs: number; requestBody: string | undefined; headers: RequestHeaders },
 ): RawReply | undefined {
   switch (route) {
     case 'weather':
@@ -45,6 +49,8 @@ function routeReply(
       return forecastReply(seed, timeMs, query)
     case 'csv':
       return priceFileReply(seed, timeMs, name)
+    case 'private':
+      return privatePriceReply(seed, timeMs, name, headers)
     case 'objects':
       return objectReply(name)
     case 'ipfs':
@@ -63,4 +69,13 @@ function priceFileReply(seed: string, timeMs: number, name: string): RawReply | 
   const atMs = Math.floor(timeMs / 1000) * 1000
   const price = demoPrice(seed, 'csv', 'ETH', 'USD', atMs, digitsFor('ETH'))
   return { status: 200, type: 'text/csv', text: `Date,Price\n${new Date(atMs).toISOString()},${price}\n` }
+}
+
+/** The ETH/USD price for a request with the demo key. An offline dry run has no secrets, so a secret’s placeholder is accepted too. */
+function privatePriceReply(seed: string, timeMs: number, name: string, headers: RequestHeaders): RawReply | undefined {
+  if (name !== 'eth-usd') return undefined
+  const [, authorization = ''] = Object.entries(headers).find(([header]) => header.toLowerCase() === 'authorization') ?? []
+  if (authorization !== `Bearer ${DEMO_API_KEY}` && !/^Bearer \{secret:\w+\}$/.test(authorization))
+    return { status: 401, body: { message: `Send the bearer token ${DEMO_API_KEY}.` } }
+  return { status: 200, body: { price: demoPrice(seed, 'private', 'ETH', 'USD', timeMs, digitsFor('ETH')) } }
 }
