@@ -20,10 +20,11 @@ const npm = (args: string[], cwd: string) =>
     stdio: ['ignore', 'pipe', 'inherit'],
   })
 
-/** Installs the product into an empty folder, from `address` (any npm package specifier) or else from a tarball of this clone. */
+/** Installs the product into an empty folder, from `address` (any npm package specifier) or else from this clone’s two tarballs. */
 export function installProduct(address?: string): Installed {
   const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-installed-'))
-  const packed = address ?? path.join(folder, npm(['pack', '--silent', '--pack-destination', folder], root).trim().split('\n').at(-1) ?? '')
-  npm(['install', '--silent', packed], folder)
+  const pack = (source: string) =>
+    path.join(folder, npm(['pack', source, '--silent', '--pack-destination', folder], root).trim().split('\n').at(-1) ?? '')
+  npm(['install', '--silent', ...(address ? [address] : ['.', './packaging/contracts'].map(pack))], folder)
   return { folder, phat: path.join(folder, 'node_modules/.bin/phat'), remove: () => rmSync(folder, { recursive: true, force: true }) }
 }

@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process'
-import { randomBytes } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -9,6 +8,7 @@ import { callApi, settleDemoRun } from '../api.fixture'
 import { test } from '../csp-test.fixture'
 import { type Installed, installProduct } from '../install'
 import { startInstance } from '../instance'
+import { expectNewProjectToWork } from '../new-project.fixture'
 import { checkApi, checkPages, TOKEN, visit } from '../proxy/checks.fixture'
 import { createProject, WRONG_WIRE_ERROR } from '../typescript-project.fixture'
 
@@ -52,21 +52,21 @@ test.describe('installed from a tarball', () => {
   })
   test.afterAll(() => installed?.remove())
 
-  test('the product settles a run, and the manual’s TypeScript workflow passes tsc and Vitest and is deployed once', async ({
+  test('the product settles a run, the project of phat init works, and the manual’s workflow passes tsc and Vitest and is deployed once', async ({
     browser,
   }) => {
     const { folder, phat } = installed
-    const project = createProject(folder)
-    expect(project.tsc(project.sources)).toEqual({ status: 0, output: '' })
-    expect(project.tsc(['wrong-wire.ts']).output).toContain(WRONG_WIRE_ERROR)
-    const { status, output } = project.vitest(...project.tests)
-    expect(status, output).toBe(0)
-
-    await writeFile(path.join(folder, 'owner.key'), `0x${randomBytes(32).toString('hex')}`, { mode: 0o600 })
     await expectRunToSettle(browser, installed, async (url) => {
+      await expectNewProjectToWork(folder, url)
+
+      const project = createProject(folder)
+      expect(project.tsc(project.sources)).toEqual({ status: 0, output: '' })
+      expect(project.tsc(['wrong-wire.ts']).output).toContain(WRONG_WIRE_ERROR)
+      const { status, output } = project.vitest(...project.tests)
+      expect(status, output).toBe(0)
       // With the demo market as its host, the deployed workflow makes no network request.
       project.write('local.ts', (await readFile(path.join(folder, 'feed.ts'), 'utf8')).replace('api.example.com', 'market.demo.invalid'))
-      const args = [phat, 'deploy', 'local.ts', '--url', url, '--key-file', 'owner.key', '--json']
+      const args = [phat, 'deploy', 'local.ts', '--name', 'Manual', '--url', url, '--key-file', 'owner.key', '--json']
       const deploy = async () => JSON.parse((await promisify(execFile)(process.execPath, args, { cwd: folder })).stdout)
       const first = await deploy()
       expect(first).toMatchObject({ action: 'deploy', deployment: { version: 1 } })

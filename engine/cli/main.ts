@@ -9,6 +9,7 @@ import { withSafeConsole } from './terminal/safe-console'
 /** Every command by name; each is loaded only when it is called. */
 const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command: Command }> }> = {
   start: { summary: 'Run the whole product: web app, database, chain and engine', load: () => import('./commands/start') },
+  init: { summary: 'Create a project with a workflow, its test, a consumer contract and a CI file', load: () => import('./commands/init') },
   draft: { summary: 'Draft a workflow from a sentence or from another product’s job', load: () => import('./commands/draft') },
   compile: { summary: 'Compile a workflow file into a bundle and print its id', load: () => import('./commands/compile') },
   'dry-run': { summary: 'Run a workflow on a simulated committee, without writing to a chain', load: () => import('./commands/dry-run') },
@@ -16,7 +17,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   backtest: { summary: 'Compare deviation thresholds and heartbeats on past values', load: () => import('./commands/backtest') },
   verify: { summary: 'Replay a run’s evidence and compare every step', load: () => import('./commands/verify') },
   deploy: { summary: 'Deploy a workflow file to an installation, or upgrade its deployment', load: () => import('./commands/deploy') },
-  deployments: { summary: 'List, pause or resume the deployments of an installation', load: () => import('./commands/deployments') },
+  deployments: { summary: 'List, run, pause, resume or close deployments', load: () => import('./commands/deployments') },
   recover: {
     summary: 'Recover deployments from their operators’ nodes, after a loss or a restore',
     load: () => import('./commands/recover'),
@@ -30,7 +31,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   setup: { summary: 'Create keys and deploy the contracts on the local chain', load: () => import('./commands/setup') },
   admin: { summary: 'Print a one-time admin sign-in link', load: () => import('./commands/admin') },
   funds: { summary: 'List the balances of the gas accounts, or withdraw from them', load: () => import('./commands/funds') },
-  secrets: { summary: 'Rotate the key that encrypts the owners’ secrets', load: () => import('./commands/secrets') },
+  secrets: { summary: 'Set, list or remove your API keys, or rotate the key that encrypts them', load: () => import('./commands/secrets') },
   engine: { summary: 'Run the engine process (needs a database and a chain)', load: () => import('./commands/engine') },
   web: { summary: 'Run the web app alone (needs a migrated database)', load: () => import('./commands/web') },
   migrate: { summary: 'Apply pending database migrations, and exit', load: () => import('./commands/migrate') },
@@ -44,29 +45,30 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   restore: { summary: 'Restore a backup or an engine pack into an empty data folder', load: () => import('./commands/restore') },
 }
 
+/** The sections of the help, with the most common commands first. */
+const GROUPS: Record<string, string[]> = {
+  'Get started': ['init', 'start'],
+  'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'brick', 'eval', 'mcp'],
+  'For deployment owners': ['deploy', 'deployments', 'runs', 'secrets', 'recover'],
+  'For auditors and researchers': ['verify', 'offences', 'network'],
+  'For node operators': ['node'],
+  'For admins of an installation': ['admin', 'backup', 'restore', 'funds', 'operators', 'setup', 'migrate', 'engine', 'web', 'pack-engine'],
+}
+
 /** The commands that work on an installation, and load the variables saved in its data folder. */
-const INSTALLATION_COMMANDS = [
-  'start',
-  'setup',
-  'admin',
-  'funds',
-  'secrets',
-  'operators',
-  'engine',
-  'web',
-  'migrate',
-  'pack-engine',
-  'backup',
-]
+const INSTALLATION_COMMANDS = ['start', 'setup', 'admin', 'funds', 'operators', 'engine', 'web', 'migrate', 'pack-engine', 'backup']
 
 function usage(): string {
   const width = Math.max(...Object.keys(COMMANDS).map((name) => name.length))
-  const lines = Object.entries(COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(width)}  ${summary}`)
+  const lines = Object.entries(GROUPS).flatMap(([title, names]) => [
+    `${title}:`,
+    ...names.map((name) => `  ${name.padEnd(width)}  ${COMMANDS[name]?.summary}`),
+    '',
+  ])
   return [
     'Usage: phat <command> [options]',
     '',
     ...lines,
-    '',
     '“phat <command> --help” explains one command. “phat --version” prints the version.',
   ].join('\n')
 }

@@ -1,5 +1,5 @@
 import { Fault } from '../../bricks/kit/fault'
-import { type Client, createClient } from '../sdk/client'
+import { type Client, type ClientOptions, createClient } from '../sdk/client'
 import { UsageError } from './command'
 import { readSecretFile } from './secret-file'
 
@@ -15,21 +15,30 @@ export interface Remote {
   url: string
 }
 
-/** A client for the installation that the options or the environment name. Sends no request. @throws {UsageError} without a valid URL. */
-export function connect(values: { url?: string | undefined; 'token-file'?: string | undefined }): Remote {
+/**
+ * A client for the installation that the options or the environment name, which may manage the secrets of `owner`. Sends no request.
+ * @throws {UsageError} without a valid URL.
+ */
+export function connect(values: { url?: string | undefined; 'token-file'?: string | undefined }, owner?: ClientOptions['owner']): Remote {
   const given = (values.url ?? process.env.PHAT_URL)?.trim()
   if (!given) throw new UsageError('Specify the installation with --url or PHAT_URL, such as http://127.0.0.1:3000.')
   const token = readToken(values['token-file'])
   let client: Client
   try {
-    client = createClient({ url: given, token })
+    client = createClient({ url: given, token, owner, ownerScope: 'secrets' })
   } catch (error) {
     throw error instanceof TypeError ? new UsageError(error.message) : error
   }
-  const { origin, pathname, protocol, hostname } = new URL(given)
-  if (token && protocol === 'http:' && !/^(127(\.\d+){3}|\[::1\]|(.+\.)?localhost)$/.test(hostname))
-    console.error(`Warning: the token is sent unencrypted to ${hostname}. Use an https:// URL.`)
+  const { origin, pathname } = new URL(given)
+  if (token) warnIfUnencrypted(given, 'token')
   return { client, url: origin + pathname.replace(/\/+$/, '').replace(/\/api\/v1$/, '') }
+}
+
+/** Warns if a credential is sent to another machine over plain HTTP. */
+export function warnIfUnencrypted(url: string, credential: string): void {
+  const { protocol, hostname } = new URL(url)
+  if (protocol === 'http:' && !/^(127(\.\d+){3}|\[::1\]|(.+\.)?localhost)$/.test(hostname))
+    console.error(`Warning: the ${credential} is sent unencrypted to ${hostname}. Use an https:// URL.`)
 }
 
 function readToken(file: string | undefined): string | undefined {

@@ -21,7 +21,7 @@ import { fastKeccak } from './fast-keccak.mjs'
 
 /**
  * The entry points of the programs that run outside the browser and Next.js: the CLI with engine and supervisor, the engine’s threads, the
- * local Substrate chain, the web app’s server code and its job process, and the module that the package exports.
+ * local Substrate chain, the web app’s server code and its job process, and the modules that the package exports.
  */
 export const PROGRAMS = {
   phat: 'engine/cli/main.ts',
@@ -32,6 +32,7 @@ export const PROGRAMS = {
   server: 'app/_server/main.ts',
   job: 'app/_server/job-process/main.ts',
   index: 'engine/sdk/index.ts',
+  register: 'engine/cli/project/register.ts',
 }
 
 /** npm writes these whenever it installs or removes a package. */

@@ -88,7 +88,11 @@ export const findSignedInOwner = async (request: HasHeaders): Promise<OwnerKey |
 async function requireSession(request: Request): Promise<OwnerSession> {
   const session = await findSession(request)
   if (session) return session
-  throw new Refusal('owner_session_missing', 'Nobody has signed in here as an owner.', 'Sign in under Settings with the owner’s account.')
+  throw new Refusal(
+    'owner_session_missing',
+    'Nobody has signed in here as an owner.',
+    'Sign in under Settings with the owner’s account. In code, pass “owner” to createClient; in a terminal, use “phat secrets”.',
+  )
 }
 
 /** The owner who signed in. @throws {Refusal} `owner_session_missing`. */

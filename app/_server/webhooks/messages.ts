@@ -134,7 +134,7 @@ export async function sendTestMessage(
     throw new Refusal(
       'secret_missing',
       `There is no secret ${name}.`,
-      'Add it under Settings, Secrets: it is needed to verify webhook signatures.',
+      'Add it under Settings, Secrets, or with “phat secrets set”: it is needed to verify webhook signatures.',
     )
   const message = delivery.signSample?.(config, { atMs: Date.now(), id: `test_${randomBytes(8).toString('hex')}`, secret: secret?.value })
   if (!message)

@@ -7,7 +7,7 @@ import { backtestSubjectOf, historyNeedOf } from '../../analysis/backtest/subjec
 import { PRICE_HELP, PRICE_OPTIONS, readPriceOptions, readPrices } from '../backtest-prices'
 import { type Command, EXIT, onlyFile, UsageError } from '../command'
 import { compileGraph } from '../compile-graph'
-import { readGraph } from '../read-graph'
+import { loadWorkflow } from '../deploying/load-workflow'
 import { HISTORY_HELP, HISTORY_OPTIONS, readHistory } from '../read-history'
 import { printBacktest } from '../terminal/print-backtest'
 import { formatDiagnostic } from './compile'
@@ -33,7 +33,7 @@ Exit 0: done. 1: the workflow does not compile. 3: the workflow or the history c
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const grid = readGrid(values)
     const priceOptions = readPriceOptions(values)
-    const parsed = await readGraph(onlyFile(positionals, 'workflow file'))
+    const parsed = await loadWorkflow(onlyFile(positionals, 'workflow file'))
     const result = parsed.ok ? await compileGraph(parsed.graph) : undefined
     if (!parsed.ok || !result?.compiled) {
       const diagnostics = parsed.ok ? (result?.diagnostics ?? []) : parsed.diagnostics

@@ -4,7 +4,7 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { type Diagnostic, fixesOf } from '../../workflow/graph/diagnostic'
 import { type Command, EXIT, onlyFile } from '../command'
 import { compileGraph } from '../compile-graph'
-import { readGraph } from '../read-graph'
+import { loadWorkflow } from '../deploying/load-workflow'
 
 /** `phat compile`: compiles a graph file, and prints its bundle id and diagnostics. */
 export const command: Command = {
@@ -18,7 +18,7 @@ Exit 0: the workflow compiles. 1: it has errors, which the diagnostics describe.
       allowPositionals: true,
       options: { out: { type: 'string', short: 'o' }, json: { type: 'boolean' } },
     })
-    const parsed = await readGraph(onlyFile(positionals, 'workflow file'))
+    const parsed = await loadWorkflow(onlyFile(positionals, 'workflow file'))
     const result = parsed.ok ? await compileGraph(parsed.graph) : { ok: false, diagnostics: parsed.diagnostics, compiled: undefined }
     const diagnostics = [...((parsed.ok && parsed.warnings) || []), ...result.diagnostics]
     const bundle = result.compiled ? makeBundle(result.compiled) : undefined

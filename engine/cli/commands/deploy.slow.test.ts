@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { Readable } from 'node:stream'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { database } from '@/app/_server/database'
@@ -12,7 +13,6 @@ import { type Client, createClient } from '../../sdk/client'
 import { type Graph, withReusables } from '../../workflow/graph/graph'
 import { type Interceptor, serveApi } from '../deploying/api.fixture'
 import { readKey, type Signer } from '../deploying/read-key'
-import { nextAction } from '../deploying/signed-action'
 import { main } from '../main'
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'phat-deploy-'))
@@ -65,17 +65,12 @@ const deployArgs = () => [
   '5',
 ]
 const deploy = (...args: string[]) => phat(...deployArgs(), '--json', ...args)
+const run = (...args: string[]) => phat('deployments', 'run', ...args, '--key-file', keyFile, '--json')
 const owned = async () => (await client.listDeployments({ query: { owner: signer.owner } })).deployments
 const workflows = async () => (await client.listWorkflows({ query: { search: graph.name } })).workflows
 
 function change(node: string, config: Graph['nodes'][number]['config']) {
   graph = { ...graph, nodes: graph.nodes.map((one) => (one.id === node ? { ...one, config: { ...one.config, ...config } } : one)) }
-}
-
-async function sign(action: 'run' | 'close', deployment: `0x${string}`) {
-  const { instance } = await client.getDeployment({ params: { id: deployment } })
-  const signed = signer.sign({ action, deployment, instance, owner: signer.owner, ...(await nextAction(client, signer.owner)) })
-  return { params: { id: deployment }, body: { signed } }
 }
 
 /** Replaces text in the replies of one operation. */
@@ -143,7 +138,10 @@ test('a paused deployment stays paused, and a closed one needs --recreate', asyn
   expect(await deploy('--validity', '20')).toMatchObject({ action: 'upgrade', deployment: { status: 'paused' } })
   expect((await phat('deployments', '--owner', signer.address)).text).toMatch(new RegExp(`^ID.*\n${id}  paused +2 .*${graph.name}$`))
   expect(await set('resume')).toMatchObject({ status: 'running', changed: true })
-  await client.closeDeployment(await sign('close', id))
+  const close = () => phat('deployments', 'close', path.join(folder, 'feed.json'), '--key-file', keyFile, '--json')
+  expect(await close()).toMatchObject({ code: 0, id, status: 'closed', changed: true })
+  expect(await close()).toMatchObject({ code: 0, id, changed: false })
+  expect(await set('run')).toMatchObject({ code: 3, fault: { code: 'not_running' } })
   expect(await deploy()).toMatchObject({ code: 3, fault: { code: 'not_running' } })
   expect(await deploy('--recreate')).toMatchObject({ action: 'deploy' })
   expect(await deploy('--recreate')).toMatchObject({ action: 'none' })
@@ -199,17 +197,62 @@ test('a server that misreports the bundle, the signed targets or a feed’s addr
 test('runs show exits with 0 only for a run that succeeded, and a name cannot steer the terminal', async () => {
   graph = { ...graph, name: 'Feed\u001b[2J\nsettled' }
   const { id } = (await deploy()).deployment
-  const good = await client.runDeployment(await sign('run', id))
+  const good = await run(id)
   const [shown] = await Promise.all([phat('runs', 'show', good.runId, '--follow'), untilEnded(installation.engine, good.runId)])
   expect(shown).toMatchObject({ code: 0, text: expect.stringContaining('version 1: settled') })
   change('select', { path: '$.missing' })
   await deploy()
-  const bad = await client.runDeployment(await sign('run', id))
+  const bad = await run(id)
   await untilEnded(installation.engine, bad.runId)
   expect(await phat('runs', 'show', bad.runId, '--json')).toMatchObject({ code: 3, ok: false })
   const { text } = await phat('runs', '--deployment', id)
   expect(text.split('\n')).toEqual([expect.stringContaining(bad.runId), expect.stringContaining(good.runId)])
   expect(text).toContain('Feed\\u001b[2J settled #1')
+})
+
+test('a run whose reply is lost is not started twice, and an unknown name selects nothing', async () => {
+  await deploy()
+  let sent = 0
+  intercept = async (name, reply) => (name === 'runDeployment' && ++sent ? reply().then(() => undefined) : reply())
+  expect(await run('--name', graph.name)).toMatchObject({ code: 3, fault: { remedy: expect.stringContaining('phat runs --deployment') } })
+  expect(await run('--name', 'Another')).toMatchObject({ code: 3, fault: { code: 'deployment_unknown' } })
+  expect(sent).toBe(1)
+})
+
+test('an owner sets a secret from standard input, replaces its value, and removes it only by force while it is used', async () => {
+  const { host } = new URL(installation.source.origin)
+  function secrets(input: string, ...args: string[]) {
+    vi.spyOn(process.stdin, Symbol.asyncIterator).mockImplementation(() => Readable.from([Buffer.from(input)])[Symbol.asyncIterator]())
+    return phat('secrets', '--key-file', keyFile, ...args)
+  }
+  change('fetch', { headers: { 'x-key': '{secret:API_KEY}' } })
+  expect((await deploy()).fault.remedy).toContain('phat secrets set API_KEY')
+  for (const args of [['API_KEY', 'hunter2222'], ['API_KEY=hunter2222'], ['hunter2222'], ['API_KEY', '--key-file', '-']])
+    expect(await secrets('hunter2222', 'set', ...args)).toEqual({ code: 2, text: expect.not.stringContaining('hunter') })
+  expect(await secrets('\n', 'set', 'API_KEY')).toMatchObject({ code: 2 })
+  expect(await secrets('hunter2222\n', 'set', 'API_KEY', '--host', host)).toMatchObject({ code: 0 })
+  expect(await secrets('hunter3333', 'set', 'API_KEY', '--json')).toMatchObject({ secret: { hosts: [host] } })
+  expect(await deploy()).toMatchObject({ action: 'deploy' })
+  expect((await secrets('', 'list')).text).toContain(`API_KEY  ${host}  “${graph.name}”`)
+  expect(await secrets('', 'remove', 'API_KEY', '--json')).toMatchObject({ code: 3, fault: { code: 'secret_in_use' } })
+  expect(await secrets('', 'remove', 'API_KEY', '--force')).toMatchObject({ code: 0 })
+  expect(await secrets('', 'list', '--json')).toMatchObject({ secrets: [] })
+})
+
+test('the client signs in once for concurrent calls and again after its session ends, and signs no text that the server forged', async () => {
+  const sign = vi.fn(signer.signBytes)
+  const connect = () => createClient({ url: api.url, owner: { address: signer.address, sign } })
+  const owner = connect()
+  expect(await Promise.all([owner.listSecrets(), owner.listSecrets()])).toMatchObject([{ owner: signer.owner }, { owner: signer.owner }])
+  expect(sign).toHaveBeenCalledTimes(1)
+  intercept = async (name, reply) =>
+    name === 'listSecrets' ? Response.json({ code: 'owner_session_missing', detail: '', remedy: '' }, { status: 401 }) : reply()
+  await expect(owner.listSecrets()).rejects.toMatchObject({ code: 'owner_session_missing' })
+  falsify('getHealth', '"instance":"', '"instance":"\\n')
+  await expect(connect().listSecrets()).rejects.toMatchObject({ code: 'reply_unexpected' })
+  falsify('getOwner', '"nowMs":', '"nowMs":1')
+  await expect(connect().listSecrets()).rejects.toMatchObject({ code: 'act_expired' })
+  expect(sign).toHaveBeenCalledTimes(2)
 })
 
 test('the built command loads a TypeScript module with its imports, and a key from standard input', async () => {

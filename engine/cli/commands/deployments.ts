@@ -1,14 +1,13 @@
 import { parseArgs } from 'node:util'
-import { ownerActSchema } from '../../protocol/deploy/act'
 import { shownHealthOf } from '../../protocol/health/shown-health'
 import { deploymentStatusSchema } from '../../protocol/record/statuses'
 import type { Client, InputOf } from '../../sdk/client'
 import { type Command, EXIT, UsageError } from '../command'
-import { getOwnDeployment } from '../deploying/find-deployment'
-import { readId, readOwner } from '../deploying/options'
-import { KEY_OPTIONS, readKey, type Signer } from '../deploying/read-key'
-import { nextAction, withRetries } from '../deploying/signed-action'
+import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
+import { readOwner } from '../deploying/options'
+import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { connect, REMOTE_OPTIONS } from '../remote'
+import { showRun } from '../show-run'
 import { printTable } from '../terminal/print-table'
 import { oneLine } from '../terminal/safe-console'
 
@@ -17,26 +16,33 @@ const OPTIONS = {
   ...KEY_OPTIONS,
   owner: { type: 'string' },
   status: { type: 'string' },
-  json: { type: 'boolean' },
+  name: { type: 'string' },
+  follow: { type: 'boolean', default: false },
+  json: { type: 'boolean', default: false },
 } as const
 
-/** `phat deployments`: lists, pauses and resumes deployments through the API. */
+/** `phat deployments`: lists, runs, pauses, resumes and closes deployments through the API. */
 export const command: Command = {
   help: `phat deployments [list] [--owner ADDRESS] [--status running|paused|closed]
-phat deployments pause|resume ID --key-file KEY
+phat deployments run ID|FILE --key-file KEY [--follow]
+phat deployments pause|resume|close ID|FILE --key-file KEY
 
-Lists an installation’s deployments, or pauses or resumes one. Nothing is signed if it is in that state already.
+Lists an installation’s deployments, or acts on one. A workflow FILE stands for this key’s deployment of the same name.
+Nothing is signed if the deployment is in that state already. Closing is permanent: its feeds stop, and its stake is returned.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
   --key-file FILE       the owner’s key, as for phat deploy. With list, only that key’s deployments are listed
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
+  --name NAME           select the deployment of this name instead of the workflow’s
+  --follow              wait for the run’s end, and print it and exit as phat runs show does
   --json                print the result as JSON`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [action = 'list', ...rest] = positionals
     if (action === 'list' && rest.length === 0) {
+      if (values.name !== undefined || values.follow) throw new UsageError('--name and --follow do not apply to list.')
       const { success, data: status } = deploymentStatusSchema.optional().safeParse(values.status)
       if (!success) throw new UsageError('--status takes running, paused or closed.')
       const { client } = connect(values)
@@ -44,10 +50,20 @@ Lists an installation’s deployments, or pauses or resumes one. Nothing is sign
       await list(client, { ...(status && { status }), ...(address !== undefined && { owner: readOwner(address) }) }, values.json)
       return EXIT.ok
     }
-    if ((action !== 'pause' && action !== 'resume') || rest.length > 1) throw new UsageError('Specify list, pause ID or resume ID.')
-    const id = readId(rest[0], 'deployment')
-    const { client } = connect(values)
-    const { name, status, changed } = await setStatus(client, await readKey(values), action, id)
+    if ((action !== 'run' && action !== 'pause' && action !== 'resume' && action !== 'close') || rest.length > 1)
+      throw new UsageError('Specify list, or else run, pause, resume or close with one id or workflow file.')
+    if (values.follow && action !== 'run') throw new UsageError('--follow applies only to run.')
+    const remote = connect(values)
+    const signer = await readKey(values)
+    const selected = await selectDeployment(remote.client, signer.owner, rest[0], values.name)
+    const { id } = selected
+    if (action === 'run') {
+      const runId = await startRun(remote.client, signer, selected)
+      if (values.json && !values.follow) console.log(JSON.stringify({ ok: true, id, runId }))
+      else console[values.follow ? 'error' : 'log'](oneLine(`Started the run ${runId}.`))
+      return values.follow ? showRun(runId, remote, values) : EXIT.ok
+    }
+    const { name, status, changed } = await setStatus(remote.client, signer, action, selected)
     if (values.json) console.log(JSON.stringify({ ok: true, id, status, changed }))
     else console.log(oneLine(`“${name}” is ${changed ? 'now' : 'already'} ${status}.`))
     return EXIT.ok
@@ -69,22 +85,4 @@ async function list(client: Client, query: NonNullable<InputOf<'listDeployments'
       name,
     ]),
   ])
-}
-
-function setStatus(client: Client, signer: Signer, action: 'pause' | 'resume', id: `0x${string}`) {
-  const { owner, address } = signer
-  const status = action === 'pause' ? 'paused' : 'running'
-  let changed = false
-  return withRetries(async () => {
-    const next = await nextAction(client, owner)
-    const { name, instance, operatorStop, status: current } = await getOwnDeployment(client, id, owner)
-    // An admin’s pause does not count as the owner’s. Unless the owner pauses too, the deployment runs again when the admin lifts it.
-    if (current === status && (operatorStop?.ownerPaused ?? true)) return { name, status, changed }
-    const signed = signer.sign(
-      ownerActSchema.parse({ action, text: { version: 2, name, address }, instance, owner, ...next, deployment: id }),
-    )
-    changed = true
-    await client[`${action}Deployment`]({ params: { id }, body: { signed } })
-    return { name, status, changed }
-  })
 }

@@ -26,8 +26,9 @@ import type { Graph } from '../../workflow/graph/graph'
 import { chainNodes } from '../chain-nodes'
 import { type Command, EXIT, onlyFile, UsageError, wholeNumber } from '../command'
 import { compileGraph } from '../compile-graph'
+import { loadWorkflow } from '../deploying/load-workflow'
 import { secretsFromEnv } from '../env-secrets'
-import { readGraph, readPlain } from '../read-graph'
+import { readPlain } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
 import { formatDiagnostic } from './compile'
 
@@ -77,7 +78,7 @@ Exit 0: the committee agreed, or the run stopped at --until. 1: the workflow doe
     const { sample, 'http-replay': replayFile } = values
     if (sample && (past || replayFile !== undefined))
       throw new UsageError(`--sample cannot be combined with ${past ? '--past' : '--http-replay'}, which uses real data.`)
-    const parsed = await readGraph(onlyFile(positionals, 'workflow file'))
+    const parsed = await loadWorkflow(onlyFile(positionals, 'workflow file'))
     if (!parsed.ok) {
       if (values.json) console.log(JSON.stringify({ ok: false, diagnostics: parsed.diagnostics }))
       else for (const diagnostic of parsed.diagnostics) console.error(formatDiagnostic(diagnostic))

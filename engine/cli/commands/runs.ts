@@ -1,10 +1,11 @@
 import { parseArgs } from 'node:util'
 import { runStatusSchema } from '../../protocol/record/statuses'
-import type { Client, ReplyOf } from '../../sdk/client'
+import type { Client } from '../../sdk/client'
 import { type Command, EXIT, UsageError, wholeNumber } from '../command'
 import { readId } from '../deploying/options'
 import { hasEnded, poll, type RunSummary, watchRuns } from '../follow-runs'
-import { connect, REMOTE_OPTIONS, type Remote } from '../remote'
+import { connect, REMOTE_OPTIONS } from '../remote'
+import { showRun } from '../show-run'
 import { oneLine } from '../terminal/safe-console'
 
 const OPTIONS = {
@@ -16,7 +17,6 @@ const OPTIONS = {
   json: { type: 'boolean', default: false },
 } as const
 
-type Mode = { follow: boolean; json: boolean }
 type Filter = { deployment?: string; status?: RunSummary['status'] }
 
 /** `phat runs`: lists, shows and follows runs through the API. */
@@ -34,7 +34,7 @@ Exit of show, 0: settled or skipped. 1: still in progress. 3: failed, refused, c
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [action = 'list', ...rest] = positionals
-    if (action === 'show' && rest.length <= 1) return show(readId(rest[0], 'run'), connect(values), values)
+    if (action === 'show' && rest.length <= 1) return showRun(readId(rest[0], 'run'), connect(values), values)
     if (action !== 'list' || rest.length > 0) throw new UsageError('Specify list, or show ID.')
     const { success, data: status } = runStatusSchema.optional().safeParse(values.status)
     if (!success) throw new UsageError(`--status takes one of ${runStatusSchema.options.join(', ')}.`)
@@ -78,36 +78,4 @@ function formatRun({ id, createdMs, status, deploymentName, number, amount, reas
   const time = `${new Date(createdMs).toISOString().slice(0, 19)}Z`
   const detail = [status === 'settled' && amount, reason].filter(Boolean).join(' · ')
   return oneLine(`${id}  ${time}  ${status.padEnd(14)}  ${deploymentName} #${number}${detail && `: ${detail}`}`)
-}
-
-async function show(id: string, { client, url }: Remote, { follow, json }: Mode): Promise<number> {
-  let last = ''
-  for await (const run of poll(() => client.getRun({ params: { id }, query: { traces: 'false' } }))) {
-    if (follow && !hasEnded(run)) {
-      if (run.status !== last) console.error(oneLine(`The run is ${run.status}.`))
-      last = run.status
-      continue
-    }
-    const ok = run.status === 'settled' || run.status === 'skipped'
-    console.log(json ? JSON.stringify({ ok, run }) : [...describe(run), `${url}/runs/${id}`].map(oneLine).join('\n'))
-    return ok ? EXIT.ok : hasEnded(run) ? EXIT.refused : EXIT.different
-  }
-  return EXIT.different
-}
-
-function describe(run: ReplyOf<'getRun'>): string[] {
-  const { settlements, failedDeliveries, effects, missing } = run
-  return [
-    `Run ${run.number} of “${run.deploymentName}”, version ${run.version}: ${run.status}`,
-    ...(run.reason ? [run.reason] : []),
-    ...(run.amount === undefined ? [] : [`Agreed value: ${run.amount}`]),
-    ...settlements.map(({ chain, receiver, status, txHash, delivered, superseded }) => {
-      const outcome = superseded ? 'ignored, as the feed has a newer value' : delivered === false ? 'not delivered' : status
-      return `Write to ${receiver} on ${chain}: ${outcome}${txHash ? `, transaction ${txHash}` : ''}`
-    }),
-    ...failedDeliveries.map(({ chain, receiver, message, remedy }) => `Delivery to ${receiver} on ${chain} failed: ${message} ${remedy}`),
-    ...effects.map(({ step, status, detail, remedy }) => `Effect ${step}: ${status}. ${detail} ${remedy}`.trim()),
-    ...(run.messageOnly ? ['The arrival of its messages on the other chain is not checked.'] : []),
-    ...(missing ? [`Undelivered reports can be sent again until ${new Date(missing.untilMs).toISOString()}.`] : []),
-  ]
 }

@@ -1,24 +1,55 @@
 import { parseArgs } from 'node:util'
 import { createStore } from '../../adapters/prisma/store'
 import { rotateSecretsKey, secretsOf } from '../../adapters/vault'
+import { loadSavedEnv } from '../../host/start/saved-env'
 import { type Command, EXIT, UsageError } from '../command'
+import { manageSecrets } from '../deploying/manage-secrets'
+import { KEY_OPTIONS } from '../deploying/read-key'
 import { withInstallationDatabase } from '../installation-database'
+import { REMOTE_OPTIONS } from '../remote'
 
-/** `phat secrets rotate`: re-encrypts the owners’ secrets with a new key. */
+const OPTIONS = {
+  ...REMOTE_OPTIONS,
+  ...KEY_OPTIONS,
+  host: { type: 'string', multiple: true },
+  force: { type: 'boolean' },
+  json: { type: 'boolean' },
+} as const
+
+/** `phat secrets`: manages an owner’s secrets through the API, or re-encrypts all secrets with a new key. */
 export const command: Command = {
-  help: `Usage: phat secrets rotate [--json]
+  help: `phat secrets set NAME --host HOST --key-file KEY
+phat secrets list --key-file KEY
+phat secrets remove NAME --key-file KEY [--force]
+phat secrets rotate [--json]
 
-Generates a new key in keys.json, and re-encrypts every owner’s secrets with it. The installation can be running or stopped.
+An owner sets, lists and removes the secrets that workflows use as {secret:NAME}. The value is read from standard input or a prompt.
+
+  --url URL             the installation (default: PHAT_URL)
+  --token-file FILE     an API token (default: the token in PHAT_TOKEN)
+  --key-file FILE       the owner’s key, as for phat deploy
+  --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
+  --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
+  --host HOST           a host that may receive the secret; repeatable (default: the hosts that it has already)
+  --force               remove a secret although a deployment uses it
+  --json                print the result as JSON
+
+An admin runs rotate on the installation’s machine.
+It generates a new key in keys.json, and re-encrypts every owner’s secrets with it. The installation can be running or stopped.
 The previous key stays in the file until the next rotation. If you set the keys with PHAT_SECRETS_KEY, put the new key first and the old
 one after a comma, restart everything, then run this command. It re-encrypts every secret with the first key.
 
-Environment:
+Environment of rotate:
   DATABASE_URL      your own Postgres (default: the embedded one in PHAT_DIR)
   PHAT_DIR          the folder with keys and settings (default: .phat)
   PHAT_SECRETS_KEY  encryption keys in hex, used instead of those in keys.json`,
   async run(args) {
-    const { values, positionals } = parseArgs({ args, allowPositionals: true, options: { json: { type: 'boolean' } } })
-    if (positionals.length !== 1 || positionals[0] !== 'rotate') throw new UsageError('Expected “rotate”.')
+    const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
+    if (positionals[0] !== 'rotate') return manageSecrets(positionals, values)
+    // With --url, an owner could believe that the key of that installation is rotated.
+    if (positionals.length > 1 || Object.keys(values).some((option) => option !== 'json'))
+      throw new UsageError('rotate works on the installation in PHAT_DIR, and takes only --json.')
+    loadSavedEnv(process.env)
     const use = { task: 'key rotation', variables: ['PHAT_SECRETS_KEY'] }
     const { resealed, newKey } = await withInstallationDatabase(process.env, use, rotate)
     if (values.json) console.log(JSON.stringify({ ok: true, resealed, newKey }))

@@ -13,8 +13,8 @@ import { makeBundle } from '../../workflow/bundle/make-bundle'
 import { compile } from '../../workflow/compile/compile'
 import { bricksNeeded } from '../../workflow/compile/typed-inputs'
 import { type Command, EXIT, onlyFile } from '../command'
+import { loadWorkflow } from '../deploying/load-workflow'
 import { secretsFromEnv } from '../env-secrets'
-import { readGraph } from '../read-graph'
 import { oneLine } from '../terminal/safe-console'
 import { formatDiagnostic } from './compile'
 import { readPast, readRecording } from './dry-run'
@@ -42,7 +42,7 @@ fails, writes nothing or reads no field, or a response’s date cannot be read.`
       options: { 'http-replay': { type: 'string' }, past: { type: 'string' }, 'no-pins': { type: 'boolean' }, json: { type: 'boolean' } },
     })
     const past = readPast(values.past)
-    const parsed = await readGraph(onlyFile(positionals, 'workflow file'))
+    const parsed = await loadWorkflow(onlyFile(positionals, 'workflow file'))
     if (!parsed.ok) {
       if (values.json) console.log(JSON.stringify({ ok: false, diagnostics: parsed.diagnostics }))
       else for (const diagnostic of parsed.diagnostics) console.error(formatDiagnostic(diagnostic))

@@ -18,9 +18,15 @@ export async function serveApi(intercept: Interceptor) {
     const path = matchPath(segments)?.path
     const [name] = Object.entries(routes).find(([, operation]) => operation.path === path && operation.method === method) ?? []
     if (name === undefined) return outgoing.writeHead(404).end()
-    const request = new Request(url, { method, ...(body && { body, headers: { 'content-type': 'application/json' } }) })
+    const request = new Request(url, {
+      method,
+      headers: { cookie: headers.cookie ?? '', ...(body && { 'content-type': 'application/json' }) },
+      ...(body && { body }),
+    })
     const reply = await intercept(name, () => route(request, segments), body)
-    return reply ? outgoing.writeHead(reply.status).end(await reply.text()) : outgoing.destroy()
+    return reply
+      ? outgoing.writeHead(reply.status, { 'set-cookie': reply.headers.getSetCookie() }).end(await reply.text())
+      : outgoing.destroy()
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const address = server.address()

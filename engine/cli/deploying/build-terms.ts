@@ -114,7 +114,7 @@ function usesSecondGeneration(chainIds: readonly string[], isNeeded: boolean, { 
   if (running) {
     if (generationOf(running) === 2 || !isNeeded) return generationOf(running) === 2
     throw new Fault('act_unfit', `${needs}. This deployment uses the first, which an upgrade cannot change.`, {
-      remedy: 'Create another deployment with --name, and close this one once its readers have switched.',
+      remedy: 'Create another deployment with --name, and close this one with “phat deployments close” once its readers have switched.',
     })
   }
   const chainsWithoutSecondAnchor = chains.filter(({ id, secondAnchor }) => secondAnchor === null && chainIds.includes(id))

@@ -28,6 +28,16 @@ export async function findDeployment(
   { owner, name, id, mayRecreate }: DeploymentSelector,
 ): Promise<Deployment | undefined> {
   if (id !== undefined) return getOwnDeployment(client, id, owner)
+  const { open, closed } = await findByName(client, owner, name, 'Choose one with --deployment ID.')
+  if (open) return getOwnDeployment(client, open.id, owner, { name })
+  if (!closed || mayRecreate) return undefined
+  throw new Fault('not_running', `The deployment “${name}” (${closed.id}) was closed.`, {
+    remedy: 'Add --recreate to deploy it again. The new deployment has new feed addresses.',
+  })
+}
+
+/** The owner’s open deployment of a name, and the newest closed one. @throws {Fault} `deployment_ambiguous`, with `remedy`. */
+export async function findByName(client: Client, owner: OwnerKey, name: string, remedy: string) {
   const named = []
   for await (const one of client.paginate('listDeployments', { query: { owner, limit: 200 } })) if (one.name === name) named.push(one)
   const [open, ...others] = named.filter(({ status }) => status !== 'closed')
@@ -35,26 +45,25 @@ export async function findDeployment(
     throw new Fault(
       'deployment_ambiguous',
       `This key owns several deployments named “${name}”: ${[open, ...others].map((one) => one.id).join(', ')}.`,
-      {
-        remedy: 'Choose one with --deployment ID.',
-      },
+      { remedy },
     )
-  if (open) return getOwnDeployment(client, open.id, owner, name)
-  if (!named[0] || mayRecreate) return undefined
-  throw new Fault('not_running', `The deployment “${name}” (${named[0].id}) was closed.`, {
-    remedy: 'Add --recreate to deploy it again. The new deployment has new feed addresses.',
-  })
+  return { open, closed: named.find(({ status }) => status === 'closed') }
 }
 
 /** @throws {Fault} `act_foreign`, `not_running`, `reply_unexpected`. */
-export async function getOwnDeployment(client: Client, id: string, owner: OwnerKey, name?: string): Promise<Deployment> {
+export async function getOwnDeployment(
+  client: Client,
+  id: string,
+  owner: OwnerKey,
+  { name, mayBeClosed }: { name?: string | undefined; mayBeClosed?: boolean } = {},
+): Promise<Deployment> {
   const deployment = await client.getDeployment({ params: { id } })
   if (deployment.id !== id) throw signatureMismatchFault(id)
   if (deployment.owner !== owner)
     throw new Fault('act_foreign', `The deployment belongs to ${addressOf(deployment.owner)}, and this key is ${addressOf(owner)}.`, {
       remedy: 'Use the owner’s key file, and check --key-type.',
     })
-  if (deployment.status === 'closed')
+  if (deployment.status === 'closed' && !mayBeClosed)
     throw new Fault('not_running', `The deployment “${oneLine(deployment.name)}” is closed.`, {
       remedy: 'A closed deployment cannot be changed. Deploy the workflow again, without its id and with --recreate.',
     })

@@ -62,7 +62,7 @@ export async function planDeployment(client: Client, request: DeployRequest): Pr
   const freePha = (quote.owner?.balancePha ?? 0) + (running?.terms.stakePha ?? 0)
   if (stakePha > freePha)
     throw new Fault('stake_short', `The stake needs ${stakePha} test PHA, and ${freePha} are available.`, {
-      remedy: 'Set a lower --stake, or close a deployment to get its stake back.',
+      remedy: 'Set a lower --stake, or get a stake back with “phat deployments close”.',
     })
   const stateFrom = resolveStateFrom(choices, quote.stateVersion)
   const terms = stateFrom === undefined ? built : { ...built, stateFrom }

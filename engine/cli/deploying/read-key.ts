@@ -20,6 +20,7 @@ export interface Signer {
   address: string
   sign(act: OwnerAct): SignedAct
   signText(text: string): string
+  signBytes(bytes: Uint8Array): Uint8Array
 }
 
 const keyTypeSchema = z.enum(['sr25519', 'ed25519', 'ecdsa', 'ethereum'])
@@ -59,6 +60,7 @@ export async function readKey(values: { [Name in keyof typeof KEY_OPTIONS]?: str
     address: pair.address,
     sign: (act) => ({ act, signature: u8aToHex(pair.sign(actBytes(act))) }),
     signText: (message) => u8aToHex(pair.sign(textBytes(message))),
+    signBytes: (bytes) => pair.sign(bytes),
   }
 }
 

@@ -142,11 +142,11 @@ function fillSignature(sign: NonNullable<HttpRequest['sign']>, fill: (text: stri
 /** The fault for a secret name that the owner does not have. */
 export const secretMissing = (name: string): Fault =>
   new Fault('secret_missing', `There is no secret ${name}.`, {
-    remedy: 'Add it under Settings, Secrets, signed in as the owner; on the command line set the environment variable PHAT_SECRET_NAME.',
+    remedy: `As the owner, add it under Settings, Secrets, or with “phat secrets set ${name} --host HOST”. A dry run on the command line reads the environment variable PHAT_SECRET_${name} instead.`,
   })
 
 /** The fault for a host that a secret is not bound to. */
 export const secretHost = (name: string, host: string): Fault =>
   new Fault('secret_host', `The secret ${name} may not be sent to ${host || 'this address'}.`, {
-    remedy: 'Add the host to the secret under Settings, Secrets, or send another one there.',
+    remedy: `Add the host to the secret under Settings, Secrets, or with “phat secrets set ${name}” and one --host for each host. Or send another secret there.`,
   })

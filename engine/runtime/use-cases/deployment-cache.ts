@@ -140,5 +140,5 @@ function createBatchLoader(store: Pick<Store, 'deployments'>): (id: Hex) => Prom
 /** Builds the fault for a missing webhook secret. The caller is unauthenticated, so the secret’s name is not revealed. */
 const webhookSecretMissing = (): Fault =>
   new Fault('secret_missing', 'Webhook signatures for this deployment cannot be verified.', {
-    remedy: 'The owner must add the secret that the trigger names, under Settings, Secrets.',
+    remedy: 'The owner must add the secret that the trigger names, under Settings, Secrets, or with “phat secrets set”.',
   })

@@ -195,7 +195,7 @@ export const installationCodes: CodeGroup = {
     },
     deployment_unknown: {
       title: 'Deployment not found',
-      cause: 'This installation has no deployment with the id in the URL.',
+      cause: 'This installation has no deployment with this id, or the key owns none with this name.',
       remedy: 'Look for it in the list of deployments.',
     },
     operator_unknown: {

@@ -36,6 +36,11 @@ export const remoteCodes: CodeGroup = {
       cause: 'The key file is an encrypted JSON export, and no password that decrypts it was given.',
       remedy: 'Type the password, pass a file with --password-file, or set PHAT_KEY_PASSWORD.',
     },
+    project_exists: {
+      title: 'The folder already has a project',
+      cause: '“phat init” overwrites nothing, and one of its files exists.',
+      remedy: 'Name another folder.',
+    },
     module_failed: {
       title: 'The workflow’s module could not be loaded',
       cause: 'The TypeScript or JavaScript file has a syntax error, throws, imports something missing, or has no default export.',

@@ -14,7 +14,12 @@ export const secretCodes: CodeGroup = {
     secret_missing: {
       title: 'Secret not found',
       cause: 'A brick refers to {secret:NAME}, but the deployment’s owner has no secret with that name.',
-      remedy: 'Sign in as the owner, and add it under Settings → Secrets. On the command line, set PHAT_SECRET_NAME.',
+      remedy: 'As the owner, add it under Settings → Secrets, or with “phat secrets set”. For “phat dry-run”, set PHAT_SECRET_NAME.',
+    },
+    secret_in_use: {
+      title: 'The secret is in use',
+      cause: 'A running or paused deployment uses the secret that “phat secrets remove” was asked to remove.',
+      remedy: 'Upgrade or close that deployment first, or add --force.',
     },
     alert_channel_missing: {
       title: 'Alert channel not found',
@@ -24,7 +29,7 @@ export const secretCodes: CodeGroup = {
     secret_host: {
       title: 'The secret is not allowed for this host',
       cause: 'The request’s host is not one of the secret’s hosts, or the secret would be part of the host name.',
-      remedy: 'Replace the secret under Settings and include this host, or use a different secret.',
+      remedy: 'Replace the secret under Settings or with “phat secrets set” and include this host, or use a different secret.',
     },
     secret_sealed: {
       title: 'The secret cannot be decrypted',

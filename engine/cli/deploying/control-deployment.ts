@@ -1,0 +1,91 @@
+import { Fault } from '../../../bricks/kit'
+import { ownerActSchema } from '../../protocol/deploy/act'
+import { deployedName } from '../../protocol/deploy/deployed-name'
+import type { OwnerKey } from '../../protocol/deploy/owner-key'
+import type { Client } from '../../sdk/client'
+import { UsageError } from '../command'
+import { findByName, getOwnDeployment } from './find-deployment'
+import { loadWorkflow } from './load-workflow'
+import { readId } from './options'
+import type { Signer } from './read-key'
+import { isTransient, nextAction, withRetries } from './signed-action'
+
+/** The status that each action leads to. */
+const STATUSES = { pause: 'paused', resume: 'running', close: 'closed' } as const
+
+/** A deployment, with the name that it was found by. */
+interface Selected {
+  id: `0x${string}`
+  name?: string
+}
+
+/**
+ * Finds the deployment that an id, a workflow file or a name refers to.
+ * @throws {UsageError} @throws {Fault} `deployment_unknown`, `deployment_ambiguous`.
+ */
+export async function selectDeployment(
+  client: Client,
+  owner: OwnerKey,
+  idOrFile: string | undefined,
+  givenName: string | undefined,
+): Promise<Selected> {
+  if (idOrFile !== undefined && /^0x[^./\\]*$/.test(idOrFile)) {
+    if (givenName !== undefined) throw new UsageError('Specify either an id or --name.')
+    return { id: readId(idOrFile, 'deployment') }
+  }
+  const name = givenName?.trim() ?? (await readName(idOrFile))
+  const { open, closed } = await findByName(client, owner, name, 'Specify one of these ids instead.')
+  const found = open ?? closed
+  if (found) return { id: readId(found.id, 'deployment'), name }
+  throw new Fault('deployment_unknown', `This key owns no deployment named “${name}”.`, {
+    remedy: 'List its deployments with “phat deployments --key-file KEY”, or deploy the workflow with “phat deploy”.',
+  })
+}
+
+async function readName(file: string | undefined): Promise<string> {
+  if (file === undefined) throw new UsageError('Specify the deployment’s id, its workflow file or --name.')
+  const loaded = await loadWorkflow(file)
+  if (loaded.ok) return deployedName(loaded.graph)
+  // The diagnostics are left out, because they would quote a key file that was given by mistake.
+  throw new UsageError(`${file} is not a valid workflow. Check it with “phat compile”, or specify the deployment’s id.`)
+}
+
+async function prepare(client: Client, signer: Signer, action: 'run' | keyof typeof STATUSES, { id, name }: Selected) {
+  const { owner, address } = signer
+  const next = await nextAction(client, owner)
+  const deployment = await getOwnDeployment(client, id, owner, { name, mayBeClosed: action === 'close' })
+  const text = { version: 2, name: deployment.name, address }
+  const act = ownerActSchema.parse({ action, text, instance: deployment.instance, owner, ...next, deployment: id })
+  return { deployment, sign: () => ({ params: { id }, body: { signed: signer.sign(act) } }) }
+}
+
+/** Pauses, resumes or closes a deployment, unless it is in that state already. */
+export function setStatus(client: Client, signer: Signer, action: keyof typeof STATUSES, selected: Selected) {
+  const status = STATUSES[action]
+  let changed = false
+  return withRetries(async () => {
+    const { deployment, sign } = await prepare(client, signer, action, selected)
+    const { name, operatorStop } = deployment
+    // An admin’s pause does not count as the owner’s. Unless the owner pauses too, the deployment runs again when the admin lifts it.
+    if (deployment.status === status && (action === 'close' || (operatorStop?.ownerPaused ?? true))) return { name, status, changed }
+    changed = true
+    await client[`${action}Deployment`](sign())
+    return { name, status, changed }
+  })
+}
+
+/** Starts one run and returns its id. A request whose outcome is unknown is not repeated, because that could start a second run. */
+export function startRun(client: Client, signer: Signer, selected: Selected): Promise<string> {
+  return withRetries(async () => {
+    const { sign } = await prepare(client, signer, 'run', selected)
+    try {
+      return (await client.runDeployment(sign())).runId
+    } catch (cause) {
+      if (!isTransient(cause) || (cause.status !== undefined && cause.status < 500)) throw cause
+      throw new Fault(cause.code, cause.message, {
+        remedy: `${cause.remedy} Before you try again, check whether the run has started: phat runs --deployment ${selected.id}`,
+        cause,
+      })
+    }
+  })
+}

@@ -1,0 +1,28 @@
+import { LOCAL_CHAIN } from '../../../bricks/kit/chains/chain-id'
+import { DEMO_API_KEY, DEMO_HOST } from '../../simulator/market/demo-host'
+
+const PHAT = 'npx --no-install phat'
+const ACCESS = '--url http://127.0.0.1:3000 --key-file owner.key'
+
+export const SECRET = 'PRICE_API_KEY'
+export const TEST = 'node --import phat-bricks/register --test feed.test.ts'
+export const SET_SECRET = `${PHAT} secrets set ${SECRET} --host ${DEMO_HOST}`
+export const DEPLOY = `${PHAT} deploy feed.ts --history ${LOCAL_CHAIN}=full --controller ${LOCAL_CHAIN}=none`
+
+/** The commands that take a new project from its test to a closed deployment, as a shell script. */
+export const NEXT_STEPS = `# Test the workflow, without a network.
+${TEST}
+# Start an installation in a second terminal, and leave it running.
+${PHAT} start
+# Create the owner’s key. It needs no registration or funds. Keep a copy, because only this key controls the deployment.
+(umask 077 && set -C && openssl rand -hex 32 > owner.key)
+# Store the demo market’s API key. For a real key, leave out the echo and type it at the prompt.
+echo ${DEMO_API_KEY} | ${SET_SECRET} ${ACCESS}
+# Deploy. The history and the controller, who can move the feed, are permanent. On a real chain, name a controller’s address.
+${DEPLOY} ${ACCESS}
+# Run it now.
+${PHAT} deployments run feed.ts --follow ${ACCESS}
+# Change everyMs in feed.ts, then upgrade. The feed keeps its address and its terms.
+${PHAT} deploy feed.ts ${ACCESS}
+# Close the deployment permanently.
+${PHAT} deployments close feed.ts ${ACCESS}`
