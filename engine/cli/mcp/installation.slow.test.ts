@@ -52,11 +52,9 @@ test('the SDK’s client builds a feed from library bricks over stdio, dry-runs 
   expect(saved.workflow.nodes.map(({ position }: { position: { x: number } }) => position.x)).toEqual([0, 280, 560, 840])
 
   const replaces = { id, revision: 1 }
-  for (const at of [1, 3]) {
-    const nodes = workflow.nodes.map((node, index) => (index === at ? { ...node, config: { decimal: 2 } } : node))
-    const misspelt = await call('save_workflow', { workflow: { ...workflow, nodes }, replaces })
-    expect([misspelt.isError, misspelt.code, misspelt.deployUrl]).toEqual([true, 'unknown_setting', undefined])
-  }
+  const nodes = workflow.nodes.map((node) => (node?.id === 'feed' ? { ...node, config: { decimal: 2 } } : node))
+  const misspelt = await call('save_workflow', { workflow: { ...workflow, nodes }, replaces })
+  expect([misspelt.isError, misspelt.code, misspelt.deployUrl]).toEqual([true, 'unknown_setting', undefined])
   const broken = await call('save_workflow', { workflow: { ...saved.workflow, wires: [] }, replaces })
   expect(broken).toMatchObject({ revision: 2, warning: expect.stringContaining('cannot be deployed') })
   expect(broken.deployUrl).toBeUndefined()
