@@ -77,7 +77,9 @@ export function setStatus(client: Client, signer: Signer, action: keyof typeof S
 /** Starts one run and returns its id. A request whose outcome is unknown is not repeated, because that could start a second run. */
 export function startRun(client: Client, signer: Signer, selected: Selected): Promise<string> {
   return withRetries(async () => {
-    const { sign } = await prepare(client, signer, 'run', selected)
+    const { deployment, sign } = await prepare(client, signer, 'run', selected)
+    if (deployment.status === 'paused' && !deployment.operatorStop)
+      throw new Fault('not_running', 'The deployment is paused.', { remedy: `Resume it with: phat deployments resume ${selected.id}` })
     try {
       return (await client.runDeployment(sign())).runId
     } catch (cause) {

@@ -1,5 +1,5 @@
 import { Fault, SECRET_NAME } from '../../../bricks/kit'
-import type { Client, ReplyOf } from '../../sdk/client'
+import { ApiError, type Client, type ReplyOf } from '../../sdk/client'
 import { EXIT, UsageError } from '../command'
 import { readSecretInput } from '../node/options'
 import { connect, type REMOTE_OPTIONS, warnIfUnencrypted } from '../remote'
@@ -51,7 +51,13 @@ async function set(client: Client, name: string, stored: Secret | undefined, { h
   const value = await readSecretInput(`Value of ${name}: `)
   if (value === '') throw new UsageError('The value is empty. In CI, check that the secret is defined and that this job has access to it.')
   const hosts = host?.flatMap((text) => text.split(/[\s,]+/)).filter(Boolean) ?? stored?.hosts ?? []
-  const secret = await client.putSecret({ params: { name }, body: { value, hosts } })
+  const secret = await client.putSecret({ params: { name }, body: { value, hosts } }).catch((cause: unknown) => {
+    if (!(cause instanceof ApiError && cause.problem?.errors)) throw cause
+    throw new Fault(cause.code, cause.message, {
+      remedy: 'Nothing was stored. Correct the value or --host, and run the command again.',
+      cause,
+    })
+  })
   const dropped = stored?.hosts.filter((one) => !secret.hosts.includes(one)) ?? []
   if (dropped.length > 0 && secret.usedBy.length > 0)
     console.error(oneLine(`Warning: ${usersOf(secret)} can no longer send ${name} to ${dropped.join(', ')}.`))
