@@ -34,7 +34,7 @@ test.each([['engine/protocol/agree/median.test.ts'], ['e2e/journeys/wallet.spec.
 test('tests that read files always run, and are where they are looked for', () => {
   const isThere = (start) => existsSync(`${start}.test.ts`) || existsSync(`${start}.test.tsx`)
   expect(touchedBy([]).tests.filter((start) => !isThere(start))).toEqual([])
-  expect(touchedBy(['docs/operating.md']).tests).toContain('app/_features/docs/manual/lists')
+  expect(touchedBy(['docs/monitoring.md']).tests).toContain('app/_features/docs/manual/lists')
 })
 
 test('nothing differs from the state as it is but what was not committed', () => {

@@ -131,7 +131,7 @@ test('every file of the data folder, and no other', () => {
   )
   expect(sorted(written)).toEqual(sorted(names).filter((name) => !inner.has(name)))
   const logs = found(/startNode\(.*?, '(\w+)',/g).map((part) => `${part}.log`)
-  const writtenLogs = codeIn(section(pageOf('operations'), 'Log files')).filter((code) => /^\w+\.log$/.test(code))
+  const writtenLogs = codeIn(section(pageOf('monitoring'), 'Log files')).filter((code) => /^\w+\.log$/.test(code))
   expect(sorted(writtenLogs)).toEqual(sorted([...logs, 'chain.log']))
 })
 
