@@ -5,7 +5,7 @@ import { evmAddress, evmChainId, hex32, hexBytes, timeMs } from './ids'
 import { nextPage, pageQuery } from './pages'
 import { requestProtocolSchema } from './watches'
 
-/** The reasons for each state of a request. docs/requests.md explains them. */
+/** The reasons for each state of a request. */
 export const REQUEST_REASONS = {
   open: ['confirming', 'awaiting_round', 'queued', 'running', 'not_running', 'no_run'],
   answered: ['by_deployment', 'by_other'],
@@ -25,7 +25,18 @@ const requestSchema = z.object({
   timeMs: timeMs.nullable().meta({ description: 'The time of its block. Null if the chain did not respond.' }),
   transaction: hex32,
   state: z.enum(['open', 'answered', 'failed', 'cancelled', 'not_served', 'unknown']),
-  reason: z.enum([...open, ...answered, ...failed, ...cancelled, ...not_served, ...unknown]),
+  reason: z.enum([...open, ...answered, ...failed, ...cancelled, ...not_served, ...unknown]).meta({
+    description: [
+      'Open: `confirming`, `awaiting_round` (of drand), `queued` and `running` are in progress.',
+      '`not_running` (paused or closed) and `no_run` (usually dropped by a pause) will not be answered.',
+      'Answered: `by_deployment`, or `by_other` if another transaction answered it or its run has been pruned.',
+      'Failed: `error_answer` closed a Functions request with an error. After `callback_failed`, it is still pending.',
+      'So it is after a `run_` reason: the run ended without an answer, or a reorg removed the answer, and it is not repeated.',
+      'Cancelled: `by_consumer` (Any API), or `reorg` if its block was replaced.',
+      'Not served: `consumer_unlisted` (listed only for a Functions router), or `underpaid` (below the trigger’s Min payment).',
+      'Unknown: `chain_unavailable`, or `closed_earlier` if an Any API request was closed before the oldest block that was read.',
+    ].join(' '),
+  }),
   message: z.string().meta({ description: 'Why its run or its callback failed. Otherwise empty.' }),
   isPending: z.boolean().nullable().meta({ description: 'Whether the contract still accepts an answer. Null if that is not known.' }),
   closedBy: hex32.nullable().meta({ description: 'The transaction that answered or cancelled it, if known.' }),
