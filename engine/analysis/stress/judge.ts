@@ -7,7 +7,7 @@ import { numberIn } from './reply/numbers'
 import type { Run } from './runner'
 import type { Scenario } from './sources'
 
-/** How a case ends. docs/stress-test.md defines the three outcomes. */
+/** How a case ends. docs/testing.md defines the three outcomes. */
 export type Outcome = { kind: 'same' | 'refused' } | { kind: 'reached'; node: string; value: string; expected: string | null }
 
 /** Decides the outcome of cases for one workflow. */
