@@ -8,6 +8,8 @@ export interface Operation {
   /** Below /api/v1, with `{name}` for parameters. */
   path: string
   summary: string
+  /** What a caller must know beyond the summary and the schemas. Only the OpenAPI document shows it. */
+  description?: string
   tag: string
   access: AccessRule
   audit?: AuditRule | null

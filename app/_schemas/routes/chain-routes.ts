@@ -25,6 +25,7 @@ export const chainRoutes = {
   listTransactions: defineRoute('GET', 'chains/{chain}/transactions', {
     tag: 'Installation',
     summary: 'Lists what this installation sent to a chain, newest first, with the run or deployment it belongs to.',
+    description: '`account` selects an earlier relayer.',
     params: activity.chainParams,
     query: activity.relayedListQuery,
     reply: activity.relayedListSchema,

@@ -26,6 +26,7 @@ export const chainSettingsRoutes = {
   listChainSettings: defineRoute('GET', 'chain-settings', {
     tag: 'Chains',
     summary: 'Lists the chains’ settings, and the progress of chains that are being added.',
+    description: 'RPC URLs are reduced to their hosts.',
     reply: settings.chainSettingsListSchema,
     access: allow.viewers,
   }),
@@ -42,6 +43,7 @@ export const chainSettingsRoutes = {
   changeChain: defineRoute('PUT', 'chain-settings/{chain}', {
     tag: 'Chains',
     summary: 'Changes a chain’s settings, which apply immediately.',
+    description: 'Omitted fields are unchanged.',
     params: settings.chainSettingsParams,
     body: settings.changeChainSchema,
     reply: settings.addedChainSchema,
@@ -72,6 +74,7 @@ export const chainSettingsRoutes = {
     tag: 'Chains',
     summary:
       'Deploys the second generation of contracts to a chain that lacks it. An engine then names the amount that the deployer needs.',
+    description: '`secondGenerationSetup` in `GET chain-settings` has the progress, and `secondAnchor` in `GET chains` the result.',
     params: settings.chainSettingsParams,
     reply: settings.addedChainSchema,
     status: 202,

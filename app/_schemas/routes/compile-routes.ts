@@ -13,6 +13,7 @@ export const compileRoutes = {
   makeDraft: defineRoute('POST', 'drafts', {
     tag: 'Compile',
     summary: 'Drafts a graph from a sentence or from another product’s job, with what is open and what was left out; nothing is stored.',
+    description: 'To answer its `questions`, send the text again with `answers`, keyed by question id. The text is not logged.',
     body: draftRequestSchema,
     reply: draftResponseSchema,
     problems: ['not_a_job', 'bad_job'],
@@ -31,6 +32,8 @@ export const compileRoutes = {
   dryRun: defineRoute('POST', 'dry-runs', {
     tag: 'Compile',
     summary: 'Runs a graph on a simulated committee with real requests; nothing is written to a chain.',
+    description:
+      '`faults`, `sources`, `until` and `past` work as in `phat dry-run`. It runs in a job process, and is cancelled when the client disconnects.',
     body: dryRunRequestSchema,
     reply: dryRunResponseSchema,
     problems: ['dry_runs_busy', 'time_exceeded', 'job_too_large', ...PAST_OCCURRENCE_PROBLEMS],
@@ -40,6 +43,8 @@ export const compileRoutes = {
   findPast: defineRoute('POST', 'dry-runs/past', {
     tag: 'Compile',
     summary: 'Lists on-chain inputs for a dry run of a graph’s trigger: past events, the current value, or the latest block.',
+    description:
+      'It returns up to five events; `past` is `newest` or a transaction hash. Pass one to a dry run as `given.pins.NODE.input`. The dry run’s `start` says which input it used.',
     body: pastRequestSchema,
     reply: lookedBackSchema,
     problems: ['dry_runs_busy', 'time_exceeded', 'job_too_large', ...PAST_OCCURRENCE_PROBLEMS],

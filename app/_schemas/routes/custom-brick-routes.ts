@@ -14,6 +14,8 @@ export const customBrickRoutes = {
     tag: 'Workflows',
     summary:
       'Adds a custom brick to the library, or a higher version of one. Saving the same content again changes nothing. A conflict is rejected with 409 and the lowest version that is accepted under `nextVersion`.',
+    description:
+      'Only the file’s definitions are stored: pins, notes and the instance’s values are dropped. A new id, or that of a removed brick, is added whatever its version. A lower version, or other content with the same version, gets `custom_brick_conflict`; of concurrent saves of one version, exactly one succeeds. A cycle, too much nesting or an invalid definition gets `custom_brick_invalid`, with `diagnostics`.',
     body: bricks.saveCustomBrickSchema,
     reply: bricks.customBrickSchema,
     problems: ['not_a_brick_file', 'custom_brick_invalid', 'custom_brick_conflict', 'custom_brick_shipped', 'library_full', 'too_large'],

@@ -20,6 +20,8 @@ export const deploymentRoutes = {
   quote: defineRoute('POST', 'quotes', {
     tag: 'Deployments',
     summary: 'Returns a deployment’s permissions, targets and estimated cost, before anything is signed.',
+    description:
+      'The `state` of its secrets is `unknown` unless their owner has signed in. Each target contract has a `check`, for which `calls` accepts a dry run’s calldata, keyed by node.',
     body: quotes.quoteRequestSchema,
     reply: quotes.quoteSchema,
     problems: [
@@ -39,6 +41,8 @@ export const deploymentRoutes = {
   listDeployments: defineRoute('GET', 'deployments', {
     tag: 'Deployments',
     summary: 'Lists deployments with their health, newest first unless `sort` is given.',
+    description:
+      '`search` matches a name, id or owner. `failing=true` lists those whose last five or more runs failed with the same code, and each one’s `failing` has the reason. `outdatedBricks` holds the warnings about old brick versions.',
     query: deployments.deploymentListQuery,
     reply: deployments.deploymentListSchema,
     access: allow.viewers,
@@ -71,6 +75,8 @@ export const deploymentRoutes = {
   getDeployment: defineRoute('GET', 'deployments/{id}', {
     tag: 'Deployments',
     summary: 'Returns a deployment with its versions and its feeds’ latest values.',
+    description:
+      '`watch` shows how far its chain trigger has scanned, and `notices` lists its current problems, each with a fix if there is one. `protocol` in `wokenBy` and `watch` marks a trigger of requests. If an admin stopped it, `operatorStop` has the reason.',
     params: deployments.deploymentParams,
     reply: deployments.deploymentSchema,
     problems: ['deployment_unknown'],
@@ -138,6 +144,8 @@ export const deploymentRoutes = {
   transferDeployment: defineRoute('POST', 'deployments/{id}/transfer', {
     tag: 'Deployments',
     summary: 'Moves a deployment from its operators’ nodes to this installation, with its addresses and state. Signed by the owner.',
+    description:
+      'It takes the request that found the deployment as `recovery`, and a signed `transfer` action, as `phat recover` sends them.',
     params: deployments.deploymentParams,
     body: acts.transferRequestSchema,
     reply: acts.deployedSchema.omit({ warnings: true }),
@@ -219,6 +227,8 @@ export const deploymentRoutes = {
   listRequests: defineRoute('GET', 'deployments/{id}/requests', {
     tag: 'Deployments',
     summary: 'Lists the requests that contracts made to a deployment, newest first, with their state on the chain and their runs.',
+    description:
+      '`limit` is at most 50. The status is 200 even if the chain is down: `problem` then says why, and a request whose state cannot be read is `unknown`. On a public chain, the logs may be 5 seconds old.',
     params: deployments.deploymentParams,
     query: requests.requestListQuery,
     reply: requests.requestListSchema,
@@ -236,6 +246,8 @@ export const deploymentRoutes = {
   getOwnerWork: defineRoute('GET', 'owners/{key}/work', {
     tag: 'Deployments',
     summary: 'Summarises an owner’s deployments: runs by outcome, values written, gas and worker time.',
+    description:
+      'A run is counted about a minute after it ends. Worker time is an estimate: a deployment’s number of runs, times the duration of its latest run from committee selection to the last signature, times its committee size.',
     params: owners.ownerParams,
     reply: ownerWorkSchema,
     problems: ['bad_address'],

@@ -16,6 +16,7 @@ export const historyRoutes = {
   listAgreedValues: defineRoute('GET', 'deployments/{id}/agreed-values', {
     tag: 'Deployments',
     summary: 'Lists the number that the committee agreed at one output in each finished run, newest first.',
+    description: 'It is paginated, with 1,000 runs by default.',
     params: deploymentParams,
     query: agreedValueQuery,
     reply: agreedValuePageSchema,

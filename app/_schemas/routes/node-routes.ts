@@ -9,6 +9,8 @@ export const nodeRoutes = {
   listNodeOperators: defineRoute('GET', 'operators', {
     tag,
     summary: 'Lists the operators that a deployment can name, and the open pool.',
+    description:
+      '`isOnline` means that the node polled in the last 35 seconds. An address with an active bond in the pool may connect even after an admin has removed it, and is listed from its first connection. After it leaves or is slashed, it is not listed, and may connect only while a deployment needs it.',
     reply: nodeOperatorListSchema,
     access: allow.viewers,
   }),
@@ -25,6 +27,8 @@ export const nodeRoutes = {
   readOperator: defineRoute('GET', 'operators/{address}', {
     tag,
     summary: 'Returns an operator with its uptime, its agreement in recent runs and its deployments.',
+    description:
+      'An outage of the installation counts against every node’s `uptime`. In `runs`, it was `asked` in all, `responded` with a valid observation, and `agreed` if it was in the agreed set and no outlier.',
     params: nodeOperatorParams,
     reply: nodeOperatorDetailSchema,
     problems: ['operator_unknown'],
@@ -33,6 +37,8 @@ export const nodeRoutes = {
   removeOperator: defineRoute('DELETE', 'operators/{address}', {
     tag,
     summary: 'Removes an operator that no live deployment needs.',
+    description:
+      'It gets 409 `operator_in_use` while a deployment that is not closed names the operator, or has it in the current signer set of a chain.',
     params: nodeOperatorParams,
     reply: nodeOperatorSchema,
     problems: ['operator_unknown', 'operator_in_use'],

@@ -14,6 +14,7 @@ export const noticeRoutes = {
   putNoticePlace: defineRoute('PUT', 'notices/{of}', {
     tag: 'Notices',
     summary: 'Sets the alert channel of one deployment, or of `all` others. The engine sends a test message.',
+    description: 'It takes the settings of the Notify brick.',
     params: notices.noticePlaceParams,
     body: notices.putNoticePlaceSchema,
     reply: notices.noticePlaceSchema,

@@ -16,6 +16,7 @@ export const placeRoutes = {
   getBrick: defineRoute('GET', 'bricks/{id}', {
     tag: 'Installation',
     summary: 'Returns a brick with its help page.',
+    description: '`{id}` is `round` for the latest version, or `round@1` for a specific one.',
     params: places.brickParams,
     reply: places.brickHelpSchema,
     problems: ['brick_unknown'],
@@ -24,6 +25,7 @@ export const placeRoutes = {
   tryBrick: defineRoute('POST', 'bricks/{id}/try', {
     tag: 'Installation',
     summary: 'Runs one brick by itself, with the permissions and limits of a run.',
+    description: 'It runs in a job process, and is cancelled when the client disconnects.',
     params: places.brickParams,
     body: places.tryBrickRequestSchema,
     reply: places.tryBrickSchema,
@@ -88,6 +90,7 @@ export const placeRoutes = {
   saveRetention: defineRoute('PUT', 'retention', {
     tag: 'Installation',
     summary: 'Sets the retention of run details for all owners. Pruned details cannot be restored.',
+    description: '`null` means no limit. If `PHAT_KEEP_DETAILS` sets the retention, it gets 409 `setting_fixed`.',
     body: retention.retentionRuleSchema,
     reply: retention.retentionSchema,
     problems: ['setting_fixed'],

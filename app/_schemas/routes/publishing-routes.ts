@@ -37,6 +37,7 @@ export const publishingRoutes = {
   listRunPublications: defineRoute('GET', 'runs/{id}/publications', {
     tag,
     summary: 'Lists the addresses of a run’s published evidence, and the upload that is queued. They remain after the run is pruned.',
+    description: 'A publication’s `status` is `pending`, `failed` or `published`, and only a published one has a `uri`.',
     params: runParams,
     reply: publishing.runPublicationsSchema,
     problems: ['run_unknown', 'replies_withheld'],
@@ -82,6 +83,7 @@ export const publishingRoutes = {
   publishBundle: defineRoute('POST', 'deployments/{id}/publishing/bundle', {
     tag,
     summary: 'Queues a deployment’s bundle for publishing, or retries it. Publishing is public and permanent.',
+    description: 'Without `version`, it queues the newest.',
     params: deploymentParams,
     body: publishing.publishBundleSchema,
     reply: publishing.deploymentPublishingSchema,

@@ -19,6 +19,8 @@ export const runRoutes = {
   getRun: defineRoute('GET', 'runs/{id}', {
     tag: 'Runs',
     summary: 'Returns a run with everything needed to show and verify it.',
+    description:
+      'If a failed brick blocked one write or message while another write was delivered, the run is `partly_settled` with that brick’s error. `sighting.protocol` marks a run that answers a request, and `sighting.request` has its id, consumer and round.',
     params: runs.runParams,
     query: runs.runQuery,
     reply: runs.runSchema,
@@ -44,6 +46,8 @@ export const runRoutes = {
   cancelRun: defineRoute('POST', 'runs/{id}/cancel', {
     tag: 'Runs',
     summary: 'Cancels a run that has not been sent to a chain. Needs the session of its owner.',
+    description:
+      'The run must be `due`, `observing` or `attesting`. A `settling` run gets 409 `run_on_its_way`, because anyone can submit its signed report.',
     params: runs.runParams,
     reply: runs.controlledRunSchema,
     problems: ['owner_session_missing', 'act_foreign', 'run_unknown', 'run_ended', 'run_on_its_way'],

@@ -13,6 +13,8 @@ export const secretRoutes = {
   listSecrets: defineRoute('GET', 'secrets', {
     tag: 'Secrets',
     summary: 'Lists the signed-in owner’s secrets: names, hosts and times, never values.',
+    description:
+      '`usedBy` lists the deployments that use a secret, and `hosts` groups the owner’s deployments by the hosts that they call.',
     reply: secrets.secretListSchema,
     problems: ['owner_session_missing'],
     access: allow.viewers,
@@ -49,6 +51,7 @@ export const secretRoutes = {
   closeOwnerSession: defineRoute('DELETE', 'owner-session', {
     tag: 'Secrets',
     summary: 'Ends the owner’s session.',
+    description: 'It invalidates every copy of the cookie. The owner’s sessions in other browsers stay valid.',
     reply: secrets.closedOwnerSessionSchema,
     access: allow.viewers,
     audit: { title: 'Sign out as an owner' },

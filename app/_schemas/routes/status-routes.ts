@@ -20,6 +20,7 @@ export const statusRoutes = {
   publishStatusPage: defineRoute('PUT', 'deployments/{id}/status-page', {
     tag,
     summary: 'Creates a status page for the signed-in owner’s deployment. An existing page keeps its slug.',
+    description: 'With `evidenceVersion`, the page also serves the evidence of the current version.',
     params: deploymentParams,
     body: publishStatusPageSchema,
     reply: statusPageSchema,

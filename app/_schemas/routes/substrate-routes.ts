@@ -33,6 +33,7 @@ export const substrateRoutes = {
   changeSubstrateChain: defineRoute('PUT', 'substrate-chains/{chain}', {
     tag: 'Chains',
     summary: 'Changes a Substrate chain’s name or nodes, or whether workflows may write to it.',
+    description: 'Omitted fields are unchanged.',
     params: substrate.substrateChainParams,
     body: substrate.changeSubstrateChainSchema,
     reply: addedChainSchema,
@@ -57,6 +58,7 @@ export const substrateRoutes = {
   readSubstrateEntry: defineRoute('GET', 'chains/{chain}/entries/{kind}/{pallet}/{name}', {
     tag: 'Chains',
     summary: 'Returns the excerpt of a Substrate chain’s metadata that a brick needs for one entry, or why bricks cannot use the entry.',
+    description: 'The `excerpt` is the `entry` setting of a Substrate brick.',
     params: substrate.substrateEntryParams,
     reply: substrate.substrateEntrySchema,
     problems: ['chain_unknown', 'entry_missing', 'entry_unsupported', ...readProblems],
@@ -65,6 +67,7 @@ export const substrateRoutes = {
   startLocalSubstrate: defineRoute('POST', 'chains/{chain}/start', {
     tag: 'Chains',
     summary: 'Starts the local Substrate chain.',
+    description: '`localSubstrate` in `GET chains` has its state.',
     params: substrate.substrateChainParams,
     reply: substrate.startedSubstrateSchema,
     status: 202,

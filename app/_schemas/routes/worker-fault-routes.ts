@@ -14,6 +14,7 @@ export const workerFaultRoutes = {
   saveWorkerFaults: defineRoute('PUT', 'network/faults', {
     tag: 'Installation',
     summary: 'Sets or clears the faults that are injected into the simulated workers in new runs.',
+    description: '`{"parts":{"lie":5}}` makes 5 % of workers report wrong values, and `{"parts":{}}` turns all faults off.',
     body: workerFaultsRequestSchema,
     reply: workerFaultsReplySchema,
     problems: ['setting_fixed'],

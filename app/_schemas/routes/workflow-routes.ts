@@ -15,6 +15,7 @@ export const workflowRoutes = {
   createWorkflow: defineRoute('POST', 'workflows', {
     tag: 'Workflows',
     summary: 'Creates an empty workflow, or one from a graph or a template.',
+    description: 'With `template`, it copies the template’s file, or its graph as it was published.',
     body: workflows.createWorkflowSchema,
     reply: workflows.workflowSchema,
     status: 201,
@@ -103,12 +104,16 @@ export const workflowRoutes = {
   listTemplates: defineRoute('GET', 'templates', {
     tag: 'Workflows',
     summary: 'Lists the templates of this installation.',
+    description:
+      'They are in the gallery’s order. `cost` is in wei at the prices in `cost.basis`, and is null for a template that writes to a Substrate chain.',
     reply: workflows.templateListSchema,
     access: allow.viewers,
   }),
   getTemplate: defineRoute('GET', 'templates/{slug}', {
     tag: 'Workflows',
     summary: 'Returns a template’s graph.',
+    description:
+      'Prefer `packedGraph` if it is present: `parameters` is empty if they cannot fill the unpacked `graph` exactly, as when one URL is inserted into another.',
     params: workflows.templateParams,
     reply: workflows.templateSchema,
     problems: ['template_unknown'],
@@ -125,6 +130,8 @@ export const workflowRoutes = {
   publishTemplate: defineRoute('POST', 'templates', {
     tag: 'Workflows',
     summary: 'Publishes a graph to this installation’s gallery. With `slug`, its publisher or an admin replaces a published template.',
+    description:
+      'The graph must compile for deployment, and its settings must match its parameters. Pinned values are removed. A new slug is made of the name and six random characters.',
     body: workflows.publishTemplateSchema,
     reply: workflows.templateSlugSchema,
     status: 201,

@@ -20,6 +20,11 @@ test('every operation is documented once', () => {
   expect(operations.map(({ operation }) => operation.operationId).sort()).toEqual([...Object.keys(routes), ...Object.keys(streams)].sort())
 })
 
+test('an operation’s description has its details, and then the role that it requires', () => {
+  expect(document.paths['/api/v1/bricks/{id}']?.get).toHaveProperty('description', expect.stringMatching(/`round@1`.*\n\nIn a team/))
+  expect(document.paths['/api/v1/bricks']?.get).toHaveProperty('description', expect.stringMatching(/^In a team/))
+})
+
 test('every name in a path is a described parameter', () => {
   for (const { path, operation } of operations) {
     const named = [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)

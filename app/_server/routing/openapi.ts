@@ -13,13 +13,13 @@ export function openApi(): JsonObject {
     const path = `/api/v1/${route.path}`
     paths[path] = { ...paths[path], [route.method.toLowerCase()]: operation(id, route) }
   }
-  for (const [id, { method, tag, path, summary, type, body, access }] of Object.entries(streams))
+  for (const [id, { method, tag, path, summary, description, type, body, access }] of Object.entries(streams))
     paths[`/api/v1/${path}`] = {
       [method.toLowerCase()]: {
         operationId: id,
         tags: [tag],
         summary,
-        description: describeAccess(access),
+        description: describeOperation({ description, access }),
         parameters: [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => ({ name, in: 'path', required: true, schema: { type: 'string' } })),
         ...(body ? { requestBody: bodyOf(body) } : {}),
         responses: {
@@ -66,8 +66,9 @@ const REQUIRED_ACCESS_TEXTS = {
   admin: 'an admin',
 } as const
 
-function describeAccess({ needs, on, byLink }: Operation['access']): string {
-  return `In a team it requires ${REQUIRED_ACCESS_TEXTS[needs]}${on ? ' of the workflow' : ''}${byLink ? ', or a read-only link' : ''}.`
+function describeOperation({ description, access: { needs, on, byLink } }: Pick<Operation, 'description' | 'access'>): string {
+  const access = `In a team it requires ${REQUIRED_ACCESS_TEXTS[needs]}${on ? ' of the workflow' : ''}${byLink ? ', or a read-only link' : ''}.`
+  return description ? `${description}\n\n${access}` : access
 }
 
 function operation(id: string, route: Route): JsonObject {
@@ -76,7 +77,7 @@ function operation(id: string, route: Route): JsonObject {
     operationId: id,
     tags: [tag],
     summary,
-    description: describeAccess(route.access),
+    description: describeOperation(route),
     parameters: [...parameters(params, 'path'), ...parameters(query, 'query')],
     ...(body ? { requestBody: bodyOf(body) } : {}),
     responses: {
