@@ -45,7 +45,10 @@ export interface RunOptions {
   live?: boolean
   /** The time of the run, in Unix ms. Defaults to that of the recording or the samples, or else to the current time. */
   nowMs?: number
-  /** The input that starts the run, as in `run.input` of an evidence file. Defaults to the trigger’s sample. */
+  /**
+   * The input that starts the run, as in `run.input` of an evidence file. Defaults to the trigger’s sample.
+   * A webhook takes `{ body, timestamp, signature }`, all text.
+   */
   trigger?: Json
 }
 
@@ -57,7 +60,7 @@ export interface DryRunOptions extends RunOptions {
   state?: Partial<DryRunState> | undefined
   /** The number of workers, from 1 to 31. Defaults to 7. */
   committee?: number
-  /** Determines the workers’ keys, and which of them get a fault. Defaults to `phat`. */
+  /** Determines the workers’ keys, and which of them get a fault. Defaults to `phat`. With `nowMs`, an offline run is repeatable. */
   seed?: string
   /** How many workers misbehave in each way. */
   faults?: { crash?: number; lag?: number; lie?: number; collude?: number; equivocate?: number }

@@ -19,7 +19,7 @@ export interface ClientOptions {
   fetch?: ((url: string, init: RequestInit) => Promise<Response>) | undefined
   /** The timeout of each attempt. The default is 60 seconds. */
   timeoutMs?: number | undefined
-  /** How often a 429 reply is retried. The default is 2. */
+  /** How often a 429 reply is retried, after its `Retry-After` if that is at most a minute. The default is 2. */
   maxRetries?: number | undefined
 }
 
