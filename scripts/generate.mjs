@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util'
 import { writeCatalogue, writeLoaders } from './generate/catalogue.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './generate/docs.mjs'
 import { loadBundle } from './generate/load-bundle.mjs'
+import { fillGenerated } from './generate/markdown.mjs'
 import { provideGeneratedSources } from './generate/untracked.mjs'
 import { providePrismaClient } from './prisma/client.mjs'
 
@@ -15,14 +16,18 @@ import { providePrismaClient } from './prisma/client.mjs'
  * @property {readonly import('../bricks/kit').Brick[]} bricks
  * @property {readonly import('../app/_features/docs/codes').CodeGroup[]} codeGroups
  * @property {readonly import('../app/_editor/commands/define-command').Command[]} commands
+ * @property {typeof import('./generate/reference').renderReference} renderReference
  */
 const DEFINITIONS = `
 export { bricks } from './bricks'
 export { codeGroups } from './app/_features/docs/codes'
-export { commands } from './app/_editor/commands'`
+export { commands } from './app/_editor/commands'
+export { renderReference } from './scripts/generate/reference'`
 
 const root = path.resolve(import.meta.dirname, '..')
 const { check } = parseArgs({ options: { check: { type: 'boolean', default: false } } }).values
+// The tables of limits read Solidity and SQL files by their paths in the repository.
+process.chdir(root)
 
 update('bricks/index.ts', writeCatalogue(path.join(root, 'bricks')))
 update('bricks/on-demand.ts', writeLoaders(path.join(root, 'bricks')))
@@ -30,16 +35,18 @@ update('bricks/on-demand.ts', writeLoaders(path.join(root, 'bricks')))
 // The definitions are loaded through the catalogue, so it has to be current first.
 if (!process.exitCode) {
   provideGeneratedSources(root, { force: !check })
+  providePrismaClient(root)
+  if (!check) await writeSqlFunctions()
   /** @type {Definitions} */
-  const { bricks, codeGroups, commands } = (await loadBundle(root, DEFINITIONS)).exports
+  const definitions = (await loadBundle(root, DEFINITIONS, { withLazyImportsOf: 'engine/cli/main.ts' })).exports
+  const { bricks, codeGroups, commands, renderReference } = definitions
   update('bricks/README.md', renderBrickIndex(bricks))
   update('docs/errors.md', renderErrorIndex(codeGroups))
   update('docs/editor.md', renderShortcuts(readFileSync(path.join(root, 'docs/editor.md'), 'utf8'), commands))
-}
-
-if (!check) {
-  providePrismaClient(root)
-  await writeSqlFunctions()
+  for (const [page, parts] of Object.entries(await renderReference())) {
+    const file = `docs/${page}.md`
+    update(file, fillGenerated(file, readFileSync(path.join(root, file), 'utf8'), parts))
+  }
 }
 
 /**
@@ -57,7 +64,7 @@ function update(file, text) {
 /** Applies all migrations to a temporary database and writes its functions and triggers. The imports are lazy to keep --check fast. */
 async function writeSqlFunctions() {
   const { register } = await import('tsx/esm/api')
-  register()
+  const unregister = register()
   const { applyMigrations, readMigrations } = await import('../engine/adapters/prisma/schema/migrate.ts')
   const { renderSqlFunctions } = await import('./generate/sql-functions.mjs')
   const { withTemporaryDatabase } = await import('./prisma/temporary-database.mjs')
@@ -67,4 +74,5 @@ async function writeSqlFunctions() {
     return renderSqlFunctions(url, await readMigrations(migrationsDir))
   })
   writeFileSync(path.join(root, 'prisma/functions.sql'), text)
+  await unregister()
 }

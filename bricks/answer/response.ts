@@ -19,7 +19,7 @@ import { timeToInteger } from '../kit/type-facts/abi-integer'
 import type { AnswerConfig } from './config'
 
 /** The maximum size of an encoded response, in bytes. */
-const MAX_RESPONSE_BYTES = 4096
+export const MAX_RESPONSE_BYTES = 4096
 
 /** The wire types that `response` accepts if no type is set. */
 export const AUTOMATIC_TYPES = ['decimal', 'price', 'time', 'bool', 'bytes', 'address(evm)', 'text']

@@ -10,7 +10,7 @@ export interface CsvRecord {
   isUnaligned?: true
 }
 
-const MAX_ROWS = 100_000
+export const MAX_ROWS = 100_000
 const MAX_COLUMNS = 1000
 
 function parse(text: string, delimiter: string, preview: number) {

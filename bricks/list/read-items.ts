@@ -11,7 +11,7 @@ export interface Item {
   inFormula?: string | undefined
 }
 
-const MAX_ITEMS = 10_000
+export const MAX_ITEMS = 10_000
 
 /**
  * Reads a list’s items. JSON items are converted to the configured type, with numbers kept exact.

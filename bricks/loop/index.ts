@@ -3,7 +3,7 @@ import { defineBrick, Fault, formatType, type InputTypes, type PortValues } from
 import { ANY_LIST } from '../kit/types/list-types'
 
 /** The upper limit of the setting `most` (“Max items”). */
-const MAX_ITEMS = 256
+export const MAX_ITEMS = 256
 
 export default defineBrick({
   id: 'loop',

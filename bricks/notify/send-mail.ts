@@ -4,7 +4,7 @@ import type { NotifyConfig } from './config'
 
 type Context = EffectContext<NotifyConfig, 'mail'>
 
-const MAX_REPLY_LENGTH = 120
+export const MAX_REPLY_LENGTH = 120
 
 /**
  * Sends an e-mail to the recipients that no earlier attempt has finished with. Resolves only if the server has accepted all recipients.

@@ -4,7 +4,7 @@ import { type ScriptConfig, scriptConfig } from '../kit/script/config'
 import { readResult } from '../kit/script/result'
 import { runScript, scriptDefinition } from '../kit/script/shared'
 
-const MAX_STATE_CHARACTERS = 16_384
+export const MAX_STATE_CHARACTERS = 16_384
 
 const config = scriptConfig.extend({
   code: scriptConfig.shape.code

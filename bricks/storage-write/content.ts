@@ -4,7 +4,7 @@ import { badInput, canonicalJson, Fault, type Value } from '../kit'
 import type { StorageWriteConfig } from './config'
 
 /** The size limit of stored content, in bytes. */
-const MAX_BYTES = 1_048_576
+export const MAX_BYTES = 1_048_576
 
 /** Returns the text to store, which is identical on every committee member. @throws {Fault} `bad_input`, `content_too_large`. */
 export function contentOf({ content }: Pick<StorageWriteConfig, 'content'>, value: Value, maxBytes = MAX_BYTES): string {

@@ -1,9 +1,11 @@
 import { expect } from '@playwright/test'
 import { test } from './test.fixture'
 
-test('a link to a former section of the operating page opens its new place', async ({ page }) => {
+test('a link to a section of a removed page opens its new place', async ({ page, request }) => {
+  const response = await request.get('/docs/operating', { maxRedirects: 0 })
+  expect([response.status(), response.headers().location]).toEqual([308, '/docs/install?from=operating'])
   await page.goto('/docs/operating#storage')
-  await expect(page).toHaveURL(/\/docs\/operations#data-retention$/)
+  await expect(page).toHaveURL(/\/docs\/monitoring#data-retention$/)
   await expect(page.getByRole('heading', { name: 'Data retention' })).toBeInViewport()
 })
 

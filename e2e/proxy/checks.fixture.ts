@@ -69,6 +69,9 @@ export async function checkPages(page: Page, url: string): Promise<void> {
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(new RegExp(`^${url}/s#`))
 
+  await page.goto(`${url}/docs/operating#storage`)
+  await expect(page).toHaveURL(`${url}/docs/monitoring#data-retention`)
+
   await page.goto(`${url}/docs/bricks/script`)
   await page.getByRole('button', { name: 'Run it' }).click()
   await expect(page.getByTestId('tried')).toBeVisible()

@@ -7,7 +7,7 @@ import { ssrfExemptionFor } from '../host/start/allowed-addresses'
 import { UsageError } from './command'
 
 /** The size limit of a file that is fetched from IPFS or Arweave. */
-const MAX_FETCHED_BYTES = 32 * 1024 * 1024
+export const MAX_FETCHED_BYTES = 32 * 1024 * 1024
 const RETRY_POLICY = { retries: 1, backoffMs: 250 }
 
 /**

@@ -7,7 +7,7 @@ import { EXIT, UsageError } from './command'
 import { withSafeConsole } from './terminal/safe-console'
 
 /** Every command by name; each is loaded only when it is called. */
-const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command: Command }> }> = {
+export const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command: Command }> }> = {
   start: { summary: 'Run the whole product: web app, database, chain and engine', load: () => import('./commands/start') },
   init: { summary: 'Create a project with a workflow, its test, a consumer contract and a CI file', load: () => import('./commands/init') },
   draft: { summary: 'Draft a workflow from a sentence or from another product’s job', load: () => import('./commands/draft') },
@@ -28,7 +28,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
   brick: { summary: 'List the bricks, or run one by itself', load: () => import('./commands/brick') },
   eval: { summary: 'Evaluate a path or a formula over a file', load: () => import('./commands/eval') },
   network: { summary: 'Simulate the worker network, or compute a scenario', load: () => import('./commands/network') },
-  setup: { summary: 'Create keys and deploy the contracts on the local chain', load: () => import('./commands/setup') },
+  setup: { summary: 'Create keys and deploy the contracts on a chain', load: () => import('./commands/setup') },
   admin: { summary: 'Print a one-time admin sign-in link', load: () => import('./commands/admin') },
   funds: { summary: 'List the balances of the gas accounts, or withdraw from them', load: () => import('./commands/funds') },
   secrets: { summary: 'Set, list or remove your API keys, or rotate the key that encrypts them', load: () => import('./commands/secrets') },
@@ -46,7 +46,7 @@ const COMMANDS: Record<string, { summary: string; load: () => Promise<{ command:
 }
 
 /** The sections of the help, with the most common commands first. */
-const GROUPS: Record<string, string[]> = {
+export const GROUPS: Record<string, string[]> = {
   'Get started': ['init', 'start'],
   'For workflow authors': ['dry-run', 'compile', 'stress', 'backtest', 'draft', 'brick', 'eval', 'mcp'],
   'For deployment owners': ['deploy', 'deployments', 'runs', 'secrets', 'recover'],

@@ -1,6 +1,7 @@
 /** @import { CodeGroup } from '../../app/_features/docs/codes' */
 /** @import { Command } from '../../app/_editor/commands/define-command' */
 /** @import { Brick } from '../../bricks/kit' */
+import { table } from './markdown.mjs'
 
 const SHORTCUTS_HEADING = '## Keyboard shortcuts\n'
 
@@ -14,19 +15,6 @@ const KIND_TITLES = {
   flow: 'Control flow',
   settle: 'Writes to a chain',
   effect: 'Messages and uploads',
-}
-
-/** Escapes what would end a table cell, or be read as an HTML tag outside a code span. @param {string} text */
-const escapeCell = (text) =>
-  text
-    .replaceAll('\n', ' ')
-    .replaceAll('|', '\\|')
-    .replace(/`[^`]*`|</g, (match) => (match === '<' ? '\\<' : match))
-
-/** @param {string[]} header @param {string[][]} rows */
-function table(header, rows) {
-  const line = (/** @type {string[]} */ cells) => `| ${cells.map(escapeCell).join(' | ')} |`
-  return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n')
 }
 
 /** @param {string[]} blocks */

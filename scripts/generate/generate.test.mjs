@@ -4,6 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { writeCatalogue, writeLoaders } from './catalogue.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './docs.mjs'
+import { fillGenerated } from './markdown.mjs'
 
 let folder
 
@@ -72,4 +73,13 @@ test('the shortcuts replace only the last section of the editor guide', () => {
   expect(guide).not.toMatch(/Outdated|Share/)
   expect(renderShortcuts(guide, commands)).toBe(guide)
   expect(() => renderShortcuts(`${guide}\n## Added later\n`, commands)).toThrow('must be “## Keyboard shortcuts”')
+})
+
+test('a generated part replaces only the text between its markers, and needs both', () => {
+  const page = (text) => `Before.\n<!-- generated:routes -->\n${text}<!-- /generated -->\nAfter.\n`
+  const fill = (text) => fillGenerated('api.md', text, { routes: 'It costs $1.' })
+  expect(fill(page('Outdated.\n'))).toBe(page('\nIt costs $1.\n\n'))
+  expect(fill(fill(page('')))).toBe(fill(page('')))
+  for (const text of ['', page('').replace('<!-- /generated -->', ''), page('').replace('routes', 'other'), page('') + page('')])
+    expect(() => fill(text)).toThrow('api.md must have')
 })

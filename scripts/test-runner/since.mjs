@@ -9,6 +9,7 @@ const USES_DATABASE = ['engine', 'app/_server', 'scripts/prisma', 'scripts/gener
 const READ_FILES = [
   'app/_features/docs/codes/every-code',
   'app/_features/docs/manual/lists',
+  'app/_features/docs/manual/moved-sections',
   'app/_ui/display/markdown-view',
   'bricks/catalogue',
   'scripts/checks/root-addresses',

@@ -110,7 +110,7 @@ export function BacktestSheet(props: BacktestSheetProps) {
       <div className="flex flex-col items-start gap-2 px-4 py-4 text-ink-3 text-xs md:px-5">
         {feed && !quote && !isQuoting && !isLoadingChains && <p>{texts.noQuote}</p>}
         {historyNeed && <p>{texts.intro}</p>}
-        <TextLink href="/docs/backtest" target="_blank">
+        <TextLink href="/docs/testing#backtest" target="_blank">
           {texts.help}
         </TextLink>
       </div>

@@ -70,7 +70,7 @@ export function StressWindow() {
       </div>
       {test.state === 'failed' && <p className="text-ink-2 text-xs">{test.problem.remedy}</p>}
       {test.state === 'done' && <StressReport result={test.result} onGuard={addGuard} />}
-      <TextLink href="/docs/stress-test" target="_blank" className="self-start text-xs">
+      <TextLink href="/docs/testing#stress-test" target="_blank" className="self-start text-xs">
         {texts.help}
       </TextLink>
     </Window>

@@ -120,7 +120,7 @@ export function TemplateForm({ source, initial }: { source: TemplateSummary & Te
         </section>
         {cost !== undefined && (
           <p className="text-ink-2 text-xs">
-            <TextLink href="/docs/templates#gas-cost" target="_blank" className="underline">
+            <TextLink href="/docs/reuse#gas-cost" target="_blank" className="underline">
               {texts.cost.label}
             </TextLink>
             , {texts.cost.basis}: <strong className="font-strong text-ink">{cost}</strong>

@@ -1,7 +1,7 @@
 import { type BrickDefinition, brickFile, brickOfFile, expandGraph, type Graph } from '@/engine/core'
 import { Refusal } from '../http/problem'
 
-const MAX_FILE_BYTES = 200_000
+export const MAX_FILE_BYTES = 200_000
 const MAX_VERSION = 1_000_000
 
 /**

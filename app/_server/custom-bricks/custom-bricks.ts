@@ -13,8 +13,8 @@ import { checkBrickFile } from './check-brick-file'
 import { readShippedBricks } from './shipped-bricks'
 
 // Every editor loads the whole library, so its total size is limited too.
-const MAX_BRICKS = 200
-const MAX_LIBRARY_BYTES = 5_000_000
+export const MAX_BRICKS = 200
+export const MAX_LIBRARY_BYTES = 5_000_000
 
 const include = { member: { select: { name: true } } } as const
 const findRow = (tx: Transaction, id: string) => tx.customBrick.findUnique({ where: { id }, include })

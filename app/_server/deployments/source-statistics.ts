@@ -6,9 +6,9 @@ import { catalogue } from '../catalogue'
 import type { Database } from '../database'
 import { loadDigests } from './observation-digests'
 
-const MAX_RUNS = 100
+export const MAX_RUNS = 100
 /** Only this many of the newest runs are searched for observations, which skipped and pruned runs lack. */
-const MAX_SEARCHED_RUNS = 2_000
+export const MAX_SEARCHED_RUNS = 2_000
 /** Observations with replies of megabytes are slow to read. After this long the window ends early, and the next request extends it. */
 const TIME_BUDGET_MS = 1_000
 

@@ -11,7 +11,7 @@ import { findSourceStatistics } from './source-statistics'
 
 type Statistics = RouteResult<typeof routes.getDeploymentStatistics>
 
-const MAX_INCIDENTS = 50
+export const MAX_INCIDENTS = 50
 
 const spentSchema = z.array(z.object({ day: z.int(), chain: z.string(), wei: z.string() }))
 

@@ -7,7 +7,7 @@ import { JOB_TIMEOUT_MS, runJob } from '../jobs/run-job'
 type Http = ReturnType<typeof createHttp>
 
 /** Each dry run makes up to n × sources requests; more at once would only slow each other. */
-const MAX_CONCURRENCY = 4
+export const MAX_CONCURRENCY = 4
 /** The time limit is far above what any workflow needs. It stops a slow source from holding a slot that other dry runs need. */
 export const MAX_MS = JOB_TIMEOUT_MS
 let running = 0

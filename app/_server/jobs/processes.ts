@@ -5,7 +5,7 @@ import { getHeapStatistics } from 'node:v8'
 import type { Fault } from '@/bricks/kit'
 import { jobCrashed, jobTooLarge } from './faults'
 
-const MAX_HEAP_MB = 2_048
+export const MAX_HEAP_MB = 2_048
 const MAX_IDLE = 4
 const IDLE_TIMEOUT_MS = 300_000
 /** A process that has grown beyond this is not reused, which returns its memory to the system at once. */

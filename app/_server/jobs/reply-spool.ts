@@ -6,9 +6,9 @@ import { serverBusy } from './faults'
 
 const MAX_MEMORY_BYTES = 1_048_576
 /** The limit for all spool files together. */
-const MAX_DISK_BYTES = 2_000_000_000
+export const MAX_DISK_BYTES = 2_000_000_000
 const READ_BYTES = 262_144
-const STALL_TIMEOUT_MS = 300_000
+export const STALL_TIMEOUT_MS = 300_000
 
 // The state is global because in development Next.js loads this module more than once.
 const shared: typeof globalThis & { phatSpooled?: { bytes: number } } = globalThis

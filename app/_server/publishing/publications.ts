@@ -6,7 +6,7 @@ import { database } from '../database'
 import type { Call, Reply } from '../http/use-case'
 import { installation } from '../installation'
 
-const MAX_LISTED_BUNDLES = 20
+export const MAX_LISTED_BUNDLES = 20
 
 /** Formats a publication for the API. `runEndedMs` is its run’s current end time, or null for a bundle or a run in progress. */
 const present = (row: Row, runEndedMs: bigint | null): Publication =>

@@ -13,13 +13,14 @@ export function openApi(): JsonObject {
     const path = `/api/v1/${route.path}`
     paths[path] = { ...paths[path], [route.method.toLowerCase()]: operation(id, route) }
   }
-  for (const [id, { method, tag, path, summary, description, type, body, access }] of Object.entries(streams))
+  for (const [id, stream] of Object.entries(streams)) {
+    const { method, tag, path, summary, type, body } = stream
     paths[`/api/v1/${path}`] = {
       [method.toLowerCase()]: {
         operationId: id,
         tags: [tag],
         summary,
-        description: describeOperation({ description, access }),
+        description: describeOperation(stream),
         parameters: [...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => ({ name, in: 'path', required: true, schema: { type: 'string' } })),
         ...(body ? { requestBody: bodyOf(body) } : {}),
         responses: {
@@ -28,6 +29,7 @@ export function openApi(): JsonObject {
         },
       },
     }
+  }
   return {
     openapi: '3.1.0',
     info: {

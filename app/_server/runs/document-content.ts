@@ -9,11 +9,11 @@ import { hostLimits } from '../installation'
 import { serverBusy } from '../jobs/faults'
 import { findDocument } from './find-document'
 
-const TIMEOUT_MS = 10_000
+export const TIMEOUT_MS = 10_000
 /** The most that Storage write stores. Hashing this much takes milliseconds, so it needs no job process. */
 const MAX_BYTES = 1_048_576
 /** These reads have a limit of their own, so that read-only links and a slow gateway cannot block dry runs. */
-const MAX_CONCURRENT_READS = 8
+export const MAX_CONCURRENT_READS = 8
 
 const reads = new Map<string, Promise<DocumentContent>>()
 

@@ -11,7 +11,7 @@ import { installation } from '../installation'
 import { findDocument } from './find-document'
 
 /** Each check makes three requests to a chain’s node, and a read-only link can start it. */
-const MAX_CHECKED_WRITES = 16
+export const MAX_CHECKED_WRITES = 16
 
 type Verdict = Pick<DocumentWrite, 'state' | 'block' | 'reason'>
 

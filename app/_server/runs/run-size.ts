@@ -5,7 +5,7 @@ import type { Database } from '../database'
 /** The most JSON that the web process validates and serializes itself. Many small numbers, the worst case, take about 50 ms. */
 const MAX_INLINE_BYTES = 200_000
 /** Replaying more recorded replies than this blocks a browser tab noticeably. */
-const LARGE_EVIDENCE_BYTES = 2_000_000
+export const LARGE_EVIDENCE_BYTES = 2_000_000
 
 const resultSchema = z.tuple([z.object({ exceeds: z.boolean() })])
 

@@ -5,7 +5,7 @@ import { installation } from '../installation'
 import { runJob } from '../jobs/run-job'
 import { hasLargeEvidence } from '../runs/run-size'
 
-const MAX_PUBLIC_EVIDENCE_BYTES = 4_000_000
+export const MAX_PUBLIC_EVIDENCE_BYTES = 4_000_000
 
 /** Refuses evidence on a status page. `why` is public. */
 export const evidenceWithheld = (why: string): Refusal =>

@@ -15,9 +15,9 @@ import { findPublicIncidents } from './public-incidents'
 import { findRecentWrites, findShownWrite, loadProof } from './recent-writes'
 
 /** How long a reply may be trusted. It covers the caches, a slow chain and the page’s polling interval. */
-const STATUS_LIFETIME_MS = 90_000
+export const STATUS_LIFETIME_MS = 90_000
 /** The evidence of a few runs is served, because a visitor’s copy of the page may be some writes behind. */
-const MAX_PUBLIC_RUNS = 8
+export const MAX_PUBLIC_RUNS = 8
 
 export interface StatusSnapshot {
   status: PublicStatus

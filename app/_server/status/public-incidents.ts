@@ -2,7 +2,7 @@ import type { PublicIncident } from '@/app/_schemas'
 import type { Database } from '../database'
 import { findOngoingOutage } from '../deployments/engine-outage'
 
-const MAX_PUBLIC_INCIDENTS = 20
+export const MAX_PUBLIC_INCIDENTS = 20
 
 const KINDS = new Map<string, PublicIncident['kind']>([
   ['feed_stopped', 'feed_stale'],

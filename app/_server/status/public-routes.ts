@@ -5,7 +5,7 @@ import { loadStatus, type StatusSnapshot } from './load-status'
 import { type PublicFile, publicFile, publicRoute, toPublicError } from './public-reply'
 import { createShortCache, type ShortCache } from './short-cache'
 
-const STATUS_TTL_MS = 5_000
+export const STATUS_TTL_MS = 5_000
 const EVIDENCE_TTL_MS = 60_000
 
 type Snapshot = StatusSnapshot & { json: PublicFile }

@@ -7,7 +7,7 @@ import { findRuns } from '../queries/run-rows'
 import type { ListedFeed } from './public-feeds'
 
 /** The number of runs of each status that are searched for the write behind a feed’s value. */
-const MAX_SEARCHED_RUNS = 100
+export const MAX_SEARCHED_RUNS = 100
 
 const writeSchema = z.object({
   run: hex32,

@@ -11,7 +11,7 @@ import { newId } from '../new-id'
 import { subjectName } from './subject-name'
 
 /** Repeated actions within this window share one audit entry, so that neither autosaves nor failed sign-in attempts flood the log. */
-const MERGE_WINDOW_MS = 600_000
+export const MERGE_WINDOW_MS = 600_000
 
 /** The log’s names for callers without an account. No member may take one of them. */
 export const RESERVED_CALLER_NAMES = {

@@ -10,9 +10,9 @@ import { describeTemplate } from './describe-template'
 import { readTemplateFile } from './template-files'
 import { canEditTemplate, templateUnknown } from './templates'
 
-const MAX_TEMPLATES = 200
+export const MAX_TEMPLATES = 200
 /** Parameters have their own size limit, because the list of templates includes those of every template. */
-const MAX_PARAMETER_BYTES = 40_000
+export const MAX_PARAMETER_BYTES = 40_000
 
 /**
  * Publishes a graph to the gallery, or replaces a published template.

@@ -4,7 +4,7 @@ import { serializeValue } from '../plain'
 import { truncate } from '../truncate'
 import type { Value } from '../types/values'
 
-const MAX_BYTES = 1_000_000
+export const MAX_BYTES = 1_000_000
 const PREVIEW_LENGTH = 300
 
 /**

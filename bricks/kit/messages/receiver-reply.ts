@@ -34,7 +34,7 @@ export interface ReportedError {
   isTransient: boolean
 }
 
-const MAX_DETAIL_LENGTH = 200
+export const MAX_DETAIL_LENGTH = 200
 const TRANSIENT_STORE_ERROR = /^(?:InternalError|ServiceUnavailable|SlowDown|RequestTimeout|OperationAborted|ConditionalRequestConflict)\b/
 const TRANSIENT_TEXT = /(?:rate|frequency).?limit|too many requests|internal.(?:server.)?error|service.unavailable/i
 const TEAMS_ERROR = 'Webhook message delivery failed'

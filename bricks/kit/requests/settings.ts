@@ -15,7 +15,7 @@ import {
 import type { RequestSource } from './protocol'
 import { readRequestLog, requestTopic } from './read-log'
 
-const MAX_CONSUMERS = 100
+export const MAX_CONSUMERS = 100
 
 /** The config field for the contracts whose requests are served. */
 export const consumersSetting = () =>

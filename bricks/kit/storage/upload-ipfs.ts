@@ -12,7 +12,7 @@ import { appendRoute, mismatchFault, sendUploadRequest, toJsonObject, type Uploa
 export type IpfsService = Exclude<StoreService, 'object' | 'arweave'>
 
 /** The smallest chunk size in common use. A service that chunks files itself keeps a file of this size in one block. */
-const SMALLEST_CHUNK_BYTES = 262_144
+export const SMALLEST_CHUNK_BYTES = 262_144
 
 /** The largest content that each service stores as one raw block, so that its CID is known before the upload. */
 export const MAX_RAW_BYTES: Readonly<Record<IpfsService, number>> = {

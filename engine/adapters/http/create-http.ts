@@ -39,7 +39,7 @@ export interface ClosableHttp extends Http {
   close(): Promise<void>
 }
 
-const DEFAULT_LIMITS: HttpLimits = { maxBytes: 4_194_304, timeoutMs: 60_000, maxRedirects: 3 }
+export const DEFAULT_LIMITS: HttpLimits = { maxBytes: 4_194_304, timeoutMs: 60_000, maxRedirects: 3 }
 
 /**
  * A request may wait this long in the rate limiter before the wait counts against its timeout. A source should not appear slow only because

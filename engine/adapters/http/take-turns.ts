@@ -9,9 +9,9 @@ import { createRateLimitBuffer, type RateLimitOptions, sharedNowUs } from './rat
 import { createTurnQueue } from './turn-queue'
 
 /** No request waits longer for its turn. A longer Retry-After pauses only identical requests, because it may concern one key or resource. */
-const MAX_QUEUE_MS = 30_000
+export const MAX_QUEUE_MS = 30_000
 /** A request is tried again after this long even if Retry-After was longer, so that a mistaken header does not stop a feed for a day. */
-const MAX_PAUSE_MS = 300_000
+export const MAX_PAUSE_MS = 300_000
 /** The names of headers and query parameters that identify a client. Each client has its own allowance, so it gets its own queue. */
 const CREDENTIAL = /auth|key|^(?:access_|api_|x-[a-z-]+-)?token$|^app_?id$/i
 

@@ -13,16 +13,16 @@ import { resultSchemas } from './result-schemas'
 import { watchAnswers } from './watch-answers'
 
 /** The time that a node gets in addition to the bundle’s time limit. It is also the whole time for a task that makes no HTTP requests. */
-const ANSWER_SLACK_MS = 15_000
+export const ANSWER_SLACK_MS = 15_000
 /** Before it signs an extrinsic, a node reads the chain’s state, and after a runtime upgrade also its metadata. */
 const EXTRINSIC_TIMEOUT_MS = 45_000
 /** How long an observation or attestation is kept, so that an engine that takes over its run can reuse it. */
 const REUSE_MS = 120_000
 const PRUNE_INTERVAL_MS = 60_000
 const DAY_MS = 86_400_000
-const BASE_ANSWER_BYTES = 2_000_000
+export const BASE_ANSWER_BYTES = 2_000_000
 /** An observation holds each response as an exchange, and again in the traces of the steps that it passes through. */
-const ANSWER_BYTES_PER_RESPONSE_BYTE = 8
+export const ANSWER_BYTES_PER_RESPONSE_BYTE = 8
 
 /** The dependencies of {@link createNodes}. */
 export interface NodesDeps {

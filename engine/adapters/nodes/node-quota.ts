@@ -2,10 +2,10 @@ import type { Clock } from '../../interfaces'
 import { MAX_ANSWER_BYTES } from './protocol'
 import { rateLimited } from './refusals'
 
-const REQUESTS_PER_SECOND = 150
-const BURST = 600
+export const REQUESTS_PER_SECOND = 150
+export const BURST = 600
 /** This many bytes of a body cost as much as one request. */
-const BYTES_PER_TOKEN = 100_000
+export const BYTES_PER_TOKEN = 100_000
 const MAX_OPEN_REQUESTS = 128
 const MAX_BUFFERED_BYTES = 2 * MAX_ANSWER_BYTES
 

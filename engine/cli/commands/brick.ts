@@ -24,6 +24,7 @@ run   runs one brick with the same code, permissions and limits as in a run. An 
 --types   an object that maps ports to wire types, where the value is ambiguous: '{"value":"decimal(USD)"}'
 --state   the state of a stateful brick, as printed by its previous run
 --now     the current time for the brick, in Unix ms (default: this machine’s clock)
+--json    with run, print {ok, outputs, types}
 The environment variable PHAT_SECRET_NAME is the value of {secret:NAME}.
 Exit 0: the brick returned its outputs. 1: the settings or inputs are invalid. 3: the brick failed.`,
   async run(args) {

@@ -10,8 +10,11 @@ import { loadWorkflow } from '../deploying/load-workflow'
 export const command: Command = {
   help: `phat compile FILE [-o OUT] [--json]
 
-Compiles the workflow in FILE and prints its bundle id. -o writes the bundle’s canonical bytes to OUT.
-Exit 0: the workflow compiles. 1: it has errors, which the diagnostics describe.`,
+Compiles the workflow in FILE and prints its bundle id, which is the same on every machine.
+A host in PHAT_ALLOW_HOSTS gets no inner_host warning.
+-o, --out  write the bundle’s canonical bytes to OUT; the bundle id is their hash
+--json     print {ok, bundleId, diagnostics}
+Exit 0: the workflow compiles, even with warnings. 1: it has errors, which the diagnostics describe.`,
   async run(args) {
     const { values, positionals } = parseArgs({
       args,

@@ -46,8 +46,8 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
   --password-file FILE           the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --dry-run                      print the changes, rehearse an upgrade over the last 100 runs, and change nothing
   --owner ADDRESS                with --dry-run, instead of a key
-  --json                         print the result as JSON
-  --set NAME=VALUE               set a parameter; repeatable
+  --json                         print {ok, action, dryRun, name, owner, bundleId, deployment, changes, warnings, diagnostics}
+  --set NAME=VALUE               set a parameter, with JSON for numbers, booleans, lists and objects; repeatable
   --name NAME                    deploy under this name instead of the workflow’s
   --deployment ID                upgrade this deployment, whatever its name
   --recreate                     deploy again if the deployment of this name was closed
@@ -55,6 +55,7 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
 
 Terms. An upgrade keeps those that you leave out:
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
+                                 CHAIN/feed:ADDRESS moves an existing feed to this deployment
   --committee N                  the number of simulated workers (default: 7)
   --confidence LEVEL             the worst confidence level to admit, 1 to 5 (default: 3)
   --region REGION                where workers may be; repeatable (default: any)
@@ -62,9 +63,13 @@ Terms. An upgrade keeps those that you leave out:
   --stake PHA                    the stake in test PHA (default: 1000)
   --validity MINUTES             how long a report is valid (default: 10, or 60 for answers)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
+                                 (default: none on an EVM chain, the owner on a Substrate chain)
   --history CHAIN=full|last16    the rounds that feeds store (default: last16, with a warning)
   --state-from stored|empty|N    let the state go back once, as a last resort; the workflow may repeat what it has done
+                                 It signs a new version even if nothing else changes, so keep it out of CI
 
+The installation’s warnings are printed before signing, and do not stop the command. An explicit --controller or --history removes
+the warning about that setting.
 Exit 0: deployed, upgraded or unchanged. 1: the workflow has errors. 3: refused.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })

@@ -29,6 +29,7 @@ phat deployments pause|resume|close ID|FILE --key-file KEY
 
 Lists an installation’s deployments, or acts on one. A workflow FILE stands for this key’s deployment of the same name.
 Nothing is signed if the deployment is in that state already. Closing is permanent: its feeds stop, and its stake is returned.
+If the reply to run is lost, the command fails instead of starting a second run.
 
   --url URL             the installation (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
@@ -37,7 +38,7 @@ Nothing is signed if the deployment is in that state already. Closing is permane
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
   --name NAME           select the deployment of this name instead of the workflow’s
   --follow              wait for the run’s end, and print it and exit as phat runs show does
-  --json                print the result as JSON`,
+  --json                print {ok, deployments} for list, {ok, id, runId} for run, and otherwise {ok, id, status, changed}`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const [action = 'list', ...rest] = positionals

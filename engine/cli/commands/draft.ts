@@ -21,7 +21,10 @@ export const command: Command = {
 
 Drafts a workflow and prints it. Give a sentence, or a FILE with a Chainlink or Switchboard job or an n8n or Node-RED flow.
 If a sentence matches no known kind of workflow, the three nearest templates are listed.
---answer answers a question or changes an assumption. -o writes the workflow file to OUT. --json prints the whole draft.
+It is rule-based and sends no requests. Assumptions, omissions and open questions go to standard error.
+--answer   answer a question, or change an assumption; repeatable
+-o, --out  write the workflow to OUT, with open questions as notes
+--json     print {ok, from, graph, questions, chips, converted, notConverted, removed, diagnostics}
 Exit code 0: the workflow compiles, it writes or sends something, and no question is open. 1: there is something to answer or fix.`,
   async run(args) {
     const { values, positionals } = parseArgs({

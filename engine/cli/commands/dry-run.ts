@@ -44,15 +44,19 @@ export const command: Command = {
 
 Runs the workflow in FILE with a committee of N (default 7) simulated workers. Each makes its own requests, and nothing is written.
 Chains are read at CHAIN_RPC_URL (or the local chains of “phat start”), and at the RPC nodes in chains.json and nodes.json in PHAT_DIR.
+To read a chain that was added in the app, list it in nodes.json.
+--seed         select the workers and their wrong values; the same seed gives the same selection
 --fault        inject worker faults: crash, lag, lie, collude or equivocate, each with a number of workers
 --source       make a host, a chain (eip155:1) or a demo market (market.demo.invalid/kraken) fail with 429, 451, html, slow or stale.
                HOST=451:2 affects only two workers. Repeat the option for each source.
 --until        stop after this brick, and run only the bricks that it depends on
 --past         start a chain trigger with real data instead of a sample. “newest” takes the latest event that passes the filter,
                the current value or the latest block. A transaction hash takes that transaction’s event.
+               The search for the newest event covers about 25,000 blocks, or 200 if the RPC node allows 10 blocks per request.
 --no-pins      ignore pinned outputs, and run those bricks too
 --sample       use model-written sample responses instead of the network. They cover every template, and need no secrets.
 --http-replay  use recorded responses: a JSON array of {request, reply|fault}, or {nowMs, exchanges}
+--json         print each worker’s values, the agreement and the report; sourceErrors groups the failed requests by cause
 The environment variable PHAT_SECRET_NAME is the value of {secret:NAME}.
 Exit 0: the committee agreed, or the run stopped at --until. 1: the workflow does not compile. 3: the run was refused.`,
   async run(args) {

@@ -24,6 +24,11 @@ Lists the installation’s gas accounts and their balances on every chain, or wi
   --to ADDRESS    the recipient; on a Substrate chain, an SS58 address
   --from ACCOUNT  relayer (default), deployer, or an address from the list
   --yes           send the transaction; without it, the command only prints what it would send
+  --json          print {ok, accounts, substrateAccounts}, or {ok, chain, from, to, wei, hash}; planck replaces wei on Substrate
+
+“all” leaves enough for pending settlements. A withdrawal from the relayer is queued with the settlements, and the engine completes it
+even if you stop the command. If its fee must be raised and no other funds are left, the amount is reduced.
+On a Substrate chain the only account is the relayer, and it keeps the existential deposit.
 
 Environment: the same as for the engine. The database and the chain of “phat start” are found through PHAT_DIR.`
 

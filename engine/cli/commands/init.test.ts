@@ -3,7 +3,6 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { main } from '../main'
-import { NEXT_STEPS } from '../project/steps'
 
 let folder: string
 let printed: string
@@ -38,8 +37,4 @@ test('nothing is written if a source exists, and no source remains after a faile
   mkdirSync(path.join(folder, 'other/.gitignore'), { recursive: true })
   expect(await main(['init', path.join(folder, 'other')])).toBe(3)
   expect(readdirSync(path.join(folder, 'other'))).not.toContain('feed.ts')
-})
-
-test('the manual shows the commands that are printed', () => {
-  expect(readFileSync(path.join(import.meta.dirname, '../../../docs/command-line.md'), 'utf8')).toContain(NEXT_STEPS)
 })

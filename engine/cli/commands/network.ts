@@ -24,6 +24,9 @@ Simulates the worker network, with a block every 12 seconds: rewards, slashing, 
 --seed     the random seed; the same seed gives the same network and state hash
 --rule     how dead machines are detected: by challenges, as published (default), or also by our regional reports
 --faults   the faults to inject: a JSON array such as [{"kind":"outage","region":"Europe","at":100,"lasts":300}]
+           They replace the defaults: 1 % of machines crash per day, and 2 % respond two blocks late.
+--json     print {stateHash, blocks, workers, online, totalV, paid, treasury, slashed, seconds, detectionBlocks: {mean, p99}},
+           or {quote, asked, policy, verdict, …} for a worker. Amounts are in PHA, seconds is CPU time, and slashed is lost V.
 worker     prints the final state of worker N and its processor’s quote, and verifies the quote
 scenario   applies the published rules to the workers and events in FILE, and prints a row per event and then per worker
 Exit 0: success. 1: the file is invalid, or the worker has no valid quote.`,
@@ -112,7 +115,7 @@ async function readAs<T>(schema: z.ZodType<T>, file: string): Promise<T> {
   const { data, error } = schema.safeParse(await readPlain(file))
   if (data !== undefined) return data
   throw new Fault('bad_input', `${file} is invalid:\n${z.prettifyError(error as z.ZodError)}`, {
-    remedy: 'The manual describes the format: see “Network” for faults, and “Command line” for scenarios.',
+    remedy: 'The manual describes the format: see “Simulator” for faults, and “Command line” for scenarios.',
   })
 }
 

@@ -28,7 +28,8 @@ export const command: Command = {
 
 Lists the workers that were late or wrong in a run, based on its evidence. Several files of
 one run also reveal who signed conflicting values. --proofs writes a file for each
-provable offence, which “phat verify” can check.`,
+provable offence, which “phat verify” can check.
+--json prints {ok, strikes: [{kind, level, run, worker, …}], files}.`,
   async run(args) {
     const { values, positionals } = parseArgs({
       args,

@@ -18,6 +18,7 @@ export const command: Command = {
        phat operators remove ADDRESS [--json]
 
 Manages the operators whose nodes may connect to this installation. It may be running or stopped.
+Adding an operator puts it in no committee: owners name it in their deployments.
 
   add     lets the node with this address connect, or renames its operator; “phat node init” prints the address
   list    shows each operator, and when its node was last seen

@@ -19,15 +19,15 @@ Recovers deployments from their operators’ nodes, onto a new installation or o
 They keep their addresses, terms and state, and the nodes stop serving the former installation.
 Without ids or --all, it only lists this key’s deployments that are missing or outdated on the installation.
 
-  --all                 recover all that are listed
+  --all                 recover all that are listed; one that fails does not stop the others
   --url URL             the installation that takes them over (default: PHAT_URL)
   --token-file FILE     an API token (default: the token in PHAT_TOKEN)
   --key-file FILE       the owner’s key, as for phat deploy
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
-  --json                print the result as JSON
+  --json                print {ok, deployments, operators, results}; a result’s outcome is recovered, current or failed
 
-Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a deployment was not recovered.`,
+Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a deployment was not recovered. It is safe to run it again.`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     if (values.all && positionals.length > 0) throw new UsageError('Specify ids or --all, not both.')

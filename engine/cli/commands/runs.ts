@@ -25,10 +25,11 @@ export const command: Command = {
 phat runs show ID [--follow]
 
 Lists an installation’s newest runs (default: 20), or shows one. With --follow, list prints each run as it ends, and show waits for the end.
+A followed list starts with the ended runs among the newest 200. Following outlasts an outage of about five minutes.
 
   --url URL          the installation (default: PHAT_URL)
   --token-file FILE  an API token (default: the token in PHAT_TOKEN)
-  --json             print the result as JSON; list --follow prints one run on each line
+  --json             print {ok, runs}, or {ok, run} for show; list --follow prints one run on each line
 
 Exit of show, 0: settled or skipped. 1: still in progress. 3: failed, refused, cancelled or only partly settled.`,
   async run(args) {

@@ -16,7 +16,9 @@ Environment:
   PHAT_DIR        the data folder (default: .phat)
   DATABASE_URL    your own Postgres instead of the embedded one
   CHAIN_RPC_URL   your own EVM chain instead of the local one
-  ENGINE=external run everything except the engine, which runs elsewhere: see “phat pack-engine”`
+  ENGINE=external run everything except the engine, which runs elsewhere: see “phat pack-engine”
+
+In a git clone, “npm start -- OPTIONS” does the same. Exit 1: a process cannot be started, or crashes too often.`
 
 /** `phat start`: runs all services until it receives a stop signal. */
 export const command: Command = {

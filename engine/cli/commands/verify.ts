@@ -26,13 +26,18 @@ Replays a run from its evidence file, without a server or network. It also accep
 the proof of a worker’s offence, and prints whether it would be upheld, or a bundle,
 and prints its id and permissions.
 For a run of named operators, it lists who signed and who is missing.
+It contacts no chain, so it does not prove that a report was delivered. For a Substrate target, it checks that the account derives
+from its founders’ keys, and that the feed’s key or the call matches the bundle and the signed terms.
+A bundle has no signature, so compare its id with that of a deployment or a run.
 
 An ipfs:// or ar:// address is fetched first, and its content is verified against the address.
 --gateway  A gateway to fetch from. Repeat it for up to 5, which are tried in order. The default is
            PHAT_IPFS_GATEWAY for IPFS, and PHAT_ARWEAVE_GATEWAY or https://arweave.net for Arweave.
---timeout  The timeout of each request. The default is 60 seconds.
+--timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
+--json     Print {ok, checks}, and failure, bundle or source where they apply.
 
-Exit 0: the replay matches, and all signatures are valid. 1: a check failed; the first difference is printed.
+Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
+2: the address or a gateway is invalid, or no IPFS gateway is set.
 3: the file is missing or larger than 512 MiB, or no gateway served the address’s content (at most 32 MiB).`,
   async run(args) {
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })

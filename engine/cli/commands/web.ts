@@ -16,6 +16,7 @@ const help = `Usage: phat web
 Runs the web app alone, in one process, for an orchestrator such as Kubernetes that restarts it. It needs no signing keys.
 It waits until the database is migrated, and exits when “phat migrate” is about to change it.
 SIGTERM or Ctrl-C stops it, after at most ten seconds for the requests in progress.
+It reads no .env files, and does not build the web app. In a clone, run “npm run build” first.
 
 Environment:
   DATABASE_URL       the database that “phat migrate” prepared

@@ -3,7 +3,7 @@ import { Fault } from '../../../bricks/kit'
 import { ApiError } from '../../sdk/client'
 
 /** The longest JSON of one value in a trace. A whole API response would fill an assistant’s context. */
-const MAX_VALUE_CHARS = 2000
+export const MAX_VALUE_CHARS = 2000
 
 /**
  * Runs a tool and returns its result as JSON text. A failure, or a result that `isFailure` rejects, is marked as an error, so that an

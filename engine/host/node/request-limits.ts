@@ -7,7 +7,7 @@ import { checkHost } from './admit'
 import type { Policy } from './policy'
 
 /** Caps the size of the counts file, which is rewritten with every request. Anybody can create owner keys. */
-const MAX_OWNERS_PER_DAY = 1_000
+export const MAX_OWNERS_PER_DAY = 1_000
 
 const countsSchema = z.object({ day: z.string(), owners: z.record(z.string(), z.int()) })
 

@@ -19,6 +19,9 @@ import { readNodesFile, readSettingsFile } from './settings-files'
 /** A chain that bricks may read: its CAIP-2 id and its RPC URLs. */
 export type ReadableChain = Pick<ChainSettings, 'id' | 'rpcUrls' | 'typedUrls'>
 
+/** The defaults of the numeric environment variables. */
+export const ENGINE_DEFAULTS = { hostRate: 100, deploymentRuns: 600, ownerRuns: 1_200, maxBacklog: 10_000, runsAtOnce: 500, threads: 2 }
+
 /** The configuration of an installation’s engine. */
 export interface EngineSettings {
   databaseUrl: string
@@ -274,18 +277,18 @@ export function settingsFromEnv(env: NodeJS.ProcessEnv = process.env): EngineSet
     ignoreBodyErrors: parseBodyErrorHosts(env.PHAT_IGNORE_BODY_ERRORS ?? ''),
     publicUrl: env.PHAT_PUBLIC_URL ? parsePublicUrl(env.PHAT_PUBLIC_URL) : undefined,
     localUrl: env.WEB_URL || undefined,
-    requestsPerHost: env.PHAT_HOST_RATE ? parseHostRate(env.PHAT_HOST_RATE) : 100,
+    requestsPerHost: env.PHAT_HOST_RATE ? parseHostRate(env.PHAT_HOST_RATE) : ENGINE_DEFAULTS.hostRate,
     runLimits: {
-      perDeployment: readPositiveInt(env, 'PHAT_DEPLOYMENT_RUNS', 600),
-      perOwner: readPositiveInt(env, 'PHAT_OWNER_RUNS', 1_200),
-      maxBacklog: readPositiveInt(env, 'PHAT_MAX_BACKLOG', 10_000, 'runs'),
+      perDeployment: readPositiveInt(env, 'PHAT_DEPLOYMENT_RUNS', ENGINE_DEFAULTS.deploymentRuns),
+      perOwner: readPositiveInt(env, 'PHAT_OWNER_RUNS', ENGINE_DEFAULTS.ownerRuns),
+      maxBacklog: readPositiveInt(env, 'PHAT_MAX_BACKLOG', ENGINE_DEFAULTS.maxBacklog, 'runs'),
     },
-    runsAtOnce: readPositiveInt(env, 'PHAT_RUNS_AT_ONCE', 500, 'runs'),
+    runsAtOnce: readPositiveInt(env, 'PHAT_RUNS_AT_ONCE', ENGINE_DEFAULTS.runsAtOnce, 'runs'),
     temporal: temporalSettingsFromEnv(env),
     networkBlockMs: readPositiveInt(env, 'PHAT_NETWORK_BLOCK_MS', DEFAULT_NETWORK_BLOCK_MS, 'milliseconds'),
     faults: env.PHAT_FAULTS ? parseFaults(env.PHAT_FAULTS) : {},
     ...(env.PHAT_WORKER_FAULTS ? { workerFaults: parseWorkerFaults(env.PHAT_WORKER_FAULTS) } : {}),
-    threads: env.PHAT_THREADS ? parseThreads(env.PHAT_THREADS) : 2,
+    threads: env.PHAT_THREADS ? parseThreads(env.PHAT_THREADS) : ENGINE_DEFAULTS.threads,
     timeouts: defaultTimeouts,
     ...(env.PHAT_KEEP_DETAILS ? { retention: parseRetention(env.PHAT_KEEP_DETAILS) } : {}),
   }

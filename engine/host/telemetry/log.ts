@@ -13,7 +13,7 @@ export interface LogFields {
 }
 
 /** Routine lines are batched, because each write wakes the process that reads them. */
-const BATCH_MS = 250
+export const BATCH_MS = 250
 let batch: string[] = []
 let isFlushedAtExit = false
 

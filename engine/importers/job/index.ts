@@ -13,7 +13,7 @@ import { switchboard } from './switchboard'
 
 const READERS: readonly Reader[] = [chainlink, switchboard, n8n, nodeRed]
 
-const MAX_CHARACTERS = 1_000_000
+export const MAX_CHARACTERS = 1_000_000
 const GELATO = /@gelatonetwork\/|\bWeb3Function\.onRun|"web3FunctionVersion"/
 const SUPPORTED_FORMATS_REMEDY =
   'Import a Chainlink job (TOML, or JSON of version 1), a Switchboard feed or job, or a flow exported from n8n or Node-RED.'

@@ -3,7 +3,7 @@ import { Fault, isLosslessNumber, readJsonText, TextFault } from '../../../brick
 import { isFields } from './data'
 import { badJob } from './refuse'
 
-const MAX_LEVELS = 100
+export const MAX_LEVELS = 100
 
 /**
  * Removes copy-and-paste artefacts: zero-width characters, unusual line ends and spaces, and any text around a single code block. Line

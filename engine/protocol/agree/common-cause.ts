@@ -7,7 +7,7 @@ import { groupBy } from './group-by'
 import { identicalText, sharedText } from './shared-text'
 
 const MAX_CAUSES = 3
-const MAX_TEXT_LENGTH = 800
+export const MAX_TEXT_LENGTH = 800
 const SEE_WORKERS = 'Compare the errors of the individual workers, and fix the most frequent one first.'
 
 /** One reason why a worker has no value. `node` is absent if the worker failed outside any brick, for example at its time limit. */

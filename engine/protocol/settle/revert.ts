@@ -16,7 +16,7 @@ export interface Revert {
   otherSenderReason?: string | undefined
 }
 
-const MAX_REASON_LENGTH = 300
+export const MAX_REASON_LENGTH = 300
 const MAX_DATA_BYTES = 1_024
 
 /** Solidity’s built-in errors, and the OpenZeppelin Contracts 5 errors that a keeper or a token transfer is likely to meet. */

@@ -23,7 +23,7 @@ const QUICK_SCAN_INTERVAL_MS = 5_000
  * If more alerts than this are due for one destination, they are combined into one message. This prevents a flood of messages when all
  * deployments fail together, for example because the engine’s machine lost its network.
  */
-const MAX_MESSAGES = 3
+export const MAX_MESSAGES = 3
 
 /** The dependencies of the alert loop. */
 export interface AlertDeps extends MessengerDeps {

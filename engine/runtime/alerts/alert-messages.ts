@@ -5,10 +5,10 @@ import { deploymentOf } from './destinations'
 import type { Message } from './messenger'
 
 // These limits keep a message, including the link at its end, within Discord’s 2,000 characters.
-const MAX_CAUSE_LENGTH = 900
-const MAX_REMEDY_LENGTH = 400
-const MAX_DIGEST_LINES = 10
-const MAX_DIGEST_LINE_LENGTH = 160
+export const MAX_CAUSE_LENGTH = 900
+export const MAX_REMEDY_LENGTH = 400
+export const MAX_DIGEST_LINES = 10
+export const MAX_DIGEST_LINE_LENGTH = 160
 
 /** An alert that is due, and the name of its deployment. */
 export interface NamedAlert {

@@ -8,7 +8,7 @@ export const ALERT_COOLDOWN_MS = 3_600_000
 /** The message about an open incident is retried for as long as the incident lasts. */
 const OPEN_RETRIES: RetrySchedule = { firstBackoffMs: 60_000, maxBackoffMs: ALERT_COOLDOWN_MS, maxRetryAfterMs: EFFECT_RETRY_WINDOW_MS }
 /** An “incident resolved” message is given up after about a day. */
-const RESOLVED_RETRIES: RetrySchedule = { ...OPEN_RETRIES, maxTries: 24 }
+export const RESOLVED_RETRIES = { ...OPEN_RETRIES, maxTries: 24 } satisfies RetrySchedule
 
 /**
  * The state machine of an alert. Returns the next record, given the stored one and the current incident, or null to delete the alert. The

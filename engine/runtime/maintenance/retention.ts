@@ -16,7 +16,7 @@ const KEEP_OBSERVATIONS_MS = 86_400_000
  * How long a worker’s copy of its signatures is kept. Reports are valid for a day at most, and workers refuse to sign expired ones, so
  * older signatures of reports are never requested again.
  */
-const KEEP_SIGNATURES_MS = 2 * 86_400_000
+export const KEEP_SIGNATURES_MS = 2 * 86_400_000
 /** How long usage figures are kept. The Admin page shows one month at most. */
 const KEEP_USAGE_MS = 31 * 86_400_000
 const INTERVAL_MS = 60_000

@@ -8,11 +8,11 @@ import { crashAfter } from '../runs/crash-point'
 import { type PublishDeps, publish } from './publish'
 
 /** Each owner has at most one upload in progress per engine, so that one owner’s hanging service cannot occupy all of them. */
-const MAX_CONCURRENT_UPLOADS = 4
+export const MAX_CONCURRENT_UPLOADS = 4
 /** Longer than any attempt. If an engine dies, its publications are retried after this time. */
 const LEASE_MS = 5 * 60_000
 /** These attempts take a little more than a day. */
-const RETRIES = { firstBackoffMs: 5_000, maxBackoffMs: 3_600_000, maxRetryAfterMs: 3_600_000, maxTries: 36 } satisfies RetrySchedule
+export const RETRIES = { firstBackoffMs: 5_000, maxBackoffMs: 3_600_000, maxRetryAfterMs: 3_600_000, maxTries: 36 } satisfies RetrySchedule
 /** Notifications wake the loop. This poll only covers a change of the wall clock. */
 const IDLE_POLL_MS = 3_600_000
 /** The delay when a due publication is locked by another transaction. */

@@ -7,7 +7,7 @@ import { type Evidence, sealEvidence } from '../../protocol/record/evidence'
 
 /** The largest document that is published. */
 export const MAX_DOCUMENT_BYTES = 32 * 1024 * 1024
-const UPLOAD_TIMEOUT_MS = 60_000
+export const UPLOAD_TIMEOUT_MS = 60_000
 
 /** Everything that an upload needs, as plain values that can be sent to a thread. Evidence need not have its content hash yet. */
 export interface UploadJob {

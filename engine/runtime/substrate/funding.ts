@@ -16,7 +16,7 @@ import type { ChainView } from './view'
 /** How many approvals one top-up pays for. */
 const APPROVALS_PER_TOP_UP = 20n
 /** How many top-ups a member may get in a day beyond the fees that it paid. An operator could otherwise empty its account, and the relayer’s. */
-const MAX_UNSPENT_TOP_UPS = 4n
+export const MAX_UNSPENT_TOP_UPS = 4n
 const DAY_MS = 86_400_000
 const UNRELIABLE_MS = 600_000
 

@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
-import { notFound } from 'next/navigation'
+import { notFound, permanentRedirect } from 'next/navigation'
 import { loadPageData } from '@/app/_server/load-server'
 import { Contents } from '../../../_features/docs/manual/contents'
 import { MovedSectionRedirect } from '../../../_features/docs/manual/moved-section-redirect'
+import { movedPageHref, movedSectionsOf } from '../../../_features/docs/manual/moved-sections'
 import { manualPages } from '../../../_features/docs/manual/pages'
 import { PrevNextLinks } from '../../../_features/docs/manual/prev-next-links'
 import { docsTexts } from '../../../_features/docs/texts'
@@ -11,10 +12,13 @@ import { PageHeader } from '../../../_ui/layout/page-header'
 
 interface Props {
   params: Promise<{ page: string }>
+  searchParams: Promise<{ from?: string | string[] }>
 }
 
 const find = async ({ params }: Props) => {
   const { page } = await params
+  const moved = movedPageHref(page)
+  if (moved !== undefined) permanentRedirect(moved)
   return manualPages.find(({ id }) => id === page) ?? notFound()
 }
 
@@ -25,6 +29,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function Page(props: Props) {
   const { id } = await find(props)
+  const { from } = await props.searchParams
   const { title, tokens, sections } = await (await loadPageData()).readManual(id)
   return (
     <div className="mx-auto grid w-full grid-cols-1 gap-x-10 gap-y-4 p-4 md:p-6 xl:grid-cols-[minmax(0,50rem)_12rem] xl:justify-center">
@@ -37,7 +42,7 @@ export default async function Page(props: Props) {
       <article className="flex min-w-0 flex-col gap-3 text-md leading-[1.6]">
         <Blocks tokens={tokens} />
         <PrevNextLinks id={id} />
-        <MovedSectionRedirect page={id} />
+        <MovedSectionRedirect hrefs={movedSectionsOf(id, from?.toString())} />
       </article>
     </div>
   )

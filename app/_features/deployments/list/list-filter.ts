@@ -4,7 +4,7 @@ import { CHAIN_ID } from '@/bricks/kit/chains/chain-id'
 import { listTexts } from './list-texts'
 
 export const PAGE_SIZE = 50
-const MAX_ROWS = 10_000
+export const MAX_ROWS = 10_000
 
 /** What the list of deployments shows. It is stored in the page’s URL. */
 export interface ListFilter {

@@ -27,7 +27,7 @@ test('the address is whole, as the sender is given it, with what to do there', (
 })
 
 test('on this machine it says that others do not reach it; where only the sender signs, no test is offered', () => {
-  expect(render({}, 'http://127.0.0.1:3000')).toContain('/docs/operating#open-to-others')
+  expect(render({}, 'http://127.0.0.1:3000')).toContain('/docs/install#allow-remote-access')
   expect(render({ testable: false })).not.toContain(texts.test)
 })
 

@@ -2,7 +2,6 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { openApi } from '@/app/_server/routing/openapi'
 import { SUBSTRATE_FILES } from '@/engine/host/supervisor/substrate/files'
 import { manualPages } from './pages'
 import { anchorOf } from './read-page'
@@ -13,7 +12,14 @@ const pageOf = (id: string) => read(`docs/${id}.md`)
 
 /** What is written as code in a text. */
 const codeIn = (text: string) => [...text.matchAll(/`([^`\n]+)`/g)].flatMap(([, code]) => code ?? [])
+const countWords = (text: string) => text.trim().split(/\s+/).length
 const sorted = (names: Iterable<string>) => [...new Set(names)].sort()
+
+/** A file’s anchors. The app also gives each error code one. */
+function anchorsOf(file: string): string[] {
+  const pattern = file === 'docs/errors.md' ? /^#+ (.+)$|^\| `(\w+)`/gm : /^#+ (.+)$/gm
+  return [...read(file).matchAll(pattern)].map(([, title = '', code]) => code ?? anchorOf(title))
+}
 
 /** The part of a page below a heading, with the parts below that. */
 function section(markdown: string, title: string): string {
@@ -33,15 +39,6 @@ const sources = ['engine', 'app', 'bricks']
 const found = (pattern: RegExp, within = /./) =>
   sources.filter(({ file }) => within.test(file)).flatMap(({ text }) => [...text.matchAll(pattern)].flatMap(([, name]) => name ?? []))
 
-/** Replaces each `${NAME_HELP}` in a help text with that constant’s text. */
-const withSharedHelp = (text: string): string =>
-  text.replace(/\$\{(\w+_HELP)\}/g, (_, name) =>
-    withSharedHelp(found(new RegExp(`const ${name} = \`([^\`]+)\``, 'g'), /^engine\/cli\//)[0] ?? ''),
-  )
-
-/** A command’s help, as its source has it: loading them all would take longer than all else here. */
-const helpOf = (command: string) => withSharedHelp(/\bhelp(?::| =) `([^`]+)`/.exec(read(`engine/cli/commands/${command}.ts`))?.[1] ?? '')
-
 test('every page is in the app and in the manual’s index, under its own title', () => {
   const files = readdirSync(path.join(root, 'docs')).filter((file) => file.endsWith('.md') && !['errors.md', 'README.md'].includes(file))
   expect(files.sort()).toEqual(manualPages.map(({ id }) => `${id}.md`).sort())
@@ -52,42 +49,41 @@ test('every page is in the app and in the manual’s index, under its own title'
 })
 
 test('the README has at most 650 words', () => {
-  expect(read('README.md').trim().split(/\s+/).length).toBeLessThanOrEqual(650)
+  expect(countWords(read('README.md'))).toBeLessThanOrEqual(650)
+})
+
+test('the manual has at most 32 pages and 56,000 words, and a guide at most 2,200, without generated parts', () => {
+  const generated = /<!-- generated:[\s\S]*?<!-- \/generated -->|^## Keyboard shortcuts\n[\s\S]*/gm
+  const wordsOf = (id: string) => countWords(pageOf(id).replace(generated, ''))
+  const ids = ['README', ...manualPages.map(({ id }) => id)]
+  expect(ids.length).toBeLessThanOrEqual(32)
+  expect(ids.reduce((sum, id) => sum + wordsOf(id), 0)).toBeLessThanOrEqual(56_000)
+  for (const { id } of manualPages.filter(({ group }) => group === 'guides')) expect(wordsOf(id), id).toBeLessThanOrEqual(2_200)
 })
 
 test('every link leads to a file, and to a heading in it', () => {
-  for (const file of ['README.md', 'docs/README.md', ...manualPages.map(({ id }) => `docs/${id}.md`)])
-    for (const [, link = ''] of read(file).matchAll(/\]\(([^)\s]+)\)/g)) {
-      if (/^https?:/.test(link)) continue
+  const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard', '*.md'], { cwd: root, encoding: 'utf8' }).trim().split('\n')
+  const broken = files.flatMap((file) =>
+    [...read(file).matchAll(/\]\(([^)\s]+)\)/g)].flatMap(([, link = '']) => {
+      if (/^(?:https?:|\/(?!docs\/(?!bricks)))/.test(link)) return []
       const [to = '', anchor] = link.split('#')
-      const target = to === '' ? file : path.join(path.dirname(file), to)
-      expect(existsSync(path.join(root, target)), `${file}: ${link}`).toBe(true)
-      if (anchor === undefined) continue
-      const headings = [...read(target).matchAll(/^#+ (.+)$/gm)].map(([, title = '']) => anchorOf(title))
-      expect(headings, `${file}: ${link}`).toContain(anchor)
-    }
-})
-
-test('the command line: every command and flag, and no other', () => {
-  const page = pageOf('command-line')
-  const commands = [...read('engine/cli/main.ts').matchAll(/^ {2}'?([a-z-]+)'?: {\s+summary: /gm)].map(([, name = '']) => name)
-  expect(sorted([...page.matchAll(/^\| \[`([a-z-]+)`\]/gm)].map(([, name = '']) => name))).toEqual(sorted(commands))
-  const flagsOf = (text: string) => sorted([...text.matchAll(/(?<![\w-])--?[a-z][a-z-]*/g)].map(([flag]) => flag))
-  for (const command of commands) {
-    expect(helpOf(command), command).toContain(`phat ${command}`)
-    // The help names one short form alone, and --no-install is an option of npx.
-    const written = flagsOf(codeIn(section(page, command)).join(' ')).filter((flag) => flag !== '--out' && flag !== '--no-install')
-    expect(written, command).toEqual(flagsOf(helpOf(command)))
-  }
-})
-
-test('the API: every route, and no other', () => {
-  const paths = Object.entries(openApi().paths as Record<string, object>)
-  const routes = paths.flatMap(([at, methods]) =>
-    Object.keys(methods).map((method) => `${method.toUpperCase()} ${at.slice('/api/v1/'.length)}`),
+      // A brick’s help links to the manual by the app’s URLs.
+      const target = to.startsWith('/') ? `${to.slice(1)}.md` : to === '' ? file : path.join(path.dirname(file), to)
+      const exists = existsSync(path.join(root, target)) && (anchor === undefined || anchorsOf(target).includes(anchor))
+      return exists ? [] : [`${file}: ${link}`]
+    }),
   )
-  const written = [...pageOf('api').matchAll(/^\| `([A-Z]+ [^`]+)`/gm)].map(([, route = '']) => route)
-  expect(written.sort()).toEqual(routes.sort())
+  expect(broken).toEqual([])
+})
+
+test('the app links to the manual’s current pages and headings', () => {
+  const links = found(/['"`(]\/docs\/(?!bricks|errors)([a-z-]+(?:#[\w-]+)?)['"`)]/g)
+  const broken = links.filter((link) => {
+    const [page, anchor] = link.split('#')
+    return !manualPages.some(({ id }) => id === page) || (anchor !== undefined && !anchorsOf(`docs/${page}.md`).includes(anchor))
+  })
+  expect(links).not.toEqual([])
+  expect(broken).toEqual([])
 })
 
 test('every environment variable that the sources read, and no other', () => {

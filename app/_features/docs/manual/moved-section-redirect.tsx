@@ -1,19 +1,19 @@
 'use client'
 import { useEffect } from 'react'
 import { withBasePath } from '@/app/_ui/base-path'
-import { movedSectionHref } from './moved-sections'
-import type { ManualId } from './pages'
 
 /** Redirects a link to a former section of a page. This runs in the browser, because a server never sees the URL fragment. */
-export function MovedSectionRedirect({ page }: { page: ManualId }) {
+export function MovedSectionRedirect({ hrefs }: { hrefs: Record<string, string> }) {
   useEffect(() => {
     const redirect = () => {
-      const href = movedSectionHref(page, location.hash)
+      const href = hrefs[location.hash || '#']
       if (href !== undefined) location.replace(withBasePath(href))
     }
     redirect()
+    // After a redirect, the anchors are those of the removed page, and must not apply to the links within this one.
+    if ('#' in hrefs) return
     addEventListener('hashchange', redirect)
     return () => removeEventListener('hashchange', redirect)
-  }, [page])
+  }, [hrefs])
   return null
 }

@@ -1,43 +1,48 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { movedSectionHref, RENAMED_SECTIONS } from './moved-sections'
-import { anchorOf } from './read-page'
+import { codeGroups } from '../codes'
+import { movedPageHref, movedSectionsOf } from './moved-sections'
+import moved from './moved-sections.json'
+import { hrefOf, manualPages } from './pages'
+import { readPage } from './read-page'
 
-/** Every heading of operating.md before it was split. Links to them exist outside this repository. */
-const FORMER_ANCHORS = `
-  install start-and-stop schedules variables where-it-listens data-and-keys chains-and-engine logs-and-traces commands
-  the-data-folder ports job-processes logs storage a-full-disk a-database-of-your-own backup update without-missing-a-due-time
-  chains add-a-chain what-a-setup-may-spend when-a-fork-reprices-gas when-a-chain-has-trouble a-stalled-chain chains-from-files
-  what-a-chains-nodes-are-asked the-relayers-key budgets-for-gas the-operators-page stop-a-deployment who-uses-how-much
-  sources-with-a-rate-limit a-source-in-your-own-network engine-on-another-machine open-to-others messages-to-owners`
+/** Each line has a page that was published, and the anchors that it had. Links to them exist outside this repository. */
+const published = readFileSync(new URL('published-anchors.txt', import.meta.url), 'utf8')
   .trim()
-  .split(/\s+/)
+  .split('\n')
+  .map((line) => line.split(' '))
 
-const anchorsOf = (file: string) => [...readFileSync(file, 'utf8').matchAll(/^#+ (.+)$/gm)].map(([, title = '']) => anchorOf(title))
+const places = manualPages.flatMap(({ id }) => {
+  const { sections } = readPage(readFileSync(`docs/${id}.md`, 'utf8'), { hrefOf, pictureOf: () => undefined })
+  return [`/docs/${id}`, ...sections.map((section) => `/docs/${id}#${section.id}`)]
+})
+places.push(...codeGroups.flatMap(({ codes }) => Object.keys(codes).map((code) => `/docs/errors#${code}`)))
 
-test.each(FORMER_ANCHORS)('/docs/operating#%s leads to an existing page and heading', (former) => {
-  const [page, anchor] = movedSectionHref('operating', `#${former}`)?.split('#') ?? []
-  expect(page).toMatch(/^\/docs\/(?!operating$)/)
-  const anchors = anchorsOf(`.${page}.md`)
-  if (anchor !== undefined) expect(anchors).toContain(anchor)
+/** Follows a link as a browser does: the server’s redirect, which keeps the fragment, and then the page’s. */
+function follow(page: string, anchor = ''): string {
+  const { pathname, searchParams } = new URL(movedPageHref(page) ?? `/docs/${page}`, 'http://localhost')
+  const current = manualPages.find(({ id }) => pathname === `/docs/${id}`)
+  const href = current && movedSectionsOf(current.id, searchParams.get('from') ?? undefined)[`#${anchor}`]
+  return href ?? `/docs/${page}${anchor && `#${anchor}`}`
+}
+
+test('every published page and anchor leads to a page or a heading', () => {
+  const links = published.flatMap(([page = '', ...anchors]) => ['', ...anchors].map((anchor) => follow(page, anchor)))
+  expect(links.filter((href) => !places.includes(href))).toEqual([])
 })
 
-test.each([...RENAMED_SECTIONS])('the heading of %s is now at #%s', (former, anchor) => {
-  const [page, formerAnchor] = former.split('#')
-  expect(anchorsOf(`docs/${page}.md`)).toContain(anchor)
-  expect(anchorsOf(`docs/${page}.md`)).not.toContain(formerAnchor)
+test('no redirect hides a page or a heading', () => {
+  const sources = Object.entries(moved).flatMap(([page, anchors]) =>
+    Object.keys(anchors).map((anchor) => `/docs/${page}${anchor && `#${anchor}`}`),
+  )
+  expect(sources.filter((href) => places.includes(href))).toEqual([])
 })
 
-test('a former anchor is redirected only on the page that had it', () => {
-  expect(movedSectionHref('limits', '#publishing-limits')).toBe('/docs/limits#archive-limits')
-  expect(movedSectionHref('limits', '#storage')).toBeUndefined()
-})
-
-test('any other fragment stays on the overview', () => {
-  expect(['', '#', '#unknown', '#constructor'].map((hash) => movedSectionHref('operating', hash))).toEqual([
-    undefined,
-    undefined,
-    undefined,
-    undefined,
-  ])
+test('a page gets only its own redirects, or those of the removed page that led to it', () => {
+  expect(movedSectionsOf('limits')['#publishing-limits']).toBe('/docs/limits#archive-limits')
+  expect(movedSectionsOf('install')['#storage']).toBeUndefined()
+  expect(movedSectionsOf('install', 'operating')['#storage']).toBe('/docs/monitoring#data-retention')
+  for (const from of ['operating', 'monitoring', 'constructor', ''])
+    expect(movedSectionsOf('limits', from)).toEqual(movedSectionsOf('limits'))
+  expect(['limits', 'nowhere', 'constructor'].map(movedPageHref)).toEqual([undefined, undefined, undefined])
 })

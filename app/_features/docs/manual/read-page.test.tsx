@@ -24,6 +24,12 @@ test('a page has its title, its sections and their plain text', () => {
   ])
 })
 
+test('the markers of a generated part are neither shown nor searched', () => {
+  const { tokens, lead } = readPage('# T\n\nBefore.\n<!-- generated:limits -->\n\nInside.\n\n<!-- /generated -->\n', places)
+  expect(lead).toBe('Before. Inside.')
+  expect(renderToStaticMarkup(<Blocks tokens={tokens} />)).not.toContain('generated')
+})
+
 test('links lead to pages of the app, and what it does not show is text', () => {
   const drawn = (markdown: string) => renderToStaticMarkup(<Blocks tokens={readPage(`# T\n\n${markdown}`, places).tokens} />)
   expect(drawn('[`x`](api.md#webhooks)')).toMatch(/href="\/docs\/api#webhooks".*<code[^>]*>x<\/code>/)

@@ -34,7 +34,7 @@ export const anchorOf = (title: string): string =>
 
 /** Parses a page. Its first heading is its title. Headings get anchors, and links and images are resolved to URLs of the app. */
 export function readPage(markdown: string, { hrefOf, pictureOf }: UrlResolver): ManualPage {
-  const [first, ...tokens] = lexer(markdown).filter(({ type }) => type !== 'space')
+  const [first, ...tokens] = lexer(markdown).filter((token) => token.type !== 'space' && !isComment(token))
   if (first?.type !== 'heading') throw new Error('A page of the manual begins with its title.')
   walkTokens(tokens, (token) => {
     if (token.type === 'link') resolveLink(token as Tokens.Link, hrefOf(token.href))
@@ -55,6 +55,9 @@ export function readPage(markdown: string, { hrefOf, pictureOf }: UrlResolver): 
   }
   return { title: textOf(first), lead: before.text, tokens, sections: sections.slice(1) }
 }
+
+/** Comments mark the generated parts of a page. */
+const isComment = ({ type, raw }: Token): boolean => type === 'html' && /^<!--[^>]*-->$/.test(raw.trim())
 
 /** A link that has no URL in the app becomes plain text. */
 function resolveLink(link: Tokens.Link, href: string | undefined) {

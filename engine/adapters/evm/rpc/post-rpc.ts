@@ -1,6 +1,6 @@
 import { Fault } from '../../../../bricks/kit'
 
-const MAX_BYTES = 4_194_304
+export const MAX_BYTES = 4_194_304
 
 /** Sends one JSON-RPC request to one node, and reads a response of limited size. @throws {Fault} `http_too_large`. */
 export async function postRpc(

@@ -3,7 +3,7 @@ import type { OpenIncident } from '../../../interfaces'
 import { type Database, Prisma, type Transaction } from '../client'
 
 /** The number of ended incidents that are kept for each deployment. */
-const MAX_PAST_INCIDENTS = 100
+export const MAX_PAST_INCIDENTS = 100
 
 /** Implements `AlertStore.recordIncidents`. The caller holds the leader lock of the alert loop, so no other engine writes these rows. */
 export async function recordIncidents(db: Database, open: readonly OpenIncident[], nowMs: number, ids?: readonly Hex[]): Promise<void> {

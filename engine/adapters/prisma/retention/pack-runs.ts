@@ -5,9 +5,9 @@ import { compress } from './compression'
 import { isCounted, isKeptEvent, MIN_PRUNE_AGE_MS } from './prunable-runs'
 
 /** The newest runs of each deployment stay in rows, because source and operator statistics query them in SQL. */
-const UNPACKED_RUNS = 100
+export const UNPACKED_RUNS = 100
 /** A larger run stays in rows, which Postgres compresses one by one, because a reader of a packed run parses all of it. */
-const MAX_TEXT_BYTES = 2_000_000
+export const MAX_TEXT_BYTES = 2_000_000
 /** Rules out most larger runs without reading their values. */
 const MAX_STORED_BYTES = 1_000_000
 /** Bounds the memory that uncompressed runs take. */

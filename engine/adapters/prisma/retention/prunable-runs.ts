@@ -17,7 +17,7 @@ export const isPrunable = ({ days, runs }: RetentionRule, nowMs: number): Prisma
       + (select newest.number from run newest where newest.deployment_id = d.id order by newest.number desc limit 1)))`
 
 /** How long a publication that is waiting or has failed exempts its run from pruning, from when it was queued. */
-const PUBLICATION_HOLD_MS = 7 * 86_400_000
+export const PUBLICATION_HOLD_MS = 7 * 86_400_000
 
 /**
  * SQL condition: state snapshot `s` of deployment `d` is still needed, because a run may start from it, is using it, or may be reopened and

@@ -50,7 +50,7 @@ export interface MonitorStore {
 
 const TIMEOUT_MS = 3_000
 /** Anybody can join an open pool, so the number of label values needs a limit. The operators with the most deployments are kept. */
-const MAX_OPERATORS = 200
+export const MAX_OPERATORS = 200
 
 const jsonArray = (rows: string) => `(select coalesce(json_agg(found), '[]') from (${rows}) found)`
 

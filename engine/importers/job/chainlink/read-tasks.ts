@@ -27,7 +27,7 @@ export const PAYLOAD: Term = {
   draw: ({ trigger }) => ({ port: { ...trigger.run, port: 'payload' }, type: 'json', agreed: false }),
 }
 
-const MAX_VARIABLES = 5000
+export const MAX_VARIABLES = 5000
 
 /** The task types that continue when an input fails. */
 const FAULT_TOLERANT_TASKS = ['median', 'mean', 'sum', 'mode', 'any']

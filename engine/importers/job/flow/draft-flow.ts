@@ -19,12 +19,12 @@ import {
 } from './trigger'
 import { Wiring } from './wiring'
 
-const MAX_NODES = 1000
+export const MAX_NODES = 1000
 const MAX_PATHS = 16
 /** The limit on the characters of settings that are read. A node’s settings count once for each item that reaches it. */
-const MAX_SETTINGS_CHARACTERS = 300_000
+export const MAX_SETTINGS_CHARACTERS = 300_000
 const MAX_NOTES = 30
-const MAX_WIRES = 4000
+export const MAX_WIRES = 4000
 /** Matches the settings of a node whose result may depend on the order of an object’s keys. */
 const ENUMERATES_KEYS =
   /\.(?:keys|values|entries)\(|\bfor ?\((?:\w+ )?\w+ in |JSON\.stringify|toJsonString|\$string\(|"fieldToSplitOut"|"type":"split"/

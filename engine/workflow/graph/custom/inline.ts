@@ -34,7 +34,7 @@ export interface Instance {
 }
 
 /** How much one level of instances may copy and write, counting each definition once per instance. It bounds time and memory. */
-const MAX_COPIED_BYTES = 5 * MAX_GRAPH_BYTES
+export const MAX_COPIED_BYTES = 5 * MAX_GRAPH_BYTES
 
 const prefixOf = ({ id, config }: GraphNode): string => {
   const prefix = config[ID_PREFIX]

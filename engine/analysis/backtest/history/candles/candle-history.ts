@@ -6,7 +6,7 @@ import { type Candle, type CandlePageQuery, candleMarket } from './fetch-page'
 import { type CandleExchangeId, candleSources } from './sources'
 
 /** This admits a month of one-minute candles in pages of 300. */
-const MAX_CANDLE_REQUESTS = 150
+export const MAX_CANDLE_REQUESTS = 150
 
 export interface CandleHistoryOptions {
   exchange: CandleExchangeId

@@ -25,7 +25,7 @@ export interface Candle {
 
 const BACKOFF_MS = [0, 1000, 4000]
 /** A longer Retry-After ends the download. */
-const MAX_WAIT_MS = 30_000
+export const MAX_WAIT_MS = 30_000
 
 /** Returns the exchange’s market for a pair. @throws {Fault} `history_unavailable`. */
 export function candleMarket(exchange: CandleExchangeId, { base, quote }: Pair): Market {

@@ -1,0 +1,26 @@
+/** Escapes what would end a table cell, or be read as an HTML tag outside a code span. @param {string} text */
+const escapeCell = (text) =>
+  text
+    .replaceAll('\n', ' ')
+    .replaceAll('|', '\\|')
+    .replace(/`[^`]*`|</g, (match) => (match === '<' ? '\\<' : match))
+
+/** @param {string[]} header @param {string[][]} rows */
+export function table(header, rows) {
+  const line = (/** @type {string[]} */ cells) => `| ${cells.map(escapeCell).join(' | ')} |`
+  return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n')
+}
+
+/**
+ * Replaces what a page has between `<!-- generated:NAME -->` and `<!-- /generated -->`.
+ * @param {string} file names the page in errors @param {string} text @param {Record<string, string>} parts the Markdown for each name
+ * @throws unless the page has exactly one pair of markers for each part, and no other marker
+ */
+export function fillGenerated(file, text, parts) {
+  const names = Object.keys(parts)
+  const pairs = /(<!-- generated:([a-z-]+) -->\n)(?:(?!<!-- generated:)[\s\S])*?(<!-- \/generated -->)/g
+  const found = [...text.matchAll(pairs)].map(([, , name]) => name)
+  if (String(found.sort()) !== String(names.sort()) || text.match(/<!-- \/?generated/g)?.length !== 2 * names.length)
+    throw new Error(`${file} must have “<!-- generated:NAME -->” and then “<!-- /generated -->” once for each of: ${names.join(', ')}.`)
+  return text.replace(pairs, (_, start, name, end) => `${start}\n${parts[name]}\n\n${end}`)
+}

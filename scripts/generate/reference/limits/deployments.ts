@@ -1,0 +1,123 @@
+import * as listFilter from '@/app/_features/deployments/list/list-filter'
+import * as notices from '@/app/_schemas/notices'
+import * as operator from '@/app/_schemas/operator'
+import * as operators from '@/app/_schemas/operators'
+import * as gasSpent from '@/app/_server/deployments/gas-spent'
+import * as sourceStatistics from '@/app/_server/deployments/source-statistics'
+import * as statistics from '@/app/_server/deployments/statistics'
+import * as lanes from '@/app/_server/jobs/lanes'
+import * as publications from '@/app/_server/publishing/publications'
+import * as runSize from '@/app/_server/runs/run-size'
+import * as loadEvidence from '@/app/_server/status/load-evidence'
+import * as loadStatus from '@/app/_server/status/load-status'
+import * as publicIncidents from '@/app/_server/status/public-incidents'
+import * as publicReply from '@/app/_server/status/public-reply'
+import * as publicRoutes from '@/app/_server/status/public-routes'
+import * as recentWrites from '@/app/_server/status/recent-writes'
+import * as audit from '@/app/_server/team/audit'
+import * as createNodes from '@/engine/adapters/nodes/create-nodes'
+import * as nodeQuota from '@/engine/adapters/nodes/node-quota'
+import * as protocol from '@/engine/adapters/nodes/protocol'
+import * as recordIncidents from '@/engine/adapters/prisma/queries/record-incidents'
+import * as packRuns from '@/engine/adapters/prisma/retention/pack-runs'
+import * as prunableRuns from '@/engine/adapters/prisma/retention/prunable-runs'
+import * as monitorStore from '@/engine/adapters/prisma/stores/monitor-store'
+import * as requestLimits from '@/engine/host/node/request-limits'
+import * as log from '@/engine/host/telemetry/log'
+import * as act from '@/engine/protocol/deploy/act'
+import * as alertLoop from '@/engine/runtime/alerts/alert-loop'
+import * as alertMessages from '@/engine/runtime/alerts/alert-messages'
+import * as alertState from '@/engine/runtime/alerts/alert-state'
+import * as retention from '@/engine/runtime/maintenance/retention'
+import * as publishLoop from '@/engine/runtime/publishing/publish-loop'
+import * as uploadJob from '@/engine/runtime/publishing/upload-job'
+import { bytes, constantIn, count, duration, type LimitTables, maxOf, range } from '../values'
+
+/** The limits of deployments and their monitoring. */
+export const deploymentLimits: LimitTables = {
+  'Deployment limits': [
+    ['workers or operators in a committee', count(maxOf(act.committeePolicySchema.shape.n)), '400 `bad_request`'],
+    ['targets of one write', count(maxOf(act.deploymentTermsSchema.shape.targets.valueType)), '400 `bad_request`'],
+    ['validity of a report', range(act.deploymentTermsSchema.shape.validityMs, duration), '400 `bad_request`'],
+    ['name of an operator', count(maxOf(operators.addOperatorSchema.shape.name), 'ASCII characters'), '400 `bad_request`'],
+    ['size of a node’s poll', bytes(protocol.MAX_POLL_BYTES), '`node_message_too_large`'],
+    ['size of a task for a node', bytes(protocol.MAX_TASK_BYTES), '`node_message_too_large`'],
+    [
+      'size of a node’s answer',
+      `${bytes(createNodes.BASE_ANSWER_BYTES)}. An observation may add ${createNodes.ANSWER_BYTES_PER_RESPONSE_BYTE} times the bundle’s limit for responses, up to ${bytes(protocol.MAX_ANSWER_BYTES)} in all`,
+      '`node_message_too_large`',
+    ],
+    [
+      'requests per second of one node to one web process',
+      `${nodeQuota.REQUESTS_PER_SECOND}, in bursts of ${nodeQuota.BURST}. Every ${bytes(nodeQuota.BYTES_PER_TOKEN)} counts as one more`,
+      'the request is rejected',
+    ],
+    ['time for a node to answer, beyond the bundle’s time limit for a run', duration(createNodes.ANSWER_SLACK_MS), '`worker_silent`'],
+    ['different owners a day on a node that serves any owner', count(requestLimits.MAX_OWNERS_PER_DAY), '`node_request_limit`'],
+  ],
+  'Deployment list and statistics limits': [
+    ['search query in the list of deployments', count(maxOf(operator.usageScopeQuery.shape.search), 'characters'), '400 `bad_request`'],
+    [
+      'rows on the Deployments page, and deployments that you can pause together',
+      count(listFilter.MAX_ROWS),
+      'search or filter to reach the others',
+    ],
+    ['days of uptime and gas history', count(gasSpent.WINDOW_DAYS), 'older days are not shown'],
+    ['runs included in source statistics', count(sourceStatistics.MAX_RUNS), 'older runs are left out'],
+    ['runs scanned for source statistics', count(sourceStatistics.MAX_SEARCHED_RUNS), 'older runs are left out'],
+    ['incidents in a deployment’s statistics', count(statistics.MAX_INCIDENTS), 'older incidents are not shown'],
+    ['operators in the metrics', count(monitorStore.MAX_OPERATORS), 'those with the fewest deployments are left out'],
+    [
+      'time in which the audit log combines saves of one workflow, manual runs or identical denials',
+      duration(audit.MERGE_WINDOW_MS),
+      'a new entry begins',
+    ],
+    ['newest runs of a deployment that stay unpacked', count(packRuns.UNPACKED_RUNS), 'older runs can be packed'],
+    ['details of a run that can be packed', bytes(packRuns.MAX_TEXT_BYTES), 'the run stays unpacked'],
+    ['time that workers keep data that only serves a retry', duration(retention.KEEP_SIGNATURES_MS), 'it is deleted'],
+    ['buffering of `info` and `debug` log lines, which `kill -9` can lose', duration(log.BATCH_MS), 'the lines are written'],
+  ],
+  'Archive limits': [
+    ['size of archived evidence', bytes(uploadJob.MAX_DOCUMENT_BYTES), '422 `publication_too_large`, or the upload fails'],
+    ['timeout of an upload to the archive', duration(uploadJob.UPLOAD_TIMEOUT_MS), 'it is retried'],
+    ['attempts of an upload to the archive', count(publishLoop.RETRIES.maxTries), 'it fails, and can be retried'],
+    ['delay between attempts of an upload to the archive', duration(publishLoop.RETRIES.maxBackoffMs), 'the delay stops doubling'],
+    [
+      'uploads to a deployment’s archive that are waiting or have failed',
+      count(constantIn('prisma/functions.sql', 'max_backlog')),
+      'runs are left out; 409 `publication_backlog`',
+    ],
+    ['time that a queued upload exempts its run from pruning', duration(prunableRuns.PUBLICATION_HOLD_MS), 'the run can be pruned'],
+    ['concurrent uploads to archives per engine, one per owner', count(publishLoop.MAX_CONCURRENT_UPLOADS), 'the owners take turns'],
+    ['archived bundles listed for a deployment', count(publications.MAX_LISTED_BUNDLES), 'older ones are not listed'],
+  ],
+  'Status page limits': [
+    ['time that a cache may reuse a status page’s response', duration(publicReply.MAX_AGE_MS), 'the cache must revalidate it'],
+    ['time that the server reuses a status page’s content', duration(publicRoutes.STATUS_TTL_MS), 'it is built again'],
+    ['age of a status page’s content', duration(loadStatus.STATUS_LIFETIME_MS), 'the page shows the state as unknown'],
+    ['incidents on a status page', count(publicIncidents.MAX_PUBLIC_INCIDENTS), 'older ones are not listed'],
+    ['settled runs that are searched for a value’s signatures', count(recentWrites.MAX_SEARCHED_RUNS), 'the value cannot be verified'],
+    ['runs whose evidence a status page serves', count(loadStatus.MAX_PUBLIC_RUNS), '409 `evidence_private`'],
+    [
+      'size of evidence on a status page',
+      `${bytes(runSize.LARGE_EVIDENCE_BYTES)} of recorded responses, and in total ${bytes(loadEvidence.MAX_PUBLIC_EVIDENCE_BYTES)}`,
+      '409 `evidence_private`; signatures are still verified',
+    ],
+    ['concurrent jobs that build evidence for status pages', count(lanes.CONCURRENCY.statusPage), 'the others wait'],
+  ],
+  'Alert limits': [
+    ['failure threshold', `${range(notices.alertThresholdSchema.shape.failures)} runs`, '400 `bad_request`'],
+    ['cause text in an alert', count(alertMessages.MAX_CAUSE_LENGTH, 'characters'), 'truncated'],
+    ['remedy text in an alert', count(alertMessages.MAX_REMEDY_LENGTH, 'characters'), 'truncated'],
+    ['simultaneous alerts on one channel', count(alertLoop.MAX_MESSAGES), 'they are combined into one'],
+    ['lines in a combined alert', count(alertMessages.MAX_DIGEST_LINES), 'the rest are shown as a count'],
+    ['line length in a combined alert', count(alertMessages.MAX_DIGEST_LINE_LENGTH, 'characters'), 'truncated'],
+    ['cooldown before a recurring problem is reported again', duration(alertState.ALERT_COOLDOWN_MS), 'the alert is sent'],
+    [
+      'attempts to deliver a “Recovered” message',
+      count(alertState.RESOLVED_RETRIES.maxTries),
+      'delivery is abandoned. An alert is retried for as long as its problem lasts',
+    ],
+    ['stored incidents per deployment', count(recordIncidents.MAX_PAST_INCIDENTS), 'the oldest is deleted'],
+  ],
+}

@@ -1,0 +1,113 @@
+import * as outside from '@/app/_schemas/outside'
+import * as secrets from '@/app/_schemas/secrets'
+import * as caller from '@/app/_server/access/caller'
+import * as dryRunsLimits from '@/app/_server/dry-runs/limits'
+import * as body from '@/app/_server/http/body'
+import * as lanes from '@/app/_server/jobs/lanes'
+import * as processes from '@/app/_server/jobs/processes'
+import * as replySpool from '@/app/_server/jobs/reply-spool'
+import * as runJob from '@/app/_server/jobs/run-job'
+import * as documentContent from '@/app/_server/runs/document-content'
+import * as documentWrites from '@/app/_server/runs/document-writes'
+import * as response from '@/bricks/answer/response'
+import * as requestsSettings from '@/bricks/kit/requests/settings'
+import * as cbor from '@/bricks/request/cbor'
+import * as webhookConfig from '@/bricks/webhook/config'
+import * as fetchStored from '@/engine/cli/fetch-stored'
+import * as toolResult from '@/engine/cli/mcp/tool-result'
+import * as readGraph from '@/engine/cli/read-graph'
+import * as startSettings from '@/engine/host/start/settings'
+import * as verifyAct from '@/engine/protocol/deploy/verify-act'
+import * as verifySignIn from '@/engine/protocol/deploy/verify-sign-in'
+import * as turn from '@/engine/protocol/schedule/turn'
+import { bytes, constantIn, count, duration, type LimitTables, maxOf, range } from '../values'
+
+/** The limits of the API, the command line and what starts a run. */
+export const requestLimits: LimitTables = {
+  'API limits': [
+    ['request body', bytes(body.MAX_BODY_BYTES), '413 `too_large`'],
+    ['request body of a dry run in the browser', bytes(outside.MAX_OUTSIDE_BYTES), '413 `too_large`'],
+    ['source requests in one such request body', count(outside.MAX_OUTSIDE_REQUESTS), '400 `bad_request`'],
+    ['concurrent dry runs per web process', count(dryRunsLimits.MAX_CONCURRENCY), '429 `dry_runs_busy`'],
+    [
+      'duration of a dry run or another [job](scaling.md#job-processes), including queue time',
+      duration(runJob.JOB_TIMEOUT_MS),
+      '504 `time_exceeded`',
+    ],
+    ['heap size of a job', count(processes.MAX_HEAP_MB, 'MiB'), '422 `job_too_large`. The web app’s own heap limit applies if it is lower'],
+    ['concurrent jobs per queue, except dry runs and status pages', count(lanes.CONCURRENCY.download), 'further jobs wait'],
+    ['waiting jobs per queue', count(lanes.MAX_QUEUED), '503 `server_busy`'],
+    ['temporary files for large responses', bytes(replySpool.MAX_DISK_BYTES), '503 `server_busy`'],
+    ['idle time while downloading a large response', duration(replySpool.STALL_TIMEOUT_MS), 'the download is aborted'],
+    ['concurrent read-backs of stored documents per web process', count(documentContent.MAX_CONCURRENT_READS), '503 `server_busy`'],
+    ['timeout of a read-back’s request to a gateway', duration(documentContent.TIMEOUT_MS), 'the document is shown as not read back'],
+    [
+      'writes of a stored document that are checked on chain',
+      count(documentWrites.MAX_CHECKED_WRITES),
+      'further writes are shown as not checked',
+    ],
+    ['lifetime of a signed action', duration(verifyAct.MAX_ACT_LIFE_MS), '403 `act_expired`'],
+    ['lifetime of an owner session', duration(verifySignIn.MAX_SIGN_IN_MS), '403 `act_expired` at sign-in'],
+    ['read-only links in one browser', count(caller.MAX_LINKS), 'the oldest is removed'],
+    ['length of a secret', `${range(secrets.secretValueSchema)} characters`, '400 `bad_request`'],
+  ],
+  'Command-line limits': [
+    ['input file or standard input, such as evidence', bytes(readGraph.MAX_FILE_BYTES), '`file_too_large`, exit code 3'],
+    ['file that `phat verify` fetches from IPFS or Arweave', bytes(fetchStored.MAX_FETCHED_BYTES), '`http_too_large`, exit code 3'],
+    ['a value in a dry run of `phat mcp`', count(toolResult.MAX_VALUE_CHARS, 'characters'), 'truncated'],
+  ],
+  'Trigger and webhook limits': [
+    [
+      'webhook body',
+      `${bytes(webhookConfig.webhookConfigV1.shape.maxBytes.parse(undefined))} by default, up to ${bytes(maxOf(webhookConfig.webhookConfigV1.shape.maxBytes))}`,
+      '413 `message_too_large`',
+    ],
+    [
+      'webhook requests per minute',
+      `${count(webhookConfig.webhookConfigV1.shape.perMinute.parse(undefined))} by default, up to ${count(maxOf(webhookConfig.webhookConfigV1.shape.perMinute))}`,
+      '429 `too_many_messages`',
+    ],
+    [
+      'webhook and manual runs per minute, per deployment',
+      `\`PHAT_DEPLOYMENT_RUNS\`, ${count(startSettings.ENGINE_DEFAULTS.deploymentRuns)} by default`,
+      '429 `too_many_runs`',
+    ],
+    [
+      'webhook and manual runs per minute, per owner',
+      `\`PHAT_OWNER_RUNS\`, ${count(startSettings.ENGINE_DEFAULTS.ownerRuns)} by default`,
+      '429 `too_many_runs`',
+    ],
+    [
+      '[waiting runs](api.md#backlog-limit) at which webhooks and manual runs are rejected',
+      `\`PHAT_MAX_BACKLOG\`, ${count(startSettings.ENGINE_DEFAULTS.maxBacklog)} by default`,
+      '429 `backlog_full`',
+    ],
+    [
+      'concurrent scheduled runs',
+      `\`PHAT_RUNS_AT_ONCE\`, ${count(startSettings.ENGINE_DEFAULTS.runsAtOnce)} by default`,
+      'further runs wait',
+    ],
+    ['missed runs that a schedule catches up on', count(turn.MAX_CATCH_UP_RUNS), 'older ones are skipped'],
+  ],
+  'Limits of contract requests': [
+    ['consumers of a trigger', count(requestsSettings.MAX_CONSUMERS), 'the workflow does not compile'],
+    [
+      'data that a router accepts in a request',
+      bytes(constantIn('engine/contracts/src/Requests.sol', 'MAX_REQUEST_BYTES')),
+      'the request reverts',
+    ],
+    ['CBOR that a workflow reads from a request', bytes(cbor.MAX_REQUEST_BYTES), 'Functions gets an error, and Any API no answer'],
+    ['size of a response', bytes(response.MAX_RESPONSE_BYTES), 'Functions gets an error, and Any API no answer'],
+    [
+      'callback gas of a Functions or VRF request',
+      count(constantIn('engine/contracts/src/Requests.sol', 'MAX_CALLBACK_GAS')),
+      'the request reverts',
+    ],
+    ['random words per request', count(constantIn('engine/contracts/src/Randomness.sol', 'MAX_WORDS')), 'the request reverts'],
+    [
+      'confirmations of a VRF request',
+      count(constantIn('engine/contracts/src/Randomness.sol', 'MAX_CONFIRMATIONS')),
+      'the request reverts',
+    ],
+  ],
+}

@@ -1,0 +1,106 @@
+import * as records from '@/bricks/csv/records'
+import * as body from '@/bricks/kit/http/body'
+import * as jsonJson from '@/bricks/kit/json/json'
+import * as receiverReply from '@/bricks/kit/messages/receiver-reply'
+import * as decimalText from '@/bricks/kit/numbers/decimal-text'
+import * as readAddress from '@/bricks/kit/storage/read-address'
+import * as readCar from '@/bricks/kit/storage/read-car'
+import * as readDocument from '@/bricks/kit/storage/read-document'
+import * as uploadIpfs from '@/bricks/kit/storage/upload-ipfs'
+import * as readItems from '@/bricks/list/read-items'
+import * as loop from '@/bricks/loop'
+import * as sendMail from '@/bricks/notify/send-mail'
+import * as statefulScript from '@/bricks/stateful-script'
+import * as content from '@/bricks/storage-write/content'
+import * as nodeFailover from '@/engine/adapters/evm/rpc/node-failover'
+import * as postRpc from '@/engine/adapters/evm/rpc/post-rpc'
+import * as createHttp from '@/engine/adapters/http/create-http'
+import * as takeTurns from '@/engine/adapters/http/take-turns'
+import * as setupBudget from '@/engine/host/start/chains/setup-budget'
+import * as startSettings from '@/engine/host/start/settings'
+import * as commonCause from '@/engine/protocol/agree/common-cause'
+import * as vote from '@/engine/protocol/observe/vote'
+import * as effectLimits from '@/engine/protocol/record/effect-limits'
+import * as gas from '@/engine/protocol/settle/gas'
+import * as revert from '@/engine/protocol/settle/revert'
+import * as effectRetry from '@/engine/runtime/coordinator/effect-retry'
+import * as funding from '@/engine/runtime/substrate/funding'
+import * as sandboxLimits from '@/engine/workflow/sandbox/limits'
+import { bytes, count, duration, type LimitTables } from '../values'
+
+/** The limits of a run. */
+export const runLimits: LimitTables = {
+  'HTTP and RPC request limits': [
+    [
+      'HTTP response size',
+      bytes(createHttp.DEFAULT_LIMITS.maxBytes),
+      '`http_too_large`. A CAR from an IPFS gateway may exceed its file’s limit by an eighth and 512 KiB',
+    ],
+    ['HTTP request timeout', duration(createHttp.DEFAULT_LIMITS.timeoutMs), '`http_timeout`'],
+    ['redirects per HTTP request', count(createHttp.DEFAULT_LIMITS.maxRedirects), 'the request fails'],
+    [
+      'requests per second to one host, from all processes together',
+      `\`PHAT_HOST_RATE\`, ${count(startSettings.ENGINE_DEFAULTS.hostRate)} by default`,
+      'further requests wait',
+    ],
+    ['queue time at a rate-limited host', duration(takeTurns.MAX_QUEUE_MS), 'the request fails'],
+    ['pause after a source’s `Retry-After`', duration(takeTurns.MAX_PAUSE_MS), 'the request is retried'],
+    ['gateways of one read from IPFS or Arweave', count(readDocument.MAX_GATEWAYS), 'the workflow does not compile'],
+    ['blocks of an IPFS file', count(readCar.MAX_BLOCKS), '`content_malformed`'],
+    ['length of a CID with its path', count(readAddress.MAX_ADDRESS_LENGTH, 'characters'), '`bad_cid`'],
+    ['RPC response size', bytes(postRpc.MAX_BYTES), '`http_too_large`'],
+    ['RPC request timeout', duration(nodeFailover.MAX_TIMEOUT_MS), '`http_timeout`'],
+  ],
+  'Data size limits in a run': [
+    ['JSON nesting depth', count(jsonJson.MAX_DEPTH, 'levels'), 'the brick fails'],
+    ['digits of a decimal', count(decimalText.MAX_DIGITS), 'the brick fails'],
+    ['size of a worker’s value for agreement', bytes(vote.MAX_VOTE_BYTES), 'the brick fails'],
+    ['items of a Loop', count(loop.MAX_ITEMS), 'the brick fails'],
+    ['items of a List', count(readItems.MAX_ITEMS), 'the brick fails'],
+    ['rows of a CSV file', count(records.MAX_ROWS), 'the brick fails'],
+    ['state of a brick between runs', count(statefulScript.MAX_STATE_CHARACTERS, 'characters'), 'the brick fails'],
+    ['error text that several workers share, in a run’s reason', count(commonCause.MAX_TEXT_LENGTH, 'characters'), 'truncated'],
+  ],
+  'Script limits': [
+    ['script source code', bytes(sandboxLimits.CODE_BYTES), 'the workflow does not compile'],
+    ['script gas', count(sandboxLimits.MAX_GAS), 'the brick fails'],
+    ['script memory', bytes(sandboxLimits.MEMORY_BYTES), 'the brick fails'],
+    ['script input', bytes(sandboxLimits.REQUEST_BYTES), 'the brick fails'],
+    ['script result', bytes(sandboxLimits.REPLY_BYTES), 'the brick fails'],
+  ],
+  'Message and upload limits': [
+    ['body of an HTTP request', bytes(body.MAX_BYTES), 'the brick fails'],
+    ['stored file', bytes(content.MAX_BYTES), 'the brick fails'],
+    ['stored file at Pinata or Lighthouse', bytes(uploadIpfs.SMALLEST_CHUNK_BYTES), 'the brick fails'],
+    ['quoted response of an HTTP receiver', count(receiverReply.MAX_DETAIL_LENGTH, 'characters'), 'truncated'],
+    ['quoted response of a mail server, per recipient', count(sendMail.MAX_REPLY_LENGTH, 'characters'), 'truncated'],
+    [
+      'delay between [attempts](messages.md#retries), without `Retry-After`',
+      duration(effectRetry.MAX_BACKOFF_MS),
+      'the delay stops doubling',
+    ],
+    ['retry window after the first failure', duration(effectLimits.EFFECT_RETRY_WINDOW_MS), 'delivery is abandoned'],
+    [
+      'messages per deployment that get the full retry window',
+      count(effectLimits.MAX_RETRYING_EFFECTS),
+      'further ones are retried for 2 min',
+    ],
+    ['time to use **Send again**, from the run’s observations', duration(effectLimits.MAX_EFFECT_AGE_MS), '409 `effect_expired`'],
+  ],
+  'Chain limits': [
+    ['gas of a transaction', count(gas.MAX_TRANSACTION_GAS), 'Ethereum rejects it (EIP-7825)'],
+    ['decoded revert reason', count(revert.MAX_REASON_LENGTH, 'characters'), 'truncated'],
+    [
+      'paid attempts per transaction of a [chain setup](chains.md#setup-spending-limits)',
+      count(setupBudget.MAX_PAID_ATTEMPTS),
+      'the setup stops',
+    ],
+    ['total fees of a chain setup', count(setupBudget.FEE_LIMIT_FACTOR, 'times the requested funds'), 'the setup stops'],
+    [
+      'updates of a deployment on a [Substrate chain](polkadot.md#how-the-chain-enforces-the-quorum)',
+      'one per finalized block',
+      'runs wait; older ones fail with `delivery_overtaken`',
+    ],
+    ['top-ups of an operator on a Substrate chain', count(funding.MAX_UNSPENT_TOP_UPS, 'a day beyond its fees'), '`member_unfunded`'],
+  ],
+}

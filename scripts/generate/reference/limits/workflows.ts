@@ -1,0 +1,90 @@
+import * as checkBrickFile from '@/app/_server/custom-bricks/check-brick-file'
+import * as customBricks from '@/app/_server/custom-bricks/custom-bricks'
+import * as publishTemplate from '@/app/_server/templates/publish-template'
+import * as grid from '@/engine/analysis/backtest/grid'
+import * as candleHistory from '@/engine/analysis/backtest/history/candles/candle-history'
+import * as fetchPage from '@/engine/analysis/backtest/history/candles/fetch-page'
+import * as decode from '@/engine/analysis/backtest/history/csv/decode'
+import * as history from '@/engine/analysis/backtest/history/history'
+import * as runsHistory from '@/engine/analysis/backtest/history/runs-history'
+import * as runs from '@/engine/analysis/backtest/runs'
+import * as rehearse from '@/engine/analysis/rehearse/rehearse'
+import * as planCases from '@/engine/analysis/stress/plan-cases'
+import * as job from '@/engine/importers/job'
+import * as readTasks from '@/engine/importers/job/chainlink/read-tasks'
+import * as draftFlow from '@/engine/importers/job/flow/draft-flow'
+import * as parts from '@/engine/importers/job/plan/parts'
+import * as readText from '@/engine/importers/job/read-text'
+import * as definitions from '@/engine/workflow/graph/custom/definitions'
+import * as inline from '@/engine/workflow/graph/custom/inline'
+import * as graph from '@/engine/workflow/graph/graph'
+import * as share from '@/engine/workflow/graph/share'
+import { bytes, count, duration, type LimitTables, maxOf } from '../values'
+
+/** The limits of building and testing a workflow. */
+export const workflowLimits: LimitTables = {
+  'Workflow size limits': [
+    ['size of a workflow file', bytes(graph.MAX_GRAPH_BYTES), '`too_large`'],
+    ['bricks in a workflow', count(graph.MAX_NODES), '`too_many_nodes`'],
+    ['nesting of [custom bricks](reuse.md#custom-bricks)', count(definitions.MAX_CUSTOM_DEPTH, 'levels'), '`custom_too_deep`'],
+    [
+      'a workflow with its custom bricks expanded',
+      `${count(graph.MAX_NODES)} bricks, ${count(maxOf(graph.graphSchema.shape.wires))} wires and ${bytes(graph.MAX_GRAPH_BYTES)} of settings; ${bytes(inline.MAX_COPIED_BYTES)} of copies at each level of nesting`,
+      '`expansion_too_large`',
+    ],
+    ['custom bricks embedded in a workflow', count(maxOf(graph.graphSchema.shape.meta.shape.definitions)), '`bad_graph`'],
+    ['parameters of a workflow or a custom brick', count(graph.MAX_PARAMETERS), '`bad_parameter`, or `bad_graph` for a file'],
+    [
+      'the team’s library',
+      `${count(customBricks.MAX_BRICKS)} custom bricks of ${bytes(checkBrickFile.MAX_FILE_BYTES)} each, and ${bytes(customBricks.MAX_LIBRARY_BYTES)} in total`,
+      '`library_full`, or `too_large` for one brick',
+    ],
+    [
+      'templates that users added',
+      `${count(publishTemplate.MAX_TEMPLATES)}, each with ${bytes(publishTemplate.MAX_PARAMETER_BYTES)} of parameters`,
+      '`library_full`, or `too_large` for one template',
+    ],
+    [
+      'notes in a workflow, and groups in a workflow',
+      `${count(maxOf(graph.graphSchema.shape.meta.shape.notes))} notes and ${count(maxOf(graph.graphSchema.shape.meta.shape.groups))} groups`,
+      '`bad_graph`',
+    ],
+    [
+      'workflow embedded in a share link',
+      count(share.MAX_SHARE_CHARS, 'characters'),
+      'the workflow is stored on the server, and the link contains its id',
+    ],
+    [
+      'cases of a [stress test](testing.md#stress-test)',
+      count(planCases.MAX_CASES),
+      'the result is `limited`. Above 20 kB of responses, the limit shrinks proportionally, down to 60',
+    ],
+    ['runs of a [rehearsal](testing.md#rehearse-an-upgrade)', count(rehearse.REHEARSED_RUNS), 'older runs are left out'],
+    ['recorded responses of one rehearsed run', bytes(rehearse.MAX_RECORDING_BYTES), 'the run’s verdict is `cannot_tell`'],
+    [
+      'time in which a rehearsal starts further runs',
+      duration(rehearse.REHEARSAL_BUDGET_MS),
+      'the verdict of the remaining runs is `cannot_tell`',
+    ],
+    ['settings that one parameter fills', count(maxOf(graph.parameterSchema.shape.settings)), '`bad_graph`'],
+  ],
+  'Backtest limits': [
+    ['due times of the trigger in a [backtest](testing.md#backtest)', count(runs.MAX_BACKTEST_RUNS), '`backtest_too_large`'],
+    ['settings in one backtest', count(grid.MAX_SETTINGS), '`backtest_too_large`'],
+    ['days of [history](testing.md#choose-a-history)', count(history.MAX_HISTORY_DAYS), '`history_too_large`'],
+    ['rows of history', count(history.MAX_HISTORY_ROWS), '`history_too_large`'],
+    ['size of a CSV file with history', bytes(decode.MAX_CSV_BYTES), '`history_too_large`, before the file is read'],
+    ['pages of candles for one history', count(candleHistory.MAX_CANDLE_REQUESTS), 'longer candles are used'],
+    ['wait for an exchange’s `Retry-After`', duration(fetchPage.MAX_WAIT_MS), '`history_source_failed`'],
+    ['runs in one page of agreed values', count(runsHistory.MAX_AGREED_VALUES_PER_PAGE), '`bad_request`'],
+  ],
+  'Import limits': [
+    ['size of an imported file', bytes(job.MAX_CHARACTERS), 'the import is rejected'],
+    ['nesting depth of an imported file', count(readText.MAX_LEVELS, 'levels'), 'the import is rejected'],
+    ['tasks of a job', count(parts.MAX_TASKS), 'the import is rejected'],
+    ['variables of a job', count(readTasks.MAX_VARIABLES), 'the import is rejected'],
+    ['nodes of a flow', count(draftFlow.MAX_NODES), 'the import is rejected'],
+    ['wires of a flow', count(draftFlow.MAX_WIRES), 'the import is rejected'],
+    ['settings of a flow', bytes(draftFlow.MAX_SETTINGS_CHARACTERS), 'further nodes are not converted'],
+  ],
+}

@@ -1,0 +1,162 @@
+import { DEFAULT_ARWEAVE_GATEWAY } from '@/bricks/kit/storage/read-address'
+import { ENGINE_DEFAULTS } from '@/engine/host/start/settings'
+import { DEFAULT_NETWORK_BLOCK_MS } from '@/engine/runtime/simulator/pace'
+
+/** The environment variables by heading. A test checks that these are the variables that the product reads. */
+export const variableTables: Record<string, Record<string, [description: string, byDefault?: string]>> = {
+  'Host, port and access token': {
+    PORT: ['The web app’s port. 0 picks a free port.', '3000'],
+    BASE_PATH: ['The [path prefix](proxy.md#under-a-path) under which the web app is served, such as `/phat`.', 'the root path'],
+    HOST: ['The address on which the web app listens. Any address other than loopback requires `PHAT_ACCESS_TOKEN`.', '127.0.0.1'],
+    PHAT_PUBLIC_URL: [
+      'The URL at which users open the app, used for links in [alerts](deployment-health.md#add-an-alert-channel). Set it for the engine.',
+      'the URL at which the alert channel was saved',
+    ],
+    PHAT_ACCESS_TOKEN: [
+      'A secret of at least 16 characters that grants admin access. When it is set, everybody must [sign in](team.md).',
+      'no token; only requests to loopback host names are served',
+    ],
+  },
+  'Database, data folder and keys': {
+    PHAT_DIR: ['The [data folder](#data-folder).', '`.phat` in the current directory; with `npm start`, in the clone'],
+    DATABASE_URL: [
+      'The connection string of an [external Postgres](#use-an-external-postgres-database). The database is created if it does not exist. A connection pooler such as PgBouncer must be in session mode.',
+      'an embedded Postgres',
+    ],
+    WORKERS_DATABASE_URL: [
+      'The same database, with the role that the workers use.',
+      'a role `<database>_workers` is created; if the database user may not create roles, workers share that user',
+    ],
+    PHAT_SECRETS_KEY: [
+      'Comma-separated encryption keys for [secrets](trust.md#secrets), each 32 bytes in hex. The first key encrypts; the others only decrypt.',
+      'the keys in `keys.json`',
+    ],
+    PHAT_RELAYER_KEY: ['The private key of the account that pays for gas, 32 bytes in hex.', 'the key in `keys.json`'],
+    PHAT_RELAYER_SIGNER: [
+      'The URL of a [remote signer](chains.md#relayer-key-and-remote-signer) that holds the relayer’s key, or `eip155:8453=URL` for one chain. Separate several with commas.',
+      'the relayer key signs locally',
+    ],
+    PHAT_RELAYER_ADDRESS: ['The account for which the remote signer signs.'],
+    PHAT_KEEP_DETAILS: [
+      'The [retention](monitoring.md#data-retention) of run details: `30 days`, `1000 runs` (per deployment), `30 days, 1000 runs`, or `all` to never prune. Add `, delete after 90 days` to [delete whole runs](monitoring.md#delete-old-runs). Set it for both the engine and the web app.',
+      'the value under Settings',
+    ],
+    PHAT_OS_USER: [
+      'The operating system user that runs the embedded Postgres when you start as root.',
+      '`postgres` if it exists, otherwise `nobody`',
+    ],
+  },
+  'Chains and engine': {
+    CHAIN_RPC_URL: ['The RPC URL of the first chain. See [Chains](chains.md).', 'a local chain'],
+    PHAT_SUBSTRATE_RUNTIME: [
+      'The absolute path of an Asset Hub runtime’s `.wasm` file, for a new [local Asset Hub](install.md#run-a-local-asset-hub) and for the tests. An existing chain keeps its runtime.',
+      'the runtime of 2022',
+    ],
+    ENGINE: [
+      '`external` starts everything except the engine. See [Scaling](scaling.md#run-an-engine-on-another-machine).',
+      'the engine runs on this machine',
+    ],
+    ENGINE_PORT: [
+      'The port on which `phat engine` serves `GET /health`, [probes and metrics](monitoring.md). `npm start` chooses the port itself unless `ENGINE_HOST` is also set.',
+      'a free port',
+    ],
+    ENGINE_HOST: [
+      'The address on which that port listens. The port requires no token, and serves `/health` only to the engine’s own machine.',
+      '127.0.0.1',
+    ],
+    PHAT_POOL: [
+      'The [open pool](nodes.md#join-the-open-pool) whose bonded operators may connect, as `eip155:CHAIN_ID:ADDRESS`, or `off`. The chain must be one of the installation’s. Set it for the web app, which reads the pool’s members at most every 5 seconds.',
+      'the local chain’s pool; none with another first chain',
+    ],
+    PHAT_THREADS: ['The number of threads that the workers share.', String(ENGINE_DEFAULTS.threads)],
+    PHAT_HOST_RATE: [
+      'The maximum requests per second to any one host, across all workers, engines and web processes of a database. Give all of them the same value. Bursts may be twice as large, and a higher value shortens [schedule jitter](scaling.md#jitter). Workers also follow a host’s own lower [rate limit](scaling.md#rate-limited-sources).',
+      String(ENGINE_DEFAULTS.hostRate),
+    ],
+    PHAT_ALLOW_HOSTS: [
+      'A comma-separated allowlist of [private hosts](#allow-private-hosts) that workers may reach, such as `127.0.0.1:8080`.',
+      'none',
+    ],
+    PHAT_IGNORE_BODY_ERRORS: [
+      'Comma-separated hosts, or `*`, whose 2xx responses [count as sent](messages.md#accepted-messages-that-count-as-failed) whatever their body says. It applies to version 1 of HTTP send and to the webhooks of Notify and alerts.',
+      'none',
+    ],
+    PHAT_IPFS_GATEWAY: [
+      'The comma-separated gateways from which [`phat verify`](command-line.md#verify) fetches `ipfs://` addresses.',
+      'none',
+    ],
+    PHAT_ARWEAVE_GATEWAY: ['The same for `ar://` addresses.', `\`${DEFAULT_ARWEAVE_GATEWAY}\``],
+    PHAT_DEPLOYMENT_RUNS: [
+      'The maximum runs per minute that [webhooks](api.md#webhooks) and signed actions may start for one deployment. Further requests are rejected with 429. Scheduled runs do not count. All processes share the count.',
+      String(ENGINE_DEFAULTS.deploymentRuns),
+    ],
+    PHAT_OWNER_RUNS: ['The same limit for all deployments of one owner together.', String(ENGINE_DEFAULTS.ownerRuns)],
+    PHAT_MAX_BACKLOG: [
+      'The number of waiting runs at which webhooks and manual runs are rejected with 429. See [the backlog limit](api.md#backlog-limit).',
+      String(ENGINE_DEFAULTS.maxBacklog),
+    ],
+    PHAT_RUNS_AT_ONCE: [
+      'The maximum number of concurrent [scheduled runs](scaling.md#scheduling-and-concurrency) across all engines. Further runs are queued. Runs that are settling do not count, and runs with other triggers are not held back.',
+      String(ENGINE_DEFAULTS.runsAtOnce),
+    ],
+    PHAT_NETWORK_BLOCK_MS: [
+      'The block time of the simulated worker network, in milliseconds. One engine advances the simulation, which pauses while no engine runs.',
+      String(DEFAULT_NETWORK_BLOCK_MS),
+    ],
+    PHAT_COIN_PRICES: [
+      'While somebody views costs, the web app fetches coin prices from five exchanges, at most every ten minutes, to show the costs in US dollars too. `off` disables these requests. No prices are fetched for local chains and testnets.',
+      '`on`',
+    ],
+    PHAT_FAULTS: [
+      'Fault injection: how many members of each committee misbehave, such as `{"lie":1,"crash":1}`. The kinds are `crash`, `lag`, `lie`, `collude` and `equivocate`.',
+      'none',
+    ],
+    PHAT_WORKER_FAULTS: [
+      'The percentage of all workers that [misbehave](network.md#fault-injection), such as `{"lie":5}`. Set it for both the engine and the web app.',
+      'the values on the Strikes page',
+    ],
+  },
+  Temporal: {
+    TEMPORAL_ADDRESS: [
+      'The `host:port` of a [Temporal](scaling.md#temporal) server that dispatches the runs. Set these variables on every engine. The default port is 7233.',
+      'the built-in dispatcher',
+    ],
+    TEMPORAL_NAMESPACE: ['The namespace, which must exist.', '`default`'],
+    TEMPORAL_API_KEY: ['An API key.', 'none'],
+    TEMPORAL_TLS: ['`true` or `false`.', '`true` with an API key or any variable below'],
+    TEMPORAL_TLS_SERVER_CA_CERT_PATH: ['A PEM file with the CA that issued the server’s certificate.', 'the system’s CAs'],
+    TEMPORAL_TLS_SERVER_CA_CERT_DATA: ['The same as PEM text.'],
+    TEMPORAL_TLS_SERVER_NAME: ['The name in the server’s certificate.', 'the host in `TEMPORAL_ADDRESS`'],
+    TEMPORAL_TLS_CLIENT_CERT_PATH: ['A PEM file with the client certificate, for mutual TLS.', 'none'],
+    TEMPORAL_TLS_CLIENT_CERT_DATA: ['The same as PEM text.'],
+    TEMPORAL_TLS_CLIENT_KEY_PATH: ['A PEM file with the client certificate’s private key.', 'none'],
+    TEMPORAL_TLS_CLIENT_KEY_DATA: ['The same as PEM text.'],
+  },
+  'Logging and tracing': {
+    PHAT_LOG_FORMAT: ['`json` prints one JSON object per line to standard output.', '`text`'],
+    PHAT_LOG_LEVEL: [
+      'The minimum log level of the engine and the web app: `debug`, `info`, `notice`, `warn` or `error`.',
+      '`info`; `notice` for text output',
+    ],
+    OTEL_EXPORTER_OTLP_ENDPOINT: ['The URL of the collector that receives traces.', 'tracing is off'],
+    OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: ['The collector’s URL with its full path. It takes precedence over the variable above.'],
+    OTEL_EXPORTER_OTLP_PROTOCOL: ['`http/protobuf`, `http/json` or `grpc`.', '`http/protobuf`'],
+    OTEL_EXPORTER_OTLP_TRACES_PROTOCOL: ['The protocol for traces. It takes precedence over the variable above.'],
+    OTEL_EXPORTER_OTLP_HEADERS: ['Comma-separated request headers, such as `authorization=Bearer%20…`.'],
+    OTEL_SERVICE_NAME: ['The service name of all spans.', '`phat-bricks`'],
+    OTEL_RESOURCE_ATTRIBUTES: ['Additional resource attributes, as `name=value`.'],
+    OTEL_TRACES_SAMPLER: ['The sampler, such as `parentbased_traceidratio`.', '`parentbased_always_on`'],
+    OTEL_TRACES_SAMPLER_ARG: ['The sampling ratio, such as `0.1`.', '1'],
+    OTEL_TRACES_EXPORTER: ['`otlp` sends traces to this machine if no endpoint is set. `none` disables tracing.'],
+    OTEL_SDK_DISABLED: ['`true` disables tracing.'],
+  },
+  'Variables for CLI commands': {
+    PHAT_SECRET_NAME: ['The value of `{secret:NAME}` in `phat dry-run` and `phat brick run`.'],
+    PHAT_PASSPHRASE: ['The passphrase that encrypts and decrypts a [backup](backup.md) or an engine pack, for unattended use.'],
+    PHAT_URL: ['The installation that `phat deploy`, `deployments`, `recover`, `runs` and `mcp` call, if `--url` is not given.'],
+    PHAT_TOKEN: ['The API token that these commands send, if `--token-file` is not given.'],
+    PHAT_KEY_PASSWORD: ['The password of an encrypted [key file](typescript.md#key-files), if `--password-file` is not given.'],
+    PHAT_NODE_DIR: ['The folder of an operator’s [node](nodes.md), for `phat node`.', '`.phat-node`'],
+    PHAT_DEBUG: ['Any value prints the stack trace of an error that ends a start or a command.'],
+  },
+}
