@@ -32,14 +32,9 @@ const PLACEHOLDERS: Record<ChainFamily, (contract: string) => Pick<ResolvedTarge
 
 /**
  * Targets for a dry run: those in the graph’s meta, or else an extrinsic’s own chain or a made-up one, so that call data can be shown. An
- * answer always goes to the contract that the trigger watches. Feeds count as plain contracts, unless the caller supplies their values
- * and sets `readsFeeds`.
+ * answer always goes to the contract that the trigger watches.
  */
-export function targetsOf(
-  graph: Graph,
-  { content: { settlements } }: Bundle,
-  { readsFeeds = false } = {},
-): Record<string, ResolvedTarget[]> {
+export function targetsOf(graph: Graph, { content: { settlements } }: Bundle): Record<string, ResolvedTarget[]> {
   const named = fittingTargets(expandGraph(graph).graph.meta.targets, settlements)
   return Object.fromEntries(
     settlements.map(({ node, feed, call, answer }) => {
@@ -47,14 +42,7 @@ export function targetsOf(
         ? { chain: call.chain, contract: 'call' }
         : { chain: 'eip155:31337', contract: feed ? 'feed' : PLACEHOLDER_ADDRESS }
       const wanted = answer ? [answer] : (ownEntryOf(named, node) ?? [fallback])
-      return [
-        node,
-        wanted.map(({ chain, contract }) => ({
-          chain,
-          ...PLACEHOLDERS[familyOf(chain)](contract),
-          feed: readsFeeds && contract === 'feed',
-        })),
-      ]
+      return [node, wanted.map(({ chain, contract }) => ({ chain, ...PLACEHOLDERS[familyOf(chain)](contract), feed: contract === 'feed' }))]
     }),
   )
 }

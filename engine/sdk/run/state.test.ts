@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { bricks, dryRun, workflow } from '../index'
+import { bricks, dryRun, stress, workflow } from '../index'
 
 const START_MS = 1_800_000_000_000
 const CONTRACT = '0x1111111111111111111111111111111111111111'
 
-function feed({ isInverted = false, contract = 'feed' } = {}) {
+function feed({ isInverted = false, contract = 'feed', quietStart = false } = {}) {
   const flow = workflow('Feed')
   const { run } = flow.add('trigger', bricks.manual.v1())
   const api = flow.add('api', bricks.httpFetch.v3({ url: 'https://api.example.com/' }, { run }))
   const price = flow.add('price', bricks.jsonSelect.v3({ path: '$.usd' }, { json: api.body }))
   const agree = flow.add('agree', bricks.median.v1({}, { value: price.value }))
-  const moved = flow.add('moved', bricks.deviation.v2({ percent: '1' }, { value: agree.value }))
+  const moved = flow.add('moved', bricks.deviation.v2({ percent: '1', quietStart }, { value: agree.value }))
   const inverse = bricks.formula.v2({ expression: '100 / a', inputs: { a: 'decimal' } }, { a: moved.value })
   const value = isInverted ? flow.add('inverse', inverse).result : moved.value
   flow.add('feed', bricks.feedWrite.v1({ decimals: 4 }, { run: moved.pass, value }))
@@ -44,6 +44,18 @@ test('Deviation compares with the given feed, which ignores a value that is not 
   const options = { nowMs: START_MS, state: { feeds: { feed: { value: '100', updatedAtMs: START_MS } } } }
   expect(await dryRun(feed(), { ...options, ...priced('100.5') })).toMatchObject({ status: 'skipped', state: options.state })
   await expect(dryRun(feed(), { ...options, ...priced('102') })).rejects.toThrow('Pass a later “nowMs”')
+})
+
+test('as in a deployment, “Skip first value” leaves no feed empty, in a dry run and in a stress test', async () => {
+  const resultsOf = async (flow) => [(await dryRun(flow, priced('100'))).status, (await stress(flow, priced('100'))).verdict]
+  expect(await resultsOf(feed({ quietStart: true }))).toEqual(['completed', 'reached'])
+  expect(await resultsOf(feed({ quietStart: true, contract: CONTRACT }))).toEqual(['skipped', 'inconclusive'])
+})
+
+test('a run at time 0 completes, but its state is refused, because a feed with that time counts as empty', async () => {
+  const { status, state } = await dryRun(feed(), { ...priced('100'), nowMs: 0 })
+  expect(status).toBe('completed')
+  await expect(dryRun(feed(), { state })).rejects.toThrow('“nowMs” above 0')
 })
 
 test.each([[{ ...priced('300'), faults: { crash: 2 } }], [priced('0')]])('a failed run stores nothing: %j', async (options) => {

@@ -11,7 +11,10 @@ import type { Graph } from '../../workflow/graph/graph'
 import { ownEntryOf } from '../../workflow/graph/of-node'
 import type { DryRunState } from '../results'
 
-const feedSchema = z.strictObject({ value: z.string().refine(isDecimal, 'Use a decimal, such as “3000.5”.'), updatedAtMs: z.int().min(1) })
+const feedSchema = z.strictObject({
+  value: z.string().refine(isDecimal, 'Use a decimal, such as “3000.5”.'),
+  updatedAtMs: z.int().min(1, 'A feed with this time counts as empty. Start with a “nowMs” above 0.'),
+})
 const stateSchema = z.strictObject({
   bricks: z.record(z.string(), z.json()).default({}),
   feeds: z.record(z.string(), feedSchema).default({}),
@@ -32,7 +35,7 @@ export function readState(given: unknown = {}): DryRunState {
 export function trackState(state: DryRunState, graph: Graph, compiled: Compiled, catalogue: Catalogue) {
   const bundle = makeBundle(compiled)
   const { plan, settlements } = bundle.content
-  const targets = targetsOf(graph, bundle, { readsFeeds: true })
+  const targets = targetsOf(graph, bundle)
   const feeds = settlements.filter(({ node }) => ownEntryOf(targets, node)?.some(({ feed }) => feed))
   const known = {
     bricks: plan.steps.filter(({ brick, version }) => findBrick(catalogue, brick, version)?.stateful).map(({ id }) => id),
@@ -47,8 +50,7 @@ export function trackState(state: DryRunState, graph: Graph, compiled: Compiled,
     (ownEntryOf(targets, node) ?? []).map((_, index) => [`${node}/${index}`, { amount: value, updatedAtMs }] as const),
   )
   let outcome: Outcome | undefined
-  const input: Pick<DryRunInput, 'targets' | 'state' | 'settled' | 'onOutcome'> = {
-    targets,
+  const input: Pick<DryRunInput, 'state' | 'settled' | 'onOutcome'> = {
     state: { version: 0, values: state.bricks },
     settled: Object.fromEntries(settled),
     onOutcome(reached) {
@@ -64,14 +66,14 @@ export function trackState(state: DryRunState, graph: Graph, compiled: Compiled,
       const slot = outcome.reports.find((report) => report.node === node)
       if (!slot || !feed) continue
       const updatedAtMs = Number(slot.report.observedAt)
-      const lastMs = ownEntryOf(state.feeds, node)?.updatedAtMs ?? 0
-      if (updatedAtMs <= lastMs)
+      const lastMs = ownEntryOf(state.feeds, node)?.updatedAtMs
+      if (lastMs !== undefined && updatedAtMs <= lastMs)
         throw new RangeError(`The feed “${node}” was written at ${lastMs}, so it would ignore this run’s value. Pass a later “nowMs”.`)
       // The payload is the call `write(int256 answer, uint64 observedAtMs)`.
       const coefficient = hexToBigInt(slice(slot.payload, 4, 36), { signed: true })
       written[node] = { value: writeDecimal({ coefficient, scale: feed.decimals }), updatedAtMs }
     }
-    return readState({ bricks: outcome.state, feeds: written })
+    return { bricks: JSON.parse(JSON.stringify(outcome.state)), feeds: written }
   }
   return { input, after }
 }
