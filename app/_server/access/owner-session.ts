@@ -110,7 +110,7 @@ export async function requireOwnerOfRuns(request: Request): Promise<OwnerKey> {
   throw new Refusal(
     'owner_session_missing',
     'This session may only manage secrets: the text that the owner signed does not cover runs.',
-    'Sign in again with the owner’s account; an API client must sign version 3 of the text.',
+    'Sign in again with the owner’s account; an API client must sign version 3 of the text. With createClient, set “ownerScope” to “runs”.',
   )
 }
 
@@ -124,7 +124,7 @@ export async function requireOwnerOfPublishing(request: Request): Promise<OwnerK
   throw new Refusal(
     'owner_session_missing',
     'The text that the owner signed for this session does not cover publishing.',
-    'Sign in again with the owner’s account; an API client must sign version 4 of the text.',
+    'Sign in again with the owner’s account; an API client must sign version 4 of the text. With createClient, set “ownerScope” to “publishing”.',
   )
 }
 
@@ -138,6 +138,6 @@ export async function requireOwnerOfStatusPages(request: Request): Promise<Owner
   throw new Refusal(
     'owner_session_missing',
     'The text that the owner signed for this session does not cover status pages.',
-    'Sign in again with the owner’s account; an API client must sign version 5 of the text.',
+    'Sign in again with the owner’s account; an API client must sign version 5 of the text. With createClient, set “ownerScope” to “status_pages”.',
   )
 }

@@ -1,10 +1,12 @@
 import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { Readable } from 'node:stream'
 import { promisify } from 'node:util'
+import { Keyring } from '@polkadot/keyring'
+import { mnemonicGenerate } from '@polkadot/util-crypto'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { database } from '@/app/_server/database'
 import { serveInstallation } from '@/app/_server/testing/installed.fixture'
@@ -228,11 +230,18 @@ test('an owner sets a secret from standard input, replaces its value, and remove
   }
   change('fetch', { headers: { 'x-key': '{secret:API_KEY}' } })
   expect((await deploy()).fault.remedy).toContain('phat secrets set API_KEY')
-  for (const args of [['API_KEY', 'hunter2222'], ['API_KEY=hunter2222'], ['hunter2222'], ['API_KEY', '--key-file', '-']])
+  for (const args of [
+    ['API_KEY', 'hunter2222'],
+    ['API_KEY=hunter2222'],
+    ['hunter2222'],
+    ['API_KEY', '-----hunter2222'],
+    ['API_KEY', '--key-file', '-'],
+    ['API_KEY', '--host', ''],
+  ])
     expect(await secrets('hunter2222', 'set', ...args)).toEqual({ code: 2, text: expect.not.stringContaining('hunter') })
   expect(await secrets('\n', 'set', 'API_KEY')).toMatchObject({ code: 2 })
   expect(await secrets('short', 'set', 'API_KEY')).toEqual({ code: 3, text: expect.stringMatching(/8 characters.*\nNothing was stored/) })
-  expect(await secrets('hunter2222\n', 'set', 'API_KEY', '--host', host)).toMatchObject({ code: 0 })
+  expect(await secrets('hunter2222\r\n', 'set', 'API_KEY', '--host', host)).toMatchObject({ code: 0 })
   expect(await secrets('hunter3333', 'set', 'API_KEY', '--json')).toMatchObject({ secret: { hosts: [host] } })
   expect(await deploy()).toMatchObject({ action: 'deploy' })
   expect((await secrets('', 'list')).text).toContain(`API_KEY  ${host}  “${graph.name}”`)
@@ -255,6 +264,20 @@ test('the client signs in once for concurrent calls and again after its session 
   falsify('getOwner', '"nowMs":', '"nowMs":1')
   await expect(connect().listSecrets()).rejects.toMatchObject({ code: 'act_expired' })
   expect(sign).toHaveBeenCalledTimes(2)
+})
+
+test('the manual’s sign-in stores a secret, with a signature that covers only secrets', async () => {
+  const manual = readFileSync(path.resolve(import.meta.dirname, '../../../docs/ci.md'), 'utf8')
+  const [snippet] = /^const owner = new Keyring[^`]*/m.exec(manual) ?? []
+  const given = { Keyring, createClient, url: api.url, mnemonic: mnemonicGenerate(), value: 'hunter2222' }
+  let version: unknown
+  intercept = (name, reply, body) => {
+    if (name === 'openOwnerSession') version = JSON.parse(body ?? '').signIn.text.version
+    return reply()
+  }
+  const owner = await new Function(...Object.keys(given), `return (async () => {${snippet}\nreturn owner})()`)(...Object.values(given))
+  expect(version).toBe(2)
+  expect((await createClient({ url: api.url, owner }).listSecrets()).secrets).toMatchObject([{ name: 'API_KEY' }])
 })
 
 test('the built command loads a TypeScript module with its imports, and a key from standard input', async () => {

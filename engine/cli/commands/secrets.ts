@@ -44,6 +44,9 @@ Environment of rotate:
   PHAT_DIR          the folder with keys and settings (default: .phat)
   PHAT_SECRETS_KEY  encryption keys in hex, used instead of those in keys.json`,
   async run(args) {
+    // The error of parseArgs quotes an unknown option, which may be a secret that starts with a dash, such as a PEM key.
+    if (Object.keys(parseArgs({ args, options: OPTIONS, strict: false }).values).some((option) => !Object.hasOwn(OPTIONS, option)))
+      throw new UsageError('An option is unknown. A secret’s value is read from standard input or a prompt, never from the command line.')
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     if (positionals[0] !== 'rotate') return manageSecrets(positionals, values)
     // With --url, an owner could believe that the key of that installation is rotated.

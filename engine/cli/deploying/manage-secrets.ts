@@ -23,19 +23,18 @@ export async function manageSecrets([action, name = '', ...surplus]: string[], v
   if (action !== 'list' && !SECRET_NAME.test(name))
     throw new UsageError('Specify the secret’s name in capital letters, digits and _, beginning with a letter, such as API_KEY.')
   if (action !== 'set' && values.host) throw new UsageError('--host applies only to set.')
+  if (values.host?.some((host) => !/[^\s,]/.test(host))) throw new UsageError('--host is empty. In CI, check that its variable is defined.')
   if (action === 'set' && [values['key-file'], values['token-file'], values['password-file']].includes('-'))
     throw new UsageError('Standard input is taken by the secret’s value. Name a file, or in bash write --key-file <(printenv OWNER_KEY).')
 
   const { address, signBytes } = await readKey(values)
   const { client, url } = connect(values, { address, sign: signBytes })
+  warnIfUnencrypted(url, action === 'set' ? 'secret' : 'owner’s sign-in')
   const { secrets } = await client.listSecrets()
   const stored = secrets.find((secret) => secret.name === name)
   if (action === 'list') list(secrets, values)
   else if (action === 'remove') await remove(client, name, stored, values)
-  else {
-    warnIfUnencrypted(url, 'secret')
-    await set(client, name, stored, values)
-  }
+  else await set(client, name, stored, values)
   return EXIT.ok
 }
 

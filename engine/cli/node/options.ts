@@ -33,9 +33,15 @@ export async function readSecretInput(prompt: string, file?: string): Promise<st
   if (file !== undefined || !process.stdin.isTTY) return textOfBytes(await readBytes(file ?? '-', MAX_HIDDEN_BYTES)).trim()
   // Without an output, readline does not echo.
   const readline = createInterface({ input: process.stdin, terminal: true, historySize: 0 })
+  const lines: string[] = []
+  readline.on('line', (line) => lines.push(line))
   process.stderr.write(prompt)
-  const { done, value } = await readline[Symbol.asyncIterator]().next()
+  const { done } = await readline[Symbol.asyncIterator]().next()
+  // Pasted text arrives at once, so its other lines have been read too.
+  const value = [...lines, readline.line].join('\n').trim()
   readline.close()
   process.stderr.write('\n')
-  return done ? process.exit(EXIT.stopped) : value.trim()
+  if (done) process.exit(EXIT.stopped)
+  if (value.includes('\n')) throw new UsageError('Several lines were pasted, but the prompt takes one. Nothing was stored.')
+  return value
 }

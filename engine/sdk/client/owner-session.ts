@@ -10,7 +10,7 @@ const MAX_CLOCK_SKEW_MS = 60 * MINUTE_MS
 const TEXT_VERSIONS = { secrets: 2, runs: 3, publishing: 4, status_pages: 5 } as const
 
 /** Makes `send` open an owner session before its first call, and again when the session ends. Concurrent calls share one sign-in. */
-export function withOwnerSession(send: Send, { owner, ownerScope = 'status_pages' }: ClientOptions): Send {
+export function withOwnerSession(send: Send, { owner, ownerScope = 'secrets' }: ClientOptions): Send {
   if (!owner) return send
   if (!Object.hasOwn(TEXT_VERSIONS, ownerScope)) throw new TypeError(`ownerScope must be one of ${Object.keys(TEXT_VERSIONS).join(', ')}.`)
   let renewAtMs = 0

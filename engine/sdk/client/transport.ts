@@ -13,7 +13,7 @@ export interface ClientOptions {
    * @example createClient({ url, owner: new Keyring({ type: 'sr25519' }).addFromUri(mnemonic) })
    */
   owner?: { address: string; sign(bytes: Uint8Array): Uint8Array | string | Promise<Uint8Array | string> } | undefined
-  /** What the owner’s session may manage. Each scope includes those before it, and the default is the last. */
+  /** What the owner’s session may manage. Each scope includes those before it, and the default is the first. */
   ownerScope?: 'secrets' | 'runs' | 'publishing' | 'status_pages' | undefined
   /** Replaces the global `fetch`. */
   fetch?: ((url: string, init: RequestInit) => Promise<Response>) | undefined
