@@ -21,7 +21,8 @@ test('a new folder gets a project whose packages come only from tarballs', async
   expect(await main(['init', path.join(folder, 'my feed')])).toBe(0)
   expect(JSON.parse(read('my feed/package.json'))).toEqual({ private: true, type: 'module' })
   expect(printed).toMatch(/^cd '.*my feed'\n#.*\nnpm install \.\/phat-bricks-[\d.]+\.tgz \.\/phat-bricks-contracts-[\d.]+\.tgz$/m)
-  expect(printed + read('my feed/.github/workflows/feed.yml')).not.toMatch(/npx (?!--no-install)/)
+  expect(printed).not.toMatch(/npx (?!--no-install)/)
+  expect(read('my feed/.github/workflows/feed.yml').match(/\bnp[mx] .+/g)).toEqual(['npm ci'])
 })
 
 test('package.json is kept, and .gitignore is extended so that the key cannot be committed', async () => {

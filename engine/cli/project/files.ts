@@ -76,6 +76,9 @@ contract PriceConsumer {
 }
 `
 
+/** If the package is missing, npx asks the registry for “phat”, even with --no-install. That name is not ours. */
+const PHAT = 'node_modules/.bin/phat'
+
 const CI = `# Commit package-lock.json and both tarballs, because the packages are not on npm.
 # To deploy, set the repository variable PHAT_URL, and the secrets OWNER_KEY, ${SECRET} and PHAT_TOKEN.
 name: Feed
@@ -99,8 +102,8 @@ jobs:
       # The history and the controller, who can move the feed, are permanent. On a real chain, name a controller’s address.
       - if: github.event_name == 'push' && vars.PHAT_URL != ''
         run: |
-          printenv ${SECRET} | ${SET_SECRET} --key-file <(printenv OWNER_KEY)
-          printenv OWNER_KEY | ${DEPLOY} --key-file -
+          printenv ${SECRET} | ${PHAT} ${SET_SECRET} --key-file <(printenv OWNER_KEY)
+          printenv OWNER_KEY | ${PHAT} ${DEPLOY} --key-file -
         env:
           PHAT_URL: \${{ vars.PHAT_URL }}
           PHAT_TOKEN: \${{ secrets.PHAT_TOKEN }}
