@@ -1,5 +1,6 @@
 /** The engine’s exports for server code, other than `openEngine`. Import them from engine/server.ts. */
 
+export { isReviveChain, REVIVE_WARNING } from './adapters/evm/revive'
 export { createHttp } from './adapters/http'
 export { mergeAttestations, mergeEvents, readPacked } from './adapters/prisma/retention/read-packed'
 export { unknownRun } from './adapters/prisma/retention/unknown-run'

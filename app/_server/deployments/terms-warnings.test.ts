@@ -93,3 +93,10 @@ test('the first generation is warned of with its cause, unless it creates no fee
   expect(say(call, 'missing')).toMatch(/missing on Base.*named operators/)
   expect([say(call, 'present'), say(feed, 'missing', feed)]).toEqual(['', ''])
 })
+
+test('a target on Polkadot Hub is called untested in both generations', () => {
+  const hub = { ...base, id: 'eip155:420420419', name: 'Polkadot Hub' }
+  expect(codesOf(versionOn(hub.id), undefined, [hub])).toEqual(['untested_chain'])
+  expect(codesOf(versionOn(hub.id, { settings: null }), undefined, [hub])).toEqual(['untested_chain', 'first_generation'])
+  expect(codesOf(versionOn(BASE), undefined, [base, hub])).toEqual([])
+})

@@ -2,7 +2,7 @@ import { zeroAddress } from 'viem'
 import type { DeploymentWarning } from '@/app/_schemas'
 import { traitsOf } from '@/bricks/kit/chains/chain-id'
 import { type BundleContent, type DeploymentTerms, findBrick, operatorsOf } from '@/engine/core'
-import { CREATE2_PROXY, isDemoUrl } from '@/engine/server'
+import { CREATE2_PROXY, isDemoUrl, isReviveChain, REVIVE_WARNING } from '@/engine/server'
 import { catalogue } from '../catalogue'
 
 /** A version of a deployment, signed or not. */
@@ -34,10 +34,10 @@ export function termsWarnings(next: Version, running: Version | undefined, chain
   const existing = new Set(running && ownContractsOf(running).map(({ key }) => key))
   const created = ownContractsOf(next).filter(({ key }) => !existing.has(key))
   const createsOn = (id: string, kind: string) => created.some(({ chain, contract }) => chain === id && contract === kind)
-  const demo = demoWarnings(next, targetChains, chains)
-  if (!next.terms.chains) return [...demo, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
+  const general = [...demoWarnings(next, targetChains, chains), ...untestedChainWarnings(targetChains)]
+  if (!next.terms.chains) return [...general, ...generationWarnings(targetChains, created.length > 0, running !== undefined)]
   return [
-    ...demo,
+    ...general,
     ...targetChains.flatMap((chain) => settingWarnings(chain, next.terms, createsOn(chain.id, 'feed'), createsOn(chain.id, 'requests'))),
   ]
 }
@@ -78,6 +78,11 @@ function demoWarnings({ content }: Version, targetChains: readonly ChainFacts[],
       needsConfirmation: true,
     },
   ]
+}
+
+function untestedChainWarnings(targetChains: readonly ChainFacts[]): DeploymentWarning[] {
+  const names = namesOf(targetChains.filter(({ id }) => isReviveChain(id)))
+  return names ? [{ code: 'untested_chain', ...REVIVE_WARNING, message: `The workflow writes to ${names}. ${REVIVE_WARNING.message}` }] : []
 }
 
 function settingWarnings(

@@ -1,9 +1,10 @@
-import { type Address, type Hex, hexToBigInt, numberToHex, type PublicClient } from 'viem'
+import { type Address, type Hex, hexToBigInt, maxUint96, numberToHex, type PublicClient } from 'viem'
 import type { BlockRef, CallBlock, CallResult, Chain, ChainCall, SimulationResult, TriedCall } from '../../interfaces/chain'
 import { isContractSenderError } from '../../protocol/settle/contract-sender'
 import { decodeRevert } from '../../protocol/settle/revert'
 import { redactApiKeys } from '../json-rpc/node-urls'
 import { isRevert, revertFault } from './reverts'
+import { isReviveChain } from './revive'
 import { type RpcSettings, readRpcError, toChainFault } from './rpc/rpc'
 
 /** The type of `eth_getCode` with a block hash as its parameter (EIP-1898), which viem’s own type does not allow. */
@@ -13,16 +14,25 @@ interface GetCodeAt {
   ReturnType: Hex
 }
 
-type CodeOverrides = Record<string, { code: Hex }>
+type Overrides = Record<string, { code?: Hex; balance?: Hex }>
 
-/** Makes a request, and repeats it with a state override that removes the sender’s code if the node rejects a contract as the sender. */
-async function allowingContractSender(from: Address, request: (overrides?: CodeOverrides) => Promise<Hex>): Promise<Hex> {
+/** pallet-revive rejects a simulation with a gas limit unless its sender could pay for that gas, and a forwarder has no funds. */
+const isUnfundedSender = (error: unknown): boolean => /^insufficient funds for gas/i.test(readRpcError(error)?.message ?? '')
+
+/** Makes a request, and repeats it with a state override if the node rejects the sender for having code, or (if `mayFund`) for lacking funds. */
+async function allowingAnySender(from: Address, request: (overrides?: Overrides) => Promise<Hex>, mayFund = false): Promise<Hex> {
   try {
     return await request()
   } catch (error) {
     const refusal = readRpcError(error)
-    if (!refusal || isRevert(refusal) || !isContractSenderError(error)) throw error
-    return request({ [from]: { code: '0x' } }).catch((second: unknown) => {
+    if (!refusal || isRevert(refusal)) throw error
+    if (mayFund && isUnfundedSender(error)) return retry({ balance: numberToHex(maxUint96) }, error)
+    if (isContractSenderError(error)) return retry({ code: '0x' }, error)
+    throw error
+  }
+
+  function retry(override: Overrides[string], error: unknown): Promise<Hex> {
+    return request({ [from]: override }).catch((second: unknown) => {
       // If the node has no state overrides, its first error is the informative one.
       const secondRefusal = readRpcError(second)
       throw secondRefusal && !isRevert(secondRefusal) ? error : second
@@ -63,8 +73,10 @@ export function createCaller(
     const block = typeof at === 'string' ? at : { blockHash: at.hash }
     const request = { from, ...(to ? { to } : {}), data, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     try {
-      const result = await allowingContractSender(from, (overrides) =>
-        rpc.request({ method: 'eth_call', params: overrides ? [request, block, overrides] : [request, block] }),
+      const result = await allowingAnySender(
+        from,
+        (overrides) => rpc.request({ method: 'eth_call', params: overrides ? [request, block, overrides] : [request, block] }),
+        true,
       )
       const hasCode = result !== '0x' || !to || (await rpc.request<GetCodeAt>({ method: 'eth_getCode', params: [to, block] })) !== '0x'
       return hasCode ? { ok: true, data: result } : { ok: false, revert: { kind: 'no_code', reason: 'no contract code', data: '0x' } }
@@ -84,14 +96,21 @@ export function createCaller(
     const request = { from, to, data, ...value, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     const overrides = codes && Object.fromEntries(Object.entries(codes).map(([address, code]) => [address, { code }]))
     try {
-      const used = await allowingContractSender(from, (senderOverrides) =>
+      const used = await allowingAnySender(from, (senderOverrides) =>
         rpc.request({
           method: 'eth_estimateGas',
           params: overrides || senderOverrides ? [request, 'latest', { ...overrides, ...senderOverrides }] : [request, 'latest'],
         }),
       )
+      // pallet-revive’s node ignores the overrides of an estimate, and applies those of a call.
+      if (overrides && isReviveChain(settings.id))
+        await rpc.request({ method: 'eth_call', params: [{ from, to, data, ...value }, 'latest', overrides] })
       return { ok: true, gas: hexToBigInt(used) }
     } catch (error) {
+      if (gas !== undefined && !valueWei && isUnfundedSender(error)) {
+        const unlimited = await simulate({ to, data }, from, codes)
+        return unlimited.ok && unlimited.gas > gas ? { ok: false, reason: 'out of gas', data: '0x' } : unlimited
+      }
       const refusal = readRpcError(error)
       if (!refusal || !isRevert(refusal)) throw toChainFault(settings, error)
       const { reason } = decodeRevert(refusal.data, redactApiKeys(refusal.message, settings.rpcUrls))

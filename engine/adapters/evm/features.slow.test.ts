@@ -3,6 +3,7 @@ import { CREATE2_PROXY } from '../../contracts/create2-proxy'
 import { accountOf, addressesOf, committeeOf, idOf } from '../../contracts/lab.fixture'
 import { accountsToFund } from './accounts-to-fund'
 import { probeFeatures } from './features'
+import { estimateProxied, secondAnchor } from './proxied-contracts'
 import { type PublicNode, refuse, startPublicNode } from './public-node.fixture'
 
 let node: PublicNode
@@ -45,6 +46,15 @@ test('a chain without the proxy gets only the first generation', async () => {
   expect(await probe()).toEqual({
     features: { ...every('unsupported'), contracts: 'supported' },
     warnings: [expect.stringContaining('latestAnswer() reverts')],
+  })
+})
+
+test('Polkadot Hub is called untested, and nobody is told to deploy its proxy', async () => {
+  node = await startPublicNode({ chainId: 420_420_419 }, { eth_getCode: () => '0x' })
+  const cannot = expect.stringContaining('Only the chain’s governance')
+  expect((await probeFeatures(node.url, 420_420_419)).warnings).toEqual([expect.stringContaining('have not been run'), cannot])
+  expect(await estimateProxied({ rpcUrl: node.url, deployerKey: idOf('key of deployer') }, secondAnchor())).toMatchObject({
+    remedy: cannot,
   })
 })
 

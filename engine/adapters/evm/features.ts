@@ -1,6 +1,7 @@
 import { type Hex, type PublicClient, pad, size } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import { CREATE2_PROXY } from '../../contracts/create2-proxy'
+import { isReviveChain, REVIVE_PROXY_REMEDY, REVIVE_WARNING } from './revive'
 import { createRpc, type RpcOptions } from './rpc/rpc'
 
 /** `unknown` means that the node gave no usable answer, so the chain may or may not support the feature. */
@@ -36,6 +37,7 @@ const OPCODE_TEST: Hex = `0x${SNIPPETS.map((snippet, index) => {
 /** EIP-2537’s precompile that maps a field element to a point of 128 bytes. A call to an address without code returns nothing. */
 const MAP_TO_G1 = { to: pad('0x10', { size: 20 }), data: pad('0x', { size: 64 }) }
 
+const PROXY_REMEDY = 'Deploy the proxy first, as github.com/Arachnid/deterministic-deployment-proxy describes.'
 const CANCUN_REMEDY =
   'Choose another chain, or try again once this one has the Cancun upgrade. Workflows can still read it if it is listed in nodes.json.'
 
@@ -96,9 +98,11 @@ export async function probeFeatures(
   const unchecked = Object.entries({ 'the Cancun opcodes': contracts, 'the deployment proxy': proxy, 'the BLS precompiles': bls })
     .filter(([, support]) => support === 'unknown')
     .map(([name]) => name)
+  const isRevive = isReviveChain(`eip155:${chainId}`)
   const warnings = [
+    isRevive && `${REVIVE_WARNING.message} ${REVIVE_WARNING.remedy}`,
     proxy === 'unsupported' &&
-      `This chain lacks the deterministic deployment proxy at ${CREATE2_PROXY}. Its feeds will be of the first generation, whose latestAnswer() reverts, and named operators, requests and randomness will not work. Deploy the proxy first, as github.com/Arachnid/deterministic-deployment-proxy describes.`,
+      `This chain lacks the deterministic deployment proxy at ${CREATE2_PROXY}. Its feeds will be of the first generation, whose latestAnswer() reverts, and named operators, requests and randomness will not work. ${isRevive ? REVIVE_PROXY_REMEDY : PROXY_REMEDY}`,
     opcodes.TSTORE === 'unsupported' && 'This chain lacks transient storage (EIP-1153), so requests and randomness will not work.',
     bls === 'unsupported' &&
       'This chain lacks the BLS precompiles of the Prague upgrade (EIP-2537), so contracts cannot request randomness.',

@@ -1,12 +1,12 @@
 import { Fault } from '../../../bricks/kit/fault'
-import { decodeRevert } from '../../protocol/settle/revert'
+import { decodeRevert, OUT_OF_GAS } from '../../protocol/settle/revert'
 import type { RpcErrorResponse } from './rpc/rpc'
 
-const EVM_FAILURE = /revert|out ?of ?gas|gas required exceeds|invalid ?(fe)?opcode|invalid ?jump|stack underflow/i
+const EVM_FAILURE = /revert|invalid ?(fe)?opcode|invalid ?jump|stack ?underflow|ContractTrapped|InvalidInstruction/i
 
 /** Whether a JSON-RPC error means that the call failed in the EVM, as opposed to the node rejecting the request. */
 export function isRevert({ code, message, data }: RpcErrorResponse): boolean {
-  return code === 3 || data !== null || EVM_FAILURE.test(message)
+  return code === 3 || data !== null || EVM_FAILURE.test(message) || OUT_OF_GAS.test(message)
 }
 
 /** Builds the `call_reverted` Fault for a call to the contract at `to`. */

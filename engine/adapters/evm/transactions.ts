@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Address, type Hex, hexToBigInt, hexToNumber, type PublicClient, type RpcTransactionReceipt } from 'viem'
+import { type Address, type Hex, hexToBigInt, hexToNumber, type PublicClient, parseTransaction, type RpcTransactionReceipt } from 'viem'
 import { Fault } from '../../../bricks/kit/fault'
 import type { Chain, ChainCall, ChainSettings, GasOffer, Receipt, SignedTransaction } from '../../interfaces/chain'
 import { gasLimitFor } from '../../protocol/settle/gas'
@@ -11,6 +11,8 @@ import { hashTransaction, type Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
 import { readRpcError, toChainFault } from './rpc/rpc'
 
+/** Rejections by a Substrate transaction pool. pallet-revive’s node passes them on without their reason. */
+const NO_REASON = /^invalid transaction|temporarily banned/i
 const MAX_RECEIPT_RETRIES = 5
 const RECEIPT_RETRY_DELAY_MS = 40
 /**
@@ -95,8 +97,18 @@ export function createSender(
       if (/already (known|imported|exists)|known transaction/i.test(message)) return
       // A node that is still indexing rejects this lookup. That error is ignored, so that it cannot hide why the transaction was rejected.
       if (await isKnown(hashTransaction(raw)).catch(() => false)) return
-      throw refusedTransaction(settings.name, account.address, redactApiKeys(message, settings.rpcUrls), error)
+      const reason = NO_REASON.test(message) ? await findRefusalReason(raw).catch(() => undefined) : undefined
+      throw refusedTransaction(settings.name, account.address, reason ?? redactApiKeys(message, settings.rpcUrls), error)
     }
+  }
+
+  /** Finds out from the chain’s state why a transaction was rejected, and words the reason as Geth does. */
+  async function findRefusalReason(raw: Hex): Promise<string | undefined> {
+    const { nonce: sentNonce = 0, gas = 0n, value = 0n, gasPrice = 0n, maxFeePerGas = gasPrice } = parseTransaction(raw)
+    if ((await nonce(account.address, 'latest')) > sentNonce) return 'nonce too low'
+    if ((await readMarket(settings, rpc)).baseFeeWei > maxFeePerGas) return 'max fee per gas less than block base fee'
+    const balance = await rpc.request({ method: 'eth_getBalance', params: [account.address, 'latest'] })
+    return hexToBigInt(balance) < gas * maxFeePerGas + value ? 'insufficient funds' : undefined
   }
 
   async function isKnown(hash: Hex): Promise<boolean> {

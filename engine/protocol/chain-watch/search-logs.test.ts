@@ -84,3 +84,21 @@ test('events that come twice, out of order, removed or with one number for two a
   const events = eventsOf(watch, (await search.find([watch], 1, 1)).logs.get(watch) ?? [])
   expect(events.map(({ log: { data, nth } }) => `${Number(data)}/${nth}`)).toEqual(['1/0', '2/1', '3/0', '4/1'])
 })
+
+test('a reply that is cut off at 10,000 logs is requested again for fewer blocks', async () => {
+  const { address } = watchOf(1)
+  const log = {
+    address,
+    topics: [],
+    data: '0x',
+    blockNumber: '0x1',
+    blockHash: word(1),
+    transactionHash: word(1),
+    transactionIndex: '0x0',
+  }
+  const { asked, search } = openNode(({ blocks }) =>
+    blocks > 500 ? Array.from({ length: 10_000 }, (_, i) => ({ ...log, logIndex: numberToHex(i) })) : [],
+  )
+  expect((await search.find([watchOf(1)], 1, 1_000)).to).toBe(500)
+  expect(asked).toMatchObject([{ blocks: 1_000 }, { blocks: 500 }])
+})

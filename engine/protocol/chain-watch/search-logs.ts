@@ -8,6 +8,8 @@ const LIMITS = { blocks: 1_000, filters: 200 }
 const FREE_BLOCKS = 10
 /** The limits are doubled after this many searches, because a rejection may have been caused by a busy block or a transient error. */
 const GROW_AFTER = 50
+/** pallet-revive’s node cuts a reply off at this many logs, without an error. */
+const SILENT_LOG_LIMIT = 10_000
 
 /** A node rejected a single filter for a single block, so no smaller request can succeed. */
 export class FilterRefused extends Fault {
@@ -64,6 +66,7 @@ export function createLogSearch(reader: ChainReader): LogSearch {
         to = Math.min(to, from + currentLimits.blocks - 1)
         const found = await reader.logs(joinFilters(filters.flat()), { from, to }).catch(Fault.from)
         if (found instanceof Fault) await lowerLimits(found, filters, from, to)
+        else if (found.length === SILENT_LOG_LIMIT && to > from) currentLimits.blocks = Math.ceil((to - from + 1) / 2)
         else for (const watch of left.splice(0, filters.length).flat()) logs.set(watch, found)
       }
     }

@@ -16,6 +16,9 @@ export interface Revert {
   otherSenderReason?: string | undefined
 }
 
+/** How nodes report too little gas. The last two wordings are pallet-revive’s, where gas also pays for storage deposits. */
+export const OUT_OF_GAS = /out ?of ?gas|gas required exceeds|not enough gas supplied|StorageDepositLimitExhausted/i
+
 const MAX_REASON_LENGTH = 300
 const MAX_DATA_BYTES = 1_024
 
@@ -84,9 +87,9 @@ type Decoded = Pick<Revert, 'kind' | 'reason'>
 const EMPTY: Decoded = { kind: 'empty', reason: 'reverted without a reason' }
 
 function readMessage(message: string): Decoded {
-  if (/out ?of ?gas|gas required exceeds/i.test(message)) return { kind: 'out_of_gas', reason: 'out of gas' }
+  if (OUT_OF_GAS.test(message)) return { kind: 'out_of_gas', reason: 'out of gas' }
   // Solidity before 0.8 compiles a failed `assert` or a division by zero to this opcode.
-  if (/invalid ?(fe)?opcode/i.test(message)) return { kind: 'panic', reason: 'invalid opcode' }
+  if (/invalid ?(fe)?opcode|InvalidInstruction/i.test(message)) return { kind: 'panic', reason: 'invalid opcode' }
   // Some providers drop the data and keep the reason string in the message.
   const reason = /^execution reverted: (.+)/is.exec(message)?.[1]
   return reason && !/^(revert|0x)$/i.test(reason) ? { kind: 'error', reason } : EMPTY

@@ -211,6 +211,11 @@ export const ownerCodes: CodeGroup = {
       cause: 'Reading an older round reverts. A TWAP that stops at the first missing round then returns a wrong average without an error.',
       remedy: 'Choose the full history, unless every consumer reads only the latest value. Changing it later changes the address.',
     },
+    untested_chain: {
+      title: 'The contracts have not been run on this chain',
+      cause: 'Polkadot Hub runs contracts with pallet-revive, whose gas and RPC nodes differ from Ethereum’s. Only its source was checked.',
+      remedy: 'Try the workflow on Polkadot Hub TestNet first. The Polkadot page of the manual lists what cannot work.',
+    },
     first_generation: {
       title: 'The deployment uses the first generation of contracts',
       cause:
