@@ -109,6 +109,8 @@ const substrateCostSchema = z.object({
       perDayAtMostPlanck: weiText.nullable(),
     })
     .nullable(),
+  /** The XCM delivery fees of one run, which the sending account pays and `fees` leaves out. Null if unknown, and absent without XCM. */
+  deliveryFeePlanck: weiText.nullable().exactOptional(),
   /** The estimated time from a run’s attestation until its update is final. */
   updateMs: z.int(),
   /** A validity that leaves time for a handover, an update and retries. */

@@ -118,7 +118,7 @@ export const runSchema = runSummarySchema.extend({
     .literal(true)
     .optional()
     .meta({ description: 'The run uses a secret, so you get only its outcome and what it sent to chains.' }),
-  /** Signed reports that were not delivered when the run ended, and until when they may be sent again. */
+  /** Signed reports that were not delivered when the run ended and can be sent again, and until when. */
   missing: z.object({ slots: z.array(z.int()), untilMs: timeMs }).nullable(),
   triggerKey: z.string(),
   input: z.json(),

@@ -1,4 +1,5 @@
 import { defineBrick, type InputPort } from '../kit'
+import { parseAccount } from '../kit/chains/accounts'
 import { formatCallName, isMessageCall } from '../kit/substrate/call-payload'
 import { argumentPorts } from '../kit/substrate/settings'
 import { checkCall } from './check'
@@ -53,6 +54,7 @@ export default defineBrick({
     signature: (config) =>
       `${nameOf(config)}${config.mode === 'transact' ? ` to ${destinationOf(config)}` : ''}${config.onBehalfOf && ` for ${config.onBehalfOf}`}`,
     extrinsic: (config) => ({ chain: config.chain, name: nameOf(config) }),
+    onBehalfOf: (config) => parseAccount(config.onBehalfOf),
     describe: describePayload,
     decimals: ({ mode, amounts }) =>
       mode === 'transact' ? {} : Object.fromEntries(Object.entries(amounts).map(([path, { decimals }]) => [path, decimals])),

@@ -160,3 +160,12 @@ describe('the settings', () => {
     expect(substrateRead.config.safeParse({ entry: assetHubEntry('event', 'Balances', 'Transfer') }).success).toBe(false)
   })
 })
+
+it('warns that a relay chain no longer has balances, and offers its Asset Hub', () => {
+  const chain = 'polkadot:91b171bb158e2d3848fa23a9f1c25182'
+  expect(issuesOf({ ...balance, chain })).toMatchObject([
+    { code: 'moved_to_asset_hub', severity: 'warning', fix: { title: 'Use Polkadot Asset Hub', path: 'chain', value: CHAIN } },
+  ])
+  expect(issuesOf({ chain, entry: assetHubEntry('storage', 'Staking', 'ActiveEra') })).toMatchObject([{ code: 'moved_to_asset_hub' }])
+  expect([issuesOf(balance), issuesOf({ chain, entry: assetHubEntry('storage', 'System', 'Number') })]).toEqual([[], []])
+})

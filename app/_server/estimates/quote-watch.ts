@@ -5,6 +5,7 @@ import { anchorOf, chainOverHttp, createHttp, explainSelfTrigger, hasInstantFina
 import { catalogue } from '../catalogue'
 import { installation } from '../installation'
 import { requestWarnings } from './request-warnings'
+import { pruningWarnings } from './substrate/pruning-warnings'
 
 const DAY_MS = 86_400_000
 const MINUTES_A_DAY = 1_440
@@ -20,9 +21,11 @@ export async function quoteWatch(
   if (!watch) return undefined
   const { chain, finality, perMinute } = watch
   const settings = installation().chains.get(chain)?.settings
-  const [surveyed, requestTriggerWarnings] = await Promise.all([
+  const substrate = installation().substrateChains.get(chain)
+  const [surveyed, requestTriggerWarnings, pruning] = await Promise.all([
     survey(watch),
     watch.kind === 'event' ? requestWarnings(watch, installation().chains.get(chain)) : [],
+    watch.kind === 'substrate-event' && substrate ? pruningWarnings(substrate, watch.backfillMs) : [],
   ])
   // `isBeyond` says that the watched value is already past its threshold.
   const { isBeyond = false, blockMs } = surveyed
@@ -43,13 +46,14 @@ export async function quoteWatch(
     ...(problem ? [{ code: problem.code, message: `${problem.message} No run starts until this is fixed.`, remedy: problem.remedy }] : []),
     ...(loop ? [loop] : []),
     ...requestTriggerWarnings,
+    ...pruning,
     ...(isSteady && triggeredPerDay > allowed ? [tooManyBlocks(triggeredPerDay, perMinute)] : []),
   ]
   return {
     runsPerDay: isSteady ? mostRunsPerDay : null,
     watch: {
       chain,
-      chainName: (settings ?? installation().substrateChains.get(chain)?.settings)?.name ?? chain,
+      chainName: (settings ?? substrate?.settings)?.name ?? chain,
       finality,
       mostRunsPerDay,
       isBeyond,

@@ -103,7 +103,7 @@ export async function quote(
   const answered = content.settlements.find(({ answer }) => answer)
   const answerTarget = views.find(({ node }) => node === answered?.node)
   const [substrate, dataPrices, checks, hasRequestContract] = await Promise.all([
-    quoteSubstrate({ content, terms, deployment, runsPerDay, mostRunsPerDay, validityMs }, substrateChains),
+    quoteSubstrate({ content, terms, deployment, calls, runsPerDay, mostRunsPerDay, validityMs }, substrateChains),
     readDataPrices(views.map(({ chain }) => chain)),
     Promise.all(views.map((view) => (view === answerTarget && unsupported) || checkContract(view, content, terms, calls, known !== null))),
     answerTarget && hasCode(answerTarget),

@@ -26,6 +26,7 @@ import { areAllMessages } from '../queries/message-only'
 import { findRuns, summaryColumns, toRunSummaries, toRunSummary } from '../queries/run-rows'
 import { viewSighting } from '../queries/run-sightings'
 import { findChainTrigger } from '../queries/version-trigger'
+import { withoutOvertaken } from './overtaken-reports'
 import { hasLargeEvidence } from './run-size'
 
 /** Converts a row of `effect` to its form in the API. */
@@ -116,7 +117,7 @@ export async function readRun(id: Hex, { withTraces }: { withTraces: boolean }):
     ...(areAllMessages(run.settlements) && { messageOnly: true }),
     sighting,
     owner: run.deployment.ownerKey,
-    missing: missingReports(events, withTerms(act, run.deploymentId).terms.validityMs),
+    missing: await withoutOvertaken(db, missingReports(events, withTerms(act, run.deploymentId).terms.validityMs), run.settlements),
     failedDeliveries: foldFailedDeliveries(events),
     triggerKey: run.triggerKey,
     input: z.json().parse(run.input),

@@ -32,7 +32,7 @@ const CARDS: Record<Group, Record<string, [reads: string, action: string]>> = {
     'bitcoin-fees': ['The estimate of mempool.space', 'Writes the fee rate in sat/vB'],
     'sensor-readings': ['A device’s temperature and humidity', 'Writes two feeds each hour'],
     'backup-source': ['Your API, or a second one if it fails', 'Writes the number to a feed'],
-    'staking-yield': ['The last era’s rewards and stake', 'Writes the yearly yield'],
+    'staking-yield': ['The last era’s staker rewards', 'Writes the yearly yield'],
     'local-issuance': ['The local Asset Hub’s issuance', 'Writes a feed there, without a contract'],
   },
   outcomes: {
@@ -59,7 +59,7 @@ const CARDS: Record<Group, Record<string, [reads: string, action: string]>> = {
     'peg-lost': ['Chainlink’s USDC/USD feed', 'Alerts you below 0.99'],
     'large-transfer': ['USDC transfers on Ethereum', 'Alerts you at a million or more'],
     'polkadot-treasury': ['The treasury’s payments', 'Alerts you, with its remaining balance'],
-    'large-dot-transfer': ['DOT transfers on Asset Hub', 'Alerts you at 100,000 or more'],
+    'large-dot-transfer': ['Asset Hub transfers, not XCM', 'Alerts you at 100,000 or more'],
     'governance-vote': ['Votes in Uniswap’s governance', 'Alerts you at a million UNI or more'],
   },
   chainlink: {

@@ -31,6 +31,12 @@ export const SUBSTRATE_CHAINS = {
   paseo: known('Paseo', { ...PAS, ss58Prefix: 42 }, '0x374057be67b355151f271ff70c3db98308c62c8adc48dc6724b6a009a1a014fd'),
 }
 
+/** Returns the Asset Hub that holds the balances, staking and governance of this relay chain. Undefined for any other chain. */
+export function assetHubOf(id: string): KnownSubstrateChain | undefined {
+  const relay = (['polkadot', 'kusama', 'paseo'] as const).find((key) => SUBSTRATE_CHAINS[key].id === id)
+  return relay && SUBSTRATE_CHAINS[`${relay}AssetHub`]
+}
+
 /** Returns the public chain with this CAIP-2 id, if it is known by name. */
 export const knownSubstrateChain = (id: string): KnownSubstrateChain | undefined =>
   Object.values(SUBSTRATE_CHAINS).find((chain) => chain.id === id)

@@ -48,6 +48,8 @@ export interface SettleSpec<Config> {
   feed?(config: Config, inputTypes: InputTypes): { decimals: number; description: string }
   /** Set if the brick sends an extrinsic: the Substrate chain that it is encoded for, and its `Pallet.call`. Both are part of the bundle. */
   extrinsic?(config: Config): { chain: string; name: string }
+  /** Returns the account for which the deployment sends the extrinsic as a proxy, if there is one. */
+  onBehalfOf?(config: Config): `0x${string}` | undefined
   /** Set if the brick answers the request that started the run. Its only target is the contract that the trigger watches. */
   answers?(config: Config): RequestProtocol
   /** Describes the data that `call` returned for this config, if it is not EVM call data. */

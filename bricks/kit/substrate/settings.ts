@@ -8,6 +8,7 @@ import type { PortValues } from '../types/values'
 import { memberOf } from './encode'
 import { type EntryKind, type Excerpt, entryName, excerptSchema } from './excerpt-schema'
 import { argumentsOf, encodeField, type Field, readArgument, resultsOf } from './fields'
+import { checkMovedEntry } from './moved-entries'
 import type { IntegerPart, Scaling } from './wire-form'
 
 /** The settings that all Substrate bricks share. Spread them into a config. `kinds` lists the entries that may be chosen. */
@@ -70,8 +71,8 @@ export function argumentValues(config: EntrySettings, inputs: PortValues, reserv
 }
 
 /**
- * Reports a missing entry, a text that cannot be encoded, a name that the entry does not have, and a `u128` or ratio without decimals. For an event,
- * the texts are those of its fields. `usedResults` limits the warning about decimals to these results.
+ * Reports a missing or moved entry, a text that cannot be encoded, a name that the entry does not have, and a `u128` or ratio without
+ * decimals. For an event, the texts are those of its fields. `usedResults` limits the warning about decimals to these results.
  */
 export function checkEntrySettings(config: EntrySettings, usedResults?: readonly string[]): ConfigIssue[] {
   const { entry, amounts } = config
@@ -94,6 +95,7 @@ export function checkEntrySettings(config: EntrySettings, usedResults?: readonly
   const unscaled = used.filter(({ path }) => !Object.hasOwn(amounts, path))
   const balances = unscaled.filter(({ path, bits, fixed }) => bits === 128 && fixed === undefined && !path.endsWith('flags'))
   return [
+    ...checkMovedEntry(config.chain, entry),
     ...configurableFields.flatMap((field) => checkText(config, entry, field)),
     ...warnUnknownNames('arguments', names, entry.kind === 'event' ? 'field' : 'argument'),
     ...warnUnknownNames('amounts', paths, 'integer'),

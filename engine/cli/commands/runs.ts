@@ -108,6 +108,11 @@ function describe(run: ReplyOf<'getRun'>): string[] {
     ...failedDeliveries.map(({ chain, receiver, message, remedy }) => `Delivery to ${receiver} on ${chain} failed: ${message} ${remedy}`),
     ...effects.map(({ step, status, detail, remedy }) => `Effect ${step}: ${status}. ${detail} ${remedy}`.trim()),
     ...(run.messageOnly ? ['The arrival of its messages on the other chain is not checked.'] : []),
-    ...(missing ? [`Undelivered reports can be sent again until ${new Date(missing.untilMs).toISOString()}.`] : []),
+    ...(missing ? [describeResend(missing.untilMs)] : []),
   ]
 }
+
+const describeResend = (untilMs: number): string =>
+  Date.now() > untilMs
+    ? `The undelivered reports expired at ${new Date(untilMs).toISOString()}.`
+    : `Undelivered reports can be sent again until ${new Date(untilMs).toISOString()}.`

@@ -3,6 +3,18 @@ import type { RunEvent, RunEventData } from './events'
 /** A report whose receiver reverted, in a simulation or in a mined transaction. */
 export type FailedDelivery = RunEventData<'settlement.failed'>
 
+/**
+ * The failures after which the same report can never be delivered: moving a feed takes longer than any report is valid, an anchor rejects
+ * an expired signer set, a call’s encoding is signed, and a Substrate chain executes each run once and in order.
+ */
+const PERMANENT_FAILURES = new Set([
+  ...['feed_moved', 'set_expired'],
+  ...['runtime_changed', 'call_refused', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
+])
+
+/** Whether sending a failed delivery’s report again could succeed. */
+export const canResend = ({ code }: Pick<FailedDelivery, 'code'>): boolean => !PERMANENT_FAILURES.has(code)
+
 /** Returns the deliveries that have failed and are not being tried again, ascending by slot. */
 export function foldFailedDeliveries(events: readonly RunEvent[]): FailedDelivery[] {
   const failed = new Map<number, FailedDelivery>()

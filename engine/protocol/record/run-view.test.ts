@@ -154,6 +154,15 @@ describe('a run that is taken up again', () => {
     for (const events of Object.values(sampleRuns)) expect(missingReports(events, 60_000)).toBeNull()
   })
 
+  it('does not offer a report that can never be delivered', () => {
+    const failed = (code: string) => {
+      const data = { slot: 1, chain: '', receiver: '', sent: true, code, message: '', remedy: '' }
+      return more(until(sampleRuns.settled, 'run.ended'), signed, { type: 'settlement.failed', data }, end({ ...expired, code }))
+    }
+    for (const code of ['proxy_call_failed', 'delivery_overtaken', 'set_expired']) expect(missingReports(failed(code), 60_000)).toBeNull()
+    for (const code of ['proxy_missing', 'extrinsic_failed']) expect(missingReports(failed(code), 60_000)?.slots).toEqual([1])
+  })
+
   it('shows a mined revert without a recorded reason as failed, until a reorg or a resend takes it back', () => {
     const mined = until(sampleRuns.settled, 'run.ended').map((event) =>
       event.type === 'settlement.included' ? { ...event, data: { ...event.data, delivered: false } } : event,

@@ -46,11 +46,14 @@ test('Send again completes a call that was mined with too little gas, but fails 
   expect(await endOf(run)).toMatchObject({ end: 'failed', code: 'delivery_out_of_gas', remedy: expect.stringContaining('Send again') })
 
   await resendReports(deps, owner, run)
-  await settleRun(withChain({ simulate: async () => ({ ok: false, reason: 'SetExpired()', data: '0x' }) }), run)
-  expect(await endOf(run)).toMatchObject({ end: 'failed', code: 'set_expired', remedy: expect.not.stringContaining('Send again') })
-
-  await resendReports(deps, owner, run)
   expect(await settleRun(coordinator, run)).toMatchObject({ status: 'settled' })
+
+  const late = await pressRun(installation, id)
+  await settleRun(withChain({ tryCall }), late)
+  await resendReports(deps, owner, late)
+  await settleRun(withChain({ simulate: async () => ({ ok: false, reason: 'SetExpired()', data: '0x' }) }), late)
+  expect(await endOf(late)).toMatchObject({ end: 'failed', code: 'set_expired', remedy: expect.not.stringContaining('Send again') })
+  await expect(resendReports(deps, owner, late)).rejects.toMatchObject({ code: 'nothing_missing' })
 })
 
 test('nothing is sent to an anchor that has disappeared, and the chain no longer counts as having it', async () => {

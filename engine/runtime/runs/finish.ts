@@ -3,7 +3,7 @@ import type { RunChange, RunRecord, RunStatus, SettlementRecord } from '../../in
 import type { Outcome } from '../../protocol/attest/attestation'
 import type { TailResult } from '../../protocol/attest/evaluate-tail'
 import { dueEffects } from '../../protocol/attest/tail-result'
-import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
+import { canResend, type FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RunEnd } from '../../protocol/record/statuses'
 import { findBrick } from '../../workflow/compile/resolve'
 import { createLruCachePerDeps } from '../async/lru-cache'
@@ -189,20 +189,13 @@ function settledReason({ reason }: Outcome, delivered: readonly { settlement: Se
 /** The number of failed deliveries that a run’s reason spells out. The run’s page lists them all. */
 const MAX_LISTED_FAILURES = 3
 
-/**
- * The failures that resending the same report cannot fix: its gas limit and call are signed, a feed with another writer rejects this
- * deployment, an anchor rejects an expired signer set, a closed request accepts no answer, and a Substrate chain executes each run once and
- * in order.
- */
-const PERMANENT_FAILURES = new Set([
-  ...['delivery_out_of_gas', 'feed_moved', 'set_expired', 'request_closed'],
-  ...['runtime_changed', 'call_refused', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
-])
+/** Resending fixes these failures only in some cases, which their own remedies name. */
+const RARELY_RESENT = new Set(['delivery_out_of_gas', 'request_closed'])
 
 /** Returns the end reason of a run whose delivery reverted. */
 export function revertedReason({ code, message, remedy }: FailedDelivery): Required<EndReason> {
   const resend = 'Then choose Send again on the run’s page, unless the engine has already retried the call.'
-  return { reason: message, code, remedy: PERMANENT_FAILURES.has(code) ? remedy : `${remedy} ${resend}` }
+  return { reason: message, code, remedy: canResend({ code }) && !RARELY_RESENT.has(code) ? `${remedy} ${resend}` : remedy }
 }
 
 function undeliveredReason(run: RunRecord, slots: readonly SlotResult[]): EndReason {

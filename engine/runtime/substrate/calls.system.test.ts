@@ -10,6 +10,7 @@ import { dialectOf } from '../../protocol/polkadot/dialect'
 import { account, encodeCall } from '../../protocol/polkadot/encode-call'
 import { callOfIntent } from '../../protocol/polkadot/intent-call'
 import { holdersOf } from '../../protocol/polkadot/proxies'
+import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { ProposalPlan } from '../../protocol/polkadot/records'
 import type { ExtrinsicRequest, Intent } from '../../protocol/polkadot/request'
 import type { SimulatedDeps } from '../member/deps'
@@ -99,6 +100,7 @@ describe('a payment by a Substrate call', { timeout: 240_000 }, () => {
       [{ ...intent, lastBlock: lastBlock + 100_000 }, /valid for too long/],
       [{ ...intent, account: { ...owner, address: payee } }, /not created by its founders/],
       [{ ...intent, account: { ...owner, collection: owner.collection + 1 } }, /collection does not belong/],
+      [{ ...intent, account: { ...owner, collection: NO_COLLECTION } }, /follows update/],
       [intent, /proxies are not this committee/, { keys: [...keysOf(plan), stranger] }],
       [intent, /has not finalized block/, { at: { number: 1_000_000, hash: payee } }],
       [{ kind: 'handover', account: owner, counter, lastBlock, nextKeys: [stranger] }, /without its draw/],
@@ -152,7 +154,7 @@ describe('a payment by a Substrate call', { timeout: 240_000 }, () => {
     expect(await readCounter(lab.chain, collection, await lab.head())).toBe(counter)
   })
 
-  test('a call for a user’s account is filtered by its proxy type, and then counts as not delivered', async () => {
+  test('a call for a user’s account costs nothing without the proxy, and fails for good if its proxy type filters it', async () => {
     const user = signerOf(testKey('user'))
     const other = testKey('other payee')
     await lab.node.fund([accountOf(user)], 100n * TOKEN)
@@ -160,9 +162,17 @@ describe('a payment by a Substrate call', { timeout: 240_000 }, () => {
     const delegate = account((await lab.account(delegated)).address)
     const proxyCall = async (name: string, type: string) =>
       lab.send(user, encodeCall(await lab.metadata(), 'Proxy', [name], { delegate, proxy_type: { type }, delay: 0 }))
+    const resend = (id: Hex) => lab.installation.engine.resendReports(lab.installation.owner.key, id)
+
+    const id = await lab.start(delegated, '7')
+    const unsent = await lab.ended(id)
+    expect(unsent).toMatchObject({ run: { status: 'failed' }, settlements: Array(2).fill({ status: 'abandoned', txHash: null }) })
+    expect(unsent.run.reason).toContain('is not a proxy of')
 
     await proxyCall('add_proxy', 'NonTransfer')
-    const { run } = await lab.ended(await lab.start(delegated, '7'))
+    await resend(id)
+    const { run } = await lab.ended(id)
+    await expect(resend(id)).rejects.toMatchObject({ code: 'nothing_missing' })
     expect(run).toMatchObject({ status: 'partly_settled', reason: expect.stringMatching(/The call for your account failed with/) })
     expect([await lab.feed(delegated), (await lab.balance(other)).free]).toEqual([7, 0n])
 

@@ -6,12 +6,13 @@ import { operatorsOf } from '../../protocol/deploy/terms'
 import { type AccountState, lastBlockAt, readAccountState, readCollectionOwner, readProxies } from '../../protocol/polkadot/account-state'
 import { multisigAccount } from '../../protocol/polkadot/accounts'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
-import { PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
+import { deliveryCallEndMs, PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
 import { holdersOf } from '../../protocol/polkadot/proxies'
 import type { AccountCommittee, ProposalPlan } from '../../protocol/polkadot/records'
 import type { DeploymentAccount, Intent } from '../../protocol/polkadot/request'
 import { isPrepared, type LoadedVersion, loadRun, loadVersion } from '../runs/load'
 import { collectAcceptances } from '../signer-sets/operator-sets'
+import { checkCalls } from './check-calls'
 import { committeeOfRun, currentCommittee, findHolder, foundersOf, keysOf, type NextCommittee } from './committees'
 import { abandon, markExecuted } from './settlements'
 import type { ChainView } from './view'
@@ -180,6 +181,10 @@ async function planDelivery(
   const handover = loaded.version.n === newest.version.n ? await planHandover(context, committee, loaded) : undefined
   if (handover) return handover
   if (state.counter === null || !state.ownsCollection) throw collectionLostFault(view)
+  // The head is read because the owner may just have fixed the cause. A delivery that has approvals is left to the chain.
+  const payloads = rows.map(({ payload }) => payload)
+  const failure = first.status === 'signed' && (await checkCalls(chain, account.address, payloads, view.head.hash))
+  if (failure) return void (await abandon(deps, rows, failure))
 
   const attestations = await deps.store.attestations(first.run)
   const reports = rows.map(({ slot, report, payload }) => ({
@@ -187,7 +192,7 @@ async function planDelivery(
     payload,
     signatures: attestations.filter((one) => one.slot === slot).map(({ signature }) => signature),
   }))
-  const lastBlock = await lastBlockAt(chain, final, first.validUntilMs)
+  const lastBlock = await lastBlockAt(chain, final, deliveryCallEndMs(final.timeMs, first.validUntilMs))
   const intent = { kind: 'deliver', account, counter: state.counter, lastBlock, reports } as const
   return { ...planOf(view, intent, committee, loaded.version.n), expiresMs: first.validUntilMs }
 }
@@ -200,7 +205,7 @@ async function mayStillExecute({ deps, final }: ChainView, { chain, run, validUn
 }
 
 const collectionLostFault = ({ chain }: ChainView): Fault =>
-  new Fault('account_lost', `The deployment’s account on ${chain.settings.name} no longer has its collection, or the item in it.`, {
+  new Fault('account_lost', `The deployment’s account on ${chain.settings.name} no longer has its collection or its counter.`, {
     remedy: 'Close the deployment, and deploy the workflow again.',
     retry: true,
   })

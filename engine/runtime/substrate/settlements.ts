@@ -87,7 +87,9 @@ export async function abandon(deps: RuntimeDeps, rows: readonly SettlementRecord
 const batchFailure = (error: string): Failure => ({
   code: 'extrinsic_failed',
   message: `The chain rejected the update with ${error}, so none of this run’s writes took effect there.`,
-  remedy: 'Check the call’s arguments, and the balance and permissions of the deployment’s account.',
+  remedy: error.includes('.FeesNotMet')
+    ? 'The deployment’s account pays the XCM delivery fee, so fund it. The deployment’s page shows its address.'
+    : 'Check the call’s arguments, and the balance and permissions of the deployment’s account.',
 })
 
 /** `error` is null for a call that succeeded, and undefined if its events are not available. */

@@ -50,6 +50,6 @@ export async function resendReports(deps: Pick<CaseDeps, 'store' | 'clock'>, own
 }
 
 const nothingMissing = () =>
-  new Fault('nothing_missing', 'No report of this run waits to be sent again.', {
-    remedy: 'Reload the page: it shows what reached its chain, and what is being sent.',
+  new Fault('nothing_missing', 'This run has no report that can be sent again.', {
+    remedy: 'Reload the run: it shows what reached its chain, what is being sent, and what only a new run can deliver.',
   })

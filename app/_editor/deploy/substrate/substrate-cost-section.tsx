@@ -34,7 +34,7 @@ export function SubstrateCostSection({ cost, onValidity }: { cost: SubstrateCost
   )
 }
 
-function factsOf({ token, fees, updateMs }: SubstrateCost): Fact[] {
+function factsOf({ token, fees, deliveryFeePlanck, updateMs }: SubstrateCost): Fact[] {
   const amount = (id: string, name: string, planck: string | null, none = '–'): Fact =>
     planck === null ? { id, name, value: none } : { id, name, value: formatPlanck(planck, token), mono: true }
   const unlessZero = (id: string, name: string, planck: string) => (planck === '0' ? [] : [amount(id, name, planck)])
@@ -48,6 +48,7 @@ function factsOf({ token, fees, updateMs }: SubstrateCost): Fact[] {
           amount('day', texts.day, fees.perDayAtMostPlanck, texts.whenTriggered),
         ]
       : []),
+    ...(deliveryFeePlanck === undefined ? [] : [amount('xcm', texts.delivery, deliveryFeePlanck, texts.deliveryUnknown)]),
     { id: 'time', name: texts.time, value: texts.about(formatSpan(updateMs)) },
   ]
 }

@@ -27,6 +27,8 @@ export const substrateTexts = {
     rotation: 'Committee rotation, daily',
     day: 'Per day, max',
     whenTriggered: 'depends on the trigger',
+    delivery: 'XCM fee per run, from the sender',
+    deliveryUnknown: 'unknown',
     time: 'Time per run',
     about: (span: string) => `about ${span}`,
     unknown: 'The fees are unavailable.',

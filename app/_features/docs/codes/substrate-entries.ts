@@ -37,6 +37,18 @@ export const substrateEntryCodes: CodeGroup = {
       cause: 'A fixed-point type is stored as an integer, so a Perbill of 5 % is 50000000.',
       remedy: 'Set the decimals that the warning names under “Amounts”, or 0 to keep the integer.',
     },
+    moved_to_asset_hub: {
+      title: 'The entry’s data has moved to Asset Hub',
+      cause:
+        'Balances, staking and governance of Polkadot, Kusama and Paseo are on their Asset Hubs. The relay chain still has the entries, and gives 0, stale values or no events without an error.',
+      remedy: 'Choose the Asset Hub as the brick’s chain, unless you mean what is left on the relay chain.',
+    },
+    nodes_pruned: {
+      title: 'The nodes keep less than the backfill window',
+      cause:
+        'Events are part of a block’s state, which a default node keeps for 256 blocks. After a longer outage, the older events start no runs.',
+      remedy: 'Add the URL of an archive node to the chain.',
+    },
     runtime_changed: {
       title: 'A runtime upgrade changed the entry',
       cause: 'The entry is gone, takes other arguments, or a field that the brick uses is gone or has another type.',

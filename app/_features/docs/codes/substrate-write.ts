@@ -9,8 +9,15 @@ export const substrateWriteCodes: CodeGroup = {
     chain_not_writable: {
       title: 'The chain cannot be written to',
       cause:
-        'An admin has not allowed writes, or the runtime lacks multisig, proxy, utility, or nfts or uniques. A runtime upgrade can also add an argument or a transaction extension that this version does not know.',
-      remedy: 'Choose an Asset Hub, and allow writes on the Chains page. After a runtime upgrade, upgrade Phat Bricks.',
+        'An admin has not allowed writes, or the runtime lacks multisig, proxy, utility or balances, or has other types of accounts than Polkadot. A runtime upgrade can also add an argument or a transaction extension that this version does not know.',
+      remedy: 'Allow writes on the Chains page, or choose another chain. After a runtime upgrade, upgrade Phat Bricks.',
+    },
+    feed_unsupported: {
+      title: 'The chain cannot store a feed',
+      cause:
+        'A feed is an attribute of an NFT collection, and the chain had neither nfts nor uniques when the deployment’s account was opened.',
+      remedy:
+        'Send the value with a Substrate call, or write the feed to an Asset Hub. If the chain has such a pallet by now, create a new deployment.',
     },
     account_opening: {
       title: 'The deployment’s account is not open yet',
@@ -43,6 +50,16 @@ export const substrateWriteCodes: CodeGroup = {
       cause:
         'A run’s writes to one chain are one atomic batch, so one call that fails undoes them all. The message has the pallet’s error.',
       remedy: 'Fix the cause, for example by funding the deployment’s account. Until the report expires, “Send again” delivers it.',
+    },
+    proxy_missing: {
+      title: 'The deployment’s account is not your proxy',
+      cause: 'A call for your account needs the proxy. Without it the chain would undo all of the run’s writes there, so none is sent.',
+      remedy: 'Add the deployment’s account as your proxy, without a delay. Until the report expires, “Send again” then delivers it.',
+    },
+    xcm_fee_unfunded: {
+      title: 'The XCM delivery fee needs funds',
+      cause: 'The sending chain charges a delivery fee to the account that sends the message. The relayer does not pay it.',
+      remedy: 'Fund the account in the message. Until the report expires, “Send again” then delivers it.',
     },
     proxy_call_failed: {
       title: 'The call for your account failed',

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { hex32, type RunStatus, runStatusSchema } from '@/app/_schemas'
 import { type Hex, hexSchema } from '@/bricks/kit'
 import { routerAbi } from '@/bricks/kit/requests/abi'
-import { foldFailedDeliveries, parseRunEvent } from '@/engine/core'
+import { canResend, foldFailedDeliveries, parseRunEvent } from '@/engine/core'
 import type { Database } from '../../database'
 
 /** Messages may quote a request or a revert reason, whose length others choose. */
@@ -77,7 +77,7 @@ export async function findRunFacts(db: Database, ids: readonly Hex[], contract: 
           : undefined,
         callbackFailure: failure?.code.startsWith('callback_') ? shorten(failure.message) : undefined,
         foundClosed: failure?.code === 'request_closed',
-        resendUntilMs: !delivery && !answeredBy && (failure || hasExpired) ? (validUntilMs ?? undefined) : undefined,
+        resendUntilMs: !delivery && !answeredBy && (failure ? canResend(failure) : hasExpired) ? (validUntilMs ?? undefined) : undefined,
       }
       return [id, facts]
     }),

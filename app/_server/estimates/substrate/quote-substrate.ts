@@ -1,4 +1,5 @@
-import type { FeedChange, Quote, SubstrateChainInfo } from '@/app/_schemas'
+import { type FeedChange, hex32, type Quote, type SubstrateChainInfo } from '@/app/_schemas'
+import type { Hex } from '@/bricks/kit'
 import { type BundleContent, operatorsOf, quorumOfTerms } from '@/engine/core'
 import { estimateCosts, feedAttributeKey } from '@/engine/server'
 import { database } from '../../database'
@@ -6,6 +7,7 @@ import { unitOf } from '../../deployments/feed-lines'
 import { findAccounts, listSubstrateTargets, orNull, viewSubstrateTargets } from '../../deployments/substrate-views'
 import { installation } from '../../installation'
 import type { QuotedTerms } from '../check-quoted-terms'
+import { listCalls, quoteCalls } from './quote-calls'
 import { type SubstrateWrites, substrateCostOn } from './substrate-costs'
 
 interface QuoteInputs extends Pick<SubstrateWrites, 'runsPerDay' | 'mostRunsPerDay' | 'validityMs'> {
@@ -13,11 +15,13 @@ interface QuoteInputs extends Pick<SubstrateWrites, 'runsPerDay' | 'mostRunsPerD
   terms: QuotedTerms
   /** The deployment that is upgraded. */
   deployment: string | undefined
+  /** The payloads of a dry run, by node. */
+  calls: Readonly<Record<string, Hex>>
 }
 
 /** Returns the Substrate targets of a quote, and the cost on each of their chains. */
 export async function quoteSubstrate(
-  { content, terms, deployment, ...timing }: QuoteInputs,
+  { content, terms, deployment, calls, ...timing }: QuoteInputs,
   infos: readonly SubstrateChainInfo[],
 ): Promise<Pick<Quote, 'substrateTargets' | 'substrateCosts'>> {
   const { substrateChains } = installation()
@@ -31,7 +35,13 @@ export async function quoteSubstrate(
     const isOpen = accounts.some((account) => account.chain === info.id && account.status === 'open')
     const writes = { ...timing, isOpen, writesPerRun: chainTargets.length, hasOperators: operatorsOf(terms) !== undefined }
     const estimate = orNull(estimateCosts(chain, { ...quorumOfTerms(terms), feeds, calls: chainTargets.length - feeds }))
-    return estimate.then((prices) => substrateCostOn(info, { ...writes, prices }))
+    const address = hex32.safeParse(accounts.find((account) => account.chain === info.id)?.address).data
+    const nodes = chainTargets.map(({ node }) => node)
+    const needs = orNull(quoteCalls(chain, listCalls(content, nodes, calls), address))
+    return Promise.all([estimate, needs]).then(([prices, quotedCalls]) => {
+      const cost = substrateCostOn(info, { ...writes, prices })
+      return { ...cost, ...quotedCalls, warnings: [...cost.warnings, ...(quotedCalls?.warnings ?? [])] }
+    })
   })
   const [substrateTargets, substrateCosts] = await Promise.all([
     viewSubstrateTargets(content, terms, accounts, substrateChains),

@@ -12,7 +12,9 @@ import callExample from '@/bricks/substrate-call/example.json'
 import { deployedName, foldRun, type Graph } from '@/engine/core'
 import { startTestSubstrate } from '@/engine/host/supervisor/substrate/test-node.fixture'
 import { feedGraph, type Installation } from '@/engine/runtime/testing/installation.fixture'
+import { database } from '../../database'
 import { installation as served } from '../../installation'
+import { withoutOvertaken } from '../../runs/overtaken-reports'
 import { ask } from '../../test-api'
 import { serveInstallation, type TestKey, testKey } from '../../testing/installed.fixture'
 
@@ -98,6 +100,22 @@ test('a call is quoted only with its name among the chain’s calls', async () =
   expect((await quote<Problem>({ ...request, chains: { [HUB]: { controller: CONTROLLER } } })).remedy).toContain(calls[0])
 })
 
+test('a quote names a missing proxy, and an XCM delivery fee that the runtime cannot tell', async () => {
+  const config = { chain: HUB, mode: 'transact', destination: 'relay', remoteCall: '0x0007', refundTo: CONTROLLER, onBehalfOf: CONTROLLER }
+  const nodes = [
+    { id: 'start', brick: 'manual', version: 1, config: {}, position: { x: 0, y: 0 } },
+    { id: 'send', brick: 'substrate-call', version: 1, config, position: { x: 320, y: 0 } },
+  ]
+  const wires = [{ from: { node: 'start', port: 'run' }, to: { node: 'send', port: 'run' } }]
+  const { substrateCosts, warnings } = await quote({
+    graph: { ...graph, nodes, wires },
+    targets: { send: [{ chain: HUB, contract: 'call' }] },
+    chains: { [HUB]: { controller: CONTROLLER, calls: ['PolkadotXcm.send'] } },
+  })
+  expect(substrateCosts[0]?.deliveryFeePlanck).toEqual(process.env.PHAT_SUBSTRATE_RUNTIME ? expect.stringMatching(/^[1-9]/) : null)
+  expect(warnings.map(({ code }) => code)).toEqual(expect.arrayContaining(['proxy_missing', 'xcm_fee_unfunded']))
+})
+
 test('terms that could not be deployed are refused', async () => {
   const withHub = (terms: object) => ({ chains: { ...TERMS.chains, [HUB]: terms } })
   const unfit = [
@@ -147,6 +165,13 @@ test('a run settles on both families, and the deployment shows its account, valu
   const script = polkadotJsSnippet({ ...feed, chain: HUB, pallet: account.pallet, collection: account.collection })
   const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', script, 'feed.mjs', node.url])
   expect(stdout).toContain('answer: 199925000000n')
+})
+
+test('a report is not offered for resending once the chain has carried a later run', async () => {
+  const carried = await database().settlement.findFirstOrThrow({ where: { runId, chain: HUB } })
+  const missing = { slots: [carried.slot], untilMs: 0 }
+  const offered = (observedAt: number) => withoutOvertaken(database(), missing, [{ ...carried, report: { observedAt } }])
+  expect([await offered(1), await offered(Number.MAX_SAFE_INTEGER)]).toEqual([null, missing])
 })
 
 test('a new version that leaves the Substrate feed is warned about', async () => {
