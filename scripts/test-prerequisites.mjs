@@ -6,8 +6,8 @@ import path from 'node:path'
 
 const root = path.resolve(import.meta.dirname, '..')
 
-/** Packages of their own: Temporal's SDK, which is optional for users, and Arweave's reference libraries. */
-const PACKAGES = ['packaging/temporal', 'e2e/arweave']
+/** Packages of their own: Temporal's SDK, which is optional for users, Arweave's reference libraries, and a relay chain's runtime. */
+const PACKAGES = ['packaging/temporal', 'e2e/arweave', 'e2e/relay-chain']
 
 /** @param {string} file @param {string[]} args @param {boolean} [shell] */
 async function run(file, args, shell = false) {

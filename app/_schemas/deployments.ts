@@ -76,9 +76,9 @@ const substrateAccountSchema = z.object({
   status: z.enum(['opening', 'open', 'closed']),
   /** Null until the account has been created. */
   address: z.string().nullable(),
-  /** The collection whose attributes are the feeds. Null until it has been created. */
+  /** The collection whose attributes are the feeds. Null until it has been created, and on a chain without an NFT pallet. */
   collection: z.int().nullable(),
-  /** The pallet of the collection. Null if the chain did not respond. */
+  /** The pallet of the collection. Null if the chain has none, or did not respond. */
   pallet: z.enum(['Nfts', 'Uniques']).nullable(),
   /** The free balance, without deposits. Null if there is no account yet, or the chain did not respond. */
   balancePlanck: weiText.nullable(),

@@ -20,6 +20,7 @@ export const nodeOperatorSchema = z.object({
       secrets: z.array(z.object({ owner: hexBytes, name: z.string(), hosts: z.array(z.string()) })),
       owners: z.union([z.literal('any'), z.array(hexBytes)]),
       families: z.array(z.string()).exactOptional().meta({ description: 'The chain families that it supports. Only `evm` if absent.' }),
+      features: z.array(z.string()).exactOptional().meta({ description: 'What its version can do that earlier ones could not.' }),
       refusedCalls: z.array(z.string()).exactOptional().meta({ description: 'The Substrate pallets and calls that it refuses.' }),
       requestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for each owner.' }),
       totalRequestsPerDay: count.exactOptional().meta({ description: 'Its daily request limit for all owners together.' }),

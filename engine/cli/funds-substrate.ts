@@ -9,7 +9,7 @@ import type { Signer, SubstrateChain } from '../interfaces'
 import { readBalance } from '../protocol/polkadot/account-state'
 import { accountOfKey, publicKeyOf } from '../protocol/polkadot/accounts'
 import { priceCall } from '../protocol/polkadot/costs'
-import { dialectOf } from '../protocol/polkadot/dialect'
+import { checkWritable } from '../protocol/polkadot/dialect'
 import { readConstant } from '../protocol/polkadot/encode-call'
 import { ERA_BLOCKS, extrinsicHash, prepareExtrinsic } from '../protocol/polkadot/extrinsic'
 import { readExtrinsicResult } from '../protocol/polkadot/extrinsic-result'
@@ -68,7 +68,7 @@ export async function withdrawOnSubstrate({ chain, relayer }: SubstrateAccount, 
   const transfer = { chain: id, from: encodeSs58(signer, ss58Prefix), to: encodeSs58(to, ss58Prefix) }
   const [at, head] = await Promise.all([chain.final(), chain.head()])
   const runtime = await chain.runtimeAt(head.hash)
-  dialectOf(runtime.metadata)
+  checkWritable(runtime.metadata)
   const { free } = await readBalance(chain, signer, head.hash)
   const { fee } = await priceCall({ chain, runtime, at: head }, transferCall(runtime.metadata, to, free))
   // The fee may rise until the extrinsic is included.

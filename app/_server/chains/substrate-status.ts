@@ -3,7 +3,7 @@ import type { SubstrateChainInfo } from '@/app/_schemas'
 import { Fault, type Hex } from '@/bricks/kit'
 import { encodeSs58 } from '@/bricks/kit/chains/ss58'
 import type { Metadata } from '@/bricks/kit/substrate/metadata'
-import { dialectOf, readBalance, type SubstrateChain } from '@/engine/server'
+import { checkWritable, readBalance, type SubstrateChain } from '@/engine/server'
 import { installation } from '../installation'
 
 /** The list of chains waits this long for a Substrate node, so that a slow one does not hold up the other chains. */
@@ -23,7 +23,7 @@ const unknownStatus = (problem: string): Status => ({ head: null, final: null, s
 /** Returns what a runtime lacks for writes, or null if it supports them. */
 export function missingWriteSupport(metadata: Metadata): string | null {
   try {
-    dialectOf(metadata)
+    checkWritable(metadata)
     return null
   } catch (error) {
     return Fault.from(error).message

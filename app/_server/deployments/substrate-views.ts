@@ -6,8 +6,9 @@ import type { BundleContent, DeploymentTerms } from '@/engine/core'
 import { log } from '@/engine/host/telemetry'
 import {
   CONTROLLER_DELAY_BLOCKS,
-  dialectOf,
   feedAttributeKey,
+  findDialect,
+  NO_COLLECTION,
   readBalance,
   readFeedValue,
   receiverOf,
@@ -37,7 +38,7 @@ interface AccountRow {
 export async function findAccounts(db: Database, deploymentId: string): Promise<AccountRow[]> {
   const select = { chain: true, address: true, collection: true, status: true, problem: true, version: true }
   const rows = await db.substrateAccount.findMany({ where: { deploymentId }, select, orderBy: { chain: 'asc' } })
-  return rows.map((row) => ({ ...row, collection: row.collection === null ? null : Number(row.collection) }))
+  return rows.map(({ collection: id, ...row }) => ({ ...row, collection: id === null || Number(id) === NO_COLLECTION ? null : Number(id) }))
 }
 
 /** Lists the Substrate targets of a version, without reading any chain. */
@@ -105,7 +106,7 @@ async function viewAccount(
   const address = hex32.nullable().parse(row.address)
   const [balance, pallet] = await Promise.all([
     address && readFinal(chain, (reader, block) => readBalance(reader, address, block)),
-    readFinal(chain, async (reader, block) => dialectOf((await reader.runtimeAt(block)).metadata).pallet),
+    readFinal(chain, async (reader, block) => findDialect((await reader.runtimeAt(block)).metadata)?.pallet ?? null),
   ])
   return {
     ...{ chain: row.chain, chainName: name, token, collection: row.collection, pallet, problem: row.problem },

@@ -4,7 +4,7 @@ import { readCallPayload } from '@/bricks/kit/substrate/call-payload'
 import { checkedCallData } from '@/bricks/kit/substrate/call-payload-data'
 import type { Metadata } from '@/bricks/kit/substrate/metadata'
 import { quorumOf } from '@/engine/core'
-import { dialectOf, estimateCosts, type SubstrateChain } from '@/engine/server'
+import { checkWritable, estimateCosts, feedUnsupportedFault, findDialect, type SubstrateChain } from '@/engine/server'
 import { dryRunCall, hasDryRunApi } from './dry-run-call'
 import { describeRemotePayer } from './remote-account'
 import type { Slot } from './simulate-slot'
@@ -23,7 +23,7 @@ type Verdict = Pick<SimulatedSlot, 'state' | 'reason' | 'remedy' | 'created' | '
 const EMPTY_ACCOUNT: Hex = `0x${Buffer.from('phat.dry-run/empty-account'.padEnd(32, '\0')).toString('hex')}`
 
 /** Faults that show that the write would fail, while any other leaves its outcome unknown. */
-const REFUSALS = new Set(['call_refused', 'runtime_changed', 'chain_not_writable'])
+const REFUSALS = new Set(['call_refused', 'runtime_changed', 'chain_not_writable', 'feed_unsupported'])
 
 /** Predicts the outcome and fee of a feed write or a call on a Substrate chain, without sending anything. Never throws. */
 export async function simulateExtrinsic(slot: Slot, { substrateChains, accounts, committee }: ExtrinsicContext): Promise<SimulatedSlot> {
@@ -38,13 +38,14 @@ export async function simulateExtrinsic(slot: Slot, { substrateChains, accounts,
   try {
     const { hash } = await chain.head()
     const { metadata } = await chain.runtimeAt(hash)
-    dialectOf(metadata)
+    checkWritable(metadata)
     if (!isWritable)
       throw new Fault('chain_not_writable', `${name} is read-only in this installation.`, {
         remedy: 'Choose a chain that can be written to.',
       })
     const account = accounts.get(slot.chain)
     const isCall = readCallPayload(slot.payload) !== undefined
+    if (!isCall && !findDialect(metadata)) throw feedUnsupportedFault(name)
     const verdict: Verdict = isCall
       ? await simulateCall(chain, metadata, hash, slot.payload, account)
       : { state: 'accepted', from: account ?? null, ...(account ? {} : { created: true }) }

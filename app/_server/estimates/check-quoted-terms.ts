@@ -27,7 +27,7 @@ export async function checkQuotedTerms(content: BundleContent, terms: QuotedTerm
   if (running) checkUpgrade(terms, running)
   checkChainTerms(terms.chains ?? {})
   checkBeacon(content, terms, catalogue)
-  checkSubstrateTerms(installation(), content, terms)
+  await checkSubstrateTerms(installation(), content, terms)
   checkSubstrateTargets(content, terms)
   const targets = Object.values(terms.targets).flat()
   if (!terms.chains) {

@@ -1,6 +1,6 @@
 import type { Quote } from '@/app/_schemas'
 import { type BundleContent, type OwnerKey, operatorsOf } from '@/engine/core'
-import { exceededLimit, missingCapabilities, operatorNeeds } from '@/engine/server'
+import { exceededLimit, findCallOnlyChains, missingCapabilities, operatorNeeds } from '@/engine/server'
 import { catalogue } from '../catalogue'
 import { withPresence } from '../deployments/operator-views'
 import { installation } from '../installation'
@@ -17,7 +17,8 @@ export async function quoteOperators(
   const { content, owner } = planned
   const operatorsByAddress = new Map((await installation().listOperators()).map((operator) => [operator.address, operator]))
   const named = new Map((operatorsOf(terms) ?? []).map((operator) => [operator.address, operator]))
-  const needs = operatorNeeds(content, terms, owner ?? '0x', catalogue)
+  const callOnlyChains = operatorsByAddress.size > 0 ? await findCallOnlyChains(installation(), terms) : []
+  const needs = operatorNeeds(content, terms, owner ?? '0x', catalogue, callOnlyChains)
   const loadOf = operatorsByAddress.size > 0 ? await installation().readNodeLoads(planned) : undefined
   const mayExceed: string[] = []
   const operators = [...named.values(), ...[...operatorsByAddress.values()].filter(({ address }) => !named.has(address))].map(

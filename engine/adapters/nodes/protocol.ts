@@ -82,6 +82,7 @@ const aboutSchema: z.ZodType<NodeAbout> = z.object({
   secrets: z.array(z.object({ owner: ownerKeySchema, name: printable(100), hosts: hostsSchema })).max(1_000),
   owners: z.union([z.literal('any'), z.array(ownerKeySchema).max(1_000)]),
   families: z.array(printable(40)).max(20).exactOptional(),
+  features: z.array(printable(40)).max(100).exactOptional(),
   refusedCalls: z.array(printable(130)).max(1_000).exactOptional(),
   requestsPerDay: z.int().min(0).exactOptional(),
   totalRequestsPerDay: z.int().min(0).exactOptional(),

@@ -13,6 +13,8 @@ export interface NodeAbout {
   owners: Hex[] | 'any'
   /** The chain families that its version supports. A node that leaves this out supports only EVM chains. */
   families?: string[]
+  /** What its version can do that earlier ones could not, such as `call-only-chains`. */
+  features?: string[]
   /** The Substrate pallets and calls that its policy refuses. */
   refusedCalls?: string[]
   /** Its policy’s daily request limits, for each owner and for all together. Older nodes report neither these nor the hosts. */

@@ -73,4 +73,10 @@ test('for a Substrate chain, a node needs a version that supports it, an RPC URL
   expect(missingCapabilities({ ...current, chains: [chain], refusedCalls: ['Balances'] }, substrate)).toEqual([
     'a policy that allows the call Balances.transfer_keep_alive',
   ])
+  const [connected, callOnly] = [
+    { ...current, chains: [chain] },
+    { ...substrate, callOnlyChains: [chain] },
+  ]
+  expect(missingCapabilities(connected, callOnly)).toEqual([expect.stringMatching(/^an upgrade .* without an NFT pallet/)])
+  expect(missingCapabilities({ ...connected, features: ['call-only-chains'] }, callOnly)).toEqual([])
 })

@@ -7,11 +7,16 @@ import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
 
+/** The feature that a node reports if it can write to Substrate chains without an NFT pallet. */
+export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
+
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {
   owner: `0x${string}`
   bricks: { id: string; version: number }[]
   chains: string[]
+  /** The target chains that have no NFT pallet, which older nodes cannot write to. */
+  callOnlyChains?: string[]
   /** The extrinsics that its policy must not refuse, as `Pallet.call`. */
   calls: string[]
   secrets: SecretNeed[]
@@ -33,6 +38,7 @@ export function operatorNeeds(
   { targets }: Pick<DeploymentTerms, 'targets'>,
   owner: `0x${string}`,
   catalogue: Catalogue,
+  callOnlyChains: string[] = [],
 ): OperatorNeeds {
   const bricks = new Map(content.plan.steps.map(({ brick, version }) => [`${brick}@${version}`, { id: brick, version }]))
   const written = Object.values(targets).flatMap((list) => list.map(({ chain }) => chain))
@@ -43,6 +49,7 @@ export function operatorNeeds(
     owner,
     bricks: [...bricks.values()],
     chains: [...new Set([...written, ...content.permissions.chainsRead])].sort(),
+    ...(callOnlyChains.length > 0 && { callOnlyChains }),
     calls: callsIn({}, content),
     secrets: secretNeeds(content, catalogue, 'nodes'),
     hosts: content.permissions.hosts,
@@ -92,7 +99,9 @@ export function missingCapabilities(about: NodeAbout | null, needs: OperatorNeed
   const versions = new Map(Object.entries(about.bricks))
   const missingChains = chains.filter((chain) => !about.chains.includes(chain))
   const isOutdated = !about.families?.includes('substrate') && missingChains.some((chain) => familyOf(chain) === 'substrate')
+  const unwritable = isOutdated || about.features?.includes(CALL_ONLY_CHAINS_FEATURE) ? [] : (needs.callOnlyChains ?? [])
   return [
+    ...unwritable.map((chain) => `an upgrade to a version of Phat Bricks that can write without an NFT pallet, as ${chain} needs`),
     ...(isOutdated ? ['an upgrade to a version of Phat Bricks that supports Substrate chains'] : []),
     ...(about.owners === 'any' || about.owners.includes(owner) ? [] : ['this owner in its policy']),
     ...bricks

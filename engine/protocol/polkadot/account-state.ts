@@ -4,7 +4,9 @@ import { decodeSs58, encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import type { SubstrateBlock, SubstrateChain } from '../../interfaces/substrate-chain'
 import { countsRelayBlocks, dialectOf, MAX_LIFE_BLOCKS } from './dialect'
 import { notWritable, toHex } from './encode-call'
-import { decodeFeedValue, decodeMark, type FeedValue, MARK_KEY, type Mark, parseReceiver } from './feed-value'
+import { decodeFeedValue, decodeMark, decodeWorkers, type FeedValue, MARK_KEY, type Mark, parseReceiver, WORKERS_KEY } from './feed-value'
+import type { ProxyEntry } from './proxies'
+import { decodeRecord, NO_COLLECTION } from './proxy-record'
 import { type DeploymentAccount, timepointSchema } from './request'
 
 /** The methods that reading an account’s state needs. */
@@ -46,13 +48,6 @@ export async function readBalance(
   return { nonce: found?.nonce ?? 0, free: found?.data.free ?? 0n, reserved: found?.data.reserved ?? 0n }
 }
 
-/** An account that may act for another. `type` is the name of the proxy type, such as `Any`. */
-export interface ProxyEntry {
-  delegate: Hex
-  type: string
-  delay: number
-}
-
 const proxySchema = z.object({ delegate: decodedAccount, proxy_type: z.object({ type: z.string() }), delay: z.number() })
 
 /** Reads the proxies of an account. */
@@ -78,14 +73,23 @@ export async function readAttribute(chain: StateReader, collection: number, key:
 /** Reads the feed that a report’s receiver names, or null if it has no value yet. */
 export async function readFeedValue(chain: StateReader, receiver: Hex, block: Hex): Promise<FeedValue | null> {
   const { collection, key } = parseReceiver(receiver)
-  const value = key && (await readAttribute(chain, collection, key, block))
-  return (value && decodeFeedValue(value)) ?? null
+  const value = key && collection !== NO_COLLECTION && (await readAttribute(chain, collection, key, block))
+  return (value && decodeFeedValue(value)) || null
 }
 
-/** Reads a collection’s mark, which identifies the last run that was delivered to it. Returns null if none was. */
-export async function readMark(chain: StateReader, collection: number, block: Hex): Promise<Mark | null> {
+type AccountRef = Pick<DeploymentAccount, 'address' | 'collection'>
+
+/** Reads an account’s mark, which identifies the last run that was delivered to it. Returns null if none was. */
+export async function readMark(chain: StateReader, { address, collection }: AccountRef, block: Hex): Promise<Mark | null> {
+  if (collection === NO_COLLECTION) return decodeRecord(await readProxies(chain, address, block))?.mark ?? null
   const value = await readAttribute(chain, collection, MARK_KEY, block)
   return value && decodeMark(value)
+}
+
+/** Reads the roster indexes that an account’s handovers last listed. Operators are not listed. */
+export async function readWorkers(chain: StateReader, { address, collection }: AccountRef, block: Hex): Promise<readonly number[]> {
+  if (collection === NO_COLLECTION) return decodeRecord(await readProxies(chain, address, block))?.workers ?? []
+  return decodeWorkers((await readAttribute(chain, collection, WORKERS_KEY, block)) ?? '0x')
 }
 
 /** Reads the number of a collection’s only item, which counts its updates. Returns null before the first handover. */
@@ -100,24 +104,28 @@ export async function readCounter(chain: StateReader, collection: number, block:
 /** The on-chain state that decides whether a call on a deployment’s account may be signed. */
 export interface AccountState {
   proxies: ProxyEntry[]
+  /** Also true for an account that needs no collection. */
   ownsCollection: boolean
   counter: number | null
   mark: Mark | null
 }
 
 /** Reads the state of a deployment’s account. */
-export async function readAccountState(
-  chain: StateReader,
-  { address, collection }: Pick<DeploymentAccount, 'address' | 'collection'>,
-  block: Hex,
-): Promise<AccountState> {
+export async function readAccountState(chain: StateReader, account: AccountRef, block: Hex): Promise<AccountState> {
+  const { address, collection } = account
+  if (collection === NO_COLLECTION) {
+    const proxies = await readProxies(chain, address, block)
+    const { counter = null, mark = null } = decodeRecord(proxies) ?? {}
+    return { proxies, ownsCollection: true, counter, mark }
+  }
   const [proxies, owner, counter, mark] = await Promise.all([
     readProxies(chain, address, block),
     readCollectionOwner(chain, collection, block),
     readCounter(chain, collection, block),
-    readMark(chain, collection, block),
+    readMark(chain, account, block),
   ])
-  return { proxies, ownsCollection: owner === address, counter, mark }
+  // An account must never have two counters, or a run could be delivered once with each.
+  return { proxies, ownsCollection: owner === address && !decodeRecord(proxies), counter, mark }
 }
 
 const operationSchema = z.object({ when: timepointSchema, depositor: decodedAccount, approvals: z.array(decodedAccount) })

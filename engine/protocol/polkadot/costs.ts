@@ -3,11 +3,12 @@ import { bytesToHex, concatHex, type Hex, hexToBytes, size } from 'viem'
 import type { Metadata } from '../../../bricks/kit/substrate/metadata'
 import type { SubstrateChain, SubstrateRuntime } from '../../interfaces/substrate-chain'
 import { type Multisig, multisigOf } from './accounts'
-import { dialectOf } from './dialect'
+import { checkWritable, findDialect } from './dialect'
 import { readConstant } from './encode-call'
 import { prepareExtrinsic } from './extrinsic'
 import { receiverOf } from './feed-value'
 import { callOfIntent } from './intent-call'
+import { countRecordEntries, NO_COLLECTION } from './proxy-record'
 import type { Intent, Weight } from './request'
 import { callOfStep, transferCall } from './step-call'
 
@@ -44,19 +45,21 @@ export async function priceApproval(pricing: PricingContext, multisig: Multisig,
   return { weight, fee: (await priceCall(pricing, approval)).fee }
 }
 
-/** Returns the deposits that a runtime reserves, in planck. */
+/** Returns the deposits that a runtime reserves, in planck. Those of collections are 0 without an NFT pallet. */
 export function depositsOf(metadata: Metadata) {
-  const { pallet } = dialectOf(metadata)
+  checkWritable(metadata)
+  const pallet = findDialect(metadata)?.pallet
   const constant = (from: string, ...names: string[]) => readConstant(metadata, from, ...names)
+  const nftConstant = (...names: string[]) => (pallet ? constant(pallet, ...names) : 0n)
   return {
     existential: constant('Balances', 'ExistentialDeposit'),
     multisig: (threshold: number) => constant('Multisig', 'DepositBase') + BigInt(threshold) * constant('Multisig', 'DepositFactor'),
     proxyBase: constant('Proxy', 'ProxyDepositBase'),
     proxy: constant('Proxy', 'ProxyDepositFactor'),
-    collection: constant(pallet, 'CollectionDeposit', 'ClassDeposit'),
-    item: constant(pallet, 'ItemDeposit', 'InstanceDeposit'),
+    collection: nftConstant('CollectionDeposit', 'ClassDeposit'),
+    item: nftConstant('ItemDeposit', 'InstanceDeposit'),
     /** The deposit for the largest attribute: a feed with its 32-byte key and 64-byte value. */
-    attribute: constant(pallet, 'AttributeDepositBase') + 96n * constant(pallet, 'DepositPerByte'),
+    attribute: nftConstant('AttributeDepositBase') + 96n * nftConstant('DepositPerByte'),
   }
 }
 
@@ -77,6 +80,7 @@ export async function estimateCosts(
   const at = await chain.final()
   const runtime = await chain.runtimeAt(at.hash)
   const { metadata } = runtime
+  const { existential, proxyBase, proxy, collection, item, attribute } = depositsOf(metadata)
   const pricing = { chain, runtime, at }
   const id = filler(32)
   const keys = Array.from({ length: n }, (_, index) => filler(33, index))
@@ -84,6 +88,20 @@ export async function estimateCosts(
   const context = { metadata, deployment: id, holders: { committee: id, controller: id }, controller: id, workers: keys.map(() => 0) }
   const feeOf = async (intent: Intent) => BigInt(q) * (await priceApproval(pricing, multisig, intent, callOfIntent(intent, context))).fee
   const update = { account: { address: id, founderKeys: keys, height: 1, index: 1, collection: 1 }, counter: 1, lastBlock: 1 }
+  if (!findDialect(metadata)) {
+    const [handoverFee, accountFee, transfer] = await Promise.all([
+      feeOf({ kind: 'handover', ...update, account: { ...update.account, collection: NO_COLLECTION }, nextKeys: keys }),
+      feeOf({ kind: 'create_account' }),
+      priceCall(pricing, transferCall(metadata, id, 10n ** 12n)),
+    ])
+    // A handover changes at least as many proxies as a delivery. Each call is priced like a transfer.
+    return {
+      openingFee: accountFee + handoverFee + BigInt(n + 3) * transfer.fee,
+      openingDeposit: 2n * existential + proxyBase + BigInt(2 + countRecordEntries(n)) * proxy,
+      updateFee: handoverFee + BigInt(q * Math.max(1, calls)) * transfer.fee,
+      rotationFee: handoverFee + BigInt(2 * n) * transfer.fee,
+    }
+  }
   const ids = { deployment: id, bundle: id, run: id, payloadHash: id, setHash: id, receiver: receiverOf(1, id) }
   const report = { ...ids, slot: 0, deliveryGas: 0, setVersion: '0', observedAt: '0', validUntil: '0' }
   const reports = Array.from({ length: Math.max(1, feeds + calls) }, () => ({ report, payload: filler(68, 0), signatures: [] }))
@@ -94,7 +112,6 @@ export async function estimateCosts(
     feeOf({ kind: 'create_collection', account: update.account, collection: 1 }),
     priceCall(pricing, transferCall(metadata, id, 10n ** 12n)),
   ])
-  const { existential, proxyBase, proxy, collection, item, attribute } = depositsOf(metadata)
   return {
     openingFee: accountFee + collectionFee + handoverFee + BigInt(n + 4) * transfer.fee,
     // Besides the feeds, the collection has the mark and the list of workers as attributes.

@@ -1,6 +1,8 @@
 import { type Hex, hexToBytes } from 'viem'
+import { Fault } from '../../../bricks/kit'
 import type { Metadata } from '../../../bricks/kit/substrate/metadata'
-import { account, encodeCall, findCall, notWritable } from './encode-call'
+import { account, encodeCall, findCall, notWritable, readConstant } from './encode-call'
+import { MAX_RECORD_ENTRIES, NO_COLLECTION } from './proxy-record'
 
 /** How long a controller waits between announcing a call and making it: two days in the relay chain’s blocks of six seconds. */
 export const CONTROLLER_DELAY_BLOCKS = 28_800
@@ -57,13 +59,42 @@ const UNIQUES: Dialect = {
 
 const REQUIRED_CALLS = { Multisig: 'as_multi', Proxy: 'proxy', Utility: 'batch_all', Balances: 'transfer_keep_alive' }
 
-/** Chooses a runtime’s dialect. @throws {Fault} `chain_not_writable`, which names the missing pallets. */
+/** Returns a runtime’s dialect, or undefined if it has no NFT pallet, so that it takes only calls. */
+export const findDialect = (metadata: Metadata): Dialect | undefined =>
+  [NFTS, UNIQUES].find(({ pallet }) => findCall(metadata, pallet, ['set_attribute']))
+
+/** Returns the dialect of a runtime that must have one. @throws {Fault} `chain_not_writable`. */
 export function dialectOf(metadata: Metadata): Dialect {
-  const dialect = [NFTS, UNIQUES].find(({ pallet }) => findCall(metadata, pallet, ['set_attribute']))
-  const missing = Object.entries(REQUIRED_CALLS).flatMap(([pallet, call]) => (findCall(metadata, pallet, [call]) ? [] : [pallet]))
-  if (dialect && missing.length === 0) return dialect
-  throw notWritable(`it lacks the pallets ${[...missing, ...(dialect ? [] : ['Nfts or Uniques'])].join(', ')}`)
+  const dialect = findDialect(metadata)
+  if (dialect) return dialect
+  throw notWritable('it lacks the pallet Nfts or Uniques, which the deployment’s collection needs')
 }
+
+/** Whether the calls of an account with this collection fail after their last block. Otherwise only the next update ends them. */
+export const hasLastBlock = (metadata: Metadata, collection: number): boolean =>
+  collection !== NO_COLLECTION && findDialect(metadata)?.pallet === 'Nfts'
+
+/** Checks that a committee can make calls on a runtime. @throws {Fault} `chain_not_writable`, which names what is missing. */
+export function checkWritable(metadata: Metadata): void {
+  const missing = Object.entries(REQUIRED_CALLS).flatMap(([pallet, call]) => (findCall(metadata, pallet, [call]) ? [] : [pallet]))
+  if (missing.length > 0) throw notWritable(`it lacks the pallets ${missing.join(', ')}`)
+  if (findDialect(metadata)) return
+  const { decoded, lookup } = metadata
+  const types = ['AccountId32', 'MultiAddress', 'MultiSignature'].filter((name) => !decoded.lookup.some(({ path }) => path.at(-1) === name))
+  if (types.length > 0) throw notWritable(`its accounts do not use ${types.join(', ')}`)
+  const [, proxyType, delay] = (findCall(metadata, 'Proxy', ['add_proxy'])?.fields ?? []).map(({ type }) => lookup(type))
+  if (proxyType?.type !== 'enum' || !('Any' in proxyType.value)) throw notWritable('it has no proxy type Any')
+  if (delay?.type !== 'primitive' || delay.value !== 'u32') throw notWritable('its block numbers do not have 32 bits')
+  // Besides its record, an account has the committee and the controller as proxies.
+  const needed = MAX_RECORD_ENTRIES + 2
+  if (readConstant(metadata, 'Proxy', 'MaxProxies') < needed) throw notWritable(`it allows an account fewer than ${needed} proxies`)
+}
+
+/** Builds the fault for a feed on a chain where the deployment can have no collection. */
+export const feedUnsupportedFault = (chainName: string): Fault =>
+  new Fault('feed_unsupported', `${chainName} takes only calls: a feed needs a collection of the pallet Nfts or Uniques.`, {
+    remedy: 'Send the value to one of the chain’s pallets with a Substrate call brick, or write the feed to an Asset Hub.',
+  })
 
 /** Returns the calls on one collection. `uniques` called a collection a class and an item an instance until 2022. */
 export function collectionCalls(metadata: Metadata, collection: number, owner: Hex) {

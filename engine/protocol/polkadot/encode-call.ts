@@ -71,5 +71,5 @@ export const toHex = (bytes: Uint8Array | Hex): Hex => (typeof bytes === 'string
 /** Builds the fault for a runtime that lacks something that writing needs. */
 export const notWritable = (why: string): Fault =>
   new Fault('chain_not_writable', `This chain’s runtime cannot be written to: ${why}.`, {
-    remedy: 'Write to an Asset Hub. If this is one, its runtime has changed: upgrade Phat Bricks.',
+    remedy: 'Choose another chain, such as an Asset Hub. If writing worked before, the runtime has changed: upgrade Phat Bricks.',
   })

@@ -5,11 +5,12 @@ import { describe, expect, test } from 'vitest'
 import { assetHub } from '../../../bricks/kit/substrate/asset-hub.fixture'
 import { registry } from '../../../bricks/kit/substrate/polkadot-js.fixture'
 import { signerOf } from '../../adapters/vault/keys'
+import { lastBlockAt } from './account-state'
 import { accountOfKey, addressOfPublicKey, multisigOf, publicKeyOf } from './accounts'
 import { countsRelayBlocks } from './dialect'
 import { prepareExtrinsic } from './extrinsic'
 import { decodeFeedValue, encodeFeedValue, feedAttributeKey, isAfterMark, receiverOf } from './feed-value'
-import { callOfIntent } from './intent-call'
+import { callOfIntent, deliveryCallEndMs, LAST_BLOCK_SLACK_MS } from './intent-call'
 import { callOfStep } from './step-call'
 
 const word = (digit: string): Hex => `0x${digit.repeat(64)}`
@@ -68,6 +69,18 @@ describe('on Polkadot Asset Hub’s published metadata', () => {
     ])
     expect(decodeFeedValue(calls[3].args[4].toHex())?.answer).toBe(-5n)
   })
+
+  test.each([600_000, 86_400_000])(
+    'a member that measures slower blocks accepts the last block of a report valid for %i ms',
+    async (untilMs) => {
+      const at = { number: 1_000, hash: word('d'), timeMs: 0 }
+      // Without a relay chain’s height, each side counts in the block time that it has measured.
+      const chainWith = (blockTimeMs: number) => ({ settings: { blockTimeMs }, runtimeAt: async () => runtime, storage: async () => null })
+      const lastBlock = await lastBlockAt(chainWith(6_000), at, deliveryCallEndMs(0, untilMs))
+      for (const blockTimeMs of [6_100, 12_000])
+        expect(lastBlock).toBeLessThanOrEqual(await lastBlockAt(chainWith(blockTimeMs), at, untilMs + LAST_BLOCK_SLACK_MS))
+    },
+  )
 
   test('nfts is taken to count relay blocks', () => {
     expect(countsRelayBlocks(assetHub)).toBe(true)

@@ -1,7 +1,8 @@
 import { Fault } from '../../../bricks/kit'
 import { readCallPayload } from '../../../bricks/kit/substrate/call-payload'
-import { dialectOf } from '../../protocol/polkadot/dialect'
+import { feedUnsupportedFault, hasLastBlock } from '../../protocol/polkadot/dialect'
 import { parseReceiver } from '../../protocol/polkadot/feed-value'
+import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { FailedDelivery } from '../../protocol/record/failed-deliveries'
 import type { RuntimeDeps } from '../deps'
 import { unrecordedSinceMs } from '../relayer/written-before-restore'
@@ -22,11 +23,13 @@ const MISSING_CHAIN_RETRY_MS = 10_000
  * sends a chain’s extrinsics (`substrate/`), because members’ nonces are shared by deployments.
  */
 export const substrateDestination: Destination = {
-  async open(deps, { deployment }, chains) {
+  async open(deps, { deployment, terms }, chains) {
     const accounts = chains.map(async (chain) => {
       const settings = deps.substrateChains.get(chain)?.settings
       if (!settings?.isWritable) throw unknownChainFault(chain)
       const account = await deps.store.substrateAccount({ chain, deploymentId: deployment.id })
+      const hasFeed = Object.values(terms.targets).some((list) => list.some((one) => one.chain === chain && one.contract === 'feed'))
+      if (hasFeed && account?.collection === NO_COLLECTION) throw feedUnsupportedFault(settings.name)
       if (account?.status === 'open' && account.pure && account.collection !== null)
         return [chain, { ...account.pure, collection: account.collection }] as const
       throw new Fault('account_opening', `The deployment’s account on ${settings.name} is not open yet.`, {
@@ -64,9 +67,9 @@ export const substrateDestination: Destination = {
   async confirmExpiry(deps, run, delivery) {
     const chain = deps.substrateChains.get(delivery.chain)
     if (!chain || !(await targetReaderOf(deps, delivery.chain)?.hasExpired(delivery))) return false
-    // Approvals never expire, and a call on `Uniques` has no last block. One member can complete it until its cancellation is final.
+    // Approvals never expire, and only a call on `Nfts` has a last block. One member can complete any other until its cancellation is final.
     if (!(await deps.store.activeProposals(delivery.chain)).some((proposal) => proposal.run === run)) return true
-    return dialectOf((await chain.runtimeAt((await chain.final()).hash)).metadata).pallet === 'Nfts'
+    return hasLastBlock((await chain.runtimeAt((await chain.final()).hash)).metadata, parseReceiver(delivery.receiver).collection)
   },
 
   watch: watchSubstrateChains,

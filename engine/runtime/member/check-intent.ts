@@ -5,9 +5,11 @@ import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { lastBlockAt, readAccountState, readProxies } from '../../protocol/polkadot/account-state'
 import { addressOfPublicKey, areKeysOf, isFoundedBy, type Multisig } from '../../protocol/polkadot/accounts'
+import { findDialect } from '../../protocol/polkadot/dialect'
 import { isAfterMark, type Mark, parseReceiver } from '../../protocol/polkadot/feed-value'
-import { type CallContext, markOf, PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
+import { type CallContext, LAST_BLOCK_SLACK_MS, markOf, PROPOSAL_LIFE_MS } from '../../protocol/polkadot/intent-call'
 import { holdersOf } from '../../protocol/polkadot/proxies'
+import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { Intent } from '../../protocol/polkadot/request'
 import { epochOf } from '../../protocol/schedule/due'
 import { checkNewestTerms } from './check-acts'
@@ -17,12 +19,6 @@ import { requireSimulated } from './identity'
 import { refuse } from './refuse'
 import { checkAcceptances } from './sign-handover'
 import { verifyOwner } from './verify-terms'
-
-/**
- * A call’s last valid block (`lastBlock`) is computed once for all approval rounds, so it needs a margin for blocks that come slower than
- * expected.
- */
-const LAST_BLOCK_SLACK_MS = 240_000
 
 /** A task whose terms are verified, with the multisig account that it is for. */
 interface SigningContext {
@@ -66,11 +62,14 @@ export async function checkIntent(intent: Intent, signing: SigningContext): Prom
     return { ...context, holders, controller: holders.controller ?? context.controller }
   }
 
+  // A collection is the stronger choice, because with `nfts` its calls expire. The coordinator must not open an account without one.
+  if (isOpening && intent.account.collection === NO_COLLECTION && findDialect((await chain.runtimeAt(at.hash)).metadata))
+    throw refuse('The chain has an NFT pallet, so the account needs a collection.')
   const state = await readAccountState(chain, intent.account, request.at.hash)
   if (!state.ownsCollection) throw refuse('The collection does not belong to the deployment’s account.')
   if (state.counter !== intent.counter) throw refuse(`The call follows update ${intent.counter}, and the chain is at ${state.counter}.`)
   const untilMs = intent.kind === 'deliver' ? checkDelivery(intent, state.mark, signing) : deps.clock.nowMs() + PROPOSAL_LIFE_MS
-  if (intent.lastBlock > (await lastBlockAt(chain, at, untilMs + LAST_BLOCK_SLACK_MS)))
+  if (intent.account.collection !== NO_COLLECTION && intent.lastBlock > (await lastBlockAt(chain, at, untilMs + LAST_BLOCK_SLACK_MS)))
     throw refuse('The call would stay valid for too long.')
   return { ...context, holders, workers: intent.kind === 'handover' ? await checkHandover(intent, signing) : undefined }
 }

@@ -6,7 +6,9 @@ import type { BlockRef, Chain, ChainId, SignedDelivery, SubstrateChain } from '.
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
+import { ERA_BLOCKS } from '../../protocol/polkadot/extrinsic'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
+import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 
 /** `Status.Delivered` in the v1 and v2 anchor contracts. */
 const DELIVERED = 1n
@@ -62,11 +64,18 @@ const evmReader = (chain: Chain): TargetReader => ({
 /** A call on a Substrate chain expires by block number, so it may outlive its report by this long, plus a tenth of its validity. */
 const LAST_BLOCK_MARGIN_MS = 600_000
 
-const lastBlockTimeMs = ({ observedAtMs, validUntilMs }: SignedDelivery): number =>
-  validUntilMs + LAST_BLOCK_MARGIN_MS + (validUntilMs - observedAtMs) / 10
+/**
+ * A call without a collection has no last block, so a coordinator could submit a withheld approval until its era ends. The block time is
+ * fixed at a slow parachain’s 12 s, because the engine and all members must compute the same limit.
+ */
+const ERA_MS = ERA_BLOCKS * 12_000
+
+const lastBlockTimeMs = ({ observedAtMs, validUntilMs, receiver }: SignedDelivery): number =>
+  validUntilMs + LAST_BLOCK_MARGIN_MS + (parseReceiver(receiver).collection === NO_COLLECTION ? ERA_MS : (validUntilMs - observedAtMs) / 10)
 
 function substrateReader(chain: SubstrateChain): TargetReader {
-  const markAt = ({ receiver }: SignedDelivery, block: Hex) => readMark(chain, parseReceiver(receiver).collection, block)
+  const markAt = ({ anchor, receiver }: SignedDelivery, block: Hex) =>
+    readMark(chain, { address: anchor, collection: parseReceiver(receiver).collection }, block)
   return {
     async readFeed({ anchor, receiver }, _decimals, timeMs) {
       const { hash } = await chain.finalAt(timeMs)

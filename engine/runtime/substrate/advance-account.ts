@@ -1,11 +1,12 @@
 import { Fault } from '../../../bricks/kit'
 import type { ExtrinsicRecord, ProposalRecord, SettlementRecord, SubstrateAccountRecord } from '../../interfaces'
-import { lastBlockAt, readCounter, readMark, readProxies, readRelayHeight } from '../../protocol/polkadot/account-state'
+import { lastBlockAt, readAccountState, readMark, readProxies, readRelayHeight } from '../../protocol/polkadot/account-state'
 import { blake2b256, multisigAccount, pureAddress } from '../../protocol/polkadot/accounts'
-import { dialectOf } from '../../protocol/polkadot/dialect'
+import { findDialect, hasLastBlock } from '../../protocol/polkadot/dialect'
 import { notWritable } from '../../protocol/polkadot/encode-call'
 import { callOfIntent } from '../../protocol/polkadot/intent-call'
 import { holdersOf } from '../../protocol/polkadot/proxies'
+import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { Inclusion, ProposalPlan } from '../../protocol/polkadot/records'
 import type { PureAccount } from '../../protocol/polkadot/request'
 import { loadVersion } from '../runs/load'
@@ -23,7 +24,7 @@ const MAX_FAILED_EXTRINSICS = 4
  */
 const MAX_DRIFT_MS = 120_000
 /** The faults with which a report’s call cannot be built, however often that is tried. */
-const UNSENDABLE_FAULT_CODES = new Set(['runtime_changed', 'call_refused'])
+const UNSENDABLE_FAULT_CODES = new Set(['runtime_changed', 'call_refused', 'feed_unsupported'])
 
 /**
  * Takes the next step for one account: follows its open proposal, or makes the next one. An account has one open proposal at a time, and it
@@ -111,11 +112,12 @@ async function isOutdated({ chain, runtime }: ChainView, { plan, deploymentId }:
   if (holdersOf(proxies)?.committee !== multisigAccount(keysOf(plan), deploymentId)) return true
   if (!('counter' in intent)) return false
   // Blocks can come faster than expected, so that the call’s last block passes while its report is still valid.
-  const hasLastBlock = dialectOf(runtime.metadata).pallet === 'Nfts'
-  if (hasLastBlock && (await lastBlockAt(chain, block, block.timeMs)) > intent.lastBlock) return true
+  const expires = hasLastBlock(runtime.metadata, intent.account.collection)
+  if (expires && (await lastBlockAt(chain, block, block.timeMs)) > intent.lastBlock) return true
   // If they come slower, members would soon refuse the call as valid for too long.
-  if (intent.lastBlock > (await lastBlockAt(chain, block, plan.expiresMs + MAX_DRIFT_MS))) return true
-  return (await readCounter(chain, intent.account.collection, hash)) !== intent.counter
+  if (intent.account.collection !== NO_COLLECTION && intent.lastBlock > (await lastBlockAt(chain, block, plan.expiresMs + MAX_DRIFT_MS)))
+    return true
+  return (await readAccountState(chain, intent.account, hash)).counter !== intent.counter
 }
 
 /** Records a proposal’s execution, and ends the proposal once that is final. Repeating it after a crash changes nothing. */
@@ -135,7 +137,7 @@ async function recordExecution(
   if (intent.kind === 'deliver') {
     // The finalized state is authoritative. Nodes behind one URL can disagree on a block, and a withdrawn proposal may have delivered the
     // run.
-    const isDeliveredOnChain = isFinal && (await readMark(view.chain, intent.account.collection, view.final.hash))?.run === proposal.run
+    const isDeliveredOnChain = isFinal && (await readMark(view.chain, intent.account, view.final.hash))?.run === proposal.run
     if (isFinal && isDeliveredOnChain === (error !== undefined)) {
       await markBroadcast(deps, rows, proposal.callHash)
       return deps.store.updateProposal(proposal, 'withdrawing', 0n, deps.clock.nowMs())
@@ -146,7 +148,8 @@ async function recordExecution(
   if (!isFinal) return
   const save = (change: Partial<SubstrateAccountRecord>) => deps.store.saveSubstrateAccount({ ...record, ...change, problem: null })
   const pure = intent.kind === 'create_account' && !error ? await createdAccount(view, proposal, inclusion) : undefined
-  if (pure) await save({ pure, committee: { members, version: 0, epoch: 0 } })
+  const withoutCollection = findDialect(view.runtime.metadata) ? {} : { collection: NO_COLLECTION }
+  if (pure) await save({ pure, committee: { members, version: 0, epoch: 0 }, ...withoutCollection })
   if (intent.kind === 'create_collection' && collection !== undefined) await save({ collection })
   if (next && !error) await save({ status: 'open', committee: withoutDraw(next), version: next.version })
   // A delivery’s fees are counted with its settlements.

@@ -4,9 +4,9 @@ import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
 import type { SubstrateAccountRecord } from '../../interfaces'
 import { isOperator, operatorCards, type WorkerCard } from '../../protocol/committee/committee'
 import { operatorsOf, policyOf } from '../../protocol/deploy/terms'
-import { readAttribute } from '../../protocol/polkadot/account-state'
+import { readWorkers } from '../../protocol/polkadot/account-state'
 import { multisigAccount, publicKeyOf } from '../../protocol/polkadot/accounts'
-import { decodeWorkers, WORKERS_KEY } from '../../protocol/polkadot/feed-value'
+import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { AccountCommittee, ProposalPlan, Signatory } from '../../protocol/polkadot/records'
 import { epochOf } from '../../protocol/schedule/due'
 import type { RuntimeDeps } from '../deps'
@@ -79,17 +79,17 @@ export async function committeeOfRun(deps: RuntimeDeps, { run, terms }: Prepared
  */
 export async function findHolder(
   { deps, chain, final }: ChainView,
-  { deploymentId, committee, collection }: SubstrateAccountRecord,
+  { deploymentId, committee, pure, collection }: SubstrateAccountRecord,
   holder: Hex | undefined,
   targetCommittee: AccountCommittee | undefined,
 ): Promise<AccountCommittee> {
   const holds = (members: Signatory[]) => multisigAccount(keysOf({ members }), deploymentId) === holder
   for (const known of [committee, targetCommittee]) if (known && holds(known.members)) return known
-  const listed = collection === null ? null : await readAttribute(chain, collection, WORKERS_KEY, final.hash)
+  const listed = pure && collection !== null ? await readWorkers(chain, { ...pure, collection }, final.hash) : []
   const versions = await deps.store.versions(deploymentId)
   const lists = versions.flatMap(({ signedAct: { act } }) => ('terms' in act ? [operatorsOf(act.terms) ?? []] : []))
   const candidates = [
-    ...(listed ? [() => workersAt(deps, decodeWorkers(listed))] : []),
+    ...(listed.length > 0 ? [() => workersAt(deps, listed)] : []),
     ...lists.map((operators) => () => withKeys(deps, operatorCards(operators))),
   ]
   for (const candidate of candidates) {
@@ -98,12 +98,13 @@ export async function findHolder(
   }
   const { name, ss58Prefix } = chain.settings
   const multisig = targetCommittee && encodeSs58(multisigAccount(keysOf(targetCommittee), deploymentId), ss58Prefix)
+  const keep = collection === NO_COLLECTION ? ' The entries with a delay of over four billion blocks hold the counter, and must stay.' : ''
   throw new Fault(
     'account_lost',
     `The proxies of the deployment’s account on ${name} are not a known committee and the controller alone.`,
     {
       remedy: multisig
-        ? `To go on, the controller must make ${multisig} the only other proxy, with the type Any and no delay.`
+        ? `To go on, the controller must make ${multisig} the only other proxy, with the type Any and no delay.${keep}`
         : 'Only the controller can change that.',
       retry: true,
     },

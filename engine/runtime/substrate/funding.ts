@@ -6,6 +6,7 @@ import { readAttribute, readBalance, readProxies } from '../../protocol/polkadot
 import { accountOfKey, type Multisig, publicKeyOf } from '../../protocol/polkadot/accounts'
 import { depositsOf, priceCall } from '../../protocol/polkadot/costs'
 import { encodeWorkers, MARK_KEY, parseReceiver, WORKERS_KEY } from '../../protocol/polkadot/feed-value'
+import { encodeRecord, isRecordEntry, NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
 import type { Signatory } from '../../protocol/polkadot/records'
 import { transferCall } from '../../protocol/polkadot/step-call'
 import { checkSpenderBudget } from '../runs/budget'
@@ -97,6 +98,12 @@ async function newDeposits({ chain, final, runtime }: ChainView, { plan: { inten
   // An account that is closed before its first handover still needs its controller.
   if (intent.kind === 'close') return (await readProxies(chain, intent.account.address, final.hash)).length < 2 ? proxy : 0n
   const listsWorkers = next?.members.every(({ index }) => index >= 0) && encodeWorkers(next.members.map(({ index }) => index))
+  if (intent.account.collection === NO_COLLECTION) {
+    if (!next) return 0n
+    const entries = encodeRecord({ counter: 0, mark: null, workers: listsWorkers ? next.members.map(({ index }) => index) : [] })
+    const stored = (await readProxies(chain, intent.account.address, final.hash)).filter(isRecordEntry)
+    return BigInt(Math.max(0, entries.length - stored.length) + (intent.counter === null ? 1 : 0)) * proxy
+  }
   const keys =
     intent.kind === 'deliver'
       ? [MARK_KEY, ...intent.reports.flatMap(({ report }) => parseReceiver(report.receiver).key ?? [])]

@@ -43,8 +43,8 @@ export function substrateTerms(graph: Graph): Partial<DeploymentTerms> {
 }
 
 /** Opens an installation that can write to an Asset Hub runtime. Blocks are built by `node.build`, and while `until` waits for an extrinsic. */
-export async function openSubstrateLab() {
-  const node = await startTestSubstrate({ fund: [RELAYER, accountOf(controller)] })
+export async function openSubstrateLab({ isRelayChain = false } = {}) {
+  const node = await startTestSubstrate({ fund: [RELAYER, accountOf(controller)], isRelayChain })
   const installation = await openInstallation({ substrateChains: [node.settings] })
   const store = createStore(installation.settings.databaseUrl, { connections: 2 })
   const chain = createSubstrateChain({ settings: node.settings })

@@ -13,8 +13,8 @@ interface Props {
 
 /** A banner for each Substrate account that is still opening or has a problem. */
 export function AccountNotices({ accounts, chains }: Props) {
-  return accounts.map(({ chain, chainName, status, address, collection, token, problem, nextController }) => {
-    const step = address === null ? 'account' : collection === null ? 'collection' : 'handover'
+  return accounts.map(({ chain, chainName, status, address, collection, pallet, token, problem, nextController }) => {
+    const step = address === null ? 'account' : collection === null && pallet ? 'collection' : 'handover'
     const relayer = chains.find(({ id }) => id === chain)?.relayer
     const sentences = [
       !token && texts.removed,

@@ -77,6 +77,7 @@ const operatorSchema = z.object({
       secrets: z.array(z.object({ owner: hex, name: z.string(), hosts: z.array(z.string()) })),
       owners: z.union([z.literal('any'), z.array(hex)]),
       families: z.array(z.string()).exactOptional(),
+      features: z.array(z.string()).exactOptional(),
       refusedCalls: z.array(z.string()).exactOptional(),
       requestsPerDay: z.int().exactOptional(),
       totalRequestsPerDay: z.int().exactOptional(),

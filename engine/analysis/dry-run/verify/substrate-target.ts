@@ -2,6 +2,7 @@ import { zeroHash } from 'viem'
 import { encodeSs58 } from '../../../../bricks/kit/chains/ss58'
 import { areKeysOf, pureAddress } from '../../../protocol/polkadot/accounts'
 import { feedAttributeKey, receiverOf } from '../../../protocol/polkadot/feed-value'
+import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
 import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import type { Evidence } from '../../../protocol/record/evidence'
 import { assertEqual, type TargetCheck, throwDifference } from './replay'
@@ -22,7 +23,8 @@ export const checkSubstrateTarget: TargetCheck = ({ at, target, signed: { chain,
   assertEqual(`${at}.deliveryMultiplier`, target.deliveryMultiplier ?? 1, 1)
   const what = isFeed ? `feed ${key}` : `call ${call?.name}`
   if (!account) return `${what} on ${chain}, where the deployment had no account yet`
-  return `${what} on ${chain}, account ${encodeSs58(account.address)}, collection ${account.collection}`
+  const collection = account.collection === NO_COLLECTION ? '' : `, collection ${account.collection}`
+  return `${what} on ${chain}, account ${encodeSs58(account.address)}${collection}`
 }
 
 /** Returns the deployment’s account on a chain, or undefined if the run was prepared without one. */

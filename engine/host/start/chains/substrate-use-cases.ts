@@ -3,7 +3,7 @@ import { Fault } from '../../../../bricks/kit'
 import type { Store } from '../../../adapters/prisma/store'
 import { type SubstrateSurvey, surveySubstrate, toHttpUrl } from '../../../adapters/substrate'
 import type { SecretVault, SubstrateChain, WallClock } from '../../../interfaces'
-import { dialectOf } from '../../../protocol/polkadot/dialect'
+import { checkWritable } from '../../../protocol/polkadot/dialect'
 import { warn } from '../../telemetry/log'
 import { saveChainRow, withEnteredUrls } from './chain-rows'
 import { unknownChainFault } from './chain-use-cases'
@@ -100,7 +100,7 @@ export function createSubstrateUseCases({ store, vault, clock, followed, nodes, 
         throw new Fault('chain_known', `This installation already has the chain ${id}: ${known.name}.`, {
           remedy: 'See the Chains page, where you can also add another RPC URL.',
         })
-      if (isWritable) dialectOf(metadata)
+      if (isWritable) checkWritable(metadata)
       await save({
         ...{ id, state: 'ready', takenFrom: null, setup: null },
         settings: { name, genesis, token, ss58Prefix, blockTimeMs, isWritable, local: false },
@@ -116,7 +116,7 @@ export function createSubstrateUseCases({ store, vault, clock, followed, nodes, 
         throw new Fault('chain_without_node', `${existing.settings.name} would have no RPC URL left.`, {
           remedy: 'Add another one first, or remove the chain.',
         })
-      if (settings.isWritable && !existing.settings.isWritable) dialectOf((added ?? (await currentRuntime(id))).metadata)
+      if (settings.isWritable && !existing.settings.isWritable) checkWritable((added ?? (await currentRuntime(id))).metadata)
       await save({ ...existing, settings: { ...existing.settings, ...settings }, nodes: withEnteredUrls(kept, addRpcUrls.map(toHttpUrl)) })
     },
     removeSubstrateChain: async (id) => save({ ...(await find(id)), state: 'removed', nodes: [] }),

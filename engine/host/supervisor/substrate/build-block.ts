@@ -20,8 +20,16 @@ const PRE_RUNTIME_DIGEST = 6
 export const blankHeader = (parentHash: Hex, number: number, digests: Uint8Array[] = []): Buffer =>
   concat(fromHex(parentHash), compact.enc(number), new Uint8Array(64), compact.enc(digests.length), ...digests)
 
+/** Returns the engine id and payload of the digest that claims a block’s slot. */
+export type Consensus = (runtime: Runtime, storage: Overlay, timeMs: number) => Uint8Array
+
+const aura: Consensus = (runtime, storage, timeMs) => {
+  const slot = BigInt(timeMs) / u64.dec(runtime.call('AuraApi_slot_duration', concat(), storage).output)
+  return concat(Buffer.from('aura'), withLength(u64.enc(slot)))
+}
+
 /** Begins a child of `parent` and applies its inherents. `storage` is an overlay on the parent’s state, and receives the block’s changes. */
-export function beginBlock(runtime: Runtime, parent: Block, storage: Overlay) {
+export function beginBlock(runtime: Runtime, parent: Block, storage: Overlay, consensus = aura) {
   const timeMs = Math.max(Date.now(), parent.timeMs + 1)
   const extrinsics: Hex[] = []
 
@@ -47,8 +55,7 @@ export function beginBlock(runtime: Runtime, parent: Block, storage: Overlay) {
   }
 
   for (const key of RATE_LIMITS) storage.set(key, null)
-  const slot = BigInt(timeMs) / u64.dec(runtime.call('AuraApi_slot_duration', concat(), storage).output)
-  const digest = concat([PRE_RUNTIME_DIGEST], Buffer.from('aura'), withLength(u64.enc(slot)))
+  const digest = concat([PRE_RUNTIME_DIGEST], consensus(runtime, storage, timeMs))
   execute('Core_initialize_block', blankHeader(parent.hash, parent.number + 1, [digest]))
   const { output } = runtime.call('BlockBuilder_inherent_extrinsics', inherentData(parent, timeMs), storage)
   for (const inherent of Vector(Bytes()).dec(output))

@@ -2,7 +2,7 @@ import { Bytes, Hex as HexBytes, Struct, str, Tuple, u32, Vector } from '@polkad
 import { decodeMetadata } from '../../../../bricks/kit/substrate/metadata'
 import { FAUCET, setBalance, signFaucetTransfer } from './accounts'
 import { type Block, BlockTree } from './block-tree'
-import { beginBlock } from './build-block'
+import { beginBlock, type Consensus } from './build-block'
 import { CODE_KEY } from './genesis'
 import { createPool } from './pool'
 import { concat, fromHex, type Hex, storageKey, toHex } from './runtime/bytes'
@@ -30,7 +30,7 @@ export type Simulator = ReturnType<typeof createSimulator>
  * @param oldest the block that holds the whole state. The runtime in it is never upgraded.
  * @param onBlock is called before a new block becomes visible. If it throws, the block is discarded.
  */
-export function createSimulator(oldest: Block, onBlock: (block: Block) => void = () => {}) {
+export function createSimulator(oldest: Block, onBlock: (block: Block) => void = () => {}, consensus?: Consensus) {
   const tree = new BlockTree(oldest)
   const runtime = loadRuntime(oldest.changes.get(CODE_KEY) ?? '0x')
   const call = (method: string, input: Uint8Array, block = tree.head) => runtime.call(method, input, tree.stateAt(block)).output
@@ -80,7 +80,7 @@ export function createSimulator(oldest: Block, onBlock: (block: Block) => void =
     },
     /** Builds a block with the extrinsics in the pool. */
     build(): Block {
-      const block = beginBlock(runtime, tree.head, new Overlay(tree.stateAt(tree.head)))
+      const block = beginBlock(runtime, tree.head, new Overlay(tree.stateAt(tree.head)), consensus)
       pool.drain(block.apply)
       return addBlock(block.finish())
     },
@@ -89,7 +89,7 @@ export function createSimulator(oldest: Block, onBlock: (block: Block) => void =
       const parent = { ...tree.head, number: tree.head.number + count }
       const storage = new Overlay(tree.stateAt(tree.head))
       storage.set(storageKey('System', 'Number'), toHex(u32.enc(parent.number)))
-      tree.restartAt(beginBlock(runtime, parent, storage).finish())
+      tree.restartAt(beginBlock(runtime, parent, storage, consensus).finish())
       finalized = tree.head.number
     },
     /** Builds a block without extrinsics in which these accounts get this free balance, and the faucet is refilled. */
@@ -97,7 +97,7 @@ export function createSimulator(oldest: Block, onBlock: (block: Block) => void =
       const storage = new Overlay(tree.stateAt(tree.head))
       setBalance(metadata, storage, FAUCET, FAUCET_PLANCK)
       for (const account of accounts) setBalance(metadata, storage, account, planck)
-      return addBlock(beginBlock(runtime, tree.head, storage).finish())
+      return addBlock(beginBlock(runtime, tree.head, storage, consensus).finish())
     },
     /** Submits a transfer from the faucet, and returns the extrinsic’s hash. */
     transfer: (to: Hex, planck: bigint) => pool.submit(signFaucetTransfer(metadata, { to, planck, nonce: nextNonce(FAUCET), version })),

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { chainSpec } from '@substrate/connect-known-chains/rococo_v2_2_asset_hub'
 import type { SubstrateSettings } from '../../../interfaces/substrate-chain'
 import { genesisOfRuntime, genesisOfSpec } from './genesis'
+import { babe, readRelaySpec } from './relay-chain.fixture'
 import { request } from './request'
 import { createRpcMethods } from './rpc-methods'
 import { startRpcServer } from './rpc-server'
@@ -20,12 +21,21 @@ interface TestSubstrateOptions {
   finalityLag?: number
   /** Builds a block every half second. Otherwise only `build` and `fund` do. */
   autoBuild?: boolean
+  /** Runs a relay chain’s runtime, which has no NFT pallet, instead of an Asset Hub’s. */
+  isRelayChain?: boolean
 }
 
 /** Starts an Asset Hub in this process, with block 1 finalized. `PHAT_SUBSTRATE_RUNTIME` names the `.wasm` file of a newer runtime. */
-export async function startTestSubstrate({ fund = [], finalityLag = 0, autoBuild = false }: TestSubstrateOptions = {}) {
+export async function startTestSubstrate({
+  fund = [],
+  finalityLag = 0,
+  autoBuild = false,
+  isRelayChain = false,
+}: TestSubstrateOptions = {}) {
   const runtimeFile = process.env.PHAT_SUBSTRATE_RUNTIME
-  const chain = createSimulator(runtimeFile ? genesisOfRuntime(readFileSync(runtimeFile)) : genesisOfSpec(chainSpec))
+  const chain = isRelayChain
+    ? createSimulator(genesisOfSpec(readRelaySpec()), undefined, babe)
+    : createSimulator(runtimeFile ? genesisOfRuntime(readFileSync(runtimeFile)) : genesisOfSpec(chainSpec))
   chain.setBalances(fund, FUNDED_PLANCK)
   chain.setFinalityLag(finalityLag)
   const server = await startRpcServer(createRpcMethods(chain), 0)

@@ -15,6 +15,7 @@ import { writerOf } from '../../runs/state'
 import { unknownChainFault } from '../../runs/targets'
 import type { CaseDeps } from '../deps'
 import { checkAnswerTerms } from './check-answers'
+import { checkFeedChains } from './check-collections'
 
 /**
  * When the v2 anchor contract was last found on each chain. It is looked up again after a minute, because a reorg or a reset can remove it.
@@ -58,7 +59,7 @@ export async function checkContracts(deps: CaseDeps, act: TermsAct, content: Bun
     throw invalidActFault('The founders are not this installation’s gatekeepers.', 'Copy the founders from the reply of POST quotes.')
   await checkAnchors(deps, terms)
   await checkInheritedFeeds(deps, content, terms)
-  checkSubstrateTerms(deps, content, terms)
+  await checkSubstrateTerms(deps, content, terms)
   await checkAnswerTerms(deps, content, terms, existing ? await loadVersion(deps, existing.id, existing.version) : undefined)
 }
 
@@ -74,20 +75,20 @@ export async function checkAnchors({ chains }: Pick<CaseDeps, 'chains'>, terms: 
 
 /**
  * Checks that each Substrate target can be written to, and that the signed calls are exactly those of the bundle.
- * @throws {Fault} `act_unfit`, `chain_unknown`, `chain_not_writable`.
+ * @throws {Fault} `act_unfit`, `chain_unknown`, `chain_not_writable`, `feed_unsupported`.
  */
-export function checkSubstrateTerms(
+export async function checkSubstrateTerms(
   { substrateChains }: Pick<CaseDeps, 'substrateChains'>,
   { settlements }: BundleContent,
   { chains = {}, targets }: Pick<DeploymentTerms, 'chains' | 'targets'>,
-): void {
+): Promise<void> {
   const targeted = Object.values(targets).flatMap((list) => list.map(({ chain }) => chain))
   for (const chain of new Set(targeted.filter((id) => familyOf(id) === 'substrate'))) {
     const settings = substrateChains.get(chain)?.settings
     if (!settings) throw unknownChainFault(chain)
     if (!settings.isWritable)
       throw new Fault('chain_not_writable', `Workflows may only read ${settings.name}.`, {
-        remedy: 'Choose an Asset Hub, and ask an admin to allow writing on the Chains page.',
+        remedy: 'Choose another chain, or ask an admin to allow writing on the Chains page.',
       })
     const workflowCalls = [...new Set(settlements.flatMap(({ call }) => (call?.chain === chain ? [call.name] : [])))].sort()
     if (canonicalJson(chains[chain]?.calls ?? []) !== canonicalJson(workflowCalls))
@@ -98,6 +99,7 @@ export function checkSubstrateTerms(
     const repeated = Object.entries(targets).find(([, list]) => list.filter((target) => target.chain === chain).length > 1)
     if (repeated) throw invalidActFault(`Brick ${repeated[0]} has ${settings.name} as a target twice.`, 'Remove one of the two targets.')
   }
+  await checkFeedChains({ substrateChains }, { targets })
 }
 
 async function checkUpgrade(deps: CaseDeps, terms: DeploymentTerms, existing: DeploymentRecord) {

@@ -5,6 +5,7 @@ import { missingCapabilities, operatorNeeds } from '../../../protocol/deploy/ope
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import type { CaseDeps } from '../deps'
 import type { OperatorCases } from '../operators'
+import { findCallOnlyChains } from './check-collections'
 import { type PlannedVersion, readNodeLoads } from './node-load'
 
 /**
@@ -13,14 +14,14 @@ import { type PlannedVersion, readNodeLoads } from './node-load'
  * @throws {Fault} `operators_not_ready`.
  */
 export async function checkOperators(
-  deps: Pick<CaseDeps, 'catalogue' | 'store' | 'clock'> & Pick<OperatorCases, 'listOperators'>,
+  deps: Pick<CaseDeps, 'catalogue' | 'store' | 'clock' | 'substrateChains'> & Pick<OperatorCases, 'listOperators'>,
   planned: PlannedVersion & { owner: Hex },
   terms: DeploymentTerms,
 ): Promise<void> {
   const namedOperators = operatorsOf(terms)
   if (!namedOperators) return
   const known = new Map((await deps.listOperators()).map(({ address, about }) => [address, about]))
-  const needs = operatorNeeds(planned.content, terms, planned.owner, deps.catalogue)
+  const needs = operatorNeeds(planned.content, terms, planned.owner, deps.catalogue, await findCallOnlyChains(deps, terms))
   const loadOf = await readNodeLoads(deps, planned)
   const problems = namedOperators.flatMap(({ name, address }) => {
     const about = known.get(address)

@@ -5,8 +5,9 @@ import type { SignedTransfer } from '../../../protocol/deploy/act'
 import { actMessage } from '../../../protocol/deploy/message'
 import { operatorsOf, quorumOfTerms } from '../../../protocol/deploy/terms'
 import { actHash, isKeptBy } from '../../../protocol/deploy/transfer'
-import { readCollectionOwner } from '../../../protocol/polkadot/account-state'
+import { readAccountState } from '../../../protocol/polkadot/account-state'
 import { isFoundedBy } from '../../../protocol/polkadot/accounts'
+import { NO_COLLECTION } from '../../../protocol/polkadot/proxy-record'
 import type { DeploymentAccount } from '../../../protocol/polkadot/request'
 import { triggerOf } from '../../../protocol/schedule/due'
 import { readBundle } from '../../../workflow/bundle/make-bundle'
@@ -35,7 +36,7 @@ export async function checkTransfer(deps: CaseDeps, { offer, termsAct, bundleTex
   const bundle = readBundle(bundleText, terms.bundleId)
   await checkTerms(deps, bundle, terms, offer.id)
   await checkAnchors(deps, terms)
-  checkSubstrateTerms(deps, bundle.content, terms)
+  await checkSubstrateTerms(deps, bundle.content, terms)
   await checkSecrets(deps, bundle, termsAct)
   const { balancePha } = await deps.store.owner(termsAct.owner)
   const neededPha = terms.stakePha - (existing?.stakePha ?? 0)
@@ -90,14 +91,15 @@ function checkSignedTransfer({ offer, deployment, termsAct, highestNonce }: Tran
   })
 }
 
-/** Returns the reported Substrate accounts that the founders created and that own their collection, the most reported on each chain. */
+/** Returns the reported Substrate accounts that the founders created and that have their collection or record, the most reported on each chain. */
 async function verifyAccounts({ substrateChains }: CaseDeps, { deployment, answers }: TransferPlan) {
   const accounts: Record<string, DeploymentAccount> = {}
   for (const [id, chain] of substrateChains) {
     const reported = answers.map(({ accounts: byChain }) => (byChain[id] ? [byChain[id]] : []))
     for (const { item } of countReports(reported, (account) => canonicalJson(account))) {
       if (accounts[id] || !isFoundedBy(item, deployment)) continue
-      if ((await readCollectionOwner(chain, item.collection, (await chain.final()).hash)) === item.address) accounts[id] = item
+      const { ownsCollection, counter } = await readAccountState(chain, item, (await chain.final()).hash)
+      if (item.collection === NO_COLLECTION ? counter !== null : ownsCollection) accounts[id] = item
     }
   }
   return accounts
