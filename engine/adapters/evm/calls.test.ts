@@ -72,6 +72,6 @@ test('simulates from a sender without funds on pallet-revive, whose estimates ig
   expect(await revertOn(chain)).toMatchObject({ kind: 'error', reason: 'vault is locked' })
   expect(await chain.simulate({ ...call, gas: 30_000n }, forwarder)).toEqual({ ok: true, gas: 30_000n })
   expect(await chain.simulate({ ...call, gas: 29_999n }, forwarder)).toMatchObject({ ok: false, reason: 'out of gas' })
-  expect(await chain.simulate({ ...call, gas: 30_000n }, zeroAddress, { [call.to]: '0xfd' })).toMatchObject({ reason: 'vault is locked' })
+  await expect(chain.simulate(call, zeroAddress, { [call.to]: '0xfd' })).rejects.toMatchObject({ code: 'chain_refused' })
   await expect(chain.simulate({ ...call, gas: 30_000n, valueWei: 1n })).rejects.toMatchObject({ code: 'chain_refused' })
 })

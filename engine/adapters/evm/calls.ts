@@ -1,4 +1,5 @@
 import { type Address, type Hex, hexToBigInt, maxUint96, numberToHex, type PublicClient } from 'viem'
+import { Fault } from '../../../bricks/kit/fault'
 import type { BlockRef, CallBlock, CallResult, Chain, ChainCall, SimulationResult, TriedCall } from '../../interfaces/chain'
 import { isContractSenderError } from '../../protocol/settle/contract-sender'
 import { decodeRevert } from '../../protocol/settle/revert'
@@ -92,6 +93,11 @@ export function createCaller(
     from: Address = relayer,
     codes?: Readonly<Record<Address, Hex>>,
   ): Promise<SimulationResult> {
+    // pallet-revive’s node ignores an estimate’s overrides, so it would report success and the gas of a call to an empty account.
+    if (codes && isReviveChain(settings.id))
+      throw new Fault('chain_refused', `${settings.name} cannot estimate a call to an undeployed contract.`, {
+        remedy: 'Deploy the contract first.',
+      })
     const value = valueWei ? { value: numberToHex(valueWei) } : {}
     const request = { from, to, data, ...value, ...(gas === undefined ? {} : { gas: numberToHex(gas) }) }
     const overrides = codes && Object.fromEntries(Object.entries(codes).map(([address, code]) => [address, { code }]))
@@ -102,9 +108,6 @@ export function createCaller(
           params: overrides || senderOverrides ? [request, 'latest', { ...overrides, ...senderOverrides }] : [request, 'latest'],
         }),
       )
-      // pallet-revive’s node ignores the overrides of an estimate, and applies those of a call.
-      if (overrides && isReviveChain(settings.id))
-        await rpc.request({ method: 'eth_call', params: [{ from, to, data, ...value }, 'latest', overrides] })
       return { ok: true, gas: hexToBigInt(used) }
     } catch (error) {
       if (gas !== undefined && !valueWei && isUnfundedSender(error)) {

@@ -19,6 +19,8 @@ test.each([
   ['fee_too_low', 'Invalid Transaction', { baseFee: 101 }],
   ['relayer_unfunded', 'Invalid Transaction', { balance: 2_999_999 }],
   ['transaction_refused', 'Invalid Transaction', {}],
+  ['transaction_refused', 'invalid transaction v, r, s values', { balance: 0 }],
+  ['fee_too_low', 'invalid transaction: underpriced', { balance: 0 }],
 ])('finds %s behind the rejection “%s”', async (code, message, change) => {
   const { nonce, baseFee, balance } = { ...ACCEPTABLE, ...change }
   const results: Record<string, unknown> = {

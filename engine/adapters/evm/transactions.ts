@@ -11,8 +11,8 @@ import { hashTransaction, type Payer } from './payer'
 import { isRevert, revertFault } from './reverts'
 import { readRpcError, toChainFault } from './rpc/rpc'
 
-/** Rejections by a Substrate transaction pool. pallet-revive’s node passes them on without their reason. */
-const NO_REASON = /^invalid transaction|temporarily banned/i
+/** Rejections by a Substrate transaction pool, which pallet-revive’s node passes on without their reason. A longer message has its own. */
+const NO_REASON = /^(invalid transaction|transaction is temporarily banned)$/i
 const MAX_RECEIPT_RETRIES = 5
 const RECEIPT_RETRY_DELAY_MS = 40
 /**
