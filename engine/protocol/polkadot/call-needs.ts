@@ -1,6 +1,5 @@
 import { bytesToHex, type Hex } from 'viem'
 import * as z from 'zod'
-import { Fault } from '../../../bricks/kit'
 import { readCallPayload } from '../../../bricks/kit/substrate/call-payload'
 import { checkedCallData } from '../../../bricks/kit/substrate/call-payload-data'
 import type { Metadata } from '../../../bricks/kit/substrate/metadata'
@@ -34,7 +33,7 @@ export async function readSpendable(chain: StateReader, account: Hex, block: Hex
 
 /**
  * Asks `XcmPaymentApi` what the chain charges the sender for delivering the message of an XCM `send`, in planck. Returns null if it cannot
- * tell: for another call, without that API, or for a fee in another token. @throws {Fault} `chain_unreachable`, `block_pruned`.
+ * tell: for another call, without that API or its reply, or for a fee in another token.
  */
 export async function readDeliveryFee(chain: NeedsReader, payload: Hex, block: Hex): Promise<bigint | null> {
   const { metadata } = await chain.runtimeAt(block)
@@ -47,9 +46,8 @@ export async function readDeliveryFee(chain: NeedsReader, payload: Hex, block: H
     const reply = await chain.callApi('XcmPaymentApi_query_delivery_fees', bytesToHex(argsCodec.enc(args)), block)
     const fees = feesSchema.safeParse(value.dec(reply)).data?.value.value
     return fees?.every(({ id }) => id.parents === nativeParents) ? fees.reduce((sum, { fun }) => sum + fun.value, 0n) : null
-  } catch (error) {
-    if (error instanceof Fault && (error.code === 'chain_unreachable' || error.code === 'block_pruned')) throw error
-    // The runtime rejects the question or has other types. An unknown fee must not hold up a delivery.
+  } catch {
+    // The node does not answer, or the runtime rejects the question or has other types.
     return null
   }
 }

@@ -5,11 +5,11 @@ export type FailedDelivery = RunEventData<'settlement.failed'>
 
 /**
  * The failures after which the same report can never be delivered: moving a feed takes longer than any report is valid, an anchor rejects
- * an expired signer set, a call’s encoding is signed, and a Substrate chain executes each run once and in order.
+ * an expired signer set, a report’s content is signed, and a Substrate chain executes each run once and in order.
  */
 const PERMANENT_FAILURES = new Set([
   ...['feed_moved', 'set_expired'],
-  ...['runtime_changed', 'call_refused', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
+  ...['call_refused', 'feed_unsupported', 'call_not_repeated', 'proxy_call_failed', 'delivery_overtaken'],
 ])
 
 /** Whether sending a failed delivery’s report again could succeed. */

@@ -189,8 +189,8 @@ function settledReason({ reason }: Outcome, delivered: readonly { settlement: Se
 /** The number of failed deliveries that a run’s reason spells out. The run’s page lists them all. */
 const MAX_LISTED_FAILURES = 3
 
-/** Resending fixes these failures only in some cases, which their own remedies name. */
-const RARELY_RESENT = new Set(['delivery_out_of_gas', 'request_closed'])
+/** Resending fixes these failures only in some cases, such as after another runtime upgrade, so it is allowed but not advised. */
+const RARELY_RESENT = new Set(['delivery_out_of_gas', 'request_closed', 'runtime_changed'])
 
 /** Returns the end reason of a run whose delivery reverted. */
 export function revertedReason({ code, message, remedy }: FailedDelivery): Required<EndReason> {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { Fault } from '../../../bricks/kit'
 import { encodeSs58 } from '../../../bricks/kit/chains/ss58'
+import type { NeedsReader } from '../../protocol/polkadot/call-needs'
 import { checkCalls } from './check-calls'
 import { ACCOUNT, DELIVERY_FEE, fakeAssetHub, messagePayload, USER } from './check-calls.fixture'
 
@@ -12,15 +13,17 @@ test('messages need their delivery fees on top of the existential deposit', asyn
   expect(await check(EXISTENTIAL + 2n * DELIVERY_FEE - 1n)).toMatchObject({
     code: 'xcm_fee_unfunded',
     message: expect.stringContaining('charges 0.06 DOT'),
-    remedy: `Send DOT to ${encodeSs58(ACCOUNT, 0)}.`,
+    remedy: expect.stringContaining(`Send DOT to ${encodeSs58(ACCOUNT, 0)}`),
   })
 })
 
-test('a fee that the runtime does not tell holds nothing up, and an outage is retried', async () => {
-  const check = (callApi: () => Promise<'0x'>) => checkCalls({ ...fakeAssetHub({}), callApi }, ACCOUNT, [messagePayload()], '0x')
-  const failing = (code: string) => () => Promise.reject(new Fault(code, '', { remedy: '' }))
-  expect([await check(async () => '0x'), await check(failing('rpc_error'))]).toEqual([undefined, undefined])
-  await expect(check(failing('chain_unreachable'))).rejects.toMatchObject({ code: 'chain_unreachable' })
+test('what cannot be read holds nothing up', async () => {
+  const fail = () => Promise.reject(new Fault('chain_unreachable', '', { remedy: '' }))
+  const check = (broken: Partial<NeedsReader>, payload = messagePayload()) =>
+    checkCalls({ ...fakeAssetHub({}), ...broken }, ACCOUNT, [payload], '0x')
+  for (const broken of [{ callApi: async () => '0x' as const }, { callApi: fail }, { storage: fail }])
+    expect(await check(broken)).toBeUndefined()
+  expect(await check({ storage: fail }, messagePayload(USER))).toBeUndefined()
 })
 
 test('a call for another account needs a proxy without a delay', async () => {

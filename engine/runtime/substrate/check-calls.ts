@@ -6,9 +6,12 @@ import type { Failure } from './settlements'
 
 /**
  * Finds a missing proxy or an unpaid XCM delivery fee. Either undoes the whole batch, so it is cheaper to find before the approvals are
- * paid for. `payloads` are a run’s, in order, and `account` is the deployment’s.
+ * paid for. If the state cannot be read, the chain decides. `payloads` are a run’s, in order, and `account` is the deployment’s.
  */
-export async function checkCalls(chain: NeedsReader, account: Hex, payloads: readonly Hex[], block: Hex): Promise<Failure | undefined> {
+export const checkCalls = (chain: NeedsReader, account: Hex, payloads: readonly Hex[], block: Hex): Promise<Failure | undefined> =>
+  findUnmetNeed(chain, account, payloads, block).catch(() => undefined)
+
+async function findUnmetNeed(chain: NeedsReader, account: Hex, payloads: readonly Hex[], block: Hex): Promise<Failure | undefined> {
   const { name, ss58Prefix, token } = chain.settings
   const address = (id: Hex) => encodeSs58(id, ss58Prefix)
   const amount = (planck: bigint) => `${formatUnits(planck, token.decimals)} ${token.symbol}`
@@ -35,6 +38,6 @@ export async function checkCalls(chain: NeedsReader, account: Hex, payloads: rea
   return {
     code: 'xcm_fee_unfunded',
     message: `${name} charges ${amount(fee)} for XCM delivery, but the deployment’s account can spend only ${amount(spendable)}. None of this run’s writes were sent there.`,
-    remedy: `Send ${token.symbol} to ${address(account)}.`,
+    remedy: `Send ${token.symbol} to ${address(account)}, with a margin: the fee varies, and the account also pays storage deposits.`,
   }
 }
