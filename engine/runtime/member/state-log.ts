@@ -99,8 +99,10 @@ async function checkUndelivered(task: MemberTask, last: StateLogEntry & { run: H
     const isCall = !delivery.isFeed
     // A request accepts only one answer, and another transaction may have provided it.
     const isRelevant = isSameState || (isNextState && isCall && (isIgnored || !delivery.isAnswer))
-    if (!isRelevant || (!isIgnored && isLongExpired(delivery, deps.clock.nowMs())) || spansRestore(delivery, deps)) continue
+    if (!isRelevant || spansRestore(delivery, deps)) continue
     const reader = targetReaderOf(deps, delivery.chain)
+    // A chain that is down must not stop a deployment that has left it.
+    if (!isIgnored && isLongExpired(delivery, deps.clock.nowMs()) && !(await reader?.outlivesExpiry(delivery).catch(() => false))) continue
     if (!reader && isCall && isIgnored && 'node' in deps)
       throw refuse(`This node cannot check run ${last.run} on ${delivery.chain}.`, 'Give the node an RPC URL for that chain.')
     if (!reader || (!isIgnored && (await reader.isDelivered(runRef, delivery)))) continue

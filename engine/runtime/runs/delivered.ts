@@ -1,5 +1,6 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import { familyOf } from '../../../bricks/kit/chains/chain-id'
 import type { Prepared, SignedDelivery } from '../../interfaces'
 import type { SlotReport } from '../../protocol/attest/attestation'
 
@@ -22,13 +23,19 @@ const LONG_EXPIRED_MS = 3 * 3_600_000
  */
 export const isLongExpired = ({ validUntilMs }: SignedDelivery, nowMs: number): boolean => nowMs > validUntilMs + LONG_EXPIRED_MS
 
+const RESERVED_REMEDIES = {
+  evm: 'Fix what keeps that call from being delivered, or wait until a block after that time is final.',
+  substrate:
+    'Fix what keeps that call from being delivered, or wait. On a chain without the pallet Nfts, the wait lasts until the committee’s open approvals are cancelled. If their opener does not cancel them, replace that operator, or reset the state in a new version.',
+}
+
 /**
  * Builds the fault for a run that must wait: the earlier `run` started from the same state, and its call can still be delivered. `cause`
  * says why it has not been.
  */
-export const stateReservedFault = (run: Hex, { validUntilMs }: SignedDelivery, cause = '', retry = true): Fault =>
+export const stateReservedFault = (run: Hex, { chain, validUntilMs }: SignedDelivery, cause = '', retry = true): Fault =>
   new Fault(
     'state_reserved',
     `The call of run ${run} can still be delivered until ${new Date(validUntilMs).toISOString()}, and this run could repeat it. ${cause}`.trim(),
-    { remedy: 'Fix what keeps that call from being delivered, or wait until a block after that time is final.', retry },
+    { remedy: RESERVED_REMEDIES[familyOf(chain)], retry },
   )

@@ -32,3 +32,17 @@ test.each([
 ])('an expired Substrate call with %s', async (_, mark, expected) => {
   expect(await wasDelivered(mark)).toBe(expected)
 })
+
+test('a call without a last block has no verdict until the era of a withheld approval has ended, however long the chain was halted', async () => {
+  const LAST_BEFORE_HALT = 1_000
+  const block = async (number) => ({ number, hash: '0x', timeMs: number > LAST_BEFORE_HALT ? 86_400_000 : delivery.validUntilMs })
+  const verdictAt = (number) => {
+    const substrate = {
+      ...{ settings: { local: false }, block, final: () => block(number) },
+      ...{ runtimeAt: async () => ({ metadata: assetHub }), storage: async () => null },
+    }
+    const reader = targetReaderOf({ chains: new Map(), substrateChains: new Map([[chain, substrate]]) }, chain)
+    return reader.wasDelivered({ run }, { ...delivery, anchor: other, receiver: '0xffffffff' })
+  }
+  expect(await Promise.all([1, 254, 255].map((blocks) => verdictAt(LAST_BEFORE_HALT + blocks)))).toEqual([undefined, undefined, false])
+})

@@ -2,13 +2,13 @@ import { decodeFunctionResult, encodeFunctionData, type Hex, hexToBigInt } from 
 import { Fault, writeDecimal } from '../../../bricks/kit'
 import { anchorAbi, feedAbi, phatFeedAbi } from '../../contracts/abi.gen'
 import { ANCHOR_ADDRESS } from '../../contracts/addresses.gen'
-import type { BlockRef, Chain, ChainId, SignedDelivery, SubstrateChain } from '../../interfaces'
+import type { BlockRef, Chain, ChainId, SignedDelivery, SubstrateBlock, SubstrateChain } from '../../interfaces'
 import type { ResolvedTarget } from '../../protocol/attest/attestation'
 import type { SettledRead } from '../../protocol/observe/observation'
 import { readCollectionOwner, readFeedValue, readMark } from '../../protocol/polkadot/account-state'
-import { ERA_BLOCKS } from '../../protocol/polkadot/extrinsic'
+import { hasLastBlock } from '../../protocol/polkadot/dialect'
 import { isAfterMark, parseReceiver } from '../../protocol/polkadot/feed-value'
-import { NO_COLLECTION } from '../../protocol/polkadot/proxy-record'
+import { hasOpenApprovals, isEraOpen } from '../../protocol/polkadot/late-calls'
 
 /** `Status.Delivered` in the v1 and v2 anchor contracts. */
 const DELIVERED = 1n
@@ -28,6 +28,8 @@ export interface TargetReader {
   isDeliveryFinal(runRef: RunRef, delivery: SignedDelivery): Promise<boolean>
   /** Whether the chain has finalized a block later than the report’s expiry, so that it can no longer accept the report. */
   hasExpired(delivery: SignedDelivery): Promise<boolean>
+  /** Whether a report’s approvals can still be used after its expiry. That is never so on an EVM chain. */
+  outlivesExpiry(delivery: SignedDelivery): Promise<boolean>
   /** Whether a report was or may have been delivered, once it has expired. Returns undefined until then. */
   wasDelivered(runRef: RunRef, delivery: SignedDelivery): Promise<boolean | undefined>
 }
@@ -55,6 +57,7 @@ const evmReader = (chain: Chain): TargetReader => ({
   isDelivered: (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery),
   isDeliveryFinal: async (runRef, delivery) => isDeliveredOnEvm(chain, runRef, delivery, await chain.final()),
   hasExpired: async ({ validUntilMs }) => (await chain.final()).timeMs > validUntilMs,
+  outlivesExpiry: async () => false,
   async wasDelivered(runRef, delivery) {
     const final = await chain.final()
     return final.timeMs > delivery.validUntilMs ? isDeliveredOnEvm(chain, runRef, delivery, final) : undefined
@@ -64,18 +67,21 @@ const evmReader = (chain: Chain): TargetReader => ({
 /** A call on a Substrate chain expires by block number, so it may outlive its report by this long, plus a tenth of its validity. */
 const LAST_BLOCK_MARGIN_MS = 600_000
 
-/**
- * A call without a collection has no last block, so a coordinator could submit a withheld approval until its era ends. The block time is
- * fixed at a slow parachain’s 12 s, because the engine and all members must compute the same limit.
- */
-const ERA_MS = ERA_BLOCKS * 12_000
-
-const lastBlockTimeMs = ({ observedAtMs, validUntilMs, receiver }: SignedDelivery): number =>
-  validUntilMs + LAST_BLOCK_MARGIN_MS + (parseReceiver(receiver).collection === NO_COLLECTION ? ERA_MS : (validUntilMs - observedAtMs) / 10)
+const lastBlockTimeMs = ({ observedAtMs, validUntilMs }: SignedDelivery): number =>
+  validUntilMs + LAST_BLOCK_MARGIN_MS + (validUntilMs - observedAtMs) / 10
 
 function substrateReader(chain: SubstrateChain): TargetReader {
   const markAt = ({ anchor, receiver }: SignedDelivery, block: Hex) =>
     readMark(chain, { address: anchor, collection: parseReceiver(receiver).collection }, block)
+
+  async function outlivesExpiry(delivery: SignedDelivery, final: SubstrateBlock): Promise<boolean> {
+    const { anchor, receiver, observedAtMs, validUntilMs } = delivery
+    if (hasLastBlock((await chain.runtimeAt(final.hash)).metadata, parseReceiver(receiver).collection)) return false
+    const mark = await markAt(delivery, final.hash)
+    if (mark && mark.observedAtMs > observedAtMs) return false
+    return (await hasOpenApprovals(chain, anchor, final.hash)) || isEraOpen(chain, final, validUntilMs + LAST_BLOCK_MARGIN_MS)
+  }
+
   return {
     async readFeed({ anchor, receiver }, _decimals, timeMs) {
       const { hash } = await chain.finalAt(timeMs)
@@ -86,14 +92,19 @@ function substrateReader(chain: SubstrateChain): TargetReader {
     },
     isDelivered: async ({ run }, delivery) => (await markAt(delivery, (await chain.head()).hash))?.run === run,
     isDeliveryFinal: async ({ run }, delivery) => (await markAt(delivery, (await chain.final()).hash))?.run === run,
-    hasExpired: async (delivery) => (await chain.final()).timeMs > lastBlockTimeMs(delivery),
+    async hasExpired(delivery) {
+      const final = await chain.final()
+      return final.timeMs > lastBlockTimeMs(delivery) && !(await outlivesExpiry(delivery, final))
+    },
+    outlivesExpiry: async (delivery) => outlivesExpiry(delivery, await chain.final()),
     async wasDelivered({ run }, delivery) {
       const { observedAtMs } = delivery
       const final = await chain.final()
       if (final.timeMs <= lastBlockTimeMs(delivery)) return undefined
       // The chain stores only its last delivered run (the mark), so a later mark may hide this run, and counts as its delivery. Otherwise a
       // coordinator could deliver a payout, then a run that changes no state, and then start again from the state before the payout.
-      return !isAfterMark({ observedAtMs, run }, await markAt(delivery, final.hash))
+      if (!isAfterMark({ observedAtMs, run }, await markAt(delivery, final.hash))) return true
+      return (await outlivesExpiry(delivery, final)) ? undefined : false
     },
   }
 }

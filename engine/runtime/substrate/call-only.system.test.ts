@@ -1,4 +1,4 @@
-import type { Hex } from 'viem'
+import { type Hex, zeroHash } from 'viem'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { systemClock } from '../../adapters/clock/system-clock'
 import { createJournal } from '../../adapters/prisma/journal'
@@ -6,13 +6,16 @@ import { recoverSigner } from '../../adapters/vault'
 import { readAccountState, readProxies } from '../../protocol/polkadot/account-state'
 import { accountOfKey, multisigAccount } from '../../protocol/polkadot/accounts'
 import { estimateCosts } from '../../protocol/polkadot/costs'
+import { receiverOf } from '../../protocol/polkadot/feed-value'
 import { callOfIntent } from '../../protocol/polkadot/intent-call'
 import { holdersOf } from '../../protocol/polkadot/proxies'
 import type { ProposalPlan } from '../../protocol/polkadot/records'
+import { transferCall } from '../../protocol/polkadot/step-call'
 import { epochMs } from '../../protocol/schedule/due'
 import type { Graph } from '../../workflow/graph/graph'
 import { signExtrinsicAsMember } from '../member/sign-extrinsic'
 import { loadVersion } from '../runs/load'
+import { targetReaderOf } from '../runs/target-reader'
 import { deployGraph } from '../testing/installation.fixture'
 import { minerOf, testKey } from '../testing/saved-chain.fixture'
 import { type EngineChild, LIGHTWEIGHT, spawnEngine } from '../testing/spawn-engine.fixture'
@@ -102,6 +105,23 @@ describe('on a runtime without an NFT pallet', { timeout: 240_000 }, () => {
     const call = callOfIntent(plan.intent, { metadata: await lab.metadata(), deployment, holders })
     expect((await lab.approve(committee.members, deployment, call))?.execution?.error).toMatch(/^Proxy\.NotFound/)
     expect(await paid()).toBe(1n)
+  })
+
+  test('an expired call has no verdict while one member could complete its approvals', async () => {
+    const { address, collection, committee } = await lab.account(deployment)
+    const reader = targetReaderOf({ chains: new Map(), substrateChains: new Map([[CHAIN, lab.chain]]) }, CHAIN)
+    const observedAtMs = (await state()).mark.observedAtMs + 1
+    const delivery = { chain: CHAIN, anchor: address, receiver: receiverOf(collection), observedAtMs, validUntilMs: 0 }
+    const verdicts = []
+    for (let approvals = 1; approvals <= 3; approvals++) {
+      await lab.approve(committee.members, deployment, transferCall(await lab.metadata(), payee, 1n), 1)
+      verdicts.push([await reader.wasDelivered({ run: zeroHash }, delivery), await reader.hasExpired(delivery)])
+    }
+    expect(verdicts).toEqual([
+      [false, true],
+      [undefined, false],
+      [false, true],
+    ])
   })
 
   test('a committee that a restore has lost is found from the chain, and hands the counter to the next', async () => {
