@@ -32,6 +32,7 @@ export interface RunOptions {
   replies?: Record<string, Reply> | ((request: SourceRequest) => Reply | undefined | Promise<Reply | undefined>)
   /**
    * Mocks of EVM contracts, by address (`0x…`, or `eip155:1:0x…` for one chain) and by the function’s name or signature.
+   * Feed read’s optional calls, such as `description` and `minAnswer`, revert unless you mock them.
    *
    * @example
    * { [token]: { totalSupply: 10n ** 24n, balanceOf: (owner) => (owner === vault ? 5n : 0n) } }

@@ -88,7 +88,10 @@ export interface DryRunResult {
   workers: { address: string; status: 'inlier' | 'outlier' | 'late' | 'abstained' | 'crashed' | 'equivocated' }[]
   /** One worker’s requests and replies, without injected faults. Pass it as `recording` to repeat the run offline. */
   recording: Recording
-  /** The state after this run, if everything is delivered. Pass it as `state` to the next run. */
+  /**
+   * The state after this run, if everything is delivered. Pass it as `state` to the next run. As in a deployment, a run stores its state if
+   * it writes, sends or is skipped, but not if the committee does not agree or a failed brick prevents every write.
+   */
   state: DryRunState
 }
 

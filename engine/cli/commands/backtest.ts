@@ -21,6 +21,7 @@ export const command: Command = {
 
 Replays a history through the workflow in FILE. For a feed, it prints the writes, the cost and the distance from the market for each
 deviation threshold and heartbeat. For an alert, it prints when it would have fired. Nothing is written or sent.
+The workflow’s own setting is always included. Without an installation or assumed prices, the cost is given only in gas.
 
   --deviation LIST     thresholds in percent, such as 0.1,0.5,1 (default: 10 around the workflow’s own)
   --heartbeat LIST     heartbeats, such as 90s,15m,1h,1d (default: 5 around the workflow’s own)

@@ -17,7 +17,8 @@ export const command: Command = {
 phat brick run ID[@VERSION] [--config FILE] [--input FILE] [--types JSON] [--state FILE] [--now MS] [--json]
 
 list  lists every brick with its ports and the JSON Schema of its settings
-run   runs one brick with the same code, permissions and limits as in a run. An id without a version runs the latest version
+run   runs one brick with the same code, permissions and limits as in a run. An id without a version runs the latest version.
+      The results of a specific version, such as round@1, never change
 --all     list older versions too, each as ID@VERSION
 --config  the brick’s settings as JSON; missing settings take their defaults
 --input   an object that maps ports to values; for an agree brick, a list with one such object per worker. “-” reads standard input

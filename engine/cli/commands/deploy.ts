@@ -56,12 +56,12 @@ FILE is a workflow file, or a .ts, .js or .mjs module whose default export is a 
 Terms. An upgrade keeps those that you leave out:
   --target BRICK=CHAIN[/ADDRESS] where a brick writes, instead of the file’s targets; repeatable
                                  CHAIN/feed:ADDRESS moves an existing feed to this deployment
-  --committee N                  the number of simulated workers (default: 7)
+  --committee N                  the number of simulated workers, up to 31 (default: 7)
   --confidence LEVEL             the worst confidence level to admit, 1 to 5 (default: 3)
   --region REGION                where workers may be; repeatable (default: any)
-  --operator NAME=ADDRESS        a named operator, instead of simulated workers; repeatable
+  --operator NAME=ADDRESS        a named operator, instead of simulated workers; repeat it for the whole committee
   --stake PHA                    the stake in test PHA (default: 1000)
-  --validity MINUTES             how long a report is valid (default: 10, or 60 for answers)
+  --validity MINUTES             how long a report is valid, up to 1440 (default: 10, or 60 for answers)
   --controller CHAIN=ADDRESS     who may move the feeds or recover the account on a chain, or none
                                  (default: none on an EVM chain, the owner on a Substrate chain)
   --history CHAIN=full|last16    the rounds that feeds store (default: last16, with a warning)

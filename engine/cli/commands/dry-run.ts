@@ -42,7 +42,7 @@ export const command: Command = {
   help: `phat dry-run FILE [--committee N] [--seed S] [--fault lie=1,crash=1] [--source HOST=429] [--until NODE]
              [--past newest|HASH] [--no-pins] [--sample] [--http-replay FILE] [--json]
 
-Runs the workflow in FILE with a committee of N (default 7) simulated workers. Each makes its own requests, and nothing is written.
+Runs the workflow in FILE with a committee of N (1 to 31, default 7) simulated workers. Each makes its own requests, and nothing is written.
 Chains are read at CHAIN_RPC_URL (or the local chains of “phat start”), and at the RPC nodes in chains.json and nodes.json in PHAT_DIR.
 To read a chain that was added in the app, list it in nodes.json.
 --seed         select the workers and their wrong values; the same seed gives the same selection
@@ -51,7 +51,8 @@ To read a chain that was added in the app, list it in nodes.json.
                HOST=451:2 affects only two workers. Repeat the option for each source.
 --until        stop after this brick, and run only the bricks that it depends on
 --past         start a chain trigger with real data instead of a sample. “newest” takes the latest event that passes the filter,
-               the current value or the latest block. A transaction hash takes that transaction’s event.
+               the current value or the latest block. A transaction hash takes that transaction’s event, however old it is,
+               and even if it would not trigger a deployment.
                The search for the newest event covers about 25,000 blocks, or 200 if the RPC node allows 10 blocks per request.
 --no-pins      ignore pinned outputs, and run those bricks too
 --sample       use model-written sample responses instead of the network. They cover every template, and need no secrets.

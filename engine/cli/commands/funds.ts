@@ -20,7 +20,7 @@ const help = `Usage: phat funds [--json]
 Lists the installation’s gas accounts and their balances on every chain, or withdraws from one. The installation must be running.
 
   AMOUNT          in the chain’s native coin, such as 0.25, or “all” for everything except gas
-  --chain CHAIN   the chain’s id, number or name
+  --chain CHAIN   the chain’s id, number or name; a removed chain must be added again first
   --to ADDRESS    the recipient; on a Substrate chain, an SS58 address
   --from ACCOUNT  relayer (default), deployer, or an address from the list
   --yes           send the transaction; without it, the command only prints what it would send
@@ -29,6 +29,7 @@ Lists the installation’s gas accounts and their balances on every chain, or wi
 “all” leaves enough for pending settlements. A withdrawal from the relayer is queued with the settlements, and the engine completes it
 even if you stop the command. If its fee must be raised and no other funds are left, the amount is reduced.
 On a Substrate chain the only account is the relayer, and it keeps the existential deposit.
+The web app cannot withdraw funds, so that access to it does not give access to the money.
 
 Environment: the same as for the engine. The database and the chain of “phat start” are found through PHAT_DIR.`
 

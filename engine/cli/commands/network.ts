@@ -19,7 +19,7 @@ phat network worker N [the same options]
 phat network scenario FILE [--json]
 
 Simulates the worker network, with a block every 12 seconds: rewards, slashing, stake pools and failing machines. No machine or money is real.
---workers  the number of workers (default: 23000)
+--workers  the number of workers, up to 1,000,000 (default: 23000)
 --blocks   the number of blocks to simulate (default: 7200, one day)
 --seed     the random seed; the same seed gives the same network and state hash
 --rule     how dead machines are detected: by challenges, as published (default), or also by our regional reports

@@ -22,7 +22,7 @@ export const command: Command = {
 
 Runs one committee member on your own machine, with your own key, RPC nodes and API keys. It needs no open port.
 
-  init [--key [FILE]]                    create the node’s key and print its address; --key reads an existing key instead
+  init [--key [FILE]] [--json]           create the node’s key and print its address; --key reads an existing key instead
   start [--at URL] [--rpc eip155:N=URL]  serve the installation at URL; both options are remembered, and --rpc can be repeated
                                          for a Substrate chain, use --rpc polkadot:ID=URL, where ID is its genesis hash
         [--monitor [HOST:]PORT|off]      serve /healthz, /readyz and /metrics, on 127.0.0.1 unless HOST is given; remembered
@@ -34,6 +34,9 @@ Runs one committee member on your own machine, with your own key, RPC nodes and 
   secret list [--json]
   secret remove NAME --owner OWNER
   tell FILE [--json]                     record an owner’s signed action that the installation hides, such as a pause
+
+With --json, init prints {ok, address, dir}, secret list {ok, secrets}, tell {ok, acts}, and
+status {ok, address, isRunning, connection, chains, policy, deployments, answers, refusals, problems, …}.
 
 The open pool. Without --yes, a command only shows what it would send. Each takes --at, --rpc and --pool eip155:N:0x….
 

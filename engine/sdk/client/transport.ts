@@ -4,7 +4,7 @@ import { readReply } from './read-reply'
 import { apiRoot, requestUrl } from './request-url'
 
 export interface ClientOptions {
-  /** The installation’s URL, with its base path if it has one. */
+  /** The installation’s URL, with its base path if it has one. Browsers hide a redirect’s target, so there every redirect fails. */
   url: string | URL
   /** An API token or the access token. */
   token?: string | undefined

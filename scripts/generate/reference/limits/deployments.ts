@@ -53,6 +53,7 @@ export const deploymentLimits: LimitTables = {
       'the request is rejected',
     ],
     ['time for a node to answer, beyond the bundle’s time limit for a run', duration(createNodes.ANSWER_SLACK_MS), '`worker_silent`'],
+    ['time for a node to answer an acceptance or a handover', duration(createNodes.ANSWER_SLACK_MS), '`worker_silent`'],
     ['different owners a day on a node that serves any owner', count(requestLimits.MAX_OWNERS_PER_DAY), '`node_request_limit`'],
   ],
   'Deployment list and statistics limits': [
