@@ -120,7 +120,11 @@ function TableView({ table: { header, rows } }: { table: Tokens.Table }) {
                     isStacked && 'max-md:block max-md:border-0 max-md:py-0.5 max-md:empty:hidden',
                   )}
                 >
-                  {isStacked && column > 1 && cell.text !== '' && <span className="text-ink-3 md:hidden">{header[column]?.text}: </span>}
+                  {isStacked && column > 1 && cell.text !== '' && (
+                    <span className="text-ink-3 md:hidden">
+                      <InlineTokens tokens={header[column]?.tokens ?? []} />:{' '}
+                    </span>
+                  )}
                   <InlineTokens tokens={cell.tokens} />
                 </td>
               ))}
