@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { writeCatalogue, writeLoaders } from './catalogue.mjs'
 import { renderBrickIndex, renderErrorIndex, renderShortcuts } from './docs.mjs'
-import { fillGenerated } from './markdown.mjs'
+import { fillGenerated, wrapHelp } from './markdown.mjs'
 
 let folder
 
@@ -82,4 +82,10 @@ test('a generated part replaces only the text between its markers, and needs bot
   expect(fill(fill(page('')))).toBe(fill(page('')))
   for (const text of ['', page('').replace('<!-- /generated -->', ''), page('').replace('routes', 'other'), page('') + page('')])
     expect(() => fill(text)).toThrow('api.md must have')
+})
+
+test('a help text is wrapped without losing a word, and an option’s description stays in its column', () => {
+  expect(wrapHelp('Runs the workflow in FILE.\n\n  --json  print the result as JSON', 22)).toBe(
+    'Runs the workflow in\nFILE.\n\n  --json  print the\n          result as\n          JSON',
+  )
 })

@@ -24,3 +24,19 @@ export function fillGenerated(file, text, parts) {
     throw new Error(`${file} must have “<!-- generated:NAME -->” and then “<!-- /generated -->” once for each of: ${names.join(', ')}.`)
   return text.replace(pairs, (_, start, name, end) => `${start}\n${parts[name]}\n\n${end}`)
 }
+
+/**
+ * Wraps a command’s help to the width of a page. An option’s description continues in its own column.
+ * @param {string} help @param {number} width
+ */
+export function wrapHelp(help, width) {
+  // A sentence that the help itself has wrapped is joined first.
+  const lines = help.replace(/^(\S.{100,}[^.\n])\n(?=[^\s-])(?!phat )/gm, '$1 ').split('\n')
+  return lines
+    .flatMap((line) => {
+      const indent = /^ *\S.*? {2,}|^ */.exec(line)?.[0].length ?? 0
+      const rows = line.slice(indent).match(new RegExp(`\\S.{0,${width - indent - 1}}(?= |$)|\\S+`, 'g')) ?? ['']
+      return rows.map((row, at) => (at === 0 ? line.slice(0, indent) : ' '.repeat(indent)) + row)
+    })
+    .join('\n')
+}

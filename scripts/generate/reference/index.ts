@@ -1,12 +1,15 @@
 import { type Operation, routes, streams } from '@/app/_schemas'
 import { COMMANDS, GROUPS } from '@/engine/cli/main'
 import { NEXT_STEPS } from '@/engine/cli/project/steps'
-import { table } from '../markdown.mjs'
+import { table, wrapHelp } from '../markdown.mjs'
 import { deploymentLimits } from './limits/deployments'
 import { requestLimits } from './limits/requests'
 import { runLimits } from './limits/runs'
 import { workflowLimits } from './limits/workflows'
 import { variableTables } from './variables'
+
+/** What a code block of the app’s docs shows without scrolling. */
+const HELP_COLUMNS = 100
 
 const codeBlock = (language: string, text: string) => `\`\`\`${language}\n${text}\n\`\`\``
 
@@ -18,7 +21,7 @@ async function renderCommands(): Promise<string> {
     for (const name of names) {
       const entry = COMMANDS[name]
       if (entry === undefined) throw new Error(`The group “${title}” lists “${name}”, which is not a command.`)
-      blocks.push(`### ${name}\n${entry.summary}.`, codeBlock('text', (await entry.load()).command.help))
+      blocks.push(`### ${name}\n${entry.summary}.`, codeBlock('text', wrapHelp((await entry.load()).command.help, HELP_COLUMNS)))
     }
   }
   return blocks.join('\n\n')
