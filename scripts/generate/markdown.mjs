@@ -31,7 +31,7 @@ export function fillGenerated(file, text, parts) {
  */
 export function wrapHelp(help, width) {
   // A sentence that the help itself has wrapped is joined first.
-  const lines = help.replace(/^(\S.{100,}[^.\n])\n(?=[^\s-])(?!phat )/gm, '$1 ').split('\n')
+  const lines = help.replace(/^(?!.* {2}|phat )(\S.{100,}[^.\n])\n(?=[^\s-])(?!phat )/gm, '$1 ').split('\n')
   return lines
     .flatMap((line) => {
       const indent = /^ *\S.*? {2,}|^ */.exec(line)?.[0].length ?? 0
