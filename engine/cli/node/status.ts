@@ -97,11 +97,12 @@ function describePolicy({ policy, requestsToday }: NodeStatus): string[] {
   ]
 }
 
-const describeDeployments = ({ deployments, secrets, requestsToday }: NodeStatus): string[] =>
+const describeDeployments = ({ deployments, movedDeployments, secrets, requestsToday }: NodeStatus): string[] =>
   deployments.flatMap(({ id, name, owner, termsHash, bundleId, hosts, seenMs, refusal, ...needs }) => {
     const has = (secret: string) => secrets.some((one) => one.owner === owner && one.name === secret)
     return [
       `${id}${name === undefined ? '' : `  ${JSON.stringify(name)}`}`,
+      ...(movedDeployments.includes(id) ? ['  moved    to another installation; to follow it, restart the node with --at NEW_URL'] : []),
       `  owner    ${addressOf(owner)}, ${requestsToday[owner] ?? 0} requests today`,
       `  terms    ${termsHash}`,
       `  bundle   ${bundleId}`,

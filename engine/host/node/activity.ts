@@ -40,6 +40,8 @@ const activitySchema = z.object({
   rolledBackMs: z.number().optional(),
   /** The numbers of tasks since the node started. */
   tasks: z.object({ answered: z.number(), refused: z.number() }).default(NO_TASKS),
+  /** The deployments that the node has answered, or refused as moved, since it started or another installation responded. Newest first. */
+  requested: z.array(z.object({ id: z.string(), hasMoved: z.boolean() })).default([]),
   /** The outcome of each chain’s survey. */
   chains: z
     .record(z.string(), z.object({ finality: z.string().optional(), blockTimeMs: z.number().optional(), fault: faultSchema.optional() }))
@@ -77,7 +79,7 @@ const shorten = (names: readonly string[]): string[] => names.slice(0, MAX_NAMES
 /** Records a running node’s activity in `file`, where `phat node status` reads it. */
 export function openActivity(file: string) {
   const saved = openJsonFile(file)
-  let activity: Activity = { ...readActivity(file), connection: { isConnected: false }, chains: {}, tasks: NO_TASKS }
+  let activity: Activity = { ...readActivity(file), connection: { isConnected: false }, chains: {}, tasks: NO_TASKS, requested: [] }
   let timer: NodeJS.Timeout | undefined
 
   function flush() {
@@ -107,6 +109,8 @@ export function openActivity(file: string) {
     },
     nameDeployment: (id: Hex, name: string) =>
       update(({ deployments }) => ({ deployments: deployments.map((one) => (one.id === id ? { ...one, name } : one)) })),
+    recordRequested: (id: Hex, hasMoved: boolean) =>
+      update(({ requested }) => ({ requested: [{ id, hasMoved }, ...requested.filter((one) => one.id !== id)].slice(0, MAX_DEPLOYMENTS) })),
     answered: (task: Activity['answers'][number]) =>
       update(({ answers, tasks }) => ({
         answers: [task, ...answers].slice(0, MAX_TASKS),

@@ -3,13 +3,16 @@ import { Fault } from '../../../bricks/kit'
 import { systemClock } from '../../adapters/clock/system-clock'
 import type { NodeTask } from '../../adapters/nodes/client'
 import type { SignedAct } from '../../protocol/deploy/act'
+import { movedRefusal } from '../../runtime/member/refuse'
 import { openActivity, readActivity } from './activity'
 import { checkDiskSpace } from './disk-space'
 import { initFolder } from './folder'
 import { scratchDir } from './folder.fixture'
 import { handleTask, type TaskContext } from './handle-task'
 import { rateLimitLog } from './limit-log'
+import { lockFolder } from './lock'
 import { createRedact } from './redact'
+import { readStatus } from './status'
 
 const deployment = { id: '0x01', owner: '0x02', nonce: 0 } as const
 const signedAct: SignedAct = {
@@ -25,7 +28,8 @@ const handover: NodeTask = {
 }
 
 function openContext() {
-  const { paths } = initFolder(scratchDir())
+  const folder = initFolder(scratchDir())
+  const { paths } = folder
   const activity = openActivity(paths.activity)
   onTestFinished(activity.flush)
   const member = { observe: vi.fn(), attest: vi.fn(), accept: vi.fn(), signHandover: vi.fn().mockResolvedValue('0x04') }
@@ -35,7 +39,7 @@ function openContext() {
     redact: createRedact({ 'eip155:1': ['https://rpc.example.com/0123456789abcdef0123'] }),
     journalRisk: () => undefined,
   }
-  return { paths, member, context }
+  return { folder, paths, member, context }
 }
 
 test('a node that could lose its bond signs only handovers', async () => {
@@ -62,6 +66,26 @@ test('a refusal that quotes a task is redacted and shortened before it is stored
   const message = readActivity(paths.activity).refusals[0]?.fault.message
   expect(message).toHaveLength(1_000)
   expect(message).not.toContain('0123456789')
+})
+
+test('a node is not ready while its installation sends tasks only for deployments that have moved', async () => {
+  const { folder, paths, member, context } = openContext()
+  lockFolder(folder, 'start')
+  context.activity.update(() => ({ connection: { isConnected: true, contactMs: 0 } }))
+  async function statusAfter(id: `0x${string}`, hasMoved: boolean) {
+    if (hasMoved) member.accept.mockRejectedValueOnce(movedRefusal('It has moved.'))
+    await handleTask({ ...accept, args: [{ ...accept.args[0], deployment: { ...deployment, id } }] }, context)
+    context.activity.flush()
+    return readStatus(folder, 0)
+  }
+  const notReady = ['its deployments have moved to another installation']
+  expect(await statusAfter('0x01', true)).toMatchObject({ notReady, movedDeployments: ['0x01'] })
+  await statusAfter('0x05', false)
+  for (let count = 0; count < 20; count++) expect(await statusAfter('0x01', true)).toMatchObject({ notReady: [] })
+  expect(await statusAfter('0x05', true)).toMatchObject({ notReady, movedDeployments: ['0x05', '0x01'] })
+  expect(await statusAfter('0x01', false)).toMatchObject({ notReady: [], movedDeployments: ['0x05'] })
+  openActivity(paths.activity)
+  expect(readStatus(folder, 0).movedDeployments).toEqual([])
 })
 
 test('the log takes a limited number of different warnings a minute', () => {

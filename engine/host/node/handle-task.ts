@@ -45,6 +45,7 @@ export async function handleTask(request: NodeTask, context: TaskContext): Promi
     context.checkDisk()
     const result = await callMember(request, context.member)
     activity.answered(summary())
+    if ('deployment' in task) activity.recordRequested(task.deployment.id, false)
     if ('signedAct' in task && task.signedAct.act.text) activity.nameDeployment(task.deployment.id, task.signedAct.act.text.name)
     return { result }
   } catch (error) {
@@ -52,6 +53,7 @@ export async function handleTask(request: NodeTask, context: TaskContext): Promi
     activity.refused({ ...summary(), fault })
     warn(`Refused ${request.method} for ${deployment} (${fault.code}): ${fault.message} ${fault.remedy}`)
     if (context.isGuest || !('deployment' in task)) return { fault: toPublic(fault) }
+    if (fault.code === 'deployment_moved') activity.recordRequested(task.deployment.id, true)
     const taskActs = 'newestAct' in task ? [task.signedAct, task.newestAct] : [task.signedAct]
     const newest = await context.journal.newestAct(task.deployment.id, context.address).catch(() => null)
     return { fault: toPublic(fault), ...(newest && isMissingFrom(taskActs, newest) ? { newestAct: newest } : {}) }

@@ -126,7 +126,8 @@ export async function runNode({ folder, settings, database, chains, clock }: Nod
     if (isConnected && !wasConnected) log('notice', `Connected to ${at} (${found}).`)
     if (fault) warn(`Not connected (${fault.code}): ${fault.message} ${fault.remedy}`)
     wasConnected = isConnected
-    activity.update(({ connection }) => ({
+    activity.update(({ connection, requested }) => ({
+      requested: found === undefined || found === connection.instance ? requested : [],
       connection: {
         ...{ isConnected, isGuest, fault, clockOffsetMs },
         instance: found ?? connection.instance,

@@ -21,7 +21,7 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
   const { at, instance, rpc, allowedHosts = [], monitor = null } = readSettings(folder)
   const holder = findHolder(folder)
   const pid = holder?.command === 'start' ? holder.pid : null
-  const { connection, chains, ...activity } = readActivity(paths.activity)
+  const { connection, chains, requested, ...activity } = readActivity(paths.activity)
   const problems: FaultData[] = []
   function attempt<T>(read: () => T): T | null {
     try {
@@ -38,9 +38,11 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
   if (holder?.databasePort !== undefined) attempt(() => checkDiskSpace(readFallbackDir(paths.postgres) ?? paths.postgres))
   const secrets = attempt(() => listSecrets(paths.secrets)) ?? []
   const isConnected = pid !== null && connection.isConnected && nowMs - (connection.contactMs ?? 0) < STALE_AFTER_MS
+  const movedDeployments = requested.filter(({ hasMoved }) => hasMoved).map(({ id }) => id)
   const failedChecks = {
     'not connected': !isConnected,
     'only a guest': isConnected && connection.isGuest,
+    'its deployments have moved to another installation': requested.length > 0 && movedDeployments.length === requested.length,
     'wrong clock': Math.abs(connection.clockOffsetMs ?? 0) >= MAX_SKEW_MS,
     ...Object.fromEntries(Object.keys(rpc).map((id) => [`cannot read ${id}`, chains[id]?.fault])),
     ...Object.fromEntries(problems.map(({ code }) => [code, true])),
@@ -63,6 +65,7 @@ export function readStatus(folder: NodeFolder, nowMs: number) {
     pool,
     requestsToday: readRequestCounts(paths.requests, nowMs),
     ...activity,
+    movedDeployments,
     problems,
   }
 }

@@ -251,7 +251,7 @@ describe('a node that another installation talks to', () => {
     await expect(nodeAt('new').observe({ ...first, newestAct: pause })).rejects.toMatchObject(MOVED)
     await expect(nodeAt('new').observe({ ...first, run: task.run })).rejects.toMatchObject(MOVED)
     await expect(nodeAt('newer').observe(second)).rejects.toThrow('paused')
-    await expect(nodeAt('new').observe(first)).rejects.toThrow('in move 2')
+    await expect(nodeAt('new').observe(first)).rejects.toThrow(`to the installation ${second.deployment.transfer?.act.instance}.`)
   })
 
   test('refuses its home once its operator has told it of a transfer', async () => {

@@ -11,9 +11,12 @@ export const CHECK_CLOCKS = 'Check that the clocks of the engines and workers ar
  */
 export const refuse = (message: string, remedy = BROKEN_COORDINATOR): Fault => new Fault('task_refused', message, { remedy })
 
+/** The remedy for a deployment that has left this installation. */
+export const MOVED_REMEDY =
+  'Operators should point their nodes at the new installation with “phat node start --at URL”. Only if the deployment should run on this installation instead, its owner runs “phat recover” here.'
+
 /** Builds the refusal of a task from an installation that is not the deployment’s home, or that lacks its newest transfer. */
-export const movedRefusal = (message: string): Fault =>
-  new Fault('deployment_moved', message, { remedy: 'To continue the deployment on this installation, its owner runs “phat recover” here.' })
+export const movedRefusal = (message: string): Fault => new Fault('deployment_moved', message, { remedy: MOVED_REMEDY })
 
 /** Builds the refusal of a task on a chain that this worker cannot read. */
 export const missingChainRefusal = (chain: string): Fault =>

@@ -1,6 +1,7 @@
 import { Fault } from '../../../bricks/kit'
 import type { Clock } from '../../interfaces'
 import { quorumOf, type WorkerCard } from '../../protocol/committee/committee'
+import { MOVED_REMEDY } from '../member/refuse'
 
 /** How long the remaining operators are awaited after a quorum. They may know more, but a silent one must not delay every request. */
 const GRACE_MS = 2_000
@@ -49,7 +50,7 @@ export const isRefused = ({ failures }: OperatorResponses<unknown>, n: number): 
 export const stateUnavailableFault = (responses: OperatorResponses<unknown>, n: number, successPhrase: string): Fault =>
   new Fault('state_unavailable', describeShortfall(responses, n, successPhrase), {
     remedy: responses.failures.some(({ fault }) => fault.code === 'deployment_moved')
-      ? 'Use the installation that it has moved to, or have its owner bring it back with “phat recover”.'
+      ? MOVED_REMEDY
       : 'Ask those operators to check “phat node status”.',
     retry: !isRefused(responses, n),
   })

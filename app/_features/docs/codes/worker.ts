@@ -136,7 +136,8 @@ export const workerCodes: CodeGroup = {
     deployment_moved: {
       title: 'The deployment belongs to another installation',
       cause: 'A node serves a deployment only for the installation that its owner last transferred it to, and only with that transfer.',
-      remedy: 'To continue the deployment on this installation, its owner runs “phat recover” here.',
+      remedy:
+        'Operators should point their nodes at the new installation with “phat node start --at URL”. Only if the deployment should run on this installation instead, its owner runs “phat recover” here.',
     },
     vouched_elsewhere: {
       title: 'The worker approved another committee',

@@ -83,4 +83,4 @@ export async function recordTransfer(transfer: SignedTransfer, deps: JournalDeps
 }
 
 const alreadyMoved = ({ act }: SignedTransfer) =>
-  movedRefusal(`The owner has transferred this deployment to the installation ${act.instance}, in move ${act.move}.`)
+  movedRefusal(`The owner has transferred this deployment to the installation ${act.instance}.`)
