@@ -5,11 +5,11 @@ import { anyJson } from '../../protocol/observe/storable'
 import type { RuntimeDeps } from '../deps'
 import { finalResultOf } from '../destinations/final-result'
 import { deliveryOf, stateReservedFault } from '../runs/delivered'
-import { consumesState, tracksWritesOnly } from '../runs/state'
+import { consumesState, NO_DRAW, tracksWritesOnly } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { askOperators, isRefused, stateUnavailableFault } from './ask-operators'
 import type { ReplayedProposal } from './replay-proposal'
-import { NO_DRAW, type ProvedState, verifyState } from './verify-recalled'
+import { type ProvedState, verifyState } from './verify-recalled'
 
 type Sender = Pick<MemberTask, 'deployment' | 'newestAct'>
 

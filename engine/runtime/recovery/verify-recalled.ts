@@ -8,6 +8,7 @@ import { deploymentIdOf } from '../../protocol/deploy/deployment-id'
 import { operatorsOf } from '../../protocol/deploy/terms'
 import { verifyAct } from '../../protocol/deploy/verify-act'
 import { stateHash } from '../../protocol/observe/witness'
+import { NO_DRAW } from '../runs/state'
 
 /** Nonces are stored as 32-bit integers. */
 const MAX_NONCE = 2 ** 31 - 2
@@ -54,9 +55,6 @@ export async function verifyState(context: RecallContext, { version, values, pro
   if (attestations.length < quorumOf(operators.length).q) return null
   return { version, values, run, proof: { run, signedAct, kind, effects, attestations, ...NO_DRAW } }
 }
-
-/** The fields of a proof that only a drawn committee needs. */
-export const NO_DRAW = { epoch: 0, randomness: '0x', epochBlock: '0', draw: null } as const
 
 /** Returns the nonce of the terms under which a state was signed, or −1 for the empty state. With the version, it orders all states. */
 export const termsNonceOfState = ({ proof }: StateProof): number => proof?.signedAct.act.nonce ?? -1

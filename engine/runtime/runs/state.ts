@@ -13,6 +13,9 @@ import { loadVersion, type PreparedRun } from './load'
 /** Locates a run’s state: the version that members sign, and the offset to add to get the version of its database row. */
 export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
 
+/** The fields of a state’s proof that only a drawn committee needs. */
+export const NO_DRAW = { epoch: 0, randomness: '0x', epochBlock: '0', draw: null } as const
+
 const statefulBricks = (catalogue: Catalogue, { content }: Bundle) =>
   content.plan.steps.flatMap(({ brick, version }) => findBrick(catalogue, brick, version) ?? []).filter(({ stateful }) => stateful)
 
