@@ -59,7 +59,7 @@ export function drawWrite(
   const isLocal = chainTopic.read(interview.peek('chain') ?? CHAINS[0].id) === CHAINS[0].id
   const stated = interview.peek('signature')
   const fitsSample = stated === undefined || (signatureTopic.read(stated)?.signature.startsWith('setPrice(uint256 ') ?? false)
-  // The Sample receiver can stand in for the function of a sentence, but never overrides an answer.
+  // The Sample receiver can replace the function that a sentence names, but never overrides an answer.
   const sample = isLocal && first?.value && (fitsSample || !interview.isAnswered('signature')) ? sampleReceiver : undefined
   const contractTopic = contractTopicOf(sample, fitsSample)
   // The contract comes first, because the Sample receiver decides the function.
