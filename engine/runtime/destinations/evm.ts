@@ -199,6 +199,8 @@ async function submitReport(
   // The anchor decides, because anyone may have redelivered the report since. `settle` then changes nothing and confirms the delivery.
   if (submission.earlier?.delivered === false && (await isKept())) return submit(true)
   return submit(false).catch(async (error: unknown) => {
+    // A reorg may have dropped the feed’s creation, so the transaction monitor checks for that.
+    if (error instanceof DeliveryReverts && target.feed) await deps.store.notify('phat_chains', slotReport.chain)
     // If someone else has submitted the report while its receiver reverted, `settle` only repeats that result.
     if (error instanceof DeliveryReverts && !error.answeredBy && (await isKept().catch(() => false))) return submit(true)
     throw error

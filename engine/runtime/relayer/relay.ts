@@ -37,6 +37,8 @@ export async function relay(
   const [simulated, { head, balanceWei, maxFeePerGasWei }] = await Promise.all([chain.simulate(call), getGasPrice(chain, deps.clock)])
   if (!simulated.ok) {
     await preflight?.(undefined, simulated.reason)
+    // A reorg may have dropped a setup transaction that this call needs. The monitor, which may run in another process, checks for that.
+    await deps.store.notify('phat_chains', settings.id)
     throw new Fault('simulation_reverted', `${settings.name} would refuse the ${purpose.replace('_', ' ')}: ${simulated.reason}.`, {
       remedy: 'Nothing was sent. It is retried until the report expires.',
       retry: true,

@@ -13,7 +13,8 @@ import { recordReceipt } from './record-receipt'
 import { findFinalBlocks } from './watch-finality'
 
 /** The interval at which a pending transaction is rebroadcast, in ms. A node may have dropped it from its mempool. */
-const rebroadcastIntervalMs = ({ settings: { local, blockTimeMs } }: Chain): number => (local ? 3_000 : Math.max(3 * blockTimeMs, 15_000))
+export const rebroadcastIntervalMs = ({ settings: { local, blockTimeMs } }: Chain): number =>
+  local ? 3_000 : Math.max(3 * blockTimeMs, 15_000)
 /**
  * A node can count a nonce as used before it serves the receipt. Only after this many ms without a receipt is the nonce considered spent by
  * a transaction that this installation did not send.
@@ -32,19 +33,26 @@ export interface PendingTransactions {
   settlements: readonly SettlementRecord[]
 }
 
+/** The result of checking an account’s pending nonces. */
+interface NonceCheck {
+  pendingCount: number
+  /** Whether the chain lacks an earlier nonce that is stored as mined. Either the node lags, or a reorg has dropped that transaction. */
+  hasGap: boolean
+}
+
 /**
  * Checks each pending nonce of the relayer: records the receipt if it was mined, and otherwise rebroadcasts the transaction or raises its
- * fee (see `sendOrRaise`). Returns the number of nonces that are still pending.
+ * fee (see `sendOrRaise`).
  */
 export async function watchNonces(
   deps: RuntimeDeps,
   chain: Chain,
   head: BlockRef,
   { nonces: open, settlements }: PendingTransactions,
-): Promise<number> {
+): Promise<NonceCheck> {
   const { id } = chain.settings
   const address = lowerAddress(chain.relayer)
-  if (open.length === 0 || !shouldCheckNonces(chain, head, deps.clock.monotonicMs())) return open.length
+  if (open.length === 0 || !shouldCheckNonces(chain, head, deps.clock.monotonicMs())) return { pendingCount: open.length, hasGap: false }
   const [mined, transactions] = await Promise.all([
     chain.nonce(address, 'latest'),
     deps.store.transactions(
@@ -88,7 +96,7 @@ export async function watchNonces(
       }
     }),
   )
-  return stillPending.filter(Boolean).length
+  return { pendingCount: stillPending.filter(Boolean).length, hasGap: open.every(({ nonce }) => nonce > mined) }
 }
 
 const lastChecks = new WeakMap<Chain, { hash: Hex; atMs: number }>()

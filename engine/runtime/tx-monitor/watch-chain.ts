@@ -6,14 +6,14 @@ import { registerRelayer } from '../relayer/former-relayers'
 import { lowerAddress } from '../relayer/relay'
 import { sealEpochEarly } from '../signer-sets/epoch'
 import { createIncidentTracker, createStallDetector } from './chain-incidents'
-import { type PendingTransactions, watchNonces } from './pending-transactions'
+import { type PendingTransactions, rebroadcastIntervalMs, watchNonces } from './pending-transactions'
 import { checkChainForReorg, nodeMayLag, resumeSettling } from './reorg'
 import { type FinalityStatus, watchFinality } from './watch-finality'
 import { type ChainPoll, FALLBACK_POLL_MS, hasInstantFinality, pollScheduleOf } from './watch-pace'
 
 /** A handle to this process’s transaction monitor for one chain. */
 export interface ChainWatcher {
-  /** Ends the current pause, so that the chain is polled as soon as possible. */
+  /** Ends the current pause, so that the chain is polled as soon as possible. With no transaction pending, it checks for a reorg. */
   kick(): void
   stop(): Promise<void>
 }
@@ -42,7 +42,7 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
   async function runAsLeader(isLost: () => boolean) {
     const formerRelayers = await registerRelayer(deps, chain)
     for (const one of formerRelayers) await checkChainForReorg(deps, one)
-    let previous: PollState = { head: await checkChainForReorg(deps, chain), followTo: 0n }
+    let previous: PollState = { head: await checkChainForReorg(deps, chain), followTo: 0n, hasGap: false, recheckAtMs: 0 }
     await resumeSettling(deps)
     let isBusy = true
     let queriedMs = 0
@@ -50,9 +50,10 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
     while (!stopping.signal.aborted && !isLost()) {
       const fromMs = deps.clock.monotonicMs()
       const isQuiet = local && !isBusy && !isKicked && fromMs - queriedMs < FALLBACK_POLL_MS
+      const mode = { isQuiet, isKicked }
       isKicked = false
       if (!isQuiet) queriedMs = fromMs
-      const found = await poll(deps, chain, formerRelayers, previous, isQuiet)
+      const found = await poll(deps, chain, formerRelayers, previous, mode)
       previous = found
       isBusy = found.open + found.settling > 0
       const stallFault = detectStall(found.head, isBusy) ?? found.overdue
@@ -101,10 +102,15 @@ export function watchChain(deps: RuntimeDeps, chain: Chain): ChainWatcher {
   }
 }
 
-/** State carried from one poll to the next: the newest block, and the block up to which polling continues with nothing pending. */
+/** State carried from one poll to the next. */
 interface PollState {
   head: BlockRef
+  /** The block up to which polling continues with nothing pending. */
   followTo: bigint
+  /** Whether the pending transactions wait behind a nonce that is stored as mined. */
+  hasGap: boolean
+  /** The earliest time of the next check for a missed reorg, in monotonic ms. Each receipt delays it, so that a lagging node can catch up. */
+  recheckAtMs: number
 }
 
 const readOpen = async ({ store }: RuntimeDeps, chain: Chain, formerRelayers: readonly Chain[]): Promise<PendingTransactions> => {
@@ -119,36 +125,49 @@ const readOpen = async ({ store }: RuntimeDeps, chain: Chain, formerRelayers: re
 /**
  * Polls the chain once: checks for a reorg and then, unless `isQuiet`, for finality and pending nonces. A non-local chain gets no RPC
  * request while nothing is pending and `followTo` has been reached.
+ *
+ * Comparing heads misses a reorg of a block that was never seen as the head: a receipt can name a newer block, or one on a fork. So the
+ * stored transactions are also compared with the chain when something seems to wait for a dropped one: there is a nonce gap, a run has
+ * kicked the monitor although no transaction is pending, or a settlement’s block is above the head.
  */
 async function poll(
   deps: RuntimeDeps,
   chain: Chain,
   formerRelayers: readonly Chain[],
   previous: PollState,
-  isQuiet: boolean,
+  { isQuiet, isKicked }: { isQuiet: boolean; isKicked: boolean },
 ): Promise<ChainPoll & PollState & FinalityStatus> {
   const { id, local, finality } = chain.settings
   let open = isQuiet ? null : await readOpen(deps, chain, formerRelayers)
   const idleResult = { ...previous, open: 0, settling: 0, finalInMs: null, overdue: null, isFollowed: false }
-  if (!local && open?.nonces.length === 0 && open.settlements.length === 0 && previous.head.number >= previous.followTo) return idleResult
+  const nowMs = deps.clock.monotonicMs()
+  const mayRecheck = nowMs >= previous.recheckAtMs
+  const isBlocked = previous.hasGap || (isKicked && open?.nonces.length === 0)
+  const isIdle = open?.nonces.length === 0 && open.settlements.length === 0 && previous.head.number >= previous.followTo
+  if (!local && isIdle && !(mayRecheck && isBlocked)) return idleResult
   const head = await chain.head()
   // The node may only be lagging. A reorg can be detected once its head is as high as the last one seen.
   if (head.number < previous.head.number && nodeMayLag(chain))
     return { ...idleResult, open: open?.nonces.length ?? 0, settling: open?.settlements.length ?? 0, isFollowed: true }
-  if (await wasReorged(chain, previous.head, head)) {
+  const isAboveHead = !nodeMayLag(chain) && open?.settlements.some(({ blockNumber }) => (blockNumber ?? 0n) > head.number)
+  const shouldRecheck = mayRecheck && (isBlocked || isAboveHead)
+  if (shouldRecheck || (await wasReorged(chain, previous.head, head))) {
     for (const one of [...formerRelayers, chain]) await checkChainForReorg(deps, one)
     open = await readOpen(deps, chain, formerRelayers)
   }
   if (id === deps.homeChain) await sealEpochEarly(deps, head.timeMs)
-  const found = { ...idleResult, head }
+  const nextRecheckMs = nowMs + rebroadcastIntervalMs(chain)
+  const found = { ...idleResult, head, hasGap: false, recheckAtMs: shouldRecheck ? nextRecheckMs : previous.recheckAtMs }
   if (open === null) return found
   const settled = await watchFinality(deps, chain, open.settlements, head)
   let waiting = 0
-  for (const one of [chain, ...formerRelayers])
-    waiting += await watchNonces(deps, one, head, {
-      ...open,
-      nonces: open.nonces.filter(({ address }) => address === lowerAddress(one.relayer)),
-    })
+  for (const one of [chain, ...formerRelayers]) {
+    const nonces = open.nonces.filter(({ address }) => address === lowerAddress(one.relayer))
+    const { pendingCount, hasGap } = await watchNonces(deps, one, head, { ...open, nonces })
+    waiting += pendingCount
+    found.hasGap ||= hasGap
+  }
+  if (waiting < open.nonces.length) found.recheckAtMs = nextRecheckMs
   const isWaiting = open.nonces.length > 0 || open.settlements.length > 0
   const followTo =
     isWaiting && finality.tag === 'latest' && !hasInstantFinality(chain.settings) ? head.number + REORG_WINDOW_BLOCKS : previous.followTo
