@@ -1,12 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { Client } from 'pg'
 import { decodeEventLog } from 'viem'
+import { privateKeyToAddress } from 'viem/accounts'
 import { afterEach, expect, test, vi } from 'vitest'
 import { startAnvil } from '../adapters/evm'
 import { oracleAnchorAbi } from '../contracts/abi.gen'
 import { defaultTimeouts } from './deps'
 import { DISPATCHERS, settingsFor } from './testing/dispatchers.fixture'
 import { deployGraph, feedGraph, type Installation, openInstallation, pressRun, readerOf, untilEnded } from './testing/installation.fixture'
+import { chainKeys } from './testing/saved-chain.fixture'
 import { type EngineChild, LIGHTWEIGHT, spawnEngine } from './testing/spawn-engine.fixture'
 
 let installation: Installation | undefined
@@ -126,6 +128,19 @@ async function setDue(databaseUrl: string, deployment: string): Promise<number> 
   return dueMs
 }
 
+/**
+ * Returns anvil’s saved state, and throws if that is not the state of any block. Anvil writes the file in place, so it may be half written.
+ * It also copies blocks, transactions and accounts one after the other while it mines, so a used nonce may have no transaction.
+ */
+function readConsistentState(stateFile: string): string {
+  const text = readFileSync(stateFile, 'utf8')
+  const { block, best_block_number: head, blocks, transactions, accounts } = JSON.parse(text)
+  expect([Number(block.number), blocks.length - 1]).toEqual([head, head])
+  const { nonce } = accounts[privateKeyToAddress(chainKeys.relayer).toLowerCase()]
+  expect([blocks.flatMap((one) => one.transactions).length, transactions.length]).toEqual([nonce, nonce])
+  return text
+}
+
 test.each(DISPATCHERS)(
   'three engines share runs, one dies in the middle, the chain loses its last seconds: each slot still settles once (%s)',
   {
@@ -147,12 +162,7 @@ test.each(DISPATCHERS)(
     const port = anvil.port
     const { stateFile } = installation
     await new Promise((resolve) => setTimeout(resolve, 1_500))
-    // Anvil writes its state in place, so a kill may leave half of it.
-    const saved = await vi.waitFor(() => {
-      const text = readFileSync(stateFile, 'utf8')
-      JSON.parse(text)
-      return text
-    }, 30_000)
+    const saved = await vi.waitFor(() => readConsistentState(stateFile), 30_000)
     process.kill(anvil.pid, 'SIGKILL')
     await anvil.exited
     writeFileSync(stateFile, saved)
