@@ -9,7 +9,12 @@ const MAX_REASONS = 200
 /** Counts the reasons why runs did not settle and messages were refused. It reads daily totals, and loads only the example runs. */
 export async function listReasons({ query }: RouteCall<typeof routes.listReasons>): Promise<RouteReply<typeof routes.listReasons>> {
   const db = database()
-  const [isCounted] = await Promise.all([updateUsageTotals(), flushArrivals(db)])
+  // The reasons stay readable while nothing can be written, such as on a full disk.
+  const isFlushed = flushArrivals(db).then(
+    () => true,
+    () => false,
+  )
+  const isCounted = (await Promise.all([updateUsageTotals(), isFlushed])).every(Boolean)
   const reasons = await db.$queryRaw`with ranked as (
       select own.*, d.name, sum(times) over reason as all_times, count(*) over reason as deployments, max(last_ms) over reason as all_last_ms,
         row_number() over (reason order by times desc, last_ms desc, d.id) as place

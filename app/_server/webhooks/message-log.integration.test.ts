@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { database } from '../database'
 import { useTestDatabase } from '../test-api'
 import { type Arrival, flushArrivals, recordArrival } from './message-log'
@@ -39,7 +40,41 @@ test('what the database does not take waits, and is counted with what comes mean
   note({ deployment })
   note({ deployment })
   const away = { $executeRaw: () => Promise.reject(new Error('Connection terminated')) }
-  await flushArrivals(away as never)
+  await expect(flushArrivals(away as never)).rejects.toThrow('Connection terminated')
   note({ deployment })
   expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 3 }])
+})
+
+test('a reader waits for the entries that another flush is writing', async () => {
+  const deployment = idOf(5)
+  note({ deployment })
+  const slow = {
+    $executeRaw: (sql: TemplateStringsArray, ...values: unknown[]) => sleep(200).then(() => database().$executeRaw(sql, ...values)),
+  }
+  const [, messages] = await Promise.all([flushArrivals(slow as never), messagesOf(deployment)])
+  expect(messages).toMatchObject([{ outcome: 'refused', times: 1 }])
+})
+
+test('a write that never ends holds up later ones for ten seconds only', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const working = { $executeRaw: vi.fn(async () => 1) }
+  note({ deployment: idOf(6) })
+  void flushArrivals({ $executeRaw: () => new Promise(() => {}) } as never)
+  await vi.advanceTimersByTimeAsync(9_500)
+  note({ deployment: idOf(6) })
+  void flushArrivals(working as never)
+  await vi.advanceTimersByTimeAsync(499)
+  expect(working.$executeRaw).not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(1)
+  expect(working.$executeRaw).toHaveBeenCalledOnce()
+})
+
+test('a reader gets an error instead of an incomplete list while the log cannot be written', async () => {
+  const deployment = idOf(7)
+  await database().$executeRaw`alter table received_message add constraint unwritable check (false) not valid`
+  note({ deployment })
+  await expect(messagesOf(deployment)).rejects.toThrow('unwritable')
+  await database().$executeRaw`alter table received_message drop constraint unwritable`
+  expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 1 }])
 })

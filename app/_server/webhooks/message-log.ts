@@ -26,15 +26,19 @@ const MAX_KEPT = 20
 const MINUTE_MS = 60_000
 /** The log is written at most once in this time, however many messages arrive. */
 const FLUSH_MS = 1_000
+/** A write on a dead connection may never end, so the next one waits for it this long at most. */
+const MAX_WAIT_MS = 10_000
 
 interface Log {
   waiting: Map<string, Map<string, Row>>
   timer: NodeJS.Timeout | undefined
+  /** Resolves when the next write may start. */
+  lastWrite: Promise<void>
 }
 // In development, Next.js loads this module more than once, so it is kept on the global object.
 const globalState = globalThis as { phatArrivals?: Log }
 const log = (): Log => {
-  globalState.phatArrivals ??= { waiting: new Map(), timer: undefined }
+  globalState.phatArrivals ??= { waiting: new Map(), timer: undefined, lastWrite: Promise.resolve() }
   return globalState.phatArrivals
 }
 
@@ -48,13 +52,27 @@ export function recordArrival({ deployment, outcome, code = '', reason = '', rem
   addRow(rows, { deployment, key, ...outcomeFields, isTest, atMs, times: (rows.get(key)?.times ?? 0) + 1 })
   if (state.timer) return
   const db = database()
-  state.timer = setTimeout(() => void flushArrivals(db), FLUSH_MS)
+  // A failure is not reported here, because the next reader repeats the write and gets its error.
+  state.timer = setTimeout(() => void flushArrivals(db).catch(() => {}), FLUSH_MS)
   state.timer.unref()
 }
 
-/** Writes the buffered entries. If that fails, they are retried after the next message, or when the log is read. */
-export async function flushArrivals(db: Database): Promise<void> {
+/**
+ * Stores every entry that was recorded before the call. It first waits for a write in progress, whose entries are no longer in the buffer
+ * and not yet in the database.
+ * @throws the database’s error. The entries are then retried after the next message, or when the log is read.
+ */
+export function flushArrivals(db: Database): Promise<void> {
   const state = log()
+  const write = state.lastWrite.then(() => writeBuffer(state, db))
+  state.lastWrite = new Promise((resolve) => {
+    setTimeout(resolve, MAX_WAIT_MS).unref()
+    write.then(resolve, () => resolve())
+  })
+  return write
+}
+
+async function writeBuffer(state: Log, db: Database): Promise<void> {
   clearTimeout(state.timer)
   state.timer = undefined
   const taken = state.waiting
@@ -63,9 +81,9 @@ export async function flushArrivals(db: Database): Promise<void> {
   if (rows.length === 0) return
   try {
     await db.$executeRaw`select log_messages(${toStorableJson(rows)}::jsonb, ${MAX_KEPT}::int)`
-  } catch {
-    // A reader of the log gets the database’s error too, so it is not reported here.
+  } catch (error) {
     for (const [deployment, waiting] of taken) state.waiting.set(deployment, mergeRows(waiting, state.waiting.get(deployment)))
+    throw error
   }
 }
 
