@@ -12,7 +12,10 @@ export async function listReasons({ query }: RouteCall<typeof routes.listReasons
   // The reasons stay readable while nothing can be written, such as on a full disk.
   const isFlushed = flushArrivals(db).then(
     () => true,
-    () => false,
+    (error: unknown) => {
+      console.error('Writing the log of webhook messages failed:', error)
+      return false
+    },
   )
   const isCounted = (await Promise.all([updateUsageTotals(), isFlushed])).every(Boolean)
   const reasons = await db.$queryRaw`with ranked as (

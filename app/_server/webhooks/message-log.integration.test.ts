@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { inSharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
 import { database } from '../database'
 import { useTestDatabase } from '../test-api'
 import { type Arrival, flushArrivals, recordArrival } from './message-log'
@@ -76,5 +77,13 @@ test('a reader gets an error instead of an incomplete list while the log cannot 
   note({ deployment })
   await expect(messagesOf(deployment)).rejects.toThrow('unwritable')
   await database().$executeRaw`alter table received_message drop constraint unwritable`
+  expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 1 }])
+})
+
+test('entries outlive the rollback of a transaction in which they are flushed', async () => {
+  const deployment = idOf(8)
+  note({ deployment })
+  const failing = inSharedTransaction(database(), () => flushArrivals(database()).then(() => Promise.reject(new Error('rolled back'))))
+  await expect(failing).rejects.toThrow('rolled back')
   expect(await messagesOf(deployment)).toMatchObject([{ outcome: 'refused', times: 1 }])
 })

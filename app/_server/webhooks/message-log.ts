@@ -1,4 +1,5 @@
 import { truncate } from '@/bricks/kit'
+import { outsideSharedTransaction } from '@/engine/adapters/prisma/shared-transaction'
 import { toStorableJson, UNREAD_KEY_SUFFIX } from '@/engine/server'
 import { type Database, database } from '../database'
 
@@ -58,13 +59,13 @@ export function recordArrival({ deployment, outcome, code = '', reason = '', rem
 }
 
 /**
- * Stores every entry that was recorded before the call. It first waits for a write in progress, whose entries are no longer in the buffer
- * and not yet in the database.
+ * Writes the buffered entries. It first waits up to `MAX_WAIT_MS` for a write in progress, whose entries are no longer in the buffer and
+ * not yet in the database. The entries belong to many requests, so the write never joins the caller’s transaction.
  * @throws the database’s error. The entries are then retried after the next message, or when the log is read.
  */
 export function flushArrivals(db: Database): Promise<void> {
   const state = log()
-  const write = state.lastWrite.then(() => writeBuffer(state, db))
+  const write = state.lastWrite.then(() => outsideSharedTransaction(() => writeBuffer(state, db)))
   state.lastWrite = new Promise((resolve) => {
     setTimeout(resolve, MAX_WAIT_MS).unref()
     write.then(resolve, () => resolve())
