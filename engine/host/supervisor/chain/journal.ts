@@ -67,7 +67,7 @@ export function openJournal(file: string) {
 }
 
 /** The `r` and `s` of the dummy signature that anvil gives a transaction of an impersonated account. Such a transaction cannot be resent. */
-const IMPERSONATED = '0x1'
+const IMPERSONATED = '0x0'
 const READ_CONCURRENCY = 20
 
 /** Reads a range of blocks from a node. `isReplayable` is false if any of them holds a transaction that cannot be resent. */

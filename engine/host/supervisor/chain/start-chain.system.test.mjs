@@ -119,6 +119,21 @@ test('what no block tells is kept too: transactions of an account that was playe
   expect(Number(await again.rpc('eth_getStorageAt', [touched, '0x0', 'latest']))).toBe(7)
 }, 60_000)
 
+test('an impersonated transaction is kept when the chain stops right after it', async () => {
+  const from = '0x00000000000000000000000000000000000000cc'
+  const first = await open()
+  await first.rpc('anvil_impersonateAccount', [from])
+  await first.rpc('anvil_setBalance', [from, '0xde0b6b3a7640000'])
+  // The cheat codes get their snapshot between the next two blocks, so that only the transaction needs another.
+  const block = Number(await first.rpc('eth_blockNumber'))
+  await expect.poll(async () => Number(await first.rpc('eth_blockNumber'))).toBeGreaterThanOrEqual(block + 2)
+  const hash = await first.rpc('eth_sendTransaction', [{ from, to: from }])
+  await stop(first)
+  const again = await open()
+  expect(again.logged).toEqual([])
+  expect(await again.rpc('eth_getTransactionReceipt', [hash])).toMatchObject({ from, status: '0x1' })
+}, 60_000)
+
 test('a chain killed −9 with all that keeps it loses at most its last second, and comes back with the same blocks', async () => {
   const dir = path.join(folder, 'chain')
   const receipts = []

@@ -198,8 +198,9 @@ export async function startChain(options: ChainOptions): Promise<RunningService 
     await mining
     if (needsSnapshot) return takeSnapshot()
     await waitForPending(node)
-    await storage.record(node)
+    const isReplayable = await storage.record(node)
     storage.flush()
+    if (!isReplayable) await takeSnapshot()
   }
 
   const mining = mineUntilStopped()
