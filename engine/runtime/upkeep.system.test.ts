@@ -66,11 +66,15 @@ test('the upkeep template performs once each time the upkeep is due', { timeout:
   await upkeep.write.makeDue()
   await expectIdleAfter(3n)
 
-  // The transaction is pending for three intervals.
-  await upkeep.write.makeDue()
-  await expect.poll(upkeep.read.isDue, PATIENTLY).toBe(true)
+  // The transaction is pending for three intervals. Mining stops before the upkeep is due, so that the engine cannot be faster, and at a
+  // block that is newer than the previous write, so that Perform once accepts the check.
+  const idleAtMs = Date.now()
+  await expect.poll(async () => Number((await readerOf(installation).getBlock()).timestamp) * 1_000, PATIENTLY).toBeGreaterThan(idleAtMs)
   await miner.setAutomine(false)
   await miner.setIntervalMining({ interval: 0 })
+  await upkeep.write.makeDue()
+  await miner.mine({ blocks: 1, interval: 0 })
+  expect(await upkeep.read.isDue()).toBe(true)
   await expect.poll(async () => (await miner.getTxpoolStatus()).pending, PATIENTLY).toBeGreaterThan(0)
   await sleep(3 * INTERVAL_S * 1_000)
   expect(await upkeep.read.performCount()).toBe(3n)
