@@ -53,7 +53,7 @@ export async function surveySubstrate(url: string, fetch = globalThis.fetch): Pr
       throw error
     })
   const final = await client.final()
-  const [{ specVersion, metadata }, properties, name, blockTimeMs] = await Promise.all([
+  const [{ specVersion, metadata }, properties, name, blockTimeMs = BLOCK_TIME_MS.fallback] = await Promise.all([
     client.runtimeAt(final.hash),
     optional('system_properties'),
     optional('system_chain'),
@@ -69,11 +69,12 @@ export async function surveySubstrate(url: string, fetch = globalThis.fetch): Pr
   }
 }
 
-async function measureBlockTimeMs(client: SubstrateClient, final: SubstrateBlock): Promise<number> {
+/** Measures the mean time between the blocks before `final`. Returns undefined if they cannot be read, or have no duration. */
+export async function measureBlockTimeMs(client: Pick<SubstrateClient, 'block'>, final: SubstrateBlock): Promise<number | undefined> {
   // The genesis block has no time.
   const count = Math.min(MEASURED_BLOCKS, final.number - 1)
   const earlier = count > 0 ? await client.block(final.number - count).catch(() => null) : null
-  if (!earlier || earlier.timeMs >= final.timeMs) return BLOCK_TIME_MS.fallback
+  if (!earlier || earlier.timeMs >= final.timeMs) return undefined
   const measuredMs = Math.round((final.timeMs - earlier.timeMs) / count / 100) * 100
   return Math.min(Math.max(measuredMs, BLOCK_TIME_MS.min), BLOCK_TIME_MS.max)
 }
