@@ -182,6 +182,8 @@ test('chains behind public nodes are added on the page and funded as it says, an
     legacy.freeze(true)
     await expect(notice).toContainText(/Legacy chain cannot be reached.*timed out/)
     legacy.freeze(false)
+    // The freeze may have delayed the resent transaction, and only blocks after its own count as confirmations.
+    await expect(page.getByText(`of ${CONFIRMATIONS} confirmations`).first()).toBeVisible()
     await control(legacy, 'anvil_mine', CONFIRMATIONS, 0)
     await expectWritten(page, [legacy])
     await expect(notice).toBeHidden()
