@@ -29,7 +29,7 @@ const measurements = new WeakMap<SubstrateChain, number[]>()
 
 /**
  * Probes a chain, and sets its block time to the median of the first measurements. A single measurement that includes a stall would make
- * the node refuse every call as valid for too long. Later ones are not taken, so that a burst of blocks cannot loosen that limit.
+ * the node refuse every call as valid for too long. Measuring then stops, so that a later burst of blocks cannot loosen that limit.
  */
 export async function probeBlockTime(chain: SubstrateChain): Promise<void> {
   const final = await chain.final()
