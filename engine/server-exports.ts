@@ -47,6 +47,7 @@ export { exceededLimit, missingCapabilities, operatorNeeds } from './protocol/de
 export { ENGINE_OUTAGE, MIN_ENGINE_OUTAGE_MS } from './protocol/health/engine-outage'
 export { type DeploymentHealth, healthOf } from './protocol/health/health-of'
 export { isOnline } from './protocol/health/operator-uptime'
+export { outdatedNodesProblem } from './protocol/health/recoverability'
 export { sourceStepsOf } from './protocol/health/source-plan'
 export { type ObservationDigest, type SourceSample, samplesOf } from './protocol/health/source-samples'
 export { sourceStatisticsOf } from './protocol/health/source-statistics'

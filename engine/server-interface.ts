@@ -13,6 +13,7 @@ import type { Chain, Http, InstanceRecord, OffenceRecord, SubstrateChain, WallCl
 import type { SignedAct } from './protocol/deploy/act'
 import type { NodeLoad } from './protocol/deploy/operator-needs'
 import type { DeploymentHealth } from './protocol/health/health-of'
+import type { Recoverability } from './protocol/health/recoverability'
 import type { RunEvent } from './protocol/record/events'
 import type { Evidence } from './protocol/record/evidence'
 import type { RunningEngine } from './runtime/run-engine'
@@ -118,6 +119,8 @@ export interface Engine
   health(): Promise<HealthView>
   /** Returns the health of deployments by id. It probes the chains that they use. */
   deploymentHealth(ids: readonly string[]): Promise<Map<string, DeploymentHealth>>
+  /** Returns by id whether deployments would survive the loss of this installation, if they name operators and are not closed. */
+  recoverability(ids: readonly string[]): Promise<Map<string, Recoverability>>
   /** Whether the database responds to a trivial query. Returns within seconds. */
   databaseAnswers(): Promise<boolean>
   tallies(): Promise<MetricsSnapshot>

@@ -1,5 +1,7 @@
 /** The engine’s entry point for server code. `openEngine` opens an installation, exposes its use cases, and can run its deployments. */
 
+import { existsSync } from 'node:fs'
+import path from 'node:path'
 import { generatePrivateKey } from 'viem/accounts'
 import { bricks } from '../bricks'
 import { Fault } from '../bricks/kit'
@@ -8,7 +10,6 @@ import { createEvmChain, withChainReads } from './adapters/evm'
 import { createHttp, hostRateOf, shareHostLimits } from './adapters/http'
 import { createNodes } from './adapters/nodes/create-nodes'
 import { createNodeEndpoint } from './adapters/nodes/endpoint'
-import { afterCommit } from './adapters/prisma/shared-transaction'
 import { createStore } from './adapters/prisma/store'
 import { recoverSigner } from './adapters/vault/keys'
 import { secretsOf } from './adapters/vault/secret-keys'
@@ -51,7 +52,7 @@ import { operatorCases } from './runtime/use-cases/operators'
 import { proveOffence } from './runtime/use-cases/prove-offence'
 import { publishingCases } from './runtime/use-cases/publishing'
 import { loadRecordedRun } from './runtime/use-cases/recorded-run'
-import { announceAct, createRecoveryCases } from './runtime/use-cases/recovery/create-recovery-cases'
+import { createRecoveryCases } from './runtime/use-cases/recovery/create-recovery-cases'
 import { resendReports } from './runtime/use-cases/resend'
 import { resendEffect } from './runtime/use-cases/resend-effect'
 import { retentionCases } from './runtime/use-cases/retention-settings'
@@ -59,6 +60,7 @@ import { secretCases } from './runtime/use-cases/secrets'
 import { createRunEventListener, streamEvents } from './runtime/use-cases/stream-events'
 import { viewHealth } from './runtime/use-cases/views/view-health'
 import { viewGovernance, viewNetwork, viewOffences, viewWorker } from './runtime/use-cases/views/view-network'
+import { viewRecoverability } from './runtime/use-cases/views/view-recoverability'
 import { viewRelayers } from './runtime/use-cases/views/view-relayers'
 import { viewRoster } from './runtime/use-cases/views/view-roster'
 import { viewCensus, viewWorkerHistory, viewWorkRecords } from './runtime/use-cases/views/view-workers'
@@ -124,7 +126,6 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
   const operators = operatorCases(cases, pool)
   const nodeEndpoint = createNodeEndpoint({ ...cases, pool })
   const operatorNodes = createNodes({ store, clock, recover: recoverSigner, log: warn })
-  const recoveryDeps = { ...cases, known, runs, nodes: operatorNodes }
   return {
     settings,
     chains,
@@ -148,18 +149,10 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     registrars: () => store.registrars(),
     newestStateVersion: (id) => newestStateVersion(cases, id),
     serveNode: nodeEndpoint.serve,
-    async deploy(request) {
-      const result = await deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request)
-      if (result.version > 1) afterCommit(() => void announceAct(recoveryDeps, result.deployment))
-      return result
-    },
+    deploy: (request) => deploy({ ...cases, ...operators, known, runs, isHostAllowed }, request),
     checkPrivateHosts: (bundle) => checkPrivateHosts(bundle, catalogue, isHostAllowed),
     readNodeLoads: (planned) => readNodeLoads(cases, planned),
-    async act(signed) {
-      const result = await act({ ...cases, known, runs }, signed)
-      if (!result.run) afterCommit(() => void announceAct(recoveryDeps, result.deployment))
-      return result
-    },
+    act: (signed) => act({ ...cases, known, runs }, signed),
     applyAdminOrder: (id, order) => applyAdminOrder({ ...cases, known }, id, order),
     countUsage: () => store.countUsage(),
     deliver: (id, message) => deliverWebhook({ ...cases, gate, runs, known }, id, message),
@@ -177,6 +170,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     relayers: () => viewRelayers(cases),
     health: () => viewHealth(cases),
     deploymentHealth: (ids) => assessDeployments(cases, { ids, probeChain }),
+    recoverability: (ids) => viewRecoverability(cases, ids, existsSync(path.join(settings.phatDir, 'chain'))),
     databaseAnswers: store.answers,
     tallies: () => store.tallies(clock.nowMs(), MIN_FAILING),
     network: () => viewNetwork(cases),
@@ -198,7 +192,7 @@ export function openEngine(settings: EngineSettings, { connections = 10, clock =
     ...modelCases(cases, vault, () => createHttp({ clock, allow: isHostAllowed, ...hostLimits })),
     ...budgetCases(cases),
     ...operators,
-    ...createRecoveryCases(recoveryDeps),
+    ...createRecoveryCases({ ...cases, known, runs, nodes: operatorNodes }),
     ...createSampleUseCases(store),
     ...workerFaultCases(cases, vault, settings.workerFaults),
     ...createChainUseCases({ first: settings.chains[0], store, vault, clock, followed, nodes }),

@@ -17,7 +17,7 @@ export const actRequestSchema = z.object({ signed: signedActSchema })
 export const deployedSchema = z.object({
   id: hex32,
   version: z.int(),
-  /** The quote’s warnings about demo data, controllers, history and the generation of contracts. Absent if there are none. */
+  /** The quote’s warnings about demo data, controllers, history, the generation of contracts and old nodes. Absent if there are none. */
   warnings: z.array(deploymentWarningSchema).exactOptional(),
 })
 export const actedSchema = z.object({ id: hex32, status: deploymentStatusSchema })
@@ -42,10 +42,12 @@ const recoverableSchema = transferActSchema
   })
 export type Recoverable = z.output<typeof recoverableSchema>
 
-/** The reply of `POST recoverable-deployments`. An operator’s `problem` says why its node did not answer. */
+/** The reply of `POST recoverable-deployments`. An operator’s `problem` says why its node did not answer, and `remedy` what to do. */
 export const recoveryListSchema = z.object({
   deployments: z.array(recoverableSchema),
-  operators: z.array(z.object({ name: z.string(), address: evmAddress, problem: z.string().nullable() })),
+  operators: z.array(
+    z.object({ name: z.string(), address: evmAddress, problem: z.string().nullable(), remedy: z.string().exactOptional() }),
+  ),
 })
 export type RecoveryList = z.output<typeof recoveryListSchema>
 

@@ -8,6 +8,7 @@ import { chainId, contentId, evmAddress, evmChainId, hex32, substrateChainId, ti
 import { noticeSchema } from './notices'
 import { usageScopeQuery } from './operator'
 import { nextPage, pageQuery } from './pages'
+import { recoverabilitySchema } from './recoverability'
 import { yourRole } from './roles'
 import { runSummarySchema } from './runs'
 import { requestProtocolSchema, watchSchema, wokenBySchema } from './watches'
@@ -176,6 +177,9 @@ export const deploymentSummarySchema = z.object({
   failing: failingSchema.nullable(),
   /** Empty for a closed deployment. */
   outdatedBricks: z.array(outdatedBrickSchema),
+  recovery: recoverabilitySchema
+    .optional()
+    .meta({ description: 'Whether it would survive the loss of this installation. Present if it names operators and is not closed.' }),
 })
 export type DeploymentSummary = z.output<typeof deploymentSummarySchema>
 

@@ -12,6 +12,11 @@ export const nodeOperatorSchema = z.object({
   source: z.enum(['added', 'pool']).meta({ description: '`added` by an admin, or bonded in the open `pool`.' }),
   seenMs: timeMs.nullable().meta({ description: 'When its node last polled, in Unix ms. Null if it never has.' }),
   isOnline: z.boolean(),
+  isBehind: z
+    .boolean()
+    .exactOptional()
+    .meta({ description: 'Whether its node is older than the installation. Absent until it has connected.' }),
+  canRecover: z.boolean().exactOptional().meta({ description: 'Whether its node’s version keeps deployments for their recovery.' }),
   about: z
     .object({
       program: z.string(),

@@ -22,6 +22,9 @@ export interface OwnerRecallTask {
 export interface DeploymentRecallTask extends Pick<MemberTask, 'deployment' | 'signedAct' | 'newestAct'> {
   /** The bundle of `signedAct`, which the node then keeps even if that version has never run. */
   bundleText?: string
+  /** With the bundle, for a node that has the feature `state-copies`: what it would otherwise learn from the next run. */
+  state?: StateProof
+  accounts?: Record<string, DeploymentAccount>
   worker: { address: Hex }
 }
 

@@ -8,6 +8,7 @@ import type { DispatcherProblem } from './dispatch/problems'
 import { startUptimeSampler } from './health/sample-uptime'
 import { startPruning } from './maintenance/retention'
 import { startUsageCounter } from './maintenance/usage'
+import { startCopyLoop } from './recovery/copy-loop'
 import { invalidateBudgets } from './runs/budget'
 import { startScheduler } from './scheduler/scheduler'
 import { startHandoverLoop } from './signer-sets/handover-loop'
@@ -32,7 +33,7 @@ export interface ReconfigurableEngine extends RunningEngine {
 }
 
 /**
- * Starts the engine’s loops: the run queue, the scheduler, chain triggers, transaction monitors, handovers, pruning, usage and uptime. Any number of
+ * Starts the engine’s loops: the run queue, the scheduler, chain triggers, transaction monitors, handovers, nodes’ copies, pruning, usage and uptime. Any number of
  * processes may run these loops on one database. `http` is used only to evaluate triggers; workers fetch every attested value themselves.
  * With `openTaskQueue`, runs reach this engine through that queue instead of the built-in dispatcher.
  * @throws {Fault} `chain_replaced`, `chain_unreachable` or a fault of `openTaskQueue`, before any loop is started.
@@ -55,6 +56,7 @@ export async function runEngine(
   const usageCounter = startUsageCounter(deps)
   const uptimeSampler = startUptimeSampler(deps)
   const handovers = startHandoverLoop(deps)
+  const copies = startCopyLoop(deps)
   const unlisten = await Promise.all([
     deps.store.listen('phat_chains', watchers.kick),
     deps.store.listen('phat_deployments', (id) => {
@@ -62,6 +64,7 @@ export async function runEngine(
       scheduler.wake()
       chainTriggers.kick()
       handovers.kick()
+      copies.kick()
       for (const chain of deps.substrateChains.keys()) watchers.kick(chain)
     }),
     deps.store.listen('phat_runs', dispatcher.kick),
@@ -84,6 +87,7 @@ export async function runEngine(
         usageCounter.stop(),
         uptimeSampler.stop(),
         handovers.stop(),
+        copies.stop(),
         dispatcher.stop(),
       ])
       await watchers.stop()

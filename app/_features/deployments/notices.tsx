@@ -110,6 +110,7 @@ export function Notices({ deployment, chains, substrateChains = [], sources = []
           {handovers.some(({ state }) => state === 'pending') ? texts.handover.pending : texts.handover.unopened}
         </Notice>
       )}
+      <RecoveryNotice recovery={deployment.recovery} />
       {substrateAccounts.length > 0 && <AccountNotices accounts={substrateAccounts} chains={substrateChains} />}
       {status !== 'closed' && deploymentChains.map((chain) => <ChainNotice key={chain.id} chain={chain} />)}
     </>
@@ -133,6 +134,20 @@ function HealthNotice({ deployment: { health, lastFailure, watch, notices } }: {
       action={sinceMs !== null && <TimeAgo atMs={sinceMs} className="text-ink-2" />}
     >
       {message} {healthRemedies[cause]}
+    </Notice>
+  )
+}
+
+/** Warns if too few nodes keep the deployment. A local chain, which nobody expects to last, is only mentioned beside the operators. */
+function RecoveryNotice({ recovery }: Pick<Deployment, 'recovery'>) {
+  if (!recovery || recovery.nodes.filter(({ copy }) => copy === 'confirmed' || copy === 'pending').length >= recovery.needed) return null
+  return (
+    <Notice
+      icon={<TriangleAlert size={14} />}
+      lead={texts.unrecoverableLead}
+      action={<TabLink tab="settings">{texts.toOperators}</TabLink>}
+    >
+      {recovery.problems[0]?.message}
     </Notice>
   )
 }

@@ -11,13 +11,14 @@ import { ToneText } from '@/app/_ui/display/tone-text'
 import { Card } from '@/app/_ui/layout/card'
 import { lazyComponent } from '@/app/_ui/lazy-component'
 import { controlTexts } from './feed/control-texts'
+import { RecoveryStatus } from './recovery-status'
 
 const texts = controlTexts.operators
 const TONES = { current: 'ok', pending: 'warn', unopened: 'idle', unknown: 'warn' } as const
 
 const ReplaceSheet = lazyComponent(() => import('./replace-sheet').then(({ ReplaceSheet }) => ReplaceSheet), { rare: true })
 
-/** The operators that the owner signed for, and whether each chain’s anchor has that list yet. */
+/** The operators that the owner signed for, whether each chain’s anchor has that list yet, and whether they could recover the deployment. */
 export function OperatorsCard({ deployment, operators }: { deployment: Deployment; operators: readonly NamedOperator[] }) {
   const [isReplacing, setReplacing] = useState(false)
   const { committee, handovers, role, status, versions } = deployment
@@ -61,6 +62,7 @@ export function OperatorsCard({ deployment, operators }: { deployment: Deploymen
           ))}
         </ul>
       )}
+      {deployment.recovery && <RecoveryStatus recovery={deployment.recovery} />}
       {isReplacing && <ReplaceSheet deployment={deployment} onOpenChange={setReplacing} />}
     </Card>
   )

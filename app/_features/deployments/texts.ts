@@ -46,6 +46,7 @@ export const deploymentTexts = {
       pending: 'The previous committee must keep running until it has handed over.',
       unopened: 'A quorum of them must be online.',
     },
+    unrecoverableLead: 'It would not survive the loss of this installation.',
     toOperators: 'View operators',
     staleLead: 'Feed is stale.',
     sourceLead: 'A source is unavailable.',

@@ -21,11 +21,26 @@ const operators = [
 
 test('each row has the operator’s status, last poll, source and self-reported version, and links to its page', () => {
   const [head, ...rows] = render({ operators, onRemove: undefined }).split('</tr>')
-  expect(head).toMatch(/1 of 3 online.*Version, self-reported/)
+  expect(head).toMatch(/1 of 3 online.*Version.*, self-reported/)
   expect(rows[0]).toContain(`href="/operators/${online.address}"`)
   expect(rows[0]).toMatch(/Alpine Nodes.*Online.*2027-01-31 12:00:00 UTC.*Added by an admin.*1\.4\.0/)
   expect(rows[1]).toMatch(/Bonded.*Offline.*Open pool/)
   expect(rows[2]).toMatch(/Newcomer.*Never connected.*Never.*–/)
+})
+
+test('a node that is behind the installation or cannot recover deployments is marked', () => {
+  const marked = [
+    sampleOperator({ isBehind: false, canRecover: true }),
+    sampleOperator({ address: `0x${'b2'.repeat(20)}`, isBehind: true, canRecover: true }),
+    sampleOperator({ address: `0x${'c3'.repeat(20)}`, isBehind: true, canRecover: false }),
+  ]
+  const [, ...rows] = render({ operators: marked, onRemove: undefined }).split('</tr>')
+  expect(rows.slice(0, 3).map((row) => /Older version|Cannot recover/.exec(row)?.[0])).toEqual([
+    undefined,
+    'Older version',
+    'Cannot recover',
+  ])
+  expect(rows[3]).toContain('Ask its operator to upgrade')
 })
 
 test('only admins can remove operators, and only those that were added', () => {

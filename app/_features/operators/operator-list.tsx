@@ -2,10 +2,11 @@ import { Trash2 } from 'lucide-react'
 import type { NodeOperator } from '@/app/_schemas'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { TextLink } from '@/app/_ui/controls/text-link'
-import { Mono, MonoId } from '@/app/_ui/display/mono'
+import { MonoId } from '@/app/_ui/display/mono'
 import { type Column, Table } from '@/app/_ui/display/table'
 import { Card } from '@/app/_ui/layout/card'
 import { EmptyState } from '@/app/_ui/layout/empty-state'
+import { NodeVersion } from './node-version'
 import { LastSeen, StatusBadge } from './status-badge'
 import { operatorsTexts as texts } from './texts'
 
@@ -18,13 +19,17 @@ const COLUMNS: readonly Column<NodeOperator>[] = [
   },
   { id: 'address', head: texts.address, wideOnly: true, cell: ({ address }) => <MonoId id={address} /> },
   { id: 'status', head: texts.status, cell: ({ isOnline, seenMs }) => <StatusBadge isOnline={isOnline} seenMs={seenMs} /> },
-  { id: 'seen', head: texts.lastSeen, cell: ({ seenMs }) => <LastSeen seenMs={seenMs} /> },
+  { id: 'seen', head: texts.lastSeen, wideOnly: true, cell: ({ seenMs }) => <LastSeen seenMs={seenMs} /> },
   { id: 'source', head: texts.source, wideOnly: true, cell: ({ source }) => texts.sources[source] },
   {
     id: 'version',
-    head: `${texts.version}, ${texts.selfReported}`,
-    wideOnly: true,
-    cell: ({ about }) => <Mono className="block max-w-40 truncate">{about?.program ?? '–'}</Mono>,
+    head: (
+      <>
+        {texts.version}
+        <span className="max-md:hidden">, {texts.selfReported}</span>
+      </>
+    ),
+    cell: (operator) => <NodeVersion operator={operator} />,
   },
 ]
 
@@ -66,6 +71,9 @@ export function OperatorList({
         rows={operators}
         rowKey={({ address }) => address}
       />
+      {operators.some(({ canRecover }) => canRecover === false) && (
+        <p className="border-line border-t px-4 py-2 text-ink-2 text-xs">{texts.upgradeNote}</p>
+      )}
     </Card>
   )
 }

@@ -6,6 +6,7 @@ import { Card } from '@/app/_ui/layout/card'
 import { FactsSection, PageBody } from '@/app/_ui/layout/page-body'
 import { PageHeader } from '@/app/_ui/layout/page-header'
 import { DeploymentLinks } from './deployment-links'
+import { NodeVersion } from './node-version'
 import { AgreementCard, UptimeCard } from './record-cards'
 import { LastSeen, StatusBadge } from './status-badge'
 import { operatorsTexts } from './texts'
@@ -45,7 +46,8 @@ export function OperatorView({ operator, chains }: Props) {
   )
 }
 
-function Facts({ operator: { source, seenMs, about }, chains }: Props) {
+function Facts({ operator, chains }: Props) {
+  const { source, seenMs, about } = operator
   const chainName = (id: string) => chains.find((chain) => chain.id === id)?.name ?? id
   return (
     <>
@@ -62,7 +64,7 @@ function Facts({ operator: { source, seenMs, about }, chains }: Props) {
           <KeyValue
             className="mb-2"
             facts={[
-              { id: 'program', name: texts.program, value: about.program, mono: true },
+              { id: 'program', name: texts.program, value: <NodeVersion operator={operator} /> },
               { id: 'chains', name: texts.chains, value: about.chains.map(chainName).join(', ') || texts.none },
               ...(about.refusedCalls?.length ? [{ id: 'calls', name: texts.refusedCalls, value: about.refusedCalls.join(', ') }] : []),
               { id: 'bricks', name: texts.bricks, value: formatCount(Object.keys(about.bricks).length), mono: true },

@@ -16,6 +16,9 @@ export const operatorsTexts = {
   source: 'Source',
   sources: { added: 'Added by an admin', pool: 'Open pool' },
   version: 'Version',
+  behind: 'Older version',
+  cannotRecover: 'Cannot recover',
+  upgradeNote: 'A node marked “Cannot recover” keeps no copy of its deployments. Ask its operator to upgrade it.',
   selfReported: 'self-reported',
   actions: 'Actions',
   empty: {

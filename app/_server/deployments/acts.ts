@@ -7,6 +7,7 @@ import { addRequestFacts } from '../http/request-facts'
 import { installation } from '../installation'
 import { readChainFacts } from './chain-facts'
 import { findDeployment, newestVersionOf } from './deployments'
+import { recoveryWarnings } from './operator-views'
 import { termsWarnings, type Version } from './terms-warnings'
 import { findRevisionOfBundle } from './version-graphs'
 
@@ -93,7 +94,12 @@ async function sendTerms({ graph, signed, workflowId, revision }: DeployBody): P
     drawing: withoutPins(graph),
   })
   const warnings =
-    'terms' in act ? termsWarnings({ content: bundle.content, terms: act.terms }, running, await readChainFacts(act.terms)) : []
+    'terms' in act
+      ? [
+          ...termsWarnings({ content: bundle.content, terms: act.terms }, running, await readChainFacts(act.terms)),
+          ...(await recoveryWarnings(act.terms)),
+        ]
+      : []
   return { id: deployment, version, ...(warnings.length > 0 && { warnings }) }
 }
 

@@ -20,14 +20,16 @@ export async function summarize(
   knownHealth?: ReadonlyMap<string, DeploymentHealth>,
 ) {
   const ids = rows.map(({ id }) => id)
-  const [summaries, healthById, gas] = await Promise.all([
+  const [summaries, healthById, gas, recoveries] = await Promise.all([
     toSummaries(db, rows).then((stored) => withOutdatedBricks(db, stored)),
     knownHealth ?? findHealth(ids),
     findGasSpent(db, ids),
+    ids.length > 0 ? installation().recoverability(ids) : undefined,
   ])
   return summaries.map((summary) => {
     const health = healthById.get(summary.id)
     if (!health) throw new Error(`Deployment ${summary.id} has no health.`)
-    return { ...summary, health, ...splitSpending(gas.get(summary.id) ?? []) }
+    const recovery = recoveries?.get(summary.id)
+    return { ...summary, health, ...splitSpending(gas.get(summary.id) ?? []), ...(recovery && { recovery }) }
   })
 }

@@ -11,6 +11,8 @@ const operatorOf = (name: string, byte: string, changes: Partial<NodeOperatorDet
   source: 'added',
   seenMs: Date.now() - 4000,
   isOnline: true,
+  isBehind: false,
+  canRecover: true,
   about: { program: '1.4.0', bricks: { median: [1] }, chains: ['eip155:31337'], secrets: [], owners: 'any' },
   uptime: {
     percent: 98.2,
@@ -33,8 +35,8 @@ const newcomer = operatorOf('Delta Validators', 'd4', {
 /** One operator of each kind: online, offline, from the pool, and never connected. */
 export const operators = [
   alpine,
-  operatorOf('Baltic Staking', 'b2', { isOnline: false, seenMs: Date.now() - 3_600_000 }),
-  operatorOf('Pool c3c3c3c3', 'c3', { source: 'pool' }),
+  operatorOf('Baltic Staking', 'b2', { isOnline: false, seenMs: Date.now() - 3_600_000, isBehind: true }),
+  operatorOf('Pool c3c3c3c3', 'c3', { source: 'pool', isBehind: true, canRecover: false }),
   newcomer,
 ]
 

@@ -1,4 +1,5 @@
 import type { Deployment, Quote } from '@/app/_schemas'
+import { assessRecoverability } from '@/engine/protocol/health/recoverability'
 import { expect, open } from '../shared-steps'
 import type { Stage, State } from '../state'
 import { openSheet } from './deploy'
@@ -8,6 +9,11 @@ const DAY_MS = 86_400_000
 const CONTROLLER = `0x${'11'.repeat(20)}` as const
 
 const named = operators.map(({ name, address, isOnline, seenMs }) => ({ name, address, isOnline, seenMs, isKnown: true }))
+
+const recovery = assessRecoverability(
+  { operators: operators.map((record) => ({ ...record, record, answer: null })), pendingChains: ['Local chain'], embeddedChains: [] },
+  Date.now(),
+)
 
 /** Opens the deploy sheet at one choice of “Who runs it”. The operators are mocked, so no node is needed. */
 async function chooseRunBy({ page, fixtures }: Stage, choice: string) {
@@ -38,7 +44,7 @@ async function openControlled({ page, fixtures }: Stage): Promise<void> {
     }))
     const handovers = targets.map(({ chain, chainName }) => ({ chain, chainName, state: 'pending' }))
     const committee = { ...deployment.committee, n: 4, f: 1, q: 3 }
-    await route.fulfill({ json: { ...deployment, operators: named, committee, handovers, targets } })
+    await route.fulfill({ json: { ...deployment, operators: named, committee, handovers, targets, recovery } })
   })
   await open(page, `/deployments/${fixtures.deployment}?tab=settings`)
   await expect(page.getByRole('list', { name: 'Operators', exact: true })).toBeVisible()

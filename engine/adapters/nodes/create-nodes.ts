@@ -128,12 +128,12 @@ export function createNodes(deps: NodesDeps): Nodes & { stop(): Promise<void> } 
     },
     async recall(task) {
       const request: Request = { ...defaultLimits, maxAnswerBytes: MAX_ANSWER_BYTES, method: 'recall', args: [task] }
-      return (await call(request, resultSchemas.recall).catch(explainUnknownMethod('recover deployments'))).result
+      return (await call(request, resultSchemas.recall)).result
     },
     async attestOutcome(task, agreement) {
       const timeoutMs = limitsOf(task).timeMs + ANSWER_SLACK_MS
       const request: Request = { ...defaultLimits, timeoutMs, method: 'attestOutcome', args: [task, agreement] }
-      return (await call(request, resultSchemas.attestOutcome).catch(explainUnknownMethod('recover deployments'))).result
+      return (await call(request, resultSchemas.attestOutcome)).result
     },
     stop: answers.stop,
   }

@@ -27,6 +27,7 @@ import {
 } from './protocol'
 import { parseJson, readBounded } from './read-json'
 import * as refusals from './refusals'
+import { withoutUnsupported } from './unsupported-tasks'
 
 const MAX_BODY_BYTES: Record<NodePath, number> = { poll: MAX_POLL_BYTES, answer: MAX_ANSWER_BYTES }
 /** A larger answer is stored unparsed, and only the engine checks it. */
@@ -122,7 +123,9 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     if (request.instance === null) return reply([])
     if (request.instance !== instance) throw refusals.otherInstance(request.instance, instance)
     const record = { address, publicKey, about: request.about, signedMs: timeMs, atMs: clock.nowMs(), maxGapMs: OFFLINE_AFTER_MS }
-    const last = await quota.inTurn(() => store.recordPoll(record))
+    // A node with room for tasks declines to wait only in the first poll of a connection.
+    const isFirst = !request.wait && request.limit > 0
+    const last = await quota.inTurn(() => store.recordPoll({ ...record, isFirst }))
     if (last === null) {
       admission.forget(address)
       throw refusals.unknownNode(address)
@@ -136,7 +139,7 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     )
   }
 
-  async function awaitTasks({ address, quota, signal }: Verified, { have, limit, wait }: Poll) {
+  async function awaitTasks({ address, quota, signal }: Verified, { have, limit, wait, about }: Poll) {
     // A node has one poll at a time, so an earlier one is left over from a connection that it has lost.
     openPolls.get(address)?.abort()
     const ended = new AbortController()
@@ -147,9 +150,10 @@ export function createNodeEndpoint(deps: EndpointDeps): NodeEndpoint {
     const subscription = await notifications.subscribe(address)
     try {
       while (!ended.signal.aborted && !signal.aborted && !isClosed) {
-        const tasks = await quota.inTurn(() =>
-          store.openNodeTasks(address, { have, limit, maxBytes: MAX_TASK_BYTES, nowMs: clock.nowMs() }),
-        )
+        const tasks = await quota.inTurn(async () => {
+          const open = await store.openNodeTasks(address, { have, limit, maxBytes: MAX_TASK_BYTES, nowMs: clock.nowMs() })
+          return withoutUnsupported(deps, { address, about }, open)
+        })
         if (tasks.length > 0 || clock.monotonicMs() >= endMs) return tasks
         await subscription.changed(ended.signal)
       }

@@ -119,9 +119,12 @@ const extrinsicTask: z.ZodType<ExtrinsicTask> = z.object({
 
 const recallTask: z.ZodType<RecallTask> = z.union([
   z.object({ request: signedRecoveryRequestSchema, after: deploymentIdSchema.exactOptional(), worker: z.object({ address }) }),
-  memberTask
-    .pick({ deployment: true, signedAct: true, newestAct: true })
-    .extend({ bundleText: z.string().exactOptional(), worker: z.object({ address }) }),
+  memberTask.pick({ deployment: true, signedAct: true, newestAct: true }).extend({
+    bundleText: z.string().exactOptional(),
+    state: memberTask.shape.state.exactOptional(),
+    accounts: memberTask.shape.prepared.shape.accounts,
+    worker: z.object({ address }),
+  }),
 ])
 
 /** What a node returns of a deployment. Its parts are those of the tasks that the node has served. */

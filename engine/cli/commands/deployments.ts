@@ -5,6 +5,7 @@ import type { Client, InputOf } from '../../sdk/client'
 import { type Command, EXIT, UsageError } from '../command'
 import { selectDeployment, setStatus, startRun } from '../deploying/control-deployment'
 import { readOwner } from '../deploying/options'
+import { printRecoverability } from '../deploying/print-recoverability'
 import { KEY_OPTIONS, readKey } from '../deploying/read-key'
 import { connect, REMOTE_OPTIONS } from '../remote'
 import { showRun } from '../show-run'
@@ -29,6 +30,7 @@ phat deployments pause|resume|close ID|FILE --key-file KEY
 
 Lists an installation’s deployments, or acts on one. A workflow FILE stands for this key’s deployment of the same name.
 Nothing is signed if the deployment is in that state already. Closing is permanent: its feeds stop, and its stake is returned.
+The list also says, on standard error, whether deployments on nodes would survive the loss of the installation.
 If the reply to run is lost, the command fails instead of starting a second run.
 
   --url URL             the installation (default: PHAT_URL)
@@ -86,4 +88,5 @@ async function list(client: Client, query: NonNullable<InputOf<'listDeployments'
       name,
     ]),
   ])
+  printRecoverability(deployments)
 }

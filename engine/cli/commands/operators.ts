@@ -21,7 +21,7 @@ Manages the operators whose nodes may connect to this installation. It may be ru
 Adding an operator puts it in no committee: owners name it in their deployments.
 
   add     lets the node with this address connect, or renames its operator; “phat node init” prints the address
-  list    shows each operator, and when its node was last seen
+  list    shows each operator, when its node was last seen, its version, and whether it needs an upgrade
   remove  removes an operator that no live deployment needs
   --json  print {ok, operator} or {ok, operators}
 
@@ -72,8 +72,10 @@ const list: Subcommand = async ({ allOperators }) => {
   return { json: { operators }, text: lines.join('\n') || 'There are no operators. Add one with “phat operators add NAME ADDRESS”.' }
 }
 
-function describePresence({ isOnline, seenMs, about }: OperatorView): string {
+function describePresence({ isOnline, seenMs, about, isBehind, canRecover }: OperatorView): string {
   if (seenMs === null) return 'never connected'
   const minutes = Math.max(1, Math.round((Date.now() - seenMs) / 60_000))
-  return `${isOnline ? 'online' : `last seen ${formatDuration(minutes * 60_000)} ago`}, version ${about?.program}`
+  const marks = [...(isBehind ? ['older than this installation'] : []), ...(canRecover === false ? ['cannot recover deployments'] : [])]
+  const version = `version ${about?.program}${marks.length > 0 ? ` (${marks.join(', ')})` : ''}`
+  return `${isOnline ? 'online' : `last seen ${formatDuration(minutes * 60_000)} ago`}, ${version}`
 }

@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util'
 import { Fault } from '../../../bricks/kit'
+import { listLostSettings } from '../../protocol/deploy/after-recovery'
 import { type Command, EXIT, UsageError } from '../command'
 import { readId } from '../deploying/options'
 import { formatTarget } from '../deploying/print-outcome'
@@ -17,6 +18,7 @@ export const command: Command = {
 
 Recovers deployments from their operators’ nodes, onto a new installation or one that was restored from a backup.
 They keep their addresses, terms and state, and the nodes stop serving the former installation.
+It ends with what must be set up again, such as alert channels and status pages.
 Without ids or --all, it only lists this key’s deployments that are missing or outdated on the installation.
 
   --all                 recover all that are listed; one that fails does not stop the others
@@ -25,7 +27,7 @@ Without ids or --all, it only lists this key’s deployments that are missing or
   --key-file FILE       the owner’s key, as for phat deploy
   --key-type TYPE       sr25519 (default), ed25519, ecdsa or ethereum
   --password-file FILE  the password of a JSON export (default: PHAT_KEY_PASSWORD, or a prompt)
-  --json                print {ok, deployments, operators, results}; a result’s outcome is recovered, current or failed
+  --json                print {ok, deployments, operators, results, setUpAgain}; a result’s outcome is recovered, current or failed
 
 Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a deployment was not recovered. It is safe to run it again.`,
   async run(args) {
@@ -47,8 +49,11 @@ Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a depl
       if (!values.json) printResult(result, url)
     }
     const ok = results.every(({ outcome }) => outcome !== 'failed')
-    if (values.json) console.log(JSON.stringify({ ok, deployments, operators, results }))
+    const recovered = deployments.filter(({ id }) => results.some((result) => result.id === id && result.outcome === 'recovered'))
+    const lost = recovered.length > 0 ? listLostSettings(recovered) : undefined
+    if (values.json) console.log(JSON.stringify({ ok, deployments, operators, results, setUpAgain: lost?.items ?? [] }))
     else if (ids.length === 0) printList(deployments, signer.address)
+    else if (lost) console.log(['', lost.heading, ...lost.items.map((item) => `  - ${item}`)].join('\n'))
     return ok ? EXIT.ok : EXIT.refused
   },
 }
@@ -56,12 +61,17 @@ Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a depl
 /** An empty list means nothing unless nodes have answered. @throws {Fault} `operators_not_ready`. */
 function checkOperators(operators: RecoveryList['operators']): void {
   const missing = operators.filter(({ problem }) => problem !== null)
-  for (const { name, problem } of missing) console.error(oneLine(`Warning: the list may be incomplete without ${name}. ${problem}`))
+  for (const { name, problem, remedy = '' } of missing)
+    console.error(oneLine(`Warning: the list may be incomplete without ${name}. ${problem} ${remedy}`.trim()))
   if (missing.length < operators.length) return
-  throw new Fault('operators_not_ready', operators.length === 0 ? 'The installation has no operators.' : 'No operator’s node answered.', {
-    remedy:
-      'An admin adds each operator with “phat operators add”, and the operator starts the node with --at and this installation’s URL.',
-  })
+  if (operators.length === 0)
+    throw new Fault('operators_not_ready', 'The installation has no operators.', {
+      remedy:
+        'An admin adds each operator with “phat operators add”, and the operator starts the node with --at and this installation’s URL.',
+    })
+  // An installation before 0.3.0 sends no remedies.
+  const remedies = new Set(missing.map(({ name, problem, remedy }) => remedy ?? `${name}: ${problem}`))
+  throw new Fault('operators_not_ready', 'No operator’s node returned a list of deployments.', { remedy: [...remedies].join(' ') })
 }
 
 function printList(deployments: RecoveryList['deployments'], owner: string): void {

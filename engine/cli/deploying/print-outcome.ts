@@ -3,6 +3,7 @@ import { oneLine } from '../terminal/safe-console'
 import type { Deployment } from './find-deployment'
 import { formatChange } from './list-changes'
 import type { Plan, Warning } from './plan-deployment'
+import { printRecoverability } from './print-recoverability'
 import type { PlanRehearsal } from './rehearse-plan'
 
 interface Subject {
@@ -45,6 +46,7 @@ export function printOutcome({ plan, deployment, name, owner, url, diagnostics, 
     status: deployment.status,
     url: `${url}/deployments/${deployment.id}`,
     targets: targetsOf(deployment),
+    recovery: deployment.recovery,
   }
   if (deployment?.status === 'paused')
     console.error(
@@ -65,6 +67,8 @@ export function printOutcome({ plan, deployment, name, owner, url, diagnostics, 
     lines.push(summary.url, ...summary.targets.map(formatTarget))
   }
   console.log(lines.map(oneLine).join('\n'))
+  // Nodes confirm a new version a moment after the reply, so only a known problem is worth printing then.
+  if (deployment && (action === 'none' || (!isDryRun && deployment.recovery?.state === 'unrecoverable'))) printRecoverability([deployment])
 }
 
 /** A target as one line. */

@@ -42,7 +42,7 @@ export async function startNodeDatabase(folder: NodeFolder, migrationsDir: strin
     postgres = await startPostgres({ dir: folder.paths.postgres, settings: SMALL_SERVER, onPid })
     const { url, port, pid, exited } = postgres
     onPid(pid)
-    await applyMigrations(url, { migrationsDir })
+    await applyMigrations(url, { migrationsDir, isJournal: true })
     await ensureJournalStart(url, folder, nowMs())
     return { url, port, exited, stop }
   } catch (cause) {

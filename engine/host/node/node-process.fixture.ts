@@ -42,9 +42,9 @@ export interface TestNode {
   command(args: readonly string[], input?: string): Promise<CommandResult>
   /**
    * Starts the process, and waits until it has polled once, successfully or not. Only the first start has flags. `clockOffsetMs` simulates
-   * a machine whose clock is wrong. With `crashAfter`, the process kills itself at that crash point.
+   * a machine whose clock is wrong. With `crashAfter`, the process kills itself at that crash point. `phat` is another release’s executable.
    */
-  start(options?: { clockOffsetMs?: number; flags?: readonly string[]; crashAfter?: string }): Promise<void>
+  start(options?: { clockOffsetMs?: number; flags?: readonly string[]; crashAfter?: string; phat?: string }): Promise<void>
   /** Signals the process. */
   signal(signal: NodeJS.Signals): void
   /** Ends the process, and waits until it and its Postgres have exited. */
@@ -72,8 +72,14 @@ export function createTestNode({ name, at, rpc, owners = [], allow = [], provide
   const status = () => readStatus(folder, Date.now())
   const postgresPid = () => readPidFile(path.join(folder.paths.postgres, 'data'))?.pid
 
-  function launch(args: readonly string[], onOutput: (text: string) => void, nodeArgs: readonly string[] = [], crashAfter = '') {
-    const child = spawn(process.execPath, [...nodeArgs, PHAT, 'node', ...args], { env: { ...env, PHAT_CRASH_AFTER: crashAfter } })
+  function launch(
+    args: readonly string[],
+    onOutput: (text: string) => void,
+    nodeArgs: readonly string[] = [],
+    crashAfter = '',
+    phat = PHAT,
+  ) {
+    const child = spawn(process.execPath, [...nodeArgs, phat, 'node', ...args], { env: { ...env, PHAT_CRASH_AFTER: crashAfter } })
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', onOutput)
     return { child, closed: new Promise<number | null>((resolve) => child.once('close', resolve)) }
   }
@@ -104,9 +110,9 @@ export function createTestNode({ name, at, rpc, owners = [], allow = [], provide
       child.stdin.end(input)
       return { code: await closed, output }
     },
-    async start({ clockOffsetMs = 0, flags = firstFlags, crashAfter } = {}) {
+    async start({ clockOffsetMs = 0, flags = firstFlags, crashAfter, phat } = {}) {
       const from = logged.length
-      running = launch(['start', ...flags], (text) => (logged += text), shiftedClock(clockOffsetMs), crashAfter)
+      running = launch(['start', ...flags], (text) => (logged += text), shiftedClock(clockOffsetMs), crashAfter, phat)
       const { child } = running
       while (!/Connected to|Not connected/.test(logged.slice(from))) {
         if (child.exitCode !== null) throw new Error(`The node ${name} exited while starting:\n${logged.slice(from)}`)

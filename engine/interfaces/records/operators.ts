@@ -43,6 +43,13 @@ export interface StoredOperator extends OperatorRecord {
   firstSeenMs: number | null
 }
 
+/** Why a node does not keep a deployment, or why a deployment could not be recovered. */
+export interface CopyProblem {
+  code: string
+  message: string
+  remedy: string
+}
+
 /** The open pool as it was last read from its chain. */
 export interface PoolSnapshot {
   chain: string

@@ -6,9 +6,7 @@ import { type SecretNeed, secretNeeds } from '../../workflow/bundle/secret-needs
 import { isHostAllowed } from '../../workflow/compile/checks/check-hosts'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { DeploymentTerms } from './act'
-
-/** The feature that a node reports if it can write to Substrate chains without an NFT pallet. */
-export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
+import { CALL_ONLY_CHAINS_FEATURE } from './node-features'
 
 /** What a node must have to serve a deployment. */
 export interface OperatorNeeds {

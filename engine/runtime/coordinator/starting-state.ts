@@ -9,7 +9,16 @@ import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered
 import { isPrepared, type LoadedVersion, loadRun } from '../runs/load'
 import { outcomeOf } from '../runs/outcome'
 import { failureOf, loadSlotResults } from '../runs/slot-results'
-import { isStateful, preventsRepeats, reservesState, type StateLocation, statesOf, tracksWritesOnly, writerOf } from '../runs/state'
+import {
+  isStateful,
+  locateState,
+  preventsRepeats,
+  reservesState,
+  type StateLocation,
+  statesOf,
+  tracksWritesOnly,
+  writerOf,
+} from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
 import { ATTESTED_STATUSES } from './effect'
 
@@ -30,13 +39,7 @@ export async function startingState(deps: RuntimeDeps, loaded: LoadedVersion): P
     // A run that was retried may also have ended meanwhile.
     newest = await store.state(deployment.id)
   }
-  const writer = generationOf(terms) === 2 ? await writerOf(deps, deployment.id, newest) : null
-  if (!writer) return { stateVersion: newest.version }
-  // Nodes cannot verify what simulated workers signed, so the state is also reset when a deployment changes over to operators.
-  const switchesToOperators = operatorsOf(terms) && !writer.hasOperators
-  const isReset = switchesToOperators || (terms.stateFrom === 0 && writer.termsNonce < version.signedAct.act.nonce)
-  const stateOffset = isReset ? newest.version : writer.stateOffset
-  return { stateVersion: newest.version - stateOffset, ...(stateOffset === 0 ? {} : { stateOffset }) }
+  return locateState(loaded, newest, generationOf(terms) === 2 ? await writerOf(deps, deployment.id, newest) : null)
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { MemberTask, StateProof } from '../../interfaces'
+import type { MemberTask, Prepared, StateProof } from '../../interfaces'
 import { type Attestation, OUTCOME_SLOT } from '../../protocol/attest/attestation'
 import { outcomeDigestOf } from '../../protocol/attest/evaluate-tail'
 import { quorumOfTerms, termsNonceOf } from '../../protocol/deploy/terms'
@@ -8,11 +8,17 @@ import type { MemberDeps } from './deps'
 import { refuse } from './refuse'
 import { verifyTerms } from './verify-terms'
 
+/** The parts of a task that concern its state. */
+export type StateTask = Pick<MemberTask, 'deployment' | 'signedAct' | 'state'>
+
 /**
  * Verifies that a quorum of the run that wrote the task’s state snapshot has signed it. Version 0 has no signatures and must be empty.
  * Returns the state with only the signatures that count, each under its real signer’s address.
  */
-export async function checkState({ state, deployment, prepared, signedAct }: MemberTask, deps: MemberDeps): Promise<StateProof> {
+export async function checkState(
+  { state, deployment, prepared, signedAct }: StateTask & { prepared: Pick<Prepared, 'stateVersion'> },
+  deps: MemberDeps,
+): Promise<StateProof> {
   if (state.version !== prepared.stateVersion) throw refuse('The state is not of the version that the run started from.')
   if (state.version === 0) {
     if (Object.keys(state.values).length > 0) throw refuse('State version 0 is not empty.')

@@ -2,12 +2,14 @@ import type { Hex } from 'viem'
 import { canonicalJson } from '../../../bricks/kit'
 import type { MemberTask, SignedDelivery, StateLogEntry } from '../../interfaces'
 import type { Outcome, SlotReport } from '../../protocol/attest/attestation'
+import type { DeploymentTerms } from '../../protocol/deploy/act'
 import { termsNonceOf } from '../../protocol/deploy/terms'
 import { stateHash } from '../../protocol/observe/witness'
 import { createLruCachePerDeps } from '../async/lru-cache'
 import { deliveryOf, isLongExpired, stateReservedFault } from '../runs/delivered'
 import { consumesState, isStateful } from '../runs/state'
 import { targetReaderOf } from '../runs/target-reader'
+import type { StateTask } from './check-state'
 import type { MemberDeps } from './deps'
 import { refuse } from './refuse'
 import type { VerifiedTask } from './verify-task'
@@ -42,8 +44,12 @@ export async function advanceStateLog(task: MemberTask, verified: VerifiedTask, 
   await checks(deps).once(key, () => append(task, position, deliveries, deps))
 }
 
+/** Applies the same protection to a state that is sent outside a run. @throws {Fault} `task_refused`, `state_reserved`. */
+export const logStartingState = async (task: StateTask, terms: DeploymentTerms, deps: MemberDeps): Promise<void> =>
+  append(task, positionOf(task, { terms }), [], deps)
+
 /** Returns the place of a task’s state in the order of states. @throws {Fault} `task_refused`. */
-export function positionOf({ state, signedAct }: MemberTask, { terms }: VerifiedTask): Position {
+export function positionOf({ state, signedAct }: StateTask, { terms }: Pick<VerifiedTask, 'terms'>): Position {
   const { version, values, proof } = state
   const identity = { version, stateHash: stateHash(version, values) }
   const signedTermsNonce = (version > 0 && proof && termsNonceOf(proof.signedAct.act)) || 0
@@ -65,7 +71,12 @@ export function compareWithLog(position: Omit<Position, 'isReset'>, last: StateL
   return order
 }
 
-async function append(task: MemberTask, { isReset, ...position }: Position, deliveries: SignedDelivery[], deps: MemberDeps) {
+async function append(
+  task: StateTask & Partial<Pick<MemberTask, 'run'>>,
+  { isReset, ...position }: Position,
+  deliveries: SignedDelivery[],
+  deps: MemberDeps,
+) {
   const { journal, clock } = deps
   const holder = 'node' in deps ? deps.node.signer.address : ALL_SIMULATED_WORKERS
   for (;;) {
@@ -74,13 +85,15 @@ async function append(task: MemberTask, { isReset, ...position }: Position, deli
     const isNewReset = isReset && order > 0
     // A reset is only recorded once it has consequences. If its runs fail, the owner’s next version can still use the earlier state.
     if (isNewReset && deliveries.length === 0) return
-    const isSameRun = order === 0 && last?.run === task.run.id
+    // Only another run may replace the record of the reports that were signed from this state.
+    if (order === 0 && !task.run) return
+    const isSameRun = order === 0 && last?.run === task.run?.id
     if (last?.run && !isSameRun && !isNewReset) await checkUndelivered(task, { ...last, run: last.run }, order === 0, deps)
-    const earlier = isSameRun ? last.deliveries : []
+    const earlier = isSameRun && last ? last.deliveries : []
     const added = deliveries.filter((one) => !earlier.some((other) => canonicalJson(other) === canonicalJson(one)))
     if (order === 0 && added.length === 0 && (isSameRun || last?.run === null)) return
     const all = [...earlier, ...added]
-    const entry = { ...position, seq: (last?.seq ?? 0) + 1, run: all.length > 0 ? task.run.id : null, deliveries: all }
+    const entry = { ...position, seq: (last?.seq ?? 0) + 1, run: all.length > 0 && task.run ? task.run.id : null, deliveries: all }
     if (await journal.appendStateEntry(task.deployment.id, holder, entry, clock.nowMs())) return
   }
 }
@@ -90,7 +103,7 @@ async function append(task: MemberTask, { isReset, ...position }: Position, deli
  * delivered, the member signs nothing, because a coordinator could collect two payouts and send both later. That also holds for the state
  * that the run has left: Perform once lets the next call pass if the contract is still due.
  */
-async function checkUndelivered(task: MemberTask, last: StateLogEntry & { run: Hex }, isSameState: boolean, deps: MemberDeps) {
+async function checkUndelivered(task: StateTask, last: StateLogEntry & { run: Hex }, isSameState: boolean, deps: MemberDeps) {
   const { state, deployment } = task
   const isNextState = state.version === last.version + 1
   const isIgnored = isSameState || state.proof?.run !== last.run

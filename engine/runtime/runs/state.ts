@@ -3,12 +3,13 @@ import { canonicalJson } from '../../../bricks/kit'
 import type { Store } from '../../adapters/prisma/store'
 import type { Prepared, RunChange, StateSnapshot } from '../../interfaces'
 import { OUTCOME_SLOT, type Outcome } from '../../protocol/attest/attestation'
+import { operatorsOf } from '../../protocol/deploy/terms'
 import { anyJson } from '../../protocol/observe/storable'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/resolve'
 import type { RuntimeDeps } from '../deps'
 import { deliveryOf } from './delivered'
-import { loadVersion, type PreparedRun } from './load'
+import { type LoadedVersion, loadVersion, type PreparedRun } from './load'
 
 /** Locates a run’s state: the version that members sign, and the offset to add to get the version of its database row. */
 export type StateLocation = Pick<Prepared, 'stateVersion' | 'stateOffset'>
@@ -129,4 +130,14 @@ export async function writerOf(
     stateOffset: writer.prepared?.stateOffset ?? 0,
     isRecovered: false,
   }
+}
+
+/** Locates the state that a version’s next run starts from: the newest snapshot, which `writer` signed, or the empty state after a reset. */
+export function locateState({ terms, version }: LoadedVersion, newest: StateSnapshot, writer: StateWriter | null): StateLocation {
+  if (!writer) return { stateVersion: newest.version }
+  // Nodes cannot verify what simulated workers signed, so the state is also reset when a deployment changes over to operators.
+  const switchesToOperators = operatorsOf(terms) && !writer.hasOperators
+  const isReset = switchesToOperators || (terms.stateFrom === 0 && writer.termsNonce < version.signedAct.act.nonce)
+  const stateOffset = isReset ? newest.version : writer.stateOffset
+  return { stateVersion: newest.version - stateOffset, ...(stateOffset === 0 ? {} : { stateOffset }) }
 }

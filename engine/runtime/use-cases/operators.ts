@@ -1,8 +1,10 @@
 import type { Hex } from 'viem'
 import { Fault } from '../../../bricks/kit'
+import packageJson from '../../../package.json'
 import type { OperatorRuns } from '../../adapters/prisma/store'
 import type { OpenPool, OperatorRecord, PoolSnapshot, StoredOperator } from '../../interfaces'
 import { type Operator, operatorSchema } from '../../protocol/deploy/act'
+import { canRecover, isOlderVersion } from '../../protocol/deploy/node-features'
 import { isOnline, type OperatorUptime, operatorUptime } from '../../protocol/health/operator-uptime'
 import type { CaseDeps } from './deps'
 
@@ -11,8 +13,13 @@ const MAX_DEPLOYMENTS = 100
 const MAX_COUNTED_RUNS = 200
 const MAX_NAMED_DEPLOYMENTS = 10
 
-/** An operator, and whether its node is connected. */
-export type OperatorView = OperatorRecord & { isOnline: boolean }
+/** An operator, and whether its node is connected. The optional fields are missing until the node has described itself. */
+export interface OperatorView extends OperatorRecord {
+  isOnline: boolean
+  /** Whether its node’s version is older than the installation’s. */
+  isBehind?: boolean
+  canRecover?: boolean
+}
 
 /** An operator with its track record, and the live deployments that need it. */
 export interface OperatorDetail extends OperatorView {
@@ -57,6 +64,10 @@ export function manageOperators({ store, clock }: OperatorDeps): ManagedOperator
   const viewOf = ({ firstSeenMs: _, ...operator }: StoredOperator): OperatorView => ({
     ...operator,
     isOnline: isOnline(operator, clock.nowMs()),
+    ...(operator.about && {
+      isBehind: isOlderVersion(operator.about.program, packageJson.version),
+      canRecover: canRecover(operator.about),
+    }),
   })
   async function find(address: Hex): Promise<StoredOperator> {
     const operator = await store.operator(address)

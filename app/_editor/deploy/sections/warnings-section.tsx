@@ -15,7 +15,7 @@ const catalogue = catalogueOf(bricks)
 /** The quote’s warnings that this section lists. Each of the others is shown beside the setting that it concerns. */
 export const listedWarnings = (quote: PolicyProps['quote']): DeploymentWarning[] =>
   quote?.warnings.filter(({ code }) =>
-    ['demo_data', 'first_generation', 'untested_chain', 'webhook_limit_capped', 'over_limit'].includes(code),
+    ['demo_data', 'first_generation', 'untested_chain', 'webhook_limit_capped', 'over_limit', 'node_cannot_recover'].includes(code),
   ) ?? []
 
 /** The warnings about the whole deployment, then the compiler’s. Renders nothing if there are none. */

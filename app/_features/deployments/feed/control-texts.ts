@@ -11,6 +11,9 @@ export const controlTexts = {
       unknown: 'The chain did not respond',
     },
     firstHandover: 'Handover pending: the anchor still has the simulated workers',
+    recovery: 'Recovery from nodes',
+    recoveryStates: { recoverable: 'Possible', pending: 'Not possible yet', unrecoverable: 'Not possible' },
+    subject: 'This deployment',
   },
   feed: {
     title: 'Feed control',

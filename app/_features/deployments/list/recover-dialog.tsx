@@ -2,11 +2,12 @@
 import { useState } from 'react'
 import { FormDialog } from '@/app/_client/form-dialog'
 import { AccountButton, useWallet } from '@/app/_features/wallet'
-import type { Recoverable } from '@/app/_schemas'
+import type { Recoverable, RecoveryList } from '@/app/_schemas'
 import { Button } from '@/app/_ui/controls/button'
 import { TimeAgo } from '@/app/_ui/display/time-ago'
 import { ToneText } from '@/app/_ui/display/tone-text'
 import { toast } from '@/app/_ui/overlays/toast'
+import { listLostSettings } from '@/engine/core'
 import { recoverTexts as texts } from './recover-texts'
 import { useRecovery } from './use-recovery'
 
@@ -14,16 +15,14 @@ import { useRecovery } from './use-recovery'
 export function RecoverDialog({ onClose }: { onClose: () => void }) {
   const { account } = useWallet()
   const [skipped, setSkipped] = useState<readonly string[]>([])
-  const { results, mutation, ...recovery } = useRecovery((count) => {
-    toast.ok(texts.done(count))
-    if (count === deployments.length) onClose()
-  })
+  const { results, mutation, ...recovery } = useRecovery((count) => toast.ok(texts.done(count)))
   const list = recovery.list?.owner === account?.owner ? recovery.list : undefined
   const deployments: Recoverable[] = list?.deployments ?? []
   // A failed transfer may have used up its move number, so it is only offered again by a new search.
   const isOpen = ({ id, problem }: Recoverable) => !problem && !(id in results)
   const chosen = deployments.filter((one) => isOpen(one) && !skipped.includes(one.id))
   const missing = list?.operators.filter(({ problem }) => problem !== null) ?? []
+  const recovered = deployments.filter(({ id }) => results[id] === null)
 
   return (
     <FormDialog
@@ -47,13 +46,7 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
         <AccountButton />
       </div>
       <p role="status" className="text-ink-2 text-sm">
-        {!list
-          ? texts.findHelp
-          : deployments.length > 0
-            ? texts.recoverHelp
-            : missing.length < list.operators.length
-              ? texts.nothing
-              : texts.noAnswer}
+        {recovered.length > 0 && chosen.length === 0 ? `${texts.done(recovered.length)}.` : helpFor(list)}
       </p>
       {deployments.length > 0 && (
         <ul aria-label={texts.list} className="border-line border-b text-xs">
@@ -95,11 +88,34 @@ export function RecoverDialog({ onClose }: { onClose: () => void }) {
           })}
         </ul>
       )}
-      {missing.map(({ address, name, problem }) => (
+      {missing.map(({ address, name, problem, remedy }) => (
         <p key={address} className="wrap-anywhere text-ink-3 text-xs">
-          {texts.missing(name, problem ?? '')}
+          {texts.missing(name, problem ?? '', remedy ?? '')}
         </p>
       ))}
+      {recovered.length > 0 && <LostSettings recovered={recovered} />}
     </FormDialog>
+  )
+}
+
+function helpFor(list: RecoveryList | undefined): string {
+  if (!list) return texts.findHelp
+  if (list.deployments.length > 0) return texts.recoverHelp
+  if (list.operators.length === 0) return texts.noOperators
+  return list.operators.some(({ problem }) => problem === null) ? texts.nothing : texts.noAnswer
+}
+
+/** What the owner must set up again. */
+function LostSettings({ recovered }: { recovered: readonly Recoverable[] }) {
+  const { heading, items } = listLostSettings(recovered)
+  return (
+    <section className="rounded-3 bg-warn-soft px-3 py-2 text-xs">
+      <h3 className="font-medium text-warn">{heading}</h3>
+      <ul className="mt-1 list-disc space-y-0.5 pl-4 text-ink-2">
+        {items.map((item) => (
+          <li key={item}>{item}</li>
+        ))}
+      </ul>
+    </section>
   )
 }

@@ -69,6 +69,28 @@ export const nodeConnectionCodes: CodeGroup['codes'] = {
     cause: 'The answer does not match the schema of its task. The run goes on as if that member had refused.',
     remedy: 'Ask the operator to run an unmodified node of the installation’s version.',
   },
+  node_cannot_recover: {
+    title: 'A node cannot recover deployments',
+    cause:
+      'Its version keeps no copy of its deployments. A deployment survives the loss of its installation only if a quorum of its nodes has one.',
+    remedy: 'Ask the operator to upgrade. The node gets its deployments when it reconnects.',
+  },
+  copy_incomplete: {
+    title: 'A node’s copy of a deployment is incomplete',
+    cause: 'The node lacks the newest state or a Substrate account. Nodes before version 0.3.0 learn those only from runs.',
+    remedy: 'Let the deployment run once, or ask the operator to upgrade.',
+  },
+  handover_pending: {
+    title: 'The operators do not control the targets yet',
+    cause:
+      'A chain still has the previous committee, or a Substrate account is still being opened. A recovery may not be able to finish that.',
+    remedy: 'Keep the installation, the operators and any former operators running until the handover is on chain.',
+  },
+  chain_not_recoverable: {
+    title: 'The chain would be lost with the installation',
+    cause: 'The deployment writes to a local chain that is stored in the installation’s data folder. Nodes keep no copy of it.',
+    remedy: 'Make backups, or deploy to a chain that runs separately.',
+  },
   node_task_invalid: {
     title: 'The node cannot read a task',
     cause: 'The installation sent a task that does not match the node’s schema, usually because it is newer than the node.',

@@ -7,10 +7,10 @@ import { columnList, listRelations, prepareForCopy, type Relation } from '../sch
 import { readFacts, type SnapshotFacts } from './snapshot-facts'
 
 /**
- * Tables that are backed up without rows. An engine stores its tasks for nodes again, rate limits are outdated within seconds, and an old
- * heartbeat would turn the backup’s age into an engine outage.
+ * Tables that are backed up without rows. An engine stores its tasks for nodes again and asks them what they keep, rate limits are outdated
+ * within seconds, and an old heartbeat would turn the backup’s age into an engine outage.
  */
-const TRANSIENT_TABLES = ['node_task', 'host_limit', 'engine_heartbeat']
+const TRANSIENT_TABLES = ['node_task', 'node_copy', 'host_limit', 'engine_heartbeat']
 
 /** The structure of a database: its applied migrations, its tables’ columns and its sequences’ values. */
 export interface Layout {

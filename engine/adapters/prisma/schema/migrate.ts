@@ -112,8 +112,13 @@ async function apply(client: Client, { name, sql }: Migration) {
   }
 }
 
+/** The first line of a migration that a journal does not need. Skipping it keeps a node’s folder usable by the previous release. */
+const INSTALLATION_ONLY = '-- installation only\n'
+
 interface MigrateOptions {
   migrationsDir: string
+  /** Whether the database is a node’s journal, which skips the migrations that are marked `-- installation only`. */
+  isJournal?: boolean
   /** Runs before the first migration, and only if one is pending. Locks that it takes on `session` are held until all are applied. */
   beforeApply?: (session: Client) => Promise<void>
 }
@@ -123,8 +128,8 @@ interface MigrateOptions {
  * history table and the lock are those of Prisma Migrate, so the Prisma CLI can be used on the same database at any time.
  * @returns the names of the migrations that this call applied, oldest first.
  */
-export async function applyMigrations(databaseUrl: string, { migrationsDir, beforeApply }: MigrateOptions): Promise<string[]> {
-  const migrations = await readMigrations(migrationsDir)
+export async function applyMigrations(databaseUrl: string, { migrationsDir, isJournal, beforeApply }: MigrateOptions): Promise<string[]> {
+  const migrations = (await readMigrations(migrationsDir)).filter(({ sql }) => !(isJournal && sql.startsWith(INSTALLATION_ONLY)))
   const client = await connectOrCreate(databaseUrl)
   try {
     // Makes Postgres abort a migration whose client has died, so that it does not block the next start. Not every platform supports this.

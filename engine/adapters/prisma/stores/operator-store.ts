@@ -4,6 +4,7 @@ import type { NodeAbout, OperatorRecord, StoredOperator } from '../../../interfa
 import type { Database } from '../client'
 import { hex } from '../column-schemas'
 import type { Sql } from '../sql'
+import { createNodeCopyStore, type NodeCopyStore } from './node-copy-store'
 import { createNodeTaskStore, type NodeTaskStore } from './node-task-store'
 
 /** How an operator took part in recent runs. */
@@ -24,8 +25,8 @@ export interface OperatorDeployment {
   isLive: boolean
 }
 
-/** Stores operators, their uptime, and the tasks for their nodes. */
-export interface OperatorStore extends NodeTaskStore {
+/** Stores operators, their uptime, the tasks for their nodes, and what those keep. */
+export interface OperatorStore extends NodeTaskStore, NodeCopyStore {
   /** Returns all operators, ordered by name. */
   operators(): Promise<StoredOperator[]>
   operator(address: Hex): Promise<StoredOperator | null>
@@ -47,6 +48,8 @@ export interface OperatorStore extends NodeTaskStore {
     signedMs: number
     atMs: number
     maxGapMs: number
+    /** Whether the poll is the first of a connection. */
+    isFirst?: boolean
   }): Promise<{ signedMs: number; checkpoint: string } | null>
   /** Stores a node’s checkpoint, unless the stored one has a position that is at least as high. */
   saveCheckpoint(address: Hex, checkpoint: { position: number }): Promise<void>
@@ -96,7 +99,7 @@ const POLL_SQL = `with before as (
     from operator where address = $1 for no key update),
   polled as (
     update operator o set about = $2::jsonb, signed_ms = $3, seen_ms = $4, first_seen_ms = coalesce(o.first_seen_ms, $4),
-      public_key = coalesce($6::text, o.public_key)
+      public_key = coalesce($6::text, o.public_key), revision = o.revision + ($7::boolean or o.about is distinct from $2::jsonb)::int
     from before where o.address = before.address and before.signed_ms < $3 returning $4 - before.seen_ms as gap_ms),
   counted as (
     insert into operator_uptime as u (address, day, online_ms) select $1, $4 / 86400000, gap_ms from polled where gap_ms between 1 and $5
@@ -115,6 +118,7 @@ const ON_OPERATORS_SQL = `select d.id, d.owner_key as owner, v.bundle_cid as "bu
 /** Implements `OperatorStore` in Postgres. */
 export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
   ...createNodeTaskStore(sql),
+  ...createNodeCopyStore(sql),
   operators: async () => z.array(operatorSchema).parse(await db.operator.findMany({ orderBy: [{ name: 'asc' }, { address: 'asc' }] })),
   operator: async (address) => operatorSchema.nullable().parse(await db.operator.findUnique({ where: { address } })),
   async operatorSources() {
@@ -133,8 +137,8 @@ export const createOperatorStore = (db: Database, sql: Sql): OperatorStore => ({
   async deleteOperator(address) {
     await db.$executeRaw`with tasks as (delete from node_task where operator = ${address}) delete from operator where address = ${address}`
   },
-  async recordPoll({ address, publicKey, about, signedMs, atMs, maxGapMs }) {
-    const values = [address, JSON.stringify(about), signedMs, Math.round(atMs), maxGapMs, publicKey ?? null]
+  async recordPoll({ address, publicKey, about, signedMs, atMs, maxGapMs, isFirst = false }) {
+    const values = [address, JSON.stringify(about), signedMs, Math.round(atMs), maxGapMs, publicKey ?? null, isFirst]
     const [row] = await sql.ask<{ signed_ms: bigint; checkpoint: string }>('record_poll', POLL_SQL, values)
     return row ? { signedMs: Number(row.signed_ms), checkpoint: row.checkpoint } : null
   },

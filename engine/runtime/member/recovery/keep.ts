@@ -1,7 +1,7 @@
 /** Writes what a node keeps so that its deployments can outlive their installation. Callers pass only what they have verified. */
 
 import { canonicalJson } from '../../../../bricks/kit'
-import type { AcceptTask, MemberTask, RecoveryContent, RecoveryRecord, StateProof } from '../../../interfaces'
+import type { AcceptTask, MemberTask, Prepared, RecoveryContent, RecoveryRecord, StateProof } from '../../../interfaces'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import { createLruCachePerDeps } from '../../async/lru-cache'
 import { isStateful, NO_DRAW } from '../../runs/state'
@@ -40,21 +40,32 @@ export function keepVersion(task: Omit<AcceptTask, 'worker'>, deps: NodeDeps): P
 
 /** Keeps what a run’s task shows of its deployment. Call it after the state log has accepted the task’s state. */
 export async function keepRun(task: MemberTask, { state }: VerifiedTask, deps: NodeDeps): Promise<void> {
-  const { run } = task
+  const { run, deployment, prepared } = task
   await Promise.all([
     keepVersion(task, deps),
-    keepAccounts(task, deps),
+    keepAccounts({ deployment, accounts: prepared.accounts, targets: prepared.targets }, deps),
     keep(task, 'run', { rank: [Math.floor(run.dueMs / MINUTE_MS), 0], content: { dueMs: run.dueMs } }, deps),
     run.act && keep(task, 'runAct', { rank: [run.act.act.nonce, 0], content: run.act }, deps),
-    state.proof && keep(task, 'state', { rank: [state.proof.signedAct.act.nonce, state.version], content: withoutDraw(state) }, deps),
+    keepState(task, state, deps),
   ])
+}
+
+/** Keeps a state that the state log has accepted. The empty state needs no record. */
+export async function keepState(task: Pick<MemberTask, 'deployment'>, state: StateProof, deps: NodeDeps): Promise<void> {
+  if (state.proof) await keep(task, 'state', { rank: [state.proof.signedAct.act.nonce, state.version], content: withoutDraw(state) }, deps)
 }
 
 /** Nothing checks a draw’s fields for named operators, so an installation could fill them until the node’s answers are too large to send. */
 const withoutDraw = (state: StateProof): StateProof => ({ ...state, proof: state.proof && { ...state.proof, ...NO_DRAW } })
 
-async function keepAccounts(task: MemberTask, deps: NodeDeps) {
-  const accounts = Object.entries(task.prepared.accounts ?? {}).filter(([chain]) => isTarget(task, chain))
+interface AccountsTask extends Pick<MemberTask, 'deployment'> {
+  accounts: Prepared['accounts']
+  targets: Readonly<Record<string, readonly { chain: string }[]>>
+}
+
+/** Keeps the deployment’s accounts on its target chains. */
+export async function keepAccounts(task: AccountsTask, deps: NodeDeps): Promise<void> {
+  const accounts = Object.entries(task.accounts ?? {}).filter(([chain]) => isTarget(task, chain))
   if (accounts.length === 0) return
   const kept = await deps.journal.kept(task.deployment.id, deps.node.signer.address, 'account', MAX_RECORDS)
   for (const [name, content] of accounts)
@@ -62,8 +73,8 @@ async function keepAccounts(task: MemberTask, deps: NodeDeps) {
       await keep(task, 'account', { rank: [(kept[0]?.rank[0] ?? 0) + 1, 0], name, content }, deps)
 }
 
-const isTarget = ({ prepared }: MemberTask, chain: string): boolean =>
-  Object.values(prepared.targets).some((targets) => targets.some((target) => target.chain === chain))
+const isTarget = ({ targets }: AccountsTask, chain: string): boolean =>
+  Object.values(targets).some((list) => list.some((target) => target.chain === chain))
 
 /** Keeps the attest request of a stateful run, from which another installation can compute the next state. */
 export async function keepProposal(task: MemberTask, evaluated: VerifiedTask & { agreement: Agreement }, deps: NodeDeps): Promise<void> {

@@ -1,12 +1,14 @@
 import type { Hex } from 'viem'
 import type { DeploymentRecallTask, OwnerRecallTask, RecalledDeployment, RecallResult, RecallTask } from '../../../interfaces'
 import { verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
-import { readBundle } from '../../../workflow/bundle/make-bundle'
+import { operatorsOf } from '../../../protocol/deploy/terms'
 import { bindNonce, verifyNewestAct } from '../check-acts'
 import type { NodeDeps } from '../deps'
+import { refuse } from '../refuse'
 import { verifyTerms } from '../verify-terms'
 import { newestTransfer, serveHome } from './home'
-import { keepVersion, MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
+import { MAX_KEPT_PROPOSALS, MAX_RECORDS } from './keep'
+import { keepCopy } from './keep-copy'
 
 const PAGE_SIZE = 50
 /** A list ends with the item that exceeds this length as JSON, which keeps an answer within the protocol’s limit. */
@@ -34,19 +36,17 @@ async function listDeployments({ request, after = '0x' }: OwnerRecallTask, deps:
 }
 
 async function recallDeployment(task: DeploymentRecallTask, deps: NodeDeps): Promise<RecallResult> {
-  const { deployment, signedAct, newestAct, bundleText } = task
+  const { deployment, signedAct, newestAct } = task
   const { address } = deps.node.signer
   const terms = await verifyTerms(signedAct, deployment, deps)
+  if (!operatorsOf(terms)?.some((operator) => operator.address === address)) throw refuse('The terms do not name this operator.')
   await deps.node.admit({ deployment, terms })
   await verifyNewestAct(task, deps)
   for (const signed of [signedAct, newestAct]) await bindNonce(deployment.id, address, signed, deps)
   // An upgrade takes effect with its first run, so that runs in progress can finish.
   if (!('terms' in newestAct.act))
     await deps.journal.see(deployment.id, address, { act: newestAct.act.nonce, terms: signedAct.act.nonce }, deps.clock.nowMs())
-  if (bundleText !== undefined) {
-    await deps.node.admit({ deployment, terms, bundle: readBundle(bundleText, terms.bundleId) })
-    await keepVersion({ deployment, signedAct, bundleText }, deps)
-  }
+  await keepCopy(task, terms, deps)
   const found = await readDeployment(deployment.id, deps)
   return { deployments: found ? [{ ...found, ...(await readState(deployment.id, deps)) }] : [], next: null }
 }

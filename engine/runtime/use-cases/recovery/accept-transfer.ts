@@ -22,10 +22,20 @@ import type { CaseDeps } from '../deps'
 import type { TransferPlan } from './plan-transfer'
 import type { RecallDeps } from './recall-owner'
 
-const OPERATORS_REMEDY = 'An admin adds operators with “phat operators add”. Their nodes must connect to this installation’s URL.'
+const ADD_REMEDY = 'An admin must add it with “phat operators add”.'
+
+/** Says what each of the terms’ operators that did not answer needs. */
+const remedyForMissing = ({ offer, operators }: TransferPlan): string =>
+  (operatorsOf(offer.terms) ?? [])
+    .flatMap(({ name, address }) => {
+      const known = operators.find((one) => one.address === address)
+      return known?.problem === null ? [] : `${name}: ${known?.remedy ?? ADD_REMEDY}`
+    })
+    .join(' ')
 
 /** Checks that a deployment could run here. It comes before the nodes are told, because they then stop serving the former home. */
-export async function checkTransfer(deps: CaseDeps, { offer, termsAct, bundleText, existing, isClosed }: TransferPlan): Promise<void> {
+export async function checkTransfer(deps: CaseDeps, plan: TransferPlan): Promise<void> {
+  const { offer, termsAct, bundleText, existing, isClosed } = plan
   // The close is not applied here, because it cannot be undone, and one node could show a close that the owner has signed but never used.
   if (isClosed)
     throw new Fault('not_running', 'Its owner has closed it, but it is still open on this installation, and nodes refuse its runs.', {
@@ -35,7 +45,7 @@ export async function checkTransfer(deps: CaseDeps, { offer, termsAct, bundleTex
   const { n, q } = quorumOfTerms(terms)
   if (n - missingOperators.length < q) {
     const message = `${q} of ${n} operators must answer, and these did not: ${missingOperators.join(', ')}.`
-    throw new Fault('operators_not_ready', message, { remedy: OPERATORS_REMEDY })
+    throw new Fault('operators_not_ready', message, { remedy: remedyForMissing(plan) })
   }
   if (existing?.operatorStop) throw stoppedByAdmin(existing.operatorStop)
   const bundle = readBundle(bundleText, terms.bundleId)

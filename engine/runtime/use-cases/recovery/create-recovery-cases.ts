@@ -1,9 +1,6 @@
-import type { Hex } from 'viem'
 import { Fault } from '../../../../bricks/kit'
 import { type SignedRecoveryRequest, verifyRecoveryRequest } from '../../../protocol/deploy/recovery-request'
-import { operatorsOf } from '../../../protocol/deploy/terms'
 import { createLruCache } from '../../async/lru-cache'
-import { deploymentOfTask, loadVersion } from '../../runs/load'
 import { type ActDeps, actReplayedFault, admitAct } from '../admit-act'
 import { createMinuteCounts, restOfMinuteMs } from '../limits/minute-counts'
 import { applyTransfer, checkTransfer } from './accept-transfer'
@@ -81,20 +78,4 @@ const recoveryBusyFault = (retryAfterMs: number): Fault =>
 function describeProblem(error: unknown): RecoverableDeployment['problem'] {
   if (!(error instanceof Fault)) throw error
   return { code: error.code, message: error.message, remedy: error.remedy }
-}
-
-/**
- * Sends a deployment’s newest act and version to its operators, who otherwise learn of them only from runs. A recovery then knows that it
- * was upgraded, paused or closed. It is best effort, and never rejects.
- */
-export async function announceAct(deps: RecallDeps, id: Hex): Promise<void> {
-  const announce = async () => {
-    const [record, newestAct] = await Promise.all([deps.store.deployment(id), deps.store.newestAct(id)])
-    if (!record?.founders || !newestAct) return
-    const loaded = await loadVersion(deps, id, record.version)
-    const { signedAct, bundleText } = loaded.version
-    const task = { deployment: await deploymentOfTask(deps, loaded), signedAct, newestAct, bundleText }
-    await Promise.allSettled((operatorsOf(loaded.terms) ?? []).map(({ address }) => deps.nodes.recall({ ...task, worker: { address } })))
-  }
-  await announce().catch(() => {})
 }

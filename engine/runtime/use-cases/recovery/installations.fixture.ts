@@ -5,15 +5,17 @@ import { createStore } from '../../../adapters/prisma/store'
 import { createTestDatabase } from '../../../adapters/prisma/test-database'
 import type { Nodes } from '../../../interfaces'
 import type { OwnerAct, SignedTransfer } from '../../../protocol/deploy/act'
+import { STATE_COPIES_FEATURE } from '../../../protocol/deploy/node-features'
 import { recoveryRequestMessage } from '../../../protocol/deploy/recovery-request'
 import type { TestCoordinator } from '../../member/coordinator.fixture'
 import { simulatedCrashFault } from '../../member/observe'
+import { connectedNodes, sendCopies } from '../../recovery/copy-loop'
 import type { TestOwner } from '../../testing/installation.fixture'
 import type { TestOperator } from '../../testing/second-generation.fixture'
 import { openTestEngine } from '../../testing/test-engine.fixture'
 import { createDeploymentCache } from '../deployment-cache'
 import { createRunRateLimiter } from '../limits/run-rate-limit'
-import { announceAct, createRecoveryCases } from './create-recovery-cases'
+import { createRecoveryCases } from './create-recovery-cases'
 import type { RecoverableDeployment, RecoveryList } from './recovery-cases'
 
 /** The rows of every table, as JSON. */
@@ -33,11 +35,15 @@ export interface TestHome extends TestCoordinator {
   transfer(signed: SignedTransfer): Promise<{ deployment: Hex; version: number }>
   /** Lists one deployment and transfers it here. */
   recover(id: Hex): Promise<{ deployment: Hex; version: number }>
-  announce(id: Hex): Promise<void>
+  /** Records that an operator’s node has connected, as its first poll does. */
+  reconnect(operator: TestOperator, features?: string[]): Promise<void>
+  /** Sends the connected nodes their due copies, as the engine’s loop does. */
+  sendCopies(): Promise<void>
   backUp(): Promise<TestBackup>
 }
 
 let opened = 0
+let polls = 1
 
 /** Opens an installation with a database of its own, which is empty or restored. It has the chain and the nodes’ journal of `base`. */
 export async function openHome(
@@ -114,7 +120,13 @@ export async function openHome(
       if (!offer) throw new Error(`The deployment ${id} is not offered.`)
       return home.transfer(home.signTransfer(offer))
     },
-    announce: (id) => announceAct(caseDeps, id),
+    async reconnect({ address }, features = [STATE_COPIES_FEATURE]) {
+      const about = { program: 'test', bricks: {}, chains: [], secrets: [], owners: [], features }
+      await store.recordPoll({ address, about, signedMs: ++polls, atMs: clock.nowMs(), maxGapMs: 0, isFirst: true })
+    },
+    async sendCopies() {
+      for (const node of await connectedNodes(deps)) await sendCopies(deps, node, await store.dueCopies([node.address], clock.nowMs(), 100))
+    },
     async backUp() {
       const tables: TestBackup['tables'] = []
       for (const { name } of (await client.query(`select tablename as name from pg_tables where schemaname = 'public'`)).rows) {

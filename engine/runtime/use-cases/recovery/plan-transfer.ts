@@ -27,6 +27,8 @@ export interface TransferPlan extends Pick<Copy, 'deployment' | 'bundleText'> {
   /** The transfer’s nonce must be above this. */
   highestNonce: number
   answers: readonly RecalledDeployment[]
+  /** The installation’s operators, with the reason of each that did not answer. */
+  operators: OwnerRecall['operators']
 }
 
 const moveOf = ({ deployment }: Pick<Copy, 'deployment'>): number => deployment.transfer?.act.move ?? 0
@@ -94,6 +96,7 @@ export async function planTransfer(deps: CaseDeps, recall: OwnerRecall, id: Hex)
     isClosed,
     hasVersion,
     answers,
+    operators: recall.operators,
     highestNonce: highestNonceOf(all),
   }
 }

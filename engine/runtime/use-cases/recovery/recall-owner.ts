@@ -22,6 +22,7 @@ export interface OwnerRecall {
 
 /** No further page is requested after this time, because a node could invent pages for ever. */
 const PAGING_MS = 60_000
+const SILENT_REMEDY = 'Its operator must start a current version of the node, with --at and this installation’s URL.'
 
 /** Sends an owner’s request to every operator of this installation, and drops what does not verify. */
 export async function recallOwner(deps: RecallDeps, request: SignedRecoveryRequest): Promise<OwnerRecall> {
@@ -30,7 +31,8 @@ export async function recallOwner(deps: RecallDeps, request: SignedRecoveryReque
       try {
         return { operator: { name, address, problem: null }, found: await readPages(deps, request, address) }
       } catch (error) {
-        return { operator: { name, address, problem: Fault.from(error).message }, found: [] }
+        const { code, message, remedy } = Fault.from(error)
+        return { operator: { name, address, problem: message, remedy: code === 'worker_silent' ? SILENT_REMEDY : remedy }, found: [] }
       }
     }),
   )

@@ -29,7 +29,7 @@ export interface RecoveryList {
   /** The nonce of the first transfer. Each further one takes the next. */
   nextNonce: number
   /** Every operator of this installation. `problem` says why its node did not answer, and is null if it did. */
-  operators: { name: string; address: Hex; problem: string | null }[]
+  operators: { name: string; address: Hex; problem: string | null; remedy?: string }[]
 }
 
 /** The use cases that bring deployments back from their operators’ nodes. */

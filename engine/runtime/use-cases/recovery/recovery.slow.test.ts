@@ -183,9 +183,10 @@ test('a deployment that was upgraded while paused arrives paused with its new te
   const backup = await first.backUp()
   await first.installation.engine.act(first.installation.owner.act('pause', paused))
   await first.installation.engine.act(first.installation.owner.act('close', closed))
-  await Promise.all([first.announce(paused), first.announce(closed)])
   await upgradeTo(first, paused, counterGraph(base), onOperators)
-  await first.announce(paused)
+  // The nodes were offline at all of these acts.
+  for (const operator of operators) await first.reconnect(operator)
+  await first.sendCopies()
   const offer = { id: paused, status: 'paused', termsAct: expect.objectContaining({ nonce: 6 }), move: 1, problem: null }
 
   const restored = await open(backup)

@@ -1,0 +1,18 @@
+import type { NodeOperator } from '@/app/_schemas'
+import { Badge } from '@/app/_ui/display/badge'
+import { Mono } from '@/app/_ui/display/mono'
+import { operatorsTexts as texts } from './texts'
+
+/** Marks a node that cannot recover deployments, or else one that is older than the installation. */
+function UpgradeBadge({ operator: { isBehind, canRecover } }: { operator: NodeOperator }) {
+  if (canRecover === false) return <Badge tone="warn">{texts.cannotRecover}</Badge>
+  return isBehind ? <Badge tone="idle">{texts.behind}</Badge> : null
+}
+
+/** The version that a node reports, and whether it needs an upgrade. */
+export const NodeVersion = ({ operator }: { operator: NodeOperator }) => (
+  <span className="inline-flex flex-wrap items-center gap-x-2">
+    <Mono className="block max-w-40 truncate">{operator.about?.program ?? '–'}</Mono>
+    <UpgradeBadge operator={operator} />
+  </span>
+)

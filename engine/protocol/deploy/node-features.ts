@@ -1,0 +1,28 @@
+/** What a node’s version can do, according to the features that it reports. Version numbers cannot tell, because two releases are 0.2.0. */
+
+import type { NodeAbout } from '../../interfaces'
+
+/** The feature that a node reports if it can write to Substrate chains without an NFT pallet. */
+export const CALL_ONLY_CHAINS_FEATURE = 'call-only-chains'
+/** The feature that a node reports if it takes a deployment’s state and accounts outside a run. */
+export const STATE_COPIES_FEATURE = 'state-copies'
+
+/** Whether a node keeps deployments for their recovery. The release that added this has no feature for it, and was the first to report any. */
+export const canRecover = ({ features = [] }: Pick<NodeAbout, 'features'>): boolean => features.length > 0
+
+/** Why a node for which `canRecover` is false takes no part in a recovery. */
+export const CANNOT_RECOVER = {
+  message: 'The node runs a version of Phat Bricks that cannot recover deployments.',
+  remedy: 'Its operator must upgrade Phat Bricks to the installation’s version.',
+} as const
+
+const partsOf = (version: string) => /^(\d+)\.(\d+)\.(\d+)/.exec(version)?.slice(1).map(Number)
+
+/**
+ * Whether a node’s version is older than the installation’s. A version that is not a number counts as older.
+ * @example isOlderVersion('0.9.0', '0.10.0') // => true
+ */
+export function isOlderVersion(node: string, installation: string): boolean {
+  const [own, other] = [partsOf(node), partsOf(installation)]
+  return !own || (own.map((part, at) => part - (other?.[at] ?? 0)).find((difference) => difference !== 0) ?? 0) < 0
+}
