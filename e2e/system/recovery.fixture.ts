@@ -6,11 +6,11 @@ import path from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import { createPublicClient, type Hex, http } from 'viem'
 import { feedAbi } from '@/engine/contracts/abi.gen'
-import type { Graph } from '@/engine/core'
 import type { TestNode } from '@/engine/host/node/node-process.fixture'
 import { findSeriousViolations } from '../accessibility'
 import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
+import { counter } from './counter.fixture'
 
 /** What the recovery starts from. */
 interface RecoveryScene {
@@ -25,22 +25,6 @@ interface RecoveryScene {
 
 /** The restored installation requires sign-in, so that its requests run in audited transactions. */
 const TOKEN = 'access-token-of-the-restored-installation'
-
-/** A feed that counts its runs, so that a repeated run or a lost state shows as a round with the wrong answer. */
-const counter: Graph = {
-  format: 'phat.graph/1',
-  name: 'Counter',
-  nodes: [
-    { id: 'trigger', brick: 'interval', config: { everyMs: 5_000 } },
-    { id: 'count', brick: 'counter', config: {} },
-    { id: 'feed', brick: 'feed-write', config: { decimals: 0, description: 'Runs' } },
-  ].map((node) => ({ ...node, version: 1, position: { x: 0, y: 0 } })),
-  wires: [
-    { from: { node: 'trigger', port: 'run' }, to: { node: 'count', port: 'run' } },
-    { from: { node: 'count', port: 'value' }, to: { node: 'feed', port: 'value' } },
-  ],
-  meta: { summary: '', tags: [], targets: {} },
-}
 
 /** Takes the nodes’ deployments through a restore and the loss of their installation, with the manual’s commands. */
 export async function recoverDeployments({ instance: first, nodes, page, walletDeployment }: RecoveryScene): Promise<void> {

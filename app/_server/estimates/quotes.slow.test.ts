@@ -101,6 +101,7 @@ test('operators are their own founders, and each is checked against the workflow
     [false, []],
   ])
   expect(codesOf(quoted)).toEqual(expect.arrayContaining(['operator_not_ready', 'few_operators']))
+  expect(quoted.warnings.find(({ code }) => code === 'node_cannot_recover')?.message).toContain('would not survive')
   expect((await quote({ ...secondGeneration(operators), owner: undefined })).committee.eligible).toBe(3)
 })
 

@@ -229,6 +229,7 @@ test('nothing moves or runs without a quorum, and a transfer that found none can
   disconnectTwo()
   const missingOperators = operators.slice(2).map(({ name }) => name)
   expect(await next.list()).toMatchObject({ deployments: [{ missingOperators, problem: { code: 'operators_not_ready' } }] })
+  expect((await next.list()).deployments[0].problem.remedy).not.toContain('phat operators add')
   reconnect()
   const signed = next.signTransfer((await next.list()).deployments[0])
   disconnectTwo()
