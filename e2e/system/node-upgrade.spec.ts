@@ -11,7 +11,7 @@ import { type Anvil, startAnvil } from '@/engine/adapters/evm'
 import { feedAbi } from '@/engine/contracts/abi.gen'
 import { openFolder } from '@/engine/host/node/folder'
 import { createTestNode, type TestNode } from '@/engine/host/node/node-process.fixture'
-import packageJson from '@/package.json'
+import packageJson from '@/package.json' with { type: 'json' }
 import { provideVersion } from '@/scripts/provide-version.mjs'
 import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
@@ -46,11 +46,10 @@ test.afterAll(async () => {
 })
 
 /** Runs a command that must succeed on a data folder, and returns its output. */
-async function run(phat: string, home: string, ...args: string[]): Promise<string> {
+function run(phat: string, home: string, ...args: string[]): Promise<{ stdout: string; stderr: string }> {
   const { DATABASE_URL: _, ...inherited } = process.env
   const env = { ...inherited, PHAT_DIR: path.join(folder, home), CHAIN_RPC_URL: anvil.url, PHAT_PASSPHRASE: 'correct horse battery' }
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [phat, ...args], { env, cwd: folder })
-  return stderr + stdout
+  return promisify(execFile)(process.execPath, [phat, ...args], { env, cwd: folder })
 }
 
 /** Replaces the running installation, at the same URL. */
@@ -86,7 +85,8 @@ test('a feed with state goes on while the installation and its nodes are upgrade
   }
   async function deploy(file: string): Promise<{ id: Hex; targets: [{ address: Hex }] }> {
     const operators = nodes.flatMap(({ name, address }) => ['--operator', `${name}=${address}`])
-    return JSON.parse(await asOwner(previous, 'deploy', file, ...operators, '--history', `${CHAIN}=full`, '--json')).deployment
+    const { stdout } = await asOwner(previous, 'deploy', file, ...operators, '--history', `${CHAIN}=full`, '--json')
+    return JSON.parse(stdout).deployment
   }
   const copies = async () =>
     (await api('deployments')).deployments.flatMap(({ recovery }: DeploymentSummary) => recovery?.nodes.map(({ copy }) => copy))
@@ -98,7 +98,7 @@ test('a feed with state goes on while the installation and its nodes are upgrade
     writeFileSync(path.join(folder, 'counter.json'), JSON.stringify(counter))
     const manual = counter.nodes.map((node) => (node.id === 'trigger' ? { ...node, brick: 'manual', config: {} } : node))
     writeFileSync(path.join(folder, 'idle.json'), JSON.stringify({ ...counter, name: 'Idle', nodes: manual }))
-    const { owner } = JSON.parse(await asOwner(previous, 'deploy', 'counter.json', '--dry-run', '--json'))
+    const { owner } = JSON.parse((await asOwner(previous, 'deploy', 'counter.json', '--dry-run', '--json')).stdout)
     await Promise.all(['Alpine', 'Baltic', 'Cedar', 'Delta'].map((name) => addNode(name, owner)))
     feed = { address: (await deploy('counter.json')).targets[0].address, abi: feedAbi }
     await deploy('idle.json')
@@ -110,7 +110,7 @@ test('a feed with state goes on while the installation and its nodes are upgrade
     await start(PHAT, 'first')
     await expectToContinue()
     await expect.poll(copies).toEqual(Array(8).fill('confirmed'))
-    expect(await asOwner(PHAT, 'deployments')).toContain('2 of 2 deployments on nodes would survive')
+    expect((await asOwner(PHAT, 'deployments')).stderr).toContain('2 of 2 deployments on nodes would survive')
     expect(await countBehind()).toBe(previousRelease.version === packageJson.version ? 0 : 4)
   })
 
