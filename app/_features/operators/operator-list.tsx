@@ -14,7 +14,7 @@ const COLUMNS: readonly Column<NodeOperator>[] = [
   {
     id: 'name',
     head: texts.name,
-    className: 'wrap-anywhere',
+    className: 'wrap-anywhere min-w-24',
     cell: ({ name, address }) => <TextLink href={`/operators/${address}`}>{name}</TextLink>,
   },
   { id: 'address', head: texts.address, wideOnly: true, cell: ({ address }) => <MonoId id={address} /> },

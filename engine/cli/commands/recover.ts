@@ -61,8 +61,7 @@ Exit 0: listed, recovered, or nothing to recover. 3: no node answered, or a depl
 /** An empty list means nothing unless nodes have answered. @throws {Fault} `operators_not_ready`. */
 function checkOperators(operators: RecoveryList['operators']): void {
   const missing = operators.filter(({ problem }) => problem !== null)
-  for (const { name, problem, remedy = '' } of missing)
-    console.error(oneLine(`Warning: the list may be incomplete without ${name}. ${problem} ${remedy}`.trim()))
+  for (const { name, problem } of missing) console.error(oneLine(`Warning: the list may be incomplete without ${name}. ${problem}`))
   if (missing.length < operators.length) return
   if (operators.length === 0)
     throw new Fault('operators_not_ready', 'The installation has no operators.', {
@@ -70,8 +69,8 @@ function checkOperators(operators: RecoveryList['operators']): void {
         'An admin adds each operator with “phat operators add”, and the operator starts the node with --at and this installation’s URL.',
     })
   // An installation before 0.3.0 sends no remedies.
-  const remedies = new Set(missing.map(({ name, problem, remedy }) => remedy ?? `${name}: ${problem}`))
-  throw new Fault('operators_not_ready', 'No operator’s node returned a list of deployments.', { remedy: [...remedies].join(' ') })
+  const remedy = missing.map(({ name, problem, remedy }) => `${name}: ${remedy ?? problem}`).join(' ')
+  throw new Fault('operators_not_ready', 'No operator’s node returned a list of deployments.', { remedy })
 }
 
 function printList(deployments: RecoveryList['deployments'], owner: string): void {
