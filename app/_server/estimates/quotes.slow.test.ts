@@ -68,7 +68,7 @@ async function sign(more: Partial<DeploymentTerms>, id?: Hex) {
     body: { graph, signed },
   })
   expect(body).toMatchObject({ id: quoted.deployment })
-  expect(body.warnings ?? []).toEqual(quoted.warnings.filter(({ chain }) => chain))
+  expect(body.warnings ?? []).toEqual(quoted.warnings.filter(({ chain, code }) => chain || code === 'node_cannot_recover'))
   return { id: body.id, quoted, feed: quoted.targets[0]?.address ?? zeroAddress, forwarder: quoted.targets[0]?.forwarder ?? zeroAddress }
 }
 
