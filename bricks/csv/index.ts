@@ -1,13 +1,19 @@
-import { defineBrick, orMissing, passMissing } from '../kit'
+import { defineBrick, type ExecuteContext, orMissing, passMissing, type VersionDifference } from '../kit'
+import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
+import { describePickedTotals } from '../kit/tables/without-totals'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
 import { type CsvConfig, csvConfig } from './config'
 import { foldText } from './header'
 import { selectFromTable } from './select'
 import { readTable } from './table'
 
-export default defineBrick({
+const read = ({ config, inputs }: ExecuteContext<CsvConfig, never>, reading: Reading) =>
+  passMissing(inputs.value, 'value', ...(config.timeColumn ? ['time'] : [])) ??
+  selectFromTable(readTable(documentText(inputs.value), config, reading), config, reading)
+
+const csv = defineBrick({
   id: 'csv',
-  version: 1,
+  version: 2,
   kind: 'transform',
   title: 'CSV',
   summary: 'Reads a cell, a column or all rows from CSV text, by column name.',
@@ -62,10 +68,17 @@ export default defineBrick({
       remedy: 'Compare “Rows where” with the file.',
     },
   },
-  execute: ({ config, inputs, explain }) =>
-    passMissing(inputs.value, 'value', ...(config.timeColumn ? ['time'] : [])) ??
-    selectFromTable(readTable(documentText(inputs.value), config), config, explain),
+  execute: readingWith(STRICT_RULES, read),
 })
+
+const replaced: VersionDifference<CsvConfig> = {
+  differs: (config, _, workflow) =>
+    workflow?.needs50df2656
+      ? describePickedTotals(config.column === '' ? { ...config, take: 'all' } : config)
+      : 'This version only warns about a row that may be a total, a fill value such as -999, a row whose cells may have moved, and a doubtful decimal mark; version 2 refuses them.',
+}
+
+export default { ...csv, earlier: [{ ...csv, version: 1, replaced, ...releasedTwice('csv', read) }] }
 
 const typeOf = (config: CsvConfig): string => (config.column === '' ? 'json' : fieldType(config))
 

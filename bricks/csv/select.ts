@@ -1,31 +1,34 @@
 import { Fault, type Json, type PortValues, readNumber, withOrder } from '../kit'
 import { declaredFills } from '../kit/numbers/fill-values'
+import type { Reading } from '../kit/releases/reader-rules'
 import { readRowTimes } from '../kit/tables/row-times'
 import { type FieldContext, takeFields } from '../kit/tables/take-fields'
 import { withoutTotals } from '../kit/tables/without-totals'
-import { numberReader } from '../kit/text-fields'
+import { documentNumberReader } from '../kit/text-fields'
 import type { CsvConfig } from './config'
-import { markContext } from './decimal-mark'
+import { marksOf } from './decimal-mark'
 import { findColumn, foldText, quoteList } from './header'
+import { findOuterTotal } from './outer-total'
 import type { CsvRecord } from './records'
 import { checkUnmatchedRows, describeMovedCells, refuseShiftedRows, refuseWideRows } from './row-widths'
 import type { Table } from './table'
 import { findTimeColumns, guessTimes, timesIn } from './times'
 
 /** Returns the cells that the settings select, or the matching rows as JSON if no column is set. */
-export function selectFromTable(table: Table, config: CsvConfig, explain: (reason: string) => void): PortValues {
-  const column = config.column === '' ? undefined : findColumn(table.columns, config.column)
+export function selectFromTable(table: Table, config: CsvConfig, reading: Reading): PortValues {
+  const { explain } = reading
+  const column = config.column === '' ? undefined : findColumn(table, config.column)
   refuseWideRows(table)
-  const filterColumns = Object.keys(config.where).map((name) => findColumn(table.columns, name))
+  const filterColumns = Object.keys(config.where).map((name) => findColumn(table, name))
   const timeColumns = config.timeColumn ? findTimeColumns(table, config.timeColumn) : []
   const rows = matchingRows(table, config)
   const describe = (row: CsvRecord) => `Row ${row.number} (${quoteList([rowText(row)])})`
-  const { data, totals } = withoutTotals(
-    { rows, table: table.rows, column, describe, skipsTotal: filterColumns.length === 0 },
-    config,
-    explain,
-  )
-  const leftOut = [...totals, ...table.notes].map(rowText)
+  const skipsTotal = filterColumns.length === 0
+  const outerTotal = skipsTotal ? findOuterTotal(rows, column) : undefined
+  const unchecked = rows.filter((row) => row !== outerTotal)
+  const data = withoutTotals({ rows, unchecked, table: table.rows, column, describe, skipsTotal }, config, reading)
+  const kept = new Set(data)
+  const leftOut = [...rows.filter((row) => !kept.has(row)), ...table.notes].map(rowText)
   if (leftOut.length > 0) explain(`Left out as notes or totals: ${quoteList(leftOut)}.`)
   const verify = (read: readonly { row: CsvRecord }[]) => {
     const lastColumn = Math.max(column ?? table.columns.length - 1, ...timeColumns)
@@ -34,11 +37,11 @@ export function selectFromTable(table: Table, config: CsvConfig, explain: (reaso
     const unconfirmed = read
       .map(({ row }) => row)
       .filter(({ isUnaligned }) => isUnaligned || lastColumn > lastFilter || column === undefined)
-    refuseShiftedRows(table, unconfirmed, lastColumn, config)
-    refuseShiftedRows(table, nearMatches(table, rows, config), lastFilter, config)
+    refuseShiftedRows(table, unconfirmed, lastColumn, config, reading)
+    refuseShiftedRows(table, nearMatches(table, rows, config), lastFilter, config, reading)
     if (config.unevenRows === 'accept') return
     const warning =
-      checkUnmatchedRows(table, passedOver(table, rows, read, config), filterColumns) ??
+      checkUnmatchedRows(table, passedOver(table, rows, read, config), filterColumns, reading) ??
       (unconfirmed.length > 0 && describeMovedCells(table, unconfirmed, lastColumn))
     if (warning) explain(warning)
   }
@@ -46,19 +49,19 @@ export function selectFromTable(table: Table, config: CsvConfig, explain: (reaso
   if (column === undefined) {
     const read = data.map((row) => ({ row }))
     verify(read)
-    return { value: rowsAsJson(table, data, config), ...(times && { time: readRowTimes(read, times, config.dateOrder, explain) }) }
+    return { value: rowsAsJson(table, data, config, reading), ...(times && { time: readRowTimes(read, times, config.dateOrder, explain) }) }
   }
   const fields = data.map((row) => ({ row, text: row.cells[column] ?? '', place: `“${table.columns[column]}” in row ${row.number}` }))
   const context: FieldContext<(typeof fields)[number]> = {
     name: config.column,
-    marks: markContext(table, column),
+    marks: marksOf(table, column),
     column: () => table.rows.map(({ cells }) => cells[column] ?? ''),
     declaredFills: declaredFills([...table.preamble, ...table.notes.map(rowText)]),
     times,
     guessTimes: ({ row }) => guessTimes(table, row),
     verify,
   }
-  return takeFields(fields, config, context, explain)
+  return takeFields(fields, config, context, reading)
 }
 
 const rowText = ({ cells }: CsvRecord): string => cells.join(' ').trim()
@@ -81,8 +84,9 @@ function nearMatches({ rows }: Table, matching: readonly CsvRecord[], { where }:
   return rows.filter((row) => !matched.has(row) && texts.every((text) => (row.isUnaligned ? rowText(row) : row.cells).includes(text)))
 }
 
-function matchingRows({ columns, rows }: Table, { where }: CsvConfig): CsvRecord[] {
-  const filters = Object.entries(where).map(([name, text]) => ({ name, text, column: findColumn(columns, name) }))
+function matchingRows(table: Table, { where }: CsvConfig): CsvRecord[] {
+  const { columns, rows } = table
+  const filters = Object.entries(where).map(([name, text]) => ({ name, text, column: findColumn(table, name) }))
   const remedy = 'Compare “Rows where” with the file, or check whether the source responded with an error.'
   if (rows.length === 0) throw new Fault('row_missing', `The text has no rows below ${quoteList(columns) || 'a header'}.`, { remedy })
   return filters.reduce((remaining, { name, text, column }) => {
@@ -98,8 +102,8 @@ function matchingRows({ columns, rows }: Table, { where }: CsvConfig): CsvRecord
 /** Codes such as 007, +4930 and 12E4 look like numbers, and stay text. */
 const CODE = /^(?:0\d+|\+\d+|\d+[eE]\d+)$/
 
-function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig): Json {
-  const columns = table.columns.map((name, at) => ({ name, read: numberReader(decimalMark, markContext(table, at)) }))
+function rowsAsJson(table: Table, rows: readonly CsvRecord[], { decimalMark }: CsvConfig, reading: Reading): Json {
+  const columns = table.columns.map((name, at) => ({ name, read: documentNumberReader(decimalMark, marksOf(table, at), reading) }))
   return rows.map(({ cells }) => {
     const entries = columns.map(({ name, read }, at): [string, Json] => {
       const text = cells[at] ?? ''

@@ -1,16 +1,17 @@
 import { Fault } from '../kit'
+import type { Reading } from '../kit/releases/reader-rules'
 import { textTooLarge } from '../kit/text-fields'
 import { sniffFormat } from '../kit/text-format'
+import { asWarning } from '../kit/warning'
 import { readAlignedTable } from './aligned-table'
 import type { CsvConfig } from './config'
-import { findLayout, hasColumn, nameColumns, wantedColumns } from './header'
+import { findLayout, type Header, hasColumn, nameColumns, wantedColumns } from './header'
 import { dataRecords } from './notes'
 import { type CsvRecord, countFilled, previewRecords, readRecords } from './records'
 
 /** The columns and data rows of a file. `notes` are the rows below the header that were left out. */
-export interface Table {
+export interface Table extends Header {
   delimiter: string
-  columns: string[]
   /** The number of cells in the header, which exceeds that of the columns if it ends with a delimiter. */
   headerWidth: number
   /** The lines above the header. */
@@ -28,7 +29,7 @@ const OTHER_FORMATS = {
 }
 
 /** Reads a file as a table. @throws {Fault} `not_csv`, `text_too_large`. */
-export function readTable(file: string, config: CsvConfig): Table {
+export function readTable(file: string, config: CsvConfig, reading: Reading): Table {
   const format = sniffFormat(file)
   // Some exporters put column names in angle brackets, as in <TICKER>,<CLOSE>.
   if (format !== undefined && format !== 'csv' && !/^<\w+>[,;\t]/.test(file)) {
@@ -38,7 +39,7 @@ export function readTable(file: string, config: CsvConfig): Table {
   const lines = file.replace(/\r\n?/g, '\n')
   const [sepLine = '', declared] = /^"?sep=([^\n"])"?[,;\t]*\n/i.exec(lines) ?? []
   const text = lines.slice(sepLine.length)
-  const { delimiter, header, headerRow, body, skipped } = splitRows(text, declared, config)
+  const { delimiter, header, headerRow, allowsHash, body, skipped } = splitRows(text, declared, config, reading)
   const columns = nameColumns(header)
   const rows = dataRecords(body, header)
   if (rows.length * columns.length > MAX_CELLS) throw textTooLarge(`${MAX_CELLS} cells`)
@@ -60,25 +61,35 @@ export function readTable(file: string, config: CsvConfig): Table {
     )
   const kept = new Set(rows)
   const notes = [...skipped, ...body.filter((record) => !kept.has(record) && countFilled(record) > 0)]
-  return { delimiter, columns, headerWidth: header.length, rows, notes, preamble: text.split('\n', Math.max(0, headerRow - 1)) }
+  return { delimiter, columns, allowsHash, headerWidth: header.length, rows, notes, preamble: text.split('\n', Math.max(0, headerRow - 1)) }
 }
 
-function splitRows(text: string, declared: string | undefined, config: CsvConfig) {
-  const { delimiter, headerRow } = findLayout(text, declared, config)
-  const preview = previewRecords(text, delimiter, headerRow || 1).at(-1)?.cells ?? []
-  const names = nameColumns(headerRow === 0 ? preview.map((_, at) => String(at + 1)) : preview)
-  const wanted = wantedColumns(config)
-  const isFound =
-    wanted.length > 0
-      ? wanted.every((name) => hasColumn(names, name))
-      : names.length > 1 && !names.some((name) => /^\S.*\d {2}|\S {2,}\d/.test(name))
+/**
+ * Finds the header and splits the rows. Release 48f47810 knew neither commented headers nor tables aligned by spaces, so under its rules they
+ * are only tried if its header lacks a wanted column.
+ */
+function splitRows(text: string, declared: string | undefined, config: CsvConfig, { doubts, explain }: Reading) {
+  const plain = doubts === 'refuse' ? undefined : findHeader(text, declared, config, false)
+  const keepsPlain = doubts === 'ignore' || plain?.hasWanted
+  const { delimiter, headerRow, allowsHash, isFound } = plain && keepsPlain ? plain : findHeader(text, declared, config, true)
   // Spaces are the last resort, so that they never change how a file with a delimiter is read.
   const triesSpaces = config.delimiter === 'spaces' || (config.delimiter === 'auto' && declared === undefined && !isFound)
   const aligned = triesSpaces ? readAlignedTable(text, config) : undefined
   // If spaces were chosen, any header will do, so that the fault for a missing column can list its names.
   const chosen = aligned ?? (config.delimiter === 'spaces' ? readAlignedTable(text, { ...config, column: '', where: {} }) : undefined)
-  if (chosen) return { ...chosen, delimiter: ' ' }
+  if (chosen && !keepsPlain) return { ...chosen, delimiter: ' ', allowsHash }
+  if (chosen) explain(asWarning('The columns seem to be aligned by spaces, at which this version does not split them. Set “Delimiter”.'))
   const records = readRecords(text, delimiter)
   const header = records[headerRow - 1]?.cells ?? records[0]?.cells.map((_, at) => String(at + 1)) ?? []
-  return { delimiter, header, headerRow, body: records.slice(headerRow), skipped: [] }
+  return { delimiter, header, headerRow, allowsHash, body: records.slice(headerRow), skipped: [] }
+}
+
+function findHeader(text: string, declared: string | undefined, config: CsvConfig, allowsHash: boolean) {
+  const { delimiter, headerRow } = findLayout(text, declared, config, allowsHash)
+  const preview = previewRecords(text, delimiter, headerRow || 1).at(-1)?.cells ?? []
+  const names = nameColumns(headerRow === 0 ? preview.map((_, at) => String(at + 1)) : preview)
+  const wanted = wantedColumns(config)
+  const hasWanted = wanted.every((name) => hasColumn(names, name, allowsHash))
+  const isFound = wanted.length > 0 ? hasWanted : names.length > 1 && !names.some((name) => /^\S.*\d {2}|\S {2,}\d/.test(name))
+  return { delimiter, headerRow, allowsHash, hasWanted, isFound }
 }

@@ -4,10 +4,11 @@ import type { CsvRecord } from './records'
 import type { Table } from './table'
 
 /** Returns the columns that “Time column” names: one, or several such as `Date Time` or `YY MM DD hh mm`. */
-export function findTimeColumns({ columns }: Table, setting: string): number[] {
+export function findTimeColumns(table: Table, setting: string): number[] {
+  const { columns } = table
   const names = setting.trim().split(/[,+]/.test(setting) ? /\s*[,+]\s*/ : /\s+/)
   const isSplit = !hasColumn(columns, setting) && names.some((name) => hasColumn(columns, name))
-  return (isSplit ? names : [setting]).map((name) => findColumn(columns, name))
+  return (isSplit ? names : [setting]).map((name) => findColumn(table, name))
 }
 
 /** Returns the times in these columns. */

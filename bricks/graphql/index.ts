@@ -23,7 +23,9 @@ import {
   writeJson,
 } from '../kit'
 import { holdsError } from '../kit/http/error-body'
+import { describeTotalRisk } from '../kit/http/join-pages'
 import { isJsonObject } from '../kit/json/json-fields'
+import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
 import { type GraphqlConfig, graphqlConfig, type PagedGraphqlConfig, pagedGraphqlConfig } from './config'
 import { isQuery } from './operations'
 import { readAllPages } from './pages'
@@ -110,21 +112,26 @@ const secondVersion = {
     hosts: Array.from({ length: pageLimit(config) }, () => hostOf(config.url)),
   }),
   limits: (config: PagedGraphqlConfig) => ioLimits(config, pageLimit(config)),
-  execute(context: ExecuteContext<PagedGraphqlConfig, 'http'>) {
-    const { config, inputs, host } = context
-    return orFallback(context, { data: 'json' }, async () => {
-      const wired = variablesOf(inputs.variables)
-      const data = await readAllPages(config, { ...config.variables, ...wired }, context.explain, async (query, variables) => {
-        const request = buildRequest({ ...config, query }, { ...wired, ...variables })
-        const { body } = await requestWithRetries(host.http, onlySecretsOf(textsOf(config), request), config)
-        return readData(hostOf(request.url), withErrorList(parseLossless(body)))
-      })
-      return { data }
-    })
-  },
+  ...releasedTwice('graphql', queryAllPages),
 }
 
-export default requireExamples(secondVersion)
+export default requireExamples(secondVersion, {
+  execute: readingWith(STRICT_RULES, queryAllPages),
+  differs: (config: PagedGraphqlConfig, _, workflow) => (config.partialList === 'all' ? describeTotalRisk(config, workflow) : undefined),
+})
+
+function queryAllPages(context: ExecuteContext<PagedGraphqlConfig, 'http'>, reading: Reading) {
+  const { config, inputs, host } = context
+  return orFallback(context, { data: 'json' }, async () => {
+    const wired = variablesOf(inputs.variables)
+    const data = await readAllPages(config, { ...config.variables, ...wired }, reading, async (query, variables) => {
+      const request = buildRequest({ ...config, query }, { ...wired, ...variables })
+      const { body } = await requestWithRetries(host.http, onlySecretsOf(textsOf(config), request), config)
+      return readData(hostOf(request.url), withErrorList(parseLossless(body)))
+    })
+    return { data }
+  })
+}
 
 /** Some gateways send `errors` or `error` as an object or a text instead of the list that the specification requires. */
 function withErrorList(response: Json): Json {

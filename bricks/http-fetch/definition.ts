@@ -1,6 +1,7 @@
 import {
   authTexts,
   defineBrick,
+  type ExecuteContext,
   fallbackOnly,
   formatDuration,
   hostOf,
@@ -12,6 +13,7 @@ import {
   signedAuthOnly,
   UNSET,
 } from '../kit'
+import { type Reading, releasedTwice } from '../kit/releases/reader-rules'
 import { checkCount, checkSettings } from './check'
 import { checkedFetchConfig, type HttpFetchConfig, httpFetchConfig, pageLimit, version1Config } from './config'
 import { fetchChecked } from './fetch-checked'
@@ -147,26 +149,31 @@ export const httpFetchAt = (version: 1 | 2 | 3, pagesOf: typeof readPages) =>
         remedy: 'Correct the text, or send it as text.',
       },
     },
-    execute: (context) => {
-      const { config, inputs, host } = context
-      return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, async () => {
-        const request = buildRequest(config, inputs)
-        const send = (each: typeof request) => requestWithRetries(host.http, onlySecretsOf(textsOf(config), each), config)
-        if (version === 3) return fetchChecked(config, request, send, context.explain)
-        if (isPaged(config)) {
-          const { items, last } = await readList(config, request, { readPages: pagesOf, send, explain: context.explain })
-          return { body: items, status: String(last.status) }
-        }
-        const reply = await send(request)
-        const status = String(reply.status)
-        return config.expect === 'json'
-          ? { body: readReply(config, request.url, reply), status, text: reply.body }
-          : { text: reply.body, status }
-      })
-    },
+    ...releasedTwice('http-fetch', fetcherAt(version, pagesOf)),
   })
 
-const isPaged = ({ pages = 'one' }: HttpFetchConfig): boolean => pages !== 'one'
+/** Returns the function with which a version fetches its reply. */
+export const fetcherAt =
+  (version: 1 | 2 | 3, pagesOf: typeof readPages) => (context: ExecuteContext<HttpFetchConfig, 'http'>, reading: Reading) => {
+    const { config, inputs, host } = context
+    return orFallback(context, config.expect === 'json' ? { body: 'json' } : { text: 'text' }, async () => {
+      const request = buildRequest(config, inputs)
+      const send = (each: typeof request) => requestWithRetries(host.http, onlySecretsOf(textsOf(config), each), config)
+      if (version === 3) return fetchChecked(config, request, send, reading)
+      if (isPaged(config)) {
+        const { items, last } = await readList(config, request, { readPages: pagesOf, send, reading })
+        return { body: items, status: String(last.status) }
+      }
+      const reply = await send(request)
+      const status = String(reply.status)
+      return config.expect === 'json'
+        ? { body: readReply(config, request.url, reply), status, text: reply.body }
+        : { text: reply.body, status }
+    })
+  }
+
+/** Whether the settings read a list in pages. */
+export const isPaged = ({ pages = 'one' }: HttpFetchConfig): boolean => pages !== 'one'
 
 /** Every setting that may hold the name of a secret. */
 const textsOf = (config: HttpFetchConfig): string[] => [

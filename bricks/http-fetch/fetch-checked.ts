@@ -2,6 +2,7 @@ import { Fault, type HttpReply, type HttpRequest, hostOf, type Json, keysOfPath,
 import { findErrorBody } from '../kit/http/error-body'
 import { parseJsonReply } from '../kit/http/json-reply'
 import { withValueAt } from '../kit/json/json-fields'
+import type { Reading } from '../kit/releases/reader-rules'
 import { asWarning } from '../kit/warning'
 import { type CheckedFetchConfig, pageLimit } from './config'
 import { findIncompleteSign, findMoreFlag, findMorePages } from './more-pages'
@@ -9,22 +10,24 @@ import { readPages } from './pages'
 import { readList } from './read-list'
 import { readReply } from './reply'
 
+/** The cursors that say that no page follows. `LTE=` is −1 in Base64. */
+const END_CURSORS_OF_48F47810 = ['', '0', '-1']
+const END_CURSORS = [...END_CURSORS_OF_48F47810, 'LTE=']
+
 type Send = (request: HttpRequest) => Promise<HttpReply>
 
 /**
  * Fetches a reply or all its pages, and refuses error bodies and partial lists.
  * @throws {Fault} `http_error_body`, `more_pages`, `list_incomplete`, and the faults of `readList`.
  */
-export async function fetchChecked(
-  config: CheckedFetchConfig,
-  request: HttpRequest,
-  send: Send,
-  explain: (reason: string) => void,
-): Promise<PortValues> {
-  if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, explain)
+export async function fetchChecked(config: CheckedFetchConfig, request: HttpRequest, send: Send, reading: Reading): Promise<PortValues> {
+  if ((config.pages ?? 'one') !== 'one') return fetchPages(config, request, send, reading)
   const reply = await send({ ...request, keepPagingHeaders: true })
   const body = config.expect === 'json' ? readChecked(config, request, reply) : undefined
-  const pagingEvidence = config.partialList === 'accept' ? undefined : findMorePages(request, reply, body)
+  const pagingEvidence =
+    config.partialList === 'accept'
+      ? undefined
+      : findMorePages(request, reply, body, reading.doubts === 'ignore' ? END_CURSORS_OF_48F47810 : END_CURSORS)
   if (pagingEvidence)
     throw new Fault('more_pages', `${hostOf(request.url)} sent only part of a list: ${pagingEvidence.evidence}.`, {
       remedy: 'Set “Pagination” to read all pages. If you need only the first page, choose that in “If there are more pages”.',
@@ -35,25 +38,22 @@ export async function fetchChecked(
     })
   const sign = config.partialList === 'accept' ? undefined : findIncompleteSign(body)
   if (sign)
-    explain(asWarning(`The response may hold only part of a list: ${sign}. If that means something else, set “If there are more pages”.`))
+    reading.explain(
+      asWarning(`The response may hold only part of a list: ${sign}. If that means something else, set “If there are more pages”.`),
+    )
   return { ...(body === undefined ? {} : { body }), status: String(reply.status), text: reply.body }
 }
 
-async function fetchPages(
-  config: CheckedFetchConfig,
-  first: HttpRequest,
-  send: Send,
-  explain: (reason: string) => void,
-): Promise<PortValues> {
+async function fetchPages(config: CheckedFetchConfig, first: HttpRequest, send: Send, reading: Reading): Promise<PortValues> {
   const { items, last } = await readList(config, first, {
     readPages,
     send,
-    explain,
+    reading,
     parse: (request, reply, page) => readChecked(config, request, reply, page),
     checkEnd(bodies) {
       const flag = findMoreFlag(bodies.at(-1) ?? null)
       if (config.morePages === 'stop' && bodies.length === pageLimit(config))
-        explain(`stopped at the limit of ${bodies.length} pages, so the list may be incomplete`)
+        reading.explain(`stopped at the limit of ${bodies.length} pages, so the list may be incomplete`)
       else if (flag !== undefined)
         throw new Fault('list_incomplete', `Page ${bodies.length} leads to no next page, although ${flag}.`, {
           remedy: 'Compare “Pagination” and “Next page path” with the source’s documentation.',

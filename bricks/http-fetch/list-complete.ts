@@ -2,6 +2,7 @@ import { Fault, type HttpRequest, type SettingsFix } from '../kit'
 import { type CountedList, findTotalMismatch, IGNORE_TOTAL } from '../kit/http/join-pages'
 import { normalizeName } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
+import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { asWarning } from '../kit/warning'
 import type { HttpFetchConfig } from './config'
 import type { Field } from './more-pages'
@@ -14,8 +15,9 @@ const START_PARAM =
 const LINKED_PAGE = /[?&]page(?:[_.[]|%5B)?(?:number|num|no|index)?(?:\]|%5D)?=(\d+)/i
 
 /** Compares a list with the totals, page count and other signs in its pages. @throws {Fault} `list_incomplete`. */
-export function checkComplete(config: HttpFetchConfig, read: JoinedList, explain: (reason: string) => void): void {
-  if (config.statedTotal === 'ignore') return
+export function checkComplete(config: HttpFetchConfig, read: JoinedList, reading: Reading): void {
+  if (config.statedTotal === 'ignore' || reading.doubts === 'ignore') return
+  const { explain } = reading
   const { pages, replies, items } = read
   const isWhole = !read.isCut && !startsInsideList(config, read.first)
   const list = { pages, count: items.length, isIndexed: isPagedByIndex(config), isWhole }
@@ -27,22 +29,28 @@ export function checkComplete(config: HttpFetchConfig, read: JoinedList, explain
   // A total that equals the length of the only page may count just that page, so it does not overrule the others.
   if (isConfirmed && items.length !== pages[0]?.length) return
   const fixes = startAtZeroFixes(config)
+  const isFirst = showsFirstPage(fields[0] ?? [], replies)
+  const earlier = fixes.length > 0 && !isFirst ? findEarlierPageSign(fields[0] ?? [], replies[0]?.headers.link) : undefined
   for (const { place, values, isDoubtful } of totals) {
     const mismatch = findTotalMismatch(values, list)
     if (!mismatch) continue
     const isSteadyAndShort = new Set(values.filter(Boolean)).size === 1 && list.count < (values[0] ?? 0)
-    if (!isDoubtful && !isConfirmed) throw incompleteFault(`The source’s total ${place} ${mismatch}.`, isSteadyAndShort ? fixes : [])
-    explain(asWarning(`The total ${place} ${mismatch}. Set “Total count path” if it counts the items, or else “Total in the response”.`))
+    if (!isDoubtful && !isConfirmed) {
+      // A total may count something else, unless the first page also says that another comes before it.
+      raiseDoubt(reading, incompleteFault(`The source’s total ${place} ${mismatch}.`, isSteadyAndShort ? fixes : []), earlier !== undefined)
+    } else
+      explain(asWarning(`The total ${place} ${mismatch}. Set “Total count path” if it counts the items, or else “Total in the response”.`))
   }
   if (isConfirmed) return
-  const isFirst = showsFirstPage(fields[0] ?? [], replies)
-  const earlier = fixes.length > 0 && !isFirst ? findEarlierPageSign(fields[0] ?? [], replies[0]?.headers.link) : undefined
   if (earlier) throw incompleteFault(`The first page that was read is not the first of the list: ${earlier}.`, fixes)
   // Pages by number or offset end with an empty one, which the source does not count.
   const pagesRead = list.isIndexed ? pages.filter(({ length }) => length > 0).length : pages.length
   const stated = findPageCount(pages, fields)
   if (stated && isWhole && itemsBefore(config) === 0 && stated.count > Math.max(1, pagesRead))
-    throw incompleteFault(`The source counts ${stated.count} pages at ${formatLocation(stated.keys)}, but ${pagesRead} came.`, fixes)
+    raiseDoubt(
+      reading,
+      incompleteFault(`The source counts ${stated.count} pages at ${formatLocation(stated.keys)}, but ${pagesRead} came.`, fixes),
+    )
   // The number of the last page equals the pages that were read even if page 0 was skipped.
   const isCounted = stated?.count === pagesRead && stated.name !== 'lastpage'
   if (config.pages === 'number' && config.firstPage === undefined && !isCounted && !isFirst)

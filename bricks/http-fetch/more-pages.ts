@@ -75,7 +75,12 @@ export function findIncompleteSign(body: Json | undefined): string | undefined {
 }
 
 /** Detects a reply that holds only part of a list. `body` is undefined for a reply that is read as text. */
-export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json | undefined): MorePages | undefined {
+export function findMorePages(
+  request: HttpRequest,
+  reply: HttpReply,
+  body: Json | undefined,
+  endCursors: readonly string[],
+): MorePages | undefined {
   const fields = fieldsOf(body)
   const lists = (fields.length > 0 ? fields : [{ keys: [], value: body }]).flatMap(({ keys, value }) =>
     Array.isArray(value) ? [{ keys, items: value }] : [],
@@ -104,7 +109,8 @@ export function findMorePages(request: HttpRequest, reply: HttpReply, body: Json
     fields.some(({ name, value }) => (/^has(?:more|next)/.test(name) && value === false) || (LAST_FLAG.test(name) && value === true))
   )
     return undefined
-  const next = list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined, list)) : undefined
+  const next =
+    list.items.length > 0 || flag ? fields.find((field) => namesNextPage(field, flag !== undefined, list, endCursors)) : undefined
   const count = lists.reduce((sum, { items }) => sum + items.length, 0)
   const total = fields.find(
     (field) =>
@@ -152,13 +158,13 @@ const isTotal = ({ keys, name }: Field, fields: readonly Field[], list: ReplyLis
   (name === 'value' && keys.slice(-3, -1).join() === 'hits,total') ||
   (name === 'count' && (isBesideItems(keys, list) || fields.some((other) => /^(?:offset|limit|page|perpage|pagesize)$/.test(other.name))))
 
-function namesNextPage(field: Field, isFlagged: boolean, list: ReplyList): boolean {
+function namesNextPage(field: Field, isFlagged: boolean, list: ReplyList, endCursors: readonly string[]): boolean {
   const { keys, name, value } = field
   const parent = normalizeName(String(keys.at(-2) ?? ''))
   if (isJsonObject(value)) return /^(?:nextpageparams|lastevaluatedkey)$/.test(name) && Object.keys(value).length > 0
   const text = textOf(field)
   // A date at `next` is the time of the next update.
-  if (/^(?:|0|-1|LTE=)$/.test(text) || (name === 'next' && /^\d{4}-\d\d-\d\d|^\d{10,13}$/.test(text))) return false
+  if (endCursors.includes(text) || (name === 'next' && /^\d{4}-\d\d-\d\d|^\d{10,13}$/.test(text))) return false
   // Beside a list of plain values, `next` may be anything, such as the next epoch.
   if (name === 'next' && !isFlagged && !looksLikeItems(list) && !/^(?:https?:|[/?])/.test(text)) return false
   if (parent === 'next') return /^(?:href|url|link|after)$/.test(name)

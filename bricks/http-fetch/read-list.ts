@@ -1,5 +1,6 @@
 import { compilePath, decimalLiteral, Fault, type HttpReply, type HttpRequest, type Json } from '../kit'
 import { joinPages } from '../kit/http/join-pages'
+import type { Reading } from '../kit/releases/reader-rules'
 import type { HttpFetchConfig } from './config'
 import { checkComplete } from './list-complete'
 import { isUsualEndCursor } from './next-page'
@@ -10,7 +11,7 @@ import { readReply } from './reply'
 interface ListReader {
   readPages: typeof readPages
   send(request: HttpRequest): Promise<HttpReply>
-  explain(reason: string): void
+  reading: Reading
   parse?(request: HttpRequest, reply: HttpReply, page: number): Json
   /** Checks the bodies of all pages before they are joined. */
   checkEnd?(bodies: Json[]): void
@@ -24,7 +25,7 @@ export async function readList(config: HttpFetchConfig, first: HttpRequest, read
   const replies: Page[] = []
   let last: Page = { status: 0, headers: {}, body: null }
   async function read(request: HttpRequest): Promise<Page> {
-    const reply = await reader.send({ ...request, keepPagingHeaders: true })
+    const reply = await reader.send(reader.reading.doubts === 'ignore' ? request : { ...request, keepPagingHeaders: true })
     const body = reader.parse ? reader.parse(request, reply, replies.length + 1) : readReply(config, request.url, reply)
     last = { status: reply.status, headers: reply.headers, body }
     replies.push(last)
@@ -33,8 +34,8 @@ export async function readList(config: HttpFetchConfig, first: HttpRequest, read
   try {
     const list = await reader.readPages(config, first, read)
     reader.checkEnd?.(replies.map(({ body }) => body))
-    const items = joinPages(list.pages, config, { code: 'item_repeated', explain: reader.explain })
-    checkComplete(config, { ...list, first, replies, items }, reader.explain)
+    const items = joinPages(list.pages, config, 'item_repeated', reader.reading)
+    checkComplete(config, { ...list, first, replies, items }, reader.reading)
     return { items, last }
   } catch (error) {
     throw error instanceof Fault ? withEndCursorRemedy(error, config, replies) : error

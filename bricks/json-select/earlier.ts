@@ -1,35 +1,57 @@
-import { type Brick, compilePath, type ExecuteContext } from '../kit'
-import { type JsonSelectConfig, jsonSelectConfig, TYPE_SETTINGS } from './config'
+import { type Brick, compilePath, type ExecuteContext, type VersionDifference } from '../kit'
+import { releasedTwice } from '../kit/releases/reader-rules'
+import { type CheckedSelectConfig, type JsonSelectConfig, jsonSelectConfig, TYPE_SETTINGS } from './config'
 import { checkItems, readsItems } from './items'
+import { select } from './select'
 import { asJson, selectFromMatches } from './take-from'
 
+/** Returns versions 1 to 3. */
+export const earlierVersions = (newest: Brick): Brick[] => [
+  uncheckedVersion(newest, 1),
+  uncheckedVersion(newest, 2),
+  {
+    ...newest,
+    version: 3,
+    replaced: { differs: doubtRisk },
+    ...releasedTwice('json-select', ({ config, inputs }: ExecuteContext<CheckedSelectConfig, never>, reading) =>
+      select(asJson(inputs.json), config, reading),
+    ),
+  },
+]
+
 /** Versions 1 and 2 silently ignore missing data. Version 1 also visits object members with integer names before the others. */
-export const earlierVersion = (newest: Brick, version: 1 | 2): Brick => ({
+const uncheckedVersion = (newest: Brick, version: 1 | 2): Brick => ({
   ...newest,
   version,
   config: jsonSelectConfig,
   only: TYPE_SETTINGS,
   replaced: {
-    differs(config: JsonSelectConfig) {
+    differs(config: JsonSelectConfig, settings, workflow) {
       const risk = missingDataRisk(config)
-      return version === 1 && risk !== undefined && config.path.includes('.*')
-        ? `${risk} Version 3 also keeps the source’s order for keys such as “2025”.`
-        : risk
+      const hasOtherOrder = version === 1 && risk !== undefined && config.path.includes('.*')
+      const order = hasOtherOrder && 'Version 3 also keeps the source’s order for keys such as “2025”.'
+      return [risk, order, doubtRisk(config, settings, workflow)].filter(Boolean).join(' ') || undefined
     },
   },
-  execute({ config, inputs, explain }: ExecuteContext<JsonSelectConfig, never>) {
+  ...releasedTwice('json-select', ({ config, inputs }: ExecuteContext<JsonSelectConfig, never>, reading) => {
     const path = compilePath(config.path)
     const json = asJson(inputs.json)
     const values = version === 1 ? path.select(json) : path.selectInOrder(json)
     const matches = readsItems(config) ? path.selectWithGaps(json).flatMap((entry) => ('gap' in entry ? [] : [entry])) : []
-    const totals = checkItems(json, matches, config, explain)
+    const totals = checkItems(json, matches, config, reading)
     return selectFromMatches(
       totals.size === 0 ? values : matches.filter((match) => !totals.has(match)).map(({ value }) => value),
       config,
-      explain,
+      reading,
     )
-  },
+  }),
 })
+
+const doubtRisk: VersionDifference<JsonSelectConfig>['differs'] = ({ as, take }, _, workflow) => {
+  if (as !== 'decimal' || workflow?.needs50df2656) return undefined
+  const doubt = take === 'all' ? 'an item that may be a total' : 'a fill value such as -999'
+  return `This version only warns about ${doubt}; version 4 refuses it.`
+}
 
 function missingDataRisk({ path, take }: JsonSelectConfig): string | undefined {
   if (take === 'all')

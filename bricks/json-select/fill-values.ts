@@ -1,5 +1,6 @@
 import { canonicalDecimal, decimalLiteral, type Json } from '../kit'
 import { fillWarning, isFillCandidate, judgeFillValues, selectedFillFault } from '../kit/numbers/fill-values'
+import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import type { JsonSelectConfig } from './config'
 
 const NUMBER = /^[+-]?\d{1,40}(?:\.\d{1,40})?(?:e[+-]?\d\d?)?$/i
@@ -11,7 +12,7 @@ const NUMBER = /^[+-]?\d{1,40}(?:\.\d{1,40})?(?:e[+-]?\d\d?)?$/i
 export function checkFillValues(
   found: readonly Json[],
   { as, take, path, fillValues }: JsonSelectConfig,
-  explain: (reason: string) => void,
+  reading: Reading,
   ownDefault?: string,
 ): readonly Json[] {
   if (as !== 'decimal' || fillValues === 'keep' || (take === 'one' && found.length > 1)) return found
@@ -30,11 +31,14 @@ export function checkFillValues(
     fillValues,
   )
   const suspect = chosen.find((number) => suspects.has(number) || (onlyWarns && fills.has(number)))
-  if (suspect) explain(fillWarning(suspect, `“${path}”`))
+  if (suspect) reading.explain(fillWarning(suspect, `“${path}”`))
   const fill = chosen.find((number) => fills.has(number))
   if (fill === undefined || onlyWarns) return found
   const rest = found.filter((value) => !fills.has(numberOf(value)))
-  if (fillValues !== 'leave-out' || rest.length === 0) throw selectedFillFault(fill, `“${path}”`, rest.length > 0)
-  explain(`${found.length - rest.length} of ${found.length} values were skipped as fill values`)
+  if (fillValues !== 'leave-out' || rest.length === 0) {
+    raiseDoubt(reading, selectedFillFault(fill, `“${path}”`, rest.length > 0))
+    return found
+  }
+  reading.explain(`${found.length - rest.length} of ${found.length} values were skipped as fill values`)
   return rest
 }

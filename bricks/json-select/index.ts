@@ -1,8 +1,9 @@
 import { defineBrick, formatType, type InputTypes, keysOfPath, type WireType } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
+import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
 import { checkSettings } from './check'
 import { checkedSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
-import { earlierVersion } from './earlier'
+import { earlierVersions } from './earlier'
 import { select } from './select'
 import { asJson } from './take-from'
 
@@ -31,7 +32,7 @@ const MULTI_MATCH_ONLY = { take: ['first', 'last', 'all'] }
 
 const jsonSelect = defineBrick({
   id: 'json-select',
-  version: 3,
+  version: 4,
   kind: 'transform',
   title: 'JSON select',
   summary: 'Selects a value from JSON by its path and converts it to a type.',
@@ -51,6 +52,8 @@ const jsonSelect = defineBrick({
     return { value: config.take === 'all' ? `list<${type}>` : type }
   },
   check: ({ config }) => checkSettings(config),
+  // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
+  itemUse: ({ path, take }) => (take === 'all' && !/\[\s*[-\d:?]/.test(path) ? 'passes' : 'picks'),
   outputName: ({ path }) => path,
   words: ({ path }) => `select ${path}`,
   subtitle: ({ path }) => path,
@@ -70,7 +73,7 @@ const jsonSelect = defineBrick({
       remedy: 'Enter a value of that type, such as 0 for a decimal.',
     },
   },
-  execute: ({ config, inputs, explain }) => select(asJson(inputs.json), config, explain),
+  execute: readingWith(STRICT_RULES, ({ config, inputs }, reading) => select(asJson(inputs.json), config, reading)),
 })
 
-export default { ...jsonSelect, earlier: [earlierVersion(jsonSelect, 1), earlierVersion(jsonSelect, 2)] }
+export default { ...jsonSelect, earlier: earlierVersions(jsonSelect) }

@@ -1,14 +1,14 @@
 import { decimalLiteral, type Json, type PathMatch } from '../kit'
 import { isJsonObject } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
+import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { describeOlderRow, isDate } from '../kit/tables/row-times'
 import { ALL_ITEMS, isTotalLabel } from '../kit/tables/total-labels'
-import { rolesOf, totalRowFault } from '../kit/tables/without-totals'
+import { findingsOf, mayBeTotalWarning, totalRowFault } from '../kit/tables/without-totals'
 import { asWarning } from '../kit/warning'
 import type { JsonSelectConfig } from './config'
 
 type Location = PathMatch['location']
-type Explain = (reason: string) => void
 
 const MAX_LABELS = 12
 const MAX_LABEL_DEPTH = 3
@@ -21,18 +21,18 @@ export const readsItems = ({ as, take }: JsonSelectConfig): boolean => as === 'd
  * because the list may be paired with another one.
  * @throws {Fault} `total_row`.
  */
-export function checkItems(json: Json, matches: readonly PathMatch[], config: JsonSelectConfig, explain: Explain): Set<PathMatch> {
+export function checkItems(json: Json, matches: readonly PathMatch[], config: JsonSelectConfig, reading: Reading): Set<PathMatch> {
   if (!readsItems(config)) return new Set()
   const filled = matches.filter(({ value }) => value !== null)
-  if (config.take === 'all') return findTotalItems(json, filled, config, explain)
+  if (config.take === 'all') return findTotalItems(json, filled, config, reading)
   const chosen = filled.at(config.take === 'last' ? -1 : 0)
   // A filter passes over newer items on purpose.
   const warning = chosen && !config.path.includes('?') && describeOlderItem(json, chosen.location, config)
-  if (warning) explain(asWarning(warning))
+  if (warning) reading.explain(asWarning(warning))
   return new Set()
 }
 
-function findTotalItems(json: Json, matches: readonly PathMatch[], { path, totals }: JsonSelectConfig, explain: Explain): Set<PathMatch> {
+function findTotalItems(json: Json, matches: readonly PathMatch[], { path, totals }: JsonSelectConfig, reading: Reading): Set<PathMatch> {
   if (totals === 'keep' || matches.length < 2) return new Set()
   const rows = matches.map((match, at) => {
     const { location, value } = match
@@ -43,17 +43,20 @@ function findTotalItems(json: Json, matches: readonly PathMatch[], { path, total
     return { match, cells: [keys.join(' '), decimalLiteral(value) ?? '', ...labels] }
   })
   if (!rows.some(({ cells }) => cells.some((text) => isTotalLabel(text) || ALL_ITEMS.test(text)))) return new Set()
-  const roles = [...rolesOf({ rows, table: rows, column: 1 })].filter(([, role]) => role === 'total' || role === 'likely')
-  const [row, role] = roles.find(([, role]) => role === 'total') ?? roles[0] ?? []
+  const found = [...findingsOf({ rows, table: rows, column: 1 }, reading)].filter(([, { role }]) => role === 'total' || role === 'likely')
+  const [row, finding] = found.find(([, { role }]) => role === 'total') ?? found[0] ?? []
   if (!row) return new Set()
-  const [key, number, label] = row.cells
-  const described = `${formatLocation(row.match.location)} (“${`${label ?? key} ${number}`.trim().slice(0, 60)}”)`
+  const describe = ({ match, cells: [key, number, label] }: typeof row) =>
+    `${formatLocation(match.location)} (“${`${label ?? key} ${number}`.trim().slice(0, 60)}”)`
   if (totals === 'leave-out') {
-    explain(`${roles.length} of ${rows.length} values were left out as totals, such as ${described}`)
-    return new Set(roles.map(([{ match }]) => match))
+    const sum = reading.dropsSums ? undefined : found.find(([, { isSumOnly }]) => isSumOnly)
+    if (sum) throw totalRowFault(describe(sum[0]), sum[1])
+    reading.explain(`${found.length} of ${rows.length} values were left out as totals, such as ${describe(row)}`)
+    return new Set(found.map(([{ match }]) => match))
   }
-  if (role === 'total') throw totalRowFault(described, role)
-  explain(asWarning(`${described} is read as data, although it may be a total. Set “Total rows”.`))
+  const isAddedToParts = found.some(([, { isProven }]) => isProven) && reading.combinesItems !== false
+  if (finding?.role === 'total') raiseDoubt(reading, totalRowFault(describe(row), finding), isAddedToParts)
+  else reading.explain(mayBeTotalWarning(describe(row), finding))
   return new Set()
 }
 

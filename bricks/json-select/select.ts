@@ -1,5 +1,6 @@
 import { compilePath, Fault, type Json, type PathMatch, type PortValues, parseLossless, type Value } from '../kit'
 import { formatLocation, type PathGap } from '../kit/json/json-path-gaps'
+import type { Reading } from '../kit/releases/reader-rules'
 import type { CheckedSelectConfig } from './config'
 import { convert } from './convert'
 import { checkItems } from './items'
@@ -12,7 +13,8 @@ type Explain = (reason: string) => void
  * Selects values, and refuses missing data unless the settings say what to do with it.
  * @throws {Fault} `path_missing`, `item_missing`, `path_ambiguous`, `total_row`, and the faults of `convert`.
  */
-export function select(json: Json, config: CheckedSelectConfig, explain: Explain): PortValues {
+export function select(json: Json, config: CheckedSelectConfig, reading: Reading): PortValues {
+  const { explain } = reading
   // A filter that picks one item is a lookup, for which the other items do not matter.
   const found = compilePath(config.path)
     .selectWithGaps(json)
@@ -21,13 +23,13 @@ export function select(json: Json, config: CheckedSelectConfig, explain: Explain
     json,
     found.flatMap((entry) => (isGap(entry) ? [] : [entry])),
     config,
-    explain,
+    reading,
   )
   const entries = found.filter((entry) => isGap(entry) || !totals.has(entry))
   const isList = entries.some((entry) => !('gap' in entry) || entry.gap !== 'path')
   if (!isList) return { value: withoutMatch(entries, config, explain) }
   const values = config.take === 'all' ? allValues(entries, config, explain) : candidates(entries, config, explain)
-  return values.length === 0 ? { value: withoutMatch(entries, config, explain) } : selectFromMatches(values, config, explain)
+  return values.length === 0 ? { value: withoutMatch(entries, config, explain) } : selectFromMatches(values, config, reading)
 }
 
 const isGap = (entry: Entry): entry is PathGap => 'gap' in entry

@@ -1,4 +1,5 @@
 import { Fault, type Json, type PortValues, type Value } from '../kit'
+import type { Reading } from '../kit/releases/reader-rules'
 import type { JsonSelectConfig } from './config'
 import { convert } from './convert'
 import { checkFillValues } from './fill-values'
@@ -10,11 +11,11 @@ import { checkFillValues } from './fill-values'
 export function selectFromMatches(
   matches: readonly Json[],
   config: JsonSelectConfig & { itemDefault?: string },
-  explain: (reason: string) => void,
+  reading: Reading,
 ): PortValues {
-  const found = checkFillValues(matches, config, explain, config.itemDefault)
+  const found = checkFillValues(matches, config, reading, config.itemDefault)
   if (config.take === 'all') {
-    explain(`${found.length} values match ${config.path}`)
+    reading.explain(`${found.length} values match ${config.path}`)
     return { value: found.map((value) => convert(value, config)) }
   }
   const chosen = config.take === 'last' ? found.at(-1) : found[0]

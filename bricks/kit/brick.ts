@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { AgreeRule } from './definition/agree'
 import type { ConfigIssue } from './definition/config-issue'
 import type { EffectSpec } from './definition/effect'
-import type { ExecuteContext } from './definition/execute'
+import type { ExecuteContext, WorkflowFacts } from './definition/execute'
 import type { FinalityLag } from './definition/finality-lag'
 import type { GateSpec } from './definition/gate'
 import type { Limits, Permissions } from './definition/permissions'
@@ -12,6 +12,7 @@ import type { SettleSpec } from './definition/settle'
 import type { TokenAmount } from './definition/token-amount'
 import type { Need } from './host'
 import type { Json } from './json/json'
+import type { PastRelease } from './releases/past-releases'
 import type { TriggerSpec } from './trigger'
 import type { PortValues } from './types/values'
 
@@ -52,7 +53,7 @@ export interface VersionDifference<Config> {
    * Returns one sentence on how the newest version behaves differently with this config, or undefined if it behaves the same. `settings`
    * are the raw settings in the graph, without defaults.
    */
-  differs(config: Config, settings: Readonly<Record<string, unknown>>): string | undefined
+  differs(config: Config, settings: Readonly<Record<string, unknown>>, workflow?: Pick<WorkflowFacts, 'needs50df2656'>): string | undefined
   /** Migrates the graph’s raw settings to the newest version. If absent, the settings are carried over unchanged. */
   upgrade?(settings: Readonly<Record<string, unknown>>): Record<string, unknown>
 }
@@ -68,6 +69,11 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   /** Older versions, still used by the graphs that refer to them. Each describes its differences in `replaced`. */
   earlier?: readonly Brick[]
   replaced?: VersionDifference<z.output<Schema>>
+  /**
+   * Returns the methods with which a past release gave this version other results, so that its evidence verifies. Never add one for a new
+   * change: that needs a new version.
+   */
+  asReleased?: ((release: PastRelease) => Pick<Brick, 'execute' | 'agree' | 'settle' | 'trigger' | 'effect'> | undefined) | undefined
   kind: BrickKind
   title: string
   summary: string
@@ -165,6 +171,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   gathers?(config: z.output<Schema>): number | undefined
   /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */
   listUse?(config: z.output<Schema>): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
+  /** For bricks that take a list: whether the result combines all items into one number, passes each item on, or picks some. */
+  itemUse?(config: z.output<Schema>): 'combines' | 'passes' | 'picks' | undefined
   /** The text format that the brick parses. */
   parses?: 'CSV' | 'XML'
   /** For bricks that read a field from some rows of a document: which rows. */

@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import type { Brick } from './brick'
+import type { Brick, VersionDifference } from './brick'
 import type { ConfigIssue } from './definition/config-issue'
 import { readSettings } from './settings'
 import { truncate } from './truncate'
@@ -52,17 +52,23 @@ export const checkExamples = (brick: Brick, settings: Readonly<Record<string, un
   })
 
 /**
- * Adds a version to a released brick. It differs only in that it requires the settings whose defaults are examples.
+ * Adds a version to a released brick. It requires the settings whose defaults are examples, and differs otherwise only by `change`.
  *
  * @example
  * export default requireExamples({ ...httpFetchAt(3, readPages), earlier: [v1, v2] }) // version 4
  */
-export function requireExamples<Released extends Brick>(released: Released): Released {
+export function requireExamples<Released extends Brick>(
+  released: Released,
+  change?: Pick<Brick, 'execute'> & VersionDifference<z.output<Released['config']>>,
+): Released {
   const { earlier = [], ...last } = released
   return {
     ...released,
+    ...(change && { execute: change.execute }),
+    // The releases that gave the earlier version other results did not have this one.
+    asReleased: undefined,
     version: released.version + 1,
     refusesExamples: true,
-    earlier: [...earlier, { ...last, replaced: { differs: () => undefined } }],
+    earlier: [...earlier, { ...last, replaced: { differs: change?.differs ?? (() => undefined) } }],
   }
 }

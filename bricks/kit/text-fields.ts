@@ -5,9 +5,11 @@ import { fillValuesSetting } from './numbers/fill-values'
 import { unitSetting } from './numbers/number-settings'
 import { type DecimalMark, detectDecimalMarks, readWrittenNumber } from './numbers/written-number'
 import { asOptionalAs } from './optional'
+import type { Reading } from './releases/reader-rules'
 import { dateOrderSetting } from './time/date-order'
 import type { WireType } from './types/types'
 import type { Value } from './types/values'
+import { asWarning } from './warning'
 
 /** The settings with which the CSV and XML bricks turn the fields they found into a value. */
 export const textFieldSettings = () => ({
@@ -58,6 +60,12 @@ export interface MarkContext {
   pointIsUsual: boolean
 }
 
+/** The evidence for a decimal mark. `unchecked` is what release 48f47810 accepted, such as the point in the month 10.2026. */
+export interface DocumentMarks {
+  checked: MarkContext
+  unchecked: MarkContext
+}
+
 /** The largest text that the CSV and XML bricks read, in characters. It equals the largest reply that HTTP fetch allows. */
 export const MAX_TEXT_LENGTH = 4_194_304
 
@@ -99,4 +107,29 @@ export function numberReader(mark: DecimalMark | 'auto', { related, pointIsUsual
       if (detectedMarks.length === 1) return detectedMarks[0]
       return lenient || (detectedMarks.length === 0 && pointIsUsual && text.includes('.')) ? 'point' : undefined
     })
+}
+
+/** Like {@link numberReader}, with the evidence that the rules accept. It warns once if only the unchecked evidence supports a number. */
+export function documentNumberReader(mark: DecimalMark | 'auto', marks: DocumentMarks, { doubts, explain }: Reading) {
+  const [checked, unchecked] = [numberReader(mark, marks.checked), numberReader(mark, marks.unchecked)]
+  if (doubts !== 'warn') return doubts === 'refuse' ? checked : unchecked
+  let hasWarned = false
+  return (text: string): string | undefined => {
+    const number = unlessAmbiguous(unchecked, text)
+    if (number === undefined) return checked(text)
+    if (!hasWarned && unlessAmbiguous(checked, text) !== number) {
+      explain(asWarning(`“${text}” is read as ${number}, although no amount in the text shows that decimal mark. Set “Decimal mark”.`))
+      hasWarned = true
+    }
+    return number
+  }
+}
+
+function unlessAmbiguous(read: (text: string) => string | undefined, text: string): string | undefined {
+  try {
+    return read(text)
+  } catch (error) {
+    if (error instanceof Fault && error.code === 'number_ambiguous') return undefined
+    throw error
+  }
 }

@@ -69,6 +69,7 @@ const list = defineBrick({
   outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value) }),
   check: ({ config, inputs }) => [...checkList(config, inputs.value), ...checkGuards(config, inputs.value), ...checkAccounts(config)],
   listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
+  itemUse,
   codes: {
     bad_list: {
       title: 'The List settings are invalid',
@@ -103,6 +104,14 @@ const list = defineBrick({
 })
 
 export default { ...list, earlier: [firstVersion(list)] }
+
+function itemUse({ operation, items, formula }: ListConfig): 'combines' | 'passes' | 'picks' | undefined {
+  if (operation === 'count') return undefined
+  if (['first', 'last', 'slice', 'min', 'max', 'mode'].includes(operation)) return 'picks'
+  if (!['map', 'filter', 'sort', 'unique'].includes(operation)) return 'combines'
+  // A formula can tell a total from its parts by its position, or by a field of its record.
+  return /\bindex\b/.test(formula) || (operation === 'filter' && items !== 'decimal') ? 'picks' : 'passes'
+}
 
 function rowsOf(config: ListConfig): BrickRow[] {
   const { operation, items, nulls, formula, convention, trim, spread } = config

@@ -1,7 +1,15 @@
-import { defineBrick, Fault, formatDuration, formatType, orMissing } from '../kit'
-import { ageOf, formatAge, formatTimestamp, isInFuture, type Timestamp } from '../kit/time/timestamp'
+import { defineBrick, type ExecuteContext, Fault, formatDuration, formatType, orMissing } from '../kit'
+import {
+  ageOf,
+  formatAge,
+  formatTimestamp,
+  isInFuture,
+  readTimestamp,
+  readTimestampBefore50df2656,
+  type Timestamp,
+} from '../kit/time/timestamp'
 import { checkTimeSource } from './check'
-import { maxAgeConfig } from './config'
+import { type MaxAgeConfig, maxAgeConfig } from './config'
 import { findTimestamps } from './find-timestamps'
 
 export default defineBrick({
@@ -53,15 +61,21 @@ export default defineBrick({
       remedy: 'Clear the path, or remove the wire.',
     },
   },
-  execute({ config, inputs: { value = null, time }, nowMs, explain }) {
-    // An optional price that is absent has no age, and stays absent.
-    if (value === null && time === undefined && config.path === '') return { value }
-    const timestamps = findTimestamps(value, time, config, explain)
-    for (const timestamp of timestamps) assertFresh(timestamp, config.maxAgeMs, nowMs)
-    if (timestamps.some(({ kind }) => kind === 'local')) explain('The timestamp has no time zone and is read as UTC.')
-    return { value }
-  },
+  execute: (context) => checkAge(context, readTimestamp),
+  asReleased: (release) => (release === '50df2656' ? undefined : { execute: (context) => checkAge(context, readTimestampBefore50df2656) }),
 })
+
+function checkAge(
+  { config, inputs: { value = null, time }, nowMs, explain }: ExecuteContext<MaxAgeConfig, never>,
+  read: typeof readTimestamp,
+) {
+  // An optional price that is absent has no age, and stays absent.
+  if (value === null && time === undefined && config.path === '') return { value }
+  const timestamps = findTimestamps(value, time, config, explain, read)
+  for (const timestamp of timestamps) assertFresh(timestamp, config.maxAgeMs, nowMs)
+  if (timestamps.some(({ kind }) => kind === 'local')) explain('The timestamp has no time zone and is read as UTC.')
+  return { value }
+}
 
 function assertFresh(timestamp: Timestamp, maxAgeMs: number, nowMs: number): void {
   const dated = `The value is dated ${formatTimestamp(timestamp)}`

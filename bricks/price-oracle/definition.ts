@@ -1,4 +1,5 @@
-import { defineBrick, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
+import { defineBrick, type ExecuteContext, hostOf, type Price, splitPair, totalBackoffMs, writeDecimal } from '../kit'
+import { readTimestampBefore50df2656 } from '../kit/time/timestamp'
 import { asWarning } from '../kit/warning'
 import { aggregateLeg, combine } from './aggregate-leg'
 import { ask } from './ask'
@@ -94,29 +95,34 @@ export const definePriceOracle = (version: MarketContext['version']) => {
         remedy: 'Turn off “Invert pair”.',
       },
     },
-    async execute({ config, host, nowMs, explain, note }) {
-      const marketContext = { version, atMs: nowMs }
-      const doubts: string[] = []
-      const warn = (doubt: string) => void doubts.push(doubt)
-      const fetchAll = (all: readonly Source[]) => Promise.all(all.map((source) => ask(host.http, source, config, nowMs, warn)))
-      const coins = ratesOf(config, marketContext)
-      const [rates, ...legResults] = await Promise.all([
-        fetchAll(coins.map(({ source }) => source)),
-        ...legsOf(config, marketContext).map(async (leg) => ({ leg, answers: await fetchAll(leg.sources) })),
-      ])
-      const usdRates = new Map(coins.flatMap(({ coin }, index) => (rates[index] ? [[coin, rates[index]] as const] : [])))
-      for (const answer of legResults[0]?.answers ?? []) note(answer.source.id, answer.ok ? answer.amount : answer.fault.code)
-      try {
-        const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, explain))
-        const { amount, timeMs, sources } = combine(legs, config)
-        const price: Price = { amount: writeDecimal(amount), ...splitPair(config.pair), timeMs, sources }
-        return { price }
-      } finally {
-        // Warnings come after the plain notes, and also explain a failure.
-        for (const doubt of doubts.sort()) explain(asWarning(doubt))
-      }
-    },
+    execute: (context) => fetchPrice(context, { version, atMs: context.nowMs }),
+    asReleased: (release) =>
+      version < 3 || release === '50df2656'
+        ? undefined
+        : { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readTimestampBefore50df2656 }) },
   })
+}
+
+async function fetchPrice({ config, host, nowMs, explain, note }: ExecuteContext<PriceOracleConfig, 'http'>, marketContext: MarketContext) {
+  const doubts: string[] = []
+  const warn = (doubt: string) => void doubts.push(doubt)
+  const fetchAll = (all: readonly Source[]) => Promise.all(all.map((source) => ask(host.http, source, config, nowMs, warn)))
+  const coins = ratesOf(config, marketContext)
+  const [rates, ...legResults] = await Promise.all([
+    fetchAll(coins.map(({ source }) => source)),
+    ...legsOf(config, marketContext).map(async (leg) => ({ leg, answers: await fetchAll(leg.sources) })),
+  ])
+  const usdRates = new Map(coins.flatMap(({ coin }, index) => (rates[index] ? [[coin, rates[index]] as const] : [])))
+  for (const answer of legResults[0]?.answers ?? []) note(answer.source.id, answer.ok ? answer.amount : answer.fault.code)
+  try {
+    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, explain))
+    const { amount, timeMs, sources } = combine(legs, config)
+    const price: Price = { amount: writeDecimal(amount), ...splitPair(config.pair), timeMs, sources }
+    return { price }
+  } finally {
+    // Warnings come after the plain notes, and also explain a failure.
+    for (const doubt of doubts.sort()) explain(asWarning(doubt))
+  }
 }
 
 const formatMarketCount = (n: number): string => `${n} market${n === 1 ? '' : 's'}`

@@ -9,6 +9,7 @@ import {
   type Quote,
   readQuoteByMeasure,
 } from '../kit/exchanges'
+import type { readTimestamp } from '../kit/time/timestamp'
 import type { PriceOracleConfig } from './config'
 import { readCustomPrice, readCustomTime } from './custom-source'
 import { marketOf as marketOfVersion1 } from './v1/market-of'
@@ -46,6 +47,8 @@ export interface Leg {
 export interface MarketContext {
   version: 1 | 2 | 3
   atMs: number
+  /** Set to read the timestamps of custom sources as a past release did. */
+  readTimestamp?: typeof readTimestamp | undefined
 }
 
 /** The reserved host that the engine answers itself, in local mode only. */
@@ -111,12 +114,12 @@ export function legsOf(config: PriceOracleConfig, marketContext: MarketContext):
   }))
 }
 
-const customSources = (config: PriceOracleConfig, quote: string, { version }: MarketContext): Source[] =>
+const customSources = (config: PriceOracleConfig, quote: string, { version, readTimestamp: readAny }: MarketContext): Source[] =>
   config.custom.map((custom): Source => {
     const { name, url, path } = custom
     const read = (body: Json) => ({ amount: readCustomPrice(body, path) })
     const source = { id: name, title: name, symbol: hostOf(url), url, quote, reportedName: name, cacheTtlMs: 0, read }
-    return version < 3 ? source : { ...source, readTime: (body, nowMs, warn) => readCustomTime(body, custom, nowMs, warn) }
+    return version < 3 ? source : { ...source, readTime: (body, nowMs, warn) => readCustomTime(body, custom, nowMs, warn, readAny) }
   })
 
 /** Whether a source quotes a USD pair in a stablecoin. */

@@ -1,13 +1,19 @@
-import { type ConfigIssue, defineBrick, Fault, orMissing, passMissing } from '../kit'
+import { type ConfigIssue, defineBrick, type ExecuteContext, Fault, orMissing, passMissing, type VersionDifference } from '../kit'
+import { type Reading, readingWith, releasedTwice, STRICT_RULES } from '../kit/releases/reader-rules'
+import { describePickedTotals } from '../kit/tables/without-totals'
 import { documentText, fieldOutputs, fieldType } from '../kit/text-fields'
 import { readDocument } from './document'
 import { parsePath } from './path'
 import { selectFromDocument, type XmlConfig, xmlConfig } from './select'
 import { parseTimePath } from './times'
 
-export default defineBrick({
+const read = ({ config, inputs }: ExecuteContext<XmlConfig, never>, reading: Reading) =>
+  passMissing(inputs.value, 'value', ...(hasTime(config) ? ['time'] : [])) ??
+  selectFromDocument(readDocument(documentText(inputs.value)), config, reading)
+
+const xml = defineBrick({
   id: 'xml',
-  version: 1,
+  version: 2,
   kind: 'transform',
   title: 'XML',
   summary: 'Reads a value or a list of values from XML text, by path.',
@@ -44,10 +50,17 @@ export default defineBrick({
       remedy: 'Open the source in a browser, and check the line that the message names.',
     },
   },
-  execute: ({ config, inputs, explain }) =>
-    passMissing(inputs.value, 'value', ...(hasTime(config) ? ['time'] : [])) ??
-    selectFromDocument(readDocument(documentText(inputs.value)), config, explain),
+  execute: readingWith(STRICT_RULES, read),
 })
+
+const replaced: VersionDifference<XmlConfig> = {
+  differs(config, _, workflow) {
+    if (workflow?.needs50df2656) return config.path !== '' && config.take === 'all' ? describePickedTotals(config) : undefined
+    return 'This version only warns about an item that may be a total, a fill value such as -999, a count that suggests more pages, and a doubtful decimal mark; version 2 refuses them.'
+  },
+}
+
+export default { ...xml, earlier: [{ ...xml, version: 1, replaced, ...releasedTwice('xml', read) }] }
 
 const typeOf = (config: XmlConfig): string => (config.path === '' ? 'json' : fieldType(config))
 

@@ -1,6 +1,7 @@
 import { Fault } from '../kit'
 import { normalizeName } from '../kit/json/json-fields'
 import { readWithMark } from '../kit/numbers/written-number'
+import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { saysIncomplete } from '../kit/tables/incomplete'
 import { asWarning } from '../kit/warning'
 import { childText, lineage, subtree, type XmlNode } from './document'
@@ -21,6 +22,13 @@ const nameOf = ({ name }: XmlNode): string => normalizeName(name.replace('@', ''
 const countIn = (node: XmlNode | undefined): number => (/^\d{1,9}$/.test(node?.text ?? '') ? Number(node?.text) : Number.NaN)
 const describe = ({ path, text }: XmlNode): string => `${path} is ${text.slice(0, 60)}`
 
+/** What suggests more pages. A count may be of something else, so only a statement about pages `isExplicit`. */
+interface Sign {
+  sign: string
+  isDoubtful?: boolean
+  isExplicit?: boolean
+}
+
 /**
  * Refuses a document that says it is one page of a longer list. `matches` is empty if all of it is read. If only the last item is read, the
  * last page is enough.
@@ -29,21 +37,27 @@ const describe = ({ path, text }: XmlNode): string => `${path} is ${text.slice(0
 export function checkWholeList(
   document: XmlNode,
   matches: readonly XmlNode[],
-  readsLast: boolean,
-  explain: (reason: string) => void,
+  reads: 'document' | 'list' | 'last',
+  reading: Reading,
 ): void {
-  const { sign, isDoubtful } = findSign(document, matches, readsLast) ?? {}
-  if (isDoubtful)
-    explain(asWarning(`The XML may hold only part of a list: ${sign}. If that means something else, set “If there are more pages”.`))
-  else if (sign !== undefined)
-    throw new Fault('more_pages', `The XML holds only part of a list: ${sign}.`, {
-      remedy:
-        'Request a page that is large enough for the whole list. If this page is all you need, choose that in “If there are more pages”.',
-      fixes: [{ title: 'Use this page only', settings: { partialList: 'accept' } }],
-    })
+  const { sign, isDoubtful, isExplicit } = findSign(document, matches, reads === 'last') ?? {}
+  if (sign === undefined) return
+  if (isDoubtful) {
+    reading.explain(
+      asWarning(`The XML may hold only part of a list: ${sign}. If that means something else, set “If there are more pages”.`),
+    )
+    return
+  }
+  const fault = new Fault('more_pages', `The XML holds only part of a list: ${sign}.`, {
+    remedy:
+      'Request a page that is large enough for the whole list. If this page is all you need, choose that in “If there are more pages”.',
+    fixes: [{ title: 'Use this page only', settings: { partialList: 'accept' } }],
+  })
+  // One page is enough for a workflow that picks an item from it, such as the newest.
+  raiseDoubt(reading, fault, isExplicit && (reads === 'last' || (reading.combinesItems ?? reads === 'list')))
 }
 
-function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boolean): { sign: string; isDoubtful?: boolean } | undefined {
+function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boolean): Sign | undefined {
   const nodes = subtree(document)
   const alike = new Map(nodes.map(({ path }): [string, XmlNode[]] => [path, []]))
   for (const node of nodes) alike.get(node.path)?.push(node)
@@ -51,7 +65,7 @@ function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boo
   const isNextLink = (node: XmlNode) =>
     node.name === 'link' ? childText(node, '@rel') === 'next' : node.name === 'next' && Boolean(childText(node, '@href'))
   const link = nodes.find((node) => isNextLink(node) && countOf(node.parent ?? node) === 1)
-  if (link) return { sign: `${link.path} names a next page` }
+  if (link) return { sign: `${link.path} names a next page`, isExplicit: true }
   // A field of an item says nothing about the list, unless it is a flag. An only item is the element around the match, except the root.
   const [match] = matches
   const item = match && countOf(match) === 1 && match.parent?.parent?.parent ? match.parent : undefined
@@ -60,13 +74,13 @@ function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boo
   const fields = nodes.filter((node) => countOf(node) === 1 && node.text !== '' && node !== match && isOutsideItems(node))
   const items = (match ? lineage(match) : nodes).reduce((most, node) => Math.max(most, countOf(node)), matches.length)
   const announced = findNextPage(fields)
-  if (announced) return { sign: describe(announced) }
+  if (announced) return { sign: describe(announced), isExplicit: nameOf(announced) !== 'cursor' }
   // Without a list or a page number, the pages are those of a book or a report.
   const page = fields.find((node) => PAGE.test(nameOf(node)) && countIn(node) >= 0)
   const pages = fields.find(
     (node) => PAGE_COUNT.test(nameOf(node)) && countIn(node) > 1 && (page || (nameOf(node) !== 'pages' && (match || items > 1))),
   )
-  if (pages) return readsLast && countIn(page) === countIn(pages) ? undefined : { sign: describe(pages) }
+  if (pages) return readsLast && countIn(page) === countIn(pages) ? undefined : { sign: describe(pages), isExplicit: page !== undefined }
 
   const larger = fields.filter((node) => countIn(node) > items)
   const exceeds = (node: XmlNode) => `${describe(node)}, and it holds ${items} ${items === 1 ? 'item' : 'items'}`
@@ -90,7 +104,7 @@ function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boo
   const total =
     larger.find((node) => (TOTAL.test(nameOf(node)) && (items > 1 || match)) || (isNamedCount(nameOf(node)) && !isSum(node))) ??
     bare.find((node) => /^(?:total|count)$/.test(nameOf(node)) && (paging.has(node.parent) || /pag|meta/i.test(node.parent?.name ?? '')))
-  if (total) return { sign: exceeds(total) }
+  if (total) return { sign: exceeds(total), isExplicit: TOTAL.test(nameOf(total)) && paging.has(total.parent) }
   // “Total” and “Count” beside a list may be amounts, such as the sum of its items, or that sum with a tax.
   const isAboveList = ({ parent }: XmlNode) => parent !== undefined && around.has(parent) && (items > 1 || parent !== match?.parent)
   const count = bare

@@ -2,8 +2,9 @@ import * as z from 'zod'
 import { describeNearest, Fault, type PortValues } from '../kit'
 import { declaredFills } from '../kit/numbers/fill-values'
 import { detectDecimalMarks, isDottedDate } from '../kit/numbers/written-number'
+import type { Reading } from '../kit/releases/reader-rules'
 import { type FieldContext, takeFields } from '../kit/tables/take-fields'
-import { textFieldSettings } from '../kit/text-fields'
+import { type DocumentMarks, textFieldSettings } from '../kit/text-fields'
 import { expandCurves } from './curve'
 import { isAttribute, subtree, toJson, type XmlNode } from './document'
 import { checkWholeList } from './more-pages'
@@ -47,11 +48,11 @@ export type XmlConfig = z.output<typeof xmlConfig>
 const FILL_NAME = /^@?_?(?:(?:missing|fill|no_?data)_?val(?:ue)?|no_?data)$/i
 
 /** Returns the values at the path, or the document as JSON if no path is set. */
-export function selectFromDocument(document: XmlNode, config: XmlConfig, explain: (reason: string) => void): PortValues {
+export function selectFromDocument(document: XmlNode, config: XmlConfig, reading: Reading): PortValues {
   const { path, take } = config
   const needsWholeList = config.partialList !== 'accept' && (path === '' || take === 'all' || take === 'last' || path.includes('last()'))
   if (path === '') {
-    if (needsWholeList) checkWholeList(document, [], false, explain)
+    if (needsWholeList) checkWholeList(document, [], 'document', reading)
     return { value: toJson(document) }
   }
   const steps = parsePath(path)
@@ -59,10 +60,10 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, explain
   const { matches, lacking } = followPath(document, steps)
   if (matches.length === 0) throw pathMissing(document, path, name)
   refuseUnclearMatches(matches, path)
-  if (needsWholeList) checkWholeList(document, matches, take !== 'all', explain)
+  if (needsWholeList) checkWholeList(document, matches, take === 'all' ? 'list' : 'last', reading)
   const expanded = take === 'all' ? expandCurves(matches) : matches
   if (expanded.length > matches.length)
-    explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
+    reading.explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)
   const found = [
     ...expanded.map((node) => ({ node, text: node.text, path: node.path })),
     ...(take === 'one' ? [] : lacking).map((node) => ({ node, text: '', path: `${node.path}/${name}` })),
@@ -73,18 +74,24 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, explain
   const context: FieldContext<(typeof fields)[number]> = {
     name,
     declaredFills: declaredFills(nodes.filter((node) => FILL_NAME.test(node.name)).map(({ text }) => `missing ${text}`)),
-    marks: { related: [() => matches.map(({ text }) => text)], pointIsUsual: isPointUsual(nodes.map(({ text }) => text)) },
+    marks: marksOf(matches, nodes),
     column: () => column.map(({ text }) => text),
     times: config.timePath ? timesAt(document, matches, config.timePath) : undefined,
     guessTimes: ({ node }) => guessTimes(document, node),
   }
-  return takeFields(withoutTotalItems(fields, column, config, explain), config, context, explain)
+  return takeFields(withoutTotalItems(fields, column, config, reading), config, context, reading)
 }
 
 /** A decimal comma anywhere in a document makes 1.234 ambiguous. So does a date such as 20.11.2026, unless another number has a point. */
-function isPointUsual(texts: readonly string[]): boolean {
-  if (detectDecimalMarks(texts.filter((text) => text.includes(','))).includes('comma')) return false
-  return !texts.some(isDottedDate) || texts.some((text) => !isDottedDate(text) && detectDecimalMarks([text]).includes('point'))
+function marksOf(matches: readonly XmlNode[], nodes: readonly XmlNode[]): DocumentMarks {
+  const texts = nodes.map(({ text }) => text)
+  const related = [() => matches.map(({ text }) => text)]
+  const lacksComma = !detectDecimalMarks(texts.filter((text) => text.includes(','))).includes('comma')
+  const hasPoint = () => texts.some((text) => !isDottedDate(text) && detectDecimalMarks([text]).includes('point'))
+  return {
+    checked: { related, pointIsUsual: lacksComma && (!texts.some(isDottedDate) || hasPoint()) },
+    unchecked: { related, pointIsUsual: lacksComma },
+  }
 }
 
 function refuseUnclearMatches(matches: readonly XmlNode[], path: string): void {

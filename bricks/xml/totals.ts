@@ -1,3 +1,4 @@
+import type { Reading } from '../kit/releases/reader-rules'
 import { splitWords } from '../kit/tables/total-labels'
 import { withoutTotals } from '../kit/tables/without-totals'
 import type { TextFieldConfig } from '../kit/text-fields'
@@ -16,7 +17,7 @@ export function withoutTotalItems<Field extends { node: XmlNode; text: string; p
   fields: readonly Field[],
   column: readonly XmlNode[],
   config: TextFieldConfig,
-  explain: (reason: string) => void,
+  reading: Reading,
 ): readonly Field[] {
   if (fields.length < 2) return fields
   const matched = new Set(fields.map(({ node }) => node))
@@ -39,7 +40,9 @@ export function withoutTotalItems<Field extends { node: XmlNode; text: string; p
   const table = [...rows, ...others.map((node) => rowOf(node, node.text))].sort((a, b) => a.order - b.order)
   const describe = ({ field, cells }: (typeof rows)[number]) =>
     `${field?.place} (“${[...cells.slice(VALUE_COLUMN + 1), field?.text].join(' ').slice(0, 60)}”)`
-  const { data, totals } = withoutTotals({ rows, table, column: VALUE_COLUMN, describe, skipsTotal: false }, config, explain)
-  if (totals.length > 0) explain(`Left out as totals: ${totals.slice(0, 12).map(describe).join(', ')}.`)
+  const data = withoutTotals({ rows, unchecked: rows, table, column: VALUE_COLUMN, describe, skipsTotal: false }, config, reading)
+  const kept = new Set(data)
+  const totals = rows.filter((row) => !kept.has(row))
+  if (totals.length > 0) reading.explain(`Left out as totals: ${totals.slice(0, 12).map(describe).join(', ')}.`)
   return data.flatMap(({ field }) => field ?? [])
 }

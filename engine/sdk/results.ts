@@ -149,4 +149,8 @@ export interface VerifyResult {
   checks: { id: string; title: string; ok: boolean; detail: string }[]
   /** Set if the evidence states that the run failed or settled only partly. No signature covers this. */
   failure?: { end: string; reason: string }
+  /** Set if the run matches only under the rules of past releases, such as `0.2.0 (48f47810)`. */
+  releases?: string[]
+  /** Set if the file has a brick version or a field that this version lacks. It is then neither confirmed nor refuted. */
+  needsUpgrade?: true
 }

@@ -15,6 +15,14 @@ export interface SettledValue {
   otherValue?: boolean
 }
 
+/** What a brick may know about the workflow around it. It follows from the bundle alone. */
+export interface WorkflowFacts {
+  /** Whether the workflow has a setting or a source that no release before 50df2656 had. */
+  needs50df2656: boolean
+  /** Whether the list that the brick outputs is combined into one number, with no item picked from it. Undefined if no brick reads it. */
+  combinesItems: boolean | undefined
+}
+
 /** The argument of a brick’s `execute`. */
 export interface ExecuteContext<Config, Needs extends Need> {
   config: Config
@@ -35,6 +43,8 @@ export interface ExecuteContext<Config, Needs extends Need> {
   trigger: Value
   /** The run’s id and the brick’s id in the workflow. Set before agreement, unless the brick runs alone. */
   ids?: { run: Hex; step: string } | undefined
+  /** Set unless the brick runs alone. */
+  workflow?: WorkflowFacts | undefined
   /** The CAIP-2 id of the chain that the trigger watches, if it watches one. */
   triggerChain?: string | undefined
   /** True after agreement if the brick’s inputs depend on an HTTP request, and so can change without an event on a chain. */

@@ -1,6 +1,8 @@
 import * as z from 'zod'
+import type { WorkflowFacts } from '../definition/execute'
 import { Fault } from '../fault'
 import type { Json } from '../json/json'
+import type { Reading } from '../releases/reader-rules'
 import { asWarning } from '../warning'
 import { findRepeatedItems, haveIds, withoutRepeats } from './repeated-items'
 
@@ -34,13 +36,16 @@ type JoinConfig = z.output<z.ZodObject<ReturnType<typeof joinSettings>>>
 /** The fix for a total that does not count the items. */
 export const IGNORE_TOTAL = { title: 'Ignore the total', settings: { statedTotal: 'ignore' } }
 
+/** Says how the newest version of a brick that reads pages differs from those that release 48f47810 had. */
+export const describeTotalRisk = ({ statedTotal }: JoinConfig, workflow?: Pick<WorkflowFacts, 'needs50df2656'>): string | undefined =>
+  statedTotal === 'ignore' || workflow?.needs50df2656
+    ? undefined
+    : 'This version only warns if a total in the response differs from the number of items; the newest refuses such a list.'
+
 /** Joins the pages of a list, and refuses or drops items that came twice. @throws {Fault} with the given code. */
-export function joinPages(
-  pages: readonly Json[][],
-  { repeatedItems }: JoinConfig,
-  { code, explain }: { code: string; explain: (reason: string) => void },
-): Json[] {
+export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfig, code: string, { doubts, explain }: Reading): Json[] {
   const all = pages.flat()
+  if (doubts === 'ignore') return all
   const items = repeatedItems === 'drop' ? withoutRepeats(pages) : all
   if (items.length < all.length) explain(`dropped ${all.length - items.length} of ${all.length} items as repeats`)
   const repeated = repeatedItems === 'keep' ? [] : findRepeatedItems(pages).filter(({ match }) => items === all || match === 'similar')

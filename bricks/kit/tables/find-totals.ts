@@ -15,10 +15,27 @@ type Rows = readonly (readonly string[])[]
  * - `named`: only its label mentions a total, as that of the company “Total SE” does.
  * - `outside`: no total includes it, although the table has one. It may be a footer, such as “Tokens issued” below “Total reserves”.
  */
-export type RowRole = 'total' | 'likely' | 'possible' | 'named' | 'outside'
+type RowRole = 'total' | 'likely' | 'possible' | 'named' | 'outside'
 
-/** Finds the totals among rows, by their index. `column` is the one that is read, and labels in the `ignored` columns do not count. */
-export function findTotals(rows: Rows, column: number | undefined, ignored: ReadonlySet<number>): Map<number, RowRole> {
+/** A row’s role, and the evidence for it. */
+export interface Finding {
+  role: RowRole
+  /** Set if the row is labelled as a total and is the sum of other rows. */
+  isProven?: boolean
+  /** Set if the row merely equals a sum. */
+  isSumOnly?: boolean
+  /** Set if the table’s total does not include the row. */
+  isOutside?: boolean
+}
+
+/** The rows of a table that are not plain data, by their index. `isPart` tells whether a proven total adds a row to others. */
+interface Totals {
+  findings: Map<number, Finding>
+  isPart(at: number): boolean
+}
+
+/** Finds the totals among rows. `column` is the one that is read, and labels in the `ignored` columns do not count. */
+export function findTotals(rows: Rows, column: number | undefined, ignored: ReadonlySet<number>): Totals {
   const labels = rows.map((cells) => cells.find((text, at) => !ignored.has(at) && isTotalLabel(text)) ?? blankLabel(cells, rows))
   const columns = [...new Set([column ?? 0, ...(rows[0] ?? []).slice(0, MAX_COLUMNS).keys()])]
   const numbers = memoize((at: number) => MARKS.map((mark) => numbersIn(rows, at, mark)))
@@ -26,24 +43,32 @@ export function findTotals(rows: Rows, column: number | undefined, ignored: Read
   const labelled = labels.flatMap((label, at) => (label === undefined ? [] : [{ at, label, parts: partsOf(at, label) }]))
   // To equal one other row proves little, unless that is the only one or the table has other totals.
   const hasFirmTotal = rows.length === 2 || labelled.some(({ label, parts }) => parts && (parts.count > 1 || TOTAL.test(label)))
-  const roles = new Map<number, RowRole>()
+  const findings = new Map<number, Finding>()
   for (const { at, label, parts } of labelled) {
     const isLastLine = at === rows.length - 1 && TOTAL.test(label) && rows[at]?.find((text) => text !== '') === label
-    if (parts || isLastLine) roles.set(at, hasFirmTotal || isLastLine ? 'total' : 'likely')
-    else if (label !== '' && !INSIDE_NAME.test(label)) roles.set(at, 'named')
+    const isProven = hasFirmTotal && parts !== undefined && label !== ''
+    if (parts || isLastLine) findings.set(at, { role: hasFirmTotal || isLastLine ? 'total' : 'likely', isProven })
+    else if (label !== '' && !INSIDE_NAME.test(label)) findings.set(at, { role: 'named' })
   }
   if (labelled.length > 0 || hasNames(rows))
     // Among many columns, one adds up by chance.
     for (const list of (column === undefined ? columns : [column]).flatMap(numbers))
-      for (const [at, role] of likelyTotals(rows, list, labels))
-        if (role === 'likely' ? roles.get(at) !== 'total' : column !== undefined && !roles.has(at)) roles.set(at, role)
-  for (const at of summaryRows(rows)) if (!roles.has(at)) roles.set(at, 'possible')
+      for (const [at, suspicion] of likelyTotals(rows, list, labels))
+        if (suspicion.role === 'likely' ? findings.get(at)?.role !== 'total' : column !== undefined && !findings.has(at))
+          findings.set(at, suspicion)
+  for (const at of summaryRows(rows)) findings.set(at, { role: 'possible', ...findings.get(at), isSumOnly: false })
+  const isPart = (at: number) =>
+    labelled.some(({ at: totalAt, parts }) => {
+      if (!parts || parts.count < 2 || at < parts.from || at >= parts.to) return false
+      return parts.group === undefined || rows[at]?.[parts.group] === rows[totalAt]?.[parts.group]
+    })
   const covered = labelled.flatMap(({ label, parts }) => (parts && hasFirmTotal && !SUBTOTAL.test(label) ? [parts] : []))
-  if (covered.length === 0 || covered.some(({ group }) => group !== undefined)) return roles
+  if (covered.length === 0 || covered.some(({ group }) => group !== undefined)) return { findings, isPart }
   const [from, to] = covered.reduce(([start, end], parts) => [Math.min(start, parts.from), Math.max(end, parts.to)], [rows.length, 0])
   const hasNumber = (cells: readonly string[]) => /\d/.test(column === undefined ? cells.slice(1).join() : (cells[column] ?? ''))
-  for (const [at, cells] of rows.entries()) if ((at < from || at >= to) && !roles.has(at) && hasNumber(cells)) roles.set(at, 'outside')
-  return roles
+  for (const [at, cells] of rows.entries())
+    if ((at < from || at >= to) && hasNumber(cells)) findings.set(at, { role: 'outside', ...findings.get(at), isOutside: true })
+  return { findings, isPart }
 }
 
 interface LabelledTable {

@@ -17,8 +17,15 @@ export function hasNames(rows: Rows): boolean {
 
 const isWithin = (share: number, a: number, b: number): boolean => Math.abs(a - b) <= Math.abs(b) * share
 
-/** A row that may be a total. A `likely` one is refused, and a `possible` one is read with a warning. */
-type Suspect = [row: number, role: 'likely' | 'possible']
+/** How much suggests that a row is a total. `isSumOnly` says that its name does not: it merely equals a sum. */
+interface Suspicion {
+  role: 'likely' | 'possible'
+  isSumOnly?: true
+}
+
+type Suspect = [row: number, Suspicion]
+
+const LIKELY: Suspicion = { role: 'likely' }
 
 /** Finds labelled rows that nearly add up or exceed all others, and rows with any label that add up too exactly for a coincidence. */
 export function likelyTotals(rows: Rows, numbers: readonly number[], labels: readonly (string | undefined)[]): Suspect[] {
@@ -28,30 +35,31 @@ export function likelyTotals(rows: Rows, numbers: readonly number[], labels: rea
   const last = numbers.findLastIndex(Boolean)
   // A suspect is no part of a later total. A subtotal adds up the section since the suspect before it.
   let [above, count, section, sectionCount] = [0, 0, 0, 0]
-  const judge = (number: number, at: number): Suspect[1] | undefined => {
+  const judge = (number: number, at: number): Suspicion | undefined => {
     const label = labels[at]
     if (label) {
       const isNear = parts.length > 1 && !INSIDE_NAME.test(label) && [sum, above].some((other) => isWithin(NEAR_SUM, number, other))
-      return parts.length > 0 && number > max && (isNear || (TOTAL.test(label) && !HOMONYM.test(label))) ? 'likely' : undefined
+      return parts.length > 0 && number > max && (isNear || (TOTAL.test(label) && !HOMONYM.test(label))) ? LIKELY : undefined
     }
     if (!isNamed) return undefined
-    if (count > 1 && isWithin(NEAR_MEAN, number, above / count) && AVERAGE.test(rows[at]?.find(Boolean) ?? '')) return 'likely'
+    if (count > 1 && isWithin(NEAR_MEAN, number, above / count) && AVERAGE.test(rows[at]?.find(Boolean) ?? '')) return LIKELY
     const equals = (other: number) => isWithin(1e-12, number, other)
     const added = count === 0 ? (equals(sum - number) ? parts.length - 1 : 0) : equals(above) ? count : equals(section) ? sectionCount : 0
     if (added === 0) return undefined
     // In a table with subtotals, a section may have one row.
-    if (lacksOwnName(rows, at) && (added > 1 || sectionCount < count)) return 'likely'
+    if (lacksOwnName(rows, at) && (added > 1 || sectionCount < count)) return LIKELY
     if (added === 1) return undefined
     // Chance is ruled out by four digits from two parts, or by three digits from more. Above the last row, it takes more digits.
     const evidence = significantDigits(number) + Math.min(added, 3)
-    if (evidence > (at === last ? 5 : 6)) return 'likely'
-    return evidence > 5 || ((at === last || count === 0) && (added > 2 || number >= 1000)) ? 'possible' : undefined
+    if (evidence > (at === last ? 5 : 6)) return { role: 'likely', isSumOnly: true }
+    const isPossible = evidence > 5 || ((at === last || count === 0) && (added > 2 || number >= 1000))
+    return isPossible ? { role: 'possible', isSumOnly: true } : undefined
   }
   return numbers.flatMap((number, at): Suspect[] => {
-    const role = number ? judge(number, at) : undefined
-    if (role || labels[at]) [section, sectionCount] = [0, 0]
+    const suspicion = number ? judge(number, at) : undefined
+    if (suspicion || labels[at]) [section, sectionCount] = [0, 0]
     else if (number) [above, count, section, sectionCount] = [above + number, count + 1, section + number, sectionCount + 1]
-    return role ? [[at, role]] : []
+    return suspicion ? [[at, suspicion]] : []
   })
 }
 

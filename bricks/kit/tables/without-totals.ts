@@ -1,12 +1,19 @@
 import { Fault } from '../fault'
+import type { Reading } from '../releases/reader-rules'
 import type { TextFieldConfig } from '../text-fields'
 import { asWarning } from '../warning'
-import { findTotals, type RowRole } from './find-totals'
+import { type Finding, findTotals } from './find-totals'
 import { isTotalLabel } from './total-labels'
+
+interface Cells {
+  cells: readonly string[]
+}
 
 /** The rows that the settings select from a table. */
 export interface RowSelection<Row> {
   rows: readonly Row[]
+  /** The selected rows that release 48f47810 read as data. */
+  unchecked: readonly Row[]
   /** All rows of the table, since a total may add up rows that a filter leaves out. */
   table: readonly Row[]
   /** The column that is read, or undefined if all are. */
@@ -17,69 +24,132 @@ export interface RowSelection<Row> {
   skipsTotal: boolean
 }
 
+type TotalsConfig = Pick<TextFieldConfig, 'totals' | 'take'>
+
 /**
- * Separates totals and subtotals from the data rows, so that nothing is counted twice. Totals that the settings select on purpose are data.
+ * Returns the data rows without totals and subtotals, so that nothing is counted twice. Totals that the settings select on purpose are data.
  * @throws {Fault} `total_row` for a row that may or may not be data.
  */
-export function withoutTotals<Row extends { cells: readonly string[] }>(
-  selection: RowSelection<Row>,
-  { totals, take }: Pick<TextFieldConfig, 'totals' | 'take'>,
-  explain: (reason: string) => void,
-): { data: readonly Row[]; totals: Row[] } {
-  const { rows, column, describe } = selection
-  const roles = totals === 'keep' || rows.length < 2 ? new Map<Row, RowRole>() : rolesOf(selection)
-  const isLeftOut = (row: Row, role = roles.get(row)) =>
-    role === 'total' || ((role === 'likely' || role === 'possible') && totals !== undefined) || (role === 'outside' && totals === 'parts')
-  const data = rows.filter((row) => !isLeftOut(row))
-  if (roles.size === 0 || data.length === 0) return { data: rows, totals: [] }
-  const takesAll = take === 'all' || column === undefined
-  const atEnd = (list: readonly Row[]) => (take === 'last' ? list.slice(-1) : take === 'first' ? list.slice(0, 1) : [])
-  const read = takesAll ? data : atEnd(selection.skipsTotal ? data : rows)
-  // The first row of a statistics table is often the headline figure, which “first” is meant to read.
-  const refused = takesAll || take === 'last' ? ['total', 'likely', 'outside'] : ['total']
-  const doubtful = read.find((row) => refused.includes(roles.get(row) ?? ''))
-  if (doubtful && totals === undefined) throw totalRowFault(describe(doubtful), roles.get(doubtful))
-  const named = read.find((row) => !isLeftOut(row) && roles.has(row) && roles.get(row) !== 'outside')
-  if (named && totals === undefined) explain(asWarning(`${describe(named)} is read as data, although it may be a total. Set “Total rows”.`))
-  else if (named) explain(`${describe(named)} is read as data, because it is not the sum of other rows.`)
-  return { data, totals: rows.filter((row) => isLeftOut(row)) }
+export function withoutTotals<Row extends Cells>(selection: RowSelection<Row>, config: TotalsConfig, reading: Reading): readonly Row[] {
+  const { rows, unchecked, column, describe } = selection
+  if (reading.doubts === 'ignore') return unchecked
+  const findings = config.totals === 'keep' || rows.length < 2 ? new Map<Row, Finding>() : findingsOf(selection, reading)
+  const settings = { ...config, take: column === undefined ? 'all' : config.take }
+  if (reading.doubts === 'refuse' || isProvenWrong(selection, findings, settings, reading))
+    return checkedRows(selection, findings, settings, reading)
+  const doubtful = taken(unchecked, settings).find((row) => findings.has(row))
+  if (doubtful) reading.explain(mayBeTotalWarning(describe(doubtful), findings.get(doubtful)))
+  return unchecked
 }
 
-/** Returns the roles of the rows that are not plain data. */
-export function rolesOf<Row extends { cells: readonly string[] }>({
-  rows,
-  table,
-  column,
-}: Pick<RowSelection<Row>, 'rows' | 'table' | 'column'>): Map<Row, RowRole> {
+const taken = <Row>(rows: readonly Row[], { take }: TotalsConfig): readonly Row[] =>
+  take === 'all' ? rows : take === 'last' ? rows.slice(-1) : take === 'first' ? rows.slice(0, 1) : []
+
+/** Whether the unchecked rows hold a labelled total beside its parts, and would be added up or refused as several matches. */
+function isProvenWrong<Row extends Cells>(
+  { unchecked, column }: RowSelection<Row>,
+  findings: ReadonlyMap<Row, Finding>,
+  { take }: TotalsConfig,
+  { combinesItems }: Reading,
+): boolean {
+  // Rows that no brick reads keep their labels, by which a caller can pick the total. A bare list of numbers does not.
+  const usesAll = take === 'one' || (take === 'all' && (combinesItems ?? column !== undefined))
+  return usesAll && unchecked.some((row) => findings.get(row)?.isProven) && unchecked.some((row) => findings.get(row)?.role !== 'total')
+}
+
+function checkedRows<Row extends Cells>(
+  { rows, unchecked, describe, skipsTotal }: RowSelection<Row>,
+  findings: ReadonlyMap<Row, Finding>,
+  config: TotalsConfig,
+  reading: Reading,
+): readonly Row[] {
+  const { totals, take } = config
+  const refuse = (row: Row) => totalRowFault(describe(row), findings.get(row))
+  const isLeftOut = (row: Row) => leavesOut(findings.get(row), totals, reading)
+  const data = rows.filter((row) => !isLeftOut(row))
+  if (findings.size === 0 || data.length === 0) return rows
+  const read = taken(skipsTotal || take === 'all' ? data : rows, config)
+  if (totals !== undefined) {
+    const sum = taken(data, config).find((row) => findings.get(row)?.isSumOnly)
+    if (sum) throw refuse(sum)
+    const named = read.find((row) => !isLeftOut(row) && findings.get(row)?.role === 'named')
+    if (named) reading.explain(`${describe(named)} is read as data, because it is not the sum of other rows.`)
+    return data
+  }
+  // The first row of a statistics table is often the headline figure, which “first” is meant to read.
+  const refused = take === 'first' ? ['total'] : ['total', 'likely', 'outside']
+  const doubtful = read.find((row) => refused.includes(findings.get(row)?.role ?? ''))
+  if (doubtful) throw refuse(doubtful)
+  const picked = take !== 'all' || reading.combinesItems === false ? taken(unchecked, config).find(isLeftOut) : undefined
+  if (picked && reading.refusesPickedTotals) throw refuse(picked)
+  if (picked) reading.explain(asWarning(`${describe(picked)} is left out as a total, although the workflow may mean it. Set “Total rows”.`))
+  const named = read.find((row) => findings.has(row) && findings.get(row)?.role !== 'outside')
+  if (named) reading.explain(mayBeTotalWarning(describe(named), findings.get(named)))
+  return data
+}
+
+/** Whether the setting “Total rows” leaves out a row. */
+function leavesOut(finding: Finding | undefined, totals: TotalsConfig['totals'], { dropsSums }: Reading): boolean {
+  if (!finding || finding.role === 'named') return false
+  if (finding.role === 'total') return true
+  if (finding.role === 'outside' || (finding.isSumOnly && !dropsSums)) return totals === 'parts' && finding.isOutside === true
+  return totals !== undefined
+}
+
+/** Returns the rows that are not plain data. */
+export function findingsOf<Row extends Cells>(
+  { rows, table, column }: Pick<RowSelection<Row>, 'rows' | 'table' | 'column'>,
+  { dropsSums }: Reading,
+): Map<Row, Finding> {
   // A label that all selected rows have, such as the category “Total” of a statistics table, names the series.
   const shared = new Set([...(rows[0]?.cells.keys() ?? [])].filter((at) => rows.every(({ cells }) => isTotalLabel(cells[at] ?? ''))))
   const find = (among: readonly Row[]) => {
-    const found = findTotals(
+    const { findings, isPart } = findTotals(
       among.map(({ cells }) => cells),
       column,
       shared,
     )
-    return new Map(among.flatMap((row, at) => [found.get(at) ?? []].flat().map((role) => [row, role] as const)))
+    const found = new Map(among.flatMap((row, at) => [findings.get(at) ?? []].flat().map((finding) => [row, finding] as const)))
+    return { found, isPart: (row: Row) => isPart(among.indexOf(row)) }
   }
-  const roles = find(rows)
-  const unproven = [...roles].filter(([, role]) => role === 'likely' || role === 'named')
+  const { found, isPart } = find(rows)
+  const unproven = [...found].filter(([, { role, isSumOnly }]) => role === 'likely' || role === 'named' || isSumOnly)
   const inTable = unproven.length > 0 && table.length > rows.length ? find(table) : undefined
-  if (!unproven.some(([row]) => inTable?.get(row) === 'total')) return roles
-  for (const row of rows) {
-    const role = inTable?.get(row)
-    if (role === 'total' || role === 'outside') roles.set(row, role)
-  }
-  return roles
+  if (unproven.some(([row, { role }]) => role !== 'possible' && inTable?.found.get(row)?.role === 'total'))
+    for (const row of rows) {
+      const finding = inTable?.found.get(row)
+      if (finding?.role === 'total' || finding?.role === 'outside') found.set(row, finding)
+    }
+  // A row that equals a sum does so by chance if the table’s total adds it to the others.
+  if (!dropsSums) for (const [row, { isSumOnly }] of found) if (isSumOnly && (isPart(row) || inTable?.isPart(row))) found.delete(row)
+  return found
 }
 
+/** Says how `refusesPickedTotals` changes the results for these settings, if it does. */
+export const describePickedTotals = ({ totals, take }: TotalsConfig): string | undefined =>
+  totals === undefined && take !== 'one'
+    ? 'This version leaves out a total even where the workflow may mean to read it; version 2 fails there until “Total rows” is set.'
+    : undefined
+
+const OUTSIDE = 'is not part of the table’s total, so it may not be an item'
+
+/** The warning for a row that is read although it may not be data. */
+export const mayBeTotalWarning = (row: string, finding: Finding | undefined): string =>
+  asWarning(`${row} is read as data, although it ${finding?.role === 'outside' ? OUTSIDE : 'may be a total'}. Set “Total rows”.`)
+
 /** The fault for a row that may or may not be data. */
-export function totalRowFault(row: string, role: RowRole | undefined): Fault {
-  const problem = role === 'outside' ? 'is not part of the table’s total, so it may not be an item' : 'looks like a total of other rows'
-  return new Fault('total_row', `${row} ${problem}.`, {
-    remedy: 'Say in “Total rows” which rows are data, or narrow the selection.',
+export function totalRowFault(row: string, finding: Finding | undefined): Fault {
+  const { role, isSumOnly, isOutside } = finding ?? {}
+  const leaveOut = { title: role === 'outside' ? 'Leave out only the totals' : 'Leave out totals', settings: { totals: 'leave-out' } }
+  return new Fault('total_row', `${row} ${role === 'outside' ? OUTSIDE : 'looks like a total of other rows'}.`, {
+    remedy: isSumOnly
+      ? 'The row equals a sum, but nothing labels it as a total. Set “Total rows” to read it as data. If it is a total, also narrow the selection or remove it with a List slice.'
+      : 'Say in “Total rows” which rows are data, or narrow the selection.',
     fixes: [
-      ...(role === 'outside' ? [{ title: 'Read only the rows that the total adds up', settings: { totals: 'parts' } }] : []),
-      { title: role === 'outside' ? 'Leave out only the totals' : 'Leave out totals', settings: { totals: 'leave-out' } },
+      ...(role === 'outside' || (isSumOnly && isOutside)
+        ? [{ title: 'Read only the rows that the total adds up', settings: { totals: 'parts' } }]
+        : []),
+      ...(isSumOnly ? [] : [leaveOut]),
       { title: 'Read totals as data', settings: { totals: 'keep' } },
     ],
   })

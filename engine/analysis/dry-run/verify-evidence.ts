@@ -1,14 +1,16 @@
-import { Fault } from '../../../bricks/kit'
+import { describeRelease, Fault } from '../../../bricks/kit'
 import { evidenceHash, evidenceSchema, isSecondGeneration } from '../../protocol/record/evidence'
 import { operatorsIn } from '../../protocol/record/evidence-members'
 import type { Bundle } from '../../workflow/bundle/bundle'
 import { readBundle } from '../../workflow/bundle/make-bundle'
 import type { Catalogue } from '../../workflow/compile/resolve'
 import { checkCommittee } from './verify/committee'
+import { pastRulesOf, underRulesOf } from './verify/past-rules'
 import { Difference, type Replay, throwDifference } from './verify/replay'
 import { checkAgreement, checkReplay, checkReports } from './verify/replayed'
 import { checkAttestations, checkObservations, checkOwner, checkTrigger } from './verify/signed'
 import { type SignerSummary, summarizeSigners } from './verify/signers'
+import { assertKnownBricks, assertKnownFields, findUnknownPart, UnknownPart } from './verify/unknown-parts'
 
 /** One thing that a replay compared. */
 export interface EvidenceCheck {
@@ -37,6 +39,10 @@ export interface Verification {
   checks: EvidenceCheck[]
   /** Present for valid evidence of a second-generation deployment. */
   signers?: SignerSummary
+  /** Present if valid evidence needed the rules of past releases, such as `0.2.0 (48f47810)`. */
+  releases?: string[]
+  /** Set if the check failed because the file has a brick version or a field that this version lacks. */
+  needsUpgrade?: true
 }
 
 const TITLES: Record<EvidenceCheck['id'], string> = {
@@ -81,11 +87,14 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
   const checks: EvidenceCheck[] = []
   const parsed = evidenceSchema.safeParse(input)
   const titles = parsed.success && operatorsIn(parsed.data) ? { ...TITLES, committee: OPERATORS_TITLE } : TITLES
+  let needsUpgrade = false
+  const failed = (): Verification => ({ ok: false, checks, ...(needsUpgrade && { needsUpgrade }) })
   const check = async (id: EvidenceCheck['id'], work: () => Promise<string> | string): Promise<boolean> => {
     try {
       checks.push({ id, title: titles[id], ok: true, detail: await work() })
       return true
     } catch (error) {
+      needsUpgrade = error instanceof UnknownPart
       const detail = error instanceof Difference ? error.message : Fault.from(error).message
       checks.push({ id, title: titles[id], ok: false, detail })
       return false
@@ -93,34 +102,68 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
   }
   const formatOk = await check('format', () => {
     if (parsed.success) return parsed.data.format
+    const unknown = findUnknownPart(parsed.error.issues, input)
+    if (unknown) throw unknown
     const [issue] = parsed.error.issues
     return throwDifference(`${issue?.path.join('.') || 'The file'}: ${issue?.message}`)
   })
-  if (!formatOk || !parsed.success) return { ok: false, checks }
+  if (!formatOk || !parsed.success) return failed()
   const evidence = parsed.data
   let bundle: Bundle | undefined
-  const bundleOk = await check('bundle', () => {
+  let catalogue: Catalogue | undefined
+  const bundleOk = await check('bundle', async () => {
+    assertKnownFields(evidence.bundle.text)
     bundle = readBundle(evidence.bundle.text, evidence.bundle.id)
+    catalogue = typeof bricks === 'function' ? await bricks(bundle) : bricks
+    assertKnownBricks(bundle, catalogue)
     return bundle.id
   })
-  if (!bundleOk || !bundle) return { ok: false, checks }
-  const catalogue = typeof bricks === 'function' ? await bricks(bundle) : bricks
-  const replay: Replay = { evidence, catalogue, bundle, agreement: null, again: new Map(), tail: null }
+  if (!bundleOk || !bundle || !catalogue) return failed()
+  const pastRules = pastRulesOf(bundle, catalogue)
+  const replay: Replay = { evidence, catalogue, pastRules, needed: new Set(), bundle, agreement: null, again: new Map(), tail: null }
   const steps: Step[] = [
     ['owner', checkOwner],
-    ['trigger', checkTrigger],
+    ['trigger', withPastRules(checkTrigger)],
     ['committee', checkCommittee],
     ...(isSecondGeneration(evidence) ? [TARGETS_STEP] : []),
     ['observations', checkObservations],
-    ['agreement', checkAgreement],
+    ['agreement', withPastRules(checkAgreement)],
     ['replay', checkReplay],
-    ['reports', checkReports],
+    ['reports', withPastRules(checkReports)],
     ['attestations', checkAttestations],
     ['file', checkFile],
   ]
-  for (const [id, work] of steps) if (!(await check(id, () => work(replay)))) return { ok: false, checks }
-  return { ok: true, checks, ...(isSecondGeneration(evidence) ? { signers: summarizeSigners(replay) } : {}), replay }
+  for (const [id, work] of steps) if (!(await check(id, () => work(replay)))) return failed()
+  return {
+    ok: true,
+    checks,
+    ...(isSecondGeneration(evidence) && { signers: summarizeSigners(replay) }),
+    ...(replay.needed.size > 0 && { releases: [...replay.needed].map(describeRelease) }),
+    replay,
+  }
 }
+
+/** Repeats a check that fails with the bricks of each past release. If all fail, today’s difference is reported. */
+const withPastRules =
+  (work: Step[1]): Step[1] =>
+  async (replay) => {
+    const { catalogue, pastRules } = replay
+    const errors: unknown[] = []
+    for (const rules of [{ release: undefined, catalogue }, ...pastRules]) {
+      replay.catalogue = rules.catalogue
+      try {
+        const detail = await work(replay)
+        if (!rules.release) return detail
+        replay.needed.add(rules.release)
+        return `${detail}, ${underRulesOf(rules.release)}`
+      } catch (error) {
+        errors.push(error)
+      } finally {
+        replay.catalogue = catalogue
+      }
+    }
+    throw errors[0]
+  }
 
 function checkFile({ evidence }: Replay): string {
   const hash = evidenceHash(evidence)

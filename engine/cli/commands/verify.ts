@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { Fault, hostOf } from '../../../bricks/kit'
 import { describeFailure } from '../../../bricks/kit/storage/read-failover'
 import type { SignerSummary } from '../../analysis/dry-run/verify/signers'
-import { replayEvidence, unreadableEvidence } from '../../analysis/dry-run/verify-evidence'
+import { replayEvidence, unreadableEvidence, type Verification } from '../../analysis/dry-run/verify-evidence'
 import { loadBricksOf } from '../../host/start/load-catalogue'
 import { isOffence } from '../../simulator/offences/offence-file'
 import { type OffenceVerdict, verifyOffence } from '../../simulator/offences/verify-offence'
@@ -26,6 +26,7 @@ Replays a run from its evidence file, without a server or network. It also accep
 the proof of a worker’s offence, and prints whether it would be upheld, or a bundle,
 and prints its id and permissions.
 For a run of named operators, it lists who signed and who is missing.
+It names a past release whose rules the run needs, and asks for an upgrade if the file has a brick version or field that it lacks.
 It contacts no chain, so it does not prove that a report was delivered. For a Substrate target, it checks that the account derives
 from its founders’ keys, and that the feed’s key or the call matches the bundle and the signed terms.
 A bundle has no signature, so compare its id with that of a deployment or a run.
@@ -34,7 +35,7 @@ An ipfs:// or ar:// address is fetched first, and its content is verified agains
 --gateway  A gateway to fetch from. Repeat it for up to 5, which are tried in order. The default is
            PHAT_IPFS_GATEWAY for IPFS, and PHAT_ARWEAVE_GATEWAY or https://arweave.net for Arweave.
 --timeout  The timeout of each request. The default is 60 seconds. A transient failure is retried once.
---json     Print {ok, checks}, and failure, bundle or source where they apply.
+--json     Print {ok, checks}, and failure, bundle, source, releases or needsUpgrade where they apply.
 
 Exit 0: the replay matches, and all signatures are valid, even if the run failed. 1: a check failed; the first difference is printed.
 2: the address or a gateway is invalid, or no IPFS gateway is set.
@@ -43,14 +44,19 @@ Exit 0: the replay matches, and all signatures are valid, even if the run failed
     const { values, positionals } = parseArgs({ args, allowPositionals: true, options: OPTIONS })
     const input = onlyFile(positionals, 'evidence file')
     const { bytes, source } = await readInput(input, values)
-    const { ok, checks, signers, failure, bundle } = await verifyBytes(input, bytes)
-    if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source }))
+    const { ok, checks, signers, failure, bundle, releases, needsUpgrade } = await verifyBytes(input, bytes)
+    if (values.json) console.log(JSON.stringify({ ok, checks, signers, failure, bundle, source, releases, needsUpgrade }))
     else {
       const lines = [
         ...(source ? sourceLines(source) : []),
-        ...checks.map((check) => `${check.ok ? 'ok  ' : 'DIFF'}  ${check.title}: ${check.detail}`),
+        ...checks.map((check) => `${check.ok ? 'ok  ' : needsUpgrade ? 'STOP' : 'DIFF'}  ${check.title}: ${check.detail}`),
         ...(bundle ? bundleLines(bundle) : []),
         ...(signers ? signerLines(signers) : []),
+        ...(releases
+          ? [
+              `note  The run needs the rules of release ${releases.join(' and ')}. This version gives its bricks other results on these inputs.`,
+            ]
+          : []),
         ...(failure ? [`note  The file states that the run ended as ${failure.end}: ${failure.reason}`] : []),
       ]
       for (const line of lines) console.log(oneLine(line))
@@ -96,11 +102,11 @@ const signerLines = ({ operators, limits }: SignerSummary): string[] => [
 ]
 
 /** `failure` is set if valid evidence is of a run that failed, so that “ok” is not read as the run’s success. No signature covers it. */
-type Verdict = Pick<OffenceVerdict, 'ok' | 'checks'> & {
-  signers?: SignerSummary
-  failure?: { end: string; reason: string }
-  bundle?: BundleSummary
-}
+type Verdict = Pick<OffenceVerdict, 'ok' | 'checks'> &
+  Omit<Verification, 'checks'> & {
+    failure?: { end: string; reason: string }
+    bundle?: BundleSummary
+  }
 
 /** The error body of `runs/{id}/evidence`, which a download may have saved instead of the evidence. */
 const refusalSchema = z.object({

@@ -26,6 +26,7 @@ export function headProgram(content: BundleContent, catalogue: Catalogue): Progr
     content.plan.steps.filter(({ part }) => part !== 'tail'),
     content.types,
     catalogue,
+    content.plan.steps,
   )
   return programs.head
 }

@@ -1,7 +1,8 @@
-import { type Brick, type InputTypes, inputPorts, isDecimal, refuseValue } from '../../../bricks/kit'
+import { type Brick, type InputTypes, inputPorts, isDecimal, refuseValue, type WorkflowFacts } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick, typeOf } from '../../workflow/compile/resolve'
 import { wireName } from './wire-name'
+import { workflowFactsOf } from './workflow-facts'
 
 /** Where one input of a step gets its value. */
 export interface Source {
@@ -34,6 +35,7 @@ export interface PreparedStep {
   types: Readonly<Record<string, string>>
   /** Returns the display name of the value wired to an input port. */
   inputName(port: string): string | undefined
+  workflowFacts(): WorkflowFacts
 }
 
 /** Steps ready to run, any number of times. */
@@ -41,8 +43,7 @@ export type Program = readonly PreparedStep[]
 
 /**
  * Looks up bricks, wires and output checks once. Steps are in run order. A wire from a later step, which the compiler never produces,
- * carries no value. `types` maps `node.port` to type strings, as in a bundle. `plan` is the whole plan that `steps` are part of, and is
- * only used to name their inputs.
+ * carries no value. `types` maps `node.port` to type strings, as in a bundle. `plan` is the whole plan that `steps` are part of.
  */
 export function prepare(
   steps: readonly BundleStep[],
@@ -70,6 +71,7 @@ export function prepare(
     })
     for (const from of waitsFor) dependents[from]?.push(index)
     const names = new Map<string, string | undefined>()
+    let facts: WorkflowFacts | undefined
     const loop = step.loop === undefined ? undefined : indexes.get(step.loop)
     return {
       step,
@@ -84,6 +86,10 @@ export function prepare(
         const wire = step.inputs[port]
         if (wire && !names.has(port)) names.set(port, wireName(wire, plan, catalogue))
         return names.get(port)
+      },
+      workflowFacts() {
+        facts ??= workflowFactsOf(step, plan, catalogue)
+        return facts
       },
     }
   })

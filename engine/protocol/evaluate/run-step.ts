@@ -12,6 +12,7 @@ import {
   plainValue,
   type SettledValue,
   type Value,
+  type WorkflowFacts,
 } from '../../../bricks/kit'
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { script } from '../../workflow/sandbox'
@@ -126,6 +127,9 @@ class RunningStep implements ExecuteContext<Record<string, unknown>, Need> {
   }
   get ids(): { run: Hex; step: string } | undefined {
     return this.given.run && { run: this.given.run, step: this.prepared.step.id }
+  }
+  get workflow(): WorkflowFacts {
+    return this.prepared.workflowFacts()
   }
   get triggerChain(): string | undefined {
     const trigger = this.given.program.find(({ step }) => step.part === 'trigger')

@@ -1,5 +1,6 @@
 import { Fault } from '../../../bricks/kit/fault'
 import type { Replay } from '../../analysis/dry-run/verify/replay'
+import { findUnknownPart } from '../../analysis/dry-run/verify/unknown-parts'
 import { type BricksOf, replayEvidence } from '../../analysis/dry-run/verify-evidence'
 import { labelIn, operatorsIn } from '../../protocol/record/evidence-members'
 import { equivocationIn } from './equivocation'
@@ -39,7 +40,7 @@ export async function verifyOffence(input: unknown, bricks: BricksOf): Promise<O
     'offence-format',
     'The file is proof of an offence',
     !!file,
-    file?.format ?? `${issue?.path.join('.') || 'The file'}: ${issue?.message}`,
+    file?.format ?? findUnknownPart(error?.issues ?? [], input)?.message ?? `${issue?.path.join('.') || 'The file'}: ${issue?.message}`,
   )
   if (!file) return failedVerdict()
   const hash = offenceHash(file)

@@ -1,4 +1,4 @@
-import { describeNearest } from '../../../bricks/kit'
+import { describeNearest, needs50df2656 } from '../../../bricks/kit'
 import { bypass } from '../graph/bypass'
 import { findDefinition } from '../graph/custom/definitions'
 import { expandGraph } from '../graph/custom/expand'
@@ -27,6 +27,7 @@ import { checkWakesItself } from './checks/check-wakes-itself'
 import { attributeToDisabledNodes, viewsOfDisabled } from './disabled'
 import { withInstanceViews } from './instance-views'
 import { findLoops, offerCollect } from './loops'
+import { checkVersion } from './newer-version'
 import { type NodeView, viewOf } from './node-view'
 import { runOrder } from './order'
 import { placeNodes } from './parts'
@@ -96,6 +97,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
   /** Bricks whose output types are guessed because of an upstream error. A guessed type must not cause a wire to be reported. */
   const guessed = new Set<string>()
   const resolved: ResolvedNode[] = []
+  const workflow = { needs50df2656: needs50df2656(graph.nodes) }
   for (const id of [...order, ...cyclic]) {
     const node = nodesById.get(id)
     if (!node) continue
@@ -116,7 +118,7 @@ function compileExpanded(original: Graph, catalogue: Catalogue, { deploying = fa
     if (areOutputsKnown(result.resolved)) outputs.set(id, result.resolved.outputs)
     if (typeof brick.outputs === 'function' && known.some(({ from }) => typeFrom(from) === undefined)) guessed.add(id)
     resolved.push(result.resolved)
-    diagnostics.push(...result.diagnostics)
+    diagnostics.push(...result.diagnostics, ...checkVersion(result.resolved, workflow, catalogue))
   }
   diagnostics.push(...checkGraphRules(resolved, incoming, deploying))
   const loops = findLoops(resolved)

@@ -1,11 +1,16 @@
-import type { Brick } from '../../../bricks/kit'
+import type { Brick, WorkflowFacts } from '../../../bricks/kit'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Catalogue, newestBrick } from './catalogue'
+import type { ResolvedNode } from './resolve'
 
 /** Warns if a newer version of the brick would behave differently with these settings, and offers the upgrade. */
-export function checkVersion(node: GraphNode, brick: Brick, config: Record<string, unknown>, catalogue: Catalogue): Diagnostic[] {
-  const message = brick.replaced?.differs(config, node.config)
+export function checkVersion(
+  { node, brick, config }: ResolvedNode,
+  workflow: Pick<WorkflowFacts, 'needs50df2656'>,
+  catalogue: Catalogue,
+): Diagnostic[] {
+  const message = config && brick.replaced?.differs(config, node.config, workflow)
   const newest = message === undefined ? undefined : newestBrick(catalogue, brick.id)
   if (message === undefined || !newest) return []
   return [{ severity: 'warning', code: 'newer_version', node: node.id, message, fix: upgradeFix(node, brick, newest) }]

@@ -19,7 +19,6 @@ import type { Catalogue } from './catalogue'
 import { describeAccepted } from './describe-accepted'
 import { describeSchemaIssue } from './describe-schema-issue'
 import { appendToMessage, withSettingFix } from './fix-setting'
-import { checkVersion } from './newer-version'
 import { insertFix, misfitAtPort, typeOf } from './port-fit'
 import { checkNames } from './unknown-settings'
 
@@ -150,7 +149,7 @@ export function resolveNode(
     }
   for (const { severity = 'error', fix, ...issue } of checkExamples(brick, node.config))
     diagnostics.push({ severity, node: node.id, ...issue, ...(fix ? { fix: fixOf(node.id, fix) } : {}) })
-  diagnostics.push(...unknownSettingWarnings, ...checkVersion(node, brick, config, catalogue))
+  diagnostics.push(...unknownSettingWarnings)
   return { resolved: { node, brick, config, inputs, from, inputTypes, outputs }, diagnostics }
 }
 

@@ -1,4 +1,4 @@
-import { canonicalJson, truncate } from '../../../../bricks/kit'
+import { canonicalJson, type PastRelease, truncate } from '../../../../bricks/kit'
 import type { Agreement } from '../../../protocol/agree/agreement'
 import type { ResolvedTarget } from '../../../protocol/attest/attestation'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -10,6 +10,7 @@ import type { Evidence } from '../../../protocol/record/evidence'
 import type { RunEnd } from '../../../protocol/record/statuses'
 import type { Bundle, BundleContent } from '../../../workflow/bundle/bundle'
 import type { Catalogue } from '../../../workflow/compile/resolve'
+import type { PastRules } from './past-rules'
 
 /** A mismatch between the evidence and its replay. */
 export class Difference extends Error {}
@@ -47,6 +48,9 @@ export function termsIn({ deployment }: Evidence): DeploymentTerms {
 export interface Replay {
   evidence: Evidence
   catalogue: Catalogue
+  pastRules: readonly PastRules[]
+  /** The past releases whose rules a check needed. */
+  needed: Set<PastRelease>
   bundle: Bundle
   agreement: Agreement | null
   /** Member → the values recomputed from its recorded exchanges. */

@@ -1,4 +1,4 @@
-import { canonicalJson } from '../../../../bricks/kit'
+import { canonicalJson, type PastRelease } from '../../../../bricks/kit'
 import { agreeOn } from '../../../protocol/agree/agree-on'
 import { evaluateSigned } from '../../../protocol/attest/evaluate-signed'
 import type { TailResult } from '../../../protocol/attest/evaluate-tail'
@@ -6,8 +6,10 @@ import { quorumOf } from '../../../protocol/committee/committee'
 import { termsNonceOf } from '../../../protocol/deploy/terms'
 import { replayExchanges } from '../../../protocol/observe/exchanges'
 import { observe } from '../../../protocol/observe/observe'
-import { ALREADY_ANSWERED, isSecondGeneration, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
+import { ALREADY_ANSWERED, type Evidence, isSecondGeneration, WRITTEN_BEFORE_RESTORE } from '../../../protocol/record/evidence'
 import { labelIn } from '../../../protocol/record/evidence-members'
+import type { Catalogue } from '../../../workflow/compile/catalogue'
+import { underRulesOf } from './past-rules'
 import { assertEqual, basisOf, KIND_OF_END, type Replay, throwDifference } from './replay'
 
 /** Checks that the observations produce the recorded agreement. */
@@ -44,22 +46,51 @@ export function checkAgreement(replay: Replay): string {
 }
 
 /**
- * Replays each member’s recorded exchanges. An inlier whose signed values differ from its replay is faulty, and up to f such members are
- * tolerated.
+ * Replays each member’s recorded exchanges. Members may run different releases, so each may match the rules of any. An inlier whose signed
+ * values match none is faulty, and up to f such members are tolerated.
  */
-export async function checkReplay({ evidence, bundle, catalogue, agreement, again: found }: Replay): Promise<string> {
+export async function checkReplay(replay: Replay): Promise<string> {
+  const { evidence, agreement } = replay
   const inliers = new Set(
     Object.values(agreement?.judgements ?? {}).flatMap((all) => all.filter(({ inlier }) => inlier).map(({ worker }) => worker)),
   )
   const { f } = quorumOf(evidence.committee.members.length)
   let equal = 0
+  const equalByRelease = new Map<PastRelease, number>()
   const divergentInliers: string[] = []
   const divergentOutliers: string[] = []
-  for (const { observation, exchanges } of evidence.observations) {
-    const { body } = observation
+  for (const recorded of evidence.observations) {
+    const { body } = recorded.observation
+    const { values, release } = await replayMember(replay, recorded)
+    replay.again.set(body.worker, values)
+    if (release) {
+      replay.needed.add(release)
+      equalByRelease.set(release, (equalByRelease.get(release) ?? 0) + 1)
+    }
+    const label = labelIn(evidence, body.worker)
+    if (canonicalJson(values) === canonicalJson(body.values)) equal++
+    else if (!inliers.has(body.worker)) divergentOutliers.push(label)
+    else if (divergentInliers.push(label) > f) assertEqual(`The values of ${label}`, body.values, values)
+  }
+  const describeDivergent = (who: string[], what: string) =>
+    who.length === 0 ? [] : [`${who.join(', ')} reported values that differ from their recordings, ${what}`]
+  return [
+    `${equal} equal`,
+    ...[...equalByRelease].map(([release, count]) => `${count} of them ${underRulesOf(release)}`),
+    ...describeDivergent(divergentOutliers, 'and did not count'),
+    ...describeDivergent(divergentInliers, 'but within tolerance'),
+  ].join('; ')
+}
+
+/** Returns the values that a member’s recording gives today, or under the first past release whose rules give the signed ones. */
+async function replayMember(
+  { evidence, bundle, catalogue, pastRules }: Replay,
+  { observation: { body }, exchanges }: Evidence['observations'][number],
+) {
+  const valuesWith = async (bricks: Catalogue) => {
     const again = await observe({
       bundle,
-      catalogue,
+      catalogue: bricks,
       run: evidence.run.id,
       worker: body.worker,
       trigger: evidence.run.input,
@@ -68,19 +99,14 @@ export async function checkReplay({ evidence, bundle, catalogue, agreement, agai
       nowMs: body.observedAtMs,
       http: replayExchanges(exchanges),
     })
-    found.set(body.worker, again.body.values)
-    const label = labelIn(evidence, body.worker)
-    if (canonicalJson(again.body.values) === canonicalJson(body.values)) equal++
-    else if (!inliers.has(body.worker)) divergentOutliers.push(label)
-    else if (divergentInliers.push(label) > f) assertEqual(`The values of ${label}`, body.values, again.body.values)
+    return again.body.values
   }
-  const describeDivergent = (who: string[], what: string) =>
-    who.length === 0 ? [] : [`${who.join(', ')} reported values that differ from their recordings, ${what}`]
-  return [
-    `${equal} equal`,
-    ...describeDivergent(divergentOutliers, 'and did not count'),
-    ...describeDivergent(divergentInliers, 'but within tolerance'),
-  ].join('; ')
+  const signed = canonicalJson(body.values)
+  const values = await valuesWith(catalogue)
+  if (canonicalJson(values) !== signed)
+    for (const { release, catalogue: past } of pastRules)
+      if (canonicalJson(await valuesWith(past)) === signed) return { values: body.values, release }
+  return { values }
 }
 
 /** Checks that the agreement produces exactly the recorded reports. */

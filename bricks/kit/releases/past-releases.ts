@@ -1,0 +1,21 @@
+import type { Brick } from '../brick'
+
+/** The releases that gave some brick versions other results than today, newest first. They share version numbers, so commits name them. */
+export const PAST_RELEASES = ['50df2656', '48f47810', 'ea396256', 'bcccaf7'] as const
+
+/** One of {@link PAST_RELEASES}. */
+export type PastRelease = (typeof PAST_RELEASES)[number]
+
+const VERSIONS: Readonly<Record<PastRelease, string>> = { '50df2656': '0.2.0', '48f47810': '0.2.0', ea396256: '0.1.0', bcccaf7: '0.1.0' }
+
+/** Names a release in messages, such as `0.2.0 (48f47810)`. */
+export const describeRelease = (release: PastRelease): string => `${VERSIONS[release]} (${release})`
+
+/** Whether `release` came out before `other`. */
+export const isBefore = (release: PastRelease, other: PastRelease): boolean => PAST_RELEASES.indexOf(release) > PAST_RELEASES.indexOf(other)
+
+/** Returns a brick version as a past release ran it, which is the brick itself if its results never differed. Only replays use this. */
+export function withRulesOf(release: PastRelease, brick: Brick): Brick {
+  const differences = brick.asReleased?.(release)
+  return differences ? { ...brick, ...differences } : brick
+}

@@ -1,0 +1,59 @@
+import type { Brick } from '../brick'
+import type { ExecuteContext } from '../definition/execute'
+import type { Fault } from '../fault'
+import type { Need } from '../host'
+import type { PortValues } from '../types/values'
+import { asWarning } from '../warning'
+import { needs50df2656 } from './added-in-50df2656'
+
+/**
+ * How a brick that reads tables or lists treats input that it may misread. Release 50df2656 added checks to versions that 48f47810 had
+ * released without them, so one version has several sets of rules.
+ */
+export interface ReaderRules {
+  /** What a check does with its finding. With `warn`, it still refuses input that proves the unchecked result wrong. */
+  doubts: 'ignore' | 'warn' | 'refuse'
+  /** Set to refuse a total that the workflow may mean to read, instead of leaving it out. */
+  refusesPickedTotals?: true
+  /** Set if “Total rows” also leaves out a row that merely equals a sum. */
+  dropsSums?: true
+}
+
+/** The rules for one execution, with what the checks need from its context. */
+export interface Reading extends ReaderRules {
+  /** See `WorkflowFacts`. */
+  combinesItems: boolean | undefined
+  explain(reason: string): void
+}
+
+/** Raises a check’s finding as the rules prescribe. `isProven` says that the input leaves no other meaning. @throws {Fault} */
+export function raiseDoubt({ doubts, explain }: Reading, fault: Fault, isProven = false): void {
+  if (doubts === 'refuse' || (doubts === 'warn' && isProven)) throw fault
+  if (doubts === 'warn') explain(asWarning(`${fault.message} This version of the brick reads it anyway, and the newest refuses it.`))
+}
+
+type Read<Config, Needs extends Need> = (context: ExecuteContext<Config, Needs>, reading: Reading) => PortValues | Promise<PortValues>
+
+/** Returns the `execute` of a reader that follows these rules. */
+export const readingWith =
+  <Config, Needs extends Need>(rules: ReaderRules, read: Read<Config, Needs>) =>
+  (context: ExecuteContext<Config, Needs>) =>
+    read(context, { ...rules, combinesItems: context.workflow?.combinesItems, explain: context.explain })
+
+/** The rules of the reader versions that came after 50df2656. */
+export const STRICT_RULES: ReaderRules = { doubts: 'refuse', refusesPickedTotals: true }
+
+/**
+ * Returns the behaviour of a reader version that both 48f47810 and 50df2656 released. It gives the results of 48f47810 with warnings, unless
+ * the workflow was made for 50df2656.
+ */
+export function releasedTwice<Config extends Record<string, unknown>, Needs extends Need>(id: string, read: Read<Config, Needs>) {
+  const asReleased: Brick['asReleased'] = (release) => ({
+    execute: readingWith(release === '50df2656' ? { doubts: 'refuse', dropsSums: true } : { doubts: 'ignore' }, read),
+  })
+  const execute = (context: ExecuteContext<Config, Needs>) => {
+    const isChecked = context.workflow?.needs50df2656 ?? needs50df2656([{ brick: id, version: 1, config: context.config }])
+    return readingWith({ doubts: isChecked ? 'refuse' : 'warn' }, read)(context)
+  }
+  return { execute, asReleased }
+}
