@@ -1,8 +1,19 @@
+import { type Brick, Fault } from '../kit'
 import { formulaAt } from './definition'
+
+const version1 = formulaAt(1, 'value * 1.02')
+
+/** The first release could not index a list by a computed decimal, as in `xs[size(xs) - 1]`. */
+const executeInFirstRelease: Brick['execute'] = (context) => {
+  const [indexing] = /\w+\[\s*size\([^\]]*\]/.exec(context.config.expression) ?? []
+  if (indexing === undefined) return version1.execute?.(context) ?? {}
+  throw new Fault('formula_failed', `“${indexing}” failed: No such key: [object Object].`, { remedy: 'Upgrade Phat Bricks.' })
+}
 
 /** Version 1 defaults to `value * 1.02`, so inserting it into a wire changes the value before the user has written a formula. */
 export default {
-  ...formulaAt(1, 'value * 1.02'),
+  ...version1,
+  asReleased: (release: string) => (release === 'bcccaf7' ? { execute: executeInFirstRelease } : undefined),
   replaced: {
     differs: (_config: unknown, settings: Readonly<Record<string, unknown>>) =>
       settings.expression === undefined

@@ -62,7 +62,7 @@ async function read(layout, { change = (list) => list, config = {}, overstates =
     ...(mode === 'number' && base === 0 ? { firstPage: 0 } : {}),
     ...(namesTotal && total === 'total' && version > 1 ? { totalPath: '$.total' } : {}),
   }
-  const result = await runBrick([v1, v2, v3][version - 1], { config: { ...settings, ...config }, http }).then(
+  const result = await runBrick([v1, v2, v3][version - 1], { config: { ...settings, statedTotal: 'check', ...config }, http }).then(
     ({ outputs }) => outputs.body,
     ({ code }) => code,
   )

@@ -39,7 +39,10 @@ describe.each([v1, v2, v3])('version $version', (brick) => {
     'notices by %j that page 0 was skipped',
     async (sign) => {
       const answer = (at) => ({ data: accounts(1, 2, 3, 4, 5, 6).slice(at * 2, at * 2 + 2), ...sign })
-      const fault = await read({ pages: 'number' }, answer, brick)
+      // Earlier versions take a count alone for a doubt, unless the settings ask for the check.
+      const { reasons = [] } = await read({ pages: 'number' }, answer, brick)
+      expect(reasons.join().includes('reads it anyway')).toBe(brick.version < 4 && !('first' in sign || 'prev' in sign))
+      const fault = await read({ pages: 'number', statedTotal: 'check' }, answer, brick)
       expect(fault.code).toBe('list_incomplete')
       expect((await read({ pages: 'number', ...fault.fixes[0].settings }, answer, brick)).items).toHaveLength(6)
     },

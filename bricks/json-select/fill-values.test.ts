@@ -18,14 +18,14 @@ it.each([
   ['[12.6,-999]', { ...last, fillValues: 'leave-out' }, '12.6'],
   ['[12.6,-999]', { ...last, take: 'all' }, ['12.6', '-999']],
   ['[-1200,300,-999]', last, '-999'],
-])('%s with %j gives %j in every version', async (text, config, expected) => {
-  for (const brick of [jsonSelect, ...jsonSelect.earlier]) {
-    const ran = runBrick(brick, { config, inputs: { json: parseLossless(text) } })
-    expect(
-      await ran.then(
-        ({ outputs }) => outputs.value,
-        ({ code }) => code,
-      ),
-    ).toEqual(expected)
-  }
+])('%s with %j gives %j', async (text, config, expected) => {
+  const resultOf = (brick) =>
+    runBrick(brick, { config, inputs: { json: parseLossless(text) } }).then(
+      ({ outputs, reasons }) => (reasons.join().includes('reads it anyway') ? 'warning' : outputs.value),
+      ({ code }) => code,
+    )
+  expect(await resultOf(jsonSelect)).toEqual(expected)
+  // Earlier versions refuse only if the settings ask for it.
+  for (const brick of jsonSelect.earlier)
+    expect(await resultOf(brick)).toEqual(expected === 'fill_value' && !config.fillValues ? 'warning' : expected)
 })

@@ -34,7 +34,7 @@ it('takes members in the order of the source; version 1 goes on with whole numbe
   expect((await runBrick(jsonSelect, { config, inputs })).outputs.value).toEqual(['1', '2', '3'])
   expect(first && (await runBrick(first, { config, inputs })).outputs.value).toEqual(['3', '2', '1'])
   expect(first?.replaced?.differs(jsonSelect.config.parse(config), config)).toContain('source’s order')
-  expect(first?.replaced?.differs(jsonSelect.config.parse({ path: '$.a' }), {})).toBeUndefined()
+  expect(first?.replaced?.differs(jsonSelect.config.parse({ as: 'text', path: '$.a' }), {})).toBeUndefined()
 })
 
 describe('other types', () => {

@@ -55,7 +55,7 @@ it('refuses a missing path even if an empty list is allowed', async () => {
   await expect(select('{}', BALANCES, { ifNone: 'empty' })).rejects.toMatchObject({ code: 'path_missing' })
 })
 
-it.each(jsonSelect.earlier)('keeps the result of version $version, with a warning', async (brick) => {
+it.each(jsonSelect.earlier.slice(0, 2))('keeps the result of version $version, with a warning', async (brick) => {
   const config = { path: BALANCES, take: 'all' }
   expect((await runBrick(brick, { config, inputs: { json: parseLossless(wallets) } })).outputs.value).toEqual(['10', '30'])
   expect(brick.replaced?.differs(brick.config.parse(config), config)).toContain('drops items')

@@ -70,10 +70,10 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   earlier?: readonly Brick[]
   replaced?: VersionDifference<z.output<Schema>>
   /**
-   * Returns the methods with which a past release gave this version other results, so that its evidence verifies. Never add one for a new
+   * Returns the `execute` with which a past release gave this version other results, so that its evidence verifies. Never add one for a new
    * change: that needs a new version.
    */
-  asReleased?: ((release: PastRelease) => Pick<Brick, 'execute' | 'agree' | 'settle' | 'trigger' | 'effect'> | undefined) | undefined
+  asReleased?: ((release: PastRelease) => Pick<Brick, 'execute'> | undefined) | undefined
   kind: BrickKind
   title: string
   summary: string

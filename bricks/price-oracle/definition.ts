@@ -96,10 +96,12 @@ export const definePriceOracle = (version: MarketContext['version']) => {
       },
     },
     execute: (context) => fetchPrice(context, { version, atMs: context.nowMs }),
-    asReleased: (release) =>
-      version < 3 || release === '50df2656'
-        ? undefined
-        : { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readTimestampBefore50df2656 }) },
+    asReleased(release) {
+      // The first release kept requesting OKX’s dollar markets after they had closed.
+      if (version === 1 && release === 'bcccaf7') return { execute: (context) => fetchPrice(context, { version, atMs: 0 }) }
+      if (version < 3 || release === '50df2656') return undefined
+      return { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readTimestampBefore50df2656 }) }
+    },
   })
 }
 

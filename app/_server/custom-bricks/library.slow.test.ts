@@ -64,7 +64,7 @@ describe('the library', () => {
   test('never changes a shipped brick', async () => {
     const brick = await listed('custom:json-number')
     expect(await ada.does('saveCustomBrick', { body: { file: brick?.file } })).toEqual(brick)
-    expect(await root.tries('saveCustomBrick', saving('json-number', { version: 2 }))).toBe('custom_brick_shipped')
+    expect(await root.tries('saveCustomBrick', saving('json-number', { version: 3 }))).toBe('custom_brick_shipped')
     expect(await root.tries('removeCustomBrick', { params: { id: 'custom:json-number' } })).toBe('custom_brick_shipped')
   })
 

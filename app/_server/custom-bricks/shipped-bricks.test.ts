@@ -12,11 +12,17 @@ import {
   sampleData,
 } from '@/engine/core'
 import { catalogue } from '../catalogue'
-import { graphOf, node } from './custom-bricks.fixture'
+import { node as firstVersion, graphOf } from './custom-bricks.fixture'
 import { readShippedBricks } from './shipped-bricks'
 
 const shipped = await readShippedBricks()
 const definitions = shipped.flatMap(({ file }) => brickOfFile(file) ?? [])
+
+/** A shipped brick is placed in the version that its file has. */
+function node(id: string, brick: string, config?: GraphNode['config']): GraphNode {
+  const placed = firstVersion(id, brick, config)
+  return { ...placed, version: definitions.find((definition) => definition.id === brick)?.version ?? placed.version }
+}
 
 async function payloadsOf(graph: Graph, httpOf = sampleData.httpOf) {
   const committee = { members: dryCommittee('shipped', 4), rosterSize: 1000, seed: 'shipped' }

@@ -1,4 +1,5 @@
 import type { Brick } from '../brick'
+import { REWORDINGS, withEarlierMessages } from './reworded-faults'
 
 /** The releases that gave some brick versions other results than today, newest first. They share version numbers, so commits name them. */
 export const PAST_RELEASES = ['50df2656', '48f47810', 'ea396256', 'bcccaf7'] as const
@@ -11,11 +12,9 @@ const VERSIONS: Readonly<Record<PastRelease, string>> = { '50df2656': '0.2.0', '
 /** Names a release in messages, such as `0.2.0 (48f47810)`. */
 export const describeRelease = (release: PastRelease): string => `${VERSIONS[release]} (${release})`
 
-/** Whether `release` came out before `other`. */
-export const isBefore = (release: PastRelease, other: PastRelease): boolean => PAST_RELEASES.indexOf(release) > PAST_RELEASES.indexOf(other)
-
 /** Returns a brick version as a past release ran it, which is the brick itself if its results never differed. Only replays use this. */
 export function withRulesOf(release: PastRelease, brick: Brick): Brick {
   const differences = brick.asReleased?.(release)
-  return differences ? { ...brick, ...differences } : brick
+  const laterRewordings = PAST_RELEASES.slice(0, PAST_RELEASES.indexOf(release)).flatMap((later) => REWORDINGS[later] ?? [])
+  return withEarlierMessages(differences ? { ...brick, ...differences } : brick, laterRewordings)
 }

@@ -2,7 +2,7 @@ import { hexToBytes } from '@noble/hashes/utils.js'
 import { Keyring } from '@polkadot/keyring'
 import { cryptoWaitReady } from '@polkadot/util-crypto'
 import { bricks } from '../../../bricks'
-import { type HttpReply, type HttpRequest, readSighting } from '../../../bricks/kit'
+import { type HttpReply, type HttpRequest, type PastRelease, readSighting, withRulesOf } from '../../../bricks/kit'
 import { firstChain } from '../../host/start/settings'
 import { agreeOn } from '../../protocol/agree/agree-on'
 import { OUTCOME_SLOT } from '../../protocol/attest/attestation'
@@ -34,6 +34,8 @@ import { triggerInput } from './dry-defaults'
 const DUE_MS = 1_795_357_920_000
 const EPOCH = epochOf(DUE_MS)
 const catalogue = catalogueOf(bricks)
+const catalogueIn = (release: PastRelease | undefined) =>
+  release ? new Map([...catalogue].map(([key, brick]) => [key, withRulesOf(release, brick)])) : catalogue
 
 /** A price every minute. */
 export const feed: Graph = graphSchema.parse({
@@ -74,6 +76,8 @@ export interface EvidenceOptions {
   upgradeOf?: Hex[]
   /** Takes the request from this contract instead of the one that the terms give. */
   watches?: Hex
+  /** The release that each member runs, by its index. The first also computes the reports. The others run this version. */
+  releases?: readonly PastRelease[]
   answer?(by: { index: number; asked: number }): string | Promise<string>
 }
 
@@ -97,6 +101,7 @@ export async function makeEvidence(
     operators: names,
     upgradeOf,
     watches,
+    releases = [],
     answer = ({ index }) => `{"price":${price}${index}}`,
   }: EvidenceOptions = {},
 ): Promise<Evidence> {
@@ -159,7 +164,7 @@ export async function makeEvidence(
     }
     const { body, exchanges } = await observe({
       bundle,
-      catalogue,
+      catalogue: catalogueIn(releases[index]),
       run,
       worker: card.address,
       trigger: input,
@@ -186,7 +191,7 @@ export async function makeEvidence(
   const tail = agreement
     ? await evaluateTail({
         bundle,
-        catalogue,
+        catalogue: catalogueIn(releases[0]),
         deployment,
         run,
         validityMs: 600_000,

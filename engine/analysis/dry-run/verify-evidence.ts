@@ -123,11 +123,11 @@ export async function replayEvidence(input: unknown, bricks: BricksOf): Promise<
   const replay: Replay = { evidence, catalogue, pastRules, needed: new Set(), bundle, agreement: null, again: new Map(), tail: null }
   const steps: Step[] = [
     ['owner', checkOwner],
-    ['trigger', withPastRules(checkTrigger)],
+    ['trigger', checkTrigger],
     ['committee', checkCommittee],
     ...(isSecondGeneration(evidence) ? [TARGETS_STEP] : []),
     ['observations', checkObservations],
-    ['agreement', withPastRules(checkAgreement)],
+    ['agreement', checkAgreement],
     ['replay', checkReplay],
     ['reports', withPastRules(checkReports)],
     ['attestations', checkAttestations],

@@ -44,7 +44,7 @@ export async function checkTrigger(replay: Replay): Promise<string> {
   const { run, deployment } = evidence
   assertEqual('run.id', run.id, runIdOf(deployment.id, run.triggerKey))
   const trigger = triggerOf(bundle.content, catalogue, deployment.id, await checkRequestContract(replay))
-  if (!trigger) return throwDifference('The bundle’s trigger is not in this installation’s catalogue.')
+  if (!trigger) return throwDifference('The bundle has no trigger.')
   const isTimed = !trigger.delivery && !trigger.watch
   if (isTimed) assertEqual('run.input', run.input, trigger.input(run.dueMs))
   else if (run.act) throwDifference(`run.act is present, but ${trigger.watch ? 'a chain starts' : 'messages start'} these runs.`)

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest'
+import { dryRun } from '../../engine/sdk'
+import { chainOf, FETCH_JSON, FETCH_TEXT, list, replying, SOURCE_URL, type Step } from './workflows.fixture'
+
+/** Returns the agreed value, with “?” if a step warns, or the code of the fault. */
+async function resultOf(steps: Step[], body: string) {
+  const run = await dryRun(chainOf(steps), replying([{ body }]))
+  const results = Object.values(run.steps)
+  const warns = results.some(({ reason }) => reason?.includes('Warning: '))
+  const isOutdated = run.diagnostics.some(({ code, node }) => code === 'newer_version' && node !== 's1')
+  return { result: results.find(({ fault }) => fault)?.fault?.code ?? `${run.agreed.agree?.value}${warns ? '?' : ''}`, isOutdated }
+}
+
+const csv = (config = {}): Step => ['csv', 1, config]
+const amounts = (take: string, config = {}) => csv({ column: 'Amount', take, ...config })
+const select = (path: string, take = 'one'): Step => ['json-select', 3, { path, take }]
+const xml = (take: string): Step => ['xml', 1, { path: 'Bar/Close', take }]
+const sum = list('sum')
+const table = (...rows: string[]) => `Name,Amount\n${rows.join('\n')}\n`
+
+const RESERVES = table('Treasury bills,900000', 'Repos,300000', 'Cash,50000', 'Total reserves,1250000')
+const DUTCH = table('Bonds,100', 'Cash,250', 'Totaal,350')
+const ITEMS = '[{"name":"Bonds","amount":100},{"name":"Cash","amount":250},{"name":"Total","amount":350}]'
+const bars = (head: string) => `<Session>${head}<Bar><Close>10.5</Close></Bar><Bar><Close>10.7</Close></Bar></Session>`
+
+/** Each row has the result today on the released versions, the result in a workflow made for 50df2656, and that of the newest versions. */
+const CASES: [name: string, body: string, steps: Step[], results: [string, string, string]][] = [
+  ['a total picked by position', RESERVES, [csv(), select('$[-1].Amount')], ['1250000?', '50000?', 'total_row']],
+  ['a total picked by name', RESERVES, [csv(), select("$[?@.Name=='Total reserves'].Amount")], ['1250000?', 'path_missing', 'total_row']],
+  ['a total picked by a List brick', DUTCH, [amounts('all'), list('last')], ['350?', '250?', 'total_row']],
+  ['a total picked from JSON', ITEMS, [select('$[*].amount', 'all'), list('max')], ['350?', 'total_row', 'total_row']],
+  ['a sum without a label', table('North,100', 'South,200', 'West,300', ',600'), [amounts('last')], ['600?', '300?', 'total_row']],
+  [
+    'a net asset value',
+    table('Bonds,100', 'Shares,200', 'Cash,300', 'Net asset value,600'),
+    [amounts('last')],
+    ['600?', 'total_row', 'total_row'],
+  ],
+  [
+    'a row with half',
+    table('Treasury,617.25', 'Grants,370.35', 'Team,246.90'),
+    [amounts('all'), sum],
+    ['1234.5?', 'total_row', 'total_row'],
+  ],
+  ['a flow of -999', '{"netFlow":-999}', [select('$.netFlow')], ['-999?', 'fill_value', 'fill_value']],
+  ['-999 in a table', table('North,12', 'South,-999'), [amounts('last')], ['-999?', 'fill_value', 'fill_value']],
+  [
+    'an omitted last cell',
+    'Date,Amount,Revised\n2026-11-18,4.31,4.32\n2026-11-19,4.33\n2026-11-20,4.35\n',
+    [amounts('last')],
+    ['4.35?', 'not_csv', 'not_csv'],
+  ],
+  [
+    'a decimal mark that a month shows',
+    'Month;Amount\n10.2026;12.480\n',
+    [amounts('one')],
+    ['12.48?', 'number_ambiguous', 'number_ambiguous'],
+  ],
+  ['a count of trades', bars('<Count>1532</Count>'), [xml('all'), sum], ['21.2?', 'more_pages', 'more_pages']],
+  [
+    'the highest item of one page',
+    bars('<IsTruncated>true</IsTruncated>'),
+    [xml('all'), list('max')],
+    ['10.7?', 'more_pages', 'more_pages'],
+  ],
+  ['the sum of one page', bars('<IsTruncated>true</IsTruncated>'), [xml('all'), sum], ['more_pages', 'more_pages', 'more_pages']],
+  ['a total added to its parts', DUTCH, [amounts('all'), list('sort'), sum], ['350', '350', '350']],
+  ['a total added to its parts as JSON', RESERVES, [csv(), select('$[*].Amount', 'all'), sum], ['1250000', '1250000', '1250000']],
+  ['a total added to its parts from JSON', ITEMS, [select('$[*].amount', 'all'), sum], ['total_row', 'total_row', 'total_row']],
+  [
+    'a declared fill value',
+    `Missing values: -999\n${table('North,12', 'South,-999')}`,
+    [amounts('last')],
+    ['fill_value', 'fill_value', 'fill_value'],
+  ],
+]
+
+describe.each(CASES)('%s', (_, body, steps, [released, madeFor50df2656, newest]) => {
+  const fetch = steps[0]?.[0] === 'json-select' ? FETCH_JSON : FETCH_TEXT
+
+  test(`gives ${released} on the versions of 48f47810, which are outdated`, async () => {
+    expect(await resultOf([fetch, ...steps], body)).toEqual({ result: released, isOutdated: true })
+  })
+  test(`gives ${madeFor50df2656} in a workflow that was made for 50df2656`, async () => {
+    expect((await resultOf([['http-fetch', 4, fetch[2]], ...steps], body)).result).toBe(madeFor50df2656)
+  })
+  test(`gives ${newest} on the newest versions`, async () => {
+    const upgraded = steps.map(([brick, version, config]): Step => [brick, brick === 'list' ? version : version + 1, config])
+    expect(await resultOf([fetch, ...upgraded], body)).toEqual({ result: newest, isOutdated: false })
+  })
+})
+
+test('a setting of 50df2656 on one brick keeps that release’s result in the others', async () => {
+  const steps: Step[] = [FETCH_TEXT, csv(), ['json-select', 3, { path: '$[-1].Amount', fillValues: 'keep' }]]
+  expect((await resultOf(steps, RESERVES)).result).toBe('50000?')
+})
+
+test.each([
+  [table('A,1250.25', 'B,1250.25', 'C,2500.50', 'Total,5001.00'), '5001'],
+  [table('Hot,1000', 'Warm,4000', 'Cold,5000'), 'total_row'],
+  [table('A,1250.25', 'B,1250.25', 'Total,2500.50', 'Tokens issued,2500.50'), 'total_row'],
+  [table('Hot,1000', 'Warm,4000', 'All wallets,5000'), '5000'],
+])('“leave out” drops no row only because it equals a sum: %j gives %s', async (body, expected) => {
+  const rows = body.trim().split('\n').slice(1)
+  const json = JSON.stringify(rows.map((row) => ({ name: row.split(',')[0], amount: row.split(',')[1] })))
+  for (const version of [1, 2]) {
+    const reader: Step = ['csv', version, { column: 'Amount', take: 'all', totals: 'leave-out' }]
+    expect((await resultOf([FETCH_TEXT, reader, sum], body)).result).toBe(expected)
+  }
+  const reader: Step = ['json-select', 3, { path: '$[*].amount', take: 'all', totals: 'leave-out' }]
+  expect((await resultOf([FETCH_JSON, reader, sum], json)).result).toBe(body.includes('Cold') ? '10000' : expected)
+})
+
+test('a paged request of an earlier version is outdated, unless it ignores totals', async () => {
+  const codesOf = async (config: object) => {
+    const fetch: Step = ['http-fetch', 3, { url: SOURCE_URL, pages: 'number', ...config }]
+    const { diagnostics } = await dryRun(chainOf([fetch, ['json-select', 4, { path: '$[0]' }]]), replying([{ json: [] }]))
+    return diagnostics.map(({ code }) => code)
+  }
+  expect(await codesOf({})).toContain('newer_version')
+  expect(await codesOf({ statedTotal: 'ignore' })).not.toContain('newer_version')
+})

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import * as z from 'zod'
+import { bricks } from '../../../../bricks'
+import { hashOf } from '../../../protocol/observe/witness'
+import { evidenceSchema } from '../../../protocol/record/evidence'
+import { catalogueOf } from '../../../workflow/compile/catalogue'
+import { verifyEvidence } from '../verify-evidence'
+import evidence from './evidence-of-48f47810.json'
+
+const catalogue = catalogueOf(bricks)
+const csv = catalogue.get('csv@1')
+const withBundle = (change) => ({
+  ...evidence,
+  bundle: { ...evidence.bundle, text: JSON.stringify({ ...JSON.parse(evidence.bundle.text), ...change }) },
+})
+
+test.each([
+  ['version 1 of the brick “csv”', evidence, new Map([...catalogue].filter(([key]) => key !== 'csv@1'))],
+  [
+    'the field “where” in version 1 of the brick “csv”',
+    evidence,
+    new Map([...catalogue, ['csv@1', { ...csv, config: csv.config.omit({ where: true }) }]]),
+  ],
+  [
+    '“one” as “take” in version 1 of the brick “csv”',
+    evidence,
+    new Map([...catalogue, ['csv@1', { ...csv, config: csv.config.extend({ take: z.enum(['all']) }) }]]),
+  ],
+  ['the field “run.lane”', { ...evidence, run: { ...evidence.run, lane: 1 } }, catalogue],
+  ['the field “queue” of the bundle', withBundle({ queue: 1 }), catalogue],
+  ['“phat.evidence/99” as “format”', { ...evidence, format: 'phat.evidence/99' }, catalogue],
+])('asks for an upgrade if it does not know %s', async (part, file, known) => {
+  const { ok, needsUpgrade, checks } = await verifyEvidence(file, known)
+  expect({ ok, needsUpgrade }).toEqual({ ok: false, needsUpgrade: true })
+  expect(checks.at(-1)?.detail).toContain(`does not know ${part}, so it cannot check the file. Upgrade`)
+})
+
+test.each([{ format: 'phat.graph/1' }, { ...evidence, run: { ...evidence.run, number: 'one' } }, [], null])(
+  'does not ask for an upgrade for a file that is no evidence (%#)',
+  async (file) => expect(await verifyEvidence(file, catalogue)).toEqual({ ok: false, checks: [expect.objectContaining({ id: 'format' })] }),
+)
+
+/** Lists the paths of the fields in a JSON Schema. */
+const fieldsOf = (schema, path = '') =>
+  schema instanceof Object
+    ? [
+        ...Object.entries(schema.properties ?? {}).flatMap(([name, field]) => [`${path}.${name}`, ...fieldsOf(field, `${path}.${name}`)]),
+        ...[schema.items, schema.additionalProperties, ...(schema.anyOf ?? []), ...(schema.oneOf ?? [])].flatMap((part) =>
+          fieldsOf(part, path),
+        ),
+      ]
+    : []
+
+test('a released format of evidence keeps its fields', () => {
+  const digests = evidenceSchema.options.map((format) => {
+    const fields = fieldsOf(z.toJSONSchema(format, { io: 'input', unrepresentable: 'any' }))
+    return hashOf('test', [...new Set(fields)].sort()).slice(0, 18)
+  })
+  expect(digests, 'Earlier verifiers refuse a field that they do not know. Add a format number for it.').toEqual([
+    '0x2e91262919cd10ad',
+    '0x8d5b95f2a79ea826',
+    '0xc4d7da4f5d103b03',
+  ])
+})
