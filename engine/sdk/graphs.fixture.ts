@@ -13,7 +13,7 @@ export function freshNumberFile(maxAgeMs = 300_000): Graph {
   const inside = workflow('Fresh number')
   const api = inside.add('api', bricks.httpFetch.v3({ url: 'https://api.example.com/price' }))
   const fresh = inside.add('fresh', bricks.maxAge.v1({ path: '$.time', maxAgeMs }, { value: api.body }))
-  inside.add('select', bricks.jsonSelect.v3({ path: '$.price' }, { json: fresh.value }))
+  inside.add('select', bricks.jsonSelect.v4({ path: '$.price' }, { json: fresh.value }))
   inside.addParameter('url', { label: 'URL', type: 'text', settings: [{ node: 'api', path: ['url'] }] })
   const header = { id: 'custom:fresh-number', version: 1, name: 'Fresh number', icon: 'clock', help: '' }
   const inputs = [{ name: 'run', label: 'Run', type: 'signal', to: [{ node: 'api', port: 'run' }] }]

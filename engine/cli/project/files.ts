@@ -15,7 +15,7 @@ const api = flow.add(
   'api',
   bricks.httpFetch.v4({ url: PRICE_URL, auth: 'bearer', authValue: '{secret:${SECRET}}' }, { run: trigger.run }),
 )
-const price = flow.add('price', bricks.jsonSelect.v3({ path: '$.price', as: 'decimal', unit: 'USD' }, { json: api.body }))
+const price = flow.add('price', bricks.jsonSelect.v4({ path: '$.price', as: 'decimal', unit: 'USD' }, { json: api.body }))
 const limits = flow.add('limits', bricks.bound.v1({ min: '100', max: '90000' }, { value: price.value }))
 const agree = flow.add('agree', bricks.median.v1({ maxDispersion: '2' }, { value: limits.value }))
 flow.add('feed', bricks.feedWrite.v1({ decimals: 8, description: 'ETH/USD' }, { value: agree.value }))
