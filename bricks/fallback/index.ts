@@ -21,6 +21,7 @@ export default defineBrick({
   id: 'fallback',
   version: 1,
   kind: 'transform',
+  itemUse: () => 'passes',
   title: 'Fallback',
   summary: 'Outputs the first input that succeeds, and reports which one it used and why.',
   keywords: ['error', 'default', 'backup', 'retry', 'failover', 'stale'],

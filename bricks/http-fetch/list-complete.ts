@@ -2,7 +2,7 @@ import { Fault, type HttpRequest, type SettingsFix } from '../kit'
 import { type CountedList, findTotalMismatch, IGNORE_TOTAL } from '../kit/http/join-pages'
 import { normalizeName } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
-import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import { onlyPicksItems, type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { asWarning } from '../kit/warning'
 import type { HttpFetchConfig } from './config'
 import type { Field } from './more-pages'
@@ -18,13 +18,14 @@ const LINKED_PAGE = /[?&]page(?:[_.[]|%5B)?(?:number|num|no|index)?(?:\]|%5D)?=(
 export function checkComplete(config: HttpFetchConfig, read: JoinedList, reading: Reading): void {
   if (config.statedTotal === 'ignore' || reading.doubts === 'ignore') return
   const { explain } = reading
+  const needsAll = !onlyPicksItems(reading)
   const { pages, replies, items } = read
   const isWhole = !read.isCut && !startsInsideList(config, read.first)
   const list = { pages, count: items.length, isIndexed: isPagedByIndex(config), isWhole }
   const fields = replies.map(({ body }) => pagingFields(config, body))
   const totals = findTotals(config, read, fields)
   const timedOut = fields.findIndex((page) => page.some(({ name, value }) => name === 'incompleteresults' && value === true))
-  if (timedOut >= 0) throw incompleteFault(`Page ${timedOut + 1} says that its results are incomplete.`, [])
+  if (timedOut >= 0) raiseDoubt(reading, incompleteFault(`Page ${timedOut + 1} says that its results are incomplete.`, []), needsAll)
   const isConfirmed = totals.some(({ values }) => isConfirmedBy(values, list))
   // A total that equals the length of the only page may count just that page, so it does not overrule the others.
   if (isConfirmed && items.length !== pages[0]?.length) return
@@ -37,12 +38,17 @@ export function checkComplete(config: HttpFetchConfig, read: JoinedList, reading
     const isSteadyAndShort = new Set(values.filter(Boolean)).size === 1 && list.count < (values[0] ?? 0)
     if (!isDoubtful && !isConfirmed) {
       // A total may count something else, unless the first page also says that another comes before it.
-      raiseDoubt(reading, incompleteFault(`The source’s total ${place} ${mismatch}.`, isSteadyAndShort ? fixes : []), earlier !== undefined)
+      raiseDoubt(
+        reading,
+        incompleteFault(`The source’s total ${place} ${mismatch}.`, isSteadyAndShort ? fixes : []),
+        needsAll && earlier !== undefined,
+      )
     } else
       explain(asWarning(`The total ${place} ${mismatch}. Set “Total count path” if it counts the items, or else “Total in the response”.`))
   }
   if (isConfirmed) return
-  if (earlier) throw incompleteFault(`The first page that was read is not the first of the list: ${earlier}.`, fixes)
+  if (earlier)
+    raiseDoubt(reading, incompleteFault(`The first page that was read is not the first of the list: ${earlier}.`, fixes), needsAll)
   // Pages by number or offset end with an empty one, which the source does not count.
   const pagesRead = list.isIndexed ? pages.filter(({ length }) => length > 0).length : pages.length
   const stated = findPageCount(pages, fields)

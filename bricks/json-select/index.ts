@@ -1,6 +1,7 @@
 import { defineBrick, formatType, type InputTypes, keysOfPath, type WireType } from '../kit'
 import { ACCOUNT_TYPE } from '../kit/chains/accounts'
 import { readingWith, STRICT_RULES } from '../kit/releases/reader-rules'
+import { mentionsTotal } from '../kit/tables/total-labels'
 import { checkSettings } from './check'
 import { checkedSelectConfig, type JsonSelectConfig, TYPE_SETTINGS } from './config'
 import { earlierVersions } from './earlier'
@@ -52,8 +53,9 @@ const jsonSelect = defineBrick({
     return { value: config.take === 'all' ? `list<${type}>` : type }
   },
   check: ({ config }) => checkSettings(config),
-  // An index, a slice or a filter selects some items, whereas wildcards and names reach into all.
-  itemUse: ({ path, take }) => (take === 'all' && !/\[\s*[-\d:?]/.test(path) ? 'passes' : 'picks'),
+  // An index, a slice or a filter that names a total can tell it from its parts.
+  itemUse: ({ path, take }) =>
+    take !== 'all' || /\[\s*[-\d:]/.test(path) || mentionsTotal(/\[\s*\?.*\]/s.exec(path)?.[0] ?? '') ? 'picks' : 'passes',
   outputName: ({ path }) => path,
   words: ({ path }) => `select ${path}`,
   subtitle: ({ path }) => path,

@@ -1,7 +1,7 @@
 import { decimalLiteral, type Json, type PathMatch } from '../kit'
 import { isJsonObject } from '../kit/json/json-fields'
 import { formatLocation } from '../kit/json/json-path-gaps'
-import { type Reading, raiseDoubt } from '../kit/releases/reader-rules'
+import { combinesItems, type Reading, raiseDoubt } from '../kit/releases/reader-rules'
 import { describeOlderRow, isDate } from '../kit/tables/row-times'
 import { ALL_ITEMS, isTotalLabel } from '../kit/tables/total-labels'
 import { findingsOf, mayBeTotalWarning, totalRowFault } from '../kit/tables/without-totals'
@@ -54,7 +54,7 @@ function findTotalItems(json: Json, matches: readonly PathMatch[], { path, total
     reading.explain(`${found.length} of ${rows.length} values were left out as totals, such as ${describe(row)}`)
     return new Set(found.map(([{ match }]) => match))
   }
-  const isAddedToParts = found.some(([, { isProven }]) => isProven) && reading.combinesItems !== false
+  const isAddedToParts = found.some(([, { isProven }]) => isProven) && combinesItems(reading, true)
   if (finding?.role === 'total') raiseDoubt(reading, totalRowFault(describe(row), finding), isAddedToParts)
   else reading.explain(mayBeTotalWarning(describe(row), finding))
   return new Set()

@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { AgreeRule } from './definition/agree'
 import type { ConfigIssue } from './definition/config-issue'
 import type { EffectSpec } from './definition/effect'
-import type { ExecuteContext, WorkflowFacts } from './definition/execute'
+import type { ExecuteContext, ItemUse, WorkflowFacts } from './definition/execute'
 import type { FinalityLag } from './definition/finality-lag'
 import type { GateSpec } from './definition/gate'
 import type { Limits, Permissions } from './definition/permissions'
@@ -171,8 +171,8 @@ export interface BrickDefinition<Schema extends z.ZodObject = z.ZodObject, Needs
   gathers?(config: z.output<Schema>): number | undefined
   /** For bricks that take a list: whether the result needs every item, and the setting that requires a minimum length. */
   listUse?(config: z.output<Schema>): { isTotal: boolean; minimum?: { path: string; isSet: boolean } }
-  /** For bricks that take a list: whether the result combines all items into one number, passes each item on, or picks some. */
-  itemUse?(config: z.output<Schema>): 'combines' | 'passes' | 'picks' | undefined
+  /** For bricks that take a list: what they do with its items. The results of earlier readers depend on it, so it must not change. */
+  itemUse?(config: z.output<Schema>): ItemUse | undefined
   /** The text format that the brick parses. */
   parses?: 'CSV' | 'XML'
   /** For bricks that read a field from some rows of a document: which rows. */

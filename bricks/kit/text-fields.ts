@@ -99,37 +99,33 @@ export function fieldOutputs(input: WireType | undefined, value: string, hasTime
  * Returns a function that reads a number of the document, or gives undefined for other text. It throws `number_ambiguous`, unless it is
  * `lenient`: it then assumes a decimal point, which suits numbers that are only compared and never output.
  */
-export function numberReader(mark: DecimalMark | 'auto', { related, pointIsUsual }: MarkContext, lenient?: 'lenient') {
+export function numberReader(mark: DecimalMark | 'auto', context: MarkContext, lenient?: 'lenient') {
+  const inferMark = markInference(context)
+  return (text: string): string | undefined => readWrittenNumber(text, mark, () => inferMark(text) ?? (lenient && 'point'))
+}
+
+/** Returns a function that gives the decimal mark of an ambiguous number, if the document shows it. */
+function markInference({ related, pointIsUsual }: MarkContext) {
   let detectedMarks: DecimalMark[] | undefined
+  return (text: string): DecimalMark | undefined => {
+    detectedMarks ??= related.reduce<DecimalMark[]>((marks, texts) => (marks.length > 0 ? marks : detectDecimalMarks(texts())), [])
+    if (detectedMarks.length === 1) return detectedMarks[0]
+    return detectedMarks.length === 0 && pointIsUsual && text.includes('.') ? 'point' : undefined
+  }
+}
+
+/** Like {@link numberReader}, with the evidence that the rules accept. It warns once if only the unchecked evidence supports a mark. */
+export function documentNumberReader(mark: DecimalMark | 'auto', marks: DocumentMarks, { doubts, explain }: Reading) {
+  if (doubts !== 'warn') return numberReader(mark, doubts === 'refuse' ? marks.checked : marks.unchecked)
+  const [inferChecked, inferUnchecked] = [markInference(marks.checked), markInference(marks.unchecked)]
+  let hasWarned = false
   return (text: string): string | undefined =>
     readWrittenNumber(text, mark, () => {
-      detectedMarks ??= related.reduce<DecimalMark[]>((marks, texts) => (marks.length > 0 ? marks : detectDecimalMarks(texts())), [])
-      if (detectedMarks.length === 1) return detectedMarks[0]
-      return lenient || (detectedMarks.length === 0 && pointIsUsual && text.includes('.')) ? 'point' : undefined
+      const [checked, unchecked] = [inferChecked(text), inferUnchecked(text)]
+      if (unchecked && unchecked !== checked && !hasWarned) {
+        explain(asWarning(`“${text}” is read with a decimal ${unchecked}, although no amount in the text shows that. Set “Decimal mark”.`))
+        hasWarned = true
+      }
+      return unchecked ?? checked
     })
-}
-
-/** Like {@link numberReader}, with the evidence that the rules accept. It warns once if only the unchecked evidence supports a number. */
-export function documentNumberReader(mark: DecimalMark | 'auto', marks: DocumentMarks, { doubts, explain }: Reading) {
-  const [checked, unchecked] = [numberReader(mark, marks.checked), numberReader(mark, marks.unchecked)]
-  if (doubts !== 'warn') return doubts === 'refuse' ? checked : unchecked
-  let hasWarned = false
-  return (text: string): string | undefined => {
-    const number = unlessAmbiguous(unchecked, text)
-    if (number === undefined) return checked(text)
-    if (!hasWarned && unlessAmbiguous(checked, text) !== number) {
-      explain(asWarning(`“${text}” is read as ${number}, although no amount in the text shows that decimal mark. Set “Decimal mark”.`))
-      hasWarned = true
-    }
-    return number
-  }
-}
-
-function unlessAmbiguous(read: (text: string) => string | undefined, text: string): string | undefined {
-  try {
-    return read(text)
-  } catch (error) {
-    if (error instanceof Fault && error.code === 'number_ambiguous') return undefined
-    throw error
-  }
 }

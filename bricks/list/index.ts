@@ -1,4 +1,5 @@
-import { type BrickRow, defineBrick, type InputPort } from '../kit'
+import { type BrickRow, defineBrick, type InputPort, type ItemUse } from '../kit'
+import { mentionsTotal } from '../kit/tables/total-labels'
 import { ANY_LIST } from '../kit/types/list-types'
 import { givesList, guardedListConfig, isWeighted, type ListConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
 import { computeGuarded } from './run'
@@ -105,12 +106,13 @@ const list = defineBrick({
 
 export default { ...list, earlier: [firstVersion(list)] }
 
-function itemUse({ operation, items, formula }: ListConfig): 'combines' | 'passes' | 'picks' | undefined {
-  if (operation === 'count') return undefined
-  if (['first', 'last', 'slice', 'min', 'max', 'mode'].includes(operation)) return 'picks'
-  if (!['map', 'filter', 'sort', 'unique'].includes(operation)) return 'combines'
-  // A formula can tell a total from its parts by its position, or by a field of its record.
-  return /\bindex\b/.test(formula) || (operation === 'filter' && items !== 'decimal') ? 'picks' : 'passes'
+function itemUse({ operation, formula }: ListConfig): ItemUse | undefined {
+  if (operation === 'sum') return 'sums'
+  if (operation === 'count' || operation === 'min') return undefined
+  if (['first', 'last', 'slice', 'max', 'mode', 'unique'].includes(operation)) return 'picks'
+  if (operation !== 'map' && operation !== 'filter' && operation !== 'sort') return 'combines'
+  // A formula can tell a total from its parts by its position, its size or its label.
+  return /\bindex\b|</.test(formula) || mentionsTotal(formula) ? 'picks' : 'passes'
 }
 
 function rowsOf(config: ListConfig): BrickRow[] {

@@ -31,13 +31,13 @@ interface Sign {
 
 /**
  * Refuses a document that says it is one page of a longer list. `matches` is empty if all of it is read. If only the last item is read, the
- * last page is enough.
+ * last page is enough. `some` is a list within items that the path selects by position.
  * @throws {Fault} `more_pages`.
  */
 export function checkWholeList(
   document: XmlNode,
   matches: readonly XmlNode[],
-  reads: 'document' | 'list' | 'last',
+  reads: 'document' | 'list' | 'some' | 'last',
   reading: Reading,
 ): void {
   const { sign, isDoubtful, isExplicit } = findSign(document, matches, reads === 'last') ?? {}
@@ -53,8 +53,9 @@ export function checkWholeList(
       'Request a page that is large enough for the whole list. If this page is all you need, choose that in “If there are more pages”.',
     fixes: [{ title: 'Use this page only', settings: { partialList: 'accept' } }],
   })
-  // One page is enough for a workflow that picks an item from it, such as the newest.
-  raiseDoubt(reading, fault, isExplicit && (reads === 'last' || (reading.combinesItems ?? reads === 'list')))
+  // Only a sum needs every page. One is enough for the newest item, or for the mean of the latest.
+  const isSummed = reading.itemUses.length === 0 ? reads === 'list' : reading.itemUses.includes('sums')
+  raiseDoubt(reading, fault, isExplicit && isSummed && reads !== 'some')
 }
 
 function findSign(document: XmlNode, matches: readonly XmlNode[], readsLast: boolean): Sign | undefined {

@@ -60,7 +60,7 @@ export function selectFromDocument(document: XmlNode, config: XmlConfig, reading
   const { matches, lacking } = followPath(document, steps)
   if (matches.length === 0) throw pathMissing(document, path, name)
   refuseUnclearMatches(matches, path)
-  if (needsWholeList) checkWholeList(document, matches, take === 'all' ? 'list' : 'last', reading)
+  if (needsWholeList) checkWholeList(document, matches, take !== 'all' ? 'last' : /\[\s*\d/.test(path) ? 'some' : 'list', reading)
   const expanded = take === 'all' ? expandCurves(matches) : matches
   if (expanded.length > matches.length)
     reading.explain(`Repeated values for ${expanded.length - matches.length} positions that curve type A03 omits.`)

@@ -13,7 +13,7 @@ const PROOFS: Record<string, RegExp> = {
   'a labelled total is added to its parts': /labelled.*, (?:sum|mean)$/,
   'the file declares its fill value': /declared fill, -999/,
   'an item is on two pages': /item on two pages/,
-  'the reply says that pages are missing': /^XML, says .*, (?:sum|mean|last)$|^Pages, says /,
+  'the reply says that pages are missing': /^XML, says .*, sum$|^Pages, says /,
 }
 
 async function run(sdk: typeof today, { steps, replies }: ReaderCase) {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { dryRun } from '../../engine/sdk'
+import { dryRun, type Reply } from '../../engine/sdk'
 import { chainOf, FETCH_JSON, FETCH_TEXT, list, replying, SOURCE_URL, type Step } from './workflows.fixture'
 
 /** Returns the agreed value, with “?” if a step warns, or the code of the fault. */
-async function resultOf(steps: Step[], body: string) {
-  const run = await dryRun(chainOf(steps), replying([{ body }]))
+async function resultOf(steps: Step[], ...replies: (string | Reply)[]) {
+  const run = await dryRun(chainOf(steps), replying(replies.map((body) => (typeof body === 'string' ? { body } : body))))
   const results = Object.values(run.steps)
   const warns = results.some(({ reason }) => reason?.includes('Warning: '))
   const isOutdated = run.diagnostics.some(({ code, node }) => code === 'newer_version' && node !== 's1')
@@ -56,6 +56,19 @@ const CASES: [name: string, body: string, steps: Step[], results: [string, strin
     [amounts('one')],
     ['12.48?', 'number_ambiguous', 'number_ambiguous'],
   ],
+  [
+    'a brand named Total',
+    'Name,Amount\nAral,1.8190\nJet,1.7490\nTotal,1.7900\nEsso,1.7890\n',
+    [amounts('all'), sum],
+    ['7.147?', 'total_row', 'total_row'],
+  ],
+  [
+    'a name with “Total”',
+    table('Acme,7000', 'Total Wine,5000', 'Beta,2000', 'Gamma,3000', 'Delta,400'),
+    [amounts('all'), sum],
+    ['17400?', 'total_row', 'total_row'],
+  ],
+  ['a total in filtered rows', RESERVES, [csv(), select('$[?@.Amount>0].Amount', 'all'), sum], ['1250000', '1250000', '1250000']],
   ['a count of trades', bars('<Count>1532</Count>'), [xml('all'), sum], ['21.2?', 'more_pages', 'more_pages']],
   [
     'the highest item of one page',
@@ -98,7 +111,10 @@ test('a setting of 50df2656 on one brick keeps that release’s result in the ot
 test.each([
   [table('A,1250.25', 'B,1250.25', 'C,2500.50', 'Total,5001.00'), '5001'],
   [table('Hot,1000', 'Warm,4000', 'Cold,5000'), 'total_row'],
-  [table('A,1250.25', 'B,1250.25', 'Total,2500.50', 'Tokens issued,2500.50'), 'total_row'],
+  [table('A,1250.25', 'B,1250.25', 'Net Insight,2500.50', 'Total,5001.00'), '5001'],
+  [table('A,1250.25', 'B,1250.25', 'World Bank,2500.50'), 'total_row'],
+  [table('A,1250.25', 'B,1250.25', 'Total,2500.50', 'Tokens issued,2500.50'), '2500.5'],
+  [table('Germany,1200.50', 'France,800.25', 'Europe,2000.75', 'USA,950.10', 'Total,2950.85'), '2950.85'],
   [table('Hot,1000', 'Warm,4000', 'All wallets,5000'), '5000'],
 ])('“leave out” drops no row only because it equals a sum: %j gives %s', async (body, expected) => {
   const rows = body.trim().split('\n').slice(1)
@@ -109,6 +125,19 @@ test.each([
   }
   const reader: Step = ['json-select', 3, { path: '$[*].amount', take: 'all', totals: 'leave-out' }]
   expect((await resultOf([FETCH_JSON, reader, sum], json)).result).toBe(body.includes('Cold') ? '10000' : expected)
+})
+
+test.each([
+  ['sum', 'item_repeated'],
+  ['max', '30?'],
+])('the %s of a list with an item on two pages is %s', async (operation, expected) => {
+  const pages = [[1, 2], [2, 3], []].map((ids) => ({ json: ids.map((id) => ({ id: `t${id}`, amount: id * 10 })) }))
+  const steps: Step[] = [
+    ['http-fetch', 3, { url: SOURCE_URL, pages: 'number', firstPage: 1 }],
+    select('$[*].amount', 'all'),
+    list(operation),
+  ]
+  expect((await resultOf(steps, ...pages)).result).toBe(expected)
 })
 
 test('a paged request of an earlier version is outdated, unless it ignores totals', async () => {

@@ -15,12 +15,15 @@ export interface SettledValue {
   otherValue?: boolean
 }
 
+/** What a brick does with a list: it adds up all items, combines them otherwise as a mean does, passes each on, or picks some. */
+export type ItemUse = 'sums' | 'combines' | 'passes' | 'picks'
+
 /** What a brick may know about the workflow around it. It follows from the bundle alone. */
 export interface WorkflowFacts {
   /** Whether the workflow has a setting or a source that no release before 50df2656 had. */
   needs50df2656: boolean
-  /** Whether the list that the brick outputs is combined into one number, with no item picked from it. Undefined if no brick reads it. */
-  combinesItems: boolean | undefined
+  /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. */
+  itemUses: readonly (Exclude<ItemUse, 'passes'> | 'other')[]
 }
 
 /** The argument of a brick’s `execute`. */

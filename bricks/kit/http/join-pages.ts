@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { WorkflowFacts } from '../definition/execute'
 import { Fault } from '../fault'
 import type { Json } from '../json/json'
-import type { Reading } from '../releases/reader-rules'
+import { onlyPicksItems, type Reading, raiseDoubt } from '../releases/reader-rules'
 import { asWarning } from '../warning'
 import { findRepeatedItems, haveIds, withoutRepeats } from './repeated-items'
 
@@ -43,7 +43,8 @@ export const describeTotalRisk = ({ statedTotal }: JoinConfig, workflow?: Pick<W
     : 'This version only warns if a total in the response differs from the number of items; the newest refuses such a list.'
 
 /** Joins the pages of a list, and refuses or drops items that came twice. @throws {Fault} with the given code. */
-export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfig, code: string, { doubts, explain }: Reading): Json[] {
+export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfig, code: string, reading: Reading): Json[] {
+  const { doubts, explain } = reading
   const all = pages.flat()
   if (doubts === 'ignore') return all
   const items = repeatedItems === 'drop' ? withoutRepeats(pages) : all
@@ -52,8 +53,8 @@ export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfi
   const first = repeated.find(({ match }) => match === 'same') ?? repeated[0]
   if (!first) return items
   const where = `${first.firstPage} and ${first.page} both have ${first.name}`
-  if (first.match === 'same' || repeatedItems === 'fail')
-    throw new Fault(code, `Pages ${where}, so it would be counted twice.`, {
+  if (first.match === 'same' || repeatedItems === 'fail') {
+    const fault = new Fault(code, `Pages ${where}, so it would be counted twice.`, {
       remedy:
         'If the list changed while it was read, the next run may succeed. Otherwise, request a stable order, such as by id, or larger pages. If the source’s pages always overlap, set “If an item is on two pages”.',
       retry: true,
@@ -62,6 +63,9 @@ export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfi
         { title: 'Keep both, as different items', settings: { repeatedItems: 'keep' } },
       ],
     })
+    raiseDoubt(reading, fault, !onlyPicksItems(reading))
+    return items
+  }
   const doubt = first.match === 'similar' ? 'whose other fields differ' : 'which has no id'
   explain(asWarning(`Pages ${where}, ${doubt}, so it may be counted twice. Set “If an item is on two pages”.`))
   return items

@@ -8,7 +8,7 @@ interface PlacedBrick {
 const TEXT_FIELDS = ['fillValues', 'totals', 'dateOrder']
 const PAGES = ['repeatedItems', 'statedTotal']
 
-/** The settings that release 50df2656 added to existing brick versions. `name=value` is a new option of an older setting. */
+/** The settings that release 50df2656 added to existing brick versions. `name=value` is a new option of an older setting, and `list.name` a field of its items. */
 const SETTINGS = new Map([
   ['chain-threshold', ['inclusive']],
   ['change', ['strict']],
@@ -19,6 +19,7 @@ const SETTINGS = new Map([
   ['hysteresis', ['strict']],
   ['json-select', ['fillValues', 'totals']],
   ['max-age', ['dateOrder', 'format=period']],
+  ['price-oracle', ['custom.dateOrder']],
   ['time', ['dateOrder', 'pattern', 'from=date', 'as=pattern']],
   ['xml', [...TEXT_FIELDS, 'timePath', 'partialList']],
 ])
@@ -37,5 +38,8 @@ export const needs50df2656 = (bricks: readonly PlacedBrick[]): boolean =>
 
 function isSet(config: PlacedBrick['config'], setting: string): boolean {
   const [name = '', option] = setting.split('=')
+  const [list = '', field] = name.split('.')
+  const items = config[list]
+  if (field !== undefined) return Array.isArray(items) && items.some((item) => item?.[field] !== undefined)
   return option === undefined ? config[name] !== undefined : config[name] === option
 }

@@ -1,5 +1,5 @@
 import type { Brick } from '../brick'
-import type { ExecuteContext } from '../definition/execute'
+import type { ExecuteContext, WorkflowFacts } from '../definition/execute'
 import type { Fault } from '../fault'
 import type { Need } from '../host'
 import type { PortValues } from '../types/values'
@@ -21,10 +21,16 @@ export interface ReaderRules {
 
 /** The rules for one execution, with what the checks need from its context. */
 export interface Reading extends ReaderRules {
-  /** See `WorkflowFacts`. */
-  combinesItems: boolean | undefined
+  itemUses: WorkflowFacts['itemUses']
   explain(reason: string): void
 }
+
+/** Whether a later brick combines all items of the output into one number. `ifUnread` is the answer if no brick reads the output. */
+export const combinesItems = ({ itemUses }: Reading, ifUnread: boolean): boolean =>
+  itemUses.length === 0 ? ifUnread : itemUses.includes('sums') || itemUses.includes('combines')
+
+/** Whether later bricks only pick some items of the output, so that a missing or repeated item need not change the result. */
+export const onlyPicksItems = ({ itemUses }: Reading): boolean => itemUses.length > 0 && itemUses.every((use) => use === 'picks')
 
 /** Raises a check’s finding as the rules prescribe. `isProven` says that the input leaves no other meaning. @throws {Fault} */
 export function raiseDoubt({ doubts, explain }: Reading, fault: Fault, isProven = false): void {
@@ -38,7 +44,7 @@ type Read<Config, Needs extends Need> = (context: ExecuteContext<Config, Needs>,
 export const readingWith =
   <Config, Needs extends Need>(rules: ReaderRules, read: Read<Config, Needs>) =>
   (context: ExecuteContext<Config, Needs>) =>
-    read(context, { ...rules, combinesItems: context.workflow?.combinesItems, explain: context.explain })
+    read(context, { ...rules, itemUses: context.workflow?.itemUses ?? [], explain: context.explain })
 
 /** The rules of the reader versions that came after 50df2656. */
 export const STRICT_RULES: ReaderRules = { doubts: 'refuse', refusesPickedTotals: true }

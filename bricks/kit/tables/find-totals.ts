@@ -1,5 +1,5 @@
-import { hasNames, likelyTotals, summaryRows } from './likely-totals'
-import { INSIDE_NAME, isTotalLabel, SUBTOTAL, TOTAL } from './total-labels'
+import { hasNames, likelyTotals, type Suspicion, summaryRows } from './likely-totals'
+import { HOMONYM, INSIDE_NAME, isTotalLabel, SUBTOTAL, TOTAL } from './total-labels'
 import { numbersIn, type Parts, partsFinder, significantDigits } from './total-sums'
 
 const MAX_COLUMNS = 50
@@ -18,24 +18,16 @@ type Rows = readonly (readonly string[])[]
 type RowRole = 'total' | 'likely' | 'possible' | 'named' | 'outside'
 
 /** A row’s role, and the evidence for it. */
-export interface Finding {
+export interface Finding extends Omit<Suspicion, 'role'> {
   role: RowRole
-  /** Set if the row is labelled as a total and is the sum of other rows. */
+  /** Set if the row is labelled as a total, and is the sum of other rows beyond chance. */
   isProven?: boolean
-  /** Set if the row merely equals a sum. */
-  isSumOnly?: boolean
   /** Set if the table’s total does not include the row. */
   isOutside?: boolean
 }
 
-/** The rows of a table that are not plain data, by their index. `isPart` tells whether a proven total adds a row to others. */
-interface Totals {
-  findings: Map<number, Finding>
-  isPart(at: number): boolean
-}
-
-/** Finds the totals among rows. `column` is the one that is read, and labels in the `ignored` columns do not count. */
-export function findTotals(rows: Rows, column: number | undefined, ignored: ReadonlySet<number>): Totals {
+/** Finds the rows that are not plain data, by their index. `column` is the one that is read, and labels in the `ignored` columns do not count. */
+export function findTotals(rows: Rows, column: number | undefined, ignored: ReadonlySet<number>): Map<number, Finding> {
   const labels = rows.map((cells) => cells.find((text, at) => !ignored.has(at) && isTotalLabel(text)) ?? blankLabel(cells, rows))
   const columns = [...new Set([column ?? 0, ...(rows[0] ?? []).slice(0, MAX_COLUMNS).keys()])]
   const numbers = memoize((at: number) => MARKS.map((mark) => numbersIn(rows, at, mark)))
@@ -43,10 +35,16 @@ export function findTotals(rows: Rows, column: number | undefined, ignored: Read
   const labelled = labels.flatMap((label, at) => (label === undefined ? [] : [{ at, label, parts: partsOf(at, label) }]))
   // To equal one other row proves little, unless that is the only one or the table has other totals.
   const hasFirmTotal = rows.length === 2 || labelled.some(({ label, parts }) => parts && (parts.count > 1 || TOTAL.test(label)))
+  const addUpAll = labelled.reduce((count, { parts }) => Math.max(count, parts?.count ?? 0), 0) >= rows.length - labelled.length
   const findings = new Map<number, Finding>()
   for (const { at, label, parts } of labelled) {
     const isLastLine = at === rows.length - 1 && TOTAL.test(label) && rows[at]?.find((text) => text !== '') === label
-    const isProven = hasFirmTotal && parts !== undefined && label !== ''
+    const isPlain = TOTAL.test(label) && !HOMONYM.test(label)
+    const isPrecise = columns.some(
+      (each) => (column ?? each) === each && numbers(each).some((list) => significantDigits(list[at] || 0) > 3),
+    )
+    // A name such as “Total Wine” may equal some of its neighbours by chance, and the price of the brand “Total” that of one other.
+    const isProven = label !== '' && parts !== undefined && (parts.count > 1 || rows.length === 2) && (isPlain || isPrecise || addUpAll)
     if (parts || isLastLine) findings.set(at, { role: hasFirmTotal || isLastLine ? 'total' : 'likely', isProven })
     else if (label !== '' && !INSIDE_NAME.test(label)) findings.set(at, { role: 'named' })
   }
@@ -57,18 +55,13 @@ export function findTotals(rows: Rows, column: number | undefined, ignored: Read
         if (suspicion.role === 'likely' ? findings.get(at)?.role !== 'total' : column !== undefined && !findings.has(at))
           findings.set(at, suspicion)
   for (const at of summaryRows(rows)) findings.set(at, { role: 'possible', ...findings.get(at), isSumOnly: false })
-  const isPart = (at: number) =>
-    labelled.some(({ at: totalAt, parts }) => {
-      if (!parts || parts.count < 2 || at < parts.from || at >= parts.to) return false
-      return parts.group === undefined || rows[at]?.[parts.group] === rows[totalAt]?.[parts.group]
-    })
   const covered = labelled.flatMap(({ label, parts }) => (parts && hasFirmTotal && !SUBTOTAL.test(label) ? [parts] : []))
-  if (covered.length === 0 || covered.some(({ group }) => group !== undefined)) return { findings, isPart }
+  if (covered.length === 0 || covered.some(({ group }) => group !== undefined)) return findings
   const [from, to] = covered.reduce(([start, end], parts) => [Math.min(start, parts.from), Math.max(end, parts.to)], [rows.length, 0])
   const hasNumber = (cells: readonly string[]) => /\d/.test(column === undefined ? cells.slice(1).join() : (cells[column] ?? ''))
   for (const [at, cells] of rows.entries())
     if ((at < from || at >= to) && hasNumber(cells)) findings.set(at, { role: 'outside', ...findings.get(at), isOutside: true })
-  return { findings, isPart }
+  return findings
 }
 
 interface LabelledTable {

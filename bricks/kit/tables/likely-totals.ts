@@ -1,5 +1,6 @@
+import { checkSuspects } from './check-suspects'
 import { isDate } from './row-times'
-import { ALL_ITEMS, AVERAGE, HOMONYM, INSIDE_NAME, TOTAL } from './total-labels'
+import { ALL_ITEMS, AVERAGE, HOMONYM, INSIDE_NAME, TOTAL, WORLDWIDE_NAME } from './total-labels'
 import { significantDigits } from './total-sums'
 
 type Rows = readonly (readonly string[])[]
@@ -17,10 +18,13 @@ export function hasNames(rows: Rows): boolean {
 
 const isWithin = (share: number, a: number, b: number): boolean => Math.abs(a - b) <= Math.abs(b) * share
 
-/** How much suggests that a row is a total. `isSumOnly` says that its name does not: it merely equals a sum. */
-interface Suspicion {
+/** How much suggests that a row is a total. */
+export interface Suspicion {
   role: 'likely' | 'possible'
-  isSumOnly?: true
+  /** For a row without a total’s label that equals a sum: whether nothing else suggests a total, neither its name nor the table’s total. */
+  isSumOnly?: boolean
+  /** Set if the table’s total includes the row, so that it equals a sum by chance. */
+  isItem?: boolean
 }
 
 type Suspect = [row: number, Suspicion]
@@ -47,7 +51,7 @@ export function likelyTotals(rows: Rows, numbers: readonly number[], labels: rea
     const added = count === 0 ? (equals(sum - number) ? parts.length - 1 : 0) : equals(above) ? count : equals(section) ? sectionCount : 0
     if (added === 0) return undefined
     // In a table with subtotals, a section may have one row.
-    if (lacksOwnName(rows, at) && (added > 1 || sectionCount < count)) return LIKELY
+    if (lacksOwnName(rows, at) && (added > 1 || sectionCount < count)) return { role: 'likely', isSumOnly: hasItemName(rows, at) }
     if (added === 1) return undefined
     // Chance is ruled out by four digits from two parts, or by three digits from more. Above the last row, it takes more digits.
     const evidence = significantDigits(number) + Math.min(added, 3)
@@ -55,12 +59,24 @@ export function likelyTotals(rows: Rows, numbers: readonly number[], labels: rea
     const isPossible = evidence > 5 || ((at === last || count === 0) && (added > 2 || number >= 1000))
     return isPossible ? { role: 'possible', isSumOnly: true } : undefined
   }
-  return numbers.flatMap((number, at): Suspect[] => {
+  const suspects = numbers.flatMap((number, at): Suspect[] => {
     const suspicion = number ? judge(number, at) : undefined
     if (suspicion || labels[at]) [section, sectionCount] = [0, 0]
     else if (number) [above, count, section, sectionCount] = [above + number, count + 1, section + number, sectionCount + 1]
     return suspicion ? [[at, suspicion]] : []
   })
+  const sums = suspects.flatMap(([at, { isSumOnly }]) => (isSumOnly === undefined ? [] : [at]))
+  const verdicts = checkSuspects(numbers, labels, sums)
+  return suspects.map(([at, suspicion]) => [
+    at,
+    verdicts.has(at) ? { ...suspicion, isSumOnly: false, isItem: verdicts.get(at) === 'item' } : suspicion,
+  ])
+}
+
+/** Whether a row has the name of an item, whatever its other cells hold. A text that the row above has too names their group. */
+function hasItemName(rows: Rows, at: number): boolean {
+  const name = rows[at]?.find((text, column) => /\p{L}/u.test(text) && text !== rows[at - 1]?.[column])
+  return name !== undefined && (!ALL_ITEMS.test(name) || WORLDWIDE_NAME.test(name))
 }
 
 /** Whether a row is called “All” or the like, or has a blank where the rows above it have their names. */

@@ -79,7 +79,8 @@ function fillJudge<Field extends TextField>(fields: readonly Field[], config: Te
   return ({ text }: TextField): 'declared' | 'fill' | 'suspect' | undefined => {
     if (config.as !== 'decimal' || config.fillValues === 'keep') return undefined
     const number = read(text) ?? ''
-    if (context.declaredFills.has(number)) return 'declared'
+    // A note such as “Stations with missing data: 99” declares nothing.
+    if (context.declaredFills.has(number)) return number === '99' ? 'fill' : 'declared'
     if (!isFillCandidate(number, fields.length === 1 ? context.name : '')) return undefined
     const others = () => (fields.length > 1 ? fields.map((field) => field.text) : [text, ...bothEnds(context.column())])
     judged ??= judgeFillValues(

@@ -1,7 +1,7 @@
 import { type DecimalMark, readWithMark } from '../numbers/written-number'
 
 /** Published totals are often rounded separately from their parts. */
-const SUM_TOLERANCE = 0.001
+export const SUM_TOLERANCE = 0.001
 const MAX_GROUP_COLUMNS = 8
 const SHORT_TABLE_ROWS = 10
 

@@ -1,5 +1,5 @@
 import { Fault } from '../fault'
-import type { Reading } from '../releases/reader-rules'
+import { combinesItems, type Reading } from '../releases/reader-rules'
 import type { TextFieldConfig } from '../text-fields'
 import { asWarning } from '../warning'
 import { type Finding, findTotals } from './find-totals'
@@ -35,8 +35,14 @@ export function withoutTotals<Row extends Cells>(selection: RowSelection<Row>, c
   if (reading.doubts === 'ignore') return unchecked
   const findings = config.totals === 'keep' || rows.length < 2 ? new Map<Row, Finding>() : findingsOf(selection, reading)
   const settings = { ...config, take: column === undefined ? 'all' : config.take }
-  if (reading.doubts === 'refuse' || isProvenWrong(selection, findings, settings, reading))
-    return checkedRows(selection, findings, settings, reading)
+  const total = settings.take === 'all' ? unchecked.find((row) => findings.get(row)?.isProven) : undefined
+  // Rows that no brick reads keep their labels, by which a caller can pick the total. A bare list of numbers does not.
+  const isCountedTwice =
+    total !== undefined && combinesItems(reading, column !== undefined) && unchecked.some((row) => findings.get(row)?.role !== 'total')
+  // To leave the total out would correct the sum, but might change an item that another brick picks.
+  if (reading.doubts === 'warn' && isCountedTwice && reading.itemUses.includes('picks'))
+    throw totalRowFault(describe(total), findings.get(total))
+  if (reading.doubts === 'refuse' || isCountedTwice) return checkedRows(selection, findings, settings, reading)
   const doubtful = taken(unchecked, settings).find((row) => findings.has(row))
   if (doubtful) reading.explain(mayBeTotalWarning(describe(doubtful), findings.get(doubtful)))
   return unchecked
@@ -44,18 +50,6 @@ export function withoutTotals<Row extends Cells>(selection: RowSelection<Row>, c
 
 const taken = <Row>(rows: readonly Row[], { take }: TotalsConfig): readonly Row[] =>
   take === 'all' ? rows : take === 'last' ? rows.slice(-1) : take === 'first' ? rows.slice(0, 1) : []
-
-/** Whether the unchecked rows hold a labelled total beside its parts, and would be added up or refused as several matches. */
-function isProvenWrong<Row extends Cells>(
-  { unchecked, column }: RowSelection<Row>,
-  findings: ReadonlyMap<Row, Finding>,
-  { take }: TotalsConfig,
-  { combinesItems }: Reading,
-): boolean {
-  // Rows that no brick reads keep their labels, by which a caller can pick the total. A bare list of numbers does not.
-  const usesAll = take === 'one' || (take === 'all' && (combinesItems ?? column !== undefined))
-  return usesAll && unchecked.some((row) => findings.get(row)?.isProven) && unchecked.some((row) => findings.get(row)?.role !== 'total')
-}
 
 function checkedRows<Row extends Cells>(
   { rows, unchecked, describe, skipsTotal }: RowSelection<Row>,
@@ -80,7 +74,8 @@ function checkedRows<Row extends Cells>(
   const refused = take === 'first' ? ['total'] : ['total', 'likely', 'outside']
   const doubtful = read.find((row) => refused.includes(findings.get(row)?.role ?? ''))
   if (doubtful) throw refuse(doubtful)
-  const picked = take !== 'all' || reading.combinesItems === false ? taken(unchecked, config).find(isLeftOut) : undefined
+  const mayPick = take !== 'all' || reading.itemUses.includes('picks') || !combinesItems(reading, true)
+  const picked = mayPick ? taken(unchecked, config).find(isLeftOut) : undefined
   if (picked && reading.refusesPickedTotals) throw refuse(picked)
   if (picked) reading.explain(asWarning(`${describe(picked)} is left out as a total, although the workflow may mean it. Set “Total rows”.`))
   const named = read.find((row) => findings.has(row) && findings.get(row)?.role !== 'outside')
@@ -104,24 +99,31 @@ export function findingsOf<Row extends Cells>(
   // A label that all selected rows have, such as the category “Total” of a statistics table, names the series.
   const shared = new Set([...(rows[0]?.cells.keys() ?? [])].filter((at) => rows.every(({ cells }) => isTotalLabel(cells[at] ?? ''))))
   const find = (among: readonly Row[]) => {
-    const { findings, isPart } = findTotals(
+    const findings = findTotals(
       among.map(({ cells }) => cells),
       column,
       shared,
     )
-    const found = new Map(among.flatMap((row, at) => [findings.get(at) ?? []].flat().map((finding) => [row, finding] as const)))
-    return { found, isPart: (row: Row) => isPart(among.indexOf(row)) }
+    return new Map(among.flatMap((row, at) => [findings.get(at) ?? []].flat().map((finding) => [row, finding] as const)))
   }
-  const { found, isPart } = find(rows)
+  const found = find(rows)
   const unproven = [...found].filter(([, { role, isSumOnly }]) => role === 'likely' || role === 'named' || isSumOnly)
   const inTable = unproven.length > 0 && table.length > rows.length ? find(table) : undefined
-  if (unproven.some(([row, { role }]) => role !== 'possible' && inTable?.found.get(row)?.role === 'total'))
+  if (unproven.some(([row, { role }]) => role !== 'possible' && inTable?.get(row)?.role === 'total'))
     for (const row of rows) {
-      const finding = inTable?.found.get(row)
+      const finding = inTable?.get(row)
       if (finding?.role === 'total' || finding?.role === 'outside') found.set(row, finding)
     }
-  // A row that equals a sum does so by chance if the table’s total adds it to the others.
-  if (!dropsSums) for (const [row, { isSumOnly }] of found) if (isSumOnly && (isPart(row) || inTable?.isPart(row))) found.delete(row)
+  if (dropsSums) return found
+  for (const [row, own] of found) {
+    // A filter may have left out the total that decides.
+    const finding =
+      own.isSumOnly && inTable?.get(row)?.isItem !== undefined
+        ? { ...own, isSumOnly: false, isItem: inTable.get(row)?.isItem === true }
+        : own
+    if (finding.isItem) found.delete(row)
+    else found.set(row, finding)
+  }
   return found
 }
 

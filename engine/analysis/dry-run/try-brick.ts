@@ -15,6 +15,7 @@ import {
   plainValues,
   unknownSettings,
   type Value,
+  type WorkflowFacts,
 } from '../../../bricks/kit'
 import { quorumOf } from '../../protocol/committee/committee'
 import { evaluate } from '../../protocol/evaluate/evaluate'
@@ -44,6 +45,8 @@ export interface TryInput {
   http: { request(request: HttpRequest): Promise<HttpReply> }
   /** The values for `{secret:NAME}`. Without them, a request that uses a secret fails. */
   secrets?: readonly OpenSecret[]
+  /** What the brick would know about its workflow, so that a preview gives the result of a run. */
+  workflow?: WorkflowFacts | undefined
 }
 
 /**
@@ -87,7 +90,17 @@ const examplesIn = (brick: Brick, settings: unknown): ConfigIssue[] =>
 const unknownInputMessage = ({ title }: Brick, name: string, ports: readonly string[]): string =>
   `${title} has no input “${name}”.${describeNearest(name, ports)}`
 
-async function attempt({ brick, config: given, inputs, types = {}, state, nowMs, http, secrets = [] }: TryInput): Promise<TryResult> {
+async function attempt({
+  brick,
+  config: given,
+  inputs,
+  types = {},
+  state,
+  nowMs,
+  http,
+  secrets = [],
+  workflow,
+}: TryInput): Promise<TryResult> {
   const config = readConfig(brick, given)
   const [first = {}, ...others] = Array.isArray(inputs) ? inputs : [inputs]
   const read = (each: Record<string, Json>) => readInputs(brick, config, each, types)
@@ -113,7 +126,7 @@ async function attempt({ brick, config: given, inputs, types = {}, state, nowMs,
   if (others.length > 0)
     throw new Fault('bad_input', `${brick.title} takes one set of inputs.`, { remedy: 'Pass one object that maps ports to values.' })
   if (brick.settle) return { ok: true, outputs: callOf(brick, config, values, inputTypes, nowMs), types: outputs }
-  return runAlone(brick, config, values, outputs, { state, nowMs, http: withSecrets(http, secrets, () => nowMs) })
+  return runAlone(brick, config, values, outputs, { state, nowMs, http: withSecrets(http, secrets, () => nowMs), workflow })
 }
 
 function readConfig(brick: Brick, given: unknown): Record<string, unknown> {
@@ -177,7 +190,7 @@ async function runAlone(
   config: Record<string, unknown>,
   inputs: PortValues,
   outputs: Record<string, string>,
-  { state, nowMs, http }: Pick<TryInput, 'state' | 'nowMs' | 'http'>,
+  { state, nowMs, http, workflow }: Pick<TryInput, 'state' | 'nowMs' | 'http' | 'workflow'>,
 ): Promise<TryResult> {
   const { id, version, kind } = brick
   const step = {
@@ -197,7 +210,7 @@ async function runAlone(
   })
   const types = Object.fromEntries(Object.entries(outputs).map(([port, type]) => [`brick.${port}`, type]))
   const { traces, remembered } = await evaluate({
-    program: prepare([step], types, catalogueOf([brick])),
+    program: prepare([step], types, catalogueOf([brick])).map((one) => (workflow ? { ...one, workflowFacts: () => workflow } : one)),
     known: new Map([['given', inputs]]),
     host: { http: restrictedHttp, chain: chainOverHttp(restrictedHttp) },
     nowMs,

@@ -88,7 +88,7 @@ export function prepare(
         return names.get(port)
       },
       workflowFacts() {
-        facts ??= workflowFactsOf(step, plan, catalogue)
+        facts ??= workflowFactsOf(step.id, plan, catalogue)
         return facts
       },
     }

@@ -1,4 +1,4 @@
-import type { Brick, WorkflowFacts } from '../../../bricks/kit'
+import { type Brick, needs50df2656, type WorkflowFacts } from '../../../bricks/kit'
 import type { Diagnostic, Fix } from '../graph/diagnostic'
 import { type GraphNode, graphNodeSchema } from '../graph/graph'
 import { type Catalogue, newestBrick } from './catalogue'
@@ -13,7 +13,11 @@ export function checkVersion(
   const message = config && brick.replaced?.differs(config, node.config, workflow)
   const newest = message === undefined ? undefined : newestBrick(catalogue, brick.id)
   if (message === undefined || !newest) return []
-  return [{ severity: 'warning', code: 'newer_version', node: node.id, message, fix: upgradeFix(node, brick, newest) }]
+  const changesReaders = !workflow.needs50df2656 && needs50df2656([{ brick: newest.id, version: newest.version, config: {} }])
+  const advice = changesReaders
+    ? ' Upgrade any CSV, XML or JSON select brick with it, because they then leave out or refuse more totals.'
+    : ''
+  return [{ severity: 'warning', code: 'newer_version', node: node.id, message: message + advice, fix: upgradeFix(node, brick, newest) }]
 }
 
 /** Returns the fix that upgrades a brick to its newest version, and migrates its settings. */

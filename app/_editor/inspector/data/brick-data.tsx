@@ -1,6 +1,6 @@
 'use client'
 import { History, Pencil, Pin, PinOff, RotateCcw } from 'lucide-react'
-import { useState } from 'react'
+import { useMemo, useState } from 'react'
 import { Button } from '@/app/_ui/controls/button'
 import { IconButton } from '@/app/_ui/controls/icon-button'
 import { Segmented } from '@/app/_ui/controls/segmented'
@@ -8,7 +8,7 @@ import { Select } from '@/app/_ui/controls/select'
 import { Badge } from '@/app/_ui/display/badge'
 import type { Brick, Json, PortValues } from '@/bricks/kit'
 import { pathText } from '@/bricks/kit'
-import { type GraphNode, isCustom } from '@/engine/core'
+import { type GraphNode, isCustom, workflowFactsOf } from '@/engine/core'
 import { formatClock } from '../../../_ui/format'
 import { outcomeOf } from '../../canvas/nodes/brick-outcome'
 import { togglePin } from '../../commands/data'
@@ -64,7 +64,9 @@ export function BrickData({
   const [editing, setEditing] = useState<string>()
   const [item, setItem] = useState<number>()
   const [picked, setPicked] = useState<{ valueLocation: ValueLocation; value: unknown }>()
-  const preview = usePreview(node, brick, inputs, types.inputs)
+  const plan = useEditor((state) => state.compiled.result.compiled?.plan)
+  const workflow = useMemo(() => plan && workflowFactsOf(node.id, plan.steps, catalogue), [plan, node.id, catalogue])
+  const preview = usePreview(node, brick, inputs, types.inputs, workflow)
 
   const result = run.state === 'done' ? run.result : undefined
   // Pins and edited inputs belong to steps, and an instance of a custom brick is not a step.

@@ -1,6 +1,6 @@
 'use client'
 import { useEffect, useState } from 'react'
-import { type Brick, canonicalJson, type Json, parseLossless } from '@/bricks/kit'
+import { type Brick, canonicalJson, type Json, parseLossless, type WorkflowFacts } from '@/bricks/kit'
 import { type Fix, type GraphNode, isCustom, tryBrick } from '@/engine/core'
 import { isWithin } from './preview-json'
 
@@ -29,6 +29,7 @@ export function usePreview(
   brick: Brick | undefined,
   inputs: Readonly<Record<string, unknown>>,
   types: Readonly<Record<string, string>>,
+  workflow: WorkflowFacts | undefined,
 ): Preview {
   const [preview, setPreview] = useState<Preview>({ state: 'none' })
   const subject = brick && !isCustom(node) && isPure(brick) && Object.keys(inputs).length > 0 ? brick : undefined
@@ -48,7 +49,7 @@ export function usePreview(
       )
       const http = { request: () => Promise.reject(new Error('A preview cannot send requests.')) }
       const inputTypes = Object.fromEntries(Object.entries(types).filter(([port]) => Object.hasOwn(inputValues, port)))
-      const outcome = await tryBrick({ brick: subject, config, inputs: inputValues, types: inputTypes, nowMs: Date.now(), http })
+      const outcome = await tryBrick({ brick: subject, config, inputs: inputValues, types: inputTypes, nowMs: Date.now(), http, workflow })
       if (cancelled) return
       setPreview(
         outcome.ok
@@ -65,6 +66,6 @@ export function usePreview(
       cancelled = true
       clearTimeout(timer)
     }
-  }, [subject, id, config, inputs, types])
+  }, [subject, id, config, inputs, types, workflow])
   return preview
 }

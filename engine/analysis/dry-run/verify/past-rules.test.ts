@@ -62,7 +62,21 @@ test('does not blame a member that has not upgraded, but still one that lies', a
   expect(await disproved(await makeEvidence({ lie: 1 }, undefined, { graph, answer }))).toHaveLength(1)
 })
 
-test('accepts no rules of a release that could not run the bundle', async () => {
+test('accepts no rules of a release that lacks one of the bundle’s bricks', async () => {
+  const graph = graphSchema.parse({
+    ...tableInTail,
+    nodes: [
+      ...tableInTail.nodes.map((one) => (one.id === 'read' ? node('read', 'csv', 1) : one)),
+      node('pick', 'json-select', 4, { path: '$[-1].Amount' }),
+    ],
+    wires: [...tableInTail.wires.slice(0, 3), ...wiresOf('read.value>pick.json', 'pick.value>write.value')],
+  })
+  const answer = () => 'Bank,Amount\nNorth,100\nSouth,200\nTotal reserves,300\n'
+  const evidence = await makeEvidence({}, undefined, { graph, answer, releases: everyMember('50df2656') })
+  expect((await verifyEvidence(evidence, catalogue)).checks.at(-1)).toMatchObject({ id: 'reports', ok: false })
+})
+
+test('accepts no rules of a release that lacks one of the bundle’s settings', async () => {
   const graph = graphSchema.parse({
     ...feed,
     nodes: feed.nodes.map((one) => (one.id === 'pick' ? { ...one, config: { ...one.config, fillValues: 'refuse' } } : one)),

@@ -1,6 +1,7 @@
 import { describeRelease, needs50df2656, PAST_RELEASES, type PastRelease, withRulesOf } from '../../../../bricks/kit'
 import type { Bundle } from '../../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../../workflow/compile/catalogue'
+import { PAST_VERSIONS } from './past-versions'
 
 /** The bricks as a past release ran them. */
 export interface PastRules {
@@ -11,7 +12,9 @@ export interface PastRules {
 /** Returns the rules of the past releases that could run a bundle and may have given it other results, newest first. */
 export function pastRulesOf({ content: { plan } }: Bundle, catalogue: Catalogue): PastRules[] {
   const used = new Set(plan.steps.map(({ brick, version }) => findBrick(catalogue, brick, version)))
-  const releases = needs50df2656(plan.steps) ? (['50df2656'] as const) : PAST_RELEASES
+  const releases = (needs50df2656(plan.steps) ? PAST_RELEASES.slice(0, 1) : PAST_RELEASES).filter((_, at) =>
+    plan.steps.every(({ brick, version }) => version <= (PAST_VERSIONS[brick]?.[at] ?? 0)),
+  )
   return releases.flatMap((release) => {
     const changed = [...catalogue].flatMap(([key, brick]) => {
       const past = used.has(brick) ? withRulesOf(release, brick) : brick
