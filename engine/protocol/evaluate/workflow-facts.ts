@@ -2,8 +2,10 @@ import { type Brick, needs50df2656, type WorkflowFacts } from '../../../bricks/k
 import type { BundleStep } from '../../workflow/bundle/bundle'
 import { type Catalogue, findBrick } from '../../workflow/compile/catalogue'
 
+type Plan = readonly (Omit<BundleStep, 'config'> & { config: Record<string, unknown> })[]
+
 /** Returns what a step’s brick may know about the plan around it. Results of released brick versions depend on it, so it must not change. */
-export const workflowFactsOf = (id: string, plan: readonly BundleStep[], catalogue: Catalogue): WorkflowFacts => ({
+export const workflowFactsOf = (id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts => ({
   needs50df2656: needs50df2656(plan),
   itemUses: itemUsesOf(id, plan, catalogue),
 })
@@ -11,7 +13,7 @@ export const workflowFactsOf = (id: string, plan: readonly BundleStep[], catalog
 const passesListOn = ({ loop, checksAge, kind }: Brick): boolean => Boolean(loop ?? checksAge) || kind === 'agree' || kind === 'flow'
 
 /** Follows a step’s outputs through the bricks that pass a list on, to those that do something else with it. */
-function itemUsesOf(id: string, plan: readonly BundleStep[], catalogue: Catalogue): WorkflowFacts['itemUses'] {
+function itemUsesOf(id: string, plan: Plan, catalogue: Catalogue): WorkflowFacts['itemUses'] {
   const carriers = new Set([id])
   return plan.flatMap((step) => {
     if (!Object.entries(step.inputs).some(([port, { node }]) => port !== 'run' && carriers.has(node))) return []
