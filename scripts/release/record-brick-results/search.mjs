@@ -15,6 +15,7 @@ const KEPT_PER_TEST = 10
 const LIMITS = { test: { length: 150_000, ms: 250 }, ordinary: { length: 25_000, ms: 30 } }
 
 const MAX_STEPS = 300_000
+const MAX_MS = 1500
 
 const cpuMs = () => process.cpuUsage().user / 1000
 
@@ -53,7 +54,7 @@ export async function searchInputs({ release, runWith }, { versions, stored, har
     const startMs = cpuMs()
     const { result, trace } = await runWith(run, { killed: covered, maxSteps: MAX_STEPS })
     const ms = cpuMs() - startMs
-    if (trace.steps > MAX_STEPS) return false
+    if (trace.steps > MAX_STEPS || ms > MAX_MS) return false
     const isOrdinary = ms < LIMITS.ordinary.ms && JSON.stringify(input).length < LIMITS.ordinary.length
     if (origin === 'varied' && (!isOrdinary || result.includes('{"$":"error"}'))) return false
     const before = covered.size
