@@ -40,6 +40,9 @@ export async function recordBrickResults({ name, packageFolder, resultsFolder })
     if (recorded.some(Boolean)) digests[versionKey(brick)] = recorded
   }
   store.writeDigests(name, digests)
+  const unreleased = Object.entries(store.readDigests(UNRELEASED))
+  if (name !== UNRELEASED && unreleased.length > 0)
+    store.writeDigests(UNRELEASED, Object.fromEntries(unreleased.filter(([key]) => !(key in digests))))
   return { versions: Object.keys(digests).length, added }
 }
 

@@ -24,7 +24,7 @@ function writePackage(...factors) {
   mkdirSync(path.join(packageFolder, 'dist'))
   writeFileSync(path.join(packageFolder, 'package.json'), '{ "type": "module" }')
   writeFileSync(
-    path.join(packageFolder, 'dist/chunk-AAAAAAAA.js'),
+    path.join(packageFolder, 'dist/run-script-AAAAAAAA.js'),
     `const config = { safeParse: () => ({ success: true, data: {} }) }
     const bricks = [${factors}].map((factor, at) => ({ id: 'scale', version: at + 1, config, execute: ({ inputs }) => ({ value: inputs.value * factor }) }))
     const Fault = Error, parseLossless = JSON.parse, parseType = null, refuseValue = null, runScript = null
@@ -55,4 +55,6 @@ test('only the versions that no release has can be recorded again', async () => 
   await recordUnreleased({ cloneFolder: writePackage(2, 3), resultsFolder: folder })
   await recordUnreleased({ cloneFolder: writePackage(7, 4), resultsFolder: folder })
   expect(store.readDigests('unreleased')).toEqual({ 'scale@2': [digestFor(4), ''] })
+  await record(2, 4)
+  expect(store.readDigests('unreleased')).toEqual({})
 })

@@ -34,11 +34,11 @@ async function loadBuilt(folder) {
     .filter((file) => /-[A-Z0-9]{8}\.js$/.test(file))
     .map((file) => ({ file, exported: /export\s*\{([^}]*)\};?\s*$/.exec(readFileSync(path.join(dist, file), 'utf8'))?.[1] ?? '' }))
 
-  /** @param {string} name @param {(value: unknown) => boolean} [fits] */
+  /** @param {string} name @param {(value: unknown, file: string) => boolean} [fits] */
   async function find(name, fits = () => true) {
     for (const { file } of chunks.filter(({ exported }) => exported.split(/[\s,]+/).includes(name))) {
       const { [name]: value } = await import(pathToFileURL(path.join(dist, file)).href)
-      if (value !== undefined && fits(value)) return value
+      if (value !== undefined && fits(value, file)) return value
     }
     throw new Error(`No chunk in ${dist} exports “${name}”. Adapt ${import.meta.filename} to this build.`)
   }
@@ -46,7 +46,8 @@ async function loadBuilt(folder) {
   const release = {
     ...Object.fromEntries(await Promise.all(KIT_EXPORTS.map(async (name) => [name, await find(name)]))),
     bricks: await find('bricks', Array.isArray),
-    script: { run: await find('runScript') },
+    // The kit has a function of the same name.
+    script: { run: await find('runScript', (_value, file) => file.startsWith('run-script-')) },
   }
   return release
 }
