@@ -54,7 +54,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # A journey installs the package from this repository by its git URL, which needs a complete clone.
+          # The system tests build the previous release, and a journey installs the package by its git URL. Both need the history.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v4

@@ -131,7 +131,7 @@ export function isWebBuilt(root, cacheKey = cacheKeyOf(root)) {
  * @param {string} lock @param {() => boolean} isDone @param {(line: string) => void} say reports the process that it waits for
  * @returns {Promise<boolean>} false if the build was finished meanwhile
  */
-async function acquireBuildLock(lock, isDone, say) {
+export async function acquireBuildLock(lock, isDone, say) {
   for (let hasLoggedWait = false; ; ) {
     if (isDone()) return false
     try {

@@ -1,0 +1,39 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+
+/** @typedef {{ version: string, commit: string }} Release `commit` is the short hash that names the release’s folder. */
+
+export const RELEASED_FOLDER = path.resolve(import.meta.dirname, '../../e2e/released')
+const FILE = path.join(RELEASED_FOLDER, 'releases.json')
+
+/** These commits were released under their predecessor’s version. No other release may be. */
+const REPEATED_A_VERSION = ['ea396256', '50df2656']
+
+/** Returns every release, oldest first. @returns {Release[]} */
+export const readReleases = () => JSON.parse(readFileSync(FILE, 'utf8'))
+
+/** @param {Release[]} releases */
+export function writeReleases(releases) {
+  const lines = releases.map(({ version, commit }) => `  { "version": "${version}", "commit": "${commit}" }`)
+  writeFileSync(FILE, `[\n${lines.join(',\n')}\n]\n`)
+}
+
+/** The next patch, minor and major version. @param {string} version */
+function successorsOf(version) {
+  const [major = 0, minor = 0, patch = 0] = version.split('.').map(Number)
+  return [`${major}.${minor}.${patch + 1}`, `${major}.${minor + 1}.0`, `${major + 1}.0.0`]
+}
+
+/**
+ * Returns what is wrong with a sequence of releases: each version must directly follow the one before it. A gap means that a release was
+ * not recorded.
+ * @param {Release[]} releases
+ */
+export const checkVersions = (releases) =>
+  releases.flatMap(({ version, commit }, index) => {
+    const before = releases[index - 1]
+    if (!before || REPEATED_A_VERSION.includes(commit) || successorsOf(before.version).includes(version)) return []
+    return version === before.version
+      ? [`${commit} has the version ${version}, which release ${before.commit} already has. Give it a new version.`]
+      : [`${commit} has the version ${version}, but the last recorded release is ${before.version}. Record the release between them.`]
+  })
