@@ -1,11 +1,10 @@
 // Installs what the system tests and the journeys need beyond `npm ci`. This needs the network once; `npm test` needs none of it.
-// With --previous-release it also builds the release that the system tests upgrade from.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import path from 'node:path'
 import { provideVersion } from './provide-version.mjs'
-import { readReleases } from './release/release-list.mjs'
+import { readPreviousRelease } from './release/release-list.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -32,5 +31,5 @@ await Promise.all([
   run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server']),
 ])
 
-// A test would otherwise build it on first use, within a timeout.
-if (process.argv.includes('--previous-release')) for (const { commit } of readReleases().slice(-1)) provideVersion(root, commit)
+// The upgrade tests would otherwise build the previous release on first use, within a timeout.
+provideVersion(root, process.env.PHAT_E2E_PREVIOUS ?? readPreviousRelease().commit)

@@ -54,7 +54,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The system tests build the previous release, and a journey installs the package by its git URL. Both need the history.
+          # The upgrade tests build the previous release, and a journey installs the package by its git URL. Both need the history.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v4

@@ -12,6 +12,13 @@ const REPEATED_A_VERSION = ['ea396256', '50df2656']
 /** Returns every release, oldest first. @returns {Release[]} */
 export const readReleases = () => JSON.parse(readFileSync(FILE, 'utf8'))
 
+/** Returns the newest release, which users upgrade from. */
+export function readPreviousRelease() {
+  const release = readReleases().at(-1)
+  if (!release) throw new Error(`${FILE} lists no release.`)
+  return release
+}
+
 /** @param {Release[]} releases */
 export function writeReleases(releases) {
   const lines = releases.map(({ version, commit }) => `  { "version": "${version}", "commit": "${commit}" }`)

@@ -21,9 +21,8 @@ export function planStages(suites, args) {
     [vitestPhase('unit, integration', ['unit', 'integration'], 2, args.vitest)],
     FAST_CHECKS.map(checkPhase),
   ])
-  const prerequisites = ['scripts/test-prerequisites.mjs', ...ifSelected(['system'], () => ['--previous-release'])]
   const preparation = [
-    ifSelected(['system', 'journeys'], () => [checkPhase({ name: 'test tools', args: prerequisites })]),
+    ifSelected(['system', 'journeys'], () => [checkPhase({ name: 'test tools', args: ['scripts/test-prerequisites.mjs'] })]),
     ifSelected(['system', 'journeys'], () => [checkPhase({ name: 'package build', args: [BUILD] })]),
   ]
   // These tests spend half of their time waiting, so it takes four workers to keep two cores busy. A fifth makes the run slower.
