@@ -2,34 +2,28 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { bricks as catalogue } from '../../bricks'
+import { exportedNames } from '../../scripts/release/exported-names'
 import * as client from './client'
 import * as sdk from './index'
 
 // Every name here is released. Add to these lists with care, and never remove from them.
 const words = (text: string) => text.split(/\s+/).sort()
 
-/** The names that a module exports, of both values and types. */
-function exportedNames(file: string): string[] {
-  const source = readFileSync(path.join(import.meta.dirname, file), 'utf8')
-  expect(source).not.toMatch(/^export (type )?\*|^export default/m)
-  const listed = [...source.matchAll(/^export (?:type )?\{([^}]*)\}/gm)].flatMap(([, list]) => list.match(/\w+(?=\s*(,|$))/g))
-  const declared = [...source.matchAll(/^export (?:\w+ )+?(\w+)(?=[<(:]| =| \{| extends)/gm)].map(([, name]) => name)
-  return [...new Set([...listed, ...declared])].sort()
-}
+const exportsOf = (file: string) => exportedNames(readFileSync(path.join(import.meta.dirname, file), 'utf8'))
 
 test('phat-bricks exports exactly these values and types', () => {
   const values = 'anyBrick bricks compile customBrick dryRun stress toTypeScript verify workflow'
   const types = `Brick CompileResult Diagnostic DryRunOptions DryRunResult DryRunState Graph Input Json Kind Output Parameter Recording
     Reply RunOptions StressResult Target VerifyResult Workflow WorkflowSource`
   expect(Object.keys(sdk).sort()).toEqual(words(values))
-  expect(exportedNames('index.ts')).toEqual(words(`${values} ${types}`))
+  expect(exportsOf('index.ts')).toEqual(words(`${values} ${types}`))
   expect(Object.keys(sdk.workflow('')).sort()).toEqual(words('add addParameter setTargets toJSON'))
 })
 
 test('phat-bricks/client exports exactly these values and types', () => {
   const values = 'ApiError createClient'
   expect(Object.keys(client).sort()).toEqual(words(values))
-  expect(exportedNames('client/index.ts')).toEqual(words(`${values} CallOptions Client ClientOptions InputOf ReplyOf`))
+  expect(exportsOf('client/index.ts')).toEqual(words(`${values} CallOptions Client ClientOptions InputOf ReplyOf`))
 })
 
 test('bricks has every version of every brick', () => {

@@ -12,6 +12,7 @@ const READ_FILES = [
   'app/_features/docs/manual/moved-sections',
   'app/_ui/display/markdown-view',
   'bricks/catalogue',
+  'e2e/released/releases',
   'scripts/checks/root-addresses',
 ]
 const READ_BY_SDK_TESTS = /^(docs\/typescript\.md|package\.json)$|^public\/(templates|template-parameters|custom-bricks)\//
@@ -44,7 +45,7 @@ export function touchedBy(changed) {
       ...READ_FILES,
       ...(sources.some((file) => PROGRAMS.test(file)) ? STARTS_PROGRAMS : []),
       ...(sources.some((file) => READ_BY_SDK_TESTS.test(file)) ? ['engine/sdk'] : []),
-      ...(sources.some((file) => READ_BY_SOLIDITY_TESTS.test(file)) ? ['e2e/solidity'] : []),
+      ...(sources.some((file) => READ_BY_SOLIDITY_TESTS.test(file)) ? ['e2e/solidity', 'e2e/released/packages'] : []),
       ...(sources.some((file) => file.startsWith('prisma/')) ? USES_DATABASE : []),
     ],
     journeys: sources.some((file) => PRODUCT.test(file)) ? 'all' : 'changed',

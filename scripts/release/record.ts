@@ -1,0 +1,68 @@
+// Records the compatibility fixtures of a release into e2e/released/COMMIT, and lists the release. e2e/released/README.md describes them.
+//
+//   npm run release:record -- COMMIT [TARBALL]
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { resolveCommit } from '../provide-version.mjs'
+import { installRelease, readJson } from './installed-release'
+import { recordInstallation } from './record-installation'
+import { recordInterfaces } from './record-interfaces'
+import { checkVersions, RELEASED_FOLDER, readReleases, writeReleases } from './release-list.mjs'
+
+/** Formats JSON with a line for each entry of its first `depth` levels. Full indentation would double the files’ size. */
+function formatJson(value: unknown, depth: number): string {
+  if (depth === 0 || typeof value !== 'object' || value === null) return JSON.stringify(value)
+  if (Array.isArray(value)) return `[\n${value.map((item) => formatJson(item, depth - 1)).join(',\n')}\n]`
+  const lines = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}: ${formatJson(item, depth - 1)}`)
+  return `{\n${lines.join(',\n')}\n}`
+}
+
+async function record(workFolder: string, revision: string, tarball: string | undefined): Promise<void> {
+  const commit = resolveCommit(RELEASED_FOLDER, revision)
+  const releases = readReleases()
+  const listed = releases.find((release) => commit.startsWith(release.commit))
+  const name = listed?.commit ?? commit.slice(0, 8)
+  const folder = path.join(RELEASED_FOLDER, name)
+  if (existsSync(folder)) throw new Error(`${name} is already recorded. To record it again, delete ${folder} first.`)
+  if (tarball !== undefined && !existsSync(tarball)) throw new Error(`There is no file ${tarball}. Give the tarball that “npm pack” wrote.`)
+
+  console.log(`Installing ${name}.`)
+  const release = installRelease(workFolder, commit, tarball)
+  if (!listed) releases.push({ version: readJson<{ version: string }>(release.packageFolder, 'package.json').version, commit: name })
+  const [problem] = checkVersions(releases)
+  if (problem) throw new Error(problem)
+
+  console.log('Recording its commands, bricks, graphs and SDK.')
+  const interfaces = await recordInterfaces(release)
+  console.log('Recording an installation.')
+  const files = { ...interfaces, ...(await recordInstallation(release)) }
+
+  // The folder is written last, so that a failure leaves no incomplete release.
+  mkdirSync(folder)
+  for (const [file, content] of Object.entries(files))
+    writeFileSync(
+      path.join(folder, file),
+      typeof content === 'string' || Buffer.isBuffer(content) ? content : `${formatJson(content, /^(bricks|graphs)/.test(file) ? 1 : 2)}\n`,
+    )
+  writeReleases(releases)
+  console.log(`Wrote ${Object.keys(files).length} files to ${folder}.`)
+}
+
+const [revision, tarball, ...extra] = process.argv.slice(2)
+if (revision === undefined || revision.endsWith('.tgz') || extra.length > 0) {
+  console.error('Usage: npm run release:record -- COMMIT [TARBALL]\nWithout the tarball that was released, the commit is built and packed.')
+  process.exit(2)
+}
+const workFolder = mkdtempSync(path.join(os.tmpdir(), 'phat-record-'))
+// Under root, Postgres runs as another user, who must be able to traverse this folder.
+chmodSync(workFolder, 0o711)
+try {
+  // npm runs scripts in the repository’s root, and INIT_CWD is where the user typed the path.
+  await record(workFolder, revision, tarball && path.resolve(process.env.INIT_CWD ?? '', tarball))
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error)
+  process.exitCode = 1
+} finally {
+  rmSync(workFolder, { recursive: true, force: true })
+}
