@@ -15,6 +15,8 @@ export interface Expected {
   runs: number
   settled: { id: string; amount?: string }[]
   feeds?: { deployment: string; address: string }[]
+  /** The id of the run in each evidence file. Only releases from 0.2.0 on have it. */
+  evidence?: Record<string, string>
   throwaway?: { accessToken: string; backupPassphrase: string }
 }
 
@@ -34,6 +36,9 @@ interface RequestOptions {
 export interface ReleasedInstallation {
   url: string
   chainRpcUrl: string
+  engineUrl: string
+  /** The copy of the operator's node folder. It exists only if the archive holds one. */
+  nodeFolder: string
   request(route: string, options?: RequestOptions): Promise<Response>
   /** The JSON body of the response. @throws unless the status is 2xx */
   json<T = unknown>(route: string, options?: RequestOptions): Promise<T>
@@ -68,13 +73,15 @@ export async function startReleased(
     rmSync(path.join(home, 'ports.json'), { force: true })
     const instance = await startInstance({
       home,
-      log: path.join(root, `test-results/released-${path.basename(folder)}-${source}.log`),
+      log: path.join(root, `test-results/released-${path.relative(import.meta.dirname, folder).replace(path.sep, '-')}-${source}.log`),
       env: throwaway ? { ...env, PHAT_ACCESS_TOKEN: throwaway.accessToken } : env,
     })
     const { origin: url } = new URL(instance.url)
     return {
       url,
       chainRpcUrl: instance.chainRpcUrl,
+      engineUrl: `http://127.0.0.1:${readReleased<{ engine: number }>(home, 'ports.json').engine}`,
+      nodeFolder: path.join(temporary, 'node'),
       ...createClient(url, throwaway?.accessToken),
       stop: () => instance.stop().finally(remove),
     }

@@ -9,6 +9,7 @@ import type { Evidence } from '@/engine/core'
 import { PHAT } from '../instance'
 import { testRelease } from './ea396256-tests.fixture'
 import { type Expected, type ReleasedInstallation, type Source, startReleased } from './installation.fixture'
+import { testRecorded } from './recorded-tests.fixture'
 import { readReleased, releases } from './releases.fixture'
 
 const SOURCES: Source[] = ['installation.tar.br', 'installation.backup']
@@ -21,15 +22,19 @@ const aggregator = parseAbi(['function latestRoundData() view returns (uint80, i
 /** The parts of an evidence file that members signed or that their signatures depend on. */
 const SIGNED_PARTS = ['format', 'bundle', 'targets', 'state', 'observations', 'agreement', 'reports', 'attestations'] as const
 
-const cases = releases.flatMap((release) =>
+const recordings = releases.flatMap(({ commit, folder }) => [
+  { name: commit, folder },
+  { name: `${commit}/separate`, folder: path.join(folder, 'separate') },
+])
+const cases = recordings.flatMap((release) =>
   SOURCES.filter((source) => existsSync(path.join(release.folder, source))).map((source) => ({ ...release, source })),
 )
 
-describe.each(cases)('release $commit, started from its $source', ({ commit, folder, source }) => {
+describe.each(cases)('release $name, started from its $source', ({ name: release, folder, source }) => {
   const expected = readReleased<Expected>(folder, 'expected.json')
   const recorded = readReleased<Evidence>(folder, 'evidence.json')
   const [target] = Object.values(recorded.targets).flat()
-  if (!target) throw new Error(`The evidence of ${commit} has no target.`)
+  if (!target) throw new Error(`The evidence of ${release} has no target.`)
   let api: ReleasedInstallation
 
   beforeAll(async () => {
@@ -67,41 +72,51 @@ describe.each(cases)('release $commit, started from its $source', ({ commit, fol
     }
   })
 
-  test('gains the second anchor beside the first, and its feeds keep their addresses', async () => {
+  test('has the second anchor beside the first, and its feeds keep their addresses', async () => {
     const node = createPublicClient({ transport: http(api.chainRpcUrl) })
     const localChain = async () => (await api.json<{ chains: ChainInfo[] }>('chains')).chains.find(({ id }) => id === target.chain)
     await expect.poll(async () => (await localChain())?.secondAnchor?.toLowerCase(), { timeout: 90_000 }).toBe(ANCHOR_ADDRESS)
-    expect((await localChain())?.anchor.toLowerCase()).toBe(target.anchor)
-    for (const address of [target.anchor, ANCHOR_ADDRESS]) expect(await node.getCode({ address }), address).toMatch(/^0x.+/)
+    const anchors = [getAddress((await localChain())?.anchor ?? ''), getAddress(ANCHOR_ADDRESS)]
+    expect(anchors).toContain(getAddress(target.anchor))
+    for (const address of anchors) expect(await node.getCode({ address }), address).toMatch(/^0x.+/)
     for (const { deployment, address } of [{ deployment: recorded.deployment.id, address: target.receiver }, ...(expected.feeds ?? [])]) {
       const { targets } = await api.json<Deployment>(`deployments/${deployment}`)
-      expect(targets[0]?.address.toLowerCase(), deployment).toBe(address)
+      expect(
+        targets.map((one) => one.address.toLowerCase()),
+        deployment,
+      ).toContain(address)
     }
     const [roundId] = await node.readContract({ address: getAddress(target.receiver), abi: aggregator, functionName: 'latestRoundData' })
     expect(roundId).toBeGreaterThan(0n)
   })
 
-  test('serves the same evidence for a released run, and the command line verifies it', async () => {
+  test('serves the same evidence for its released runs, and the command line verifies it', async () => {
+    for (const file of Object.keys(expected.evidence ?? { 'evidence.json': '' })) {
+      const old = readReleased<Evidence>(folder, file)
+      const now = await api.json<Evidence>(`runs/${old.run.id}/evidence`)
+      for (const part of [...SIGNED_PARTS, 'deployment'] as const) expect(now[part], `${part} of ${file}`).toEqual(old[part])
+    }
     const served = await api.json<Evidence>(`runs/${recorded.run.id}/evidence`)
-    for (const part of SIGNED_PARTS) expect(served[part], part).toEqual(recorded[part])
-    expect(served.deployment).toEqual(recorded.deployment)
     const verdict = execFileSync(process.execPath, [PHAT, 'verify', '-'], { input: JSON.stringify(served), encoding: 'utf8' })
     expect(verdict).toContain('A quorum signed every report')
   })
 
-  test('runs its schedules again', async () => {
-    for (const { id, name, runs, is = 'schedule' } of expected.deployments) {
-      if (is !== 'schedule') continue
-      const newStatuses = async () =>
-        (await api.json<{ runs: { number: number; status: string }[] }>(`runs?deployment=${id}`)).runs
-          .filter(({ number }) => number > runs)
-          .map(({ status }) => status)
-      // A run is skipped when the committee agrees on a price that has not moved enough to be written.
-      await expect
-        .poll(newStatuses, { message: `${name} runs again`, timeout: SCHEDULE_TIMEOUT_MS, interval: 500 })
-        .toEqual(expect.arrayContaining([expect.stringMatching(/^(settled|skipped)$/)]))
-    }
-  })
+  // The runs that these tests add come after the checks above, and fill the time until a schedule is due.
+  if (release === 'ea396256') testRelease(() => api)
+  if (existsSync(path.join(folder, 'sdk.json'))) testRecorded(folder, source, () => api)
 
-  if (commit === 'ea396256') testRelease(() => api)
+  const schedules = expected.deployments.filter(({ is = 'schedule' }) => is === 'schedule')
+  if (schedules.length > 0)
+    test('runs its schedules again', async () => {
+      for (const { id, name, runs } of schedules) {
+        const newStatuses = async () =>
+          (await api.json<{ runs: { number: number; status: string }[] }>(`runs?deployment=${id}`)).runs
+            .filter(({ number }) => number > runs)
+            .map(({ status }) => status)
+        // A run is skipped when the committee agrees on a price that has not moved enough to be written.
+        await expect
+          .poll(newStatuses, { message: `${name} runs again`, timeout: SCHEDULE_TIMEOUT_MS, interval: 500 })
+          .toEqual(expect.arrayContaining([expect.stringMatching(/^(settled|skipped)$/)]))
+      }
+    })
 })

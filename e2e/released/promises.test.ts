@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openApi } from '@/app/_server/routing/openapi'
@@ -17,7 +17,7 @@ import {
   parseGraph,
 } from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
-import { readReleased, releases } from './releases.fixture'
+import { evidenceFiles, readReleased, releases } from './releases.fixture'
 
 interface Operation {
   parameters: { name: string; in: string; required: boolean; schema: Schema }[]
@@ -94,19 +94,22 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
   })
 
   test('finds every brick with its ports, settings and defaults', () => {
-    const broken = readReleased<BrickDescription[]>(folder, 'bricks.json').flatMap((old) => {
-      const brick = findBrick(catalogue, old.id, old.version)
-      const changes = brick
-        ? changesOf(old, plain<BrickDescription>(describeBrick(brick)))
-        : ['is gone; keep it under “earlier” of the newest']
-      return changes.map((what) => `${old.id}@${old.version} ${what}`)
-    })
+    const files = ['bricks.json', 'bricks-earlier.json'].filter((file) => existsSync(path.join(folder, file)))
+    const broken = files
+      .flatMap((file) => readReleased<BrickDescription[]>(folder, file))
+      .flatMap((old) => {
+        const brick = findBrick(catalogue, old.id, old.version)
+        const changes = brick
+          ? changesOf(old, plain<BrickDescription>(describeBrick(brick)))
+          : ['is gone; keep it under “earlier” of the newest']
+        return changes.map((what) => `${old.id}@${old.version} ${what}`)
+      })
     expect(broken).toEqual([])
   })
 
-  test('replays the evidence of its runs', async () => {
+  test.each(evidenceFiles(folder))('replays the run in its %s', async (file) => {
     const said = vi.spyOn(console, 'log').mockReturnValue()
-    const code = await main(['verify', path.join(folder, 'evidence.json')])
+    const code = await main(['verify', path.join(folder, file)])
     expect([code, code === 0 ? '' : said.mock.calls.join('\n')]).toEqual([0, ''])
   })
 })

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { readReleased, releases } from '../../../e2e/released/releases.fixture'
 import { openSnapshot } from '../../adapters/prisma/queries/snapshot'
 import { hasMembers } from '../../adapters/prisma/schema/database-occupancy'
-import { applyMigrations } from '../../adapters/prisma/schema/migrate'
+import { applyMigrations, readMigrations } from '../../adapters/prisma/schema/migrate'
 import { closeRestoreGap, openVault } from '../../adapters/vault'
 import { loadSavedEnv } from '../start/saved-env'
 import { startPostgres } from '../supervisor/postgres/start-postgres'
@@ -64,7 +64,9 @@ test.each(releases)('the stopped installation of release $commit is backed up, r
   expect(['phat/instance.json', 'phat/postgres/data/postmaster.pid'].map(at).filter(existsSync)).toEqual([])
   const { url } = await plainDatabase()
   await restoreFrom(at('file'), { PHAT_DIR: at('new'), DATABASE_URL: url })
-  expect(await applyMigrations(url, { migrationsDir })).not.toEqual([])
+  const released = readReleased<Record<string, string>>(folder, 'migrations.json')
+  const newer = (await readMigrations(migrationsDir)).map(({ name }) => name).filter((name) => !(name in released))
+  expect(await applyMigrations(url, { migrationsDir })).toEqual(newer)
   expect(await ask(url, 'select id from run')).toHaveLength(readReleased<{ runs: number }>(folder, 'expected.json').runs)
   expect(readdirSync(at('new/chain'))).not.toEqual([])
 })
