@@ -32,6 +32,9 @@ interface Api {
 const catalogue = catalogueOf(bricks)
 const plain = <T>(value: unknown): T => JSON.parse(JSON.stringify(value))
 
+/** Whether the command line refuses a call. Most flags are in several releases, and each is tried once. */
+const isRefused = new Map<string, boolean>()
+
 afterEach(() => vi.restoreAllMocks())
 
 describe.each(releases)('who built on release $commit', ({ folder }) => {
@@ -83,11 +86,14 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
       // The lines before the first empty one show how it is called; a flag with a value is followed by it.
       const [synopsis = ''] = text.split('\n\n')
       for (const [, flag = '', value] of synopsis.matchAll(/(?<=[[ ])(--?[a-z][a-z-]*)(?: ([\w'{][^\]\s]*))?/g)) {
-        said.mockClear()
         // No file has this name, so that nothing is done beyond reading the flags.
-        await main([command, 'no/such/file', ...(value === undefined ? [flag] : [flag, '1'])])
-        if (/Unknown option|does not take an argument|argument missing/.test(said.mock.calls.join()))
-          refused.push(`phat ${command} ${flag}`)
+        const args = [command, 'no/such/file', ...(value === undefined ? [flag] : [flag, '1'])]
+        if (!isRefused.has(args.join())) {
+          said.mockClear()
+          await main(args)
+          isRefused.set(args.join(), /Unknown option|does not take an argument|argument missing/.test(said.mock.calls.join()))
+        }
+        if (isRefused.get(args.join())) refused.push(`phat ${command} ${flag}`)
       }
     }
     expect(refused).toEqual([])
