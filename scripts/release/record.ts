@@ -6,6 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { resolveCommit } from '../provide-version.mjs'
 import { installRelease, readJson } from './installed-release'
+import { recordBrickResults } from './record-brick-results.mjs'
 import { recordInstallation } from './record-installation'
 import { recordInterfaces } from './record-interfaces'
 import { checkVersions, RELEASED_FOLDER, readReleases, writeReleases } from './release-list.mjs'
@@ -37,6 +38,9 @@ async function record(workFolder: string, revision: string, tarball: string | un
   const interfaces = await recordInterfaces(release)
   console.log('Recording an installation.')
   const files = { ...interfaces, ...(await recordInstallation(release)) }
+
+  console.log('Recording the results of its bricks.')
+  await recordBrickResults({ name, packageFolder: release.packageFolder })
 
   // The folder is written last, so that a failure leaves no incomplete release.
   mkdirSync(folder)
