@@ -3,6 +3,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import path from 'node:path'
+import { provideVersion } from './provide-version.mjs'
+import { readPreviousRelease } from './release/release-list.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -28,3 +30,6 @@ await Promise.all([
   run(process.execPath, ['e2e/consumers/build.mjs']),
   run(process.execPath, ['scripts/test-tools.mjs', 'temporalio-cli', 'kubo', 'minio-server']),
 ])
+
+// The upgrade tests would otherwise build the previous release on first use, within a timeout.
+provideVersion(root, process.env.PHAT_E2E_PREVIOUS ?? readPreviousRelease().commit)

@@ -1,4 +1,5 @@
-import { type BrickRow, defineBrick, type InputPort } from '../kit'
+import { type BrickRow, defineBrick, type InputPort, type ItemUse } from '../kit'
+import { mentionsTotal } from '../kit/tables/total-labels'
 import { ANY_LIST } from '../kit/types/list-types'
 import { givesList, guardedListConfig, isWeighted, type ListConfig, OPERATION_SETTINGS, OPERATIONS, type Operation } from './config'
 import { computeGuarded } from './run'
@@ -69,6 +70,7 @@ const list = defineBrick({
   outputs: ({ config, inputs }) => ({ value: resultType(config, inputs.value) }),
   check: ({ config, inputs }) => [...checkList(config, inputs.value), ...checkGuards(config, inputs.value), ...checkAccounts(config)],
   listUse: ({ operation, minItems }) => ({ isTotal: operation === 'sum', minimum: { path: 'minItems', isSet: minItems !== undefined } }),
+  itemUse,
   codes: {
     bad_list: {
       title: 'The List settings are invalid',
@@ -103,6 +105,15 @@ const list = defineBrick({
 })
 
 export default { ...list, earlier: [firstVersion(list)] }
+
+function itemUse({ operation, formula }: ListConfig): ItemUse | undefined {
+  if (operation === 'sum') return 'sums'
+  if (operation === 'count' || operation === 'min') return undefined
+  if (['first', 'last', 'slice', 'max', 'mode', 'unique'].includes(operation)) return 'picks'
+  if (operation !== 'map' && operation !== 'filter' && operation !== 'sort') return 'combines'
+  // A formula can tell a total from its parts by its position, its size or its label.
+  return /\bindex\b|</.test(formula) || mentionsTotal(formula) ? 'picks' : 'passes'
+}
 
 function rowsOf(config: ListConfig): BrickRow[] {
   const { operation, items, nulls, formula, convention, trim, spread } = config

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { openApi } from '@/app/_server/routing/openapi'
@@ -17,7 +17,7 @@ import {
   parseGraph,
 } from '@/engine/core'
 import { missedInReply, refusedInRequest, type Schema } from './api-fields.fixture'
-import { readReleased, releases } from './releases.fixture'
+import { evidenceFiles, readReleased, releases } from './releases.fixture'
 
 interface Operation {
   parameters: { name: string; in: string; required: boolean; schema: Schema }[]
@@ -31,6 +31,9 @@ interface Api {
 
 const catalogue = catalogueOf(bricks)
 const plain = <T>(value: unknown): T => JSON.parse(JSON.stringify(value))
+
+/** Whether the command line refuses a call. Most flags are in several releases, and each is tried once. */
+const isRefused = new Map<string, boolean>()
 
 afterEach(() => vi.restoreAllMocks())
 
@@ -83,30 +86,36 @@ describe.each(releases)('who built on release $commit', ({ folder }) => {
       // The lines before the first empty one show how it is called; a flag with a value is followed by it.
       const [synopsis = ''] = text.split('\n\n')
       for (const [, flag = '', value] of synopsis.matchAll(/(?<=[[ ])(--?[a-z][a-z-]*)(?: ([\w'{][^\]\s]*))?/g)) {
-        said.mockClear()
         // No file has this name, so that nothing is done beyond reading the flags.
-        await main([command, 'no/such/file', ...(value === undefined ? [flag] : [flag, '1'])])
-        if (/Unknown option|does not take an argument|argument missing/.test(said.mock.calls.join()))
-          refused.push(`phat ${command} ${flag}`)
+        const args = [command, 'no/such/file', ...(value === undefined ? [flag] : [flag, '1'])]
+        if (!isRefused.has(args.join())) {
+          said.mockClear()
+          await main(args)
+          isRefused.set(args.join(), /Unknown option|does not take an argument|argument missing/.test(said.mock.calls.join()))
+        }
+        if (isRefused.get(args.join())) refused.push(`phat ${command} ${flag}`)
       }
     }
     expect(refused).toEqual([])
   })
 
   test('finds every brick with its ports, settings and defaults', () => {
-    const broken = readReleased<BrickDescription[]>(folder, 'bricks.json').flatMap((old) => {
-      const brick = findBrick(catalogue, old.id, old.version)
-      const changes = brick
-        ? changesOf(old, plain<BrickDescription>(describeBrick(brick)))
-        : ['is gone; keep it under “earlier” of the newest']
-      return changes.map((what) => `${old.id}@${old.version} ${what}`)
-    })
+    const files = ['bricks.json', 'bricks-earlier.json'].filter((file) => existsSync(path.join(folder, file)))
+    const broken = files
+      .flatMap((file) => readReleased<BrickDescription[]>(folder, file))
+      .flatMap((old) => {
+        const brick = findBrick(catalogue, old.id, old.version)
+        const changes = brick
+          ? changesOf(old, plain<BrickDescription>(describeBrick(brick)))
+          : ['is gone; keep it under “earlier” of the newest']
+        return changes.map((what) => `${old.id}@${old.version} ${what}`)
+      })
     expect(broken).toEqual([])
   })
 
-  test('replays the evidence of its runs', async () => {
+  test.each(evidenceFiles(folder))('replays the run in its %s', async (file) => {
     const said = vi.spyOn(console, 'log').mockReturnValue()
-    const code = await main(['verify', path.join(folder, 'evidence.json')])
+    const code = await main(['verify', path.join(folder, file)])
     expect([code, code === 0 ? '' : said.mock.calls.join('\n')]).toEqual([0, ''])
   })
 })

@@ -15,6 +15,17 @@ export interface SettledValue {
   otherValue?: boolean
 }
 
+/** What a brick does with a list: it adds up all items, combines them otherwise as a mean does, passes each on, or picks some. */
+export type ItemUse = 'sums' | 'combines' | 'passes' | 'picks'
+
+/** What a brick may know about the workflow around it. It follows from the bundle alone. */
+export interface WorkflowFacts {
+  /** Whether the workflow has a setting or a source that no release before 50df2656 had. */
+  needs50df2656: boolean
+  /** What later bricks finally do with the list that the brick outputs. It is empty if none reads it. */
+  itemUses: readonly (Exclude<ItemUse, 'passes'> | 'other')[]
+}
+
 /** The argument of a brick’s `execute`. */
 export interface ExecuteContext<Config, Needs extends Need> {
   config: Config
@@ -35,6 +46,8 @@ export interface ExecuteContext<Config, Needs extends Need> {
   trigger: Value
   /** The run’s id and the brick’s id in the workflow. Set before agreement, unless the brick runs alone. */
   ids?: { run: Hex; step: string } | undefined
+  /** Set unless the brick runs alone. */
+  workflow?: WorkflowFacts | undefined
   /** The CAIP-2 id of the chain that the trigger watches, if it watches one. */
   triggerChain?: string | undefined
   /** True after agreement if the brick’s inputs depend on an HTTP request, and so can change without an event on a chain. */

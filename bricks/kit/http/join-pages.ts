@@ -1,6 +1,8 @@
 import * as z from 'zod'
+import type { WorkflowFacts } from '../definition/execute'
 import { Fault } from '../fault'
 import type { Json } from '../json/json'
+import { onlyPicksItems, type Reading, raiseDoubt } from '../releases/reader-rules'
 import { asWarning } from '../warning'
 import { findRepeatedItems, haveIds, withoutRepeats } from './repeated-items'
 
@@ -34,21 +36,25 @@ type JoinConfig = z.output<z.ZodObject<ReturnType<typeof joinSettings>>>
 /** The fix for a total that does not count the items. */
 export const IGNORE_TOTAL = { title: 'Ignore the total', settings: { statedTotal: 'ignore' } }
 
+/** Says how the newest version of a brick that reads pages differs from those that release 48f47810 had. */
+export const describeTotalRisk = ({ statedTotal }: JoinConfig, workflow?: Pick<WorkflowFacts, 'needs50df2656'>): string | undefined =>
+  statedTotal === 'ignore' || workflow?.needs50df2656
+    ? undefined
+    : 'This version only warns if a total in the response differs from the number of items; the newest refuses such a list.'
+
 /** Joins the pages of a list, and refuses or drops items that came twice. @throws {Fault} with the given code. */
-export function joinPages(
-  pages: readonly Json[][],
-  { repeatedItems }: JoinConfig,
-  { code, explain }: { code: string; explain: (reason: string) => void },
-): Json[] {
+export function joinPages(pages: readonly Json[][], { repeatedItems }: JoinConfig, code: string, reading: Reading): Json[] {
+  const { doubts, explain } = reading
   const all = pages.flat()
+  if (doubts === 'ignore') return all
   const items = repeatedItems === 'drop' ? withoutRepeats(pages) : all
   if (items.length < all.length) explain(`dropped ${all.length - items.length} of ${all.length} items as repeats`)
   const repeated = repeatedItems === 'keep' ? [] : findRepeatedItems(pages).filter(({ match }) => items === all || match === 'similar')
   const first = repeated.find(({ match }) => match === 'same') ?? repeated[0]
   if (!first) return items
   const where = `${first.firstPage} and ${first.page} both have ${first.name}`
-  if (first.match === 'same' || repeatedItems === 'fail')
-    throw new Fault(code, `Pages ${where}, so it would be counted twice.`, {
+  if (first.match === 'same' || repeatedItems === 'fail') {
+    const fault = new Fault(code, `Pages ${where}, so it would be counted twice.`, {
       remedy:
         'If the list changed while it was read, the next run may succeed. Otherwise, request a stable order, such as by id, or larger pages. If the source’s pages always overlap, set “If an item is on two pages”.',
       retry: true,
@@ -57,6 +63,9 @@ export function joinPages(
         { title: 'Keep both, as different items', settings: { repeatedItems: 'keep' } },
       ],
     })
+    raiseDoubt(reading, fault, !onlyPicksItems(reading))
+    return items
+  }
   const doubt = first.match === 'similar' ? 'whose other fields differ' : 'which has no id'
   explain(asWarning(`Pages ${where}, ${doubt}, so it may be counted twice. Set “If an item is on two pages”.`))
   return items
