@@ -44,8 +44,8 @@ type Config = z.output<typeof config>
 /** Returns the time of the run’s value, and whether the previous value is known to have held until then. */
 type Timing = (context: ExecuteContext<Config, never>) => { timeMs: number; previousHeld: boolean }
 
-/** Defines one version of the brick, with the way that the version measures time. */
-export const ewmaAt = (version: number, timing: Timing) =>
+/** Defines one version of the brick, with the way that the version measures time. `warnsOfZero` is false only in replays. */
+export const ewmaAt = (version: number, timing: Timing, { warnsOfZero = true } = {}) =>
   defineBrick({
     id: 'ewma',
     version,
@@ -77,7 +77,7 @@ export const ewmaAt = (version: number, timing: Timing) =>
       const { average: smooth, ...pending } = (previousHeld ? addChange : addSample)(config, last, amount, timeMs)
       remember({ amount: writeDecimal(rescale(smooth, DIVISION_SCALE)), timeMs: Math.max(timeMs, last?.timeMs ?? timeMs), ...pending })
       const rounded = writeDecimal(rescale(smooth, config.digits))
-      const roundingWarning = describeRoundedToZero(writeDecimal(smooth), rounded)
+      const roundingWarning = warnsOfZero ? describeRoundedToZero(writeDecimal(smooth), rounded) : undefined
       if (roundingWarning !== undefined) explain(roundingWarning)
       return { value: withAmount(value, rounded) }
     },

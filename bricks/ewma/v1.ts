@@ -1,8 +1,12 @@
 import { ewmaAt } from './definition'
 
+const timing = ({ nowMs }: { nowMs: number }) => ({ timeMs: nowMs, previousHeld: false })
+
 /** Version 1 uses the run’s time, and gives each new value the weight of the time before it. */
 export default {
-  ...ewmaAt(1, ({ nowMs }) => ({ timeMs: nowMs, previousHeld: false })),
+  ...ewmaAt(1, timing),
+  // The check for a result that rounds to 0 overflows on an average of more than 400 digits, and the first release had no such check.
+  asReleased: (release: string) => (release === 'bcccaf7' ? { execute: ewmaAt(1, timing, { warnsOfZero: false }).execute } : undefined),
   replaced: {
     differs: ({ by }: { by: string }) =>
       by === 'half-life'

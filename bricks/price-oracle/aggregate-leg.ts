@@ -24,8 +24,9 @@ export function aggregateLeg(
   answers: readonly Answer[],
   rates: ReadonlyMap<string, Answer>,
   explain: (reason: string) => void,
+  namesFailedRate: boolean,
 ): LegPrice {
-  const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates) : answer))
+  const converted = answers.map((answer) => (config.convertTether ? convertToUsd(leg, answer, rates, namesFailedRate) : answer))
   const priced = converted.filter((answer) => answer.ok)
   const failed = converted.filter((answer) => !answer.ok)
   const explainExclusion = ({ source, fault, rate }: ExcludedSource) =>
@@ -62,11 +63,22 @@ export function combine([first, second]: readonly LegPrice[], { via, inverse }: 
 const ONE: Exact = { coefficient: 1n, scale: 0 }
 
 /** Converts a price in a stablecoin to USD. Without a rate, the source is excluded. */
-function convertToUsd(leg: Leg, answer: Answer, rates: ReadonlyMap<string, Answer>): PricedAnswer | ExcludedSource {
+function convertToUsd(
+  leg: Leg,
+  answer: Answer,
+  rates: ReadonlyMap<string, Answer>,
+  namesFailedRate: boolean,
+): PricedAnswer | ExcludedSource {
   if (!answer.ok || !quotesInStablecoin(leg, answer.source)) return answer
   const rate = rates.get(answer.source.quote)
   if (!rate) return { ok: false, source: answer.source, fault: notConvertedFault(answer.source.quote) }
-  if (!rate.ok) return { ok: false, source: answer.source, fault: rate.fault, rate: `${rate.source.title}’s ${rate.source.symbol}` }
+  if (!rate.ok)
+    return {
+      ok: false,
+      source: answer.source,
+      fault: rate.fault,
+      ...(namesFailedRate && { rate: `${rate.source.title}’s ${rate.source.symbol}` }),
+    }
   const product = multiply(readDecimal(answer.amount), readDecimal(rate.amount))
   const source = { ...answer.source, reportedName: answer.source.id }
   return { ...answer, source, amount: writeDecimal(product), timeMs: Math.min(answer.timeMs, rate.timeMs) }

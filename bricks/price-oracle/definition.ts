@@ -98,7 +98,8 @@ export const definePriceOracle = (version: MarketContext['version']) => {
     execute: (context) => fetchPrice(context, { version, atMs: context.nowMs }),
     asReleased(release) {
       // The first release kept requesting OKX’s dollar markets after they had closed.
-      if (version === 1 && release === 'bcccaf7') return { execute: (context) => fetchPrice(context, { version, atMs: 0 }) }
+      if (version === 1 && release === 'bcccaf7')
+        return { execute: (context) => fetchPrice(context, { version, atMs: 0, isFirstRelease: true }) }
       if (version < 3 || release === '50df2656') return undefined
       return { execute: (context) => fetchPrice(context, { version, atMs: context.nowMs, readTimestamp: readTimestampBefore50df2656 }) }
     },
@@ -117,7 +118,7 @@ async function fetchPrice({ config, host, nowMs, explain, note }: ExecuteContext
   const usdRates = new Map(coins.flatMap(({ coin }, index) => (rates[index] ? [[coin, rates[index]] as const] : [])))
   for (const answer of legResults[0]?.answers ?? []) note(answer.source.id, answer.ok ? answer.amount : answer.fault.code)
   try {
-    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, explain))
+    const legs = legResults.map(({ leg, answers }) => aggregateLeg(config, leg, answers, usdRates, explain, !marketContext.isFirstRelease))
     const { amount, timeMs, sources } = combine(legs, config)
     const price: Price = { amount: writeDecimal(amount), ...splitPair(config.pair), timeMs, sources }
     return { price }

@@ -47,6 +47,8 @@ export interface Leg {
 export interface MarketContext {
   version: 1 | 2 | 3
   atMs: number
+  /** Set to replay bcccaf7, which lacked two symbols, and blamed a missing USDT rate on the market that needed it. */
+  isFirstRelease?: boolean
   /** Set to read the timestamps of custom sources as a past release did. */
   readTimestamp?: typeof readTimestamp | undefined
 }
@@ -66,7 +68,7 @@ function exchangeSource(
   const isVersion1 = marketContext.version === 1
   // The demo market does not follow real exchanges’ changes, so it always uses the original markets.
   const market = isVersion1
-    ? marketOfVersion1(id, exchange, pair, measure, config.demo ? 0 : marketContext.atMs)
+    ? marketOfVersion1(id, exchange, pair, measure, config.demo ? { ...marketContext, atMs: 0 } : marketContext)
     : marketOf(exchange, ...pair, measure)
   if (!market || !supportsMeasure(exchange, measure)) return undefined
   const ignoresTradeTime = !isVersion1 && measure !== 'last' && exchange.hasTradeTimestamp

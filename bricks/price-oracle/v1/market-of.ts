@@ -12,6 +12,8 @@ const SYMBOL_ALIASES: Partial<Record<ExchangeId, Readonly<Record<string, string>
     ...{ LUNA: 'LUNA2', LUNC: 'LUNA', USDC: 'UDC', USDT: 'UST' },
   },
 }
+/** The symbols that bcccaf7 did not map yet. */
+const LATER_ALIASES = ['CELO', 'BCH']
 const CONFLICTING_SYMBOLS: Partial<Record<ExchangeId, readonly string[]>> = { bitfinex: ['AMP', 'UDC', 'UST'] }
 
 /**
@@ -24,12 +26,19 @@ const OKX_MOVED_MS = Date.UTC(2026, 9, 1)
  * Returns the market that version 1 requests from an exchange at a time in Unix ms. Old evidence still replays, because only requests that
  * the exchange always rejected have changed.
  */
-export function marketOf(id: ExchangeId, exchange: Exchange, [base, quote]: readonly [string, string], measure: Measure, atMs: number) {
+export function marketOf(
+  id: ExchangeId,
+  exchange: Exchange,
+  [base, quote]: readonly [string, string],
+  measure: Measure,
+  { atMs, isFirstRelease }: { atMs: number; isFirstRelease?: boolean },
+) {
   const hasDollars = id === 'okx' && atMs < OKX_MOVED_MS
   const actualQuote = quote === 'USD' && !hasDollars ? (exchange.dollars ?? quote) : quote
   if (CONFLICTING_SYMBOLS[id]?.some((other) => other === base || other === actualQuote)) return undefined
-  const nameOf = (symbol: string): string =>
-    (Object.hasOwn(SYMBOL_ALIASES[id] ?? {}, symbol) ? SYMBOL_ALIASES[id]?.[symbol] : undefined) ?? symbol
+  const isMapped = (symbol: string): boolean =>
+    Object.hasOwn(SYMBOL_ALIASES[id] ?? {}, symbol) && !(isFirstRelease && LATER_ALIASES.includes(symbol))
+  const nameOf = (symbol: string): string => (isMapped(symbol) ? SYMBOL_ALIASES[id]?.[symbol] : undefined) ?? symbol
   const found = exchange.market(nameOf(base), nameOf(actualQuote), measure)
   return found && ({ ...found, quote: actualQuote } satisfies Market)
 }
