@@ -2,9 +2,8 @@
 //
 //   node scripts/release/record-brick-results.mjs NAME PACKAGE_FOLDER
 import { pathToFileURL } from 'node:url'
-import { createReachabilityCheck, hasFeatures } from './record-brick-results/applies.mjs'
+import { createReleaseRunner, hasFeatures } from './record-brick-results/applies.mjs'
 import { allVersions, loadRelease, versionKey } from './record-brick-results/load-release.mjs'
-import { hasOwnRules } from './record-brick-results/rules.mjs'
 import { createRunner, digestOf } from './record-brick-results/run-input.mjs'
 import { openStore, UNRELEASED } from './record-brick-results/store.mjs'
 
@@ -18,8 +17,7 @@ export async function recordBrickResults({ name, packageFolder, resultsFolder })
   if (!/^\w[\w.-]*$/.test(name)) throw new Error(`“${name}” is not the name of a release. Use its version, such as 0.3.0.`)
   const store = openStore(resultsFolder)
   const release = await loadRelease(packageFolder)
-  const runInput = createRunner(release)
-  const isReachable = createReachabilityCheck(release)
+  const runInput = createReleaseRunner(name, release)
   const digests = store.readDigests(name)
   const bricks = allVersions(release.bricks)
   const refusal = (/** @type {string} */ reason) =>
@@ -30,9 +28,8 @@ export async function recordBrickResults({ name, packageFolder, resultsFolder })
   for (const brick of bricks) {
     const recorded = digests[versionKey(brick)] ?? []
     for (const [index, input] of store.readInputs(brick.id).entries()) {
-      // A release with rules of its own is reproduced only for its evidence, so inputs that none of its graphs could give are left out.
-      const applies = recorded[index] || (hasFeatures(brick, input) && (!hasOwnRules(name) || isReachable(brick, input)))
-      const digest = applies ? digestOf(await runInput(brick, input)) : ''
+      const results = await runInput(brick, input)
+      const digest = results ? digestOf(results) : ''
       if (recorded[index] && recorded[index] !== digest) throw refusal(`${versionKey(brick)} gives another result for input ${index}`)
       if (digest && !recorded[index]) added++
       recorded[index] = digest

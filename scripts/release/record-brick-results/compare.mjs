@@ -1,7 +1,7 @@
 // Prints the inputs for which a brick of the clone in the current folder and the same brick of a release give different results.
 //
 //   node scripts/release/record-brick-results/compare.mjs NAME PACKAGE_FOLDER BRICK[@VERSION]…
-import { createReachabilityCheck, hasFeatures } from './applies.mjs'
+import { createReleaseRunner } from './applies.mjs'
 import { allVersions, loadRelease, loadSource, versionKey } from './load-release.mjs'
 import { hasOwnRules } from './rules.mjs'
 import { createRunner } from './run-input.mjs'
@@ -13,8 +13,7 @@ if (name === undefined || packageFolder === undefined) {
   process.exit(2)
 }
 const [release, current] = await Promise.all([loadRelease(packageFolder), loadSource('.')])
-const [runReleased, runCurrent] = [createRunner(release), createRunner(current)]
-const isReachable = createReachabilityCheck(release)
+const [runReleased, runCurrent] = [createReleaseRunner(name, release), createRunner(current)]
 
 for (const released of allVersions(release.bricks)) {
   const key = versionKey(released)
@@ -23,8 +22,9 @@ for (const released of allVersions(release.bricks)) {
   if (!plain) throw new Error(`This clone has no ${key}.`)
   const brick = hasOwnRules(name) ? (current.withRulesOf?.(name, plain) ?? plain) : plain
   for (const [index, input] of openStore().readInputs(released.id).entries()) {
-    if (!hasFeatures(released, input) || (hasOwnRules(name) && !isReachable(released, input))) continue
-    const [before, today] = [await runReleased(released, input), await runCurrent(brick, input)].map((result) => JSON.stringify(result))
+    const results = await runReleased(released, input)
+    if (!results) continue
+    const [before, today] = [results, await runCurrent(brick, input)].map((result) => JSON.stringify(result))
     if (before === today) continue
     console.log(`${key}, input ${index}: ${JSON.stringify(input)}\n  ${name}: ${before}\n  today:    ${today}\n`)
     process.exitCode = 1

@@ -32,7 +32,7 @@ export const METHODS = {
   'proof.fetch': 'watch',
   ...Object.fromEntries(
     [
-      ...['config', 'inputs', 'permissions', 'limits', 'loop.mostItems', 'stops', 'stateful', 'reads', 'preventsRepeats'],
+      ...['config', 'inputs', 'permissions', 'limits', 'loop.mostItems', 'stops', 'stateful', 'reads', 'preventsRepeats', 'itemUse'],
       ...['interface', 'extrinsic', 'onBehalfOf', 'answers'].map((name) => `settle.${name}`),
       ...['precedesSettlement', 'overwrites', 'answer.withinMs'].map((name) => `effect.${name}`),
       ...['witness', 'trustsGateway', 'freshMs', 'punctual', 'missed', 'watch'].map((name) => `trigger.${name}`),
