@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import path from 'node:path'
 import { provideVersion } from './provide-version.mjs'
-import { readPreviousRelease } from './release/release-list.mjs'
+import { findPreviousVersion } from './release/release-list.mjs'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -32,4 +32,6 @@ await Promise.all([
 ])
 
 // The upgrade tests would otherwise build the previous release on first use, within a timeout.
-provideVersion(root, process.env.PHAT_E2E_PREVIOUS ?? readPreviousRelease().commit)
+const previous = findPreviousVersion()
+if (previous) provideVersion(root, previous)
+else console.warn('This clone lacks the previous release, so its upgrade test is skipped. Run “git fetch --unshallow”.')

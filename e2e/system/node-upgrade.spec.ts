@@ -13,6 +13,7 @@ import { openFolder } from '@/engine/host/node/folder'
 import { createTestNode, type TestNode } from '@/engine/host/node/node-process.fixture'
 import packageJson from '@/package.json' with { type: 'json' }
 import { provideVersion } from '@/scripts/provide-version.mjs'
+import { findPreviousVersion } from '@/scripts/release/release-list.mjs'
 import { test } from '../csp-test.fixture'
 import { type Instance, PHAT, startInstance } from '../instance'
 import { previousRelease } from '../released/releases.fixture'
@@ -27,10 +28,13 @@ let folder: string
 let anvil: Anvil
 let instance: Instance
 
+const previousVersion = findPreviousVersion() ?? ''
+test.skip(previousVersion === '', 'This clone lacks the commit of the previous release.')
+
 test.beforeAll(async () => {
   // The release is built on first use, unless PHAT_E2E_PREVIOUS names a folder that has it.
   test.setTimeout(1_800_000)
-  previous = path.join(provideVersion(root, process.env.PHAT_E2E_PREVIOUS ?? previousRelease.commit), 'phat.mjs')
+  previous = path.join(provideVersion(root, previousVersion), 'phat.mjs')
   folder = mkdtempSync(path.join(os.tmpdir(), 'phat-node-upgrade-'))
   mkdirSync(path.join(folder, 'first'))
   // Under root, Postgres runs as another user, who must be able to traverse these folders.

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
@@ -17,6 +18,13 @@ export function readPreviousRelease() {
   const release = readReleases().at(-1)
   if (!release) throw new Error(`${FILE} lists no release.`)
   return release
+}
+
+/** Returns the folder or commit from which tests run the previous release. A shallow clone or a source archive may have neither. */
+export function findPreviousVersion() {
+  const { commit } = readPreviousRelease()
+  const hasCommit = spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: RELEASED_FOLDER }).status === 0
+  return process.env.PHAT_E2E_PREVIOUS ?? (hasCommit ? commit : undefined)
 }
 
 /** @param {Release[]} releases */
